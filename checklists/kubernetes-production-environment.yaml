@@ -23,7 +23,7 @@ items:
     decided-by: [nodes/supported-runtime, nodes/supported-systems]
   - id: P-07
     says: Certificates are managed and renewed before they expire
-    decided-by: [tls/certificates-valid, tls/current-bundles, tls/certificates-renewed, tls/certificates-expiring, tls/authorities-valid, nodes/kubelet-certificate-rotation, nodes/kubelet-serving-certificate]
+    decided-by: [tls/certificates-valid, tls/current-bundles, tls/no-unused-certificates, tls/certificates-renewed, tls/certificates-expiring, tls/authorities-valid, nodes/kubelet-certificate-rotation, nodes/kubelet-serving-certificate]
   - id: P-08
     says: etcd members run on different hosts, and etcd is backed up regularly
     decided-by: [etcd/distinct-hosts, etcd/quorum-size, etcd/synced-writes, etcd/durable-data, etcd/corruption-checks, backup/etcd-snapshots]

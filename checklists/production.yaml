@@ -373,6 +373,7 @@ items:
       - pods/no-retired-software
       - pods/no-login-servers
       - pods/no-open-docker-daemon
+      - pods/database-authentication
       - pods/existing-runtime-classes
       - pods/volume-types
       - pods/no-root-group

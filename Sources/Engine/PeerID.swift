@@ -4,7 +4,7 @@ import Text
 ///
 /// `CIS 1.2.3`, `cis-1.2.3` and `kubescape:C-0097` or `C-0097` are one id each: case, the
 /// separator and the tool's name before a colon do not count.
-public struct PeerID: Hashable {
+public struct PeerID: Hashable, Sendable {
   private let folded: [UInt8]
 
   public init(_ text: String) {
@@ -38,8 +38,10 @@ public struct PeerID: Hashable {
   }
 
   /// Whether a pattern has it: another id, one with a `*` at its end, or a range with `..`.
-  public func isIn(_ pattern: String) -> Bool {
-    let own = PeerID(pattern).folded
+  public func isIn(_ pattern: String) -> Bool { isIn(PeerID(pattern)) }
+
+  public func isIn(_ pattern: PeerID) -> Bool {
+    let own = pattern.folded
     if own == folded { return true }
     if own.last == UInt8(ascii: "*") { return folded.starts(with: own.dropLast()) }
     guard let dots = own.firstRange(of: Array("..".utf8)) else { return false }

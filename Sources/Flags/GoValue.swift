@@ -50,6 +50,7 @@ public enum GoValue {
   /// The values of a pflag string slice: a line of CSV in which spaces count and quotes group.
   public static func list(_ text: String) -> [String] {
     if text.isEmpty { return [] }
+    if !text.holds("\"") { return text.pieces(",", keepingEmpty: true).map(String.init) }
     let quote = UInt8(ascii: "\"")
     var items: [String] = []
     var item: [UInt8] = []

@@ -101,7 +101,7 @@ public final class Options: Sendable {
 extension Options {
   /// Flags and fields are kept under one name; `_` in a flag of Kubernetes equals `-`.
   static func key(_ name: String, _ program: Program, _ table: OptionTable) -> String {
-    if program.usesPflag, name.utf8.contains(UInt8(ascii: "_")) {
+    if program.usesPflag, name.holds("_") {
       return table.canonical(dashed(name))
     }
     return table.canonical(name)

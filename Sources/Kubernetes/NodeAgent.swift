@@ -15,6 +15,8 @@ public enum NodeAgent: Sendable {
   case observer
   /// Monitors the kernel or uses the container runtime.
   case monitor
+  /// Loads eBPF programs for a purpose that is not known.
+  case kernel
   /// Makes devices or other features of the node available to pods.
   case devices
   /// Prepares the node: installs drivers, or sets parameters of the kernel.
@@ -35,6 +37,7 @@ public enum NodeAgent: Sendable {
     case .storage: "a storage driver"
     case .observer: "an agent for logs and metrics"
     case .monitor: "a monitoring agent"
+    case .kernel: "an agent with eBPF programs"
     case .devices: "an agent for devices"
     case .setup: "a program that prepares its node"
     case .bootstrap: "a network, storage or cloud controller"
@@ -114,6 +117,9 @@ public enum NodeAgent: Sendable {
     // The init containers do the work once, and the pod only stays.
     let works = template.containers.contains { $0.role == .initial && $0.isPrivileged }
     if works, running.allSatisfy(\.rests) { return .setup }
+    if running.count == 1, running.allSatisfy({ $0.isPrivileged && $0.restsAfterWork }) {
+      return .setup
+    }
     let paths = template.volumes.compactMap { $0["hostPath"]["path"]?.text }
     let logs = ["/var/log", "/var/lib/docker/containers"]
     let readsLogs =
@@ -127,13 +133,14 @@ public enum NodeAgent: Sendable {
     let mounted = workload.template.volumes.filter(workload.template.mounts).compactMap {
       $0["hostPath"]["path"]?.text
     }
-    return folders.first { agent in
-      mounted.contains { $0 == agent.path || $0.hasPrefix(agent.path + "/") }
-    }?.agent
+    func has(_ path: String) -> Bool { mounted.contains { $0 == path || $0.hasPrefix(path + "/") } }
+    if let known = folders.first(where: { has($0.path) }) { return known.agent }
+    guard has("/sys/fs/bpf") else { return nil }
+    return workload.template.spec["hostNetwork"]?.bool == true ? .network : .kernel
   }
 
   private static let folders: [(path: String, agent: NodeAgent)] = [
-    ("/etc/cni/net.d", .network), ("/opt/cni/bin", .network), ("/sys/fs/bpf", .network),
+    ("/etc/cni/net.d", .network), ("/opt/cni/bin", .network), ("/var/lib/cni/bin", .network),
     ("/var/lib/kubelet/plugins_registry", .storage), ("/var/lib/kubelet/plugins", .storage),
     ("/var/lib/kubelet/device-plugins", .devices),
   ]

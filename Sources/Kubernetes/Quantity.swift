@@ -1,3 +1,4 @@
+import Text
 public import YAML
 
 /// A `resource.Quantity` such as `500m`, `2Gi` or `1e3`, counted in thousandths.
@@ -20,9 +21,9 @@ public struct Quantity: Sendable, Hashable, Comparable {
   /// (`n u m k M G T P E`) suffix or an exponent.
   public init?(_ text: String) {
     // `Quantity.UnmarshalJSON` takes blanks around the amount.
-    let blanks: [UInt8] = [0x20, 0x09, 0x0A, 0x0D]
-    let bytes = Array(
-      text.utf8.drop { blanks.contains($0) }.reversed().drop { blanks.contains($0) }.reversed())
+    let words = text.pieces(atAnyOf: " \t\n\r")
+    guard words.count == 1 else { return nil }
+    let bytes = Array(words[0].utf8)
     var at = 0
     var negative = false
     if at < bytes.count, bytes[at] == UInt8(ascii: "-") || bytes[at] == UInt8(ascii: "+") {
@@ -40,7 +41,7 @@ public struct Quantity: Sendable, Hashable, Comparable {
       } else if byte >= 48, byte <= 57 {
         digits += 1
         // Digits past 30 cannot change a value that fits.
-        if mantissa < Int128(10).power(28) {
+        if digits < 28 || mantissa < Int128(10).power(28) {
           mantissa = mantissa * 10 + Int128(byte - 48)
           if seenPoint { scale += 1 }
         } else if !seenPoint {

@@ -39,6 +39,8 @@ extension Workload {
   /// - A hub of Selenium keeps its sessions in memory.
   /// - Trident has no leader election (NetApp/trident#1015).
   /// - Vaultwarden keeps in memory which clients to tell of changes (dani-garcia/vaultwarden#6305).
+  /// - Prow's tide, horologium, crier, status-reconciler and ghproxy, and kube-applier, elect no leader.
+  /// - Atlantis keeps its locks and plans on its disk (runatlantis.io/docs/faq).
   /// - Programs for the home keep their state in SQLite or in memory, and act on devices.
   public var runsOnce: Bool {
     isExporter || isLoadGenerator
@@ -49,7 +51,8 @@ extension Workload {
           "uptime-kuma", "jellyfin", "plex", "sonarr", "radarr", "lidarr", "prowlarr", "bazarr",
           "sealed-secrets-controller", "sealed-secrets", "pushgateway", "trident", "selenium-hub",
           "selenium-hub-debug", "wireguard", "wg-easy", "headscale", "minecraft-server",
-          "minecraft-bedrock-server",
+          "minecraft-bedrock-server", "kube-applier", "atlantis", "tide", "horologium", "ghproxy",
+          "crier", "status-reconciler",
         ].contains(container.image?.baseName)
           || container.image.map { "/\($0.repository)".holds("/fluxcd/") } ?? false
           || container.arguments.contains { $0.text?.holds("wg-quick") == true }
@@ -96,7 +99,8 @@ extension Workload {
     "postgres-operator-ui", "goldpinger", "polaris", "heapster-grafana-amd64", "mailhog",
     "mailpit", "maildev", "mailcatcher", "whoami", "http-https-echo", "http-echo", "echoserver",
     "echo-server", "opencost", "opencost-ui", "kubecost-cost-model", "karma", "cmak",
-    "kafka-manager", "burrow", "skooner",
+    "kafka-manager", "burrow", "skooner", "otel-lgtm", "swagger-ui", "redoc", "flower", "capacitor",
+    "wego-app", "gatekeeper-policy-manager", "kubeview", "hubble-ui", "pgweb", "pghero",
     "jaeger-all-in-one", "tempo", "thanos", "loki", "mimir", "opentelemetry-collector",
     "opentelemetry-collector-contrib", "proxy-wavefront",
     // They only say that there is nothing.
@@ -150,6 +154,13 @@ extension Container {
     let words = arguments.compactMap(\.text).flatMap { $0.pieces(atAnyOf: " ;\n") }
     return words.contains("sleep")
       && words.allSatisfy { word in Self.idleWords.contains(word) || word.first?.isNumber == true }
+  }
+
+  /// Whether it runs a script once, and then only keeps its pod alive.
+  var restsAfterWork: Bool {
+    let words = arguments.last?.text?.pieces(atAnyOf: " ;\n") ?? []
+    return words.suffix(2) == ["sleep", "infinity"]
+      && words.count { !Self.idleWords.contains($0) } > 5
   }
 
   private static let idleWords: Set<Substring> = [

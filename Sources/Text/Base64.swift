@@ -1,7 +1,9 @@
 /// Base 64 as Kubernetes writes it (RFC 4648, section 4), with line breaks allowed.
 public enum Base64 {
   /// The bytes that `text` stands for; nil when it is not base 64.
-  public static func decode(_ text: some Sequence<UInt8>) -> [UInt8]? {
+  public static func decode(_ text: some Sequence<UInt8>) -> [UInt8]? { decode(bytes: Array(text)) }
+
+  private static func decode(bytes text: [UInt8]) -> [UInt8]? {
     var out: [UInt8] = []
     var bits: UInt32 = 0
     var count = 0

@@ -29,6 +29,18 @@ extension ReadsRepository {
     )
   }
 
+  /// Each cluster by its name.
+  func clusters(_ files: [(String, String)]) -> [String: Cluster] {
+    var found = FoundInputs()
+    found.files = files.map { SourceFile(path: $0, text: $1) }
+    found.named = ["."]
+    let options = ReadingOptions(now: Timestamp(seconds: 0))
+    return Dictionary(
+      uniqueKeysWithValues: ClusterReader.clusters(in: found, options: options).map {
+        ($0.name ?? "", ClusterReader.readOne($0.found, options))
+      })
+  }
+
   static func map(_ name: String) -> String {
     "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: '\(name)'}\n"
   }

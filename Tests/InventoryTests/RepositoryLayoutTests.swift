@@ -111,4 +111,42 @@ import Testing
     ])
     #expect(found.clusters == ["": ["a"]])
   }
+
+  private static func overlays(of name: String, _ environments: [String]) -> [(String, String)] {
+    [
+      ("\(name)/base/kustomization.yaml", "resources: [a.yaml]"),
+      ("\(name)/base/a.yaml", map(name)),
+    ]
+      + environments.map { ("\(name)/\($0)/kustomization.yaml", "resources: [../base]") }
+  }
+
+  @Test func anEnvironmentCanHaveTwoSpellings() {
+    let found = read(
+      Self.overlays(of: "a", ["prod", "dev"]) + Self.overlays(of: "b", ["production", "dev"]))
+    #expect(found.clusters == ["production": ["a", "b"], "dev": ["a", "b"]])
+  }
+
+  @Test func stagingIsJudgedLikeProduction() {
+    let found = clusters(Self.overlays(of: "a", ["prod", "staging", "dev"]))
+    #expect(found.filter(\.value.inputs.deployment.isForDevelopment).map(\.key) == ["dev"])
+  }
+
+  @Test func aFileThatIsCommentedOutIsNotDeployed() {
+    let found = read([
+      ("kustomization.yaml", "resources:\n- parts/a.yaml\n# - parts/b.yaml\n# See parts/c.yaml\n"),
+      ("parts/a.yaml", Self.map("a")), ("parts/b.yaml", Self.map("b")),
+      ("parts/c.yaml", Self.map("c")),
+    ])
+    #expect(found.clusters == ["": ["a", "c"]] && found.notes.undeployed == ["parts/b.yaml"])
+  }
+
+  @Test func fluxMergesPartsOfObjects() {
+    let part = """
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: coredns, annotations: {kustomize.toolkit.fluxcd.io/ssa: Merge}}
+      spec: {template: {spec: {containers: [{name: coredns}]}}}
+      """
+    #expect(clusters([("dns.yaml", part)])[""]?.inputs.fragments.count == 1)
+  }
 }

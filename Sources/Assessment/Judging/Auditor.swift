@@ -109,9 +109,17 @@ public enum Auditor {
   ) -> [Finding] {
     let failed = inOrder(judgements.filter { $0.failure != nil })
     let ids = Once<[String]>()
-    return sameOrigins(failed).compactMap { same in
+    // Where go-live is at stake, production is named before its copies for developers.
+    let isCopy = failed.map {
+      rule.severity >= .high && $0.object.map(cluster.isForDevelopment) == true
+    }
+    let groups = sameOrigins(failed).map { same in
+      (same: same, shown: same.first { !isCopy[$0] } ?? same.lowerBound)
+    }
+    let ordered = groups.filter { !isCopy[$0.shown] } + groups.filter { isCopy[$0.shown] }
+    return ordered.compactMap { same, shown in
       let index = same.lowerBound
-      let judgement = failed[index]
+      let judgement = failed[shown]
       guard let failure = judgement.failure else { return nil }
       let more = same.count > 1 ? " (and \(same.count - 1) more)" : ""
       let waiver = book.waiver(for: rule, judgement)

@@ -8,6 +8,18 @@ public struct Headline: Sendable {
   /// The rule whose finding it describes; nil if it describes no finding.
   public let rule: Rule?
 
+  /// Why none of the files could be audited.
+  private static func reasons(_ inputs: Inputs) -> [String] {
+    if let path = inputs.templates.first {
+      return ["Render templates such as \(visible(path.shownPath)) first."]
+    }
+    if inputs.excluded > 0 {
+      return [".kreadyignore or --exclude-path left out \(counted(inputs.excluded, "file"))."]
+    }
+    guard inputs.unrecognised.count <= 3 else { return [] }
+    return inputs.unrecognised.map { visible("Skipped \($0.path.shownPath): \($0.reason).") }
+  }
+
   /// The headlines: one for each of the two most severe rules with findings, or a general one.
   static func sentences(_ audit: Audit) -> [Headline] {
     if audit.readiness == .notAudited {
@@ -15,10 +27,7 @@ public struct Headline: Sendable {
         The input contains nothing that kready can audit. Name a folder with manifests or files of hosts, \
         or ask a running cluster: kubectl get all -A -o yaml | kready audit -
         """
-      let hint = audit.context.inputs.templates.first.map {
-        Headline(text: "Render templates such as \(visible($0.shownPath)) first.", rule: nil)
-      }
-      return [Headline(text: text, rule: nil)] + [hint].compactMap(\.self)
+      return ([text] + reasons(audit.context.inputs)).map { Headline(text: $0, rule: nil) }
     }
     var headlines: [Headline] = []
     let open = audit.findings.filter { $0.state == .open }

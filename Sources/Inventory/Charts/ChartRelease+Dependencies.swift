@@ -38,7 +38,7 @@ extension ChartRelease {
     return chart["dependencies"].items.compactMap { item in
       guard let name = item["name"], let text = name.text,
         item["repository"]?.text?.hasPrefix("file:") != true, isOn(item["condition"], values),
-        let object = object(named: title, at: name.location, in: file)
+        let object = standIn("Chart", of: "helm.sh/v2", named: title, at: name.location)
       else { return nil }
       let own = values[item["alias"]?.text ?? text]
       return ChartRelease(
@@ -61,12 +61,13 @@ extension ChartRelease {
   }
 
   /// An object that stands for the chart: it has a name and a place, and no more.
-  private static func object(named name: String, at place: Location, in file: SourceFile) -> Object?
+  static func standIn(_ kind: String, of apiVersion: String, named name: String, at place: Location)
+    -> Object?
   {
     let isPlain = name.utf8.allSatisfy { $0 > 0x20 && $0 != 0x22 && $0 != 0x5C }
     guard isPlain else { return nil }
-    let text = "{apiVersion: helm.sh/v2, kind: Chart, metadata: {name: \"\(name)\"}}"
-    let source = SourceFile(path: file.path, bytes: Array(text.utf8), enclosing: place)
+    let text = "{apiVersion: \(apiVersion), kind: \(kind), metadata: {name: \"\(name)\"}}"
+    let source = SourceFile(path: place.file.path, bytes: Array(text.utf8), enclosing: place)
     return Stream(reading: source).documents.first.flatMap { Object($0, in: source) }
   }
 

@@ -2,7 +2,7 @@ public import Kubernetes
 public import Text
 public import YAML
 
-/// A chart that Flux, Argo CD or k3s installs with Helm, as its object tells it.
+/// A chart that Flux, Argo CD, Fleet or k3s installs with Helm, as its object tells it.
 ///
 /// Nothing is rendered: the chart, its version and its values are plain data.
 public struct ChartRelease: Sendable {
@@ -152,7 +152,7 @@ extension Object {
     switch (group, kind) {
     case ("helm.toolkit.fluxcd.io", "HelmRelease"), ("helm.cattle.io", "HelmChart"): true
     case ("argoproj.io", "Application"), ("argoproj.io", "ApplicationSet"): !chartSources.isEmpty
-    case ("helm.sh", "Chart"): true
+    case ("helm.sh", "Chart"), ("fleet.cattle.io", "Bundle"): true
     default: false
     }
   }

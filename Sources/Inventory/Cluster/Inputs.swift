@@ -53,6 +53,8 @@ public struct Inputs: Sendable {
   public var copies = CopiedFiles()
   /// What was found out about what runs, and what was left out for it.
   public var deployment = DeploymentNotes()
+  /// The places of certificates in a repository that expired long ago, and to which nothing refers.
+  public var unusedCertificates: Set<Location> = []
   /// Notices for the report, such as a document that was ignored.
   public var notices: [String] = []
 

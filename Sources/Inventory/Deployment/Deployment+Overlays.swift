@@ -124,12 +124,19 @@ extension Deployment {
     return tree.kustomization(in: TreePath.parent(path))?.bytes.firstRange(of: name) != nil
   }
 
-  /// Whether the kustomization above a folder of patches names a file in it that no build has read.
-  func isPatchSwitchedOff(_ path: String) -> Bool {
+  /// Whether the kustomization above its folder names a file that no build has read: in a list item that
+  /// is commented out, or anywhere if the folder is one of patches.
+  func isCommentedOutAbove(_ path: String) -> Bool {
     let folder = TreePath.parent(path)
-    guard folder.hasSuffix("/patches"), !tree.used.contains(path) else { return false }
-    let name = Array("patches/\(TreePath.lastPart(path))".utf8)
-    return tree.kustomization(in: TreePath.parent(folder))?.bytes.firstRange(of: name) != nil
+    let name = "\(TreePath.lastPart(folder))/\(TreePath.lastPart(path))"
+    guard !tree.used.contains(path), let file = tree.kustomization(in: TreePath.parent(folder)),
+      file.bytes.firstRange(of: Array(name.utf8)) != nil
+    else { return false }
+    return folder.hasSuffix("/patches")
+      || String(decoding: file.bytes, as: UTF8.self).pieces("\n").contains { line in
+        let words = line.pieces(atAnyOf: "# \r").filter { $0 != "path:" }
+        return line.holds("#") && (words == ["-", name[...]] || words == ["-", "./\(name)"])
+      }
   }
 
   /// Whether a folder is there to be built on, by its name or that of the folder above.

@@ -37,12 +37,6 @@ extension Deployment {
       aside.append((path, reason))
       if SetAside.showsUse(reason) { examples.append((path, file)) }
     }
-    // Some projects publish their installation with their documentation.
-    let published = Set(aside.filter { isPublished($0.path, in: $0.folder) }.map(\.path))
-    if !published.isEmpty, !kept.contains(where: { Manifests.mayRun($0.file) }) {
-      kept += files.filter { published.contains($0.path) }
-      aside.removeAll { published.contains($0.path) }
-    }
     let isEmpty = !kept.contains { Manifests.mayStand(in: $0.file) }
     // Nobody named a folder in which these would be aside.
     if isEmpty, found.named.isEmpty { return files }
@@ -57,15 +51,6 @@ extension Deployment {
     let (whole, bases) = withoutBases(kept, of: aside)
     setAside = aside + bases
     return whole
-  }
-
-  /// Whether instructions name a file such as `docs/deploy/driver.yaml`.
-  private func isPublished(_ path: String, in folder: String) -> Bool {
-    let parts = path.pieces("/").suffix(3)
-    return SetAside.isOfTexts(folder) && parts.first == folder[...]
-      && ["deploy", "releases", "install"].contains(parts.dropFirst().first)
-      && EnvironmentRank(TreePath.lastPart(path)) <= .unknown
-      && instructions.mention(parts.joined(separator: "/"))
   }
 
   /// Whether a kustomization puts together many parts of the repository: even as an example, it says

@@ -9,7 +9,13 @@ public struct ClusterInputs: Sendable {
   public let name: String?
   /// Whether it decides verdict and gate: the others stand beside it.
   public let isDecisive: Bool
-  public let found: FoundInputs
+  public private(set) var found: FoundInputs
+
+  init(name: String?, isDecisive: Bool, found: FoundInputs) {
+    (self.name, self.isDecisive, self.found) = (name, isDecisive, found)
+    self.found.deployment.isForDevelopment =
+      !isDecisive && EnvironmentRank(name ?? "") == .development
+  }
 }
 
 /// Finds out what of the inputs runs: kustomizations are built, and what nothing deploys is left out.
@@ -128,6 +134,7 @@ struct Deployment {
       own = own.withoutRepetitions
       own.builds = cluster.roots.map(\.title)
       inputs.deployment = own
+      inputs.destinations = ChartDestinations(for: cluster.name, among: environments.clusters)
       return ClusterInputs(name: cluster.name, isDecisive: rank == ranks.min(), found: inputs)
     }
   }
@@ -211,7 +218,10 @@ struct Deployment {
     _ file: SourceFile, _ path: String, _ built: Set<String>, _ hasGitOps: Bool,
     _ known: Set<String>, _ plain: inout [SourceFile]
   ) {
-    if isPatchSwitchedOff(path) { return }
+    if isCommentedOutAbove(path) {
+      if !path.holds("/patches/") { notes.undeployed.append(file.path) }
+      return
+    }
     let objects = Manifests.onlyObjects(in: file)
     guard let object = objects.first, !isObserved(object, in: file) else {
       return plain.append(file)

@@ -85,6 +85,8 @@ public struct DeploymentNotes: Sendable {
   public var setAside: [String: Int] = [:]
   /// Whether there is nothing but examples, which are judged for that reason.
   public var showsOnlyExamples = false
+  /// Whether it is an environment for developers, beside one that is nearer to production.
+  public var isForDevelopment = false
 
   public init() {}
 

@@ -75,11 +75,17 @@ struct Instructions {
     }
   }
 
-  /// Whether the README at the top tells users to apply the file, and its name says that it installs.
+  /// Whether users are told to install a file of the documentation: `doc/install.yaml` by the README at
+  /// the top, `docs/deploy/driver.yaml` by any of them.
   func install(_ file: SourceFile) -> Bool {
-    guard let readme, ["install", "deploy"].contains(where: file.path.lastPiece("/").holds) else {
-      return false
+    let parts = file.path.pieces("/").suffix(3)
+    let name = file.path.lastPiece("/")
+    if parts.first.map({ SetAside.isOfTexts(String($0)) }) == true,
+      ["deploy", "releases", "install"].contains(parts.dropFirst().first)
+    {
+      return EnvironmentRank(String(name)) <= .unknown && mention(parts.joined(separator: "/"))
     }
+    guard let readme, ["install", "deploy"].contains(where: name.holds) else { return false }
     let path = file.path.dropFirst(readme.path.count - "README.md".count)
     return readme.bytes.firstRange(of: Array("-f \(path)".utf8)) != nil
   }

@@ -17,7 +17,7 @@ struct FleetOverlays {
 
   /// The inputs, with what the overlays replace, add and merge.
   static func applied(to found: FoundInputs) -> FoundInputs {
-    let bundles = found.files.filter { TreePath.lastPart($0.path) == "fleet.yaml" }
+    let bundles = found.files.filter(isBundle)
     if bundles.isEmpty { return found }
     let folders = Dictionary(bundles.map { (parent($0.path), $0) }) { first, _ in first }
     var members: [String: [String: SourceFile]] = [:]
@@ -39,6 +39,17 @@ struct FleetOverlays {
     changed.count = found.count ?? found.files.count
     changed.files = found.files.compactMap { changes[$0.path] ?? $0 }
     return changed
+  }
+
+  static func isBundle(_ file: SourceFile) -> Bool {
+    file.path.holds("fleet.y") && ["fleet.yaml", "fleet.yml"].contains(file.path.lastPiece("/"))
+  }
+
+  /// The customization of the target that is nearest to production.
+  static func target(of bundle: Node?) -> Node? {
+    bundle["targetCustomizations"].items.filter { $0["doNotDeploy"]?.bool != true }.min {
+      EnvironmentRank($0["name"]?.text ?? "") < EnvironmentRank($1["name"]?.text ?? "")
+    }
   }
 
   private static func parent(_ path: String) -> String {
@@ -63,10 +74,7 @@ struct FleetOverlays {
 
   /// The overlays of all targets, then those of the target nearest to production.
   private var chosen: [String] {
-    let targets = settings["targetCustomizations"].items
-    let ranks = targets.map { EnvironmentRank($0["name"]?.text ?? "") }
-    let nearest = ranks.indices.min { ranks[$0] < ranks[$1] }
-    let lists = [settings["yaml"], nearest.flatMap { targets[$0]["yaml"] }]
+    let lists = [settings["yaml"], Self.target(of: settings)["yaml"]]
     return lists.flatMap { $0["overlays"].items.compactMap(\.text) }
   }
 

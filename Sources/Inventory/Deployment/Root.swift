@@ -41,43 +41,6 @@ extension Root {
   }
 }
 
-/// How near to production a folder is by its name.
-enum EnvironmentRank: Int, Comparable {
-  case production, unknown, staging, development
-
-  init(_ name: String) {
-    let words = name.lowercased().split { !$0.isLetter }
-    func holds(_ names: Set<Substring>) -> Bool { words.contains(where: names.contains) }
-    if holds(Self.ofProduction), !holds(Self.ofOthers) {
-      // `prod-to-stage` moves data between two.
-      let isBetween = words.count > 1 && !name.contains("/") && holds(Self.plain)
-      self = isBetween ? .unknown : .production
-    } else if holds(Self.ofStaging) {
-      self = .staging
-    } else if holds(Self.ofDevelopment) {
-      self = .development
-    } else {
-      self = .unknown
-    }
-  }
-
-  private static let ofProduction: Set<Substring> = ["prod", "production", "prd", "live"]
-  private static let ofOthers: Set<Substring> = ["non", "nonprod", "pre"]
-  private static let plain: Set<Substring> = ["staging", "stage", "stg", "dev", "development"]
-  private static let ofStaging: Set<Substring> = [
-    "staging", "stage", "stg", "preprod", "nonprod", "non", "pre", "uat", "qa", "acceptance",
-    "canary", "integration", "load", "performance",
-  ]
-  private static let ofDevelopment: Set<Substring> = [
-    "dev", "develop", "development", "test", "testing", "local", "kind", "minikube", "microshift",
-    "sandbox", "ci", "e2e", "demo", "example", "preview",
-  ]
-
-  static func < (one: EnvironmentRank, other: EnvironmentRank) -> Bool {
-    one.rawValue < other.rawValue
-  }
-}
-
 /// Sorts roots into clusters: those that bring the same objects are alternatives.
 struct Environments {
   /// The roots of each cluster, by its name; one without a name when there are no alternatives.
@@ -131,6 +94,10 @@ struct Environments {
       clusters = [(nil, shared)]
       return
     }
+    let labels = Set(environments.flatMap(\.keys))
+    // A folder that is not one of several belongs to its environment by its name.
+    let isNamed = shared.contains { $0.title.pieces("/").contains { labels.contains(String($0)) } }
+    if !areClusters, !isNamed { Self.joinSpellings(&environments) }
     var names = Set(environments.flatMap(\.keys)).sorted { order($0) < order($1) }
     // Beside environments, other labels are variants.
     if !areClusters, names.contains(where: { EnvironmentRank($0) != .unknown }) {
@@ -156,6 +123,20 @@ struct Environments {
         own += group[name] ?? other?.value ?? []
       }
       clusters.append((name, own))
+    }
+  }
+
+  /// `prod` of one application is the `production` of another, unless one has both.
+  private static func joinSpellings(_ groups: inout [[String: [Root]]]) {
+    let spellings = [
+      ("prod", "production"), ("dev", "development"), ("stage", "staging"), ("stg", "staging"),
+    ]
+    for (short, long) in spellings {
+      let with = groups.filter { $0[long] != nil }
+      if with.isEmpty || with.contains(where: { $0[short] != nil }) { continue }
+      for index in groups.indices {
+        if let roots = groups[index].removeValue(forKey: short) { groups[index][long] = roots }
+      }
     }
   }
 

@@ -19,6 +19,11 @@ struct InstallerRecogniser {
     for sign in draft.installerSigns { recogniser.add(sign) }
     // What something more particular has made is not made by hand.
     if recogniser.found.count > 1 { recogniser.found[.systemd] = nil }
+    // In the repository of a project, the configuration of kind is for its tests.
+    let notes = draft.inputs.deployment
+    if draft.hosts.isEmpty, !notes.builds.isEmpty || !notes.setAside.isEmpty {
+      recogniser.found[.kind] = nil
+    }
     return recogniser.found.values.sorted { $0.installer < $1.installer }
   }
 

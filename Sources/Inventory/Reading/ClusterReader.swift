@@ -54,20 +54,14 @@ public enum ClusterReader {
     // Sorted by path, so that the order of the arguments does not matter.
     readFiles(found.files.sorted { $0.path < $1.path }, found.memory, into: &draft)
     attachFiles(found, to: &draft)
+    draft.inputs.unusedCertificates = ForgottenCertificates.expired(in: draft, among: found.files)
     if !options.judgesAllFiles {
       leaveOutChartTests(&draft)
       draft.inputs.deployment.variants += BundledCopies.remove(from: &draft.objects)
       draft.inputs.templates += UnfinishedManifests.remove(from: &draft.objects)
       draft.inputs.deployment.variants += Alternatives.remove(from: &draft.objects)
     }
-    draft.releases = ChartRelease.find(in: draft.objects)
-    draft.inputs.deployment.missing += draft.releases.map { release in
-      .init(
-        kind: .chart, name: release.object.name, place: release.object.location,
-        rendering: release.rendering)
-    }
-    draft.inputs.deployment.missing += LocalCharts.missing(in: found.files)
-    draft.releases += ChartRelease.dependencies(in: found.files)
+    readCharts(found, into: &draft)
     for object in draft.objects where object.kind == "ConfigMap" {
       ConfigMapReader.read(object, into: &draft)
     }
@@ -88,6 +82,24 @@ public enum ClusterReader {
     draft.claimsToBeWhole =
       options.isWhole || isPlainlyWhole(draft) && !found.files.contains(where: SupportBundle.holds)
     return Cluster(draft)
+  }
+
+  private static func readCharts(_ found: FoundInputs, into draft: inout Draft) {
+    if !found.destinations.files.isEmpty {
+      var other = Draft(now: draft.now)
+      readFiles(found.destinations.files, found.memory, into: &other)
+      draft.objects += other.objects.filter(found.destinations.brings)
+    }
+    draft.releases =
+      ChartRelease.find(in: draft.objects).filter { !found.destinations.isForAnotherCluster($0) }
+      + ChartRelease.ofFleet(in: found.files)
+    draft.inputs.deployment.missing += draft.releases.map { release in
+      .init(
+        kind: .chart, name: release.object.name, place: release.object.location,
+        rendering: release.rendering)
+    }
+    draft.inputs.deployment.missing += LocalCharts.missing(in: found.files)
+    draft.releases += ChartRelease.dependencies(in: found.files)
   }
 
   /// Leaves out what runs only when someone calls `helm test`.

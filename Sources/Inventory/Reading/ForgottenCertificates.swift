@@ -1,10 +1,13 @@
+import Certificates
+import Kubernetes
 import Text
+import YAML
 
-/// Damaged certificates in files of a repository that no other file names: no program reads them.
+/// Certificates in files of a repository that no other file names: no program reads them.
 enum ForgottenCertificates {
   private static let endings: [StaticString] = [".crt", ".cer", ".der", ".pem"]
 
-  /// Counts them as files that kready does not recognise, instead of as mistakes.
+  /// Counts damaged ones as files that kready does not recognise, instead of as mistakes.
   static func leaveOut(of inputs: inout Inputs, among files: [SourceFile]) {
     guard inputs.unreadable.contains(where: { isInRepository($0.location.path) }) else { return }
     let names = names(in: files)
@@ -18,6 +21,28 @@ enum ForgottenCertificates {
     inputs.unrecognised += paths.sorted().map {
       .init(path: $0, reason: "a damaged certificate that no other file names")
     }
+  }
+
+  /// The places of those that expired more than a year ago, in files and in manifests of Secrets.
+  static func expired(in draft: Draft, among files: [SourceFile]) -> Set<Location> {
+    let old = draft.certificates.filter {
+      $0.host == nil && draft.now.days(since: $0.certificate.notAfter) > 365
+    }
+    guard !old.isEmpty, files.contains(where: { $0.path.hasSuffix("README.md") }) else { return [] }
+    let names = names(in: files)
+    let inFiles = old.filter {
+      $0.source == .file && isInRepository($0.location.path) && !names.contains($0.fileName)
+    }
+    // Each of these takes a search of all files.
+    let inSecrets = old.filter { $0.source == .secret }.prefix(20).filter { use in
+      let own = draft.objects.filter { $0.file === use.location.file }
+      guard own.count == 1, let secret = own.first, secret.file.origins == nil,
+        secret.metadata["uid"] == nil, !draft.inputs.deployment.isGitOps
+      else { return false }
+      let name = Array(secret.name.utf8)
+      return !files.contains { $0.path != secret.file.path && $0.bytes.firstRange(of: name) != nil }
+    }
+    return Set((inFiles + inSecrets).map(\.location))
   }
 
   /// Whether it is a certificate, and not one from the folders of a host.

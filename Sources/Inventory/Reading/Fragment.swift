@@ -47,20 +47,10 @@ struct KustomizedFiles {
 
 /// Distinguishes patches, which are parts of objects, from whole objects.
 enum Fragment {
-  /// Whether a file is called a patch, as in `patches/` or `add-probe-patch.yaml`, and its object
-  /// lacks what its kind requires.
+  /// Whether an object is marked as a patch, and lacks what its kind requires.
   static func isOne(_ object: Object, of file: SourceFile) -> Bool {
     if isOne(object) { return true }
-    let path = file.path.lowercased()
-    guard path.holds("patch") else { return false }
-    let parts = path.pieces("/")
-    let words = parts.last?.split { !$0.isLetter } ?? []
-    guard
-      words.contains("patch") || words.contains("patches")
-        || parts.dropLast().contains(where: { $0 == "patches" || $0.hasSuffix("-patches") })
-    else {
-      return false
-    }
+    guard isCalledPatch(file.path) || isAppliedInPart(object) else { return false }
     let containers = object.template?.spec["containers"].items ?? []
     if containers.contains(where: { $0["image"] == nil }) { return true }
     if let template = object.template, object.kind != "Pod",
@@ -70,6 +60,26 @@ enum Fragment {
       return true
     }
     return FieldWalk.problems(in: object, minor: nil)?.contains { $0.kind == .missing } ?? false
+  }
+
+  /// `patches/probe.yaml`, `add-probe-patch.yaml`
+  private static func isCalledPatch(_ path: String) -> Bool {
+    let path = path.lowercased()
+    guard path.holds("patch") else { return false }
+    let parts = path.pieces("/")
+    let words = parts.last?.split { !$0.isLetter } ?? []
+    return words.contains("patch") || words.contains("patches")
+      || parts.dropLast().contains { $0 == "patches" || $0.hasSuffix("-patches") }
+  }
+
+  /// Whether Flux merges it into an object of the cluster, or does not apply it (fluxcd.io/flux/faq, "How
+  /// to patch CoreDNS and other pre-installed addons").
+  private static func isAppliedInPart(_ object: Object) -> Bool {
+    [object.annotations, object.labels].contains { marks in
+      let mark =
+        marks["kustomize.toolkit.fluxcd.io/ssa"] ?? marks["kustomize.toolkit.fluxcd.io/reconcile"]
+      return mark.map { ["merge", "ignore", "disabled"].contains($0.lowercased()) } ?? false
+    }
   }
 
   /// Whether the object says by a directive that it is a patch, or defines no kind, as the patches that

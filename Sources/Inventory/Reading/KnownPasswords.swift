@@ -2,6 +2,33 @@ import Text
 public import YAML
 
 extension LiteralCredential {
+  /// What stands for each byte of such a password in a Secret, whose values are never kept.
+  static let knownFiller = UInt8(ascii: "w")
+
+  /// Whether the value of a Secret was a password that everybody knows, which the reader took out.
+  public static func wasKnownDefault(_ value: String) -> Bool {
+    !value.isEmpty && value.utf8.allSatisfy { $0 == knownFiller }
+  }
+
+  /// Whether the untouched password is one that programs and examples come with. Nobody can leak it,
+  /// because everybody knows it.
+  static func isKnownDefault(name: String, value: String) -> Bool {
+    let words = words(of: name)
+    guard kind(of: words) == .password else { return false }
+    let plain = value.lowercased().filter { $0 != "-" && $0 != "_" }
+    // `Ple4seCh4ngeMe!`
+    let read = plain.map { ["4": "a", "3": "e", "0": "o", "1": "i"][$0] ?? $0 }
+    let phrases: Set<String> = [
+      "changeme", "changeit", "changethis", "pleasechangeme", "pleasechangethis",
+    ]
+    if [String(plain.filter(\.isLetter)), String(read.filter(\.isLetter))].contains(
+      where: phrases.contains)
+    {
+      return true
+    }
+    return ["default", "admin", "postgres", "root", "guest"].contains(plain) || plain == words.last
+  }
+
   /// The places where the value under a name is a password that everybody knows, such as `changeme`, or
   /// where a line of it sets one.
   public static func knownPasswords(in value: Node, named name: String) -> [TakenCredential] {

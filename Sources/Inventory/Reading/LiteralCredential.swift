@@ -95,26 +95,7 @@ public enum LiteralCredential {
     }
   }
 
-  /// Whether the untouched password is one that programs and examples come with. Nobody can leak it,
-  /// because everybody knows it.
-  static func isKnownDefault(name: String, value: String) -> Bool {
-    let words = words(of: name)
-    guard kind(of: words) == .password else { return false }
-    let plain = value.lowercased().filter { $0 != "-" && $0 != "_" }
-    // `Ple4seCh4ngeMe!`
-    let read = plain.map { ["4": "a", "3": "e", "0": "o", "1": "i"][$0] ?? $0 }
-    let phrases: Set<String> = [
-      "changeme", "changeit", "changethis", "pleasechangeme", "pleasechangethis",
-    ]
-    if [String(plain.filter(\.isLetter)), String(read.filter(\.isLetter))].contains(
-      where: phrases.contains)
-    {
-      return true
-    }
-    return ["default", "admin", "postgres", "root", "guest"].contains(plain) || plain == words.last
-  }
-
-  private enum Kind { case password, key }
+  enum Kind { case password, key }
 
   /// `requirepass` and `masterauth` are those of Redis.
   private static let passwords: Set<String> = [
@@ -122,7 +103,7 @@ public enum LiteralCredential {
   ]
 
   /// What the last words of the name say; `PASSWORD_FILE` and `TOKEN_TTL` say something else.
-  private static func kind(of words: [String]) -> Kind? {
+  static func kind(of words: [String]) -> Kind? {
     // `existingSecretAdminPassword` names a Secret.
     guard let last = words.last, words.first != "existing" else { return nil }
     // A truststore has only public certificates.
@@ -152,7 +133,7 @@ public enum LiteralCredential {
   }
 
   /// `dbPassword` and `DB_PASSWORD` are both `db`, `password`.
-  private static func words(of name: String) -> [String] {
+  static func words(of name: String) -> [String] {
     var words: [String] = []
     var word: [UInt8] = []
     var previousIsLower = false
@@ -176,7 +157,7 @@ public enum LiteralCredential {
     let switches = [
       "", "true", "false", "yes", "no", "on", "off", "none", "null", "nil", "0", "1", "enabled",
       "disabled", "foo", "bar", "foobar", "barfoo", "redacted", "[redacted]", "optional",
-      "required", "todo", "fixme",
+      "required", "todo", "fixme", "unused", "not-used", "not_used", "notused", "ignored", "n/a",
       // The example of snmp_exporter's generator, which its output keeps where nothing uses it.
       "otherpass",
     ]
@@ -187,7 +168,8 @@ public enum LiteralCredential {
     {
       return true
     }
-    for mark in ["$(", "${", "$__", "{env:", "{file:", "{{", "<", "%("] where value.contains(mark) {
+    for mark in ["$(", "${", "$__", "{env:", "{file:", "{{", "<", "%(", "%env("]
+    where value.contains(mark) {
       return true
     }
     // Hashes of bcrypt, Argon2, crypt(3) and LDAP are no plain text.
@@ -285,7 +267,7 @@ public enum LiteralCredential {
     if bytes.count < 16, !value.hasPrefix("0x"), Double(value) != nil { return true }
     // `CRITICAL` is a word to look for in logs.
     if bytes.count < 16, bytes.allSatisfy({ $0 >= 65 && $0 <= 90 }) { return true }
-    if bytes.count == 36, bytes.filter({ $0 == 45 }).count == 4 { return false }
+    if value.pieces("-").map(\.utf8.count) == [8, 4, 4, 4, 12] { return false }
     let isLabel = bytes.allSatisfy {
       ($0 >= 97 && $0 <= 122) || ($0 >= 48 && $0 <= 57) || $0 == 45 || $0 == 46 || $0 == 95
     }

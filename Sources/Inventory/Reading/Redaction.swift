@@ -31,6 +31,7 @@ enum Redaction {
       [
         (harmless, LiteralCredential.harmlessFiller),
         (ranges, LiteralCredential.filler),
+        (defaultsInSecrets(objects), LiteralCredential.knownFiller),
         // A number stays one, since a Secret that holds one is refused.
         (numbersOfSecrets(objects), UInt8(ascii: "1")),
         // The same goes for what is no base 64.

@@ -31,6 +31,22 @@ extension Redaction {
     }
   }
 
+  /// The passwords that everybody knows. In a Secret, `changeme` and `PASSWORD` are gaps to fill.
+  static func defaultsInSecrets(_ objects: [ListedObject]) -> [Range<Int>] {
+    objects.filter { $0.kind == "Secret" }.flatMap { object in
+      ["data", "stringData"].flatMap { field in
+        object.node[field].entries.filter { entry in
+          guard let text = entry.value.string, text.utf8.count <= 12,
+            let bytes = field == "data" ? Base64.decode(text.utf8) : Array(text.utf8)
+          else { return false }
+          let value = String(decoding: bytes, as: UTF8.self)
+          return !value.hasPrefix("ch") && value == value.lowercased() && !value.holds("_")
+            && LiteralCredential.isKnownDefault(name: entry.key, value: value)
+        }.map { content(of: $0.value.location) }
+      }
+    }
+  }
+
   /// The values under `data` of Secrets that are not encoded.
   static func plainTextsInData(_ objects: [ListedObject]) -> [Range<Int>] {
     objects.filter { $0.kind == "Secret" }.flatMap { object in

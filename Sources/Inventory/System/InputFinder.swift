@@ -21,6 +21,7 @@ public struct FoundInputs: Sendable {
   let memory = ReadMemory()
   /// What was found out about what runs.
   public var deployment = DeploymentNotes()
+  var destinations = ChartDestinations()
   /// How many files `.kreadyignore` and `--exclude-path` left out.
   public var excluded = 0
   /// The paths of these files: kustomizations may list them all the same.

@@ -74,7 +74,8 @@ extension TrafficFacts {
       isForPrometheus($0, of: service) || Self.isAnnotated($0, of: workload)
     }
     // An application may have its metrics on the port for its users, a controller has no users.
-    guard scraped.contains(true), cluster.isController(workload) else { return ports }
+    let isAgent = workload.isDaemon && service.type == "ClusterIP" && ports.count == 1
+    guard scraped.contains(true), isAgent || cluster.isController(workload) else { return ports }
     return zip(ports, scraped).filter { !$0.1 }.map(\.0)
   }
 

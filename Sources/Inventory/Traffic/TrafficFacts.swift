@@ -32,18 +32,43 @@ extension TrafficFacts {
 
   /// A webhook that the workload serves, and without which the API server rejects requests.
   public func requiredWebhook(of workload: Workload) -> AdmissionWebhook? {
-    let webhooks = cluster.resolvedWebhooks.value {
-      Dictionary(grouping: admissionWebhooks.filter(\.refusesWhenDown)) {
-        $0.node["clientConfig"]["service"]["name"]?.text ?? ""
-      }
-    }
+    let webhooks = webhooksByService
     if webhooks.isEmpty { return nil }
     for own in cluster.services(of: workload)
     where cluster.isAppliedTogether(own.object, workload.object) {
-      let found = webhooks[own.name]?.first { service(of: $0)?.object === own.object }
+      let found = webhooks[own.name]?.first {
+        $0.refusesWhenDown && service(of: $0)?.object === own.object
+      }
       if let found { return found }
     }
     return nil
+  }
+
+  /// Whether all its requests are for webhooks that the API server skips while they are down.
+  public func servesOnlyOptionalWebhooks(_ workload: Workload) -> Bool {
+    let webhooks = webhooksByService
+    if webhooks.isEmpty { return false }
+    let used = cluster.services(of: workload).filter { !requestPorts(of: $0, to: workload).isEmpty }
+    return !used.isEmpty
+      && used.allSatisfy { own in
+        let served = webhooks[own.name, default: []].filter {
+          service(of: $0)?.object === own.object
+        }
+        // A pod that misses its sidecar or its credentials stays broken.
+        return !served.isEmpty && !served.contains { $0.refusesWhenDown || $0.seesPods }
+          && !isRouted(own) && requestPorts(of: own, to: workload).count == 1
+          && !cluster.objects("CustomResourceDefinition", group: "apiextensions.k8s.io").contains {
+            $0.spec["conversion"]["webhook"]["clientConfig"]["service"]["name"]?.text == own.name
+          }
+      }
+  }
+
+  private var webhooksByService: [String: [AdmissionWebhook]] {
+    cluster.resolvedWebhooks.value {
+      Dictionary(grouping: admissionWebhooks) {
+        $0.node["clientConfig"]["service"]["name"]?.text ?? ""
+      }
+    }
   }
 
   /// The Service that the webhook names.

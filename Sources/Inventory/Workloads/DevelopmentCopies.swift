@@ -15,7 +15,7 @@ struct DevelopmentCopies: Sendable {
   ]
   /// `link-preview` and `speed-test` are applications, unless `link` and `speed` are there too.
   private static let possible: Set<Substring> = [
-    "test", "testing", "preview", "demo", "sandbox", "stage", "qa", "debug",
+    "test", "testing", "preview", "demo", "sandbox", "stage", "qa", "debug", "acceptance",
   ]
 
   init(_ objects: [Object]) {
@@ -70,6 +70,7 @@ extension Cluster {
   /// Whether the name, namespace or folder of an object says that only developers miss it when it is
   /// down, while other workloads of the input are for production. It says nothing about security.
   public func isForDevelopment(_ object: Object) -> Bool {
-    resolvedDevelopment.value { DevelopmentCopies(workloads.map(\.object)) }.contains(object)
+    inputs.deployment.isForDevelopment
+      || resolvedDevelopment.value { DevelopmentCopies(workloads.map(\.object)) }.contains(object)
   }
 }

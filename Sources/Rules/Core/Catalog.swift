@@ -18,6 +18,8 @@ public enum Catalog {
   public static func rules(named id: String) -> [Rule] {
     if let rule = rules.first(where: { $0.id == id.lowercased() }) { return [rule] }
     let wanted = PeerID(id)
-    return rules.filter { rule in rule.aliases.contains { wanted.isIn($0) } }
+    return zip(rules, aliases).filter { $1.contains { wanted.isIn($0) } }.map(\.0)
   }
+
+  private static let aliases = rules.map { $0.aliases.map(PeerID.init) }
 }

@@ -134,6 +134,9 @@ extension Disruption {
     return .fails(
       "cannot be drained\(drain.isStuck ? "" : " without an outage"): \(first.message)"
         + (more > 0 ? ", and \(more) more" : ""),
-      related: drain.obstacles.prefix(5).map { Related($0.message, at: $0.location) })
+      related: drain.obstacles.prefix(5).map { Related($0.message, at: $0.location) },
+      fix: drain.isStuck
+        ? nil
+        : "Add a node with the same labels, taints and size, or let the pods run on other nodes.")
   }
 }

@@ -49,7 +49,9 @@ extension HA {
       return .notApplicable
     }
     if replicas > 1 { return .passes }
-    if workload.isMeantToBeAlone { return .notApplicable }
+    if workload.isMeantToBeAlone || cluster.isForDevelopment(workload.object) {
+      return .notApplicable
+    }
     // A second replica would stay pending: the control plane needs more hosts first.
     if cluster.controlPlaneHosts.count == 1, workload.asksForControlPlane {
       return .notApplicable

@@ -50,6 +50,10 @@ extension Network {
       # not applicable
       -- Service db --
       spec.ports: [{port: 5432}]
+      # fails: MetalLB gives it a public address
+      -- Service --
+      metadata.annotations: {metallb.io/loadBalancerIPs: 203.0.113.7}
+      spec: {type: LoadBalancer, ports: [{port: ↓5432}]}
       """,
     judging: \.services
   ) { service, _ in
@@ -101,19 +105,21 @@ extension Network {
   private static func isInternal(_ service: Service) -> Bool {
     let kind = service.object.spec["loadBalancerClass"]?.text ?? ""
     if kind == "tailscale" { return true }
-    if let address = service.object.spec["loadBalancerIP"]?.text.flatMap({ IPAddress($0) }),
-      privateNetworks.contains(where: { $0.contains(address) })
-    {
-      return true
+    let annotated = service.object.annotations.pairs.filter { $0.key.hasSuffix("/loadBalancerIPs") }
+    let addresses = ([service.object.spec["loadBalancerIP"]?.text ?? ""] + annotated.map(\.value))
+      .flatMap { $0.pieces(atAnyOf: ", ") }.compactMap { IPAddress(String($0)) }
+    let isPublic = addresses.contains { address in
+      !privateNetworks.contains { $0.contains(address) }
     }
+    if !addresses.isEmpty, !isPublic { return true }
+    let onPremises = ["metallb.", "lbipam.cilium.io/", "io.cilium/", "kube-vip.io/"]
     return service.object.annotations.pairs.contains { key, value in
       let value = value.lowercased()
       return key.hasSuffix("load-balancer-internal") && value != "false"
         || key.hasSuffix("load-balancer-type") && value == "internal"
         || key.hasSuffix("load-balancer-scheme") && value == "internal"
         || key.hasSuffix("load-balancer-source-ranges") && !value.contains("/0")
-        || key.hasPrefix("metallb.") || key.hasPrefix("lbipam.cilium.io/")
-        || key.hasPrefix("io.cilium/") || key.hasPrefix("kube-vip.io/")
+        || !isPublic && onPremises.contains(where: key.hasPrefix)
         || key.contains("private") && value == "true"
         || key.hasSuffix("internal-load-balancer") && value == "true"
     }

@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 extension Network {
@@ -76,10 +77,22 @@ extension Network {
     where entry.key.hasPrefix(prefix) && entry.key.hasSuffix("-snippet") && entry.key != firewall {
       return .fails(
         "changes the NGINX configuration with \(entry.key.dropFirst(prefix.count))",
-        at: entry.value.location, whateverValue: true)
+        at: entry.value.location, fix: limitsAccess(entry.value) ? fixForLimits : nil,
+        whateverValue: true)
     }
     return object.annotations[firewall] == nil ? .passes : .notApplicable
   }
+
+  private static func limitsAccess(_ snippet: Node) -> Bool {
+    ["deny ", "return 40", "return 444", "internal;", "auth_"].contains(
+      where: (snippet.text ?? "").holds)
+  }
+
+  private static let fixForLimits: Fix = """
+    This snippet blocks requests, so replace it before you remove it: for example, move the blocked \
+    paths to a second Ingress with whitelist-source-range. When no Ingress of the controller has a \
+    snippet left, set allow-snippet-annotations: "false" in the controller's ConfigMap.
+    """
 
   private static func subjects(_ cluster: Cluster) -> [Object] {
     cluster.traffic.ingresses + cluster.objects("ConfigMap", group: "").filter(allowsSnippets)

@@ -83,7 +83,9 @@ extension RBAC {
       !isOfKubernetes($0) && !($0.isServiceAccount && isDeployer($0.name))
         && !($0.group != nil && $0.group == grant.administrators)
     }
-    guard let subject = subjects.first else { return .passes }
+    guard let subject = subjects.first(where: \.isServiceAccount) ?? subjects.first else {
+      return .passes
+    }
     let others = subjects.count - 1
     let rest = others > 0 ? " and \(counted(others, "other"))" : ""
     return .fails(
@@ -92,8 +94,10 @@ extension RBAC {
 
   /// Groups that Kubernetes and kubeadm define; other rules report those that have too many members.
   fileprivate static func isOfKubernetes(_ subject: Binding.Subject) -> Bool {
-    // OpenShift's first user has these permissions in any case.
-    if subject.kind == "User", subject.name == "kube:admin" { return true }
+    // OpenShift's first users have these permissions in any case.
+    if subject.kind == "User", ["kube:admin", "system:admin"].contains(subject.name) {
+      return true
+    }
     guard let group = subject.group else { return false }
     return group.hasPrefix("system:") || group == "kubeadm:cluster-admins"
   }

@@ -13,8 +13,10 @@ extension RBAC {
       webhook can turn off its checks.
       """,
     fix: """
-      Move update, patch and delete to a separate rule with the resourceNames of the configurations \
-      that the program manages. Create these configurations when you install it.
+      Move update, patch and delete to a separate rule with the resourceNames of the \
+      configurations that the program manages. If it creates them itself, as Kyverno does, it \
+      needs the permission: waive the finding (kready explain rbac/no-webhook-writes shows how). \
+      Otherwise, create them when you install it.
       """,
     aliases: [
       "CIS 5.1.12", "C-0281", "KSV-0114", "CKV_K8S_155", "control_webhooks",

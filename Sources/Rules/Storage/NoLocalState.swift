@@ -87,6 +87,9 @@ extension Storage {
     judging: \.longRunningReplicated
   ) { workload, cluster in
     if workload.hasPersistentVolumes { return .passes }
+    if cluster.isForDevelopment(workload.object) { return .notApplicable }
+    // StackRox loads this database from its image at each start.
+    if workload.name == "scanner-db" { return .notApplicable }
     // A replica gets its data from the primary again.
     if ["replica", "replicas", "secondary", "slave"].contains(where: workload.name.hasSuffix) {
       return .notApplicable
@@ -100,6 +103,7 @@ extension Storage {
     if let image = running.compactMap(\.image).first(where: \.isDatabase) {
       return .fails(
         "runs \(image.baseName) \(storage)", at: placeOfData(workload),
+        fix: image.baseName == "postgres" ? fixForPostgres : nil,
         leading: second)
     }
     if let container = running.first(where: \.servesDatabase) {
@@ -116,6 +120,14 @@ extension Storage {
     return .fails(
       "uses an emptyDir for its volume \(name)", at: volume.location, leading: second)
   }
+
+  /// docker-library/postgres, `Dockerfile-debian.template`
+  private static let fixForPostgres: Fix = """
+    Back up the data, run the database as a StatefulSet with volumeClaimTemplates, and restore the data. \
+    A StatefulSet that exists has to be deleted and created again for it. Mount the volume at \
+    /var/lib/postgresql from PostgreSQL 18 on. Before 18, mount it at /var/lib/postgresql/data and set \
+    PGDATA to a folder in it.
+    """
 
   /// The volume with the data, if a name tells which one this is.
   private static func placeOfData(_ workload: Workload) -> Location? {

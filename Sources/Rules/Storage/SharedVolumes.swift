@@ -75,6 +75,12 @@ extension Storage {
         volumes: [{name: data, persistentVolumeClaim: {claimName: ↓data}}]
       -- PersistentVolumeClaim data --
       spec: {accessModes: [ReadWriteOnce], storageClassName: local-path}
+      # fails: no access mode lets two database servers share their files
+      -- Deployment --
+      spec.replicas: 1
+      spec.template.spec.containers:
+      - {name: db, image: "postgres:17", volumeMounts: [{name: db, mountPath: /var/lib/postgresql/data}]}
+      spec.template.spec.volumes: [{name: db, persistentVolumeClaim: {claimName: ↓elsewhere}}]
       """,
     judging: \.claimingDeployments
   ) { workload, cluster in
@@ -86,16 +92,14 @@ extension Storage {
       guard let reference = volume["persistentVolumeClaim"]["claimName"],
         let name = reference.text
       else { continue }
-      guard let claim = cluster.referenced("PersistentVolumeClaim", name, from: workload.object)
-      else {
-        unknown = true
-        continue
-      }
-      let modes = claim.spec["accessModes"].items.compactMap(\.text)
+      let claim = cluster.referenced("PersistentVolumeClaim", name, from: workload.object)
+      let modes = claim?.spec["accessModes"].items.compactMap(\.text) ?? []
       let isShared = modes.isEmpty || modes.contains { $0.hasSuffix("Many") }
-      if isShared { continue }
-      if isPinned || cluster.isNodeLocal(claim) {
-        guard overlapsOnData(workload) else { continue }
+      guard let claim, !isShared, !isPinned, !cluster.isNodeLocal(claim) else {
+        unknown = unknown || claim == nil
+        guard overlapsOnData(workload), !isShared || isOfDatabase(volume, in: workload) else {
+          continue
+        }
         return .fails(
           "starts a second database server on claim \(name) in each rolling update, which can hang or damage the data",
           at: reference.location, fix: fixOfStrategy(workload, cluster))
@@ -121,6 +125,16 @@ extension Storage {
   private static func overlapsOnData(_ workload: Workload) -> Bool {
     workload.declaredReplicas == 1 && !workload.stopsFirst
       && workload.template.running.contains { $0.image?.isDatabase == true && !$0.rests }
+  }
+
+  /// Whether the database has its files there, and not only its dumps or scripts.
+  private static func isOfDatabase(_ volume: Node, in workload: Workload) -> Bool {
+    workload.template.running.filter { $0.image?.isDatabase == true }.flatMap(\.volumeMounts)
+      .contains {
+        $0["name"]?.text == volume["name"]?.text
+          && ["/var/lib/", "/data", "/bitnami"].contains(
+            where: ($0["mountPath"]?.text ?? "").hasPrefix)
+      }
   }
 
   /// Flux applies on the server, where a null removes nothing, and the API server refuses Recreate beside
@@ -155,6 +169,9 @@ extension Cluster {
     if !classes.isEmpty, isLocal { return true }
     let volumes = objects("PersistentVolume", group: "").filter { volume in
       if let bound = claim.spec["volumeName"]?.text { return volume.name == bound }
+      if let selector = LabelSelector(claim.spec["selector"]), !selector.isEmpty {
+        return selector.matches(volume.labels)
+      }
       return !name.isEmpty && volume.spec["storageClassName"]?.text == name
     }
     return !volumes.isEmpty && volumes.allSatisfy(Self.isOnOneNode)
@@ -172,6 +189,7 @@ extension Cluster {
     workloads.filter {
       $0.kind == "Deployment" && $0.declaredReplicas != 0
         && $0.template.volumes.contains { $0["persistentVolumeClaim"] != nil }
+        && !isForDevelopment($0.object)
     }
   }
 }

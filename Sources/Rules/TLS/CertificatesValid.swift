@@ -32,7 +32,8 @@ extension TLS {
       <server.crt>
       <expired.crt>
       """,
-    judging: \.distinctCertificates, where: { subject, _ in !subject.isInBundle }, currentlyValid)
+    judging: \.distinctCertificates, where: { !$0.isInBundle && !$0.isUnused(in: $1) },
+    currentlyValid)
 
   /// Fails a certificate that is expired or not yet valid.
   @Sendable

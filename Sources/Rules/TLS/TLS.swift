@@ -5,7 +5,7 @@ enum TLS: Area {
   static let rules: [Rule] = [
     etcdConnection, clientCA, servingCertificate, kubeletClientCertificate, verifiedKubelets,
     minimumVersion, strongCiphers, separateFrontProxyCA, separateEtcdCA, certificatesValid,
-    currentBundles,
+    currentBundles, noUnusedCertificates,
     certificatesRenewed, certificatesExpiring, authoritiesValid, endpointInCertificate,
     etcdNames, certificateUsage, signedByItsCA, authoritiesMaySign, authoritiesNotShown,
     kubeconfigAuthority, tokenKeysMatch, matchingKeys, noAuthorityKeys, versionThree, strongKeys,

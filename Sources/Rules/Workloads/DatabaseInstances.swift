@@ -65,7 +65,7 @@ extension Workloads {
 }
 
 extension Cluster {
-  fileprivate var postgresClusters: [Object] {
+  var postgresClusters: [Object] {
     objects("Cluster", group: "postgresql.cnpg.io") + objects("postgresql", group: "acid.zalan.do")
   }
 }

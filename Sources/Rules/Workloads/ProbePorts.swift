@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 extension Workloads {
@@ -46,7 +47,11 @@ extension Workloads {
     for probe in subject.container.probes {
       guard let port = probe.port, let name = port.string, Int(name) == nil else { continue }
       if !subject.container.ports.contains(where: { $0["name"]?.text == name }) {
-        return .fails("has a probe on port \(name), which it does not declare", at: port.location)
+        // kubernetes `pkg/kubelet/prober/worker.go` discards the result of such a probe.
+        let isOfLiveness =
+          subject.container.livenessProbe.map(Probe.init)?.port?.location == port.location
+        let effect = isOfLiveness ? "its livenessProbe does nothing" : "it never becomes ready"
+        return .fails("declares no port named \(name), so \(effect)", at: port.location)
       }
     }
     return .passes
@@ -59,6 +64,6 @@ extension Workloads {
 
 extension Container {
   fileprivate var probes: [Probe] {
-    [readinessProbe, livenessProbe, startupProbe].compactMap { $0.map(Probe.init) }
+    [readinessProbe, startupProbe, livenessProbe].compactMap { $0.map(Probe.init) }
   }
 }

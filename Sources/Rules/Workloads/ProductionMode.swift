@@ -14,8 +14,9 @@ extension Workloads {
       Keycloak accepts any host name and does not share sessions between its pods.
       """,
     fix: """
-      Export the data first, because the restart deletes it. Then configure persistent storage, remove \
-      -dev, and import the data. Vault also has to be initialized and unsealed.
+      Copy the data out first, because the restart deletes it. Then replace -dev with a configuration \
+      that has persistent storage. Consul also needs -server and -bootstrap-expect; Vault needs a \
+      listener, and has to be initialized and unsealed. Then write the data back.
       """,
     needs: [.manifests],
     examples: """
@@ -37,6 +38,9 @@ extension Workloads {
       - {name: a, image: "registry.example/vault:1.20.4"}
       # not applicable
       -- Deployment --
+      # fails: the official image starts in development mode
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: ↓"hashicorp/vault:1.20.4"}]
       """,
     judging: \.runningContainers
   ) { subject, cluster in
@@ -44,7 +48,16 @@ extension Workloads {
       !cluster.isForDevelopment(subject.workload.object)
     else { return .notApplicable }
     let arguments = subject.container.arguments
-    if arguments.isEmpty { return .notAssessed(missing: .other("the command of the image")) }
+    if arguments.isEmpty {
+      // The CMD of both Dockerfiles.
+      guard ["hashicorp/vault", "hashicorp/consul"].contains(subject.container.image?.upstream)
+      else {
+        return .notAssessed(missing: .other("the command of the image"))
+      }
+      return .fails(
+        "has no args, so its image starts with -dev", at: subject.container.imageLocation,
+        leading: ["workloads/replicas", "workloads/standby-replicas"])
+    }
     guard
       let argument = arguments.first(where: {
         $0.text?.pieces(atAnyOf: " \n").contains(where: [word, "-dev-tls"].contains) == true
@@ -52,7 +65,7 @@ extension Workloads {
     else { return .passes }
     // Two such pods would have different data.
     return .fails(
-      "runs \(program) in development mode (\(word))", at: argument.location,
+      "runs in development mode (\(word))", at: argument.location,
       fix: program == "keycloak" ? fixForKeycloak : nil,
       leading: ["workloads/replicas", "workloads/standby-replicas"])
   }
@@ -63,9 +76,9 @@ extension Workloads {
   ]
 
   private static let fixForKeycloak: Fix = """
-    If KC_DB is not set, a restart deletes the data: copy an export out of the pod first, and \
-    load it into a database. Set KC_HOSTNAME, and either a certificate or, behind a proxy, \
-    KC_HTTP_ENABLED and KC_PROXY_HEADERS (KC_PROXY=edge in older releases). Then replace \
+    If Keycloak has no external database, copy /opt/keycloak/data/h2 out of the pod before any restart, \
+    run kc.sh export on the copy, and import the result into one. Set KC_HOSTNAME, and either a \
+    certificate or, behind a proxy, KC_HTTP_ENABLED=true and KC_PROXY_HEADERS=xforwarded. Then replace \
     start-dev with start.
     """
 }

@@ -5,7 +5,7 @@ extension Workloads {
   static let readinessAfterStart = Rule(
     "workloads/readiness-after-start",
     title: "Readiness is also checked after the start of a container",
-    problem: "Readiness is not checked while the container runs",
+    problem: "No readiness probe after the start",
     severity: .medium,
     why: """
       A container that stops answering stays in its Service, so clients wait for their timeouts. A \

@@ -246,6 +246,14 @@ extension Workloads {
       -- Deployment member-3 --
       spec.template.spec.containers: [{name: a, image: "registry.example/member:1.0"}]
       spec.replicas: 1
+      # not applicable: the API server skips its only webhook while it is down
+      -- Deployment --
+      spec.replicas: 1
+      -- ValidatingWebhookConfiguration guard --
+      webhooks:
+      - name: guard.example.com
+        failurePolicy: Ignore
+        clientConfig: {service: {name: web, namespace: shop}}
       """,
     judging: \.workloads,
     where: { workload, cluster in
@@ -253,8 +261,7 @@ extension Workloads {
       // observability/replicated-monitoring Prometheus and Alertmanager.
       workload.isReplicated && !workload.servesClusterDNS && !workload.isMonitor
         && workload.criticalAddOn == nil && workload.metricsAPI == nil && !workload.runsOnce
-        && !workload.isConsole && !workload.isCache && cluster.traffic.isServed(workload)
-        && !cluster.isForDevelopment(workload.object) && !cluster.isNumberedMember(workload)
+        && !workload.isCache && cluster.isMissedAtOnce(workload)
         && (!workload.neverOverlaps || workload.keepsData)
         && !cluster.worksAgainstItself(workload) && cluster.hasDataOfOnePod(workload) == false
     },

@@ -48,16 +48,30 @@ extension Workloads {
   /// What to do if a second pod would have other data than the first; nil if it would not.
   private static func fixForData(of workload: Workload) -> Fix? {
     let isBound = workload.template.volumes.contains { volume in
-      isDisk(volume) || volume["hostPath"] != nil && holdsData(volume)
+      isDisk(volume)
+        || volume["hostPath"] != nil && holdsData(volume) && !isScratch(volume, of: workload)
     }
     let hasOwn = !workload.spec["volumeClaimTemplates"].items.isEmpty
-    if !workload.keepsData, !hasOwn, !isBound { return nil }
+    if workload.keepsData { return fixForDatabases }
+    if !hasOwn, !isBound { return nil }
     return """
       Each pod would have its own data, so set replicas: 2 only if that is a cache or read-only. \
       Otherwise, use the replication of the application, with its operator if it has one. \
       If the application has no replication, keep one replica, and waive the finding: kready explain \
       workloads/replicas shows how.
       """
+  }
+
+  private static let fixForDatabases: Fix = """
+    Do not just raise replicas: each pod would have its own data. Set up the replication of the program, \
+    with its operator if it has one. If the downtime is acceptable, waive the finding: kready explain \
+    workloads/replicas shows how.
+    """
+
+  private static func isScratch(_ volume: Node, of workload: Workload) -> Bool {
+    workload.template.containers.flatMap(\.volumeMounts).contains {
+      $0["name"]?.text == volume["name"]?.text && $0["mountPath"]?.text == "/tmp"
+    }
   }
 
   /// Whether the volume is a disk that one node can write to at a time, named in the pod itself.
@@ -122,6 +136,12 @@ extension Workloads {
 }
 
 extension Cluster {
+  /// Whether requests in production fail as soon as the workload is down.
+  func isMissedAtOnce(_ workload: Workload) -> Bool {
+    !workload.isConsole && traffic.isServed(workload) && !isForDevelopment(workload.object)
+      && !isNumberedMember(workload) && !traffic.servesOnlyOptionalWebhooks(workload)
+  }
+
   /// Whether a workload has one pod, and a second one could not use its data or would damage it; nil
   /// if this depends on claims that are not in the input.
   ///

@@ -56,9 +56,7 @@ extension Workloads {
       workload.isReplicated && workload.criticalAddOn == nil && workload.metricsAPI == nil
         && !workload.runsOnce && !workload.servesClusterDNS && !workload.isMonitor
         && !workload.isCache && !workload.neverOverlaps
-        && (workload.isConsole || cluster.isNumberedMember(workload)
-          || cluster.isForDevelopment(workload.object)
-          || !cluster.traffic.isServed(workload))
+        && !cluster.isMissedAtOnce(workload)
         && !cluster.worksAgainstItself(workload) && cluster.hasDataOfOnePod(workload) == false
     },
     twoReplicas)

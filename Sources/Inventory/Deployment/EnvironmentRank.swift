@@ -1,0 +1,38 @@
+import Text
+
+/// How near to production a folder is by its name.
+enum EnvironmentRank: Int, Comparable {
+  case production, unknown, staging, development
+
+  init(_ name: String) {
+    let words = name.lowercased().split { !$0.isLetter }
+    func holds(_ names: Set<Substring>) -> Bool { words.contains(where: names.contains) }
+    if holds(Self.ofProduction), !holds(Self.ofOthers) {
+      // `prod-to-stage` moves data between two.
+      let isBetween = words.count > 1 && !name.contains("/") && holds(Self.plain)
+      self = isBetween ? .unknown : .production
+    } else if holds(Self.ofStaging) {
+      self = .staging
+    } else if holds(Self.ofDevelopment) {
+      self = .development
+    } else {
+      self = .unknown
+    }
+  }
+
+  private static let ofProduction: Set<Substring> = ["prod", "production", "prd", "live"]
+  private static let ofOthers: Set<Substring> = ["non", "nonprod", "pre"]
+  private static let plain: Set<Substring> = ["staging", "stage", "stg", "dev", "development"]
+  private static let ofStaging: Set<Substring> = [
+    "staging", "stage", "stg", "preprod", "nonprod", "non", "pre", "uat", "qa", "acceptance",
+    "canary", "integration", "load", "performance",
+  ]
+  private static let ofDevelopment: Set<Substring> = [
+    "dev", "develop", "development", "test", "testing", "local", "kind", "minikube", "microshift",
+    "sandbox", "ci", "e2e", "demo", "example", "preview",
+  ]
+
+  static func < (one: EnvironmentRank, other: EnvironmentRank) -> Bool {
+    one.rawValue < other.rawValue
+  }
+}

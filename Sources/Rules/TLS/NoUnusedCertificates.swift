@@ -1,0 +1,49 @@
+import Certificates
+import Inventory
+import Text
+
+extension TLS {
+  static let noUnusedCertificates = Rule(
+    "tls/no-unused-certificates",
+    title: "The repository contains no expired certificates that nothing uses",
+    problem: "Expired certificate that nothing refers to",
+    severity: .medium,
+    why: """
+      A certificate that expired more than a year ago, and that no other file names, is probably left \
+      over. If somebody applies it, it can replace a valid one.
+      """,
+    fix: """
+      Delete the certificate and its private key. If something outside the repository uses it, renew it \
+      instead.
+      """,
+    needs: [.certificates],
+    examples: """
+      -- README.md --
+      The shop.
+      # passes
+      -- certs/shop.crt --
+      <server.crt>
+      # fails
+      -- certs/shop.crt --
+      ↓<long-expired.crt>
+      # not applicable: a script uses it, so tls/certificates-valid reports it
+      -- certs/shop.crt --
+      <long-expired.crt>
+      -- install.sh --
+      kubectl create secret tls shop --cert certs/shop.crt --key certs/shop.key
+      """,
+    judging: \.distinctCertificates,
+    where: { subject, _ in subject.use.host == nil && !subject.isInBundle },
+    { subject, cluster in
+      guard subject.certificate.isExpired(at: cluster.now) else { return .passes }
+      guard subject.isUnused(in: cluster) else { return .notApplicable }
+      return subject.fails(
+        "expired on \(subject.certificate.notAfter.date), and no other file refers to it")
+    })
+}
+
+extension DistinctCertificate {
+  func isUnused(in cluster: Cluster) -> Bool {
+    ([use] + copies).allSatisfy { cluster.inputs.unusedCertificates.contains($0.location) }
+  }
+}

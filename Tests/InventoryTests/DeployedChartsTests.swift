@@ -1,0 +1,59 @@
+import Kubernetes
+import Testing
+import YAML
+
+@testable import Inventory
+
+@Suite struct DeployedChartsTests: ReadsRepository {
+  private static func application(_ name: String, _ source: String, to cluster: String) -> String {
+    """
+    apiVersion: argoproj.io/v1alpha1
+    kind: Application
+    metadata: {name: \(name)}
+    spec: {source: {\(source)}, destination: {name: \(cluster)}}
+    ---
+
+    """
+  }
+
+  @Test func aChartOfArgoIsInTheClusterThatRunsIt() {
+    let applications = ["prod", "staging", "in-cluster"].map {
+      Self.application("web-\($0)", "path: web", to: $0)
+        + Self.application("db-\($0)", "chart: db", to: $0)
+    }
+    let found = clusters([
+      ("root.yaml", Self.application("root", "path: apps", to: "in-cluster")),
+      ("apps/all.yaml", applications.joined()), ("web/a.yaml", Self.map("a")),
+    ])
+    #expect(
+      found.mapValues { $0.releases.map(\.object.name) } == [
+        "prod": ["db-prod"], "staging": ["db-staging"], "in-cluster": ["db-in-cluster"],
+      ])
+  }
+
+  @Test func fleetInstallsTheChartOfProduction() throws {
+    let bundle = """
+      helm:
+        repo: https://charts.example
+        chart: web
+        version: 1.0.0
+        values: {image: "web:latest", adminPassword: Zu7kkq9Lm2}
+      targetCustomizations:
+      - {name: dev, helm: {version: 3.0.0}}
+      - {name: prod, helm: {version: 2.0.0, valuesFiles: [prod.yaml]}}
+      """
+    let cluster = try #require(
+      clusters([("web/fleet.yaml", bundle), ("web/prod.yaml", "image: web:2\n")])[""])
+    #expect(cluster.releases.map { $0.version?.text } == ["2.0.0"])
+    #expect(cluster.releases.first?.settings.first?["adminPassword"]?.text == "xxxxxxxxxx")
+    #expect(cluster.chartPods.map { $0.template.containers.first?.image?.text } == ["web:2"])
+    #expect(cluster.inputs.deployment.missing.map(\.name) == ["web"])
+  }
+
+  @Test(arguments: [
+    ("repo: 'oci://registry.example/charts/web'", ["web"]),
+    ("chart: 'oci://registry.example/charts/web'", ["web"]), ("chart: ./charts/web", []),
+  ]) func fleetTakesChartsFromRegistries(_ helm: String, _ charts: [String]) {
+    #expect(clusters([("fleet.yml", "helm: {\(helm)}")])[""]?.releases.map(\.chart) == charts)
+  }
+}
