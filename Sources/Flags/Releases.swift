@@ -58,12 +58,9 @@ private enum ReleaseData {
     let reason: String
   }
 
-  private static let lines: [[String]] = {
-    let text = releasesTable.description
-    return text.utf8.split(separator: 0x0A).map { line in
-      line.split(separator: 0x09, omittingEmptySubsequences: false).map { String(Substring($0)) }
-    }
-  }()
+  private static let lines = releasesTable.description.pieces("\n").map {
+    $0.pieces("\t", keepingEmpty: true).map(String.init)
+  }
 
   /// The table begins with `#` and its date.
   static let date: Timestamp = {

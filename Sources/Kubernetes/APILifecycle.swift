@@ -11,7 +11,8 @@ public struct APILifecycle: Sendable {
 
   /// nil if no removal is known, and for kinds that are not part of Kubernetes.
   public static func of(_ apiVersion: String, _ kind: String) -> APILifecycle? {
-    table["\(apiVersion)\t\(kind)"]
+    // Most inputs have only stable versions, of which few kinds were ever removed.
+    (isStable(apiVersion[...]) ? stable : unstable)["\(apiVersion)\t\(kind)"]
   }
 
   /// As above, with a replacement that the minor version still serves.
@@ -30,16 +31,24 @@ public struct APILifecycle: Sendable {
       deprecated: life.deprecated, removed: life.removed, replacement: replacement)
   }
 
-  private static let table: [String: APILifecycle] = {
+  private static func isStable(_ apiVersion: Substring) -> Bool {
+    !apiVersion.holds("beta") && !apiVersion.holds("alpha")
+  }
+
+  private static let stable = table(ofStable: true)
+  private static let unstable = table(ofStable: false)
+
+  private static func table(ofStable: Bool) -> [String: APILifecycle] {
     var table: [String: APILifecycle] = [:]
-    let bytes = apiLifecycleTable.withUTF8Buffer(Array.init)
-    for line in bytes.split(separator: UInt8(ascii: "\n")) {
-      let cells = line.split(separator: UInt8(ascii: "\t"), omittingEmptySubsequences: false)
-        .map { String(decoding: $0, as: UTF8.self) }
+    for line in "\(apiLifecycleTable)".pieces("\n") {
+      guard let tab = line.utf8.firstIndex(of: 0x09), isStable(line[..<tab]) == ofStable else {
+        continue
+      }
+      let cells = line.pieces("\t", keepingEmpty: true).map(String.init)
       guard cells.count == 5, let removed = Int(cells[3]) else { continue }
       table["\(cells[0])\t\(cells[1])"] = APILifecycle(
         deprecated: Int(cells[2]), removed: removed, replacement: cells[4])
     }
     return table
-  }()
+  }
 }

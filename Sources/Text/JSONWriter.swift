@@ -55,7 +55,12 @@ public struct JSONWriter {
 
   public mutating func number(_ key: String?, _ value: Int?) {
     next(key)
-    if let value { append(String(value)) } else { append("null") }
+    guard let value else { return append("null") }
+    if (0...9).contains(value) {
+      put(Unicode.Scalar(UInt8(0x30 + value)))
+    } else {
+      append(String(value))
+    }
   }
 
   public mutating func bool(_ key: String?, _ value: Bool) {
@@ -129,9 +134,10 @@ public struct JSONWriter {
 
   /// Escapes a string as in RFC 8259, section 7, and also invisible and control characters.
   private mutating func quote(_ value: String) {
-    put("\"")
     var value = value
     value.withUTF8 { text in
+      if Self.firstToEscape(in: text, from: 0) == nil { return quote(plain: text) }
+      put("\"")
       // Runs of plain characters are copied whole.
       var start = 0
       while let at = Self.firstToEscape(in: text, from: start) {
@@ -140,8 +146,17 @@ public struct JSONWriter {
         escape(text[at..<start])
       }
       copy(text[start...])
+      put("\"")
     }
-    put("\"")
+  }
+
+  @inline(__always) private mutating func quote(plain text: UnsafeBufferPointer<UInt8>) {
+    let start = extend(by: text.count + 2)
+    bytes.withUnsafeMutableBufferPointer { all in
+      guard let place = all.baseAddress?.advanced(by: start) else { return }
+      (place[0], place[text.count + 1]) = (UInt8(ascii: "\""), UInt8(ascii: "\""))
+      if let first = text.baseAddress { (place + 1).update(from: first, count: text.count) }
+    }
   }
 
   private static func firstToEscape(in text: UnsafeBufferPointer<UInt8>, from start: Int) -> Int? {

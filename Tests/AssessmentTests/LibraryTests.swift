@@ -36,4 +36,10 @@ import Text
     #expect(joined?.parts.last?.evidence?.maxAge == 9, "each part keeps its evidence")
     #expect(library.itemsByRule["one/b"] == ["A-1", "A-2"])
   }
+
+  @Test func builtInFilesHaveNoMistakes() throws {
+    for (name, bytes) in Library.files {
+      #expect(try ChecklistReader.read(SourceFile(path: name, bytes: bytes)).name == name)
+    }
+  }
 }

@@ -7,7 +7,12 @@ public struct ChecklistReader {
 
   /// The checklist in the file.
   public static func read(_ file: SourceFile) throws(InvalidDocument) -> Checklist {
+    try read(file, checksKeys: true)
+  }
+
+  static func read(_ file: SourceFile, checksKeys: Bool) throws(InvalidDocument) -> Checklist {
     var reader = ChecklistReader()
+    reader.keys.checksKeys = checksKeys
     let document = try reader.keys.document(in: file, "checklist")
     let checklist = reader.checklist(document)
     return try reader.keys.checked(checklist)
@@ -23,10 +28,9 @@ public struct ChecklistReader {
     }
     for each in node["items"].items {
       guard let item = item(each) else { continue }
-      if let first = places[item.id] {
+      if keys.checksKeys, let first = places.updateValue(item.location, forKey: item.id) {
         keys.problem("\(item.id) is already defined at \(first)", at: item.location)
       }
-      places[item.id] = item.location
       items.append(item)
     }
     guard let name = keys.text(node, "checklist"), let title = keys.text(node, "title") else {

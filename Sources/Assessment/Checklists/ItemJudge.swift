@@ -21,15 +21,20 @@ struct ItemJudge {
   }
 
   func result(_ item: ChecklistItem) -> ItemResult {
-    let parts = item.parts.isEmpty ? [item] : item.parts
-    let answers = parts.map(answer)
+    let answers = item.parts.isEmpty ? [answer(item)] : item.parts.map(answer)
     let status = ItemResult.Status.worstFirst.first { status in
       answers.contains { $0.status == status }
     }
-    let named = records.isEmpty ? [] : parts.flatMap { records[$0.id.lowercased()] ?? [] }
     return ItemResult(
       item: item, status: status ?? .notAssessed, reason: reason(answers, status),
-      records: RecordJudge(now: now).statements(named, parts))
+      records: statements(of: item))
+  }
+
+  private func statements(of item: ChecklistItem) -> [Statement] {
+    if records.isEmpty { return [] }
+    let parts = item.parts.isEmpty ? [item] : item.parts
+    return RecordJudge(now: now).statements(
+      parts.flatMap { records[$0.id.lowercased()] ?? [] }, parts)
   }
 
   /// What the rules and records say about one part of an item.
@@ -45,7 +50,7 @@ struct ItemJudge {
   private func answer(_ part: ChecklistItem) -> Answer {
     let decided = part.rules.compactMap { outcomes[$0] }
     // Recommendations can pass, but never fail an item or leave it open.
-    let binding = decided.filter { $0.rule.severity > .info }
+    let binding = decided.lazy.filter { $0.rule.severity > .info }
     if binding.contains(where: { $0.status == .failed }) {
       return Answer(id: part.id, status: .failed)
     }
@@ -63,7 +68,9 @@ struct ItemJudge {
       missing = ["rules that this audit did not run"]
     } else {
       for outcome in binding where outcome.status == .notAssessed {
-        missing += outcome.missing.map(\.input).filter { !missing.contains($0) }
+        for input in outcome.missing.lazy.map(\.input) where !missing.contains(input) {
+          missing.append(input)
+        }
       }
     }
     if part.acceptsRecords {

@@ -22,7 +22,8 @@ public struct Library: Sendable {
     var checklists: [Checklist] = []
     for (name, bytes) in files {
       let file = SourceFile(path: "checklists/\(name).yaml", bytes: bytes)
-      checklists.append(try ChecklistReader.read(file))
+      // The tests check the keys of these files.
+      checklists.append(try ChecklistReader.read(file, checksKeys: false))
     }
     return Library(checklists)
   }
@@ -50,14 +51,13 @@ public struct Library: Sendable {
 
   /// For each rule, the sorted ids of the items that it decides.
   public var itemsByRule: [String: [String]] {
-    var items: [String: [String]] = [:]
-    for item in checklists.flatMap(\.items) {
-      // An item that joins others gets its rules from them.
-      for rule in item.rules where item.joins.isEmpty {
-        items[rule, default: []].append(item.id)
-      }
+    // An item that joins others gets its rules from them.
+    let decided = checklists.flatMap { $0.items.map { ($0.id, $0.joins.isEmpty ? $0.rules : []) } }
+    var items = [String: [String]](minimumCapacity: 700)
+    for (id, rules) in decided.sorted(by: { $0.0 < $1.0 }) {
+      for rule in rules { items[rule, default: []].append(id) }
     }
-    return items.mapValues { $0.sorted() }
+    return items
   }
 
   /// The checklist, with the items that its items join as their parts.
@@ -67,8 +67,10 @@ public struct Library: Sendable {
 
   private static func joined(_ checklist: Checklist, with others: [Checklist]) -> Checklist {
     guard checklist.items.contains(where: { !$0.joins.isEmpty }) else { return checklist }
-    var known: [String: ChecklistItem] = [:]
-    for item in others.flatMap(\.items) where item.joins.isEmpty { known[item.id] = item }
+    var known = [String: ChecklistItem](minimumCapacity: 300)
+    for other in others {
+      for item in other.items where item.joins.isEmpty { known[item.id] = item }
+    }
     let items = checklist.items.map { item in
       var whole = item
       whole.parts = item.joins.compactMap { known[$0] }
@@ -79,7 +81,7 @@ public struct Library: Sendable {
         whole.parts.insert(own, at: 0)
       }
       for part in whole.parts {
-        whole.rules += part.rules.filter { !whole.rules.contains($0) }
+        for rule in part.rules where !whole.rules.contains(rule) { whole.rules.append(rule) }
       }
       return whole
     }

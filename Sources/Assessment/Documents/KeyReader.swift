@@ -5,6 +5,8 @@ import YAML
 /// Reads the keys of a document of our own and reports each mistake with its location.
 struct KeyReader {
   private var problems: [InvalidDocument.Problem] = []
+  /// Whether to look for unknown and missing keys.
+  var checksKeys = true
 
   mutating func problem(_ message: String, at location: Location) {
     problems.append(.init(message, at: location))
@@ -35,6 +37,7 @@ struct KeyReader {
   }
 
   mutating func check(_ node: Node, known: [String], needed: [String]) {
+    guard checksKeys else { return }
     guard node.isMapping else {
       problem("must be a mapping with \(needed.joined(separator: ", "))", at: node.location)
       return
@@ -63,8 +66,10 @@ struct KeyReader {
       problem("\(key) must be a list", at: value.location)
       return []
     }
+    let items = value.items
     var texts: [String] = []
-    for item in value.items {
+    texts.reserveCapacity(items.count)
+    for item in items {
       if let text = item.text {
         texts.append(text)
       } else {

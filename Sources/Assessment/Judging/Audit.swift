@@ -58,6 +58,7 @@ public struct Audit: Sendable {
   public internal(set) var readiness: Readiness
   /// The steps that a saved report has; they are worked out otherwise, where a report shows them.
   var savedSteps: [NextStep]?
+  private let listedProblems = Once<[Problem]>()
   /// The audits of the other clusters that the inputs describe.
   public var others: [Audit] = []
   /// Which rules ran, and with which severity.
@@ -110,7 +111,9 @@ public struct Audit: Sendable {
   public var headlines: [Headline] { Headline.sentences(self) }
 
   /// The open findings by what has to be fixed, in the order in which they hurt.
-  public var problems: [Problem] { Problem.list(findings.filter { $0.state == .open }) }
+  public var problems: [Problem] {
+    listedProblems.value { Problem.list(findings.filter { $0.state == .open }) }
+  }
 
   public func count(_ severity: Severity) -> Int { counts[severity, default: 0] }
 

@@ -71,8 +71,10 @@ public enum Auditor {
       context: context(cluster, options), gate: options.gate, areas: areas, outcomes: outcomes,
       findings: findings,
       checklists: options.checklists.map(judge.result),
-      statements: RecordJudge(now: cluster.now).statements(
-        cluster.evidence, options.knownItems + options.checklists.flatMap(\.items)))
+      statements: cluster.evidence.isEmpty
+        ? []
+        : RecordJudge(now: cluster.now).statements(
+          cluster.evidence, options.knownItems + options.checklists.flatMap(\.items)))
     audit.waivers = book.uses(by: findings)
     audit.choice = choice
     return audit
@@ -107,7 +109,8 @@ public enum Auditor {
     _ rule: Rule, _ judgements: [Judgement], _ cluster: Cluster, _ book: WaiverBook,
     _ owners: OwnerFinder, below root: String?
   ) -> [Finding] {
-    let failed = inOrder(judgements.filter { $0.failure != nil })
+    let failed = judgements.isEmpty ? [] : inOrder(judgements.filter { $0.failure != nil })
+    if failed.isEmpty { return [] }
     let ids = Once<[String]>()
     // Where go-live is at stake, production is named before its copies for developers.
     let isCopy = failed.map {

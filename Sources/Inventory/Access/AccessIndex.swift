@@ -91,8 +91,8 @@ extension AccessFacts {
     let name = "\(role.object.kind)/\(role.object.name)"
     let named =
       role.isClusterRole
-      ? cluster.accessIndex.bindingsByRole[name]
-      : cluster.accessIndex.bindingsByRole[name, beside: role.object.namespace]
+      ? cluster.index.access.bindingsByRole[name]
+      : cluster.index.access.bindingsByRole[name, beside: role.object.namespace]
     let matching = named.map { cluster.bindings[$0] }.filter {
       role.isClusterRole || cluster.sharesNamespace($0.object, role.object)
     }
@@ -105,10 +105,10 @@ extension AccessFacts {
   private func bindings(ofAggregatesOf role: Role) -> [Binding] {
     guard role.isClusterRole else { return [] }
     let names = role.object.labels.pairs.flatMap {
-      cluster.accessIndex.aggregators["\($0.key)=\($0.value)"] ?? []
+      cluster.index.access.aggregators["\($0.key)=\($0.value)"] ?? []
     }
     return Set(names).sorted().filter { $0 != role.object.name }.flatMap { name in
-      cluster.accessIndex.bindingsByRole["ClusterRole/\(name)"].map { cluster.bindings[$0] }
+      cluster.index.access.bindingsByRole["ClusterRole/\(name)"].map { cluster.bindings[$0] }
     }
   }
 
@@ -126,7 +126,7 @@ extension AccessFacts {
   }
 
   func roleIndex(of binding: Binding) -> Int? {
-    let matching = cluster.accessIndex.roles(namedBy: binding).filter {
+    let matching = cluster.index.access.roles(namedBy: binding).filter {
       cluster.roles[$0].isClusterRole
         || cluster.sharesNamespace(cluster.roles[$0].object, binding.object)
     }
@@ -137,8 +137,10 @@ extension AccessFacts {
   public func bindings(ofAccountOf workload: Workload) -> [Binding] {
     let name = workload.template.serviceAccountName
     let places = [workload.namespace ?? "", ""]
-    var found = Set(places).flatMap { cluster.accessIndex.bindingsByAccount["\($0)/\(name)"] ?? [] }
-    if workload.namespace == nil { found = cluster.accessIndex.bindingsByAccountName[name] ?? [] }
+    var found = Set(places).flatMap {
+      cluster.index.access.bindingsByAccount["\($0)/\(name)"] ?? []
+    }
+    if workload.namespace == nil { found = cluster.index.access.bindingsByAccountName[name] ?? [] }
     return found.sorted().map { cluster.bindings[$0] }.filter { binding in
       binding.subjects.contains { subject in
         guard subject.isServiceAccount, subject.name == name else { return false }

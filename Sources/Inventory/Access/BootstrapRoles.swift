@@ -70,7 +70,7 @@ extension Binding {
 extension AccessFacts {
   /// All roles except the default ones. Of default roles, only the added rules.
   public var ownRoles: [Role] {
-    cluster.resolvedOwnRoles.value {
+    cluster.cache.ownRoles.value {
       cluster.roles.compactMap {
         $0.isLabelledBootstrap ? BootstrapPolicy.known.additions(to: $0) : $0
       }

@@ -28,14 +28,14 @@ extension AccessFacts {
   public func bindings(reaching workload: Workload) -> [Binding] {
     var groups = ["system:serviceaccounts", "system:authenticated"]
     if let namespace = workload.namespace { groups.append("system:serviceaccounts:\(namespace)") }
-    let byGroup = groups.flatMap { cluster.accessIndex.bindingsByGroup[$0] ?? [] }
+    let byGroup = groups.flatMap { cluster.index.access.bindingsByGroup[$0] ?? [] }
     return bindings(ofAccountOf: workload) + Set(byGroup).sorted().map { cluster.bindings[$0] }
   }
 
   /// The risky permissions that the role of a binding grants.
   public func powers(of binding: Binding) -> [Power: RoleGrant?] {
     if let index = roleIndex(of: binding) {
-      return cluster.accessIndex.powers[index].mapValues(Optional.some)
+      return cluster.index.access.powers[index].mapValues(Optional.some)
     }
     guard binding.roleKind == "ClusterRole",
       let known = BootstrapPolicy.known.powers(ofClusterRole: binding.roleName)

@@ -92,27 +92,29 @@ extension Object {
 
 extension AccessFacts {
   /// The policy of another engine that judges what pods may do, when there is one.
-  public var podPolicyOfAnotherEngine: Object? { cluster.podSecurity.otherEngine }
+  public var podPolicyOfAnotherEngine: Object? { cluster.index.podSecurity.otherEngine }
 
   /// Whether admission may set what a manifest leaves out, as OpenShift and mutating policies do.
-  public var fillsInPods: Bool { cluster.podSecurity.fillsIn }
+  public var fillsInPods: Bool { cluster.index.podSecurity.fillsIn }
 
   /// What pods of the namespace must meet; nil when its Namespace object is not in the input,
   /// it is exempt, or the API servers do not check pods.
   public func podSecurityPolicy(ofNamespace name: String, from object: Object)
     -> PodSecurity.Policy?
   {
-    guard !cluster.podSecurity.isOff, !cluster.podSecurity.exemptNamespaces.contains(name),
+    guard !cluster.index.podSecurity.isOff,
+      !cluster.index.podSecurity.exemptNamespaces.contains(name),
       let namespace = cluster.referenced("Namespace", name, from: object, clusterScoped: true),
       namespace.group.isEmpty
     else { return nil }
-    return PodSecurity.Policy(labels: namespace.labels, defaults: cluster.podSecurity.defaults)
+    return PodSecurity.Policy(
+      labels: namespace.labels, defaults: cluster.index.podSecurity.defaults)
   }
 
   /// As above, for the pods of a workload.
   public func podSecurityPolicy(of workload: Workload) -> PodSecurity.Policy? {
     guard let name = workload.namespace,
-      !cluster.podSecurity.exemptRuntimeClasses.contains(
+      !cluster.index.podSecurity.exemptRuntimeClasses.contains(
         workload.template.spec["runtimeClassName"]?.text ?? "")
     else { return nil }
     return podSecurityPolicy(ofNamespace: name, from: workload.object)

@@ -30,7 +30,7 @@ public struct BackupPlan: Sendable {
 extension BackupFacts {
   /// Workloads that take snapshots of etcd.
   public var snapshotJobs: [SnapshotJob] {
-    cluster.resolvedSnapshots.value {
+    cluster.cache.snapshots.value {
       cluster.workloads.compactMap { workload in
         guard workload.isScheduled || workload.isLongRunning else { return nil }
         let script = script(of: workload)

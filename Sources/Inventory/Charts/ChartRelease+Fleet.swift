@@ -49,6 +49,9 @@ extension ChartRelease {
       location: source.location)
   }
 
+  /// Whether unknown values win over the known ones, as those of `valuesFrom` do in Fleet.
+  public var mayOverrideValues: Bool { hasUnknownValues && object.group == "fleet.cattle.io" }
+
   /// What is set for this installation. The values beside a `Chart.yaml` are only its defaults.
   public var settings: [Node] { isDependency ? [] : object.spec.map { [$0] } ?? values }
 }

@@ -36,7 +36,7 @@ public final class Cluster: Sendable {
   public let allContainers: [WorkloadContainer]
   /// The containers of all workloads that run for as long as their pods do.
   public let runningContainers: [WorkloadContainer]
-  /// The charts that Flux, Argo CD or k3s install, and those that a `Chart.yaml` depends on.
+  /// The charts that Flux, Argo CD, Fleet or k3s install, and those that a `Chart.yaml` depends on.
   public var releases: [ChartRelease] { read.releases }
   /// What is known of the pods of these charts: an image each.
   public let chartPods: [Workload]
@@ -83,27 +83,8 @@ public final class Cluster: Sendable {
   let proportionalAutoscalers: [Workload]
   let index: ClusterIndex
   let changes: OutsideChanges
-  let accessIndex: AccessIndex
-  let policyIndex: PolicyIndex
-  let podSecurity: PodSecurityIndex
   let chains: CertificateChains
-  let resolvedDevelopment = Once<DevelopmentCopies>()
-  let resolvedMembers = Once<[String: Set<String>]>()
-  let resolvedGroups = Once<[PodGroup]>()
-  let resolvedPlacement = Once<Placement>()
-  let resolvedGrowth = Once<Bool>()
-  let resolvedNodes = Once<Bool>()
-  let resolvedNamespaces = Once<[NamespaceView]>()
-  let resolvedOwnRoles = Once<[Role]>()
-  let resolvedSnapshots = Once<[SnapshotJob]>()
-  let resolvedMadeSettings = Once<MadeSettings>()
-  let resolvedState = Once<ClusterState>()
-  let resolvedSimulation = Once<Simulation>()
-  let resolvedBudgets = Once<[ObjectIdentifier: [DisruptionBudget]]>()
-  let resolvedMonitors = Once<[MonitorReach]>()
-  let resolvedScrapedPorts = Once<[ObjectIdentifier: Set<String>]>()
-  let resolvedRoutes = Once<Set<ObjectIdentifier>>()
-  let resolvedWebhooks = Once<[String: [AdmissionWebhook]]>()
+  let cache = AnswerCache()
   /// What the certificates are used for, from flags, kubeconfigs and bundles.
   public let certificateRoles: [CertificateRole]
   /// The certificates without those of trust stores: files of twenty and more.
@@ -152,20 +133,13 @@ public final class Cluster: Sendable {
       grouping: draft.hosts.flatMap(\.components) + draft.hosted, by: \.program)
     connections = ConnectionTable.rows(of: draft)
 
-    let index = ClusterIndex(
-      objects: draft.objects, workloads: workloads, services: services, budgets: budgets)
-    self.index = index
+    index = ClusterIndex(
+      draft, workloads: workloads, services: services, budgets: budgets, roles: roles,
+      bindings: bindings)
     changes = OutsideChanges(
       objects: draft.objects, configurations: draft.configurations,
       templates: draft.inputs.templates)
     nodeSizes = NodeSize.largest(of: nodes)
-    accessIndex = AccessIndex(roles: roles, bindings: bindings)
-    podSecurity = PodSecurityIndex(
-      objects: draft.objects, configurations: draft.configurations,
-      apiServers: (draft.hosts.flatMap(\.components) + draft.hosted).filter {
-        $0.program == .kubeAPIServer
-      }, version: draft.version)
-    policyIndex = PolicyIndex(draft.objects)
     ownCertificates = CertificateRoles.withoutStores(draft.certificates)
     chains = CertificateChains(draft.certificates, own: ownCertificates)
     certificateRoles = CertificateRoles.find(

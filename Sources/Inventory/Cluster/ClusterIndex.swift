@@ -1,3 +1,4 @@
+import Flags
 import Kubernetes
 import Text
 import YAML
@@ -42,9 +43,22 @@ struct ClusterIndex: Sendable {
   /// Budgets whose selector asks for no label value.
   private var otherBudgets = PlacedIndex()
 
+  let access: AccessIndex
+  let policies: PolicyIndex
+  let podSecurity: PodSecurityIndex
+
   init(
-    objects: [Object], workloads: [Workload], services: [Service], budgets: [DisruptionBudget]
+    _ draft: Draft, workloads: [Workload], services: [Service], budgets: [DisruptionBudget],
+    roles: [Role], bindings: [Binding]
   ) {
+    let objects = draft.objects
+    access = AccessIndex(roles: roles, bindings: bindings)
+    policies = PolicyIndex(objects)
+    podSecurity = PodSecurityIndex(
+      objects: objects, configurations: draft.configurations,
+      apiServers: (draft.hosts.flatMap(\.components) + draft.hosted).filter {
+        $0.program == .kubeAPIServer
+      }, version: draft.version)
     objectsByName.reserve(objects.count)
     for (index, object) in objects.enumerated() { add(object, index) }
     firstTwins = Self.firstTwins(objectsByName, objects)

@@ -99,7 +99,7 @@ struct MadeSettings: Sendable {
 extension Cluster {
   /// Whether something in the inputs makes the ConfigMap or Secret of this name that an object uses.
   public func makes(_ kind: String, _ name: String, for object: Object) -> Bool {
-    let made = resolvedMadeSettings.value {
+    let made = cache.madeSettings.value {
       MadeSettings(objects: objects, configurations: configurations)
     }
     return made.makers(of: kind, name).contains { maker in

@@ -152,7 +152,7 @@ extension PodGroup {
 extension PlacementFacts {
   /// Which nodes the pods of each workload may run on.
   public var current: Placement {
-    cluster.resolvedPlacement.value { Placement(nodes: cluster.nodes, groups: podGroups) }
+    cluster.cache.placement.value { Placement(nodes: cluster.nodes, groups: podGroups) }
   }
 
   /// Whether the Node objects are all nodes that there are: a dump of the cluster, or a list of
@@ -160,14 +160,14 @@ extension PlacementFacts {
   public var knowsItsNodes: Bool {
     if addsNodes { return false }
     return cluster.isWhole
-      || cluster.resolvedNodes.value {
+      || cluster.cache.nodes.value {
         cluster.nodes.count > 1 && cluster.nodes.allSatisfy(\.isAsPrinted)
       }
   }
 
   /// Whether a cluster autoscaler adds nodes for pending pods.
   public var addsNodes: Bool {
-    cluster.resolvedGrowth.value {
+    cluster.cache.growth.value {
       let kinds = [
         "NodePool", "Provisioner", "MachineAutoscaler", "ClusterAutoscaler", "NodeClaim",
       ]

@@ -5,10 +5,10 @@ import Text
 
 extension PlacementFacts {
   /// What stands where, to try what fails and what can be drained.
-  public var state: ClusterState { cluster.resolvedState.value { ClusterState(cluster.objects) } }
+  public var state: ClusterState { cluster.cache.state.value { ClusterState(cluster.objects) } }
 
   /// The same, ready to be tried on a copy.
-  public var simulation: Simulation { cluster.resolvedSimulation.value { Simulation(state) } }
+  public var simulation: Simulation { cluster.cache.simulation.value { Simulation(state) } }
 
   /// Whether the inputs show pods on their nodes.
   public var hasRunningPods: Bool { state.pods.contains { $0.node != nil } }

@@ -45,7 +45,7 @@ public struct PodGroup: Sendable {
 extension PlacementFacts {
   /// The pods of each workload, in the order of `workloads`.
   public var podGroups: [PodGroup] {
-    cluster.resolvedGroups.value {
+    cluster.cache.groups.value {
       let standard = cluster.objects("PriorityClass").first {
         $0.node["globalDefault"]?.bool == true
       }?.name

@@ -15,11 +15,11 @@ public struct MonitorReach: Sendable {
 
 extension TrafficFacts {
   /// The ServiceMonitors with a selector.
-  public var serviceMonitors: [MonitorReach] { cluster.resolvedMonitors.value(findMonitors) }
+  public var serviceMonitors: [MonitorReach] { cluster.cache.monitors.value(findMonitors) }
 
   /// Whether Prometheus reads metrics from the port of the Service, as a ServiceMonitor tells.
   func isScraped(_ port: Node, of service: Service) -> Bool {
-    let scraped = cluster.resolvedScrapedPorts.value {
+    let scraped = cluster.cache.scrapedPorts.value {
       var ports: [ObjectIdentifier: Set<String>] = [:]
       for monitor in serviceMonitors {
         let names = monitor.endpoints.compactMap { $0["port"]?.text ?? $0["targetPort"]?.text }

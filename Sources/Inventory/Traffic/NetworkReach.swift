@@ -85,12 +85,12 @@ extension TrafficFacts {
   /// The NetworkPolicies that select the workload's pods.
   public func networkReach(of workload: Workload) -> NetworkReach {
     let labels = workload.template.labels
-    let policies = cluster.policyIndex.candidates(for: workload).map { cluster.objects[$0] }.filter
-    { policy in
-      // A selector that is not there selects every pod, as an empty one does.
-      let selects = LabelSelector(policy.spec["podSelector"])?.matches(labels) ?? true
-      return selects && cluster.sharesNamespace(policy, workload.object)
-    }
+    let policies = cluster.index.policies.candidates(for: workload).map { cluster.objects[$0] }
+      .filter { policy in
+        // A selector that is not there selects every pod, as an empty one does.
+        let selects = LabelSelector(policy.spec["podSelector"])?.matches(labels) ?? true
+        return selects && cluster.sharesNamespace(policy, workload.object)
+      }
     let folder = workload.object.folder
     return NetworkReach(
       workload: workload,
@@ -171,13 +171,13 @@ extension TrafficFacts {
   /// The namespaces that a selector means, of those that are named in the input.
   public func namespaceNames(_ selector: LabelSelector) -> Set<String> {
     let nameKey = "kubernetes.io/metadata.name"
-    if selector.isEmpty { return cluster.policyIndex.namespaces }
+    if selector.isEmpty { return cluster.index.policies.namespaces }
     let pairs = Labels(selector.node["matchLabels"]).pairs
-    var candidates = cluster.policyIndex.namespaces
+    var candidates = cluster.index.policies.namespaces
     if let wanted = pairs.first(where: { $0.key == nameKey })?.value {
       candidates = candidates.contains(wanted) ? [wanted] : []
     } else if let pair = pairs.first {
-      candidates = Set(cluster.policyIndex.namespacesByLabel["\(pair.key)=\(pair.value)"] ?? [])
+      candidates = Set(cluster.index.policies.namespacesByLabel["\(pair.key)=\(pair.value)"] ?? [])
     }
     return candidates.filter { namespaceMatches(selector, $0) != false }
   }

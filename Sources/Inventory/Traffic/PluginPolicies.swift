@@ -157,5 +157,5 @@ extension TrafficFacts {
     pluginPolicies.contains { $0.isolates(workload, in: cluster) }
   }
 
-  private var pluginPolicies: [PluginPolicy] { cluster.policyIndex.others }
+  private var pluginPolicies: [PluginPolicy] { cluster.index.policies.others }
 }

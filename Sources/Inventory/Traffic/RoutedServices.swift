@@ -32,7 +32,7 @@ extension TrafficFacts {
   /// Whether an Ingress or a route leads to the Service, so that it has users whatever its ports are
   /// called.
   func isRouted(_ service: Service) -> Bool {
-    cluster.resolvedRoutes.value { Set(routedServices.map { ObjectIdentifier($0.service.object) }) }
+    cluster.cache.routes.value { Set(routedServices.map { ObjectIdentifier($0.service.object) }) }
       .contains(ObjectIdentifier(service.object))
   }
 

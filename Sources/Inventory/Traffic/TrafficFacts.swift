@@ -64,7 +64,7 @@ extension TrafficFacts {
   }
 
   private var webhooksByService: [String: [AdmissionWebhook]] {
-    cluster.resolvedWebhooks.value {
+    cluster.cache.webhooks.value {
       Dictionary(grouping: admissionWebhooks) {
         $0.node["clientConfig"]["service"]["name"]?.text ?? ""
       }

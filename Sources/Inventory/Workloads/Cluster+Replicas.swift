@@ -13,7 +13,7 @@ extension Cluster {
       return "\(workload.namespace ?? "")/\(workload.name.dropLast(number.count))/\(image)"
     }
     guard let own = group(workload) else { return false }
-    let members = resolvedMembers.value {
+    let members = cache.members.value {
       workloads.reduce(into: [:]) { members, each in
         if let group = group(each) { members[group, default: []].insert(each.name) }
       }

@@ -94,7 +94,7 @@ extension Cluster {
 
   /// The budgets that cover the workload's pods, those of other files and folders included.
   public func everyBudget(of workload: Workload) -> [DisruptionBudget] {
-    let known = resolvedBudgets.value {
+    let known = cache.budgets.value {
       Dictionary(
         workloads.map { (ObjectIdentifier($0), findBudgets(of: $0)) }, uniquingKeysWith: { $1 })
     }

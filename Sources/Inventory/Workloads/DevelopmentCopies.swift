@@ -71,6 +71,6 @@ extension Cluster {
   /// down, while other workloads of the input are for production. It says nothing about security.
   public func isForDevelopment(_ object: Object) -> Bool {
     inputs.deployment.isForDevelopment
-      || resolvedDevelopment.value { DevelopmentCopies(workloads.map(\.object)) }.contains(object)
+      || cache.development.value { DevelopmentCopies(workloads.map(\.object)) }.contains(object)
   }
 }

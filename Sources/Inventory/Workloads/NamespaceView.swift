@@ -22,7 +22,7 @@ public struct NamespaceView: Sendable {
 
 extension Cluster {
   /// The namespaces in which workloads run, by name.
-  public var namespaces: [NamespaceView] { resolvedNamespaces.value { findNamespaces() } }
+  public var namespaces: [NamespaceView] { cache.namespaces.value { findNamespaces() } }
 
   private func findNamespaces() -> [NamespaceView] {
     index.workloadsByNamespace.keys.sorted().compactMap { name in

@@ -6,7 +6,7 @@ public enum KindNames {
   public static func isBuiltIn(_ apiVersion: String) -> Bool { kinds[apiVersion] != nil }
 
   public static func isKnown(_ apiVersion: String, _ kind: String) -> Bool {
-    if kinds[apiVersion]?.contains(kind) == true { return true }
+    if FieldTable.objects.kinds["\(apiVersion) \(kind)"] != nil { return true }
     return apiVersion == "v1" && others.contains(kind)
   }
 

@@ -1,3 +1,5 @@
+import Text
+
 /// The number of terminal columns that a text needs.
 func columns(_ text: some StringProtocol) -> Int {
   if text.utf8.allSatisfy({ $0 < 0x80 }) { return text.utf8.count }
@@ -45,7 +47,7 @@ func wrapped(_ text: String, _ width: Int) -> [String] {
   var lines: [String] = []
   var line = ""
   var used = 0
-  for word in text.split(whereSeparator: { $0 == " " || $0 == "\n" }) {
+  for word in text.pieces(atAnyOf: " \n") {
     let taken = columns(word)
     if used > 0, used + 1 + taken > width {
       lines.append(line)

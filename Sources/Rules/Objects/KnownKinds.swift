@@ -101,6 +101,6 @@ extension Objects {
   ]
 
   private static func isBuiltIn(_ object: Object, in _: Cluster) -> Bool {
-    KindNames.isBuiltIn(object.apiVersion)
+    KindNames.isKnown(object.apiVersion, object.kind) || KindNames.isBuiltIn(object.apiVersion)
   }
 }

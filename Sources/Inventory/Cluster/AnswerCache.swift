@@ -1,0 +1,24 @@
+import Kubernetes
+import Survival
+import Text
+
+/// What several rules ask of a cluster, each worked out when the first one asks.
+final class AnswerCache: Sendable {
+  let development = Once<DevelopmentCopies>()
+  let members = Once<[String: Set<String>]>()
+  let groups = Once<[PodGroup]>()
+  let placement = Once<Placement>()
+  let growth = Once<Bool>()
+  let nodes = Once<Bool>()
+  let namespaces = Once<[NamespaceView]>()
+  let ownRoles = Once<[Role]>()
+  let snapshots = Once<[SnapshotJob]>()
+  let madeSettings = Once<MadeSettings>()
+  let state = Once<ClusterState>()
+  let simulation = Once<Simulation>()
+  let budgets = Once<[ObjectIdentifier: [DisruptionBudget]]>()
+  let monitors = Once<[MonitorReach]>()
+  let scrapedPorts = Once<[ObjectIdentifier: Set<String>]>()
+  let routes = Once<Set<ObjectIdentifier>>()
+  let webhooks = Once<[String: [AdmissionWebhook]]>()
+}
