@@ -11,8 +11,17 @@ public struct APILifecycle: Sendable {
 
   /// nil if no removal is known, and for kinds that are not part of Kubernetes.
   public static func of(_ apiVersion: String, _ kind: String) -> APILifecycle? {
-    // Most inputs have only stable versions, of which few kinds were ever removed.
-    (isStable(apiVersion[...]) ? stable : unstable)["\(apiVersion)\t\(kind)"]
+    // Most inputs ask for a few kinds, so only the row that is found is read.
+    let key = "\(apiVersion)\t\(kind)\t"
+    var (low, high) = (0, rows.count)
+    while low < high {
+      let middle = (low + high) / 2
+      if rows[middle] < key { low = middle + 1 } else { high = middle }
+    }
+    guard low < rows.count, rows[low].hasPrefix(key) else { return nil }
+    let cells = rows[low].pieces("\t", keepingEmpty: true).map(String.init)
+    guard cells.count == 5, let removed = Int(cells[3]) else { return nil }
+    return APILifecycle(deprecated: Int(cells[2]), removed: removed, replacement: cells[4])
   }
 
   /// As above, with a replacement that the minor version still serves.
@@ -31,24 +40,5 @@ public struct APILifecycle: Sendable {
       deprecated: life.deprecated, removed: life.removed, replacement: replacement)
   }
 
-  private static func isStable(_ apiVersion: Substring) -> Bool {
-    !apiVersion.holds("beta") && !apiVersion.holds("alpha")
-  }
-
-  private static let stable = table(ofStable: true)
-  private static let unstable = table(ofStable: false)
-
-  private static func table(ofStable: Bool) -> [String: APILifecycle] {
-    var table: [String: APILifecycle] = [:]
-    for line in "\(apiLifecycleTable)".pieces("\n") {
-      guard let tab = line.utf8.firstIndex(of: 0x09), isStable(line[..<tab]) == ofStable else {
-        continue
-      }
-      let cells = line.pieces("\t", keepingEmpty: true).map(String.init)
-      guard cells.count == 5, let removed = Int(cells[3]) else { continue }
-      table["\(cells[0])\t\(cells[1])"] = APILifecycle(
-        deprecated: Int(cells[2]), removed: removed, replacement: cells[4])
-    }
-    return table
-  }
+  private static let rows = apiLifecycleTable.description.pieces("\n").map(String.init).sorted()
 }

@@ -85,8 +85,18 @@ public enum NodeAgent: Sendable {
     // kube-bench reads files and processes of the node.
     if !workload.isLongRunning, uses(["kube-bench"]) { return .monitor }
     let isCloud = last.contains { $0.hasSuffix("cloud-controller-manager") }
-    guard isCloud || uses(bootstraps) else { return nil }
+    guard isCloud || uses(bootstraps) || startsBeforeNetwork(workload) else { return nil }
     return mountsForPods(workload) ? .storage : .bootstrap
+  }
+
+  /// Whether the cluster needs it on nodes that are not ready, as they are until the pod network works.
+  private static func startsBeforeNetwork(_ workload: Workload) -> Bool {
+    let spec = workload.template.spec
+    return spec["hostNetwork"]?.bool == true && spec["hostPID"]?.bool != true
+      && spec["priorityClassName"]?.text?.hasPrefix("system-") == true
+      && spec["tolerations"].items.contains {
+        $0["key"]?.text == "node.kubernetes.io/not-ready" && $0["effect"]?.text != "NoExecute"
+      }
   }
 
   /// Whether it takes a snapshot with the certificates of etcd, and without privileged mode.

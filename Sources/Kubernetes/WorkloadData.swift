@@ -65,7 +65,7 @@ extension Container {
   }
 
   private static let dataPrograms: Set<String> = [
-    "MYSQL_ROOT_PASSWORD", "MARIADB_ROOT_PASSWORD", "MONGO_INITDB_ROOT_USERNAME",
+    "MYSQL_ROOT_PASSWORD", "MARIADB_ROOT_PASSWORD", "MONGO_INITDB_ROOT_USERNAME", "discovery.type",
   ]
 }
 

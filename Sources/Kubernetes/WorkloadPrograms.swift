@@ -87,7 +87,10 @@ extension Workload {
 
   /// Whether only those who operate the cluster use it: the applications work without it.
   public var isConsole: Bool {
-    return template.labels["app.kubernetes.io/component"] == "dashboard" || runs(Self.consoles)
+    return template.labels["app.kubernetes.io/component"] == "dashboard"
+      || name.hasSuffix("argocd-dex-server")
+      || template.running.contains { $0.image?.upstream.hasPrefix("kubernetesui/") == true }
+      || runs(Self.consoles)
   }
 
   private static let consoles: Set<String> = [
@@ -100,7 +103,8 @@ extension Workload {
     "mailpit", "maildev", "mailcatcher", "whoami", "http-https-echo", "http-echo", "echoserver",
     "echo-server", "opencost", "opencost-ui", "kubecost-cost-model", "karma", "cmak",
     "kafka-manager", "burrow", "skooner", "otel-lgtm", "swagger-ui", "redoc", "flower", "capacitor",
-    "wego-app", "gatekeeper-policy-manager", "kubeview", "hubble-ui", "pgweb", "pghero",
+    "wego-app", "gatekeeper-policy-manager", "kubeview", "hubble-ui", "hubble-relay", "pgweb",
+    "pghero",
     "jaeger-all-in-one", "tempo", "thanos", "loki", "mimir", "opentelemetry-collector",
     "opentelemetry-collector-contrib", "proxy-wavefront",
     // They only say that there is nothing.

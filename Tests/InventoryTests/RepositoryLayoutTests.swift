@@ -149,4 +149,35 @@ import Testing
       """
     #expect(clusters([("dns.yaml", part)])[""]?.inputs.fragments.count == 1)
   }
+
+  @Test func environmentsInsideALargerKustomizationAreOneCluster() {
+    let parts = ["shop/prod", "shop/dev", "mail"].flatMap { folder in
+      [
+        ("\(folder)/kustomization.yaml", "resources: [a.yaml]"),
+        ("\(folder)/a.yaml", Self.map(String(folder.suffix(3)))),
+      ]
+    }
+    let found = read(
+      parts + [
+        ("kustomization.yaml", "resources: [shop, mail]"),
+        ("shop/kustomization.yaml", "resources: [prod, dev]"),
+      ])
+    #expect(found.clusters.count == 1 && found.notes.builds.count == 1)
+  }
+
+  @Test func testsAreToldByFolderOrNamespace() {
+    let found = read(
+      Self.overlays(of: "a", []) + [
+        ("smoketests/b.yaml", Self.map("b")), ("tool/c.yaml", Self.map("c")),
+        ("tool/kustomization.yaml", "namespace: shop-e2e\nresources: [c.yaml]"),
+      ])
+    #expect(found.clusters == ["": ["a"]] && found.notes.setAside == ["smoketests": 1, "e2e": 1])
+  }
+
+  @Test func programsThatMakeManifestsAreNamed() {
+    let found = clusters([
+      ("web.jsonnet", "{spec: {containers: []}}"), ("board.jsonnet", "{panels: []}"),
+    ])
+    #expect(found[""]?.inputs.deployment.missing.map(\.name) == ["web.jsonnet"])
+  }
 }

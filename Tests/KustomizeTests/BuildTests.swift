@@ -49,7 +49,7 @@ struct BuildTests {
     ("resources: [.]", "names /top, which is a cycle"),
     (
       "resources: [a.yaml]\nnameSuffix: 2",
-      "has nameSuffix with another value than a string; quote it"
+      "has a value for nameSuffix that is not a string; quote it"
     ),
     (
       "resources: [a.yaml]\nreplicas: [{name: x, count: 2}]",

@@ -48,7 +48,9 @@ struct ItemJudge {
   }
 
   private func answer(_ part: ChecklistItem) -> Answer {
-    let decided = part.rules.compactMap { outcomes[$0] }
+    var decided: [RuleOutcome] = []
+    decided.reserveCapacity(part.rules.count)
+    for rule in part.rules { if let outcome = outcomes[rule] { decided.append(outcome) } }
     // Recommendations can pass, but never fail an item or leave it open.
     let binding = decided.lazy.filter { $0.rule.severity > .info }
     if binding.contains(where: { $0.status == .failed }) {

@@ -33,6 +33,7 @@ public struct ChartRelease: Sendable {
     return makers.flatMap { object -> [ChartRelease] in
       switch object.group {
       case "helm.toolkit.fluxcd.io": [flux(object, sources)]
+      case "helm.fluxcd.io": [helmOperator(object)]
       case "helm.cattle.io": [k3s(object)]
       default: argo(object)
       }
@@ -69,6 +70,17 @@ public struct ChartRelease: Sendable {
       version: isOfRepository ? spec["version"] : nil,
       choosesVersion: isOfRepository && chart != nil, values: values, hasOtherValues: hasOthers,
       hasUnknownValues: hasUnknown, location: chart?.location ?? object.location)
+  }
+
+  /// The Helm Operator of Flux 1.
+  private static func helmOperator(_ object: Object) -> ChartRelease {
+    let chart = object.spec["chart"]
+    let hasOthers = object.spec["valuesFrom"] != nil
+    return ChartRelease(
+      object: object, chart: chart["name"]?.text, repository: chart["repository"]?.text,
+      version: chart["version"], choosesVersion: false,
+      values: [object.spec["values"]].compactMap(\.self), hasOtherValues: hasOthers,
+      hasUnknownValues: hasOthers, location: chart["name"]?.location ?? object.location)
   }
 
   /// https://docs.k3s.io/helm
@@ -151,6 +163,7 @@ extension Object {
   public var isChartRelease: Bool {
     switch (group, kind) {
     case ("helm.toolkit.fluxcd.io", "HelmRelease"), ("helm.cattle.io", "HelmChart"): true
+    case ("helm.fluxcd.io", "HelmRelease"): true
     case ("argoproj.io", "Application"), ("argoproj.io", "ApplicationSet"): !chartSources.isEmpty
     case ("helm.sh", "Chart"), ("fleet.cattle.io", "Bundle"): true
     default: false

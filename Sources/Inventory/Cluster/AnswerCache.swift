@@ -20,5 +20,6 @@ final class AnswerCache: Sendable {
   let monitors = Once<[MonitorReach]>()
   let scrapedPorts = Once<[ObjectIdentifier: Set<String>]>()
   let routes = Once<Set<ObjectIdentifier>>()
+  let callers = Once<[Substring: [Object]]>()
   let webhooks = Once<[String: [AdmissionWebhook]]>()
 }

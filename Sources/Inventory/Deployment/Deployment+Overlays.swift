@@ -15,7 +15,9 @@ extension Deployment {
   func overlays(_ folders: [String]) -> [String] {
     var outlines: [String: Outline] = [:]
     for folder in folders { outlines[folder] = outline(of: folder) }
+    // What another kustomization includes is deployed as a whole.
     let lists = Set(outlines.filter { Self.listsEnvironments($0.value) }.keys)
+      .subtracting(outlines.values.filter { $0.folders.count > 1 }.flatMap(\.folders))
     for folder in lists { outlines[folder] = nil }
     let folders = folders.filter { !lists.contains($0) }
     let named = Set(outlines.values.flatMap(\.folders))
@@ -60,6 +62,17 @@ extension Deployment {
       built.root.cluster = ""
       return built
     }
+  }
+
+  /// Leaves out the kustomizations for a namespace such as `shop-e2e`, if there are others.
+  mutating func withoutTests(_ roots: [BuiltRoot]) -> [BuiltRoot] {
+    func isForTests(_ built: BuiltRoot) -> Bool {
+      let namespaces = built.root.objects.map(\.namespace).filter { !$0.isEmpty }
+      return !namespaces.isEmpty && namespaces.allSatisfy { $0.lastPiece("-") == "e2e" }
+    }
+    if roots.allSatisfy(isForTests) { return roots }
+    for _ in roots.filter(isForTests) { notes.setAside["e2e", default: 0] += 1 }
+    return roots.filter { !isForTests($0) }
   }
 
   /// `operator-sdk generate bundle` reads kustomizations with a ClusterServiceVersion; what users

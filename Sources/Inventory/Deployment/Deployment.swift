@@ -94,7 +94,7 @@ struct Deployment {
     }
     if deployed == nil {
       let all = overlays.flatMap { buildWholeOrParts($0) }
-      roots = withoutBundles(all)
+      roots = withoutBundles(judgesAll ? all : withoutTests(all))
     }
     let built = Set(roots.flatMap { $0.folders })
     let known = Set(roots.flatMap { $0.root.objects.map { "\($0.kind)/\($0.name)" } })

@@ -25,6 +25,7 @@ public struct DeploymentNotes: Sendable {
       case chart = "Helm release"
       case localChart = "Helm chart"
       case helmfile
+      case generator = "Jsonnet, CUE or Dhall file"
       case remote = "remote base"
       case unbuilt = "incomplete kustomization"
       case plugin = "kustomize plugin"
@@ -39,7 +40,7 @@ public struct DeploymentNotes: Sendable {
       var command: String? {
         switch self {
         // The values of a release are in its object, where Helm does not find them.
-        case .chart: "kubectl get all -A -o yaml | kready audit -"
+        case .chart, .generator: "kubectl get all -A -o yaml | kready audit -"
         case .localChart: "helm template NAME CHART -f values.yaml | kready audit -"
         case .helmfile: "helmfile template | kready audit -"
         case .remote, .unbuilt, .plugin: "kustomize build DIR | kready audit -"

@@ -52,6 +52,10 @@ enum EnvironmentFolders {
       let environments = folders.filter { $0.isLike(main) || $0.hasPlainName && main.isLike($0) }
         .prefix(Environments.mostClusters)
       guard let first = environments.first, first.rank != environments.last?.rank else { continue }
+      // One of many applications that a cluster runs in several copies does not divide the cluster.
+      let isSmall =
+        environments.flatMap(\.files).count * 10 < files.count(where: Manifests.mayStand)
+      if inputs.found.deployment.isGitOps, isSmall { continue }
       return environments.map { own in
         let others = Set(environments.filter { $0.name != own.name }.flatMap(\.files))
         var found = inputs.found

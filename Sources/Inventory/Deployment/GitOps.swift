@@ -195,6 +195,15 @@ struct GitOps {
         other != index && deployed[other].contains(folder) && !leads(index, to: other)
       }
     }
+    // Two ways to apply the same Applications are not two clusters.
+    func isRepeated(_ index: Int) -> Bool {
+      let own = reached[index].dropFirst()
+      return starts.indices.contains { other in
+        (reached[other].count, index) > (reached[index].count, other)
+          && own.allSatisfy(reached[other].contains) && !leads(index, to: other)
+          && !isLeftOut(other)
+      } && steps[starts[index].key]?.files.allSatisfy(GitOpsObject.areAll) == true
+    }
     var roots: [Deployment.BuiltRoot] = []
     for (index, start) in starts.enumerated() {
       guard let step = steps[start.key], !step.next.isEmpty else { continue }
@@ -203,7 +212,7 @@ struct GitOps {
       let isLedTo = starts.indices.contains { other in
         other != index && leads(other, to: index) && (other < index || !leads(index, to: other))
       }
-      if isLedTo || isLeftOut(index) { continue }
+      if isLedTo || isLeftOut(index) || start.key.hasSuffix("|") && isRepeated(index) { continue }
       let title = title(of: step, start.title)
       let clusters = Dictionary(grouping: reached[index].compactMap { steps[$0] }) {
         $0.destination ?? GitOpsObject.ownCluster

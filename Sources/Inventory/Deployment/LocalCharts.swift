@@ -14,6 +14,9 @@ enum LocalCharts {
           kind: .helmfile, name: file.path, place: file.location(),
           rendering: path.isPlainWord ? "helmfile -f \(path) template" : nil)
       }
+      if makesObjects(file) {
+        return .init(kind: .generator, name: file.path, place: file.location())
+      }
       // The chart that a subchart belongs to brings it: shop/charts/db/Chart.yaml.
       guard name == "Chart.yaml", folders.contains(folder(of: file.path, up: 1)),
         !(file.path.holds("charts/") && folders.contains(folder(of: file.path, up: 3)))
@@ -24,6 +27,17 @@ enum LocalCharts {
       return .init(
         kind: .localChart, name: folder(of: file.path, up: 1), place: file.location(),
         rendering: Self.rendering(path.joined(separator: "/"), update))
+    }
+  }
+
+  /// Whether the file is a program whose output is manifests, and not dashboards or pipelines.
+  private static func makesObjects(_ file: SourceFile) -> Bool {
+    switch file.path.lastPiece(".") {
+    case "jsonnet", "libsonnet", "cue":
+      ["containers:", "/k.libsonnet", "'k.libsonnet", "kube-prometheus/main"].contains(
+        where: file.bytes.holds)
+    case "dhall": file.bytes.holds("ubernetes")
+    default: false
     }
   }
 

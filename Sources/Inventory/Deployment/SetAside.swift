@@ -3,12 +3,9 @@ import Text
 /// Folders that by convention hold nothing that runs: data of tests, examples, tools, archives.
 enum SetAside {
   private static let names: Set<String> = [
-    "testdata", "test", "tests", "testing", "e2e", "integ", "systemtest", "systemtests",
-    "integrationtests", "e2etests", "test-tools", "testing-tools", "conformance", "snippets",
-    "fake",
-    "fakes",
-    "mock", "mocks",
-    "fixtures",
+    "testdata", "test", "tests", "testing", "e2e", "integ", "e2etests", "test-tools",
+    "testing-tools", "conformance", "snippets",
+    "fake", "fakes", "mock", "mocks", "fixtures",
     "__fixtures__", "__tests__", "example",
     "snapshots", ".snapshots", "__snapshots__",
     "examples", "sample", "samples", "hack", "scripts",
@@ -119,7 +116,8 @@ enum SetAside {
       let name = folder.lowercased()
       // A/B testing is a way to release.
       return names.contains(name) && !isCluster(name, below: parent)
-        || !(parent.map(parents.contains) ?? false) && (texts.contains(name) || isDemo(name))
+        || !(parent.map(parents.contains) ?? false)
+          && (texts.contains(name) || isDemo(name) || isOfKindOfTests(name))
         || endings.contains(where: name.hasSuffix) && name != "ab-testing"
         || isOfEndToEndTests(name)
     }
@@ -133,6 +131,17 @@ enum SetAside {
     // chart-testing installs a chart with these.
     if parts.dropLast().last == "ci", name.holds("values") { return "ci" }
     return isOfTest(name) || holdsKeys(name) && isForTests(parts.dropLast()) ? "test" : nil
+  }
+
+  /// `smoketests`, `load-test` and `acceptance_tests`, but not the environment `shop-test`.
+  private static func isOfKindOfTests(_ name: String) -> Bool {
+    guard name.hasSuffix("test") || name.hasSuffix("tests") else { return false }
+    let kind = name.dropLast(name.hasSuffix("s") ? 5 : 4).filter(\.isLetter)
+    return [
+      "smoke", "load", "stress", "perf", "performance", "scale", "acceptance", "functional",
+      "integration",
+      "regression", "system", "unit", "upgrade", "manual", "chaos",
+    ].contains(kind)
   }
 
   /// `kind-e2e` and `e2e-tests-nightly`, but not the namespace `payments-api-e2e`.

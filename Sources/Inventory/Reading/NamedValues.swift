@@ -19,13 +19,28 @@ enum NamedValues {
       if isSign, let name = name(before: at, in: bytes, from: range.lowerBound),
         let value = value(after: at, in: bytes, to: range.upperBound)
       {
-        found.append(NamedValue(name: name, value: value))
+        if !isVariable(value, in: bytes, from: range.lowerBound) {
+          found.append(NamedValue(name: name, value: value))
+        }
         at = value.upperBound
       } else {
         at += 1
       }
     }
     return found + statements(in: bytes, range)
+  }
+
+  /// Whether a program gives the word a value shortly before, as in `const token = …; password: token`.
+  private static func isVariable(_ word: Range<Int>, in bytes: [UInt8], from start: Int) -> Bool {
+    guard !isQuote(bytes[word.lowerBound - 1]), word.count <= longestName,
+      bytes[word].allSatisfy({ $0 >= 0x41 && isNameByte($0) })
+    else { return false }
+    let before = Array(bytes[max(start, word.lowerBound - 4096)..<word.lowerBound])
+    guard let place = before.firstRange(of: [0x20] + bytes[word] + Array(" = ".utf8)) else {
+      return false
+    }
+    // `password = password` sets no variable before.
+    return before[place.upperBound...].contains(UInt8(ascii: "\n"))
   }
 
   /// Lines of Redis and statements of SQL, which have no sign between name and value.
@@ -94,6 +109,8 @@ enum NamedValues {
       while at < end, bytes[at] == 0x20 { at += 1 }
       guard at < end, isQuote(bytes[at]) else { return nil }
     } else if bytes[sign] == UInt8(ascii: ":") {
+      // `PASSWORD :'name'` is a variable of psql.
+      if bytes[sign - 1] == 0x20, bytes[at] == UInt8(ascii: "'") { return nil }
       // `host:port` and `::` have no blank; JSON may leave it out before a quote.
       guard bytes[at] == 0x20 || isQuote(bytes[at]) || bytes[at] == UInt8(ascii: "\\") else {
         return nil

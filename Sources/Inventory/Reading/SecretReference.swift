@@ -3,7 +3,7 @@ enum SecretReference {
   /// Without regard to case. Those of variables are from LiteLLM, Python, Node.js and Vector.
   private static let beginnings: [StaticString] = [
     "os.environ", "os.getenv", "process.env", "env.", "env:", "env/", "file:", "vault:", "secret:",
-    "k8s:", "arn:", "ssm:", "projects/", "ref+", "op://", "enc[",
+    "k8s:", "arn:", "ssm:", "projects/", "ref+", "op://", "enc[", "enc(", "{cipher}", "base64+age:",
   ]
 
   static func begins(_ text: ArraySlice<UInt8>) -> Bool {

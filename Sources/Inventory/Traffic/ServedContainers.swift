@@ -26,10 +26,11 @@ extension TrafficFacts {
         return [WorkloadContainer(container: first, workload: workload)]
       }
       return running.filter { container in
-        targets.contains { target in
-          container.declares(target)
-            || (running.count == 1 && Int(target) != nil)
-        }
+        !container.rests
+          && targets.contains { target in
+            container.declares(target)
+              || (running.count == 1 && Int(target) != nil)
+          }
       }.map { WorkloadContainer(container: $0, workload: workload) }
     }
   }

@@ -47,6 +47,8 @@ struct FieldTable: Sendable {
   init(_ bytes: [UInt8], known: ClosedRange<Int>) {
     self.bytes = bytes
     self.known = known
+    kinds.reserveCapacity(400)
+    fields.reserveCapacity(Self.slotCount / 4)
     bytes.withUnsafeBufferPointer { text in
       var reader = FieldTableReader(text: text, known: known)
       while let first = reader.first {

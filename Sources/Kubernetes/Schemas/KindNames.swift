@@ -3,7 +3,9 @@ import Text
 /// The kinds that Kubernetes serves by itself, in the versions whose fields are known.
 public enum KindNames {
   /// Whether the API version is one of Kubernetes' own.
-  public static func isBuiltIn(_ apiVersion: String) -> Bool { kinds[apiVersion] != nil }
+  public static func isBuiltIn(_ apiVersion: String) -> Bool {
+    (!apiVersion.holds(".") || apiVersion.holds("k8s.io/")) && kinds[apiVersion] != nil
+  }
 
   public static func isKnown(_ apiVersion: String, _ kind: String) -> Bool {
     if FieldTable.objects.kinds["\(apiVersion) \(kind)"] != nil { return true }

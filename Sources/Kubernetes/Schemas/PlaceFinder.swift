@@ -9,6 +9,12 @@ struct PlaceFinder {
   let root: Int
 
   func place(of name: String, in type: Int, of node: Node) -> FieldPlace? {
+    // What is left of a DeploymentConfig belongs nowhere in a Deployment.
+    if table.name(ofType: type).hasSuffix("DeploymentStrategy"),
+      ["resources", "activeDeadlineSeconds"].contains(name)
+    {
+      return nil
+    }
     let names = table.fields[table.types[type].fields].map(table.name)
     // What is there already is not meant a second time.
     let free = names.filter { node[$0] == nil }

@@ -15,7 +15,14 @@ indirect enum FieldShape: Sendable {
     if node.isNull { return }
     switch self {
     case .anything: return
-    case .text: if node.kind != .string { throw wrong(node, name, "a string; quote it") }
+    case .text:
+      if node.kind == .string { return }
+      let hint =
+        node.text != nil
+        ? "; quote it"
+        : node["path"] != nil && name == "patchesStrategicMerge"
+          ? "; move the entry to patches" : ""
+      throw wrong(node, name, "a string" + hint)
     case .flag: if node.kind != .bool { throw wrong(node, name, "true or false") }
     case .number: if node.kind != .integer { throw wrong(node, name, "a number") }
     case .texts, .flags:
@@ -40,7 +47,7 @@ indirect enum FieldShape: Sendable {
   }
 
   private func wrong(_ node: Node, _ name: String, _ wanted: String) -> BuildError {
-    BuildError("has \(name) with another value than \(wanted)", at: node.location)
+    BuildError("has a value for \(name) that is not \(wanted)", at: node.location)
   }
 
   /// Go's decoder ignores case.

@@ -59,6 +59,9 @@ extension Images {
       spec.template.spec.containers:
       - name: web
         image: k8s.gcr.io/pause:3.1
+      # passes: Bitnami still publishes its own projects
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: "bitnami/sealed-secrets-controller:0.32.2"}]
       """,
     judging: \.imageUses
   ) { use, _ in
@@ -116,6 +119,8 @@ extension Images {
     let project = image.repository.pieces("/").first ?? ""
     switch image.registry {
     case "docker.io" where project == "bitnami" && image.digest == nil:
+      // bitnami/sealed-secrets issue 1785: these stay where they are.
+      if image.baseName.hasPrefix("sealed-secrets") || image.baseName == "minideb" { return nil }
       // bitnami/containers issue 83267: version tags were moved to bitnamilegacy.
       // Charts take the tag of a version where the values have none.
       let tag = image.tag ?? (use.isOfChart ? "a version" : "latest")

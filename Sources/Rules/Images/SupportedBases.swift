@@ -90,13 +90,14 @@ extension Images {
       guard let day = Timestamp(end), day < cluster.now else { continue }
       return .fails(
         "uses \(image.text), which reached end of life in \(end.prefix(7))",
-        at: use.container.imageLocation)
+        at: use.container.imageLocation,
+        fix: image.isDatabase || image.isCache ? nil : "Upgrade to a supported release.")
     }
     return .passes
   }
 
   /// The name of an official image of Docker Hub, or of its copy in a mirror.
-  private static func product(_ image: ImageReference) -> String? {
+  static func product(_ image: ImageReference) -> String? {
     if image.registry == "docker.io" && !image.repository.utf8.contains(UInt8(ascii: "/")) {
       return image.repository
     }

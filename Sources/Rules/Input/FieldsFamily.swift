@@ -34,6 +34,8 @@ extension FieldProblem {
 
   /// Whether the field protects the workload: a probe, a limit, a security setting or a policy.
   var isSafeguard: Bool {
+    // A DeploymentConfig has resources there, for the pod that rolls it out.
+    if type.hasSuffix("DeploymentStrategy"), name == "resources" { return false }
     if Self.safeguards.contains(name) { return true }
     switch kind {
     // Only its place has to do with security.

@@ -74,6 +74,12 @@ extension Network {
           - path: /
             pathType: Prefix
             backend: {service: {name: web, port: {number: 80}}}
+      # passes: ingress-nginx also takes the target port
+      -- Service --
+      spec.ports: [{port: 80, targetPort: 8000}]
+      -- Ingress --
+      metadata.annotations: {nginx.ingress.kubernetes.io/proxy-body-size: 8m}
+      spec.defaultBackend.service: {name: web, port: {number: 8000}}
       """,
     judging: \.traffic.ingresses
   ) { ingress, cluster in
@@ -92,7 +98,7 @@ extension Network {
       }
       if services.contains(where: { $0.type == "ExternalName" }) { continue }
       if let port = backend.port, let shown = port.text,
-        !services.contains(where: { has($0, shown) })
+        !services.contains(where: { has($0, shown, for: ingress) })
       {
         return .fails(
           "routes to port \(shown), which Service \(backend.name) does not have",
@@ -123,7 +129,14 @@ extension Network {
     }
   }
 
-  private static func has(_ service: Service, _ port: String) -> Bool {
-    service.ports.contains { $0["port"]?.text == port || $0["name"]?.text == port }
+  private static func has(_ service: Service, _ port: String, for ingress: Object) -> Bool {
+    // ingress-nginx also takes the target port (`serviceEndpoints` in its `controller.go`).
+    let isForNginx = ingress.annotations.pairs.contains {
+      $0.key.hasPrefix("nginx.ingress.kubernetes.io/")
+    }
+    return service.ports.contains {
+      $0["port"]?.text == port || $0["name"]?.text == port
+        || isForNginx && $0["targetPort"]?.text == port
+    }
   }
 }

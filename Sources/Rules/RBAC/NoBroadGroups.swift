@@ -142,7 +142,10 @@ extension RBAC {
     if rule.verbs == ["create"] {
       return rule.resources.allSatisfy { $0.hasPrefix("self") && $0.hasSuffix("reviews") }
     }
-    guard rule.verbs.allSatisfy(["get", "list", "watch"].contains) else { return false }
+    // People write `describe`, which no request has for its verb.
+    guard rule.verbs.allSatisfy(["get", "list", "watch", "describe", "read"].contains) else {
+      return false
+    }
     if rule.covers("secrets") {
       // Operators publish the public key of signatures in a Secret of its own.
       return rule.isNarrowed && rule.resourceNames.allSatisfy { $0.hasPrefix("public-") }

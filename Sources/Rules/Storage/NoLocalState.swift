@@ -158,7 +158,11 @@ extension Storage {
   private static func isLocalData(_ volume: Node) -> Bool {
     let name = volume["name"]?.text ?? ""
     let holdsData = name.hasSuffix("data") || name.hasSuffix("storage") || name.hasSuffix("db")
-    return holdsData && volume["emptyDir"] != nil && volume["emptyDir"]["medium"]?.text != "Memory"
+    let copies: [StaticString] = [
+      "dags", "cache", "tmp", "temp-", "log-", "logs", "config", "plugin",
+    ]
+    return holdsData && !copies.contains(where: name.holds) && volume["emptyDir"] != nil
+      && volume["emptyDir"]["medium"]?.text != "Memory"
   }
 }
 

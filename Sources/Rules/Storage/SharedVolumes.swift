@@ -101,7 +101,7 @@ extension Storage {
           continue
         }
         return .fails(
-          "starts a second database server on claim \(name) in each rolling update, which can hang or damage the data",
+          "starts a second server on claim \(name) in each rolling update, which can hang or damage the data",
           at: reference.location, fix: fixOfStrategy(workload, cluster))
       }
       let related = [Related("the PersistentVolumeClaim", at: claim.location)]

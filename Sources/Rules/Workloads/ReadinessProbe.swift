@@ -133,9 +133,11 @@ extension Workloads {
 
   /// Whether no request and no rollout can come too early for want of a readiness probe: a startup probe
   /// keeps the container unready (kubernetes `pkg/kubelet/prober`), or the only pod has no predecessor.
-  /// Or only developers would notice.
+  /// Or no user would notice.
   static func startsHarmlessly(_ subject: WorkloadContainer, in cluster: Cluster) -> Bool {
-    if subject.container.startupProbe != nil || cluster.isForDevelopment(subject.workload.object) {
+    if subject.container.startupProbe != nil || cluster.isForDevelopment(subject.workload.object)
+      || cluster.traffic.isUncalledOperator(subject.workload)
+    {
       return true
     }
     let workload = subject.workload
@@ -173,8 +175,8 @@ extension Workloads {
       workload.declaredReplicas ?? 2 > 1
     else { return nil }
     return Fix(
-      "If the pods find each other through \(service.name), first set publishNotReadyAddresses: true "
-        + "in this headless Service. Then add a readinessProbe that fails while the container cannot "
-        + "serve requests.")
+      "If the pods find each other through the Service \(service.name), first set "
+        + "publishNotReadyAddresses: true in it. Then add a readinessProbe that fails while the container cannot "
+        + "serve requests. If it needs a quorum to pass, podManagementPolicy must be Parallel.")
   }
 }

@@ -254,6 +254,26 @@ extension Workloads {
       - name: guard.example.com
         failurePolicy: Ignore
         clientConfig: {service: {name: web, namespace: shop}}
+      # not applicable: an operator whose Service nothing calls
+      -- Deployment --
+      spec.replicas: 1
+      spec.template.spec.serviceAccountName: web
+      -- ClusterRole backups --
+      rules: [{apiGroups: [example.com], resources: [backups, backups/status], verbs: [watch, update]}]
+      -- ClusterRoleBinding backups --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: backups}
+      subjects: [{kind: ServiceAccount, name: web, namespace: shop}]
+      # fails: another program calls the operator
+      -- Deployment --
+      spec.replicas: ↓1
+      spec.template.spec.serviceAccountName: web
+      -- ClusterRole backups --
+      rules: [{apiGroups: [example.com], resources: [backups, backups/status], verbs: [watch, update]}]
+      -- ClusterRoleBinding backups --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: backups}
+      subjects: [{kind: ServiceAccount, name: web, namespace: shop}]
+      -- ConfigMap client --
+      data: {url: "http://web.shop"}
       """,
     judging: \.workloads,
     where: { workload, cluster in

@@ -30,10 +30,39 @@ extension Workloads {
         ?? count,
       at: written?.location,
       related: webhook.map { [Related("the webhook", at: $0.location)] } ?? [],
-      fix: cluster.isNumberedMember(workload)
-        ? fixForMembers
-        : fixForData(of: workload) ?? (workload.leaderElectionFlag == true ? fixForLeaders : nil))
+      fix: fixForOneReplica(of: workload, in: cluster))
   }
+
+  /// What to do where raising the number is not enough, or does harm.
+  private static func fixForOneReplica(of workload: Workload, in cluster: Cluster) -> Fix? {
+    if cluster.isNumberedMember(workload) { return fixForMembers }
+    if workload.leaderElectionFlag != true, cluster.traffic.isUncalledOperator(workload) {
+      return
+        "Check that leader election is turned on, or both pods do the same work. Then set replicas: 2."
+    }
+    if let fix = fixForData(of: workload) { return fix }
+    if workload.runs(["keycloak"]) { return fixForKeycloakCaches }
+    let spec = workload.template.spec
+    if spec["nodeName"] != nil || spec["nodeSelector"]["kubernetes.io/hostname"] != nil {
+      return fixForOneNode
+    }
+    return workload.leaderElectionFlag == true ? fixForLeaders : nil
+  }
+
+  private static let fixForKeycloakCaches: Fix = """
+    First give Keycloak an external database, and check that its pods find each other \
+    (keycloak.org/server/caching), or logins fail. Then set replicas: 2.
+    """
+
+  private static let fixForOneNode: Fix = """
+    The pod may run on only one node. Move the files and sessions that it keeps to a shared store, let it \
+    run on other nodes, and then set replicas: 2.
+    """
+
+  private static let fixForSidecars: Fix = """
+    Each pod would have its own database or cache. Move that to a workload of its own, and then set \
+    replicas: 2.
+    """
 
   private static let fixForMembers: Fix = """
     If the numbered workloads stand in for each other, keep one replica each. If each has users of its \
@@ -52,7 +81,7 @@ extension Workloads {
         || volume["hostPath"] != nil && holdsData(volume) && !isScratch(volume, of: workload)
     }
     let hasOwn = !workload.spec["volumeClaimTemplates"].items.isEmpty
-    if workload.keepsData { return fixForDatabases }
+    if workload.keepsData { return workload.carriesDatabase ? fixForSidecars : fixForDatabases }
     if !hasOwn, !isBound { return nil }
     return """
       Each pod would have its own data, so set replicas: 2 only if that is a cache or read-only. \
@@ -140,6 +169,7 @@ extension Cluster {
   func isMissedAtOnce(_ workload: Workload) -> Bool {
     !workload.isConsole && traffic.isServed(workload) && !isForDevelopment(workload.object)
       && !isNumberedMember(workload) && !traffic.servesOnlyOptionalWebhooks(workload)
+      && !traffic.isUncalledOperator(workload)
   }
 
   /// Whether a workload has one pod, and a second one could not use its data or would damage it; nil

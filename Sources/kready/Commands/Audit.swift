@@ -27,7 +27,9 @@ extension Command {
 enum Auditing {
   static func run(_ request: Request) throws -> ExitCode {
     let output = try ReportOutput(request)
-    return try output.write(try audit(request, showsChecklists: output.showsChecklists))
+    let audit = try audit(request, showsChecklists: output.showsChecklists)
+    keepForEver(audit)
+    return try output.write(audit)
   }
 
   /// The audit of what the request names.
@@ -35,8 +37,7 @@ enum Auditing {
     var options = try options(request)
     let (clusters, files) = try clusters(request)
     if request.readsInlineWaivers { options.waivers += InlineWaivers.comments(in: files) }
-    // The process ends after this, and freeing all objects would take longer than the report.
-    _ = Unmanaged.passRetained(clusters as AnyObject)
+    keepForEver(clusters)
     // Records of evidence belong to items of checklists.
     if showsChecklists || clusters.contains(where: { !$0.cluster.evidence.isEmpty }) {
       try addChecklists(to: &options)
@@ -79,6 +80,11 @@ enum Auditing {
     options.itemsByRule = library.itemsByRule
     options.knownItems = library.checklists.flatMap(\.items)
     if options.checklists.isEmpty { options.checklists = library.checklists }
+  }
+
+  /// The process ends soon, and freeing all objects would take longer than the report.
+  private static func keepForEver<Value>(_ value: Value) {
+    UnsafeMutablePointer<Value>.allocate(capacity: 1).initialize(to: value)
   }
 
   private static func audits(

@@ -1,0 +1,58 @@
+public import Kubernetes
+import Text
+import YAML
+
+extension TrafficFacts {
+  /// Whether it works on custom resources, and nothing in the input calls its Services: no route, no
+  /// webhook and no other workload. Its work waits while it is down, and no request fails.
+  public func isUncalledOperator(_ workload: Workload) -> Bool {
+    if workload.keepsData || workload.isIngressController { return false }
+    let rules = cluster.access.bindings(ofAccountOf: workload).compactMap(cluster.access.role)
+      .flatMap(\.rules)
+    let reconciles = rules.contains { rule in
+      rule.apiGroups.contains { $0.holds(".") && !$0.hasSuffix(".k8s.io") }
+        && rule.resources.contains { $0.hasSuffix("/status") || $0.hasSuffix("/finalizers") }
+    }
+    // Some register their webhooks when they start.
+    guard reconciles,
+      !rules.contains(where: { $0.grant(of: .webhooks) != nil || $0.grantsEverything })
+    else { return false }
+    return cluster.services(of: workload).allSatisfy { service in
+      requestPorts(of: service, to: workload).isEmpty
+        || service.type == "ClusterIP" && !isRouted(service)
+          && callers[service.name[...], default: []].allSatisfy { $0 === workload.object }
+    }
+  }
+
+  /// By the name of a Service, the objects that may call it because they name it.
+  private var callers: [Substring: [Object]] {
+    cluster.cache.callers.value {
+      let names = Set(cluster.services.map { $0.name[...] })
+      var callers: [Substring: [Object]] = [:]
+      for object in cluster.objects {
+        let words = Self.addresses(in: object).flatMap {
+          ($0?.text ?? "").pieces(atAnyOf: " \n\"'=:/.,@")
+        }
+        for name in names.intersection(words) { callers[name, default: []].append(object) }
+      }
+      return callers
+    }
+  }
+
+  private static func addresses(in object: Object) -> [Node?] {
+    switch object.kind {
+    case "ValidatingWebhookConfiguration", "MutatingWebhookConfiguration":
+      object.node["webhooks"].items.map { $0["clientConfig"]["service"]["name"] }
+    case "CustomResourceDefinition":
+      [object.spec["conversion"]["webhook"]["clientConfig"]["service"]["name"]]
+    case "APIService": [object.spec["service"]["name"]]
+    case "VirtualService":
+      object.spec["http"].items.flatMap { $0["route"].items }.map { $0["destination"]["host"] }
+    case "ConfigMap": object.node["data"].entries.map(\.value)
+    default:
+      (object.template?.containers ?? []).flatMap { container -> [Node?] in
+        container.environment.map { $0["value"] } + container.arguments.map(Optional.some)
+      }
+    }
+  }
+}

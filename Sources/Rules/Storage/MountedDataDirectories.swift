@@ -1,0 +1,133 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Storage {
+  static let mountedDataDirectories = Rule(
+    "storage/mounted-data-directories",
+    title: "Databases write to the directory where their volume is mounted",
+    problem: "Database does not write to its volume",
+    severity: .high,
+    why: """
+      The database works, but its data is lost when the container is replaced. A mount of the parent \
+      directory does not help: the official images declare their data directory as a volume, and the \
+      container runtime mounts a temporary one over it.
+      """,
+    fix: """
+      Dump the database first, because this change restarts it without its data. Then mount the volume at \
+      the directory in the message, with a subPath such as data, and restore the dump.
+      """,
+    needs: [.manifests],
+    examples: """
+      # passes
+      -- StatefulSet --
+      spec.volumeClaimTemplates: [{metadata: {name: data}}]
+      spec.template.spec.containers:
+      - name: db
+        image: mariadb:11.8
+        volumeMounts: [{name: data, mountPath: /var/lib/mysql}]
+      # fails
+      -- StatefulSet --
+      spec.volumeClaimTemplates: [{metadata: {name: data}}]
+      spec.template.spec.containers:
+      - name: db
+        image: mariadb:11.8
+        volumeMounts: [{name: data, mountPath: ↓/var/lib/mariadb}]
+      # fails: the volume of the image hides the claim
+      -- StatefulSet --
+      spec.volumeClaimTemplates: [{metadata: {name: data}}]
+      spec.template.spec.containers:
+      - name: db
+        image: postgres:17
+        volumeMounts: [{name: data, mountPath: ↓/var/lib/postgresql}]
+      # passes: PostgreSQL 18 has other directories
+      -- StatefulSet --
+      spec.volumeClaimTemplates: [{metadata: {name: data}}]
+      spec.template.spec.containers:
+      - name: db
+        image: postgres:18.1
+        volumeMounts: [{name: data, mountPath: /var/lib/postgresql}]
+      # passes
+      -- StatefulSet --
+      spec.volumeClaimTemplates: [{metadata: {name: data}}]
+      spec.template.spec.containers:
+      - name: db
+        image: postgres:17
+        env: [{name: PGDATA, value: /var/lib/postgresql/pgdata}]
+        volumeMounts: [{name: data, mountPath: /var/lib/postgresql}]
+      # not assessed: the Secret may set PGDATA
+      -- StatefulSet --
+      spec.volumeClaimTemplates: [{metadata: {name: data}}]
+      spec.template.spec.containers:
+      - name: db
+        image: postgres:17
+        envFrom: [{secretRef: {name: db}}]
+        volumeMounts: [{name: data, mountPath: /data}]
+      # not assessed: an argument names the directory
+      -- StatefulSet --
+      spec.volumeClaimTemplates: [{metadata: {name: data}}]
+      spec.template.spec.containers:
+      - name: db
+        image: mongo:8
+        args: [--dbpath=/mongo]
+        volumeMounts: [{name: data, mountPath: /mongo}]
+      """,
+    judging: \.runningContainers
+  ) { subject, cluster in
+    let (container, workload) = (subject.container, subject.workload)
+    // With a command, the image may run a client.
+    guard let image = container.image, let declared = declaredVolume(of: image),
+      workload.isReplicated,
+      container.node["command"] == nil, !cluster.isForDevelopment(workload.object)
+    else { return .notApplicable }
+    let lasting =
+      workload.spec["volumeClaimTemplates"].items.map { $0["metadata"]["name"]?.text }
+      + workload.template.volumes.filter(Workloads.holdsData).map { $0["name"]?.text }
+    let paths = container.volumeMounts.filter { lasting.contains($0["name"]?.text) }.compactMap {
+      $0["mountPath"]
+    }
+    // storage/no-local-state covers those without a volume.
+    guard let first = paths.first else { return .notApplicable }
+    let variable = container.environment.last { $0["name"]?.text == "PGDATA" }
+    let directory = variable["value"]?.text ?? declared
+    let isKept = paths.compactMap(\.text).contains { mount in
+      isBelow(directory, mount) && (isBelow(mount, declared) || !isBelow(directory, declared))
+        // From 18 on, PostgreSQL writes to a folder that is named after its version.
+        || directory == "/var/lib/postgresql" && isBelow(mount, directory)
+          && mount.contains(where: \.isNumber)
+    }
+    if isKept { return .passes }
+    let isVariableKnown =
+      variable == nil
+      ? image.baseName != "postgres" || container.node["envFrom"] == nil
+      : variable["value"] != nil && !hasPlaceholder(directory)
+    guard isVariableKnown, !mayConfigureDirectory(container) else {
+      return .notAssessed(missing: .other("the data directory of the database"))
+    }
+    return .fails(
+      "needs its volume at \(directory), but mounts it at \(first.text ?? "")", at: first.location)
+  }
+
+  /// The VOLUME in the Dockerfile of an official image (docker-library/postgres, issues 696 and 1163).
+  private static func declaredVolume(of image: ImageReference) -> String? {
+    switch Images.product(image) {
+    case "mysql", "mariadb": "/var/lib/mysql"
+    case "mongo": "/data/db"
+    case "postgres":
+      image.tag.flatMap { Int($0.prefix(while: \.isNumber)) }.map {
+        $0 < 18 ? "/var/lib/postgresql/data" : "/var/lib/postgresql"
+      }
+    default: nil
+    }
+  }
+
+  private static func isBelow(_ path: String, _ folder: String) -> Bool {
+    path.pieces("/").starts(with: folder.pieces("/"))
+  }
+
+  private static func mayConfigureDirectory(_ container: Container) -> Bool {
+    !container.arguments.isEmpty
+      || container.volumeMounts.contains { $0["mountPath"]?.text?.hasPrefix("/etc/my") == true }
+  }
+}
