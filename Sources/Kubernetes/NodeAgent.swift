@@ -56,6 +56,8 @@ public enum NodeAgent: Sendable {
     if workload.object.group.hasSuffix(".k8s.elastic.co"), workload.spec["daemonSet"] != nil {
       return .monitor
     }
+    // The OSDs of Rook own disks of their node.
+    if workload.template.labels["app"]?.hasPrefix("rook-ceph-osd") == true { return .storage }
     let images = workload.template.containers.compactMap(\.image)
     let used = images.map(\.upstream)
     let last = Set(images.map(\.baseName))
@@ -215,7 +217,8 @@ public enum NodeAgent: Sendable {
       .devices,
       [
         "k8s-device-plugin", "nvidia-gpu-device-plugin", "node-feature-discovery",
-        "dcgm-exporter", "gpu-feature-discovery", "kured", "smartctl-exporter",
+        "dcgm-exporter", "gpu-feature-discovery", "kured", "flatcar-linux-update-operator",
+        "self-node-remediation-operator", "smartctl-exporter",
       ]
     ),
   ]

@@ -160,11 +160,12 @@ extension Container {
       && words.allSatisfy { word in Self.idleWords.contains(word) || word.first?.isNumber == true }
   }
 
-  /// Whether it runs a script once, and then only keeps its pod alive.
+  /// Whether it sets up the kernel with a script, and then only keeps its pod alive.
   var restsAfterWork: Bool {
-    let words = arguments.last?.text?.pieces(atAnyOf: " ;\n") ?? []
-    return words.suffix(2) == ["sleep", "infinity"]
-      && words.count { !Self.idleWords.contains($0) } > 5
+    let script = arguments.last?.text ?? ""
+    return script.pieces(atAnyOf: " ;\n").suffix(2) == ["sleep", "infinity"]
+      && ["sysctl", "modprobe", "/proc/sys/", "/sys/kernel/", "ip route ", "ip rule ", "iptables "]
+        .contains(where: script.holds)
   }
 
   private static let idleWords: Set<Substring> = [

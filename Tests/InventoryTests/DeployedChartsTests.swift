@@ -1,5 +1,6 @@
 import Kubernetes
 import Testing
+import Text
 import YAML
 
 @testable import Inventory
@@ -55,5 +56,34 @@ import YAML
     ("chart: 'oci://registry.example/charts/web'", ["web"]), ("chart: ./charts/web", []),
   ]) func fleetTakesChartsFromRegistries(_ helm: String, _ charts: [String]) {
     #expect(clusters([("fleet.yml", "helm: {\(helm)}")])[""]?.releases.map(\.chart) == charts)
+  }
+
+  @Test func argoReadsValuesFromTheRepository() throws {
+    let set = """
+      apiVersion: argoproj.io/v1alpha1
+      kind: ApplicationSet
+      metadata: {name: web}
+      spec:
+        generators: [{list: {elements: [{env: dev, v: 2.0.0}, {env: prod, v: 1.0.0}]}}]
+        template:
+          spec:
+            sources:
+            - chart: web
+              targetRevision: "{{ .v }}"
+              helm: {valueFiles: [$values/web/all.yaml, "$values/web/{{env}}.yaml"]}
+      """
+    let files = [("set.yaml", set), ("web/all.yaml", "a: 1\nb: 1\n"), ("web/prod.yaml", "b: 2\n")]
+    let release = try #require(clusters(files)[""]?.releases.first)
+    #expect(release.version?.text == "1.0.0" && !release.hasUnknownValues)
+    #expect(release.replacedKeys.map(\.description) == ["web/all.yaml:2:1"])
+    #expect(clusters(files.dropLast())[""]?.releases.first?.hasUnknownValues == true)
+  }
+
+  @Test func aTargetForDevelopersDoesNotStandForProduction() {
+    let bundle = """
+      helm: {repo: "https://charts.example", chart: web, version: 1.0.0}
+      targetCustomizations: [{name: dev, helm: {version: 3.0.0}}]
+      """
+    #expect(clusters([("fleet.yaml", bundle)])[""]?.releases.first?.version?.text == "1.0.0")
   }
 }

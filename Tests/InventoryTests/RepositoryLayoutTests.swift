@@ -180,4 +180,26 @@ import Testing
     ])
     #expect(found[""]?.inputs.deployment.missing.map(\.name) == ["web.jsonnet"])
   }
+
+  @Test func backupsAndRenamedFilesAreNotDeployed() {
+    let saved = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: old, uid: a}\n"
+    let found = read([
+      Self.flux(to: "apps"), ("apps/a.yaml", Self.map("a")), ("apps/b.yaml.debug", Self.map("b")),
+      ("backup/all.yaml", saved),
+    ])
+    #expect(found.clusters == ["": ["a"]] && found.notes.undeployed.count == 2)
+  }
+
+  @Test func aKustomizationOfTheDocumentationIsNotBuilt() {
+    let found = read([
+      ("a.yaml", Self.map("a")), ("docs/try/kustomization.yaml", "resources: [b.yaml]"),
+      ("docs/try/b.yaml", Self.map("b")),
+    ])
+    #expect(found.clusters == ["": ["a"]])
+  }
+
+  @Test func aHostMayHaveAnyName() {
+    let found = read([("a.yaml", Self.map("a")), ("hosts/demo/b.yaml", Self.map("b"))])
+    #expect(found.clusters == ["": ["a", "b"]])
+  }
 }

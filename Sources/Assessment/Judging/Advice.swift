@@ -26,7 +26,7 @@ public struct Advice: Sendable {
     // No program may act against a reason.
     steps = reason == nil ? fix.steps : []
     let first = reason.map {
-      "The comment there says: “\($0)”. While this holds, keep the setting. Otherwise: "
+      "The comment there says: “\($0)”. If that is a reason for the setting, keep it. Otherwise: "
     }
     let installer = cluster?.installer
     if let own = installer.flatMap({ fix.installers[$0] }) {

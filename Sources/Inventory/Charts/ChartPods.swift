@@ -29,7 +29,8 @@ enum ChartPods {
       ValueImage.find(in: layers[index]).filter { image in
         !layers[(index + 1)...].contains { later in
           let part = image.path.pieces(".").reduce(Optional(later)) { $0[String($1)] }
-          return part["image"] != nil || part["enabled"]?.bool == false
+          return part["image"]?.text != nil || part["enabled"]?.bool == false
+            || ["registry", "repository", "tag", "digest"].contains { part["image"][$0] != nil }
         }
       }
     }

@@ -1,22 +1,19 @@
 import Kubernetes
-import Kustomize
 import Text
-public import YAML
+import YAML
 
 extension ChartRelease {
   /// The charts that Rancher Fleet installs from repositories, as the target nearest to production gets
   /// them.
-  static func ofFleet(in files: [SourceFile]) -> [ChartRelease] {
-    let bundles = files.filter(FleetOverlays.isBundle)
-    if bundles.isEmpty { return [] }
-    let byPath = Dictionary(files.map { (Fragment.joined("", $0.path), $0) }) { first, _ in first }
-    return bundles.sorted { $0.path < $1.path }.compactMap { fleet($0, among: byPath) }
+  static func ofFleet(in files: [SourceFile], with values: ValueFiles) -> [ChartRelease] {
+    files.filter(FleetOverlays.isBundle).sorted { $0.path < $1.path }.compactMap {
+      fleet($0, values)
+    }
   }
 
   /// rancher/fleet `internal/bundlereader/resources.go`, `internal/cmd/controller/options/calculate.go`:
   /// the options of a target win over those of the bundle, and `valuesFiles` over `values`.
-  private static func fleet(_ file: SourceFile, among files: [String: SourceFile]) -> ChartRelease?
-  {
+  private static func fleet(_ file: SourceFile, _ files: ValueFiles) -> ChartRelease? {
     guard let bundle = Redaction.cleanedValues(file).documents.first, bundle["kind"] == nil else {
       return nil
     }
@@ -39,8 +36,11 @@ extension ChartRelease {
     for helm in options {
       if let own = helm["values"] { values.append(own) }
       for path in helm["valuesFiles"].items.prefix(32).compactMap(\.text) {
-        let stream = files[Fragment.joined(folder, path)].map(Redaction.cleanedValues)
-        if let more = stream?.documents.first { values.append(more) } else { isPartial = true }
+        if let more = files.values(at: Fragment.joined(folder, path)) {
+          values.append(more)
+        } else {
+          isPartial = true
+        }
       }
     }
     return ChartRelease(
@@ -51,7 +51,4 @@ extension ChartRelease {
 
   /// Whether unknown values win over the known ones, as those of `valuesFrom` do in Fleet.
   public var mayOverrideValues: Bool { hasUnknownValues && object.group == "fleet.cattle.io" }
-
-  /// What is set for this installation. The values beside a `Chart.yaml` are only its defaults.
-  public var settings: [Node] { isDependency ? [] : object.spec.map { [$0] } ?? values }
 }

@@ -26,7 +26,7 @@ public struct ChartRelease: Sendable {
   public let location: Location
 
   /// The releases among the objects, with their repositories.
-  static func find(in objects: [Object]) -> [ChartRelease] {
+  static func find(in objects: [Object], with files: ValueFiles) -> [ChartRelease] {
     let makers = objects.filter { $0.isChartRelease }
     if makers.isEmpty { return [] }
     let sources = ChartSources(objects)
@@ -35,7 +35,7 @@ public struct ChartRelease: Sendable {
       case "helm.toolkit.fluxcd.io": [flux(object, sources)]
       case "helm.fluxcd.io": [helmOperator(object)]
       case "helm.cattle.io": [k3s(object)]
-      default: argo(object)
+      default: argo(object, files)
       }
     }
   }
@@ -97,26 +97,8 @@ public struct ChartRelease: Sendable {
       location: chart?.location ?? object.location)
   }
 
-  /// https://argo-cd.readthedocs.io/en/stable/user-guide/helm/
-  private static func argo(_ object: Object) -> [ChartRelease] {
-    object.chartSources.map { source in
-      let helm = source["helm"]
-      // `valuesObject` takes the place of `values`.
-      let own = helm["valuesObject"].map { [$0] } ?? texts(helm["values"])
-      let parameters = helm["parameters"].items
-      let hasFiles = ["fileParameters", "valueFiles"].contains { !helm[$0].items.isEmpty }
-      return ChartRelease(
-        object: object, chart: source["chart"]?.text.map(lastPart),
-        repository: source["repoURL"]?.text, version: source["targetRevision"],
-        choosesVersion: true, values: own,
-        hasOtherValues: hasFiles || !parameters.isEmpty,
-        hasUnknownValues: hasFiles || mayDecide(parameters.compactMap { $0["name"]?.text }),
-        location: source["chart"]?.location ?? object.location)
-    }
-  }
-
   /// Whether a value of one of the names may replace an image or switch off a part of the chart.
-  private static func mayDecide(_ names: [String]) -> Bool {
+  static func mayDecide(_ names: [String]) -> Bool {
     names.contains { name in
       ["image", "tag", "registry", "repository", "admissionwebhooks"].contains(
         where: name.lowercased().holds)
@@ -124,12 +106,12 @@ public struct ChartRelease: Sendable {
   }
 
   /// Values that are written as the text of a document.
-  private static func texts(_ node: Node?) -> [Node] {
+  static func texts(_ node: Node?) -> [Node] {
     node.map { EmbeddedDocument.read($0).map(\.node) } ?? []
   }
 
   /// `podinfo` of `oci://ghcr.io/stefanprodan/charts/podinfo`.
-  private static func lastPart(_ path: String) -> String {
+  static func lastPart(_ path: String) -> String {
     path.pieces("/").last.map(String.init) ?? path
   }
 
@@ -171,7 +153,7 @@ extension Object {
   }
 
   /// The sources of an object of Argo CD that are charts of a repository.
-  fileprivate var chartSources: [Node] {
+  var chartSources: [Node] {
     let spec = kind == "ApplicationSet" ? spec["template"]["spec"] : spec
     let sources = [spec["source"]].compactMap(\.self) + spec["sources"].items
     return sources.filter { $0["chart"] != nil }

@@ -17,6 +17,10 @@ struct ChartDestinations: Sendable {
     guard let name, destinations.contains(name) else { return }
     own = name
     others = destinations.intersection(clusters.compactMap(\.name)).subtracting([name])
+    // `eu-west` beside `prod` does not decide the verdict, but may be production too.
+    if EnvironmentRank(name) == .production {
+      others = others.filter { EnvironmentRank($0) != .unknown }
+    }
     var seen = Set(
       all.filter { $0.cluster == name || $0.cluster == "" }.flatMap(\.files)
         .map(ObjectIdentifier.init))

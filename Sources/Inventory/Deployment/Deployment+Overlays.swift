@@ -146,10 +146,9 @@ extension Deployment {
       file.bytes.firstRange(of: Array(name.utf8)) != nil
     else { return false }
     return folder.hasSuffix("/patches")
-      || String(decoding: file.bytes, as: UTF8.self).pieces("\n").contains { line in
-        let words = line.pieces(atAnyOf: "# \r").filter { $0 != "path:" }
-        return line.holds("#") && (words == ["-", name[...]] || words == ["-", "./\(name)"])
-      }
+      || ["# - ", "#- ", "# - ./", "#- ./", "#  - ", "#   - ", "# - path: ", "#- path: "].contains {
+        file.bytes.firstRange(of: Array("\($0)\(name)".utf8)) != nil
+      } && !instructions.apply(name)
   }
 
   /// Whether a folder is there to be built on, by its name or that of the folder above.

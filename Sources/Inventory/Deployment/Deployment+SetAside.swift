@@ -28,7 +28,8 @@ extension Deployment {
           ?? (isForTests() ? "test" : nil),
         !(reason.hasPrefix("example") && joinsMany(folder)),
         // Evidence for people may lie beside the texts, and so may what users install.
-        !SetAside.isOfTexts(reason) || Manifests.mayStand(in: file) && !instructions.install(file)
+        !SetAside.isOfTexts(reason) || Self.isKustomization(file)
+          || Manifests.mayStand(in: file) && !instructions.install(file)
       else {
         kept.append((path, file))
         continue

@@ -213,6 +213,24 @@ struct Deployment {
       || built.contains { $0.hasPrefix(folder + "/") }
   }
 
+  /// Whether a file that no GitOps object takes is a backup, has an ending that switches it off, or is
+  /// unreadable and not listed in the kustomization of its folder.
+  private func isLeftOver(_ file: SourceFile, _ path: String, _ built: Set<String>) -> Bool {
+    guard file.bytes.holds("apiVersion:"), file.bytes.holds("\nmetadata:"),
+      !tree.used.contains(path),
+      HostPath.host(of: file.path) == nil, !file.path.holds("etc/kubernetes/")
+    else { return false }
+    let folder = TreePath.parent(path)
+    if ["backup", "backups"].contains(folder.lastPiece("/")), file.bytes.holds(" uid: ") {
+      return true
+    }
+    let name = path.lastPiece("/")
+    return name.holds(".yaml.") && found.memory.kind(of: file) == .documents
+      && !file.bytes.holds(" uid: ")
+      || built.contains(folder) && Manifests.mayStand(in: file)
+        && !Stream(reading: file).errors.isEmpty
+  }
+
   /// Decides on a file that no build has taken.
   private mutating func sort(
     _ file: SourceFile, _ path: String, _ built: Set<String>, _ hasGitOps: Bool,
@@ -223,6 +241,7 @@ struct Deployment {
       return
     }
     let objects = Manifests.onlyObjects(in: file)
+    if hasGitOps, isLeftOver(file, path, built) { return notes.undeployed.append(file.path) }
     guard let object = objects.first, !isObserved(object, in: file) else {
       return plain.append(file)
     }
@@ -247,7 +266,7 @@ struct Deployment {
     } else {
       notes.unlisted.append(
         .init(
-          file.path, "is not listed in the kustomization of its folder, which does not apply it",
+          file.path, "is not listed in the kustomization of its folder, so it is not applied",
           at: object.node.location))
     }
   }

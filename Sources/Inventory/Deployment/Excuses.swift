@@ -11,6 +11,12 @@ struct Excuses {
     if let file = error.missingFile, Self.isRemote(file) || isGenerated(file, in: folder) {
       return true
     }
+    // A plugin of Argo CD writes the output of `helm template` there.
+    if let file = error.missingFile, tree.hasFile(folder + "/Chart.yaml"),
+      ["all", "manifest", "helm", "rendered"].contains(where: file.lastPiece("/").hasPrefix)
+    {
+      return true
+    }
     return getsObjectsFromOutside(folder)
   }
 
@@ -101,6 +107,17 @@ struct Instructions {
               String(rest.prefix { !$0.isWhitespace && $0 != "`" }))
           }
       })
+  }
+
+  /// Whether one of them gives a file whose path ends so to a command with `-f`.
+  func apply(_ path: String) -> Bool {
+    let path = Array(path.utf8)
+    return texts.contains { file in
+      file.bytes.firstRange(of: path) != nil
+        && file.bytes.split(separator: UInt8(ascii: "\n")).lazy.map(Array.init).contains {
+          $0.holds("-f ") && $0.firstRange(of: path) != nil
+        }
+    }
   }
 
   /// Whether one of them has the name of the file.

@@ -45,9 +45,12 @@ struct FleetOverlays {
     file.path.holds("fleet.y") && ["fleet.yaml", "fleet.yml"].contains(file.path.lastPiece("/"))
   }
 
-  /// The customization of the target that is nearest to production.
+  /// The customization of the target that is nearest to production; nil if all are for other
+  /// environments, so that production gets the bundle as it is.
   static func target(of bundle: Node?) -> Node? {
-    bundle["targetCustomizations"].items.filter { $0["doNotDeploy"]?.bool != true }.min {
+    bundle["targetCustomizations"].items.filter {
+      $0["doNotDeploy"]?.bool != true && EnvironmentRank($0["name"]?.text ?? "") <= .unknown
+    }.min {
       EnvironmentRank($0["name"]?.text ?? "") < EnvironmentRank($1["name"]?.text ?? "")
     }
   }

@@ -14,7 +14,7 @@ enum Generators {
   /// The paths that a path of the template stands for. `*` is in the place of what is not known.
   static func paths(of template: String, _ generators: [Node]) -> [String] {
     var paths: [String] = []
-    for parameters in generators.flatMap(parameters) {
+    for parameters in generators.flatMap(parameters(_:)) {
       let path = filled(template, parameters)
       // A path of which nothing is known would be every folder.
       let isKnown = path.contains { $0 != "*" && $0 != "/" } || !template.hasPrefix("{{")
@@ -27,10 +27,7 @@ enum Generators {
   private static func parameters(_ generator: Node) -> [Parameters] {
     var sets: [Parameters] = []
     for element in generator["list"]["elements"].items {
-      sets.append(
-        Dictionary(
-          element.entries.compactMap { entry in entry.value.text.map { (entry.key, $0) } },
-          uniquingKeysWith: { $1 }))
+      sets.append(parameters(ofElement: element))
     }
     for directory in generator["git"]["directories"].items
     where directory["exclude"]?.bool != true {
@@ -48,7 +45,7 @@ enum Generators {
           all.lazy.flatMap { one in own.lazy.map { one.merging($0) { $1 } } }.prefix(most))
       }
     }
-    let merged = generator["merge"]["generators"].items.map(parameters)
+    let merged = generator["merge"]["generators"].items.map(parameters(_:))
     if let first = merged.first {
       // Later generators change values for some clusters; which ones these are is not looked up.
       sets += first
@@ -62,6 +59,17 @@ enum Generators {
       entry.value.text.map { ("values.\(entry.key)", $0) }
     }
     return sets.prefix(most).map { $0.merging(values) { $1 } }
+  }
+
+  private static func parameters(ofElement element: Node?) -> Parameters {
+    Dictionary(
+      element.entries.compactMap { entry in entry.value.text.map { (entry.key, $0) } },
+      uniquingKeysWith: { $1 })
+  }
+
+  /// The template for one element of a list generator.
+  static func filled(_ template: String, from element: Node?) -> String {
+    filled(template, parameters(ofElement: element))
   }
 
   private static func path(_ path: String) -> Parameters {

@@ -188,7 +188,10 @@ struct Environments {
       let isNamed = [pair.first, pair.second].contains {
         EnvironmentRank(roots[$0].title) != .unknown
       }
-      if count * 4 >= least, isNamed || count > 1 && count * 2 >= least || least < 3 {
+      if count * 4 >= least,
+        isNamed || count > 1 && count * 2 >= least
+          || least < 3 && keys[pair.first].count + keys[pair.second].count < 10
+      {
         group.join(pair.first, pair.second)
       }
     }

@@ -12,7 +12,7 @@ enum SetAside {
     "boilerplate", ".taskfiles", "kuttl", ".chainsaw-test", "chainsaw",
     ".archive", "_archive", "archived", ".github", ".ci", ".local",
     ".devcontainer", "node_modules", "vendor", "godeps", "_vendir", "tutorial", "tutorials",
-    "dev-env", "devenv",
+    "dev-env", "devenv", "k8s-local", "local-k8s", "local-gitops",
     "recipe", "recipes", "benchmark", "benchmarks", "quickstart", "quickstarts", "quick-start",
     "quick-starts",
   ]
@@ -114,10 +114,12 @@ enum SetAside {
     let parts = path.pieces("/")
     let folder = zip(parts.dropLast(), [nil] + parts.map { $0 }).first { folder, parent in
       let name = folder.lowercased()
+      // A host may have any name.
+      if parent == "hosts" { return false }
       // A/B testing is a way to release.
       return names.contains(name) && !isCluster(name, below: parent)
         || !(parent.map(parents.contains) ?? false)
-          && (texts.contains(name) || isDemo(name) || isOfKindOfTests(name))
+          && (texts.contains(name) || isDemo(name) || isRetired(name) || isOfKindOfTests(name))
         || endings.contains(where: name.hasSuffix) && name != "ab-testing"
         || isOfEndToEndTests(name)
     }
@@ -140,9 +142,18 @@ enum SetAside {
     return [
       "smoke", "load", "stress", "perf", "performance", "scale", "acceptance", "functional",
       "integration",
-      "regression", "system", "unit", "upgrade", "manual", "chaos",
+      "regression", "system", "unit", "upgrade", "manual", "chaos", "kind",
     ].contains(kind)
   }
+
+  /// `_deprecated` and `superseded--nginx`, but not `deprecated-api-exporter`.
+  private static func isRetired(_ name: String) -> Bool {
+    name.hasPrefix("superseded") || retired.contains(name.drop { $0 == "_" || $0 == "." })
+  }
+
+  private static let retired: Set<Substring> = [
+    "deprecated", "obsolete", "retired", "unused", "graveyard", "decommissioned",
+  ]
 
   /// `kind-e2e` and `e2e-tests-nightly`, but not the namespace `payments-api-e2e`.
   private static func isOfEndToEndTests(_ name: String) -> Bool {

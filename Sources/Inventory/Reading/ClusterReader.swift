@@ -90,9 +90,12 @@ public enum ClusterReader {
       readFiles(found.destinations.files, found.memory, into: &other)
       draft.objects += other.objects.filter(found.destinations.brings)
     }
+    let values = ValueFiles(found.files)
     draft.releases =
-      ChartRelease.find(in: draft.objects).filter { !found.destinations.isForAnotherCluster($0) }
-      + ChartRelease.ofFleet(in: found.files)
+      ChartRelease.find(in: draft.objects, with: values).filter {
+        !found.destinations.isForAnotherCluster($0)
+      }
+      + ChartRelease.ofFleet(in: found.files, with: values)
     draft.inputs.deployment.missing += draft.releases.map { release in
       .init(
         kind: .chart, name: release.object.name, place: release.object.location,

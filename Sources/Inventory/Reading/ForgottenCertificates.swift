@@ -30,10 +30,17 @@ enum ForgottenCertificates {
     }
     guard !old.isEmpty, files.contains(where: { $0.path.hasSuffix("README.md") }) else { return [] }
     let names = names(in: files)
+    // Each of these takes a search of all files.
     let inFiles = old.filter {
       $0.source == .file && isInRepository($0.location.path) && !names.contains($0.fileName)
+    }.prefix(20).filter { use in
+      // `--from-file=certs/` takes all files of a folder.
+      let folder = Array((use.location.path.pieces("/").dropLast().last ?? "").utf8)
+      return !files.contains { file in
+        ["kubectl", "COPY", ".Files.Glob"].contains(where: file.bytes.holds)
+          && file.bytes.firstRange(of: folder) != nil
+      }
     }
-    // Each of these takes a search of all files.
     let inSecrets = old.filter { $0.source == .secret }.prefix(20).filter { use in
       let own = draft.objects.filter { $0.file === use.location.file }
       guard own.count == 1, let secret = own.first, secret.file.origins == nil,

@@ -50,7 +50,9 @@ enum Fragment {
   /// Whether an object is marked as a patch, and lacks what its kind requires.
   static func isOne(_ object: Object, of file: SourceFile) -> Bool {
     if isOne(object) { return true }
-    guard isCalledPatch(file.path) || isAppliedInPart(object) else { return false }
+    guard isCalledPatch(file.path) || isAppliedInPart(object) && !opensHost(object) else {
+      return false
+    }
     let containers = object.template?.spec["containers"].items ?? []
     if containers.contains(where: { $0["image"] == nil }) { return true }
     if let template = object.template, object.kind != "Pod",
@@ -80,6 +82,14 @@ enum Fragment {
         marks["kustomize.toolkit.fluxcd.io/ssa"] ?? marks["kustomize.toolkit.fluxcd.io/reconcile"]
       return mark.map { ["merge", "ignore", "disabled"].contains($0.lowercased()) } ?? false
     }
+  }
+
+  /// Such a part is judged although it lacks fields, so that this is not missed.
+  private static func opensHost(_ object: Object) -> Bool {
+    guard let template = object.template else { return false }
+    return template.containers.contains(where: \.isPrivileged)
+      || template.volumes.contains { $0["hostPath"] != nil }
+      || ["hostNetwork", "hostPID", "hostIPC"].contains { template.spec[$0]?.bool == true }
   }
 
   /// Whether the object says by a directive that it is a patch, or defines no kind, as the patches that

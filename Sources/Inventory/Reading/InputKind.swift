@@ -217,7 +217,8 @@ enum InputKind: Equatable {
   /// the kubelet runs every file in its folder.
   private static func isBackup(_ name: String) -> Bool {
     let lowered = name.lowercased()
-    return [".bak", ".orig", ".old", ".rej", ".tmp", "~"].contains(where: lowered.hasSuffix)
+    return [".bak", ".orig", ".old", ".rej", ".tmp", ".save", ".disabled", "~"].contains(
+      where: lowered.hasSuffix)
       && !name.holds("kubernetes/manifests/")
   }
 

@@ -26,7 +26,8 @@ extension LiteralCredential {
     {
       return true
     }
-    return ["default", "admin", "postgres", "root", "guest"].contains(plain) || plain == words.last
+    return ["default", "admin", "postgres", "root", "guest", "promoperator"].contains(plain)
+      || plain == words.last
   }
 
   /// The places where the value under a name is a password that everybody knows, such as `changeme`, or

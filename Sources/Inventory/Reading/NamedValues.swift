@@ -39,8 +39,12 @@ enum NamedValues {
     guard let place = before.firstRange(of: [0x20] + bytes[word] + Array(" = ".utf8)) else {
       return false
     }
-    // `password = password` sets no variable before.
-    return before[place.upperBound...].contains(UInt8(ascii: "\n"))
+    // Files of settings have such lines too, but neither declarations nor calls.
+    return ["const", "let", "var"].contains {
+      before[..<place.lowerBound].suffix($0.count).elementsEqual($0.utf8)
+    }
+      || before[place.upperBound...].prefix { $0 != UInt8(ascii: "\n") }.contains(
+        where: "([".utf8.contains)
   }
 
   /// Lines of Redis and statements of SQL, which have no sign between name and value.
@@ -110,7 +114,10 @@ enum NamedValues {
       guard at < end, isQuote(bytes[at]) else { return nil }
     } else if bytes[sign] == UInt8(ascii: ":") {
       // `PASSWORD :'name'` is a variable of psql.
-      if bytes[sign - 1] == 0x20, bytes[at] == UInt8(ascii: "'") { return nil }
+      if bytes[..<sign].suffix(10).elementsEqual(" PASSWORD ".utf8), bytes[at] == UInt8(ascii: "'")
+      {
+        return nil
+      }
       // `host:port` and `::` have no blank; JSON may leave it out before a quote.
       guard bytes[at] == 0x20 || isQuote(bytes[at]) || bytes[at] == UInt8(ascii: "\\") else {
         return nil

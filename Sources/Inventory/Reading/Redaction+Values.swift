@@ -18,7 +18,7 @@ extension Redaction {
       for entry in node.entries {
         let (key, value) = (entry.key, entry.value)
         if value.isMapping || value.isSequence {
-          if namesKeys(key) { continue }
+          if LiteralCredential.namesKeys(key) { continue }
           if ["args", "command"].contains(key) { arguments(value, &ranges) }
           pending.append(value)
         } else {
@@ -31,12 +31,6 @@ extension Redaction {
   /// Merged mappings can repeat each other without end.
   private static let mostSteps = 100_000
 
-  /// Whether what is below the key tells where a Secret has its values: `secretKeys`, `secretKeyRef`.
-  private static func namesKeys(_ key: String) -> Bool {
-    let key = key.lowercased()
-    return key.hasSuffix("keys") || key.hasSuffix("keyref") || key.hasPrefix("existingsecret")
-  }
-
   private static func credential(_ value: Node, named name: String, _ ranges: inout [Range<Int>]) {
     guard let text = value.text, !text.isEmpty else { return }
     // `secretKey: DB_PASSWORD` names a key of a Secret.
@@ -45,5 +39,13 @@ extension Redaction {
       && text.utf8.allSatisfy { !(UInt8(ascii: "a")...UInt8(ascii: "z")).contains($0) }
     if isVariable || LiteralCredential.isReference(text) { return }
     written(value, named: name, &ranges)
+  }
+}
+
+extension LiteralCredential {
+  /// Whether what is below the key tells where a Secret has its values: `secretKeys`, `secretKeyRef`.
+  public static func namesKeys(_ key: String) -> Bool {
+    let key = key.lowercased()
+    return key.hasSuffix("keys") || key.hasSuffix("keyref") || key.hasPrefix("existingsecret")
   }
 }

@@ -11,7 +11,7 @@ func textualSecrets(_ bytes: [UInt8]) -> [Range<Int>] {
     switch bytes[at] {
     case UInt8(ascii: "-"):
       if let body = privateKeyBody(bytes, from: at) {
-        ranges.append(body)
+        ranges += withoutCommentSigns(body, in: bytes)
         at = body.upperBound
       } else if let value = secretFlagValue(bytes, from: at) {
         ranges.append(value)
@@ -55,8 +55,19 @@ private func privateKeyBody(_ bytes: [UInt8], from start: Int) -> Range<Int>? {
   else { return nil }
   let first = found + label.utf8CodeUnitCount
   var at = first
-  while at < bytes.count, !matches(bytes, at, "-----END ") { at += 1 }
+  // A text that only names the first line of a key, as a pattern or a comment does, has no body.
+  let next = bytes[first...].first { $0 != 0x20 }
+  let isOnlyNamed = next.map("\"'`.".utf8.contains) ?? false
+  while at < bytes.count, !matches(bytes, at, "-----END ") {
+    if isOnlyNamed, at - first > 8192 || at + 1 == bytes.count { return nil }
+    at += 1
+  }
   return first..<at
+}
+
+/// The parts of a key around the signs that begin comments, without which the file would read otherwise.
+private func withoutCommentSigns(_ body: Range<Int>, in bytes: [UInt8]) -> [Range<Int>] {
+  bytes[body].split(separator: UInt8(ascii: "#")).map(\.indices)
 }
 
 /// Whether the base64 text is a PEM file that begins with a private key.

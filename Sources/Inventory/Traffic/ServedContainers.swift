@@ -126,11 +126,13 @@ extension TrafficFacts {
 
   /// Whether the port is for operating the workload, such as metrics, and not for its users.
   private static func isForUpkeep(_ port: Node) -> Bool {
-    [port["name"]?.text, port["targetPort"]?.text].contains { text in
+    [port["name"]?.text, port["targetPort"]?.text, port["port"]?.text].contains { text in
       guard let text else { return false }
       return text.holds("metrics") || text.holds("exporter") || text.hasPrefix("prom")
         || text.hasSuffix("profiling") || text == "debug" || text == "probes" || text == "healthz"
         || text == "pprof" || text.hasSuffix("placeholder") || text == "dummy"
+        // The Prometheus exporter of OpenTelemetry.
+        || text == "9464"
     }
   }
 

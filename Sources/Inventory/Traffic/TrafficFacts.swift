@@ -56,7 +56,8 @@ extension TrafficFacts {
         }
         // A pod that misses its sidecar or its credentials stays broken.
         return !served.isEmpty && !served.contains { $0.refusesWhenDown || $0.seesPods }
-          && !isRouted(own) && requestPorts(of: own, to: workload).count == 1
+          && own.type == "ClusterIP" && !isRouted(own)
+          && requestPorts(of: own, to: workload).count == 1
           && !cluster.objects("CustomResourceDefinition", group: "apiextensions.k8s.io").contains {
             $0.spec["conversion"]["webhook"]["clientConfig"]["service"]["name"]?.text == own.name
           }

@@ -10,7 +10,8 @@ extension TrafficFacts {
     let rules = cluster.access.bindings(ofAccountOf: workload).compactMap(cluster.access.role)
       .flatMap(\.rules)
     let reconciles = rules.contains { rule in
-      rule.apiGroups.contains { $0.holds(".") && !$0.hasSuffix(".k8s.io") }
+      (rule.allows("update") || rule.allows("patch"))
+        && rule.apiGroups.contains { $0.holds(".") && !$0.hasSuffix(".k8s.io") }
         && rule.resources.contains { $0.hasSuffix("/status") || $0.hasSuffix("/finalizers") }
     }
     // Some register their webhooks when they start.
@@ -31,12 +32,22 @@ extension TrafficFacts {
       var callers: [Substring: [Object]] = [:]
       for object in cluster.objects {
         let words = Self.addresses(in: object).flatMap {
-          ($0?.text ?? "").pieces(atAnyOf: " \n\"'=:/.,@")
+          Self.words(in: $0?.text ?? "")
         }
         for name in names.intersection(words) { callers[name, default: []].append(object) }
       }
+      for release in cluster.releases {
+        let texts = release.values.map { String(decoding: Canonical.text($0), as: UTF8.self) }
+        for name in names.intersection(texts.flatMap(Self.words)) {
+          callers[name, default: []].append(release.object)
+        }
+      }
       return callers
     }
+  }
+
+  private static func words(in text: String) -> [Substring] {
+    text.pieces(atAnyOf: " \t\r\n\"'=:/.,@;()[]{}<>?|`")
   }
 
   private static func addresses(in object: Object) -> [Node?] {

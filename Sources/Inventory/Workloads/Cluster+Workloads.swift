@@ -33,6 +33,9 @@ extension Cluster {
   private func isOfCluster(_ certificate: CertificateUse) -> Bool {
     let folders = certificate.location.path.lowercased().pieces("/").dropLast()
     // `kubernetes/apps/web/client-ca.crt` is no certificate of a cluster.
+    if folders.suffix(3).contains(where: { $0 == "lib" || $0 == "src" }), !folders.contains("var") {
+      return false
+    }
     return folders.isEmpty
       || folders.suffix(2).contains { name in
         ["pki", "ssl", "tls", "certs", "kubernetes", "etcd", "hosts", "kubelet"].contains(name)

@@ -15,7 +15,7 @@ struct DevelopmentCopies: Sendable {
   ]
   /// `link-preview` and `speed-test` are applications, unless `link` and `speed` are there too.
   private static let possible: Set<Substring> = [
-    "test", "testing", "preview", "demo", "sandbox", "stage", "qa", "debug", "acceptance",
+    "test", "testing", "preview", "demo", "sandbox", "stage", "qa", "debug",
   ]
 
   init(_ objects: [Object]) {

@@ -123,7 +123,8 @@ extension Builder {
       folders: yield.folders, gaps: yield.gaps,
       remarks: yield.remarks
         + Build.leftovers(in: resources, mayHoldDirectives: writer.bytes.holds("$patch:"))
-        + Build.unfollowed(hashed, in: resources), mistakes: yield.mistakes)
+        + Build.unfollowed(hashed, in: resources) + Build.unfollowedHosts(in: resources),
+      mistakes: yield.mistakes)
   }
 }
 

@@ -27,6 +27,46 @@ extension Build {
     return remarks
   }
 
+  /// Variables that call a Service as it was named before a prefix or suffix.
+  static func unfollowedHosts(in resources: [Resource]) -> [BuildRemark] {
+    let services = resources.filter { $0.identity.type.kind == "Service" }
+    var renamed: [Substring: String] = [:]
+    for service in services { renamed[service.original.name[...]] = service.identity.name }
+    for service in services { renamed[service.identity.name[...]] = nil }
+    if renamed.isEmpty { return [] }
+    return resources.flatMap { resource in
+      variables(of: resource).compactMap { name, value in
+        guard let host = host(in: value.text ?? "", named: name), let new = renamed[host] else {
+          return nil
+        }
+        return BuildRemark(
+          kind: .unfollowedName,
+          message: "sets \(name) to the host \(host), but kustomize renames that Service to \(new)",
+          place: value.place)
+      }
+    }
+  }
+
+  private static func variables(of resource: Resource) -> [(name: String, value: Value)] {
+    if resource.identity.type.kind == "ConfigMap",
+      case .mapping(let fields)? = resource.object["data"]?.content
+    {
+      return fields.map { ($0.key, $0.value) }
+    }
+    let containers = resource.object["spec"]?["template"]?["spec"]?["containers"]?.items ?? []
+    return containers.flatMap { $0["env"]?.items ?? [] }.compactMap { variable in
+      variable["value"].map { (variable["name"]?.text ?? "", $0) }
+    }
+  }
+
+  /// `db` of `postgres://shop@db:5432/shop`, and of `db:5432` in a variable such as `DB_HOST`.
+  private static func host(in text: String, named name: String) -> Substring? {
+    let parts = text.pieces("/")
+    if text.holds("://"), parts.count > 1 { return parts[1].lastPiece("@").pieces(":").first }
+    let isAddress = ["HOST", "ADDR", "ADDRESS", "SERVER"].contains(name.uppercased().lastPiece("_"))
+    return isAddress ? text.pieces(":").first : nil
+  }
+
   /// Scalars of which the field, or the one around it, says that they name a ConfigMap or Secret.
   private static func names(
     in value: Value, key: String, below parent: String, _ found: (String, String, Location) -> Void

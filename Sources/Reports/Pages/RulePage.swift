@@ -22,7 +22,11 @@ public enum RulePage {
       paper.section("WITH \(installer.displayName)", words)
     }
     if !rule.needs.isEmpty {
-      paper.section("INPUT", rule.needs.map(\.summary).joined(separator: "; "))
+      // Of the inputs that one command prints, the last one names it.
+      let needs = rule.needs.enumerated().map { index, need in
+        rule.needs.dropFirst(index + 1).first?.command == need.command ? need.input : need.summary
+      }
+      paper.section("INPUT", needs.joined(separator: "; "))
     }
     if let bad = rule.examples.first(where: { $0.outcome == .fails }) {
       paper.example("FAILS", bad)
@@ -66,7 +70,8 @@ extension Paper {
       paragraph("Or in a file for --waivers:", indent: 2)
     }
     line("    - rule: \(rule.id)")
-    line("      match: {namespace: NAMESPACE, name: NAME}")
+    let isOfHosts = rule.needs.contains(where: \.isOfHosts)
+    line("      match: " + (isOfHosts ? "{file: PATH}" : "{namespace: NAMESPACE, name: NAME}"))
     line("      reason: REASON")
     if rule.severity >= .high { line("      until: YYYY-MM-DD") }
     paragraph("kready init waivers prints such a file.", indent: 2)

@@ -15,7 +15,7 @@ struct Habit: Subject {
   func verdict(_ words: String) -> Verdict {
     if lacking == 0 { return .passes }
     return .fails(
-      "\(words), such as \(example)",
+      "\(words) (example: \(example))",
       related: others.map { Related("another of \(lacking)", at: $0) })
   }
 

@@ -15,8 +15,9 @@ extension Disruption {
       """,
     fix: """
       Run at least two replicas. Then set maxUnavailable: 1, or set minAvailable lower than the \
-      smallest number of replicas; percentages are rounded up. If the budget protects sessions or \
-      jobs on purpose, waive the finding: kready explain disruption/allows-drains shows how.
+      smallest number of replicas; percentages are rounded up. If the program can run only once, \
+      delete the budget. If the budget protects sessions or jobs on purpose, waive the finding: \
+      kready explain disruption/allows-drains shows how.
       """,
     aliases: [
       "pdb-max-unavailable", "pdb-min-available", "pdbDisruptionsIsZero", "pdb-maxunavailable",

@@ -40,7 +40,7 @@ extension Disruption {
     let policy = budget.object.spec["unhealthyPodEvictionPolicy"]
     if policy?.text == "AlwaysAllow" { return .passes }
     return .fails(
-      "allows eviction of pods that are not ready only while the budget is met",
+      "can block a drain when its pods are not ready",
       at: policy?.location)
   }
 

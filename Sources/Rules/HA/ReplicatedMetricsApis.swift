@@ -63,7 +63,7 @@ extension HA {
       $0.image?.baseName.hasPrefix("csi-") == true
     }
     return .fails(
-      "runs only 1 replica of \(part)", at: place,
+      "is \(part) and has only one replica", at: place,
       fix: isDriver && workload.leaderElectionFlag != true ? electionFirst : nil)
   }
 

@@ -125,7 +125,7 @@ extension Images {
       // Charts take the tag of a version where the values have none.
       let tag = image.tag ?? (use.isOfChart ? "a version" : "latest")
       return tag == "latest" ? nil : "Bitnami removed its version tags in 2025"
-    case "gcr.io" where project == "kubebuilder": return "gcr.io/kubebuilder has no images any more"
+    case "gcr.io" where project == "kubebuilder": return "gcr.io/kubebuilder no longer has images"
     case "docker.pkg.github.com": return "ghcr.io has replaced this registry"
     default: return nil
     }

@@ -136,7 +136,7 @@ extension Images {
   /// Whether builds take the tag over: `main`, `latest-alpine`, `jdk21-latest`. After the name of a
   /// branch, digits are those of one build: `main-3f9c2d1`.
   static func moves(_ tag: String) -> Bool {
-    let words = tag.lowercased().pieces("-").map(String.init)
+    let words = tag.lowercased().pieces(atAnyOf: "-.").map(String.init)
     guard let first = words.first, let last = words.last else { return false }
     // `latest-20240501` is one build.
     let isDated = words.contains { $0.utf8.count >= 6 && $0.allSatisfy(\.isNumber) }

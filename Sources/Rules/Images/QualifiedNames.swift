@@ -54,6 +54,6 @@ extension Images {
     if use.isOfChart { return .notApplicable }
     if image.registry != "docker.io" || image.text.hasPrefix("docker.io/") { return .passes }
     return .fails(
-      "uses \(image.text) without a registry in its name", at: use.container.imageLocation)
+      "uses \(image.text), which does not name a registry", at: use.container.imageLocation)
   }
 }

@@ -38,6 +38,7 @@ extension Images {
       image.registry == "staging-k8s.gcr.io"
       || image.registry.hasSuffix("gcr.io") && project.hasPrefix("k8s-staging-")
     return isStaging
-      ? .fails("uses \(image.text), a build for tests", at: use.container.imageLocation) : .passes
+      ? .fails("uses \(image.text), which is a test build", at: use.container.imageLocation)
+      : .passes
   }
 }

@@ -4,17 +4,19 @@ import Text
 extension Input {
   static let followedNames = Rule(
     "input/followed-names",
-    title: "Objects refer to generated ConfigMaps and Secrets by their final names",
+    title: "Objects use the names that kustomize gives to ConfigMaps, Secrets and Services",
     problem: "Reference to a name that kustomize changes",
     severity: .medium,
     why: """
-      kustomize adds a hash to the names of generated ConfigMaps and Secrets. It changes references to \
-      them only in fields that it knows, and few of these are in custom resources. The controller then \
-      finds no object of the old name.
+      kustomize adds a hash to the names of generated ConfigMaps and Secrets, and namePrefix and \
+      nameSuffix rename Services too. It changes references to them only in fields that it knows, \
+      and few of these are in custom resources. The controller then finds no object of the old \
+      name.
       """,
     fix: """
-      Add the field to nameReference in a file that the kustomization lists in configurations, or set \
-      options: {disableNameSuffixHash: true} for the generator.
+      For a Service, set the new name in the overlay. For a generated object, add the field to \
+      nameReference in a file that the kustomization lists in configurations, or set options: \
+      {disableNameSuffixHash: true} for the generator.
       """,
     examples: """
       # passes
@@ -46,6 +48,14 @@ extension Input {
       kind: Shop
       metadata: {name: shop}
       spec: {configMapName: settings}
+      # fails: the Service gets a prefix
+      -- kustomization.yaml --
+      namePrefix: prod-
+      resources: [db.yaml, settings.yaml]
+      -- db.yaml --
+      {apiVersion: v1, kind: Service, metadata: {name: db}}
+      -- settings.yaml --
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {DB_HOST: ↓db, DB_USER: db}}
       """,
     judging: \.unfollowedNames
   ) { remark, _ in

@@ -23,7 +23,7 @@ extension Input {
       apiVersion: v1
       kind: Namespace
       metadata: {name: shop}
-      # fails: is not listed in the kustomization of its folder, which does not apply it
+      # fails: is not listed in the kustomization of its folder, so it is not applied
       -- kustomization.yaml --
       configMapGenerator: [{name: settings, literals: [level=info]}]
       -- quota.yaml --

@@ -131,9 +131,15 @@ extension Network {
 
   private static func has(_ service: Service, _ port: String, for ingress: Object) -> Bool {
     // ingress-nginx also takes the target port (`serviceEndpoints` in its `controller.go`).
-    let isForNginx = ingress.annotations.pairs.contains {
-      $0.key.hasPrefix("nginx.ingress.kubernetes.io/")
-    }
+    let others: [String?] = [
+      "alb", "gce", "traefik", "haproxy", "kong", "contour", "istio", "cilium",
+      "azure-application-gateway",
+    ]
+    let isForNginx =
+      !others.contains(ingress.spec["ingressClassName"]?.text)
+      && ingress.annotations.pairs.contains {
+        $0.key.hasPrefix("nginx.ingress.kubernetes.io/")
+      }
     return service.ports.contains {
       $0["port"]?.text == port || $0["name"]?.text == port
         || isForNginx && $0["targetPort"]?.text == port

@@ -107,7 +107,9 @@ extension Network {
     if kind == "tailscale" { return true }
     let annotated = service.object.annotations.pairs.filter { $0.key.hasSuffix("/loadBalancerIPs") }
     let addresses = ([service.object.spec["loadBalancerIP"]?.text ?? ""] + annotated.map(\.value))
-      .flatMap { $0.pieces(atAnyOf: ", ") }.compactMap { IPAddress(String($0)) }
+      .flatMap { $0.pieces(atAnyOf: ", ") }.filter { $0 != "0.0.0.0" }.compactMap {
+        IPAddress(String($0))
+      }
     let isPublic = addresses.contains { address in
       !privateNetworks.contains { $0.contains(address) }
     }

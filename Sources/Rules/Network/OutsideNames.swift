@@ -77,7 +77,7 @@ extension Network {
           !caller.ownHosts.contains(String(host))
         else { continue }
         return .fails(
-          "names \(host), which has fewer dots than ndots (\(dots)) and costs several DNS queries",
+          "needs several DNS queries to resolve \(host) (ndots is \(dots))",
           at: value.location)
       }
     }

@@ -57,6 +57,9 @@ extension Objects {
       if kind.isEmpty { continue }
       let name = volume["configMap"]["name"]?.text ?? volume["secret"]["secretName"]?.text ?? ""
       let object = cluster.referenced(kind, name, from: subject.workload.object)
+      // A change gives a generated object another hash in its name, which replaces the pods.
+      let hash = name.lastPiece("-")
+      if hash.utf8.count == 10, hash.allSatisfy("2456789bcdfghkmt".contains) { continue }
       if object?.node["immutable"]?.bool == true { continue }
       return .fails(
         "mounts a file of \(kind) \(name) with subPath, so it is never updated",

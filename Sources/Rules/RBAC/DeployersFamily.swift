@@ -15,8 +15,9 @@ extension RBAC {
     }
     if ["kustomize-controller", "helm-controller"].contains(name) {
       return """
-        Flux needs this to deploy every kind of object. Keep the binding, and start the controller \
-        with --default-service-account, so that it deploys with the permissions of each namespace.
+        Flux needs this to deploy every kind of object. Keep the binding. First set serviceAccountName \
+        in every Kustomization and HelmRelease, including flux-system, and only then start the \
+        controller with --default-service-account.
         """
     }
     if name.hasPrefix("velero") {

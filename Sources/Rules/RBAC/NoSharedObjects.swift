@@ -57,9 +57,9 @@ extension RBAC {
         isOfOneObject($0, binding) && !isHarmless($0, within: binding)
       })
     else { return .passes }
-    let words = rule.resources.first == "configmaps" ? "changes of" : "requests to"
+    let words = rule.resources.first == "configmaps" ? "changes to" : "requests to"
     let group = broad.name == "system:authenticated" ? "every user and pod" : "every pod"
     return .fails(
-      "allows \(words) \(rule.resourceNames.first ?? "") to \(group)", at: broad.location)
+      "allows \(words) \(rule.resourceNames.first ?? "") by \(group)", at: broad.location)
   }
 }

@@ -83,7 +83,9 @@ extension Storage {
     else { return .notApplicable }
     let lasting =
       workload.spec["volumeClaimTemplates"].items.map { $0["metadata"]["name"]?.text }
-      + workload.template.volumes.filter(Workloads.holdsData).map { $0["name"]?.text }
+      + workload.template.volumes.filter { Workloads.holdsData($0) || $0["csi"] != nil }.map {
+        $0["name"]?.text
+      }
     let paths = container.volumeMounts.filter { lasting.contains($0["name"]?.text) }.compactMap {
       $0["mountPath"]
     }
@@ -127,7 +129,11 @@ extension Storage {
   }
 
   private static func mayConfigureDirectory(_ container: Container) -> Bool {
-    !container.arguments.isEmpty
-      || container.volumeMounts.contains { $0["mountPath"]?.text?.hasPrefix("/etc/my") == true }
+    let words = container.arguments.compactMap(\.text)
+    // Mirrors can give the images of Bitnami the names of official ones.
+    return words.contains { $0.holds("/") || $0.holds("$") }
+      || container.volumeMounts.contains {
+        ["/etc/my", "/bitnami"].contains(where: ($0["mountPath"]?.text ?? "").hasPrefix)
+      }
   }
 }

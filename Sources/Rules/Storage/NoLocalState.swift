@@ -83,13 +83,24 @@ extension Storage {
       spec.template.spec:
         containers: [{name: db, image: "docker.io/library/postgres:17.2"}]
         volumes: [{name: tmp, emptyDir: {}}]
+      # fails
+      -- StatefulSet --
+      spec.template.spec.volumes:
+      - ↓name: catalog-data
+        emptyDir: {}
+      # passes: the files are copies
+      -- StatefulSet --
+      spec.template.spec.volumes: [{name: dags-data, emptyDir: {}}]
       """,
     judging: \.longRunningReplicated
   ) { workload, cluster in
     if workload.hasPersistentVolumes { return .passes }
     if cluster.isForDevelopment(workload.object) { return .notApplicable }
     // StackRox loads this database from its image at each start.
-    if workload.name == "scanner-db" { return .notApplicable }
+    if workload.template.running.contains(where: { $0.image?.baseName.holds("scanner-db") == true })
+    {
+      return .notApplicable
+    }
     // A replica gets its data from the primary again.
     if ["replica", "replicas", "secondary", "slave"].contains(where: workload.name.hasSuffix) {
       return .notApplicable
@@ -158,10 +169,8 @@ extension Storage {
   private static func isLocalData(_ volume: Node) -> Bool {
     let name = volume["name"]?.text ?? ""
     let holdsData = name.hasSuffix("data") || name.hasSuffix("storage") || name.hasSuffix("db")
-    let copies: [StaticString] = [
-      "dags", "cache", "tmp", "temp-", "log-", "logs", "config", "plugin",
-    ]
-    return holdsData && !copies.contains(where: name.holds) && volume["emptyDir"] != nil
+    let copies: Set<Substring> = ["dags", "cache", "tmp", "temp", "logs", "config", "plugins"]
+    return holdsData && copies.isDisjoint(with: name.pieces("-")) && volume["emptyDir"] != nil
       && volume["emptyDir"]["medium"]?.text != "Memory"
   }
 }

@@ -129,7 +129,8 @@ extension Storage {
 
   /// Whether the database has its files there, and not only its dumps or scripts.
   private static func isOfDatabase(_ volume: Node, in workload: Workload) -> Bool {
-    workload.template.running.filter { $0.image?.isDatabase == true }.flatMap(\.volumeMounts)
+    workload.template.running.filter { $0.image?.isDatabase == true && $0.node["command"] == nil }
+      .flatMap(\.volumeMounts)
       .contains {
         $0["name"]?.text == volume["name"]?.text
           && ["/var/lib/", "/data", "/bitnami"].contains(
@@ -189,7 +190,7 @@ extension Cluster {
     workloads.filter {
       $0.kind == "Deployment" && $0.declaredReplicas != 0
         && $0.template.volumes.contains { $0["persistentVolumeClaim"] != nil }
-        && !isForDevelopment($0.object)
+        && !isForDevelopment($0.object) && !$0.template.running.allSatisfy(\.rests)
     }
   }
 }

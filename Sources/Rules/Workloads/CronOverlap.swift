@@ -56,7 +56,7 @@ extension Workloads {
       ?? job.template.spec["activeDeadlineSeconds"]?.int
     if bounded != nil { return .passes }
     return .fails(
-      "starts new runs while old ones hang (concurrencyPolicy Allow, no activeDeadlineSeconds)",
+      "can pile up hanging Jobs (concurrencyPolicy: Allow, no activeDeadlineSeconds)",
       at: policy?.location)
   }
 

@@ -6,7 +6,7 @@ extension Workloads {
   static let sharedData = Rule(
     "workloads/shared-data",
     title: "Deployments keep their data where several pods can use it",
-    problem: "Data for only one pod",
+    problem: "Volume limits the workload to one pod",
     severity: .low,
     why: """
       Where only one pod can use the data, the service is down during each update. After a node \
@@ -84,7 +84,7 @@ extension Workloads {
     case true?:
       let volume = workload.template.volumes.first(where: holdsData)
       return .fails(
-        "has only one pod and data of its own, so it is down during each update",
+        "has one pod with a volume that it cannot share, so it is down during each update",
         at: volume?.location)
     }
   }
