@@ -36,7 +36,7 @@ extension Failure {
     let labels = selectors.flatMap { Labels($0).pairs.map(\.value) }
     let said = message.pieces(",").first ?? ""
     let last = said.pieces(atAnyOf: " =/").last.map(String.init)
-    let pointed = (place ?? "").split { !$0.isLetter && !$0.isNumber && !"-._".contains($0) }
+    let pointed = (place ?? "").pieces { !$0.isLetter && !$0.isNumber && !"-._".contains($0) }
     return (labels + [last].compactMap { $0 } + pointed.map(String.init)).filter { $0.count > 2 }
   }
 }

@@ -9,7 +9,7 @@ public struct ProbeCommand: Sendable {
   public init?(_ probe: Node) {
     guard let command = probe["exec"]["command"] else { return nil }
     words = command.items.compactMap(\.text).flatMap { text in
-      text.split { $0.isWhitespace || "\"'`;|&()<>".contains($0) }
+      text.pieces { $0.isWhitespace || "\"'`;|&()<>".contains($0) }
     }
   }
 
@@ -62,7 +62,7 @@ public struct ProbeCommand: Sendable {
   private static func hostOfURL(_ url: Substring) -> String? {
     guard let scheme = url.utf8.firstIndex(of: UInt8(ascii: ":")) else { return nil }
     let rest = url[url.utf8.index(after: scheme)...].drop { $0 == "/" }
-    return rest.split { $0 == "/" || $0 == ":" || $0 == "?" }.first.map(String.init)
+    return rest.pieces { $0 == "/" || $0 == ":" || $0 == "?" }.first.map(String.init)
   }
 
   private static func value(of names: [String], in words: [Substring]) -> String? {

@@ -111,8 +111,12 @@ public struct JSONWriter {
     return size - count
   }
 
+  private static let spaces = [UInt8](repeating: 0x20, count: 1024)
+
   @inline(never) private mutating func grow() {
-    bytes += [UInt8](repeating: 0x20, count: size - bytes.count + min(size, 1 << 16))
+    // Reserved pages cost nothing until they are written, and most reports then need no copy.
+    if size > 1 << 12, bytes.capacity < 1 << 20 { bytes.reserveCapacity(1 << 20) }
+    while bytes.count < size { bytes += Self.spaces }
   }
 
   @inline(__always) private mutating func put(_ sign: Unicode.Scalar, spaces: Int = 0) {

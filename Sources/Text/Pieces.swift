@@ -14,6 +14,11 @@ extension StringProtocol {
     Substring(self).cut(at: ASCIISet(anyOf: signs), .max, false)
   }
 
+  /// The parts between the characters of a class, without the empty ones.
+  @inlinable public func pieces(where isSeparator: (Character) -> Bool) -> [Substring] {
+    Substring(self).cut(where: isSeparator)
+  }
+
   /// The last of `pieces(sign)`, such as the name in a path; empty if there is none.
   @inlinable public func lastPiece(_ sign: Unicode.Scalar) -> Substring {
     Substring(self).tail(after: ASCIISet(sign))
@@ -46,6 +51,11 @@ extension StringProtocol {
 }
 
 extension Substring {
+  @usableFromInline @inline(never) @_semantics("optimize.no.crossmodule")
+  func cut(where isSeparator: (Character) -> Bool) -> [Substring] {
+    split(whereSeparator: isSeparator)
+  }
+
   @usableFromInline func cut(at signs: ASCIISet, _ most: Int, _ keepsEmpty: Bool) -> [Substring] {
     var text = self
     return text.withUTF8 { bytes in

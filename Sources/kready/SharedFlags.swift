@@ -36,7 +36,7 @@ extension Flag {
 
   /// The words between commas, each of which stands for rules.
   static func rules(_ text: String) throws(UsageError) -> [String] {
-    let words = text.split { $0 == "," || $0.isWhitespace }.map(String.init)
+    let words = text.pieces { $0 == "," || $0.isWhitespace }.map(String.init)
     if words.isEmpty { throw UsageError("no rule is named", hint: "see kready rules") }
     if let (word, nearest) = Selection(included: words).unknown(among: Catalog.rules).first {
       throw UsageError(

@@ -90,7 +90,7 @@ private struct Remark {
   var reason = ""
 
   init(_ text: some StringProtocol) {
-    var words = text.split(whereSeparator: { $0.isWhitespace || $0 == ";" })[...]
+    var words = text.pieces(where: { $0.isWhitespace || $0 == ";" })[...]
     while let word = words.first {
       if word.hasPrefix("until="), let date = Timestamp(word.dropFirst(6)) {
         until = date

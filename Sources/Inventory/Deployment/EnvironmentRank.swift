@@ -5,7 +5,7 @@ enum EnvironmentRank: Int, Comparable {
   case production, unknown, staging, development
 
   init(_ name: String) {
-    let words = name.lowercased().split { !$0.isLetter }
+    let words = name.lowercased().pieces { !$0.isLetter }
     func holds(_ names: Set<Substring>) -> Bool { words.contains(where: names.contains) }
     if holds(Self.ofProduction), !holds(Self.ofOthers) {
       // `prod-to-stage` moves data between two.

@@ -30,7 +30,7 @@ extension Root {
   /// Of several variants, the one for production counts, `release-ha` before `release` and both before
   /// `dev-tilt`, else the largest.
   var rankOfVariant: (EnvironmentRank, Int, Int, String) {
-    let words = title.lowercased().split { !$0.isLetter }
+    let words = title.lowercased().pieces { !$0.isLetter }
     return (EnvironmentRank(title), words.contains("ha") ? 0 : 1, -objects.count, title)
   }
 
@@ -56,7 +56,7 @@ struct Environments {
     let roots = areClusters ? Self.withoutParts(roots) : roots
     // `production` comes before `production-eu`.
     func order(_ name: String) -> (EnvironmentRank, Int, String) {
-      (EnvironmentRank(name), name.split { !$0.isLetter }.count, name)
+      (EnvironmentRank(name), name.pieces { !$0.isLetter }.count, name)
     }
     let destinations = Set(roots.compactMap(\.cluster)).subtracting([""])
     if destinations.count > 1 {

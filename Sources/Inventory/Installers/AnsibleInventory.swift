@@ -54,7 +54,7 @@ struct AnsibleInventory {
     for line in file.bytes.split(separator: 0x0A, omittingEmptySubsequences: false) {
       let place = file.location(at: start, length: line.count)
       start += line.count + 1
-      let words = String(decoding: line, as: UTF8.self).split {
+      let words = String(decoding: line, as: UTF8.self).pieces {
         $0 == " " || $0 == "\t" || $0 == "\r"
       }
       guard let first = words.first, !first.hasPrefix("#"), !first.hasPrefix(";") else { continue }

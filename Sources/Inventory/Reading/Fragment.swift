@@ -69,7 +69,7 @@ enum Fragment {
     let path = path.lowercased()
     guard path.holds("patch") else { return false }
     let parts = path.pieces("/")
-    let words = parts.last?.split { !$0.isLetter } ?? []
+    let words = parts.last?.pieces { !$0.isLetter } ?? []
     return words.contains("patch") || words.contains("patches")
       || parts.dropLast().contains { $0 == "patches" || $0.hasSuffix("-patches") }
   }

@@ -4,7 +4,9 @@ import Text
 public enum KindNames {
   /// Whether the API version is one of Kubernetes' own.
   public static func isBuiltIn(_ apiVersion: String) -> Bool {
-    (!apiVersion.holds(".") || apiVersion.holds("k8s.io/")) && kinds[apiVersion] != nil
+    if apiVersion.holds("."), !apiVersion.holds("k8s.io/") { return false }
+    let start = apiVersion + " "
+    return FieldTable.objects.kinds.keys.contains { $0.hasPrefix(start) }
   }
 
   public static func isKnown(_ apiVersion: String, _ kind: String) -> Bool {

@@ -103,25 +103,36 @@ extension Value {
   mutating func change<Result, Failure: Error>(
     _ key: String, _ body: (inout Value?) throws(Failure) -> Result
   ) throws(Failure) -> Result {
-    guard case .mapping(var fields) = content else {
-      var none: Value?
-      return try body(&none)
-    }
-    // Emptied first, so that the fields have one owner and are not copied.
+    var (value, index) = take(key)
+    // A change that fails adds no field.
+    var isKept = index != nil
+    defer { if isKept { putBack(value, under: key, at: index) } }
+    let result = try body(&value)
+    isKept = true
+    return result
+  }
+
+  /// Moves a value out of the mapping, so that it has one owner and is not copied when it changes.
+  @inline(never) private mutating func take(_ key: String) -> (Value?, index: Int?) {
+    guard case .mapping(var fields) = content,
+      let index = fields.firstIndex(where: { $0.key == key })
+    else { return (nil, nil) }
     content = .null(isWritten: true)
-    defer { content = .mapping(fields) }
-    guard let index = fields.firstIndex(where: { $0.key == key }) else {
-      var value: Value?
-      let result = try body(&value)
-      if let value { fields.append(Field(key, value)) }
-      return result
-    }
-    var value: Value? = fields[index].value
+    let value = fields[index].value
     fields[index].value = Value(.null(isWritten: true), at: fields[index].keyPlace)
-    defer {
+    content = .mapping(fields)
+    return (value, index)
+  }
+
+  @inline(never) private mutating func putBack(_ value: Value?, under key: String, at index: Int?) {
+    guard case .mapping(var fields) = content else { return }
+    content = .null(isWritten: true)
+    if let index {
       if let value { fields[index].value = value } else { fields.remove(at: index) }
+    } else if let value {
+      fields.append(Field(key, value))
     }
-    return try body(&value)
+    content = .mapping(fields)
   }
 
   /// Sets the value under a key of a mapping.

@@ -224,7 +224,7 @@ extension String {
   /// A label that differs from those of other names: `prod`, `clusters-prod-1f3a5b7c`.
   fileprivate var asLabel: String {
     if isLabel { return self }
-    let words = lowercased().split { !String($0).isLabel }.joined(separator: "-")
+    let words = lowercased().pieces { !String($0).isLabel }.joined(separator: "-")
     let hash = hexadecimal(SHA256.digest(Array(utf8)).prefix(4))
     return words.isEmpty ? hash : "\(words.prefix(40))-\(hash)"
   }

@@ -6,17 +6,15 @@ struct Shape<Thing>: Sendable {
   var name: String?
   var about: String?
   let keys: [Key<Thing>]
-  private let writers: [@Sendable (Thing, inout JSONWriter) -> Void]
 
   init(_ name: String? = nil, _ about: String? = nil, _ keys: [Key<Thing>]) {
     self.name = name
     self.about = about
     self.keys = keys
-    writers = keys.map { $0.write }
   }
 
   func write(_ thing: Thing, _ key: String? = nil, to json: inout JSONWriter) {
-    json.object(key) { json in for write in writers { write(thing, &json) } }
+    json.object(key) { json in for index in keys.indices { keys[index].write(thing, &json) } }
   }
 
   /// The schema of the object, in place or as a reference to its definition.

@@ -89,7 +89,7 @@ extension Cluster {
     ]
     var isCopying = false
     let separators: Set<Character> = [" ", "\n", "\t", "\"", "'"]
-    for word in script.split(whereSeparator: separators.contains) {
+    for word in script.pieces(where: separators.contains) {
       let name = word.pieces("/").last ?? word
       if tools.contains(name) {
         isCopying = true

@@ -75,7 +75,7 @@ extension Backup {
 
   /// The number of days after `-mtime +`, or of minutes after `-mmin +`.
   private static func daysKept(_ script: String) -> Int? {
-    let words = script.split(whereSeparator: { $0 == " " || $0 == "\n" || $0 == "\t" })
+    let words = script.pieces(where: { $0 == " " || $0 == "\n" || $0 == "\t" })
     for (word, next) in zip(words, words.dropFirst()) where next.hasPrefix("+") {
       guard let number = Int(next.dropFirst()) else { continue }
       if word == "-mtime" { return number }

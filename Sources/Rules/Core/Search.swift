@@ -7,7 +7,7 @@ extension Catalog {
   /// explanations, fixes and examples with their kinds and fields. `pdb`, `hpa` and the other short
   /// names of kubectl stand for their kinds.
   public static func search(_ words: [String]) -> [Rule] {
-    let wanted = words.flatMap { $0.split { !$0.isLetter && !$0.isNumber } }
+    let wanted = words.flatMap { $0.pieces { !$0.isLetter && !$0.isNumber } }
       .filter { $0.count > 1 }.map { shortNames[$0.lowercased()] ?? $0.lowercased() }
     if wanted.isEmpty { return [] }
     let ranked = rules.compactMap { rule -> (rule: Rule, rank: Int)? in

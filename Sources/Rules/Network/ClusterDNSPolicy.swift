@@ -110,7 +110,7 @@ extension Network {
     guard let text = node.text, text.utf8.count < 4096, !text.contains(","), !specifiesServer(text)
     else { return false }
     let isSeparator: (Character) -> Bool = { "/:=@ \"'".contains($0) }
-    return text.split(whereSeparator: isSeparator).contains { word in
+    return text.pieces(where: isSeparator).contains { word in
       let parts = word.pieces(".", keepingEmpty: true)
       return parts.count >= 3 && parts[2] == "svc" && !parts[0].isEmpty && !parts[1].isEmpty
         && !parts[0].hasPrefix("$") && !parts[0].hasPrefix("*")

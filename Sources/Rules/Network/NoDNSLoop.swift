@@ -54,8 +54,8 @@ extension Network {
       cluster.services.filter {
         $0.namespace == "kube-system" && $0.selector["k8s-app"] == "kube-dns"
       }.compactMap { $0.object.spec["clusterIP"]?.text })
-    for line in text.split(whereSeparator: \.isNewline) {
-      let words = line.split { $0 == " " || $0 == "\t" }
+    for line in text.pieces(where: \.isNewline) {
+      let words = line.pieces { $0 == " " || $0 == "\t" }
       guard words.count > 2, words[0] == "forward", words[1] == "." else { continue }
       for word in words.dropFirst(2) {
         let server = word.hasSuffix(":53") ? word.dropLast(3) : word

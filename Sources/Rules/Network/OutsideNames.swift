@@ -120,7 +120,7 @@ extension Cluster {
 private enum OutsideHost {
   /// The host of a URL, or of an option whose name says that it is one.
   static func find(named name: String, in text: String) -> Substring? {
-    let words = name.lowercased().split { !$0.isLetter }.map(String.init)
+    let words = name.lowercased().pieces { !$0.isLetter }.map(String.init)
     if text.utf8.count > 300 || words.contains(where: own.contains) || hasPlaceholder(text) {
       return nil
     }

@@ -89,8 +89,8 @@ extension Network {
   /// The first word of each line inside a block.
   private static func plugins(of text: String) -> Set<String> {
     var found: Set<String> = []
-    for line in text.split(whereSeparator: \.isNewline) {
-      let words = line.split { $0 == " " || $0 == "\t" }
+    for line in text.pieces(where: \.isNewline) {
+      let words = line.pieces { $0 == " " || $0 == "\t" }
       guard let first = words.first, !first.hasPrefix("#") else { continue }
       found.insert(String(first))
     }

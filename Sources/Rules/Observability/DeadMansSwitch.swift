@@ -34,7 +34,7 @@ extension Observability {
   ) { _, cluster in
     let watches = cluster.alertingRules.contains { rule in
       let name = rule["alert"]?.text?.lowercased() ?? ""
-      let expression = rule["expr"]?.text?.split { $0.isWhitespace }.joined() ?? ""
+      let expression = rule["expr"]?.text?.pieces { $0.isWhitespace }.joined() ?? ""
       return ["watchdog", "deadman", "heartbeat"].contains { name.contains($0) }
         || ["vector(1)", "1", "1==1"].contains(expression)
     }

@@ -50,7 +50,7 @@ extension Versions {
 
   /// What stage of a pre-release a version is of; nil for a release.
   private static func preRelease(_ version: String) -> String? {
-    let words = version.lowercased().split { !$0.isLetter && !$0.isNumber }
+    let words = version.lowercased().pieces { !$0.isLetter && !$0.isNumber }
     for word in words.dropFirst() {
       // `rc1`, and `0rc1` as Python writes it.
       let letters = word.drop(while: \.isNumber).prefix(while: \.isLetter)

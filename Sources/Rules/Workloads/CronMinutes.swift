@@ -53,7 +53,7 @@ extension Workloads {
       let written = object.spec["schedule"], let text = written.text,
       (try? CronSchedule(text)) != nil
     else { return .notApplicable }
-    var fields = text.split(whereSeparator: \.isWhitespace)
+    var fields = text.pieces(where: \.isWhitespace)
     if fields.first?.contains("=") == true { fields.removeFirst() }
     guard fields.count == 5, ["*", "*/1", "0-59"].contains(fields[0]) else { return .passes }
     if fields[1] != "*" {

@@ -143,7 +143,7 @@ extension Workloads {
   /// Whether a comment beside a number of pods forbids more of them.
   static func isMeantToBeAlone(_ replicas: Node) -> Bool {
     guard let comment = replicas.location.reason else { return false }
-    let words = Set(comment.lowercased().split { !$0.isLetter && !$0.isNumber && $0 != "'" })
+    let words = Set(comment.lowercased().pieces { !$0.isLetter && !$0.isNumber && $0 != "'" })
     // `only for now` is no decision.
     return words.isDisjoint(with: undecided) && !words.isDisjoint(with: limits)
       && !words.isDisjoint(with: amounts)

@@ -56,7 +56,7 @@ struct Review {
   }
 
   private static func short(_ text: String) -> String {
-    let line = text.split(whereSeparator: \.isNewline).first.map(String.init) ?? ""
+    let line = text.pieces(where: \.isNewline).first.map(String.init) ?? ""
     let shown = line.count > 60 ? "\(line.prefix(57))..." : line
     return shown.contains(" ") || shown.isEmpty ? "\"\(shown)\"" : shown
   }
@@ -64,9 +64,8 @@ struct Review {
 
 extension Review {
   /// The value must be one of a few; empty texts get their default.
-  mutating func choose(_ node: Node?, _ values: @autoclosure () -> [String]) {
+  mutating func choose(_ node: Node?, _ values: [String]) {
     guard let node, let text = node.string, !text.isEmpty else { return }
-    let values = values()
     if !values.contains(text) { refuse(node, "must be \(Self.list(values))") }
   }
 
