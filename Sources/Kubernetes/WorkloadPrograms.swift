@@ -51,7 +51,8 @@ extension Workload {
           "uptime-kuma", "jellyfin", "plex", "sonarr", "radarr", "lidarr", "prowlarr", "bazarr",
           "sealed-secrets-controller", "sealed-secrets", "pushgateway", "trident", "selenium-hub",
           "selenium-hub-debug", "wireguard", "wg-easy", "headscale", "minecraft-server",
-          "minecraft-bedrock-server", "kube-applier", "atlantis", "tide", "horologium", "ghproxy",
+          "minecraft-bedrock-server", "node-red", "qbittorrent", "syncthing", "kube-applier",
+          "atlantis", "tide", "horologium", "ghproxy",
           "crier", "status-reconciler",
         ].contains(container.image?.baseName)
           || container.image.map { "/\($0.repository)".holds("/fluxcd/") } ?? false

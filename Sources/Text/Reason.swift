@@ -9,6 +9,18 @@ extension Location {
       !bytes[place.offset..<end].contains(Self.lineFeed)
     else { return nil }
     return Self.beside(end, in: bytes) ?? Self.above(place.offset, in: bytes)
+      ?? Self.aboveContext(of: place.offset, in: bytes)
+  }
+
+  /// People explain root and privileges above the securityContext that has them.
+  private static func aboveContext(of offset: Int, in bytes: [UInt8]) -> String? {
+    let lines = bytes[max(0, offset - longest * 2)..<offset].split(separator: lineFeed)
+    func depth(_ line: ArraySlice<UInt8>) -> Int { line.prefix { $0 == 0x20 }.count }
+    guard let own = lines.last, let parent = lines.last(where: { depth($0) < depth(own) }),
+      parent.dropFirst(depth(parent)).starts(with: "securityContext:".utf8),
+      let comment = above(parent.startIndex, in: bytes)
+    else { return nil }
+    return ["root", "privileg"].contains(where: comment.lowercased().holds) ? comment : nil
   }
 
   private static let lineFeed = UInt8(ascii: "\n")
@@ -56,7 +68,9 @@ extension Location {
     let words = text.lowercased().split { !$0.isLetter && $0 != "'" && $0 != "-" }
     // A waiver gives a reason to the report, not to whoever fixes what is open again.
     guard words.count > 2, words.contains(where: { reasons.contains(String($0)) }),
-      !text.hasPrefix("kready:")
+      !text.hasPrefix("kready:"),
+      // helm-docs takes such a comment for the description of a value.
+      !text.hasPrefix("-- ")
     else { return nil }
     let line = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     return line.count > longest ? "\(line.prefix(longest))…" : line
@@ -67,6 +81,6 @@ extension Location {
     "because", "since", "must", "mustn't", "not", "don't", "never", "only", "cannot", "can't",
     "need", "needs", "needed", "require", "requires", "required", "otherwise", "avoid", "breaks",
     "conflict", "conflicts", "unsupported", "singleton", "intentional", "intentionally",
-    "deliberately", "purpose", "so",
+    "deliberately", "purpose", "so", "access",
   ]
 }

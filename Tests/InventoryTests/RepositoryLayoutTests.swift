@@ -202,4 +202,27 @@ import Testing
     let found = read([("a.yaml", Self.map("a")), ("hosts/demo/b.yaml", Self.map("b"))])
     #expect(found.clusters == ["": ["a", "b"]])
   }
+
+  @Test func eachEnvironmentHasItsOwnNames() {
+    let base =
+      Self.map("a")
+      + "data: {DB_HOST: db}\n---\n{apiVersion: v1, kind: Service, metadata: {name: db}}"
+    let found = clusters([
+      ("base/kustomization.yaml", "resources: [a.yaml]"), ("base/a.yaml", base),
+      ("prod/kustomization.yaml", "resources: [../base]"),
+      ("dev/kustomization.yaml", "namePrefix: dev-\nresources: [../base]"),
+    ])
+    #expect(found.mapValues(\.inputs.deployment.unfollowed.count) == ["prod": 0, "dev": 1])
+  }
+
+  @Test func twoWaysToApplyTheSameApplicationsAreOneCluster() {
+    let found = read(
+      [
+        ("kustomization.yaml", "resources: [argocd/apps/a.yaml]"),
+        ("argocd/kustomization.yaml", "resources: [root.yaml]"),
+        ("argocd/root.yaml", Self.application("root", "argocd/apps")),
+        ("argocd/apps/a.yaml", Self.application("a", "a/base")),
+      ] + Self.overlays(of: "a", []))
+    #expect(found.clusters == ["": ["a"]])
+  }
 }

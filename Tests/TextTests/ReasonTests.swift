@@ -18,6 +18,13 @@ import Text
     #expect(try reason(text, of: "1") == "Only one may run, because it locks the disk.")
   }
 
+  @Test func commentAboveTheSecurityContext() throws {
+    let text =
+      "name: a\n# It needs root to reboot.\nsecurityContext:\n  runAsUser: 0\nreplicas: 1\n"
+    #expect(try reason(text, of: "0") == "It needs root to reboot.")
+    #expect(try reason(text, of: "1") == nil)
+  }
+
   @Test func commentAboveTheObject() throws {
     let text = "# This patch requires Kubernetes 1.13\napiVersion: v1\nkind: Pod\n"
     #expect(try reason("---\n" + text, of: "v1") == nil)
@@ -26,7 +33,7 @@ import Text
 
   @Test(arguments: [
     "replicas: 1\n", "replicas: 1 # number of replicas\n", "# replicas: 3\nreplicas: 1\n",
-    "# Do not scale up\n\nreplicas: 1\n",
+    "# Do not scale up\n\nreplicas: 1\n", "# -- Only used without autoscaling\nreplicas: 1\n",
   ])
   func noReason(_ text: String) throws { #expect(try reason(text, of: "1") == nil) }
 }

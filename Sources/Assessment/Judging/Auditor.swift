@@ -109,8 +109,8 @@ public enum Auditor {
     _ rule: Rule, _ judgements: [Judgement], _ cluster: Cluster, _ book: WaiverBook,
     _ owners: OwnerFinder, below root: String?
   ) -> [Finding] {
-    let failed = judgements.isEmpty ? [] : inOrder(judgements.filter { $0.failure != nil })
-    if failed.isEmpty { return [] }
+    guard judgements.contains(where: { $0.failure != nil }) else { return [] }
+    let failed = inOrder(judgements.filter { $0.failure != nil })
     let ids = Once<[String]>()
     // Where go-live is at stake, production is named before its copies for developers.
     let isCopy = failed.map {
@@ -124,7 +124,12 @@ public enum Auditor {
       let index = same.lowerBound
       let judgement = failed[shown]
       guard let failure = judgement.failure else { return nil }
-      let more = same.count > 1 ? " (and \(same.count - 1) more)" : ""
+      // Two paths can lead to the same object.
+      let isBuilt =
+        same.count > 1 && judgement.object?.file.origins != nil
+        && judgement.object?.namespace != nil
+      let count = isBuilt ? Set(failed[same].map(\.subject)).count : same.count
+      let more = count > 1 ? " (and \(count - 1) more)" : ""
       let waiver = book.waiver(for: rule, judgement)
       return Finding(
         id: ids.value { Fingerprint.ids(rule, failed, below: root) }[index], rule: rule,

@@ -131,6 +131,7 @@ struct Deployment {
       inputs.count = found.count ?? found.files.count
       var own = notes
       own.undeployable = cluster.roots.flatMap(\.mistakes)
+      own.unfollowed = cluster.roots.flatMap(\.unfollowed)
       own = own.withoutRepetitions
       own.builds = cluster.roots.map(\.title)
       inputs.deployment = own
@@ -189,7 +190,9 @@ struct Deployment {
     guard let file = tree.kustomization(in: folder) else { return nil }
     let text = SourceFile(path: file.path, bytes: build.text, origins: build.origins)
     return BuiltRoot(
-      root: Root(title: TreePath.parent(file.path), files: [text], objects: Set(build.objects)),
+      root: Root(
+        title: TreePath.parent(file.path), files: [text], objects: Set(build.objects),
+        unfollowed: build.unfollowedNames),
       folders: build.folders)
   }
 
@@ -237,7 +240,9 @@ struct Deployment {
     _ known: Set<String>, _ plain: inout [SourceFile]
   ) {
     if isCommentedOutAbove(path) {
-      if !path.holds("/patches/") { notes.undeployed.append(file.path) }
+      if !path.holds("/patches/"), Manifests.mayStand(in: file) {
+        notes.undeployed.append(file.path)
+      }
       return
     }
     let objects = Manifests.onlyObjects(in: file)

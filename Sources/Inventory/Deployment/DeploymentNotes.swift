@@ -147,13 +147,17 @@ extension DeploymentNotes {
           rendering: gap.kind == .plugin
             ? nil : Self.building(at: gap.place, hasCharts: kind == .chart)))
     }
-    for remark in build.remarks {
-      let note = Note(remark.place.path, remark.message, at: remark.place)
-      if remark.kind == .unfollowedName {
-        unfollowed.append(note)
-      } else {
-        ineffective.append(note)
-      }
+    ineffective += build.remarks.filter { $0.kind != .unfollowedName }.map {
+      Note($0.place.path, $0.message, at: $0.place)
+    }
+  }
+}
+
+extension Build {
+  /// These differ from one environment to the next, as the names do.
+  var unfollowedNames: [DeploymentNotes.Note] {
+    remarks.filter { $0.kind == .unfollowedName }.map {
+      .init($0.place.path, $0.message, at: $0.place)
     }
   }
 }

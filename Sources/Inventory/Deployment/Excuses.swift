@@ -91,7 +91,9 @@ struct Instructions {
     {
       return EnvironmentRank(String(name)) <= .unknown && mention(parts.joined(separator: "/"))
     }
-    guard let readme, ["install", "deploy"].contains(where: name.holds) else { return false }
+    guard let readme, ["install", "deploy"].contains(where: name.holds),
+      !parts.suffix(2).contains(where: { SetAside.showsUse(String($0)) })
+    else { return false }
     let path = file.path.dropFirst(readme.path.count - "README.md".count)
     return readme.bytes.firstRange(of: Array("-f \(path)".utf8)) != nil
   }
@@ -109,7 +111,7 @@ struct Instructions {
       })
   }
 
-  /// Whether one of them gives a file whose path ends so to a command with `-f`.
+  /// Whether one of them names the path in a command with `-f`.
   func apply(_ path: String) -> Bool {
     let path = Array(path.utf8)
     return texts.contains { file in

@@ -19,11 +19,13 @@ struct GitOps {
     var paths: [String] = []
     /// What kustomize refuses, so that its controller cannot deploy it.
     var mistakes: [DeploymentNotes.Note] = []
+    var unfollowed: [DeploymentNotes.Note] = []
     /// The cluster that its objects go to, where an object of Argo CD names one.
     var destination: String?
 
     mutating func take(_ build: Build, as text: SourceFile) {
       files.append(text)
+      unfollowed += build.unfollowedNames
       objects.formUnion(build.objects)
       folders.formUnion(build.folders)
     }
@@ -202,7 +204,10 @@ struct GitOps {
         (reached[other].count, index) > (reached[index].count, other)
           && own.allSatisfy(reached[other].contains) && !leads(index, to: other)
           && !isLeftOut(other)
-      } && steps[starts[index].key]?.files.allSatisfy(GitOpsObject.areAll) == true
+      }
+        && steps[starts[index].key]?.files.allSatisfy {
+          !$0.bytes.holds("chart:") && GitOpsObject.areAll(in: $0)
+        } == true
     }
     var roots: [Deployment.BuiltRoot] = []
     for (index, start) in starts.enumerated() {
@@ -254,6 +259,7 @@ struct GitOps {
     for step in steps {
       root.root.files += step.files.filter { files.insert(ObjectIdentifier($0)).inserted }
       root.root.objects.formUnion(step.objects)
+      root.root.unfollowed += step.unfollowed
       root.root.mistakes += step.mistakes
       root.folders.formUnion(step.folders)
       taken.formUnion(step.taken)

@@ -9,6 +9,7 @@ struct Root {
   var objects: Set<BuiltObject> = []
   /// What kustomize refuses of it, although GitOps objects deploy it.
   var mistakes: [DeploymentNotes.Note] = []
+  var unfollowed: [DeploymentNotes.Note] = []
   /// The cluster that it goes to, where GitOps objects tell; empty if it goes to all.
   var cluster: String?
 

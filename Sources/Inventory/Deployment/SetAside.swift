@@ -141,8 +141,7 @@ enum SetAside {
     let kind = name.dropLast(name.hasSuffix("s") ? 5 : 4).filter(\.isLetter)
     return [
       "smoke", "load", "stress", "perf", "performance", "scale", "acceptance", "functional",
-      "integration",
-      "regression", "system", "unit", "upgrade", "manual", "chaos", "kind",
+      "integration", "regression", "system", "unit", "upgrade", "manual", "chaos", "kind",
     ].contains(kind)
   }
 

@@ -162,6 +162,10 @@ public enum LiteralCredential {
       "otherpass",
     ]
     if switches.contains(lower) { return true }
+    // `login_password: 12h` says how long something is kept.
+    if value.utf8.count <= 4, Int(value.dropLast()) != nil, "smhd".contains(value.last ?? " ") {
+      return true
+    }
     if value.hasPrefix("/") || value.hasPrefix("./") || value.contains("://") { return true }
     if value.holds("/"),
       [".pem", ".key", ".json", ".p12", ".jks", ".txt"].contains(where: value.hasSuffix)

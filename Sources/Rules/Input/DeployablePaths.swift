@@ -12,8 +12,9 @@ extension Input {
       state, and later changes, such as security updates, do not reach it.
       """,
     fix: """
-      Correct the file at the place shown, and check the path with kubectl kustomize. Then look at \
-      the status of the Flux Kustomization or Argo CD Application.
+      Correct the file at the place shown, and check the path with kubectl kustomize. Then look \
+      at the status of the Flux Kustomization or Argo CD Application. Remove an entry only if its \
+      objects may be deleted from the cluster.
       """,
     examples: """
       -- flux/apps.yaml --

@@ -54,11 +54,23 @@ extension Network {
       -- Service --
       metadata.annotations: {metallb.io/loadBalancerIPs: 203.0.113.7}
       spec: {type: LoadBalancer, ports: [{port: ↓5432}]}
+      # passes: MetalLB has only private addresses
+      -- Service --
+      spec: {type: LoadBalancer, ports: [{port: 22}]}
+      -- pool.yaml --
+      apiVersion: metallb.io/v1beta1
+      kind: IPAddressPool
+      metadata: {name: lan}
+      spec: {addresses: [192.168.10.20-192.168.10.40]}
       """,
     judging: \.services
-  ) { service, _ in
+  ) { service, cluster in
     guard service.type == "LoadBalancer" else { return .notApplicable }
-    if isInternal(service) { return .passes }
+    if isInternal(service)
+      || hasOnlyPrivatePools(cluster) && service.object.spec["loadBalancerClass"] == nil
+    {
+      return .passes
+    }
     // `${ADDRESS}` may be a private one.
     if hasPlaceholder(service.object.spec["loadBalancerIP"]?.text ?? "") {
       return .notAssessed(missing: .finalValues)
@@ -100,6 +112,18 @@ extension Network {
   private static let privateNetworks = [
     "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "fc00::/7",
   ].compactMap { CIDR($0) }
+
+  /// Whether MetalLB has addresses to give, and all of them are private.
+  private static func hasOnlyPrivatePools(_ cluster: Cluster) -> Bool {
+    let ranges = cluster.objects("IPAddressPool", group: "metallb.io").flatMap {
+      $0.spec["addresses"].items
+    }
+    return !ranges.isEmpty
+      && ranges.allSatisfy { range in
+        let first = range.text?.pieces(atAnyOf: "/- ").first.flatMap { IPAddress(String($0)) }
+        return privateNetworks.contains { network in first.map { network.contains($0) } ?? false }
+      }
+  }
 
   /// Whether an address, an annotation or the class makes the load balancer internal.
   private static func isInternal(_ service: Service) -> Bool {

@@ -108,8 +108,15 @@ extension Storage {
       return .notAssessed(missing: .other("the data directory of the database"))
     }
     return .fails(
-      "needs its volume at \(directory), but mounts it at \(first.text ?? "")", at: first.location)
+      "needs its volume at \(isBelow(directory, declared) ? declared : directory), but mounts it at \(first.text ?? "")",
+      at: first.location,
+      fix: image.baseName == "postgres" ? fixWithDataVariable : nil)
   }
+
+  private static let fixWithDataVariable: Fix = """
+    Dump the database first, because this change restarts it without its data. Then mount the volume at \
+    the directory in the message, keep or set PGDATA to a subdirectory of it, and restore the dump.
+    """
 
   /// The VOLUME in the Dockerfile of an official image (docker-library/postgres, issues 696 and 1163).
   private static func declaredVolume(of image: ImageReference) -> String? {

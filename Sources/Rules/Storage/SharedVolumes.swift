@@ -81,6 +81,23 @@ extension Storage {
       spec.template.spec.containers:
       - {name: db, image: "postgres:17", volumeMounts: [{name: db, mountPath: /var/lib/postgresql/data}]}
       spec.template.spec.volumes: [{name: db, persistentVolumeClaim: {claimName: ↓elsewhere}}]
+      # passes: NFS is not attached to a node
+      -- Deployment db --
+      spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+      -- PersistentVolumeClaim data --
+      spec: {accessModes: [ReadWriteOnce], volumeName: files}
+      -- volume.yaml --
+      {apiVersion: v1, kind: PersistentVolume, metadata: {name: files}, spec: {nfs: {path: /}}}
+      # passes: a chart makes a class of local volumes
+      -- Deployment db --
+      spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+      -- PersistentVolumeClaim data --
+      spec: {accessModes: [ReadWriteOnce], storageClassName: nvme}
+      -- release.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: disks}
+      spec: {chart: {spec: {chart: local-path-provisioner}}, values: {storageClass: {name: nvme}}}
       """,
     judging: \.claimingDeployments
   ) { workload, cluster in
@@ -94,7 +111,9 @@ extension Storage {
       else { continue }
       let claim = cluster.referenced("PersistentVolumeClaim", name, from: workload.object)
       let modes = claim?.spec["accessModes"].items.compactMap(\.text) ?? []
-      let isShared = modes.isEmpty || modes.contains { $0.hasSuffix("Many") }
+      let isShared =
+        modes.isEmpty || modes.contains { $0.hasSuffix("Many") }
+        || claim.map(cluster.isOnNFS) == true
       guard let claim, !isShared, !isPinned, !cluster.isNodeLocal(claim) else {
         unknown = unknown || claim == nil
         guard overlapsOnData(workload), !isShared || isOfDatabase(volume, in: workload) else {
@@ -162,6 +181,14 @@ extension Cluster {
   fileprivate func isNodeLocal(_ claim: Object) -> Bool {
     let name = claim.spec["storageClassName"]?.text ?? ""
     if ["local", "hostpath", "topolvm", "lvm"].contains(where: name.contains) { return true }
+    let ofCharts = releases.filter {
+      ["local-path-provisioner", "localpv-provisioner"].contains($0.chart)
+    }
+    .flatMap(\.values).compactMap { $0["storageClass"] ?? $0["hostpathClass"] }
+    for each in ofCharts {
+      let isDefault = (each["defaultClass"] ?? each["isDefaultClass"])?.bool == true
+      if name.isEmpty ? isDefault : each["name"]?.text == name { return true }
+    }
     let classes =
       name.isEmpty
       ? storageClasses.filter(\.isDefaultStorageClass)
@@ -176,6 +203,19 @@ extension Cluster {
       return !name.isEmpty && volume.spec["storageClassName"]?.text == name
     }
     return !volumes.isEmpty && volumes.allSatisfy(Self.isOnOneNode)
+  }
+
+  /// NFS is not attached to a node, so nothing enforces ReadWriteOnce.
+  fileprivate func isOnNFS(_ claim: Object) -> Bool {
+    if claim.spec["accessModes"].items.contains(where: { $0.text == "ReadWriteOncePod" }) {
+      return false
+    }
+    func named(_ kind: String, by field: String) -> Object? {
+      claim.spec[field]?.text.flatMap { referenced(kind, $0, from: claim, clusterScoped: true) }
+    }
+    return named("PersistentVolume", by: "volumeName")?.spec["nfs"] != nil
+      || named("StorageClass", by: "storageClassName")?.node["provisioner"]?.text
+        == "nfs.csi.k8s.io"
   }
 
   private static func isOnOneNode(_ volume: Object) -> Bool {

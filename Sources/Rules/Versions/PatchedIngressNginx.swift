@@ -16,12 +16,12 @@ extension Versions {
       """,
     fix: """
       Upgrade to the last release of ingress-nginx. The first ones with this fix are 1.11.5 and \
-      1.12.1 (charts 4.11.5 and 4.12.1). From 1.9 on, snippets are off by default, and 1.12 \
-      refuses more annotations and paths and has metrics off by default. Without Helm, delete the \
-      two admission Jobs first. Until then, turn the webhook off: set \
-      controller.admissionWebhooks.enabled to false in the values of the chart, or else delete \
-      its ValidatingWebhookConfiguration and then the argument --validating-webhook. Turn it on \
-      again after the upgrade.
+      1.12.1 (charts 4.11.5 and 4.12.1). From 1.9 on, snippets are off by default. 1.12 takes \
+      them only with annotations-risk-level: Critical, refuses more paths, and has metrics off by \
+      default. Without Helm, delete the two admission Jobs first. Until then, turn the webhook \
+      off: set controller.admissionWebhooks.enabled to false in the values of the chart, or else \
+      delete its ValidatingWebhookConfiguration and then the argument --validating-webhook. Turn \
+      it on again after the upgrade.
       """,
     examples: """
       # fails

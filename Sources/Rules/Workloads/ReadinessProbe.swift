@@ -117,6 +117,10 @@ extension Workloads {
     if ["istio-proxy", "linkerd-proxy", "kube-rbac-proxy"].contains(container.name) {
       return .notApplicable
     }
+    // The sidecars of CSI drivers serve no requests.
+    if container.image?.baseName.hasPrefix("csi-") == true, container.ports.isEmpty {
+      return .notApplicable
+    }
     // Nobody but the operators would notice.
     if subject.workload.isConsole { return .notApplicable }
     if container.readinessProbe != nil { return .passes }

@@ -41,6 +41,7 @@ extension Workloads {
         "Check that leader election is turned on, or both pods do the same work. Then set replicas: 2."
     }
     if let fix = fixForData(of: workload) { return fix }
+    if workload.runs(["eclipse-mosquitto", "nats", "emqx"]) { return fixForDatabases }
     if workload.runs(["keycloak"]) { return fixForKeycloakCaches }
     let spec = workload.template.spec
     if spec["nodeName"] != nil || spec["nodeSelector"]["kubernetes.io/hostname"] != nil {
