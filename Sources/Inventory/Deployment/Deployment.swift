@@ -172,8 +172,18 @@ struct Deployment {
         }
         return root(of: folder, build)
       }
+      // Secrets that are kept out of the repository do not change the rest of the overlay.
+      let excuses = Excuses(tree: tree)
+      if excuses.isOfIgnoredSettings(error, in: folder),
+        let build = try? builder.passingOverMistakes.build(folder),
+        build.mistakes.allSatisfy({ excuses.isOfIgnoredSettings($0, in: folder) })
+      {
+        notes.missing.append(
+          .init(kind: .repository, name: error.missingFile ?? "", place: error.place))
+        return root(of: folder, build)
+      }
       hasUnbuilt = true
-      if Excuses(tree: tree).accept(error, in: folder) {
+      if excuses.accept(error, in: folder) {
         notes.missing.append(
           .init(
             kind: Excuses.kind(of: error), name: error.place.path, place: error.place,

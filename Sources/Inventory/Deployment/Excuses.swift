@@ -20,6 +20,13 @@ struct Excuses {
     return getsObjectsFromOutside(folder)
   }
 
+  /// Whether all that is missing is a file for a generator that git ignores.
+  func isOfIgnoredSettings(_ error: BuildError, in folder: String) -> Bool {
+    guard let file = error.missingFile else { return false }
+    return [".env", ".key", ".pem", ".crt", ".txt", ".properties"].contains(where: file.holds)
+      && isGenerated(file, in: folder)
+  }
+
   /// What is missing where an error is accepted.
   static func kind(of error: BuildError) -> DeploymentNotes.Missing.Kind {
     error.missingFile.map(isRemote) == true ? .remote : .unbuilt
@@ -48,12 +55,18 @@ struct Excuses {
   /// Whether git ignores a file that the kustomization names, so that a script makes it.
   private func isGenerated(_ name: String, in folder: String) -> Bool {
     guard let path = TreePath.join(folder, name) else { return false }
+    return isIgnored(path, isFolder: false)
+      || name.holds("/") && TreePath.parent(path) != "/"
+        && isIgnored(TreePath.parent(path), isFolder: true)
+  }
+
+  private func isIgnored(_ path: String, isFolder: Bool) -> Bool {
     var above = TreePath.parent(path)
     while true {
       let prefix = above == "/" ? "/" : above + "/"
       if case .file(let file)? = tree.item(at: prefix + ".gitignore"),
         let ignores = IgnoreFile(file.bytes)
-          .ignores(Array(path.utf8.dropFirst(prefix.utf8.count))[...], isFolder: false)
+          .ignores(Array(path.utf8.dropFirst(prefix.utf8.count))[...], isFolder: isFolder)
       {
         return ignores
       }

@@ -84,27 +84,6 @@ public enum ClusterReader {
     return Cluster(draft)
   }
 
-  private static func readCharts(_ found: FoundInputs, into draft: inout Draft) {
-    if !found.destinations.files.isEmpty {
-      var other = Draft(now: draft.now)
-      readFiles(found.destinations.files, found.memory, into: &other)
-      draft.objects += other.objects.filter(found.destinations.brings)
-    }
-    let values = ValueFiles(found.files)
-    draft.releases =
-      ChartRelease.find(in: draft.objects, with: values).filter {
-        !found.destinations.isForAnotherCluster($0)
-      }
-      + ChartRelease.ofFleet(in: found.files, with: values)
-    draft.inputs.deployment.missing += draft.releases.map { release in
-      .init(
-        kind: .chart, name: release.object.name, place: release.object.location,
-        rendering: release.rendering)
-    }
-    draft.inputs.deployment.missing += LocalCharts.missing(in: found.files)
-    draft.releases += ChartRelease.dependencies(in: found.files)
-  }
-
   /// Leaves out what runs only when someone calls `helm test`.
   private static func leaveOutChartTests(_ draft: inout Draft) {
     let count = draft.objects.count
@@ -128,7 +107,7 @@ public enum ClusterReader {
     }
   }
 
-  private static func readFiles(
+  static func readFiles(
     _ files: [SourceFile], _ memory: ReadMemory, into draft: inout Draft
   ) {
     var documents: [(stream: Stream, file: SourceFile)] = []

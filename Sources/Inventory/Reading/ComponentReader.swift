@@ -45,7 +45,7 @@ enum ComponentReader {
   }
 
   static func readProcesses(_ file: SourceFile, into draft: inout Draft) -> Bool {
-    var invocations = ProcessList.read(file)
+    var invocations = ProcessList.read(file).filter { !startsArrow($0.location) }
     let environment = ProcessList.environment(file).filter { $0.name.hasPrefix("ETCD_") }
     if let first = environment.first, !invocations.contains(where: { $0.program == .etcd }) {
       invocations.append(
@@ -59,6 +59,12 @@ enum ComponentReader {
           source: .process, host: HostPath.host(of: file.path), file: file))
     }
     return !invocations.isEmpty
+  }
+
+  /// `etcd -> api` and `etcd -down-> api` are lines of a diagram.
+  private static func startsArrow(_ name: Location) -> Bool {
+    let rest = name.file.bytes.dropFirst(name.offset).prefix(60)
+    return rest.split(separator: 0x20).dropFirst().first.map(Array.init)?.holds("->") == true
   }
 
   /// Joins units with their environment files, and finds what they run.

@@ -114,7 +114,7 @@ enum InputKind: Equatable {
     "jsx", "justfile", "kt", "less", "libsonnet", "lock", "lua", "makefile", "mjs", "mk", "mod",
     "nix", "patch", "diff", "php", "pl", "proto", "ps1", "py", "r", "rb", "rego", "rs", "rst",
     "sass", "scala", "scss", "sh", "sql", "star", "sum", "svg", "swift", "tf", "tfvars", "tiltfile",
-    "toml", "ts", "tsx", "vagrantfile", "vue", "xml", "zig", "zsh",
+    "toml", "ts", "tsx", "vagrantfile", "vue", "xml", "zig", "zsh", "puml", "mmd", "dot",
   ]
 
   private static func binary(_ bytes: [UInt8]) -> InputKind {

@@ -16,7 +16,8 @@ extension Images {
       """,
     fix: """
       Remove imagePullPolicy if the image has a version tag, or set it to Always if the tag is \
-      latest. Keep Always if pods of others on the node must not use a private image.
+      latest and the image is in a registry. Keep Always if pods of others on the node must not \
+      use a private image.
       """,
     aliases: [
       "container-image-pull-policy", "pullPolicyNotAlways", "CKV_K8S_15", "always-pull-images",

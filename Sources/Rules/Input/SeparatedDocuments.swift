@@ -42,6 +42,15 @@ extension Input {
       kind: Namespace
       metadata: {name: shop}
       metadata: {name: bank}
+      # passes: the same lines were pasted twice, which input/unique-keys reports
+      -- a.yaml --
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: {name: a}
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: {name: a}
+      data: {level: info}
       """,
     judging: \.separatedFiles
   ) { input, _ in
@@ -61,7 +70,18 @@ extension Inputs {
     }
     // A line written twice is no second object, which has both.
     let kinds = Set(twins.filter { $0.key == "kind" }.map(\.second.path))
-    return twins.filter { $0.key == "apiVersion" && kinds.contains($0.second.path) }
+    return twins.filter {
+      $0.key == "apiVersion" && kinds.contains($0.second.path) && !Self.isPastedTwice($0)
+    }
+  }
+
+  /// Whether the second object begins with all lines of the first, so that nothing is lost.
+  private static func isPastedTwice(_ twin: DuplicateKey) -> Bool {
+    let bytes = twin.second.file.bytes
+    let first = (twin.first.offset..<max(twin.first.offset, twin.second.offset)).clamped(
+      to: bytes.indices)
+    return bytes[first].count(where: { $0 == UInt8(ascii: "\n") }) > 2
+      && bytes[first.upperBound...].starts(with: bytes[first])
   }
 }
 

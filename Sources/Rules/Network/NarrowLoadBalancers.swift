@@ -79,6 +79,11 @@ extension Network {
     if !ranges.isEmpty, !ranges.contains(where: { $0.hasSuffix("/0") }) { return .passes }
     for port in service.ports {
       guard let number = port["port"]?.int else { continue }
+      // Many programs listen on the port of Prometheus.
+      let workloads = number == 9090 ? cluster.workloads(of: service) : []
+      if !workloads.isEmpty, !workloads.contains(where: { $0.runs(["prometheus", "thanos"]) }) {
+        continue
+      }
       let target = port["targetPort"]?.int.flatMap { databases[$0] }
       guard let name = guarded[number] ?? databases[number] ?? target else { continue }
       return .fails(

@@ -1,0 +1,25 @@
+import Kubernetes
+
+extension ClusterReader {
+  /// Finds the releases of the cluster, and notes that their objects are missing.
+  static func readCharts(_ found: FoundInputs, into draft: inout Draft) {
+    if !found.destinations.files.isEmpty {
+      var other = Draft(now: draft.now)
+      readFiles(found.destinations.files, found.memory, into: &other)
+      draft.objects += other.objects.filter(found.destinations.brings)
+    }
+    let values = ValueFiles(found.files)
+    draft.releases =
+      ChartRelease.find(in: draft.objects, with: values).filter {
+        !found.destinations.isForAnotherCluster($0)
+      }
+      + ChartRelease.ofFleet(in: found.files, with: values)
+    draft.inputs.deployment.missing += draft.releases.map { release in
+      .init(
+        kind: .chart, name: release.object.name, place: release.object.location,
+        rendering: release.rendering)
+    }
+    draft.inputs.deployment.missing += LocalCharts.missing(in: found.files)
+    draft.releases += ChartRelease.dependencies(in: found.files)
+  }
+}

@@ -1,0 +1,136 @@
+import Testing
+
+@testable import Inventory
+
+@Suite struct WhatRunsTests: ReadsRepository {
+  private static func overlays(of name: String, _ environments: [String]) -> [(String, String)] {
+    [
+      ("\(name)/base/kustomization.yaml", "resources: [a.yaml]"),
+      ("\(name)/base/a.yaml", map(name)),
+    ]
+      + environments.map { ("\(name)/\($0)/kustomization.yaml", "resources: [../base]") }
+  }
+
+  @Test func anEnvironmentCanHaveTwoSpellings() {
+    let found = read(
+      Self.overlays(of: "a", ["prod", "dev"]) + Self.overlays(of: "b", ["production", "dev"]))
+    #expect(found.clusters == ["production": ["a", "b"], "dev": ["a", "b"]])
+  }
+
+  @Test func stagingIsJudgedLikeProduction() {
+    let found = clusters(Self.overlays(of: "a", ["prod", "staging", "dev"]))
+    #expect(found.filter(\.value.inputs.deployment.isForDevelopment).map(\.key) == ["dev"])
+  }
+
+  @Test func aFileThatIsCommentedOutIsNotDeployed() {
+    let found = read([
+      ("kustomization.yaml", "resources:\n- parts/a.yaml\n# - parts/b.yaml\n# See parts/c.yaml\n"),
+      ("parts/a.yaml", Self.map("a")), ("parts/b.yaml", Self.map("b")),
+      ("parts/c.yaml", Self.map("c")),
+    ])
+    #expect(found.clusters == ["": ["a", "c"]] && found.notes.undeployed == ["parts/b.yaml"])
+  }
+
+  @Test func fluxMergesPartsOfObjects() {
+    let part = """
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: coredns, annotations: {kustomize.toolkit.fluxcd.io/ssa: Merge}}
+      spec: {template: {spec: {containers: [{name: coredns}]}}}
+      """
+    #expect(clusters([("dns.yaml", part)])[""]?.inputs.fragments.count == 1)
+  }
+
+  @Test func environmentsInsideALargerKustomizationAreOneCluster() {
+    let parts = ["shop/prod", "shop/dev", "mail"].flatMap { folder in
+      [
+        ("\(folder)/kustomization.yaml", "resources: [a.yaml]"),
+        ("\(folder)/a.yaml", Self.map(String(folder.suffix(3)))),
+      ]
+    }
+    let found = read(
+      parts + [
+        ("kustomization.yaml", "resources: [shop, mail]"),
+        ("shop/kustomization.yaml", "resources: [prod, dev]"),
+      ])
+    #expect(found.clusters.count == 1 && found.notes.builds.count == 1)
+  }
+
+  @Test func testsAreToldByFolderOrNamespace() {
+    let found = read(
+      Self.overlays(of: "a", []) + [
+        ("smoketests/b.yaml", Self.map("b")), ("tool/c.yaml", Self.map("c")),
+        ("tool/kustomization.yaml", "namespace: shop-e2e\nresources: [c.yaml]"),
+      ])
+    #expect(found.clusters == ["": ["a"]] && found.notes.setAside == ["smoketests": 1, "e2e": 1])
+  }
+
+  @Test func programsThatMakeManifestsAreNamed() {
+    let found = clusters([
+      ("web.jsonnet", "{spec: {containers: []}}"), ("board.jsonnet", "{panels: []}"),
+    ])
+    #expect(found[""]?.inputs.deployment.missing.map(\.name) == ["web.jsonnet"])
+  }
+
+  @Test func backupsAndRenamedFilesAreNotDeployed() {
+    let saved = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: old, uid: a}\n"
+    let found = read([
+      Self.flux(to: "apps"), ("apps/a.yaml", Self.map("a")), ("apps/b.yaml.debug", Self.map("b")),
+      ("backup/all.yaml", saved),
+    ])
+    #expect(found.clusters == ["": ["a"]] && found.notes.undeployed.count == 2)
+  }
+
+  @Test func aKustomizationOfTheDocumentationIsNotBuilt() {
+    let found = read([
+      ("a.yaml", Self.map("a")), ("docs/try/kustomization.yaml", "resources: [b.yaml]"),
+      ("docs/try/b.yaml", Self.map("b")),
+    ])
+    #expect(found.clusters == ["": ["a"]])
+  }
+
+  @Test func aHostMayHaveAnyName() {
+    let found = read([("a.yaml", Self.map("a")), ("hosts/demo/b.yaml", Self.map("b"))])
+    #expect(found.clusters == ["": ["a", "b"]])
+  }
+
+  @Test func eachEnvironmentHasItsOwnNames() {
+    let base =
+      Self.map("a")
+      + "data: {DB_HOST: db}\n---\n{apiVersion: v1, kind: Service, metadata: {name: db}}"
+    let found = clusters([
+      ("base/kustomization.yaml", "resources: [a.yaml]"), ("base/a.yaml", base),
+      ("prod/kustomization.yaml", "resources: [../base]"),
+      ("dev/kustomization.yaml", "namePrefix: dev-\nresources: [../base]"),
+    ])
+    #expect(found.mapValues(\.inputs.deployment.unfollowed.count) == ["prod": 0, "dev": 1])
+  }
+
+  @Test func twoWaysToApplyTheSameApplicationsAreOneCluster() {
+    let found = read(
+      [
+        ("kustomization.yaml", "resources: [argocd/apps/a.yaml]"),
+        ("argocd/kustomization.yaml", "resources: [root.yaml]"),
+        ("argocd/root.yaml", Self.application("root", "argocd/apps")),
+        ("argocd/apps/a.yaml", Self.application("a", "a/base")),
+      ] + Self.overlays(of: "a", []))
+    #expect(found.clusters == ["": ["a"]])
+  }
+
+  @Test func anOverlayIsBuiltWithoutItsIgnoredSecrets() {
+    let overlay =
+      "namePrefix: prod-\nresources: [../base]\nsecretGenerator: [{name: db, envs: [secrets/db.env]}]"
+    let found = read(
+      Self.overlays(of: "a", []) + [
+        ("a/prod/kustomization.yaml", overlay), (".gitignore", "**/secrets/\n"),
+      ])
+    #expect(
+      found.clusters == ["": ["prod-a"]] && found.notes.missing.map(\.name) == ["secrets/db.env"])
+  }
+
+  @Test func aDiagramRunsNothing() {
+    #expect(
+      clusters([("design.txt", "etcd -down-> api\nkubelet --> agent\n")])[""]?.hosts.isEmpty == true
+    )
+  }
+}
