@@ -6,23 +6,33 @@ extension TrafficFacts {
   /// Whether it works on custom resources, and nothing in the input calls its Services: no route, no
   /// webhook and no other workload. Its work waits while it is down, and no request fails.
   public func isUncalledOperator(_ workload: Workload) -> Bool {
-    if workload.keepsData || workload.isIngressController { return false }
-    let rules = cluster.access.bindings(ofAccountOf: workload).compactMap(cluster.access.role)
-      .flatMap(\.rules)
-    let reconciles = rules.contains { rule in
-      (rule.allows("update") || rule.allows("patch"))
-        && rule.apiGroups.contains { $0.holds(".") && !$0.hasSuffix(".k8s.io") }
-        && rule.resources.contains { $0.hasSuffix("/status") || $0.hasSuffix("/finalizers") }
-    }
     // Some register their webhooks when they start.
-    guard reconciles,
-      !rules.contains(where: { $0.grant(of: .webhooks) != nil || $0.grantsEverything })
+    guard isOperator(workload),
+      !rules(of: workload).contains(where: { $0.grant(of: .webhooks) != nil || $0.grantsEverything }
+      )
     else { return false }
     return cluster.services(of: workload).allSatisfy { service in
-      requestPorts(of: service, to: workload).isEmpty
-        || service.type == "ClusterIP" && !isRouted(service)
+      let ports = requestPorts(of: service, to: workload)
+      // Clients can learn an address for plain HTTP from the status of a resource, as those of Knative do.
+      let servesHTTP = ports.contains { $0["port"]?.int == 80 || $0["name"]?.text == "http" }
+      return ports.isEmpty
+        || !servesHTTP && service.type == "ClusterIP" && !isRouted(service)
           && callers[service.name[...], default: []].allSatisfy { $0 === workload.object }
     }
+  }
+
+  /// Whether it may write the status or the finalizers of custom resources.
+  public func isOperator(_ workload: Workload) -> Bool {
+    !workload.keepsData && !workload.isIngressController
+      && rules(of: workload).contains { rule in
+        (rule.allows("update") || rule.allows("patch"))
+          && rule.apiGroups.contains { $0.holds(".") && !$0.hasSuffix(".k8s.io") }
+          && rule.resources.contains { $0.hasSuffix("/status") || $0.hasSuffix("/finalizers") }
+      }
+  }
+
+  private func rules(of workload: Workload) -> [PolicyRule] {
+    cluster.access.bindings(ofAccountOf: workload).compactMap(cluster.access.role).flatMap(\.rules)
   }
 
   /// By the name of a Service, the objects that may call it because they name it.

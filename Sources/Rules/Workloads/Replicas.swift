@@ -255,6 +255,8 @@ extension Workloads {
         failurePolicy: Ignore
         clientConfig: {service: {name: web, namespace: shop}}
       # not applicable: an operator whose Service nothing calls
+      -- Service --
+      spec.ports: [{port: 443}]
       -- Deployment --
       spec.replicas: 1
       spec.template.spec.serviceAccountName: web
@@ -264,6 +266,8 @@ extension Workloads {
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: backups}
       subjects: [{kind: ServiceAccount, name: web, namespace: shop}]
       # fails: another program calls the operator
+      -- Service --
+      spec.ports: [{port: 443}]
       -- Deployment --
       spec.replicas: ↓1
       spec.template.spec.serviceAccountName: web

@@ -36,7 +36,7 @@ extension Workloads {
   /// What to do where raising the number is not enough, or does harm.
   private static func fixForOneReplica(of workload: Workload, in cluster: Cluster) -> Fix? {
     if cluster.isNumberedMember(workload) { return fixForMembers }
-    if workload.leaderElectionFlag != true, cluster.traffic.isUncalledOperator(workload) {
+    if workload.leaderElectionFlag != true, cluster.traffic.isOperator(workload) {
       return
         "Check that leader election is turned on, or both pods do the same work. Then set replicas: 2."
     }
