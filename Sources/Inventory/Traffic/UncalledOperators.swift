@@ -8,7 +8,9 @@ extension TrafficFacts {
   public func isUncalledOperator(_ workload: Workload) -> Bool {
     // Some register their webhooks when they start.
     guard isOperator(workload),
-      !rules(of: workload).contains(where: { $0.grant(of: .webhooks) != nil || $0.grantsEverything }
+      !cluster.access.rules(ofAccountOf: workload).contains(where: {
+        $0.grant(of: .webhooks) != nil || $0.grantsEverything
+      }
       )
     else { return false }
     return cluster.services(of: workload).allSatisfy { service in
@@ -24,15 +26,11 @@ extension TrafficFacts {
   /// Whether it may write the status or the finalizers of custom resources.
   public func isOperator(_ workload: Workload) -> Bool {
     !workload.keepsData && !workload.isIngressController
-      && rules(of: workload).contains { rule in
+      && cluster.access.rules(ofAccountOf: workload).contains { rule in
         (rule.allows("update") || rule.allows("patch"))
           && rule.apiGroups.contains { $0.holds(".") && !$0.hasSuffix(".k8s.io") }
           && rule.resources.contains { $0.hasSuffix("/status") || $0.hasSuffix("/finalizers") }
       }
-  }
-
-  private func rules(of workload: Workload) -> [PolicyRule] {
-    cluster.access.bindings(ofAccountOf: workload).compactMap(cluster.access.role).flatMap(\.rules)
   }
 
   /// By the name of a Service, the objects that may call it because they name it.

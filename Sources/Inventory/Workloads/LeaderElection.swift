@@ -11,8 +11,7 @@ extension Cluster {
 
   /// Whether it is an operator: it may watch and create StatefulSets, Deployments or pods.
   private func makesWorkloads(_ workload: Workload) -> Bool {
-    let rules = access.bindings(ofAccountOf: workload).compactMap { access.role(of: $0) }.flatMap(
-      \.rules)
+    let rules = access.rules(ofAccountOf: workload)
     return rules.contains { $0.allows("watch") }
       && rules.contains { rule in
         rule.allows("create")
@@ -23,9 +22,7 @@ extension Cluster {
 
   /// Whether it works on objects of the API and not for clients: it may watch some.
   func isController(_ workload: Workload) -> Bool {
-    access.bindings(ofAccountOf: workload).compactMap { access.role(of: $0) }.contains { role in
-      role.rules.contains { $0.allows("watch") }
-    }
+    access.rules(ofAccountOf: workload).contains { $0.allows("watch") }
   }
 
   /// Whether two pods of a controller would agree which of them works.
