@@ -174,6 +174,7 @@ items:
     decided-by:
       - input/readable
       - input/buildable-kustomizations
+      - input/buildable-production
       - input/deployable-paths
       - input/effective-patches
       - input/followed-names

@@ -4,7 +4,8 @@ import Text
 ///
 /// Examples are written as one text. A line `# passes`, `# fails`, `# not applicable` or
 /// `# not assessed` begins each; `, complete` after it says that the input claims to be the whole
-/// cluster, and a colon a reason. What stands before the first of them belongs to every example,
+/// cluster, `, mitigated` that its findings are less severe than usual, and a colon gives a reason.
+/// What stands before the first of them belongs to every example,
 /// unless that has a part of the same name itself or says `-- no NAME --`.
 ///
 /// In a failing example a `↓` stands exactly where each finding points. The parts of an input are
@@ -22,6 +23,8 @@ public struct Example: Sendable {
   public let outcome: Outcome
   /// Whether the example claims to be the whole cluster.
   public let isComplete: Bool
+  /// Whether its findings have a `Failure.mitigation`.
+  public let isMitigated: Bool
   /// Why the outcome is as it is, where that needs saying.
   public let reason: String?
   public let text: String
@@ -54,7 +57,8 @@ extension Example {
       }
       let own = parts.filter { $0.name?.hasPrefix("no ") != true }.map(\.text)
       return Example(
-        outcome: heading.outcome, isComplete: heading.isComplete, reason: heading.reason,
+        outcome: heading.outcome, isComplete: heading.isComplete, isMitigated: heading.isMitigated,
+        reason: heading.reason,
         text: (marked + own).joined(separator: "\n"))
     }
   }
@@ -63,6 +67,7 @@ extension Example {
   private struct Heading {
     let outcome: Outcome
     var isComplete = false
+    var isMitigated = false
     var reason: String?
 
     init?(_ line: Substring) {
@@ -74,6 +79,7 @@ extension Example {
       }
       self.outcome = outcome
       isComplete = words.dropFirst().contains(" complete")
+      isMitigated = words.dropFirst().contains(" mitigated")
       reason = parts.count > 1 ? String(parts[1].dropFirst()) : nil
     }
   }

@@ -16,6 +16,8 @@ public final class Rule: Sendable {
   /// What is wrong where the rule fails, as the heading of its findings: "No readiness probe".
   public let problem: String
   public let severity: Severity
+  /// Whether it stands for those findings of the rule that are one level less severe.
+  public let isMitigated: Bool
   /// What breaks, and why.
   public let why: String
   public let fix: Fix
@@ -40,6 +42,7 @@ public final class Rule: Sendable {
     self.title = title
     self.problem = problem
     self.severity = severity
+    isMitigated = false
     self.why = why
     self.fix = fix
     self.aliases = aliases
@@ -48,15 +51,21 @@ public final class Rule: Sendable {
     self.subjects = { Subjects(subjects($0), of: $0, where: concerns, verdict) }
   }
 
-  private init(_ rule: Rule, _ severity: Severity) {
+  private init(_ rule: Rule, _ severity: Severity, isMitigated: Bool = false) {
     (id, area, title, problem) = (rule.id, rule.area, rule.title, rule.problem)
     (why, fix, aliases, needs) = (rule.why, rule.fix, rule.aliases, rule.needs)
     (exampleText, subjects) = (rule.exampleText, rule.subjects)
-    self.severity = severity
+    (self.severity, self.isMitigated) = (severity, isMitigated)
   }
 
   /// The same rule for somebody who rates it otherwise.
   public func with(_ severity: Severity) -> Rule { Rule(self, severity) }
+
+  /// The same rule for its findings that have a `Failure.mitigation`.
+  public var mitigated: Rule { Rule(self, severity.lower, isMitigated: true) }
+
+  /// What findings share that a report lists under one heading: the rule and the severity.
+  public var group: String { isMitigated ? id + "/mitigated" : id }
 
   /// The rule's manual and its tests, read when they are asked for.
   public var examples: [Example] { Example.read(exampleText) }

@@ -13,6 +13,9 @@ public enum Severity: String, Sendable, CaseIterable, Comparable {
     }
   }
 
+  /// The next less severe one.
+  public var lower: Severity { Self.allCases.first { $0 < self } ?? self }
+
   private var rank: Int { Self.allCases.firstIndex(of: self) ?? 0 }
 
   /// Worse severities are greater.

@@ -26,6 +26,13 @@ public enum Verdict: Sendable {
         isOfAnyValue: whateverValue))
   }
 
+  /// The verdict; a failure is one level less severe if there is a reason, which is asked for only then.
+  public func mitigated(by reason: @autoclosure () -> String?) -> Verdict {
+    guard case .fails(var failure) = self, failure.mitigation == nil else { return self }
+    failure.mitigation = reason()
+    return .fails(failure)
+  }
+
   /// The verdict, or "not assessed" if a value that it was compared with is a placeholder. The engine does
   /// the same for the value that a finding points to.
   public func relying(on values: [Node?]) -> Verdict {
@@ -47,6 +54,8 @@ public struct Failure: Sendable {
   public let leads: [String]
   /// Whether it is the fault that there is a value, not what it is.
   public let isOfAnyValue: Bool
+  /// What in the input shows that it hurts less than usual, as it reads after "because".
+  public fileprivate(set) var mitigation: String?
 }
 
 /// Another place that a finding rests on, and what stands there.

@@ -8,9 +8,10 @@ public struct ProbeCommand: Sendable {
   /// nil for a probe that runs no command.
   public init?(_ probe: Node) {
     guard let command = probe["exec"]["command"] else { return nil }
-    words = command.items.compactMap(\.text).flatMap { text in
-      text.pieces { $0.isWhitespace || "\"'`;|&()<>".contains($0) }
-    }
+    words = command.items.compactMap(\.text).flatMap { $0.pieces("\n") }
+      .filter { $0.first { $0 != " " } != "#" }.flatMap { text in
+        text.pieces { $0.isWhitespace || "\"'`;|&()<>".contains($0) }
+      }
   }
 
   /// The other machine that a client program of a usual name asks; nil when it asks its own pod,

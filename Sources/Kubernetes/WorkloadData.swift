@@ -31,7 +31,7 @@ extension Workload {
     if images.allSatisfy({ $0.baseName == "memcached" }) { return true }
     let redis: Set<String> = ["redis", "valkey", "keydb", "dragonfly", "redis-cache"]
     return images.allSatisfy { redis.contains($0.baseName) } && !hasPersistentVolumes
-      && (name.pieces("-").contains("cache") || name == "argocd-redis"
+      && (name.pieces("-").contains("cache") || name.hasSuffix("argocd-redis")
         || template.running.flatMap(\.arguments).contains { $0.text?.holds("allkeys-") == true })
   }
 

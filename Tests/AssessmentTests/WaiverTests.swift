@@ -19,6 +19,7 @@ import Text
         image: registry.example/web:1.2.3
         securityContext:
           privileged: true
+      - {name: logs, image: "registry.example/logs:1.0"}
     """
 
   private func audit(

@@ -39,6 +39,14 @@ import Testing
     #expect(found.clusters["production"] == ["a-erp", "a-prod", "b-erp", "b-prod"])
   }
 
+  @Test func aLocalFolderBesideTwoEnvironmentsIsAThird() {
+    let files = ["production", "staging"].flatMap { folder in
+      ["a", "b"].map { ("live/\(folder)/\($0).yaml", Self.map($0)) }
+    }
+    let found = read(files + [("live/local/mail.yaml", Self.map("mail"))])
+    #expect(found.clusters["production"] == ["a", "b"] && found.clusters["local"] == ["mail"])
+  }
+
   @Test func instructionsApplyKustomizationsBesideGitOps() {
     let found = read([
       ("app.yaml", Self.application("cart", "cart")), ("cart/b.yaml", Self.map("b")),

@@ -58,7 +58,7 @@ struct BuildTests {
     ("configMapGenerator: [{name: a, literals: [x]}]", "has the literal x, which is not KEY=VALUE"),
     (
       "resources: [a.yaml]\npatches: [{patch: '{apiVersion: v1, kind: Secret, metadata: {name: a}}'}]",
-      "patches Secret/a, which it does not have"
+      "patches Secret/a, which is not among the resources"
     ),
     (
       "resources: [a.yaml]\npatches: [{target: {name: '*'}, patch: '[]'}]",

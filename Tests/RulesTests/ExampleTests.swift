@@ -16,6 +16,8 @@ import Text
       let places = result.judgements.filter { $0.failure != nil }.map(\.location.description)
       let comment: Comment = "\(rule.id), example \(index + 1): \(example.text)"
       #expect(places.sorted() == marked.marks.sorted(), comment)
+      let failures = result.judgements.compactMap(\.failure)
+      #expect(failures.allSatisfy { ($0.mitigation != nil) == example.isMitigated }, comment)
       switch example.outcome {
       case .passes: #expect(result.status == .passed, comment)
       case .fails: #expect(result.status == .failed, comment)

@@ -14,16 +14,23 @@ public struct Baseline: Sendable {
     public let subject: String
     /// What a finding about a file says, by which it is known when the file has a new name.
     public let message: String?
+    /// Whether it was less severe than its rule. When that ends, the finding is new.
+    public let isMitigated: Bool
 
     public init(_ finding: Finding, in cluster: String?) {
       id = finding.id
       rule = finding.rule.id
       self.cluster = cluster
       subject = finding.subject
+      isMitigated = finding.rule.isMitigated
       message = finding.object == nil && finding.host == nil ? finding.message : nil
     }
 
-    init(id: String, rule: String, cluster: String?, subject: String, message: String?) {
+    init(
+      id: String, rule: String, cluster: String?, subject: String, message: String?,
+      isMitigated: Bool = false
+    ) {
+      self.isMitigated = isMitigated
       self.id = id
       self.rule = rule
       self.cluster = cluster
@@ -61,13 +68,14 @@ public struct Baseline: Sendable {
     }
     var entries: [Entry] = []
     for node in document["findings"].items {
-      let known = ["id", "rule", "cluster", "subject", "message"]
+      let known = ["id", "rule", "cluster", "subject", "message", "mitigated"]
       keys.check(node, known: known, needed: ["id", "rule"])
       guard let id = keys.text(node, "id"), let rule = keys.text(node, "rule") else { continue }
       entries.append(
         Entry(
           id: id, rule: rule, cluster: keys.text(node, "cluster"),
-          subject: keys.text(node, "subject") ?? "", message: keys.text(node, "message")))
+          subject: keys.text(node, "subject") ?? "", message: keys.text(node, "message"),
+          isMitigated: node["mitigated"]?.bool == true))
     }
     self.init(try keys.checked(entries))
   }
@@ -80,7 +88,8 @@ public struct Baseline: Sendable {
     var left: [String: [Entry]] = Dictionary(grouping: own, by: \.id)
     var marked = findings.map { finding in
       // What is waived now is neither new nor fixed.
-      let isKnown = left[finding.id]?.popLast() != nil
+      let entry = left[finding.id]?.popLast()
+      let isKnown = entry.map { !$0.isMitigated || finding.rule.isMitigated } ?? false
       return isKnown && finding.state == .open ? finding.with(.baseline) : finding
     }
     // A file may have got a new name: then its findings say the same.

@@ -40,3 +40,10 @@ public struct Advice: Sendable {
     }
   }
 }
+
+extension Advice {
+  /// Some fixes keep the value at their place, so a comment about that value is no reason against them.
+  static func quotesComments(for rule: Rule) -> Bool {
+    !["images/qualified-names", "pods/secrets-as-files", "storage/shared-volumes"].contains(rule.id)
+  }
+}

@@ -11,6 +11,8 @@ public struct AuditOptions: Sendable {
   public var root: String?
   /// The name of this cluster, when the inputs describe several.
   public var environment: String?
+  /// Whether it is for staging or development, and another cluster of the report decides the verdict.
+  public var isBesideProduction = false
   public var selection = Selection()
   /// The rules with another severity, and those that are switched off.
   public var changes: [RuleChange] = []
@@ -56,12 +58,14 @@ public enum Auditor {
       options.waivers + annotations, rules: rules.map { rated[$0.id] ?? $0 }, now: cluster.now)
     let owners = OwnerFinder(options.owners, in: cluster)
     let leads = Leads(results, book)
+    let mitigations = Mitigations(cluster, options)
     let judged = each(results, of: cluster) { result in
       let judgements = copies.removed(from: leads.removed(from: result.judgements, of: result.rule))
         .filter { !cluster.inputs.leavesOut($0.location) }
       return (
-        outcome: outcome(result, judgements, options),
-        findings: Self.findings(result.rule, judgements, cluster, book, owners, below: options.root)
+        outcome: outcome(result, judgements, mitigations, options),
+        findings: Self.findings(
+          result.rule, judgements, cluster, book, owners, mitigations, below: options.root)
       )
     }
     let outcomes = judged.map(\.outcome)
@@ -88,7 +92,8 @@ public enum Auditor {
   }
 
   private static func outcome(
-    _ result: RuleResult, _ judgements: [Judgement], _ options: AuditOptions
+    _ result: RuleResult, _ judgements: [Judgement], _ mitigations: Mitigations,
+    _ options: AuditOptions
   ) -> RuleOutcome {
     var (passed, failed, unassessed) = (result.passes, 0, 0)
     for judgement in judgements {
@@ -100,14 +105,16 @@ public enum Auditor {
       }
     }
     return RuleOutcome(
-      rule: result.rule, passed: passed, failed: failed, unassessed: unassessed,
+      rule: result.rule, passed: passed, failed: failed,
+      mitigated: judgements.count { mitigations.reason(for: $0, of: result.rule) != nil },
+      unassessed: unassessed,
       missing: result.missing, reason: result.reason,
       items: options.itemsByRule[result.rule.id] ?? [])
   }
 
   private static func findings(
     _ rule: Rule, _ judgements: [Judgement], _ cluster: Cluster, _ book: WaiverBook,
-    _ owners: OwnerFinder, below root: String?
+    _ owners: OwnerFinder, _ mitigations: Mitigations, below root: String?
   ) -> [Finding] {
     guard judgements.contains(where: { $0.failure != nil }) else { return [] }
     let failed = inOrder(judgements.filter { $0.failure != nil })
@@ -116,8 +123,12 @@ public enum Auditor {
     let isCopy = failed.map {
       rule.severity >= .high && $0.object.map(cluster.isForDevelopment) == true
     }
+    let reasons = failed.map { mitigations.reason(for: $0, of: rule) }
+    let lower = rule.mitigated
     let groups = sameOrigins(failed).map { same in
-      (same: same, shown: same.first { !isCopy[$0] } ?? same.lowerBound)
+      let severe = same.filter { reasons[$0] == nil }
+      let worst = severe.isEmpty ? Array(same) : severe
+      return (same: same, shown: worst.first { !isCopy[$0] } ?? worst[0])
     }
     let ordered = groups.filter { !isCopy[$0.shown] } + groups.filter { isCopy[$0.shown] }
     return ordered.compactMap { same, shown in
@@ -130,17 +141,19 @@ public enum Auditor {
         && judgement.object?.namespace != nil
       let count = isBuilt ? Set(failed[same].map(\.subject)).count : same.count
       let more = count > 1 ? " (and \(count - 1) more)" : ""
+      let note = reasons[shown].map { " (\(lower.severity.rawValue), because \($0))" } ?? ""
       let waiver = book.waiver(for: rule, judgement)
       return Finding(
-        id: ids.value { Fingerprint.ids(rule, failed, below: root) }[index], rule: rule,
+        id: ids.value { Fingerprint.ids(rule, failed, below: root) }[index],
+        rule: reasons[shown] == nil ? rule : lower,
         state: waiver == nil ? .open : .waived, waiver: waiver,
         subject: judgement.subject + more, object: judgement.object.map(ObjectReference.init),
         host: judgement.host, owner: owners.owner(of: judgement), location: judgement.location,
         related: failure.related + manager(of: judgement, rule),
-        message: failure.message,
+        message: failure.message + note,
         advice: Advice(
           failure.fix ?? rule.fix, in: cluster, program: judgement.configured,
-          reason: failure.location?.reason))
+          reason: Advice.quotesComments(for: rule) ? failure.location?.reason : nil))
     }
   }
 

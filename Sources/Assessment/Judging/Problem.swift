@@ -24,8 +24,8 @@ public struct Problem: Sendable {
     var order: [Rule] = []
     var groups: [String: [Finding]] = [:]
     for finding in findings {
-      if groups[finding.rule.id] == nil { order.append(finding.rule) }
-      groups[finding.rule.id, default: []].append(finding)
+      if groups[finding.rule.group] == nil { order.append(finding.rule) }
+      groups[finding.rule.group, default: []].append(finding)
     }
     let failed = Set(groups.keys)
     var effects: [String: [Rule]] = [:]
@@ -33,7 +33,7 @@ public struct Problem: Sendable {
     for rule in order {
       let root = Causes.root(of: rule.id, among: failed)
       // Nothing hides behind what is less severe.
-      let isHidden = order.contains { $0.id == root && $0.severity >= rule.severity }
+      let isHidden = order.contains { $0.group == root && $0.severity >= rule.severity }
       if root == rule.id || !isHidden {
         roots.append(rule)
       } else {
@@ -47,7 +47,7 @@ public struct Problem: Sendable {
       return (a.element.urgency, a.offset) < (b.element.urgency, b.offset)
     }
     return ranked.map { _, rule in
-      Problem(rule: rule, findings: groups[rule.id] ?? [], effects: effects[rule.id] ?? [])
+      Problem(rule: rule, findings: groups[rule.group] ?? [], effects: effects[rule.group] ?? [])
     }
   }
 }
@@ -85,6 +85,7 @@ extension Rule {
     "etcd/answering-members", "etcd/no-alarms", "etcd/agreed-leader", "network/separate-ranges",
     "tls/certificates-valid", "versions/known-admission-plugins", "versions/known-feature-gates",
     "versions/known-flags", "versions/served-apis", "versions/valid-options",
+    "workloads/probe-ports", "workloads/restart-policy", "workloads/cron-schedule",
     "workloads/matching-selector", "workloads/ending-init-containers", "etcd/listeners",
     "apiserver/enabled-apis", "network/effective-policy-rules", "rbac/leader-locks",
     "storage/existing-nodes", "workloads/ending-jobs", "workloads/writable-directories",

@@ -27,11 +27,12 @@ public struct Fleet: Sendable {
     var found: [String: (of: ReportOutline.Problem, findings: [Int: Int])] = [:]
     for (index, cluster) in clusters.enumerated() {
       for problem in cluster.problems {
-        if found[problem.rule] == nil {
-          order.append(problem.rule)
-          found[problem.rule] = (problem, [:])
+        let group = "\(problem.rule) \(problem.severity.rawValue)"
+        if found[group] == nil {
+          order.append(group)
+          found[group] = (problem, [:])
         }
-        found[problem.rule]?.findings[index] = problem.findings
+        found[group]?.findings[index] = problem.findings
       }
     }
     let count = clusters.count

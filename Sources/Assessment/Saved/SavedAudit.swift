@@ -90,6 +90,7 @@ public struct SavedReport {
       return RuleOutcome(
         rule: rule, passed: passed.contains(rule.id) ? 1 : 0,
         failed: failed[rule.id]?.count ?? 0,
+        mitigated: failed[rule.id]?.count(where: \.rule.isMitigated) ?? 0,
         missing: unknown.contains(rule.id) ? saved["missing"].texts.map(Need.init(input:)) : [])
     }
   }
@@ -100,6 +101,7 @@ public struct SavedReport {
     return RuleOutcome(
       rule: rule, passed: max(0, subjects["passed"]?.int ?? 0),
       failed: max(0, subjects["failed"]?.int ?? 0),
+      mitigated: max(0, subjects["mitigated"]?.int ?? 0),
       unassessed: max(0, subjects["notAssessed"]?.int ?? 0),
       missing: saved["missing"].texts.map(Need.init(input:)),
       reason: saved["reason"]?.text, items: saved["items"].texts)
@@ -111,7 +113,8 @@ public struct SavedReport {
         let location = Location(saved: saved["location"])
       else { return nil }
       let finding = Finding(
-        id: id, rule: rule, state: Optional(saved).word("state") ?? .open,
+        id: id, rule: saved["mitigated"]?.bool == true ? rule.mitigated : rule,
+        state: Optional(saved).word("state") ?? .open,
         waiver: saved["waiver"].flatMap { Waiver(saved: $0, of: rule.id) },
         subject: saved["subject"]?.text ?? "",
         object: saved["object"].flatMap { ObjectReference(saved: $0) },

@@ -20,7 +20,7 @@ extension Audit {
       return own.map { AreaScore(saved: $0, worst: area.worst) } ?? area
     }
     if let steps = saved["nextSteps"] {
-      let rules = Dictionary(outcomes.map { ($0.rule.id, $0.rule) }) { first, _ in first }
+      let rules = Dictionary(outcomes.map { ($0.rule.id, $0.worst) }) { first, _ in first }
       savedSteps = steps.items.compactMap { step in
         rules[step["rule"]?.text ?? ""].map {
           NextStep(

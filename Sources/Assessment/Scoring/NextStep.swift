@@ -31,14 +31,14 @@ public struct NextStep: Sendable {
       tallies[index] = tally
     }
     open.sort { a, b in
-      let (first, second) = (outcomes[a.index].rule, outcomes[b.index].rule)
+      let (first, second) = (outcomes[a.index].worst, outcomes[b.index].worst)
       if first.severity != second.severity { return first.severity > second.severity }
       return (-a.gain, a.index) < (-b.gain, b.index)
     }
     return open.map { index, gain in
       tallies[index] = tallies[index].fixed
       return NextStep(
-        rule: outcomes[index].rule, findings: outcomes[index].failed, gain: gain,
+        rule: outcomes[index].worst, findings: outcomes[index].failed, gain: gain,
         scoreAfter: Score(tallies).value ?? 0)
     }
   }

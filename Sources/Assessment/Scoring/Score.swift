@@ -10,7 +10,7 @@ import YAML
 /// passed.
 public struct Score: Sendable {
   /// Increases when the same cluster would get a different score.
-  public static let version = 2
+  public static let version = 3
   /// The maximum score of a cluster with an open finding of high severity.
   public static let mostWithHigh = 89
 
@@ -52,7 +52,7 @@ public struct Score: Sendable {
     coverage = applicable == 0 ? 0 : assessed * 100 / (applicable * million)
     let uncapped = judged == 0 ? nil : Self.left(after: failed)
     self.uncapped = uncapped
-    let isLimited = failed.contains { $0.severity >= .high } && uncapped ?? 0 > Self.mostWithHigh
+    let isLimited = failed.contains { $0.worst >= .high } && uncapped ?? 0 > Self.mostWithHigh
     cappedBy = isLimited ? .high : nil
   }
 
@@ -103,8 +103,11 @@ public struct AreaScore: Sendable {
     var worst: Rule?
     var counts: [Severity: Int] = [:]
     for outcome in outcomes where outcome.failed > 0 {
-      counts[outcome.rule.severity, default: 0] += outcome.failed
-      if worst.map({ outcome.rule.severity > $0.severity }) ?? true { worst = outcome.rule }
+      counts[outcome.rule.severity, default: 0] += outcome.failed - outcome.mitigated
+      if outcome.mitigated > 0 {
+        counts[outcome.rule.severity.lower, default: 0] += outcome.mitigated
+      }
+      if worst.map({ outcome.worst.severity > $0.severity }) ?? true { worst = outcome.worst }
     }
     self.worst = worst
     self.counts = counts

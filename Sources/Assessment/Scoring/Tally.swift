@@ -6,17 +6,21 @@ public struct Tally: Sendable {
   public let severity: Severity
   public var passed: Int
   public var failed: Int
+  /// Those of `failed` that are one level less severe.
+  var mitigated: Int
   public var unassessed: Int
   /// Whether the rule can have one cause with another.
   let isLinked: Bool
 
   public init(
-    rule: String, severity: Severity, passed: Int, failed: Int, unassessed: Int = 0
+    rule: String, severity: Severity, passed: Int, failed: Int, mitigated: Int = 0,
+    unassessed: Int = 0
   ) {
     self.rule = rule
     self.severity = severity
     self.passed = passed
     self.failed = failed
+    self.mitigated = mitigated
     self.unassessed = unassessed
     isLinked = Causes.linked.contains(rule)
   }
@@ -30,14 +34,19 @@ public struct Tally: Sendable {
   public var share: Int {
     if failed == 0 { return 0 }
     let most = severity.loss
-    return severity == .critical ? most : min(most, part(failed, of: judged, most) + 1)
+    if worst == .critical { return most }
+    let lesser = part(mitigated, of: judged, severity.lower.loss)
+    return min(worst.loss, part(failed - mitigated, of: judged, most) + lesser + 1)
   }
+
+  /// The severity of the worst finding.
+  var worst: Severity { failed > mitigated ? severity : severity.lower }
 
   /// The tally of the same rule after its findings are fixed.
   var fixed: Tally {
     var tally = self
     tally.passed += failed
-    tally.failed = 0
+    (tally.failed, tally.mitigated) = (0, 0)
     return tally
   }
 }

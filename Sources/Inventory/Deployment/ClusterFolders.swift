@@ -36,10 +36,12 @@ enum ClusterFolders {
     _ files: [SourceFile], of cluster: String?, among names: Set<String>
   ) -> [SourceFile] {
     if names.count < 2 { return files }
-    return files.filter { file in
-      let named = folders(of: file).map(String.init).filter(names.contains)
-      return named.isEmpty || named.contains(cluster ?? "")
-    }
+    return files.filter { belongs($0.path, to: cluster, among: names) }
+  }
+
+  static func belongs(_ path: String, to cluster: String?, among names: Set<String>) -> Bool {
+    let named = path.pieces("/").dropLast().map(String.init).filter(names.contains)
+    return named.isEmpty || named.contains(cluster ?? "")
   }
 
   /// The depth at which the folders part: all files of one cluster have to lie in one folder there,

@@ -11,6 +11,9 @@ public struct ClusterInputs: Sendable {
   public let isDecisive: Bool
   public private(set) var found: FoundInputs
 
+  /// Whether its name says that it is for staging or development, and another cluster decides.
+  public var isBesideProduction: Bool { !isDecisive && EnvironmentRank(name ?? "") >= .staging }
+
   init(name: String?, isDecisive: Bool, found: FoundInputs) {
     (self.name, self.isDecisive, self.found) = (name, isDecisive, found)
     self.found.deployment.isForDevelopment =
@@ -132,6 +135,9 @@ struct Deployment {
       var own = notes
       own.undeployable = cluster.roots.flatMap(\.mistakes)
       own.unfollowed = cluster.roots.flatMap(\.unfollowed)
+      own.ineffective.removeAll {
+        !ClusterFolders.belongs($0.place.path, to: cluster.name, among: names)
+      }
       own = own.withoutRepetitions
       own.builds = cluster.roots.map(\.title)
       inputs.deployment = own
@@ -190,7 +196,11 @@ struct Deployment {
             rendering: DeploymentNotes.building(at: error.place)))
         return nil
       }
-      notes.refused.append(.init(error.place.path, error.message, at: error.place))
+      var note = DeploymentNotes.Note(error.place.path, error.message, at: error.place)
+      note.stopsProduction =
+        excuses.isCertain(error) && EnvironmentRank(TreePath.lastPart(folder)) == .production
+      // Of equal notes, the first is kept.
+      notes.refused.insert(note, at: note.stopsProduction ? 0 : notes.refused.count)
       return nil
     }
   }

@@ -10,6 +10,8 @@ public struct DeploymentNotes: Sendable {
     public let place: Location
     /// What to do, where the place cannot be corrected.
     public let fix: String?
+    /// Whether it keeps the overlay for production from being built, whatever a pipeline adds first.
+    public internal(set) var stopsProduction = false
 
     init(_ subject: String, _ message: String, at place: Location, fix: String? = nil) {
       self.fix = fix

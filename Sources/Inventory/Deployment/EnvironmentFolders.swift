@@ -49,8 +49,14 @@ enum EnvironmentFolders {
         continue
       }
       // More than these go to all.
-      let environments = folders.filter { $0.isLike(main) || $0.hasPlainName && main.isLike($0) }
-        .prefix(Environments.mostClusters)
+      let alike = folders.filter { $0.isLike(main) || $0.hasPlainName && main.isLike($0) }
+      let environments = folders.filter { folder in
+        // Beside two environments, `local` is a third, however little it has in common.
+        alike.contains { $0.name == folder.name }
+          || alike.count > 1 && folder.hasPlainName && folder.rank == .development
+            && !folder.objects.isEmpty
+      }
+      .prefix(Environments.mostClusters)
       guard let first = environments.first, first.rank != environments.last?.rank else { continue }
       // One of many applications that a cluster runs in several copies does not divide the cluster.
       let isSmall =

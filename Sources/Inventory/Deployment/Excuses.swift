@@ -27,6 +27,13 @@ struct Excuses {
       && isGenerated(file, in: folder)
   }
 
+  /// Whether no pipeline can avoid the error, by writing a file, replacing a variable or passing a flag.
+  func isCertain(_ error: BuildError) -> Bool {
+    error.missingFile == nil && !error.message.holds("outside its folder")
+      && !hasPlaceholder(error.message)
+      && !error.place.file.bytes.holds("${") && !error.place.file.bytes.holds("{{")
+  }
+
   /// What is missing where an error is accepted.
   static func kind(of error: BuildError) -> DeploymentNotes.Missing.Kind {
     error.missingFile.map(isRemote) == true ? .remote : .unbuilt

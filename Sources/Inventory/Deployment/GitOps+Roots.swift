@@ -20,6 +20,7 @@ extension GitOps {
     // Where Flux' own object says what it begins with, applications that it does not reach are off.
     let syncs = Set(steps.filter { $0.value.files.contains(where: GitOpsObject.holdsSync) }.keys)
     let hasSync = reached.map { !syncs.isDisjoint(with: $0) }
+    let ranks = starts.map { EnvironmentRank($0.title) }
     func leads(_ one: Int, to other: Int) -> Bool {
       let start = starts[other].key
       return deployed[one].contains(start.hasSuffix("|") ? String(start.dropLast()) : start)
@@ -61,6 +62,8 @@ extension GitOps {
       // In a circle, as when Argo CD deploys itself, the first one stands for all.
       let isLedTo = starts.indices.contains { other in
         other != index && leads(other, to: index) && (other < index || !leads(index, to: other))
+          // A copied `gotk-sync.yaml` does not make production a part of the copy.
+          && !(ranks[index] == .production && ranks[other] >= .staging)
       }
       if isLedTo || isLeftOut(index)
         || start.key.hasSuffix("|") && (isRepeated(index) || isBypassed(index))

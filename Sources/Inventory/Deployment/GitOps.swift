@@ -95,7 +95,12 @@ struct GitOps {
         (key, tree.kustomization(in: folder).map { TreePath.parent($0.path) } ?? folder))
     }
     // What kustomizations list is in what they build.
-    for (path, file) in files where GitOpsObject.mayStand(in: file) && !tree.used.contains(path) {
+    let loose = files.filter { GitOpsObject.mayStand(in: $0.file) && !tree.used.contains($0.path) }
+    // Saved output of kubectl tells what ran once.
+    let written = loose.filter {
+      !($0.file.bytes.holds("resourceVersion") && $0.file.bytes.holds("reconciledAt"))
+    }
+    for (path, file) in starts.isEmpty && written.isEmpty ? loose : written {
       var step = Step()
       step.files = [file]
       step.taken = [path]

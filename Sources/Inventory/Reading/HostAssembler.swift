@@ -54,7 +54,16 @@ struct HostAssembler {
     }
     for (assignments, file) in ofEtcd where Self.isOfProcess(file) { give(assignments, of: file) }
     for (assignments, file) in ofEtcd {
-      guard let first = assignments.first(where: { $0.name.hasPrefix("ETCD_") }) else { continue }
+      // `ETCD_IMAGE` and `ETCD_ENDPOINTS` are settings of other programs.
+      let isOfMember =
+        HostPath.host(of: file.path) != nil || file.path.holds("etcd")
+        || assignments.contains { each in
+          ["ETCD_LISTEN_", "ETCD_INITIAL_", "ETCD_ADVERTISE_", "ETCD_DATA_DIR"].contains(
+            where: each.name.hasPrefix)
+        }
+      guard isOfMember, let first = assignments.first(where: { $0.name.hasPrefix("ETCD_") }) else {
+        continue
+      }
       add(.etcd, first.location, in: file, environment: assignments)
     }
   }

@@ -202,7 +202,7 @@ enum InputKind: Equatable {
 
   /// Whether a template is a Deployment in which a pipeline only replaces words, such as `__TAG__`.
   private static func hasOnlyPlaceholders(_ file: SourceFile) -> Bool {
-    file.path.hasSuffix(".tmpl") && file.bytes.holds("\nkind: Deployment")
+    [".tmpl", ".tpl"].contains(where: file.path.hasSuffix) && file.bytes.holds("\nkind: Deployment")
       && file.bytes.firstPlace(ofPairs: "{{{%<%%{", from: 0) == nil
   }
 

@@ -125,6 +125,7 @@ private func secretFlagValue(_ bytes: [UInt8], from start: Int) -> Range<Int>? {
     at += 1
     if let text = quotedText(bytes, from: at) { return isReference(bytes[text]) ? nil : text }
     let end = wordEnd(bytes, from: at)
+    if bytes[at..<end].elementsEqual("unused".utf8) { return nil }
     return end > at && !isReference(bytes[at..<end]) ? at..<end : nil
   }
   return nil

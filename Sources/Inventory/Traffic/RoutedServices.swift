@@ -22,7 +22,7 @@ extension TrafficFacts {
       }
     }
     for (group, kind) in Self.routes {
-      for route in cluster.objects(kind, group: group) {
+      for route in cluster.objects(kind, group: group) where !Self.isWithinMesh(route) {
         for name in Self.backends(of: route) { add(name, from: route) }
       }
     }
@@ -32,8 +32,20 @@ extension TrafficFacts {
   /// Whether an Ingress or a route leads to the Service, so that it has users whatever its ports are
   /// called.
   func isRouted(_ service: Service) -> Bool {
-    cluster.cache.routes.value { Set(routedServices.map { ObjectIdentifier($0.service.object) }) }
-      .contains(ObjectIdentifier(service.object))
+    routesByService[ObjectIdentifier(service.object)] != nil
+  }
+
+  var routesByService: [ObjectIdentifier: [Object]] {
+    cluster.cache.routes.value {
+      routedServices.reduce(into: [:]) {
+        $0[ObjectIdentifier($1.service.object), default: []].append($1.source)
+      }
+    }
+  }
+
+  /// Without a gateway, a VirtualService routes only between sidecars.
+  private static func isWithinMesh(_ route: Object) -> Bool {
+    route.kind == "VirtualService" && route.spec["gateways"].items.allSatisfy { $0.text == "mesh" }
   }
 
   /// The objects that lead requests from outside to Services, besides Ingresses.
@@ -44,6 +56,7 @@ extension TrafficFacts {
     ("traefik.io", "IngressRoute"), ("traefik.io", "IngressRouteTCP"),
     ("traefik.containo.us", "IngressRoute"), ("traefik.containo.us", "IngressRouteTCP"),
     ("projectcontour.io", "HTTPProxy"), ("route.openshift.io", "Route"),
+    ("networking.istio.io", "VirtualService"),
   ]
 
   /// The names of Services in the namespace of the route.

@@ -27,7 +27,7 @@ extension TrafficFacts {
   }
 
   /// By the name of a Service, the objects that may call it because they name it.
-  private var callers: [Substring: [Object]] {
+  var callers: [Substring: [Object]] {
     cluster.cache.callers.value {
       let names = Set(cluster.services.map { $0.name[...] })
       var callers: [Substring: [Object]] = [:]

@@ -82,7 +82,8 @@ struct CustomWalk {
     let keeps = keepsUnknown || schema["x-kubernetes-preserve-unknown-fields"]?.bool == true
     for entry in step.value.entries where problems.count < Self.limit {
       if isResource, ["apiVersion", "kind", "metadata"].contains(entry.key) { continue }
-      if isRoot, entry.key == "status" { continue }
+      // Decryption removes `sops`, which holds the key of the file.
+      if isRoot, entry.key == "status" || entry.key == "sops" { continue }
       let name = isRoot ? entry.key : ".\(entry.key)"
       if let inner = properties[entry.key] {
         push(entry.value, inner, name, step.name)

@@ -120,7 +120,13 @@ extension Layer {
   ) throws(BuildError) {
     let identity = Resource(patch).identity
     guard let index = try yield.index(of: identity, at: patch.place) else {
-      return try missing("patches \(identity.title), which it does not have", at: patch.place)
+      let other = yield.resources.lazy.map(\.identity).first {
+        $0.type == identity.type && $0.name == identity.name
+      }
+      let reason =
+        other.map { "but the object is in namespace \($0.place)" }
+        ?? "which is not among the resources"
+      return try missing("patches \(identity.title), \(reason)", at: patch.place)
     }
     try merge(patch, into: index, options, hasTarget: false)
     try finishMerge(at: place)

@@ -20,6 +20,9 @@ extension Shape<PlacedFinding> {
       .optionalText("cluster", "one of clusters, when there are several") { $0.cluster },
       .rule { $0.finding.rule },
       .choice("severity") { $0.finding.severity },
+      .flag("mitigated", "whether it is one level less severe than its rule; message says why") {
+        $0.finding.rule.isMitigated
+      },
       .text("area") { $0.finding.rule.area },
       .choice("state", "only open findings count for the gate") { $0.finding.state },
       .optionalObject("waiver", "why the finding was accepted", .reason) { $0.finding.waiver },

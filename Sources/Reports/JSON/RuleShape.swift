@@ -29,6 +29,7 @@ extension Shape<RuleOutcome> {
     nil, nil,
     [
       .number("passed") { $0.passed }, .number("failed") { $0.failed },
+      .number("mitigated", "those of failed that are one level less severe") { $0.mitigated },
       .number("notAssessed") { $0.unassessed },
     ])
 }

@@ -18,7 +18,9 @@ public enum BaselinePage {
       if let cluster = entry.cluster { members.append(("cluster", cluster)) }
       members.append(("subject", entry.subject))
       if let message = entry.message { members.append(("message", message)) }
-      page += "- {\(members.map { "\($0.0): \(quoted($0.1))" }.joined(separator: ", "))}\n"
+      let written =
+        members.map { "\($0.0): \(quoted($0.1))" } + (entry.isMitigated ? ["mitigated: true"] : [])
+      page += "- {\(written.joined(separator: ", "))}\n"
     }
     return page
   }

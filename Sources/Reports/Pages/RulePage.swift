@@ -17,6 +17,12 @@ public enum RulePage {
     paper.line()
     paper.section("WHY", rule.why)
     paper.incidents(incidents)
+    let mitigations = rule.examples.filter(\.isMitigated).compactMap(\.reason)
+    if !mitigations.isEmpty {
+      paper.section(
+        "ONLY \(rule.severity.lower.rawValue.uppercased()) IF",
+        mitigations.joined(separator: "; or "))
+    }
     paper.section("FIX", rule.fix.text)
     for (installer, words) in rule.fix.installers.sorted(by: { $0.key < $1.key }) {
       paper.section("WITH \(installer.displayName)", words)

@@ -24,8 +24,8 @@ public enum ScorePage {
     paper.line()
     paper.paragraph(
       """
-      Rules that fail for one cause count once. How tidy files are does not count. 100 means that \
-      everything passed.
+      Rules that fail for one cause count once. How tidy files are does not count. A finding that \
+      is less severe than its rule counts by its own severity. 100 means that everything passed.
       """, indent: 2)
     paper.line()
     paper.paragraph(

@@ -93,12 +93,21 @@ extension Disruption {
       spec.replicas: 0
       -- PodDisruptionBudget --
       spec.minAvailable: 1
+      # fails, mitigated: it is for jobs or sessions, and selects no workload of the input
+      -- PodDisruptionBudget jobs --
+      spec.maxUnavailable: ↓0
+      spec.selector: {matchLabels: {created-by: ci}}
       """,
     judging: \.coverages
   ) { coverage, cluster in
     let budget = coverage.budget
     if let limit = budget.limit, never(budget) {
-      return .fails("never allows an eviction (\(described(budget)))", at: limit.location)
+      return .fails(
+        "never allows an eviction (\(described(budget)))", at: limit.location,
+        fix: fixOfBudget(over: coverage.workloads, in: cluster)
+      ).mitigated(
+        by: coverage.workloads.isEmpty && isForTasks(budget)
+          ? "it protects jobs or sessions until they end" : nil)
     }
     if budget.limit == nil || coverage.workloads.isEmpty { return .notApplicable }
     guard coverage.workloads.allSatisfy({ cluster.isAppliedTogether($0.object, budget.object) })
@@ -118,7 +127,30 @@ extension Disruption {
     return .fails(
       "never allows an eviction (\(described(budget)) for \(count) of \(names))",
       at: coverage.limitLocation,
-      related: coverage.workloads.map { Related("a workload that it covers", at: $0.location) })
+      related: coverage.workloads.map { Related("a workload that it covers", at: $0.location) },
+      fix: fixOfBudget(over: coverage.workloads, in: cluster))
+  }
+
+  private static func fixOfBudget(over workloads: [Workload], in cluster: Cluster) -> Fix? {
+    guard let workload = workloads.first, workloads.count == 1 else { return nil }
+    if cluster.keepsSeveral(workload) {
+      return workload.votes && cluster.leastReplicas(of: workload) == 2
+        ? "First add a third member, because two lose their quorum with one. Then set maxUnavailable: 1, and remove minAvailable."
+        : "Set maxUnavailable: 1, and remove minAvailable."
+    }
+    guard workload.keepsData || cluster.hasDataOfOnePod(workload) == true else { return nil }
+    return """
+      Delete the budget, and accept a short outage in each drain. Do not just raise replicas: the pods \
+      would not share their data.
+      """
+  }
+
+  private static func isForTasks(_ budget: DisruptionBudget) -> Bool {
+    let labels = budget.object.spec["selector"]["matchLabels"].entries.flatMap {
+      [$0.key, $0.value.text ?? ""]
+    }
+    return (labels + [budget.object.name]).flatMap { $0.lowercased().pieces(atAnyOf: "-./") }
+      .contains { ["job", "jobs", "session", "sessions", "prow"].contains($0) }
   }
 
   /// Whether the value allows no eviction for any number of pods.

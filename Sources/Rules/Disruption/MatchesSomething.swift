@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 extension Disruption {
@@ -13,7 +14,8 @@ extension Disruption {
       changed, but the selector was not.
       """,
     fix: """
-      Copy the labels of the pod template into the selector of the budget, or delete the budget.
+      Copy the labels of the pod template into the selector of the budget. Delete it only if \
+      kubectl describe pdb shows a total of 0 pods.
       """,
     aliases: ["POP-900", "dangling-poddisruptionbudget"],
     examples: """
@@ -56,7 +58,12 @@ extension Disruption {
     if selector.isEmpty { return .notApplicable }
     if !cluster.workloads(selectedBy: selector, of: budget.object).isEmpty { return .passes }
     if cluster.ownsPods(matching: selector, beside: budget.object) { return .passes }
-    if !cluster.isClosed(around: budget.object) {
+    // Installers and operators create pods that are in no manifest.
+    let isOfOthers =
+      budget.object.namespace == "kube-system"
+      || selector.node["matchLabels"]["app.kubernetes.io/managed-by"]?.text?.holds("operator")
+        == true
+    if !cluster.isClosed(around: budget.object) || isOfOthers && !cluster.isWhole {
       return .notAssessed(missing: .wholeCluster)
     }
     return .fails("selects no pods")

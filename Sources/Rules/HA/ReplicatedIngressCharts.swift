@@ -14,8 +14,9 @@ extension HA {
       run one pod by default, so a drain or the failure of its node takes every site down.
       """,
     fix: """
-      In the values of the release, set the number that the message names to 2 or more, and spread the pods over \
-      nodes. With host ports, each pod needs a node of its own, and a rollout needs one more.
+      In the values of the release, set the number of replicas to 2 or more, and spread the pods \
+      over nodes. With host ports, each pod needs a node of its own, and a rollout needs one \
+      more.
       """,
     examples: """
       # passes

@@ -75,7 +75,12 @@ extension Images {
     let isOpen = use.isOfChart && image.tag == nil && image.digest == nil
     if isOpen || isFilledInLater(image, in: cluster) { return .notApplicable }
     if policy == "Never" {
-      return .fails("never pulls its image (imagePullPolicy: Never)", at: node?.location)
+      if cluster.isForDevelopment(use.workload.object) { return .notApplicable }
+      return .fails(
+        "never pulls its image (imagePullPolicy: Never)", at: node?.location,
+        fix:
+          "First push the image to a registry that all nodes can reach. Then remove imagePullPolicy."
+      )
     }
     if policy == "Always" {
       guard image.isRelease, cluster.keepsSeveral(use.workload),

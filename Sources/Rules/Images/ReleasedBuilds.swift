@@ -37,6 +37,8 @@ extension Images {
     let isStaging =
       image.registry == "staging-k8s.gcr.io"
       || image.registry.hasSuffix("gcr.io") && project.hasPrefix("k8s-staging-")
+        // The tools for the tests of Kubernetes have no releases.
+        && !["-boskos", "-test-infra", "-perf-tests"].contains(where: project.hasSuffix)
     return isStaging
       ? .fails("uses \(image.text), which is a test build", at: use.container.imageLocation)
       : .passes

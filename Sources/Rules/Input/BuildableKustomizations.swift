@@ -71,7 +71,7 @@ struct DeploymentRemark: Subject {
 extension Cluster {
   fileprivate var builtKustomizations: [DeploymentRemark] {
     let notes = inputs.deployment
-    return notes.refused.map(DeploymentRemark.init) + builds
+    return notes.refused.filter { !$0.stopsProduction }.map(DeploymentRemark.init) + builds
   }
 
   /// One subject for all kustomizations that were built.

@@ -10,6 +10,6 @@ enum Input: Area {
     objectSize, noTabs, buildableKustomizations, deployablePaths,
     effectivePatches, listedManifests,
     followedNames,
-    separatedDocuments, knownAddOnFields,
+    separatedDocuments, knownAddOnFields, buildableProduction,
   ]
 }

@@ -133,6 +133,18 @@ extension Input {
       # passes: a newer release may have the field
       -- HTTPRoute --
       spec: {weather: fine}
+      # passes: what SOPS adds to a custom resource
+      apiVersion: apiextensions.k8s.io/v1
+      kind: CustomResourceDefinition
+      metadata: {name: shops.example.com}
+      spec:
+        group: example.com
+        scope: Namespaced
+        names: {kind: Shop, plural: shops}
+        versions:
+        - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object}}}}}
+      ---
+      {apiVersion: example.com/v1, kind: Shop, metadata: {name: a}, spec: {}, sops: {version: 3.9.0}}
       """,
     judging: \.objectFields
   ) { fields, cluster in

@@ -48,6 +48,14 @@ extension Network {
       # not applicable
       -- Service --
       spec.ports: [{port: 80}]
+      # not applicable: Traefik connects to the address without DNS
+      -- Service --
+      spec: {type: ExternalName, externalName: 10.0.0.7, ports: [{port: 80}]}
+      -- route.yaml --
+      apiVersion: traefik.io/v1alpha1
+      kind: IngressRoute
+      metadata: {name: web, namespace: shop}
+      spec: {routes: [{services: [{name: web, port: 80}]}]}
       """,
     judging: \.services
   ) { service, cluster in
@@ -55,6 +63,11 @@ extension Network {
       let text = node.text
     else { return .notApplicable }
     if IPAddress(text) != nil {
+      // Traefik connects to the value itself, without DNS.
+      let routes = cluster.traffic.entrances(of: service)
+      if !routes.isEmpty, routes.allSatisfy({ $0.group.hasPrefix("traefik.") }) {
+        return .notApplicable
+      }
       return .fails(
         "has externalName \(text), which is an IP address and not a host name", at: node.location)
     }

@@ -78,7 +78,8 @@ extension Network {
       && (cluster.isWhole || selected.allSatisfy { $0.object.folder == folder })
     // kubernetes `pkg/api/v1/pod/util.go`, `FindPort`: name and protocol, of running containers.
     let declared = selected.flatMap { $0.template.running }.flatMap(\.ports)
-    for port in service.ports {
+    func isForMetrics(_ port: Node) -> Bool { port["targetPort"]?.text?.holds("metrics") == true }
+    for port in service.ports.filter({ !isForMetrics($0) }) + service.ports.filter(isForMetrics) {
       guard let target = port["targetPort"], let name = target.string, !name.isEmpty,
         Int(name) == nil
       else { continue }
@@ -93,6 +94,7 @@ extension Network {
         "has targetPort \(name), but its pods have no port \(missing)", at: target.location,
         related: related
       ).relying(on: declared.map { $0["name"] } + (named + [port]).map { $0["protocol"] })
+        .mitigated(by: isForMetrics(port) ? "only metrics are lost" : nil)
     }
     return isSure ? wrongNumber(of: service, selected, in: cluster) ?? .passes : .passes
   }

@@ -132,7 +132,10 @@ extension Network {
       return .fails(
         "accepts external requests, and its token allows \(Power.reaching(words))",
         related: entry + [Related("the binding", at: held.binding.object.location)],
-        fix: fixForToken(of: workload, held.power))
+        fix: fixForToken(of: workload, held.power)
+      ).mitigated(
+        by: workload.runs(["notification-controller"]) && exposed.service.name == "webhook-receiver"
+          ? "Flux accepts only webhooks with a secret address there" : nil)
     }
     return .passes
   }

@@ -28,11 +28,16 @@ extension Network {
     examples: """
       # passes
       -- Ingress --
-      # fails
+      # fails: it publishes the token of the controller
+      -- Ingress --
+      metadata.annotations:
+        nginx.ingress.kubernetes.io/configuration-snippet: "expires 1h;"
+        nginx.ingress.kubernetes.io/server-snippet: ↓"location /a { alias /var/run/secrets/; }"
+      # fails, mitigated: the snippets of an Ingress run no code and read no files
       -- Ingress --
       metadata.annotations:
         nginx.ingress.kubernetes.io/configuration-snippet: ↓'deny all;'
-      # fails: a variable of NGINX, not a value to fill in
+      # fails, mitigated
       -- Ingress --
       metadata.annotations:
         nginx.ingress.kubernetes.io/server-snippet: ↓'return 308 https://www.example.com$request_uri;'
@@ -73,14 +78,27 @@ extension Network {
     let prefix = "nginx.ingress.kubernetes.io/"
     // Nothing replaces this one, and without it the firewall is off: the controller's setting decides.
     let firewall = prefix + "modsecurity-snippet"
-    for entry in object.annotations.node.entries
-    where entry.key.hasPrefix(prefix) && entry.key.hasSuffix("-snippet") && entry.key != firewall {
+    let snippets = object.annotations.node.entries.filter {
+      $0.key.hasPrefix(prefix) && $0.key.hasSuffix("-snippet") && $0.key != firewall
+    }
+    let worst = snippets.first { reachesController($0.value) }
+    if let entry = worst ?? snippets.first {
       return .fails(
         "changes the NGINX configuration with \(entry.key.dropFirst(prefix.count))",
         at: entry.value.location, fix: limitsAccess(entry.value) ? fixForLimits : nil,
-        whateverValue: true)
+        whateverValue: true
+      ).mitigated(by: worst == nil ? "it runs no code and reads no files" : nil)
     }
     return object.annotations[firewall] == nil ? .passes : .notApplicable
+  }
+
+  /// Whether it can read the token of the controller, as in CVE-2021-25742.
+  private static func reachesController(_ snippet: Node) -> Bool {
+    snippet.holdsUnknown && !(snippet.text ?? "").holds(";")
+      || (snippet.text ?? "").pieces(atAnyOf: " \t\n;{}\"'").contains {
+        $0.holds("_lua") || $0.hasPrefix("lua_") || $0.hasPrefix("js_")
+          || ["alias", "root", "include", "load_module", "ssl_engine"].contains($0)
+      }
   }
 
   private static func limitsAccess(_ snippet: Node) -> Bool {

@@ -90,7 +90,11 @@ extension Objects {
     {
       return .fails(
         "\(wanted) in \(reference.namespace ?? ""), but that is in \(other.namespace ?? "")",
-        related: [Related("the \(reference.kind)", at: other.location)])
+        related: [
+          Related(
+            "the \(reference.kind)", at: other.metadata["namespace"]?.location ?? other.location)
+        ],
+        fix: cluster.isKustomized(other) ? fixForMovedObjects : nil)
     }
     let isAll =
       cluster.isWhole
@@ -98,6 +102,11 @@ extension Objects {
     return isAll && !cluster.objects(reference.kind).isEmpty
       ? .fails("\(wanted), which does not exist") : unknown
   }
+
+  private static let fixForMovedObjects: Fix = """
+    Use the same namespace in both places. The namespace of a kustomization replaces the one in the \
+    file of an object, but not the one in this reference.
+    """
 
   private static func port(of reference: ObjectReference, among services: [Service]) -> Verdict {
     guard !reference.hasOwnRule, let port = reference.port, let text = port.text,
@@ -110,7 +119,8 @@ extension Objects {
     return .fails(
       "routes to port \(text), which Service \(service.name) does not have", at: port.location,
       related: [Related("the Service", at: service.location)],
-      fix: "Use the port of the Service, not its targetPort."
+      fix: Fix(
+        "Use a port of the Service: \(service.ports.compactMap { $0["port"]?.text }.firstNames).")
     ).relying(on: ports)
   }
 }

@@ -193,7 +193,10 @@ extension Cluster {
       where entry.key.hasPrefix("alertmanager") || entry.key == "config.yml" {
         guard let text = entry.value.text, text.contains("receivers:") else { continue }
         let file = SourceFile(path: map.file.path, text: text)
-        guard let document = Stream(reading: file).documents.first else { continue }
+        let top = Stream(reading: file).documents.first
+        // The values of a chart have it further down.
+        let places = [top, top["config"], top["alertmanager"]["config"]]
+        guard let document = places.first(where: { $0["receivers"] != nil }) else { continue }
         found.append(
           AlertConfiguration(
             object: map, receivers: document["receivers"].items, route: document["route"],

@@ -40,6 +40,12 @@ extension Observability {
         image: quay.io/prometheus/prometheus:v3.5.0
       # not applicable
       -- Deployment --
+      # not applicable: this part of Loki stores nothing
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        image: grafana/loki:3.5.0
+        args: [-target=distributor]
       """,
     judging: \.metricStores
   ) { store, _ in
@@ -79,7 +85,7 @@ extension Cluster {
       }
     let plain = workloads.filter {
       $0.isReplicated && $0.declaredReplicas != 0 && $0.object.manager == nil
-        && $0.runs(["prometheus", "loki", "victoria-metrics"])
+        && $0.runs(["prometheus", "loki", "victoria-metrics"]) && !$0.isStatelessPart
     }
     return operated
       + plain.map { workload in
@@ -92,5 +98,16 @@ extension Cluster {
           }
         return MetricStore(object: workload.object, isPersistent: isRemote || isVolume)
       }
+  }
+}
+
+extension Workload {
+  /// Whether it is a component of Loki that only passes on logs or queries.
+  fileprivate var isStatelessPart: Bool {
+    template.running.flatMap(\.arguments).contains { argument in
+      ["distributor", "querier", "query-frontend", "query-scheduler", "read"].contains {
+        argument.text == "-target=" + $0
+      }
+    }
   }
 }

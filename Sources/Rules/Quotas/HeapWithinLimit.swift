@@ -109,7 +109,9 @@ extension Quotas {
   /// What the configuration files of Redis say that the pod mounts.
   private static func redisSizes(_ subject: WorkloadContainer, in cluster: Cluster) -> [MemorySize]
   {
-    guard ["redis", "valkey"].contains(subject.container.image?.baseName) else { return [] }
+    guard ["redis", "valkey"].contains(subject.container.image?.baseName),
+      !subject.container.arguments.contains(where: { $0.text?.holds("-sentinel") == true })
+    else { return [] }
     return subject.workload.template.volumes.flatMap { volume -> [MemorySize] in
       guard let name = volume["configMap"]["name"]?.text,
         let map = cluster.referenced("ConfigMap", name, from: subject.workload.object)

@@ -15,10 +15,10 @@ extension RBAC {
       """,
     fix: """
       Bind service accounts to a role that lists only the permissions they use, and people to \
-      edit or admin in their namespaces. Keep cluster-admin for one small group of administrators; \
-      if its name does not say so, waive the finding for it (kready explain \
-      rbac/no-cluster-admin-bindings shows how). A binding cannot change its roleRef: create the new \
-      binding, test it, and then delete the old one.
+      edit or admin in their namespaces. Keep cluster-admin for one small group of \
+      administrators; if this is that group, waive the finding (kready explain \
+      rbac/no-cluster-admin-bindings shows how). A binding cannot change its roleRef: create the \
+      new binding, test it, and then delete the old one.
       """,
     aliases: [
       "CIS 5.1.1", "cluster-admin-role-binding", "clusterrolebindingClusterAdmin", "C-0035",
@@ -74,6 +74,10 @@ extension RBAC {
       metadata: {name: join}
       roleRef: {kind: ClusterRole, name: cluster-admin}
       subjects: [{kind: Group, name: ↓"system:bootstrappers"}]
+      # fails, mitigated: several groups have it, whose names end in cluster-admins
+      -- ClusterRoleBinding --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
+      subjects: [{kind: Group, name: ↓cluster-admins}, {kind: Group, name: local-cluster-admins}]
       """,
     judging: \.adminGrants
   ) { grant, _ in
@@ -96,7 +100,10 @@ extension RBAC {
     let others = subjects.count - 1
     let rest = others > 0 ? " and \(counted(others, "other"))" : ""
     return .fails(
-      "grants cluster-admin to \(subject.described)\(rest)", at: subject.location)
+      "grants cluster-admin to \(subject.described)\(rest)", at: subject.location
+    ).mitigated(
+      by: subjects.allSatisfy { $0.group?.lowercased().hasSuffix("cluster-admins") == true }
+        ? "only groups of cluster administrators have it" : nil)
   }
 
   /// Groups that Kubernetes and kubeadm define; other rules report those that have too many members.

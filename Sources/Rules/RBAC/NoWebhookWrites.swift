@@ -1,5 +1,7 @@
 import Inventory
 import Kubernetes
+import Text
+import YAML
 
 extension RBAC {
   static let noWebhookWrites = clusterWideGrant(
@@ -60,8 +62,41 @@ extension RBAC {
       -- RoleBinding --
       # fails
       -- ClusterRoleBinding --
+      # fails, mitigated: it can change only validating webhooks, and the program has one
+      -- ClusterRole --
+      rules:
+      - ↓apiGroups: [admissionregistration.k8s.io]
+        resources: [validatingwebhookconfigurations]
+        verbs: [get, update]
+      -- ClusterRoleBinding --
+      subjects: [{kind: ServiceAccount, name: guard-admission, namespace: guard}]
+      -- ValidatingWebhookConfiguration guard --
+      webhooks: [{name: guard.example.com, clientConfig: {service: {name: guard, namespace: guard}}}]
       """, exempting: isOfAutoscaler,
-    exemptingRoles: { $0.object.name.hasSuffix("cert-manager-cainjector") || isOfInstaller($0) })
+    exemptingRoles: { $0.object.name.hasSuffix("cert-manager-cainjector") || isOfInstaller($0) },
+    mitigating: onlyValidatesItself)
+
+  /// Programs write their CA into their own webhook. Validating webhooks can change no object.
+  private static func onlyValidatesItself(_ role: Role, _ bindings: [Binding], _ cluster: Cluster)
+    -> String?
+  {
+    let rules = role.rules.filter { $0.grant(of: .webhooks) != nil }
+    guard rules.allSatisfy({ $0.resources == ["validatingwebhookconfigurations"] }) else {
+      return nil
+    }
+    let homes = cluster.objects("ValidatingWebhookConfiguration").flatMap {
+      $0.node["webhooks"].items
+    }
+    .map { $0["clientConfig"]["service"] }
+    let areOwners = bindings.flatMap(\.subjects).allSatisfy { subject in
+      subject.isServiceAccount
+        && homes.contains {
+          $0["namespace"]?.text == subject.namespace
+            && $0["name"]?.text?.pieces("-").first == subject.name.pieces("-").first
+        }
+    }
+    return areOwners ? "the program has a validating webhook of its own to update" : nil
+  }
 
   /// Whether the role is to install other programs, whose webhooks have any name: it makes their roles
   /// too, which other rules report.

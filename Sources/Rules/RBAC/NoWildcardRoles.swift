@@ -81,9 +81,15 @@ extension RBAC {
       - ↓apiGroups: ["*"]
         resources: ["*"]
         verbs: ["*"]
+      # fails, mitigated: only Argo CD, Flux, Velero or the Operator Lifecycle Manager has the role
+      -- ClusterRole all --
+      rules: [↓{apiGroups: ["*"], resources: ["*"], verbs: ["*"]}]
+      -- ClusterRoleBinding all --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: all}
+      subjects: [{kind: ServiceAccount, name: argocd-application-controller, namespace: argocd}]
       """,
     judging: \.access.ownRoles
-  ) { role, _ in
+  ) { role, cluster in
     if isDeployer(role.object.name) { return .notApplicable }
     // What can only write in one namespace is as much as the default role edit has.
     let found = role.rules.first { rule in
@@ -91,10 +97,21 @@ extension RBAC {
     }
     guard let rule = found else { return .passes }
     let groups = groups(of: role, with: rule.verbs)
+    let holders = cluster.access.bindings(of: role).flatMap(\.subjects)
+    let installs =
+      !holders.isEmpty
+      && holders.allSatisfy {
+        $0.isServiceAccount && (isDeployer($0.name) || $0.name == "olm-operator-serviceaccount")
+      }
     let scope = role.isClusterRole ? "" : " in its namespace"
     return .fails(
-      "grants \(rule.verbsInWords) on every resource of \(groups)\(scope)", at: rule.location)
+      "grants \(rule.verbsInWords) on every resource of \(groups)\(scope)", at: rule.location,
+      fix: installs ? fixForInstallers : nil
+    ).mitigated(by: installs ? "it installs objects of any kind" : nil)
   }
+
+  private static let fixForInstallers: Fix =
+    "The controller needs this role. Keep it, and limit who may tell the controller what to install."
 
   /// The API groups of which the role grants the verbs on everything, those first that lead to more
   /// permissions.

@@ -12,7 +12,9 @@ extension RBAC {
     fix: Fix, aliases: [String] = [], inNamespaces: Bool = false, examples: StaticString,
     exempting isExempt: @escaping @Sendable (Binding) -> Bool = { _ in false },
     exemptingRoles isRoleExempt: @escaping @Sendable (Role) -> Bool = { _ in false },
-    mending fixHere: @escaping @Sendable (Role, PolicyRule) -> Fix? = { _, _ in nil }
+    mending fixHere: @escaping @Sendable (Role, PolicyRule) -> Fix? = { _, _ in nil },
+    mitigating reason: @escaping @Sendable (Role, [Binding], Cluster) -> String? = { _, _, _ in nil
+    }
   ) -> Rule {
     let subjects: @Sendable (Cluster) -> [Role] = { cluster in
       inNamespaces ? cluster.access.ownRoles : cluster.ownClusterRoles
@@ -34,7 +36,8 @@ extension RBAC {
         return .fails(
           "grants \(Power.reaching(found.grant))", at: found.rule.location,
           related: reported.prefix(3).map { Related("the binding", at: $0.object.location) },
-          fix: fixHere(role, found.rule))
+          fix: fixHere(role, found.rule)
+        ).mitigated(by: reason(role, reported, cluster))
       case .namespaced(let bindings):
         let reported = inNamespaces ? bindings.filter { !isExempt($0) } : []
         guard let first = reported.first else { return .passes }

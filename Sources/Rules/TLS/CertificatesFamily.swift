@@ -168,7 +168,8 @@ extension TLS {
         cert-manager.io/inject-ca-from).
         """
     case .secret:
-      return "Renew the certificate in the Secret, or let cert-manager manage it."
+      return
+        "Renew the certificate in the Secret, or let cert-manager manage it. If its CA changes, update each caBundle that has the old one."
     case .kubeconfigAuthority:
       return "Set certificate-authority-data in the kubeconfig to the current CA certificate."
     case .file, .kubeconfigUser, .document: return renewalOfFile(use)

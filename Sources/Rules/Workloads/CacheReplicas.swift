@@ -51,10 +51,10 @@ extension Workloads {
     judging: \.workloads, where: concerns
   ) { workload, cluster in
     let verdict = twoReplicas(workload, cluster)
-    guard case .fails(let failure) = verdict, workload.runs(["memcached"]),
-      cluster.services(of: workload).contains(where: \.isHeadless)
+    guard case .fails(let failure) = verdict, workload.runs(["memcached"])
     else { return verdict }
-    return .fails(failure.message, at: failure.location, fix: fixWithNames)
+    let hasNames = cluster.services(of: workload).contains(where: \.isHeadless)
+    return .fails(failure.message, at: failure.location, fix: hasNames ? fixWithNames : nil)
   }
 
   private static let fixWithNames: Fix = """

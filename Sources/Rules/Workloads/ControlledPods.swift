@@ -32,6 +32,9 @@ extension Workloads {
       # not applicable
       -- Pod --
       metadata.annotations: {helm.sh/hook: pre-install}
+      # fails, mitigated: the pod only sleeps, as a toolbox does
+      -- Pod ↓web --
+      spec.containers: [{name: web, command: [sleep, infinity]}]
       """,
     judging: \.longRunningWorkloads
   ) { workload, _ in
@@ -42,5 +45,6 @@ extension Workloads {
     }
     if isHook || workload.isControlPlanePart { return .notApplicable }
     return .fails("is a bare Pod, so nothing replaces it when its node fails")
+      .mitigated(by: workload.template.running.allSatisfy(\.rests) ? "it only sleeps" : nil)
   }
 }

@@ -51,7 +51,11 @@ extension Workloads {
     let grace = written?.int ?? 30
     if let written, grace == 0 {
       // The replacement must take over the network of the node without delay.
-      if NodeAgent.of(workload) == .network { return .notApplicable }
+      if NodeAgent.of(workload) == .network
+        || workload.program?.repository.hasSuffix("metallb/controller") == true
+      {
+        return .notApplicable
+      }
       return .fails(
         "is killed without time to stop (terminationGracePeriodSeconds: 0)", at: written.location)
     }

@@ -49,6 +49,11 @@ extension Workloads {
       - name: web
         ports: [{containerPort: 8080}]
         livenessProbe: {tcpSocket: {port: ↓80}}
+      # fails, mitigated: only the liveness probe names the port, so that it does nothing
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        livenessProbe: {tcpSocket: {port: ↓health}}
       """,
     judging: \.runningContainers, where: concerns
   ) { subject, cluster in
@@ -61,7 +66,8 @@ extension Workloads {
           subject.container.livenessProbe.map(Probe.init)?.port?.location == port.location
         let effect = isOfLiveness ? "its livenessProbe does nothing" : "it never becomes ready"
         return .fails("declares no port named \(name), so \(effect)", at: port.location).relying(
-          on: subject.container.ports.map { $0["name"] })
+          on: subject.container.ports.map { $0["name"] }
+        ).mitigated(by: isOfLiveness ? "the pod still works" : nil)
       }
     }
     return .passes

@@ -116,6 +116,13 @@ extension Workloads {
       spec.template.spec.containers:
       - {name: otel, image: "otel/opentelemetry-collector:0.120.0"}
       - ↓{name: web, image: "registry.example/web:1.0", ports: [{containerPort: 80}]}
+      # fails, mitigated: the workload is a worker, a helper, or a tool for staff
+      -- Service --
+      spec.ports: [{port: 80}]
+      -- Deployment mail-worker --
+      spec.template.metadata.labels: {app: web}
+      spec.template.spec.containers:
+      - ↓name: web
       """,
     judging: probedContainers, where: concerns
   ) { subject, cluster in
@@ -134,7 +141,8 @@ extension Workloads {
     return .fails(
       "has no readinessProbe",
       fix: fixForPeers(of: subject.workload, in: cluster)
-        ?? (waitsForVolume(subject.workload, in: cluster) ? fixForVolumes : nil))
+        ?? (waitsForVolume(subject.workload, in: cluster) ? fixForVolumes : nil)
+    ).mitigated(by: cluster.traffic.sideRole(of: subject.workload)?.reason)
   }
 
   private static func concerns(_ subject: WorkloadContainer, in cluster: Cluster) -> Bool {

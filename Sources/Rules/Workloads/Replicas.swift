@@ -287,6 +287,10 @@ extension Workloads {
       spec.replicas: 1
       spec.template.metadata.labels: {app: web}
       spec.template.spec.containers: [{name: web, image: "registry.example/web:1.5"}]
+      # fails, mitigated: the workload is a worker, a helper, or a tool for staff
+      -- Deployment mail-worker --
+      spec.replicas: ↓1
+      spec.template.metadata.labels: {app: web}
       """,
     judging: \.workloads,
     where: { workload, cluster in
@@ -298,5 +302,7 @@ extension Workloads {
         && (!workload.neverOverlaps || workload.keepsData)
         && !cluster.worksAgainstItself(workload) && cluster.hasDataOfOnePod(workload) == false
     },
-    twoReplicas)
+    { workload, cluster in
+      twoReplicas(workload, cluster).mitigated(by: cluster.traffic.sideRole(of: workload)?.reason)
+    })
 }

@@ -14,8 +14,9 @@ extension Workloads {
     }
     if declared > 1 || cluster.hasTwin(workload) { return .passes }
     if workload.isMeantToBeAlone { return .notApplicable }
-    // The HTTP add-on of KEDA sets the number.
-    let scalers = cluster.placement.objects("HTTPScaledObject", beside: workload.object)
+    let scalers = otherAutoscalers.flatMap {
+      cluster.placement.objects($0, beside: workload.object)
+    }
     if scalers.contains(where: { $0.spec["scaleTargetRef"]["name"]?.text == workload.name }) {
       return .notApplicable
     }
@@ -25,13 +26,19 @@ extension Workloads {
     let webhook = cluster.traffic.requiredWebhook(of: workload)
     return .fails(
       webhook.map {
-        "\(count), and while it is down, the API server rejects what webhook \($0.name) checks"
+        "\(count), and while it is down, requests that need webhook \($0.name) are rejected"
       }
         ?? count,
       at: written?.location,
       related: webhook.map { [Related("the webhook", at: $0.location)] } ?? [],
       fix: fixForOneReplica(of: workload, in: cluster))
   }
+
+  /// Kinds of add-ons that set the number of replicas.
+  private static let otherAutoscalers = [
+    "HTTPScaledObject", "PredictiveHorizontalPodAutoscaler", "WatermarkPodAutoscaler",
+    "CustomPodAutoscaler",
+  ]
 
   /// What to do where raising the number is not enough, or does harm.
   private static func fixForOneReplica(of workload: Workload, in cluster: Cluster) -> Fix? {
@@ -54,7 +61,12 @@ extension Workloads {
     if spec["nodeName"].given != nil || spec["nodeSelector"]["kubernetes.io/hostname"] != nil {
       return fixForOneNode
     }
-    return workload.leaderElectionFlag == true ? fixForLeaders : nil
+    if workload.leaderElectionFlag == true { return fixForLeaders }
+    let isTimed = workload.name.pieces("-").contains {
+      ["cron", "scheduler", "beat", "bot"].contains($0)
+    }
+    return isTimed
+      ? "First check that two pods do not run each task twice. Only then set replicas: 2." : nil
   }
 
   private static let fixForKeycloakCaches: Fix = """

@@ -43,7 +43,7 @@ extension Workloads {
     let deadline = written?.int ?? 600
     guard deadline > 0,
       let slow = workload.template.running.max(by: { $0.longestStart < $1.longestStart }),
-      slow.longestStart >= deadline
+      slow.longestStart > deadline
     else { return .passes }
     return .fails(
       "has a progress deadline of \(deadline) s, but \(slow.name) may take \(slow.longestStart) s to start",

@@ -50,7 +50,8 @@ extension Workloads {
     // The last failure that counts comes one period before the end of all periods.
     let (end, overflow) = liveness.initialDelay.addingReportingOverflow(
       liveness.patience - liveness.period)
-    if overflow || end >= readiness.initialDelay { return .passes }
+    // A short delay is a habit, and says nothing about the time to start.
+    if overflow || end >= readiness.initialDelay || readiness.initialDelay <= 10 { return .passes }
     return .fails(
       """
       can be restarted after \(end) s, but its readinessProbe starts only after \

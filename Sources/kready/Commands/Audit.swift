@@ -93,6 +93,8 @@ enum Auditing {
     clusters.map { inputs, cluster in
       var options = options
       options.environment = inputs.name
+      // Who asks for staging by its name wants it judged in full.
+      options.isBesideProduction = clusters.count > 1 && inputs.isBesideProduction
       return ClusterAudit(
         isDecisive: inputs.isDecisive, audit: Auditor.audit(cluster, in: Catalog.areas, options))
     }

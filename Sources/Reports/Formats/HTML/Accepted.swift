@@ -23,7 +23,7 @@ extension HTMLWriter {
     var groups: [String: [Finding]] = [:]
     for finding in findings {
       let place = finding.waiver?.location.description ?? ""
-      let key = "\(place) \(finding.rule.id) \(finding.waiver?.reason ?? "")"
+      let key = "\(place) \(finding.rule.group) \(finding.waiver?.reason ?? "")"
       if groups[key] == nil { order.append(key) }
       groups[key, default: []].append(finding)
     }
@@ -70,8 +70,8 @@ extension HTMLWriter {
     var order: [Rule] = []
     var counts: [String: Int] = [:]
     for finding in findings {
-      if counts[finding.rule.id] == nil { order.append(finding.rule) }
-      counts[finding.rule.id, default: 0] += 1
+      if counts[finding.rule.group] == nil { order.append(finding.rule) }
+      counts[finding.rule.group, default: 0] += 1
     }
     section("Baseline") { html in
       html.element(
@@ -86,7 +86,7 @@ extension HTMLWriter {
               html.write(" ")
               html.element(.a, ["href": "#\(rule.anchor)"], rule.problem)
             }
-            html.element(.td, "\(counts[rule.id, default: 0])")
+            html.element(.td, "\(counts[rule.group, default: 0])")
           }
         }
       }

@@ -54,9 +54,9 @@ struct FindingFolds {
           hidden += 1
           continue
         }
-        let fold = foldOfRule[finding.rule.id] ?? folds.count
+        let fold = foldOfRule[finding.rule.group] ?? folds.count
         if fold == folds.count {
-          foldOfRule[finding.rule.id] = fold
+          foldOfRule[finding.rule.group] = fold
           folds.append(Fold(rule: finding.rule))
         }
         // Overlays of one base have the same finding at the same place.

@@ -55,5 +55,5 @@ extension HTMLWriter {
 
 extension Rule {
   /// The id of its findings in the page.
-  var anchor: String { id.replacing("/", with: "-") }
+  var anchor: String { group.replacing("/", with: "-") }
 }

@@ -12,7 +12,10 @@ extension Paper {
     line(ink(" NEXT STEPS", .bold) + ink("    most severe first, with the new score", .faint))
     for (index, step) in shown.enumerated() {
       let after = "→ \(step.scoreAfter)"
-      let fixes = "fixes \(step.findings) \(step.rule.severity.rawValue)"
+      let severity = step.rule.severity
+      let lesser = audit.outcomes.first { $0.rule === step.rule }?.mitigated ?? 0
+      let more = lesser > 0 ? ", \(lesser) \(severity.lower.rawValue)" : ""
+      let fixes = "fixes \(step.findings - lesser) \(severity.rawValue)\(more)"
       line(
         " \(fitted("\(index + 1).", 3)) \(fitted(step.rule.id, id))  \(fitted(after, 5))  \(fixes)"
       )

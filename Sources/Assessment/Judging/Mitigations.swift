@@ -1,0 +1,36 @@
+import Engine
+import Inventory
+
+/// Decides which findings are one level less severe than their rule, and why.
+struct Mitigations {
+  private let cluster: Cluster
+  private let isBesideProduction: Bool
+  /// A severity that the user has set holds for every finding of the rule.
+  private let rated: Set<String>
+
+  init(_ cluster: Cluster, _ options: AuditOptions) {
+    self.cluster = cluster
+    isBesideProduction = options.isBesideProduction
+    rated = Set(options.changes.map(\.rule))
+  }
+
+  /// The reason, as it reads after "because"; nil for the usual severity.
+  func reason(for judgement: Judgement, of rule: Rule) -> String? {
+    guard let failure = judgement.failure, !rated.contains(rule.id) else { return nil }
+    // What is broken or open in staging counts in full; that it could go down does not.
+    if Self.ofAvailability.contains(rule.id),
+      isBesideProduction || judgement.object.map(cluster.isForDevelopment) == true
+    {
+      return "it is not in production"
+    }
+    return failure.mitigation
+  }
+
+  private static let ofAvailability: Set<String> = [
+    "ha/cluster-dns-replicated", "ha/control-plane-across-zones", "ha/dedicated-control-plane",
+    "ha/replicated-add-ons", "ha/replicated-ingress-charts", "ha/spare-worker",
+    "ha/workers-across-zones", "storage/no-local-state", "storage/shared-volumes",
+    "workloads/database-instances", "workloads/readiness-probe", "workloads/replicas",
+    "workloads/running-apart",
+  ]
+}

@@ -1,0 +1,148 @@
+public import Kubernetes
+import Text
+import YAML
+
+/// Why few requests fail while a workload is down, although a Service leads to it.
+public enum SideRole: Sendable {
+  /// It takes its work from a queue or a clock.
+  case background
+  /// It stands beside the applications, as documentation and error pages do.
+  case accessory
+  /// It builds, deploys or watches the applications.
+  case tooling
+  /// Only staff can reach it.
+  case forStaff
+  /// Its webhooks check only custom resources.
+  case ownWebhooks
+
+  /// As it reads after "because".
+  public var reason: String {
+    switch self {
+    case .background: "it seems to work in the background"
+    case .accessory: "its name or image is that of a helper"
+    case .tooling: "it builds, deploys or monitors applications"
+    case .forStaff: "only internal routes lead to it"
+    case .ownWebhooks: "its webhooks check only custom resources"
+    }
+  }
+}
+
+extension TrafficFacts {
+  /// nil unless something in the input shows such a role. That nothing calls a workload is not enough,
+  /// because addresses can be in Secrets and images.
+  public func sideRole(of workload: Workload) -> SideRole? {
+    if workload.isIngressController { return nil }
+    let services = cluster.services(of: workload)
+    let entrances = services.flatMap(entrances)
+    let clients = services.flatMap { callers[$0.name[...], default: []] }.filter {
+      $0 !== workload.object
+    }
+    if requiredWebhook(of: workload) != nil {
+      return entrances.isEmpty && checksOnlyCustomResources(services, among: clients)
+        ? .ownWebhooks : nil
+    }
+    // Where there is nothing else, a bot or a site with documentation is the product.
+    if let role = workload.roleByName, hasApplication { return role }
+    if workload.keepsData || services.contains(where: { isCalled($0, beside: workload) }) {
+      return nil
+    }
+    if entrances.isEmpty { return workload.isNamedAsWorker ? .background : nil }
+    return entrances.allSatisfy(\.isForStaff) && hasOpenEntrance ? .forStaff : nil
+  }
+
+  /// The Ingresses and routes that lead to a Service, and itself if it has an external address.
+  public func entrances(of service: Service) -> [Object] {
+    routesByService[ObjectIdentifier(service.object), default: []]
+      + (["LoadBalancer", "NodePort"].contains(service.type) ? [service.object] : [])
+  }
+
+  /// Whether anything names the Service but the workload and its own settings.
+  private func isCalled(_ service: Service, beside workload: Workload) -> Bool {
+    callers[service.name[...], default: []].contains {
+      $0 !== workload.object && !($0.kind == "ConfigMap" && $0.name.hasPrefix(workload.name))
+    }
+  }
+
+  private func checksOnlyCustomResources(_ services: [Service], among clients: [Object]) -> Bool {
+    // Without its conversion webhook, a resource cannot even be read.
+    if clients.contains(where: { ["CustomResourceDefinition", "APIService"].contains($0.kind) }) {
+      return false
+    }
+    let groups = clients.flatMap { $0.node["webhooks"].items }
+      .filter { webhook in
+        services.contains { $0.name == webhook["clientConfig"]["service"]["name"]?.text }
+      }
+      .flatMap { $0["rules"].items }.flatMap { $0["apiGroups"].items }.map { $0.text ?? "" }
+    return !groups.isEmpty && groups.allSatisfy { $0.holds(".") && !$0.hasSuffix(".k8s.io") }
+  }
+
+  private var hasOpenEntrance: Bool {
+    cluster.cache.hasOpenEntrance.value {
+      routesByService.values.joined().contains { !$0.isForStaff }
+    }
+  }
+
+  private var hasApplication: Bool {
+    cluster.cache.hasApplication.value {
+      !cluster.releases.isEmpty
+        || cluster.longRunningWorkloads.contains {
+          $0.roleByName == nil && !$0.keepsData && isServed($0)
+        }
+    }
+  }
+}
+
+extension Object {
+  /// Whether an entrance is limited to a VPN, or its class or gateway is called internal.
+  fileprivate var isForStaff: Bool {
+    let ways =
+      kind == "Ingress"
+      ? [spec["ingressClassName"]?.text ?? annotations["kubernetes.io/ingress.class"]]
+      : kind == "Service"
+        ? [spec["loadBalancerClass"]?.text] : spec["parentRefs"].items.map { $0["name"]?.text }
+    return !ways.isEmpty && annotations["tailscale.com/funnel"] != "true"
+      && ways.allSatisfy { way in
+        (way ?? "").pieces("-").contains {
+          ["internal", "private", "tailscale", "vpn", "lan"].contains($0)
+        }
+      }
+  }
+}
+
+extension Workload {
+  /// The word of its name that says what it is: `worker` of `mail-worker-deployment`.
+  private var noun: Substring {
+    name.pieces("-").last {
+      !["deployment", "deploy", "server", "prod", "production"].contains($0)
+    } ?? ""
+  }
+
+  fileprivate var isNamedAsWorker: Bool { Self.workers.contains(noun) }
+
+  fileprivate var roleByName: SideRole? {
+    let image = program?.baseName ?? ""
+    if Self.toolNamespaces.contains(namespace ?? "") && !keepsData || image == "argocd"
+      || program?.repository.holds("prow/") == true
+    {
+      return .tooling
+    }
+    return !keepsData && (Self.accessories.contains(noun) || Self.accessories.contains(image[...]))
+      ? .accessory : nil
+  }
+
+  private static let workers: Set<Substring> = [
+    "worker", "workers", "cron", "scheduler", "consumer", "notifier", "indexer", "importer",
+    "crawler",
+    "scraper", "sync", "syncer", "updater", "sidekiq", "celery", "beat", "jobs", "bot",
+  ]
+  private static let accessories: Set<Substring> = [
+    "docs", "swagger", "storybook", "errors", "maintenance", "nginx-errors", "custom-error-pages",
+    "error-pages", "httpbin", "go-httpbin", "speedtest", "librespeed", "it-tools", "cyberchef",
+    "mcp",
+    "chrome", "chromium", "flaresolverr", "grafana-image-renderer", "longhorn-ui",
+  ]
+  private static let toolNamespaces: Set<String> = [
+    "monitoring", "observability", "linkerd-viz", "argocd", "argo-cd", "flux-system", "prow",
+    "tekton-pipelines", "tekton-ci", "renovate",
+  ]
+}

@@ -1,0 +1,44 @@
+import Inventory
+import Text
+
+extension Input {
+  static let buildableProduction = Rule(
+    "input/buildable-production",
+    title: "The overlay for production can be built",
+    problem: "Production overlay cannot be built",
+    severity: .high,
+    why: """
+      kustomize refuses the whole overlay, so production cannot be deployed or updated. Until it \
+      is corrected, the other findings are about the base, without the changes of the overlay.
+      """,
+    fix: """
+      Correct the file at the place shown, and check the overlay with kubectl kustomize.
+      """,
+    examples: """
+      -- prod/web.yaml --
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: {name: web, namespace: shop}
+      -- prod/kustomization.yaml --
+      resources: [web.yaml]
+      patches: [{path: patch.yaml}]
+      # passes
+      -- prod/patch.yaml --
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: web, namespace: shop}, data: {a: b}}
+      # fails: the patch does not name the namespace
+      -- prod/patch.yaml --
+      ↓{apiVersion: v1, kind: ConfigMap, metadata: {name: web}, data: {a: b}}
+      # not applicable: a pipeline may write the missing file, see input/buildable-kustomizations
+      """,
+    judging: \.productionBuilds
+  ) { kustomization, _ in kustomization.buildVerdict }
+}
+
+extension Cluster {
+  fileprivate var productionBuilds: [DeploymentRemark] {
+    let refused = inputs.deployment.refused
+    let isBuilt = inputs.deployment.builds.contains { $0.holds("prod") }
+    return refused.isEmpty && isBuilt
+      ? builds : refused.filter(\.stopsProduction).map(DeploymentRemark.init)
+  }
+}

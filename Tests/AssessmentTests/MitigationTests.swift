@@ -1,0 +1,99 @@
+import Assessment
+import Inventory
+import Rules
+import Testing
+import Text
+
+@Suite struct MitigationTests {
+  private func application(_ name: String, ingress: String? = nil, calling: String = "none")
+    -> String
+  {
+    """
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: \(name), namespace: shop}
+    spec:
+      selector: {matchLabels: {app: \(name)}}
+      template:
+        metadata: {labels: {app: \(name)}}
+        spec: {containers: [{name: a, image: a, env: [{name: URL, value: "http://\(calling)"}]}]}
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata: {name: \(name), namespace: shop}
+    spec: {selector: {app: \(name)}, ports: [{port: 80}]}
+    ---
+
+    """
+      + (ingress.map {
+        """
+        apiVersion: networking.k8s.io/v1
+        kind: Ingress
+        metadata: {name: \(name), namespace: shop}
+        spec: {ingressClassName: \($0), defaultBackend: {service: {name: \(name), port: {number: 80}}}}
+        ---
+
+        """
+      } ?? "")
+  }
+
+  private func audit(_ parts: String..., change: (inout AuditOptions) -> Void = { _ in }) -> Audit {
+    var options = AuditOptions()
+    options.selection = Selection(included: ["workloads/replicas"])
+    change(&options)
+    let file = SourceFile(path: "shop.yaml", text: parts.joined())
+    return Auditor.audit(Made.cluster([file]), in: Catalog.areas, options)
+  }
+
+  private func mitigated(_ audit: Audit) -> [String?] {
+    audit.findings.filter(\.rule.isMitigated).map(\.object?.name)
+  }
+
+  @Test func aMitigatedFindingCountsByItsOwnSeverity() {
+    let (worker, web) = (audit(application("worker")), audit(application("web")))
+    #expect(worker.findings.map(\.severity) == [.medium])
+    #expect(
+      worker.findings.first?.message.hasSuffix(
+        "(medium, because it seems to work in the background)") == true)
+    #expect(worker.gateFailures == [] && web.gateFailures == ["--fail-on high"])
+    #expect(worker.score.value == 98 && web.score.value == 89)
+    #expect(worker.nextSteps.map(\.rule.severity) == [.medium])
+  }
+
+  @Test func oneRuleCanBeTwoProblems() {
+    let both = audit(application("worker"), application("web"))
+    #expect(both.problems.map(\.severity) == [.high, .medium])
+    #expect(both.areas.first?.counts == [.high: 1, .medium: 1])
+  }
+
+  @Test func whatIsCalledOrRoutedIsNoWorker() {
+    #expect(mitigated(audit(application("worker", ingress: "nginx"))) == [])
+    #expect(mitigated(audit(application("worker"), application("web", calling: "worker"))) == [])
+  }
+
+  @Test(arguments: [("docs", "nginx"), ("wiki", "internal")])
+  func whatStandsAloneIsTheProduct(name: String, ingress: String) {
+    let side = application(name, ingress: ingress)
+    #expect(mitigated(audit(side)) == [])
+    #expect(mitigated(audit(side, application("web", ingress: "nginx"))) == [name])
+  }
+
+  @Test func stagingBesideProductionMayGoDown() {
+    #expect(mitigated(audit(application("web")) { $0.isBesideProduction = true }) == ["web"])
+  }
+
+  @Test func aSeverityOfTheUserHoldsForAllFindings() throws {
+    let rule = try #require(Catalog.rules.first { $0.id == "workloads/replicas" })
+    let rated = audit(application("worker")) { $0.changes = [RuleChange(rule, to: .high)] }
+    #expect(rated.findings.map(\.severity) == [.high])
+  }
+
+  @Test func aFindingIsNewWhenItsMitigationEnds() {
+    let (before, after) = (
+      audit(application("worker")), audit(application("worker", ingress: "nginx"))
+    )
+    #expect(before.findings.map(\.id) == after.findings.map(\.id))
+    #expect(after.since(Baseline(of: [before])).findings.map(\.state) == [.open])
+    #expect(before.since(Baseline(of: [after])).findings.map(\.state) == [.baseline])
+  }
+}
