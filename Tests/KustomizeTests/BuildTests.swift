@@ -55,6 +55,7 @@ struct BuildTests {
       "resources: [a.yaml]\nreplicas: [{name: x, count: 2}]",
       "sets the replicas of x, which is no workload here"
     ),
+    ("resources: [../bsae]", "names ../bsae, which does not exist"),
     ("configMapGenerator: [{name: a, literals: [x]}]", "has the literal x, which is not KEY=VALUE"),
     (
       "resources: [a.yaml]\npatches: [{patch: '{apiVersion: v1, kind: Secret, metadata: {name: a}}'}]",

@@ -143,8 +143,12 @@ public final class Builder {
   /// A file that a kustomization names; it has to lie in the folder or below.
   func file(_ name: PlacedText, in folder: String) throws(BuildError) -> SourceFile {
     guard !name.text.isEmpty else { throw BuildError("has an empty path", at: name.place) }
+    // A folder may lie anywhere, so with `../bsae` the mistake is that there is none.
+    func isMissingFolder(_ path: String) -> Bool {
+      !TreePath.lastPart(path).holds(".") && tree.knows(path) && tree.item(at: path) == nil
+    }
     guard let path = TreePath.join(folder, name.text), !name.text.hasPrefix("/"),
-      allowsOutsideFiles || TreePath.lies(path, in: folder)
+      allowsOutsideFiles || TreePath.lies(path, in: folder) || isMissingFolder(path)
     else {
       throw BuildError(
         "names \(name.text), which is outside its folder; kustomize refuses that", at: name.place)
