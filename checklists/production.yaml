@@ -11,7 +11,7 @@ items:
     joins: [G-03, P-03]
   - id: K-03
     says: Schedulers and controller managers run on several hosts and use leader election
-    decided-by: [ha/three-control-plane-hosts]
+    decided-by: [ha/three-control-plane-hosts, ha/three-planned-machines]
     joins: [G-04, P-09]
   - id: K-04
     says: etcd keeps its quorum when a host or a zone fails
@@ -376,6 +376,7 @@ items:
       - pods/no-credentials-in-config-maps
       - pods/no-credentials-in-values
       - pods/no-secrets-in-files
+      - pods/no-issued-tokens
       - pods/secrets-as-files
       - rbac/bootstrap-tokens
       - rbac/identity-provider

@@ -77,6 +77,11 @@ public final class Container: Sendable {
 }
 
 extension Container {
+  /// Whether a port of this name or number is among the container's ports.
+  public func declares(_ port: String) -> Bool {
+    ports.contains { $0["name"]?.text == port || $0["containerPort"]?.text == port }
+  }
+
   /// The innermost volume mount that contains an absolute path.
   public func mount(of path: String) -> Node? {
     func folder(_ mount: Node) -> String { mount["mountPath"]?.text ?? "" }

@@ -62,9 +62,15 @@ extension PolicyRule {
 
   /// The power in words, such as `create on pods/exec`; nil when the rule does not give it.
   ///
-  /// A rule that is limited to named objects gives none. Approval also needs a rule for signers.
+  /// A rule that is limited to named objects gives none, unless it names the group that may do anything.
+  /// Approval also needs a rule for signers.
   public func grant(of power: Power) -> String? {
-    if isNarrowed { return nil }
+    if isNarrowed {
+      let isMaster =
+        power == .impersonation && resourceNames.contains("system:masters") && allows("impersonate")
+        && covers("groups")
+      return isMaster ? "impersonate on the group system:masters" : nil
+    }
     switch power {
     case .everything: return grantsEverything ? "\(verbsInWords) on every resource" : nil
     case .escalation: return escalation

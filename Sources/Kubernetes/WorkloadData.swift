@@ -95,7 +95,8 @@ extension ImageReference {
     "elasticsearch", "opensearch", "etcd", "zookeeper", "kafka", "cp-kafka", "rabbitmq",
     "influxdb", "heapster-influxdb-amd64", "couchdb", "couchbase", "cockroach", "clickhouse-server",
     "neo4j", "minio",
-    "percona-server", "percona-xtradb-cluster", "timescaledb", "postgis", "mssql",
+    "percona-server", "percona-xtradb-cluster", "timescaledb", "postgis", "mssql", "rethinkdb",
+    "pgvector", "qdrant", "weaviate",
   ]
 
   private static let caches: Set<String> = [

@@ -57,6 +57,7 @@ extension Workload {
   /// - Prow's tide, horologium, crier, status-reconciler and ghproxy, Boskos and kube-applier elect no
   ///   leader.
   /// - Atlantis keeps its locks and plans on its disk (runatlantis.io/docs/faq).
+  /// - A server of Minecraft (port 25565) is one world.
   /// - Programs for the home keep their state in SQLite or in memory, and act on devices.
   public var runsOnce: Bool {
     isExporter || isLoadGenerator
@@ -70,9 +71,10 @@ extension Workload {
           "minecraft-bedrock-server", "node-red", "qbittorrent", "syncthing", "kube-applier",
           "atlantis", "tide", "horologium", "ghproxy", "boskos",
           "crier", "status-reconciler", "gotosocial", "actual-server", "changedetection.io",
-          "meilisearch", "pairdrop",
+          "meilisearch", "pairdrop", "sablier",
         ].contains(container.image?.baseName)
           || container.image.map { "/\($0.repository)".holds("/fluxcd/") } ?? false
+          || container.declares("25565")
           || container.arguments.contains { $0.text?.holds("wg-quick") == true }
           || container.image.map { Self.vaults.contains($0.upstream) } ?? false
           || container.image.map { $0.baseName == "neo4j" && $0.tag?.holds("enterprise") != true }

@@ -73,7 +73,9 @@ extension Location {
       !text.hasPrefix("-- ")
     else { return nil }
     let line = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-    return line.count > longest ? "\(line.prefix(longest))…" : line
+    if line.count <= longest { return line }
+    let start = line.prefix(longest)
+    return "\(start[..<(start.lastIndex(of: " ") ?? start.endIndex)]) …"
   }
 
   /// Words with which people give reasons and warnings.

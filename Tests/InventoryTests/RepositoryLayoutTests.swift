@@ -47,6 +47,49 @@ import Testing
     #expect(found.clusters["production"] == ["a", "b"] && found.clusters["local"] == ["mail"])
   }
 
+  @Test func oneDeploymentMakesAnEnvironment() {
+    let text = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}}"
+    let found = read(["dev", "production"].map { ("k8s/\($0)/web.yaml", text) })
+    #expect(found.decisive == ["production"] && found.clusters.count == 2)
+  }
+
+  @Test func anApplicationWithoutAnOverlayIsNotInThatCluster() {
+    let places = [("a", ["prod", "staging", "dev"]), ("b", ["prod", "dev"])]
+    let found = read(
+      places.flatMap { name, environments in
+        [
+          ("\(name)/base/kustomization.yaml", "resources: [a.yaml]"),
+          ("\(name)/base/a.yaml", Self.map(name)),
+        ]
+          + environments.map {
+            ("\(name)/overlays/\($0)/kustomization.yaml", "resources: [../../base]")
+          }
+      })
+    #expect(found.clusters == ["prod": ["a", "b"], "staging": ["a"], "dev": ["a", "b"]])
+  }
+
+  @Test(arguments: [(["a", "b", "c"], ["a", "b", "c"]), (["a"], ["a", "b", "c", "d"])])
+  func whatNoOverlayTakesFromALibraryDoesNotRun(taken: [String], judged: [String]) {
+    let library = ["a", "b", "c", "d"].flatMap {
+      [
+        ("base/\($0)/kustomization.yaml", "resources: [a.yaml]"),
+        ("base/\($0)/a.yaml", Self.map($0)),
+      ]
+    }
+    let list = taken.map { "../base/\($0)" }.joined(separator: ", ")
+    let found = read(library + [("prod/kustomization.yaml", "resources: [\(list)]")])
+    #expect(found.clusters == ["": judged])
+  }
+
+  @Test func instructionsChangeTheirFolder() {
+    let found = read([
+      ("app.yaml", Self.application("cart", "cart")), ("cart/b.yaml", Self.map("b")),
+      ("README.md", "cd ops/\nkubectl apply -k infra\n"), ("ops/infra/a.yaml", Self.map("a")),
+      ("ops/infra/kustomization.yaml", "resources: [a.yaml]"),
+    ])
+    #expect(found.clusters == ["": ["a", "b"]])
+  }
+
   @Test func instructionsApplyKustomizationsBesideGitOps() {
     let found = read([
       ("app.yaml", Self.application("cart", "cart")), ("cart/b.yaml", Self.map("b")),

@@ -26,7 +26,7 @@ public struct Advice: Sendable {
     // No program may act against a reason.
     steps = reason == nil ? fix.steps : []
     let first = reason.map {
-      "The comment there says: “\($0)”. If that is a reason for the setting, keep it. Otherwise: "
+      "A comment there says: “\($0.hasSuffix(".") ? $0.dropLast() : $0[...])”. Keep the setting only if that explains it and is still true. "
     }
     let installer = cluster?.installer
     if let own = installer.flatMap({ fix.installers[$0] }) {

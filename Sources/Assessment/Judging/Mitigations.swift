@@ -29,6 +29,7 @@ struct Mitigations {
   private static let ofAvailability: Set<String> = [
     "ha/cluster-dns-replicated", "ha/control-plane-across-zones", "ha/dedicated-control-plane",
     "ha/replicated-add-ons", "ha/replicated-ingress-charts", "ha/spare-worker",
+    "ha/three-planned-machines",
     "ha/workers-across-zones", "storage/no-local-state", "storage/shared-volumes",
     "workloads/database-instances", "workloads/readiness-probe", "workloads/replicas",
     "workloads/running-apart",

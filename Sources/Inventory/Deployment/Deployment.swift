@@ -96,7 +96,9 @@ struct Deployment {
       }
     }
     if deployed == nil {
-      let all = overlays.flatMap { buildWholeOrParts($0) }
+      let unused = judgesAll ? [] : unusedBases(among: overlays, of: folders)
+      leaveOut(unused, from: &files, besides: overlays)
+      let all = overlays.filter { !unused.contains($0) }.flatMap { buildWholeOrParts($0) }
       roots = withoutBundles(judgesAll ? all : withoutTests(all))
     }
     let built = Set(roots.flatMap { $0.folders })
@@ -180,9 +182,9 @@ struct Deployment {
       }
       // Secrets that are kept out of the repository do not change the rest of the overlay.
       let excuses = Excuses(tree: tree)
-      if excuses.isOfIgnoredSettings(error, in: folder),
+      if excuses.isKeptOutside(error, in: folder),
         let build = try? builder.passingOverMistakes.build(folder),
-        build.mistakes.allSatisfy({ excuses.isOfIgnoredSettings($0, in: folder) })
+        build.mistakes.allSatisfy({ excuses.isKeptOutside($0, in: folder) })
       {
         notes.missing.append(
           .init(kind: .repository, name: error.missingFile ?? "", place: error.place))

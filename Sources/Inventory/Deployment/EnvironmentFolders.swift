@@ -31,9 +31,12 @@ enum EnvironmentFolders {
     /// `prod`, but not `load-balancer` or `test-tools`.
     var hasPlainName: Bool { name.pieces(atAnyOf: "-_").count == 1 }
 
+    /// One Issuer each in `prod` and `staging` can be for the same cluster; one Deployment each is not.
+    var isTelling: Bool { objects.count > 1 || objects.first?.hasPrefix("Deployment/") == true }
+
     /// Whether the other has a third of its objects.
     func isLike(_ other: Folder) -> Bool {
-      objects.count > 1 && objects.intersection(other.objects).count * 3 >= objects.count
+      isTelling && objects.intersection(other.objects).count * 3 >= objects.count
     }
   }
 
@@ -45,7 +48,7 @@ enum EnvironmentFolders {
       let folders = siblings.map { Folder($0.key, $0.value, among: files) }.sorted {
         ($0.rank, $0.name) < ($1.rank, $1.name)
       }
-      guard let main = folders.first(where: \.hasPlainName), main.objects.count > 1 else {
+      guard let main = folders.first(where: \.hasPlainName), main.isTelling else {
         continue
       }
       // More than these go to all.

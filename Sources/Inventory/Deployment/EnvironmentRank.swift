@@ -25,11 +25,12 @@ enum EnvironmentRank: Int, Comparable {
   private static let plain: Set<Substring> = ["staging", "stage", "stg", "dev", "development"]
   private static let ofStaging: Set<Substring> = [
     "staging", "stage", "stg", "preprod", "nonprod", "non", "pre", "uat", "qa", "acceptance",
-    "canary", "integration", "load", "performance",
+    "canary", "integration", "load", "performance", "perftest", "nonlive", "sit", "aat", "acpt",
+    "ithc",
   ]
   private static let ofDevelopment: Set<Substring> = [
     "dev", "develop", "development", "test", "testing", "local", "kind", "minikube", "microshift",
-    "sandbox", "ci", "e2e", "demo", "example", "preview",
+    "sandbox", "sbox", "tst", "ci", "e2e", "demo", "example", "preview",
   ]
 
   static func < (one: EnvironmentRank, other: EnvironmentRank) -> Bool {

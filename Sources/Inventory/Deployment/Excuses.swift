@@ -11,6 +11,7 @@ struct Excuses {
     if let file = error.missingFile, Self.isRemote(file) || isGenerated(file, in: folder) {
       return true
     }
+    if isInAbsentSubmodule(error) { return true }
     // A plugin of Argo CD writes the output of `helm template` there.
     if let file = error.missingFile, tree.hasFile(folder + "/Chart.yaml"),
       ["all", "manifest", "helm", "rendered"].contains(where: file.lastPiece("/").hasPrefix)
@@ -20,11 +21,35 @@ struct Excuses {
     return getsObjectsFromOutside(folder)
   }
 
-  /// Whether all that is missing is a file for a generator that git ignores.
-  func isOfIgnoredSettings(_ error: BuildError, in folder: String) -> Bool {
+  /// Whether what is missing is kept outside the repository on purpose: a file for a generator that git
+  /// ignores, or one of a submodule.
+  func isKeptOutside(_ error: BuildError, in folder: String) -> Bool {
     guard let file = error.missingFile else { return false }
     return [".env", ".key", ".pem", ".crt", ".txt", ".properties"].contains(where: file.holds)
-      && isGenerated(file, in: folder)
+      && isGenerated(file, in: folder) || isInAbsentSubmodule(error)
+  }
+
+  /// Whether the missing file is in a submodule of Git that is not checked out.
+  private func isInAbsentSubmodule(_ error: BuildError) -> Bool {
+    let namer = TreePath.parent(tree.path(of: error.place.outermost.file))
+    guard let name = error.missingFile, let path = TreePath.join(namer, name) else { return false }
+    return foldersAbove(path).contains { top in
+      guard let list = TreePath.join(top, ".gitmodules"),
+        case .file(let file)? = tree.item(at: list)
+      else { return false }
+      return String(decoding: file.bytes, as: UTF8.self).pieces("\n").contains { line in
+        let words = line.pieces(atAnyOf: " \t\r=")
+        guard words.count == 2, words[0] == "path",
+          let module = TreePath.join(top, String(words[1]))
+        else { return false }
+        return path.isInside(module) && !tree.has(module)
+      }
+    }
+  }
+
+  /// From the folder of a path up to the root.
+  private func foldersAbove(_ path: String) -> [String] {
+    Array(sequence(first: TreePath.parent(path)) { $0 == "/" ? nil : TreePath.parent($0) })
   }
 
   /// Whether no pipeline can avoid the error, by writing a file, replacing a variable or passing a flag.
@@ -68,8 +93,7 @@ struct Excuses {
   }
 
   private func isIgnored(_ path: String, isFolder: Bool) -> Bool {
-    var above = TreePath.parent(path)
-    while true {
+    for above in foldersAbove(path) {
       let prefix = above == "/" ? "/" : above + "/"
       if case .file(let file)? = tree.item(at: prefix + ".gitignore"),
         let ignores = IgnoreFile(file.bytes)
@@ -77,74 +101,7 @@ struct Excuses {
       {
         return ignores
       }
-      if above == "/" { return false }
-      above = TreePath.parent(above)
     }
-  }
-}
-
-/// Scripts and texts of the repository, which can apply files that no kustomization lists.
-struct Instructions {
-  private let texts: [SourceFile]
-  private let readme: SourceFile?
-
-  init(_ files: [SourceFile]) {
-    let endings = [
-      ".md", ".sh", ".mk", "makefile", "justfile", ".just", "taskfile.yml", "taskfile.yaml",
-    ]
-    texts = files.filter { file in
-      let path = file.path.lowercased()
-      return endings.contains(where: path.hasSuffix) || path.contains(".github/workflows/")
-    }
-    readme = texts.filter { $0.path.hasSuffix("README.md") }.min {
-      $0.path.utf8.count < $1.path.utf8.count
-    }
-  }
-
-  /// Whether users are told to install a file of the documentation: `doc/install.yaml` by the README at
-  /// the top, `docs/deploy/driver.yaml` by any of them.
-  func install(_ file: SourceFile) -> Bool {
-    let parts = file.path.pieces("/").suffix(3)
-    let name = file.path.lastPiece("/")
-    if parts.first.map({ SetAside.isOfTexts(String($0)) }) == true,
-      ["deploy", "releases", "install"].contains(parts.dropFirst().first)
-    {
-      return EnvironmentRank(String(name)) <= .unknown && mention(parts.joined(separator: "/"))
-    }
-    guard let readme, ["install", "deploy"].contains(where: name.holds),
-      !parts.suffix(2).contains(where: { SetAside.showsUse(String($0)) })
-    else { return false }
-    let path = file.path.dropFirst(readme.path.count - "README.md".count)
-    return readme.bytes.firstRange(of: Array("-f \(path)".utf8)) != nil
-  }
-
-  /// The folders that they give to `kubectl apply -k`, seen from their own.
-  func appliedFolders(in tree: InputTree) -> Set<String> {
-    Set(
-      texts.filter { $0.bytes.holds("apply -k ") }.flatMap { file in
-        String(decoding: file.bytes, as: UTF8.self).pieces(around: "apply -k ").dropFirst()
-          .compactMap { rest in
-            TreePath.join(
-              TreePath.parent(tree.path(of: file)),
-              String(rest.prefix { !$0.isWhitespace && $0 != "`" }))
-          }
-      })
-  }
-
-  /// Whether one of them names the path in a command with `-f`.
-  func apply(_ path: String) -> Bool {
-    let path = Array(path.utf8)
-    return texts.contains { file in
-      file.bytes.firstRange(of: path) != nil
-        && file.bytes.split(separator: UInt8(ascii: "\n")).lazy.map(Array.init).contains {
-          $0.holds("-f ") && $0.firstRange(of: path) != nil
-        }
-    }
-  }
-
-  /// Whether one of them has the name of the file.
-  func mention(_ name: String) -> Bool {
-    let name = Array(name.utf8)
-    return texts.contains { $0.bytes.firstRange(of: name) != nil }
+    return false
   }
 }

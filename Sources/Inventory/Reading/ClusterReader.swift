@@ -279,7 +279,8 @@ public enum ClusterReader {
   /// files of a whole cluster have all three.
   private static func isPlainlyWhole(_ draft: Draft) -> Bool {
     let hasAPIServer = draft.hosts.contains { $0.component(.kubeAPIServer) != nil }
-    let kinds = Set(draft.objects.map(\.kind))
+    // Longhorn and OpenShift have a kind Node too.
+    let kinds = Set(draft.objects.lazy.filter { !$0.group.holds(".") }.map(\.kind))
     return hasAPIServer && kinds.contains("Node") && kinds.contains("Namespace")
       && kinds.contains("Deployment")
   }

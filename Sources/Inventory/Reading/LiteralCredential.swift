@@ -232,6 +232,9 @@ public enum LiteralCredential {
     // `doForgotPassword=Forgot Password?` is a translation.
     let isOfName = value.first?.isUppercase == true && words(of: name).contains(lower)
     if name.lowercased().hasSuffix(lower) || isOfName || isType { return false }
+    // `token: {error.code}` in a format string.
+    let inner = value.utf8.dropFirst().drop { isNameByte($0) || $0 == UInt8(ascii: ".") }
+    if value.hasPrefix("{"), inner.allSatisfy("}\")".utf8.contains) { return false }
     // A tag of YAML, and where nsswitch.conf looks for users.
     if value.hasPrefix("!") || name == "passwd" && ["files", "compat", "db", "sss"].contains(lower)
     {

@@ -8,6 +8,10 @@ public struct SecretTraits: Sendable {
   private var fittingKeys: [Location: Bool] = [:]
   /// Of encryption keys, which are random, so that their digests tell nothing.
   private var digests: [Location: String] = [:]
+  private var issuers: [Location: String] = [:]
+
+  /// The service whose token is in the value of a Secret, such as GitHub.
+  public func issuer(of value: Node) -> String? { issuers[value.location] }
 
   /// Whether the value under `data` of a Secret is one line with a line break at its end.
   public func endsInLineBreak(_ value: Node) -> Bool { lineBreaks.contains(value.location) }
@@ -38,7 +42,14 @@ public struct SecretTraits: Sendable {
         {
           fittingKeys[place(node)] = leaf.publicKey == key
         }
-        for entry in object.node["data"].entries {
+        for entry in data.entries {
+          issuers[place(entry.value)] = TokenIssuer.of(
+            Base64.decode((entry.value.text ?? "").utf8) ?? [])
+        }
+        for entry in object.node["stringData"].entries {
+          issuers[place(entry.value)] = TokenIssuer.of(Array((entry.value.text ?? "").utf8))
+        }
+        for entry in data.entries {
           guard let text = entry.value.string, text.utf8.count < 1024,
             let bytes = Base64.decode(text.utf8),
             bytes.last == 0x0A, bytes.count > 1,

@@ -62,8 +62,23 @@ extension Redaction {
     if LiteralCredential.isReference(text) { return true }
     let bytes = field == "data" ? Base64.decode(text.utf8) : Array(text.utf8)
     guard let bytes else { return false }
-    return LiteralCredential.isReference(String(decoding: bytes, as: UTF8.self))
+    let plain = String(decoding: bytes, as: UTF8.self)
+    return LiteralCredential.isReference(plain) || isPlainAddress(plain)
       || isConfigurationWithoutSecrets(bytes)
+  }
+
+  /// Whether it is a URL of words only: without a login, a query or the random part of a webhook.
+  private static func isPlainAddress(_ text: String) -> Bool {
+    guard
+      ["https://", "http://", "s3:", "oci://", "git@", "ssh://git@"].contains(where: text.hasPrefix)
+    else { return false }
+    let rest = text.pieces(around: "git@").last ?? ""
+    return rest.pieces(atAnyOf: ":/.-_").allSatisfy { word in
+      let digits = word.utf8.count { (48...57).contains($0) }
+      return word.utf8.count < 20 && (digits < 3 || digits == word.utf8.count && digits < 6)
+        && word.utf8.dropFirst().allSatisfy { (48...57).contains($0) || (97...122).contains($0) }
+        && word.first.map { $0.isLetter || $0.isNumber } == true
+    }
   }
 
   /// Whether the value is a whole configuration file, and no line of it sets a credential.

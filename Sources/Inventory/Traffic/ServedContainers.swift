@@ -138,10 +138,3 @@ extension TrafficFacts {
     return port["targetPort"]?.text ?? port["port"]?.text
   }
 }
-
-extension Container {
-  /// Whether a port of this name or number is among the container's ports.
-  public func declares(_ port: String) -> Bool {
-    ports.contains { $0["name"]?.text == port || $0["containerPort"]?.text == port }
-  }
-}

@@ -19,7 +19,7 @@ public enum SideRole: Sendable {
   public var reason: String {
     switch self {
     case .background: "it seems to work in the background"
-    case .accessory: "its name or image is that of a helper"
+    case .accessory: "it seems to be an auxiliary service"
     case .tooling: "it builds, deploys or monitors applications"
     case .forStaff: "only internal routes lead to it"
     case .ownWebhooks: "its webhooks check only custom resources"
@@ -121,7 +121,8 @@ extension Workload {
 
   fileprivate var roleByName: SideRole? {
     let image = program?.baseName ?? ""
-    if Self.toolNamespaces.contains(namespace ?? "") && !keepsData || image == "argocd"
+    if Self.toolNamespaces.contains(namespace ?? "") && !keepsData
+      || ["argocd", "argocli"].contains(image)
       || program?.repository.holds("prow/") == true
     {
       return .tooling
@@ -138,7 +139,7 @@ extension Workload {
   private static let accessories: Set<Substring> = [
     "docs", "swagger", "storybook", "errors", "maintenance", "nginx-errors", "custom-error-pages",
     "error-pages", "httpbin", "go-httpbin", "speedtest", "librespeed", "it-tools", "cyberchef",
-    "mcp",
+    "mcp", "exporter",
     "chrome", "chromium", "flaresolverr", "grafana-image-renderer", "longhorn-ui",
   ]
   private static let toolNamespaces: Set<String> = [

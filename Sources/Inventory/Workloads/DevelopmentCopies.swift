@@ -23,7 +23,7 @@ struct DevelopmentCopies: Sendable {
     if let first = folders.first {
       common = folders.map { zip($0, first).prefix { $0 == $1 }.count }.min() ?? 0
     }
-    let unmarked = objects.filter { !Self.areMarked(places(of: $0)) }
+    let unmarked = objects.filter { !isMarked($0) }
     known = Set(
       unmarked.flatMap { [$0.name[...]] + places(of: $0) }.map { name in
         name.pieces("-").filter { !Self.isProduction($0) }
@@ -35,10 +35,9 @@ struct DevelopmentCopies: Sendable {
     if Self.isProduction(object.name[...]) || Self.isProduction((object.namespace ?? "")[...]) {
       return false
     }
-    let places = places(of: object)
     // Who audits a staging environment by itself wants it judged like production.
-    return isMostlyProduction && Self.areMarked(places)
-      || (places + [object.name[...]]).contains(where: hasTwin)
+    return isMostlyProduction && isMarked(object)
+      || (places(of: object) + [object.name[...]]).contains(where: hasTwin)
   }
 
   /// The namespace and the folders.
@@ -51,11 +50,15 @@ struct DevelopmentCopies: Sendable {
     ["prod", "production"].contains(name.lastPiece("-"))
   }
 
-  private static func areMarked(_ places: [Substring]) -> Bool {
-    places.contains {
-      certain.contains($0.lastPiece("-")) || possible.contains($0) || $0.holds("smoke-test")
+  private func isMarked(_ object: Object) -> Bool {
+    let places = places(of: object)
+    // `web-dev` can be the site web.dev.
+    let isNamed = ["-staging", "-uat", "-preprod"].contains(where: object.name.hasSuffix)
+    let isPlaced = places.contains {
+      Self.certain.contains($0.lastPiece("-")) || Self.possible.contains($0)
+        || $0.holds("smoke-test")
     }
-      && !places.contains(where: isProduction)
+    return (isNamed || isPlaced) && !places.contains(where: Self.isProduction)
   }
 
   /// Whether the same name is there without its mark, or with that of production.
@@ -71,6 +74,12 @@ extension Cluster {
   /// down, while other workloads of the input are for production. It says nothing about security.
   public func isForDevelopment(_ object: Object) -> Bool {
     inputs.deployment.isForDevelopment
-      || cache.development.value { DevelopmentCopies(workloads.map(\.object)) }.contains(object)
+      || cache.development.value { DevelopmentCopies(workloads.map(\.object) + postgresClusters) }
+        .contains(object)
+  }
+
+  /// The databases of CloudNativePG and of Zalando's operator.
+  public var postgresClusters: [Object] {
+    objects("Cluster", group: "postgresql.cnpg.io") + objects("postgresql", group: "acid.zalan.do")
   }
 }

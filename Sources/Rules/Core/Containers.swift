@@ -8,15 +8,12 @@ extension [Container] {
     first.flatMap { $0.node.location.file === workload.object.file ? nil : $0.node.location }
   }
 
-  /// The names for a message: `web`, `web and logs`, `web, logs and 3 more`.
+  /// For a message: `container web`, `init container migrate`, `containers web and logs`.
   var named: String {
     // Knative gives the only container of a Service its name.
-    let names = map { $0.name.isEmpty ? "the container" : $0.name }
-    switch names.count {
-    case 0, 1: return names.first ?? ""
-    case 2: return "\(names[0]) and \(names[1])"
-    case 3: return "\(names[0]), \(names[1]) and \(names[2])"
-    default: return "\(names[0]), \(names[1]) and \(names.count - 2) more"
-    }
+    guard let first, !first.name.isEmpty else { return "the container" }
+    if count == 1 { return "\(first.role.rawValue) \(first.name)" }
+    let last = count > 3 ? "\(count - 2) more" : self[count - 1].name
+    return "containers \(dropLast().prefix(2).map(\.name).joined(separator: ", ")) and \(last)"
   }
 }

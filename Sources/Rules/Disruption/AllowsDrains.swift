@@ -138,7 +138,10 @@ extension Disruption {
         ? "First add a third member, because two lose their quorum with one. Then set maxUnavailable: 1, and remove minAvailable."
         : "Set maxUnavailable: 1, and remove minAvailable."
     }
-    guard workload.keepsData || cluster.hasDataOfOnePod(workload) == true else { return nil }
+    guard
+      workload.keepsData || workload.hasPersistentVolumes
+        || cluster.hasDataOfOnePod(workload) == true
+    else { return nil }
     return """
       Delete the budget, and accept a short outage in each drain. Do not just raise replicas: the pods \
       would not share their data.

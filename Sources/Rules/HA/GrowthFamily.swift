@@ -29,9 +29,9 @@ extension HA {
     token in /etc/rancher/rke2/config.yaml. They join etcd automatically.
     """,
     .talos: """
+    With talhelper, first add two nodes to talconfig.yaml and run talhelper genconfig. \
     Apply a machine configuration of type controlplane to two more machines, one at a time: \
-    talosctl apply-config --insecure --nodes ADDRESS --file FILE. They join etcd automatically. \
-    With talhelper, first add the nodes to talconfig.yaml and run talhelper genconfig.
+    talosctl apply-config --insecure --nodes ADDRESS --file FILE. They join etcd automatically.
     """,
     .systemd: """
     First make sure that the peer URL of the present member is an address that other hosts reach, \

@@ -7,7 +7,7 @@ extension Images {
   static let pullPolicy = Rule(
     "images/pull-policy",
     title: "The image pull policy matches the tag",
-    problem: "Wrong image pull policy",
+    problem: "Image pull policy does not match the tag",
     severity: .medium,
     why: """
       With Always, a container that ends can only restart while the registry answers, although \
@@ -16,8 +16,8 @@ extension Images {
       """,
     fix: """
       Remove imagePullPolicy if the image has a version tag, or set it to Always if the tag is \
-      latest and the image is in a registry. Keep Always if pods of others on the node must not \
-      use a private image.
+      latest and the image is in a registry. In a multi-tenant cluster, keep Always for private \
+      images, so that pods without the pull secret cannot use the cached copy.
       """,
     aliases: [
       "container-image-pull-policy", "pullPolicyNotAlways", "CKV_K8S_15", "always-pull-images",
@@ -87,7 +87,7 @@ extension Images {
         cluster.traffic.isServed(use.workload)
       else { return .passes }
       return .fails(
-        "needs the registry at every restart, although \(image.tag ?? "the digest") does not change",
+        "has imagePullPolicy: Always for a fixed version, so it cannot restart while the registry is down",
         at: node?.location)
     }
     let isMutable = image.digest == nil && image.tag ?? "latest" == "latest"

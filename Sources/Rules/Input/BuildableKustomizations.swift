@@ -37,6 +37,22 @@ extension Input {
       kind: Pod
       metadata: {name: shop}
       spec: {containers: [{name: web, image: web}]}
+      # passes: a submodule of Git is not checked out
+      -- .gitmodules --
+      [submodule "secrets"]
+        path = secrets
+      -- app/kustomization.yaml --
+      resources: [shop.yaml, ../secrets/db]
+      -- app/shop.yaml --
+      {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
+      # fails: the submodule is checked out, and does not have the file
+      -- .gitmodules --
+      [submodule "secrets"]
+        path = secrets
+      -- secrets/README.md --
+      Secrets
+      -- app/kustomization.yaml --
+      resources: [↓../secrets/db]
       """,
     judging: \.builtKustomizations
   ) { kustomization, _ in kustomization.buildVerdict }

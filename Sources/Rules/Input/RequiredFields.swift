@@ -86,10 +86,19 @@ extension Input {
     // What only names an object is for its deletion.
     let keys = fields.object.node.entries.map(\.key)
     if keys.allSatisfy(["apiVersion", "kind", "metadata"].contains) { return .notApplicable }
-    return verdict(on: fields) {
+    return verdict(on: fields, adding: misspelling(in: fields)) {
       if $0.kind != .missing { return false }
       // `commonLabels` and `labels` of a kustomization in any folder can add the selector.
       return $0.name != "selector" || cluster.configurations("Kustomization").isEmpty
     }
+  }
+
+  /// Names the unknown field that stands in the place of the missing one.
+  private static func misspelling(in fields: ObjectFields) -> String {
+    guard let missing = fields.problems?.first(where: { $0.kind == .missing }) else { return "" }
+    let other = fields.problems?.first {
+      $0.path == missing.path && $0.kind == .unknown(place: .named(missing.name))
+    }
+    return other.map { " (is \($0.name) a typo?)" } ?? ""
   }
 }

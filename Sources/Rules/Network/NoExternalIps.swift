@@ -14,8 +14,9 @@ extension Network {
       over when a node fails.
       """,
     fix: """
-      Create a LoadBalancer Service, an internal one if the address is private. Then remove \
-      spec.externalIPs. Reject the field with the DenyServiceExternalIPs admission plugin.
+      Create a LoadBalancer Service in the same network as the address, so that no other clients can reach \
+      it. Move the clients and DNS records to it, and then remove spec.externalIPs. \
+      Reject the field with the DenyServiceExternalIPs admission plugin.
       """,
     aliases: ["KSV-0108", "restrict-service-external-ips", "NET019"],
     examples: """

@@ -1,3 +1,4 @@
+import Flags
 import Inventory
 import Kubernetes
 import Text
@@ -61,13 +62,24 @@ extension Network {
       # not applicable: it turns the firewall on
       -- Ingress --
       metadata.annotations: {nginx.ingress.kubernetes.io/modsecurity-snippet: SecRuleEngine On}
+      # fails, mitigated: the chart is 4.12 or later, and annotations-risk-level is not set
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: ingress}
+      spec:
+        chart: {spec: {chart: ingress-nginx, version: 4.14.1, sourceRef: {kind: HelmRepository}}}
+        values: {controller: {allowSnippetAnnotations: ↓true}}
       """,
     judging: subjects
   ) { object, cluster in
     if object.isChartRelease {
-      let value = cluster.releases.first { $0.object === object }.flatMap(snippetValue)
-      guard let value, value.text == "true" else { return .passes }
+      guard let release = cluster.releases.first(where: { $0.object === object }),
+        let value = snippetValue(release), value.text == "true"
+      else { return .passes }
       return .fails("allows every Ingress to change the NGINX configuration", at: value.location)
+        .mitigated(
+          by: rejectsRisks(release)
+            ? "this version rejects snippets without annotations-risk-level: Critical" : nil)
     }
     if object.kind == "ConfigMap" {
       guard let node = object.node["data"]["allow-snippet-annotations"], node.text == "true" else {
@@ -85,7 +97,7 @@ extension Network {
     if let entry = worst ?? snippets.first {
       return .fails(
         "changes the NGINX configuration with \(entry.key.dropFirst(prefix.count))",
-        at: entry.value.location, fix: limitsAccess(entry.value) ? fixForLimits : nil,
+        at: entry.value.location, fix: fix(of: entry.value),
         whateverValue: true
       ).mitigated(by: worst == nil ? "it runs no code and reads no files" : nil)
     }
@@ -100,6 +112,27 @@ extension Network {
           || ["alias", "root", "include", "load_module", "ssl_engine"].contains($0)
       }
   }
+
+  /// kubernetes/ingress-nginx, changelog of controller 1.12.0, which chart 4.12.0 installs.
+  private static func rejectsRisks(_ release: ChartRelease) -> Bool {
+    guard let version = release.version?.text.flatMap({ Version($0) }) else { return false }
+    return (version.major, version.minor) >= (4, 12)
+      && release.values["controller"]["config"]["annotations-risk-level"].node == nil
+  }
+
+  private static func fix(of snippet: Node) -> Fix? {
+    if ["access_by_lua", "auth_request", "Authorization"].contains(
+      where: (snippet.text ?? "").holds)
+    {
+      return fixForLogins
+    }
+    return limitsAccess(snippet) ? fixForLimits : nil
+  }
+
+  private static let fixForLogins: Fix = """
+    This snippet is part of the login, so do not just remove it. First move its checks and headers to \
+    the application, or to a service that auth-url and auth-response-headers name.
+    """
 
   private static func limitsAccess(_ snippet: Node) -> Bool {
     ["deny ", "return 40", "return 444", "internal;", "auth_"].contains(

@@ -69,8 +69,8 @@ extension Objects {
         !script.holds("\n")
       {
         return .fails(
-          "runs \(script) without its arguments, because they are not part of the script",
-          at: words[3].location)
+          "passes only \(script) to sh -c, which ignores the items after it",
+          at: words[3].location, fix: "Write the whole command line as one item after -c.")
       }
     }
     return .passes

@@ -49,7 +49,7 @@ extension Quotas {
     else { return .passes }
     // kubernetes `pkg/kubelet/cm/helpers_linux.go`: the shortest quota is 1 ms.
     return .fails(
-      "is throttled after \(max(1, limit.thousandths / 10)) ms of CPU time in each 100 ms (limit \(limit))",
+      "has a CPU limit of \(limit), so requests that need more than \(max(1, limit.thousandths / 10)) ms of CPU time are throttled",
       at: served.container.resources["limits"]["cpu"]?.location)
   }
 }

@@ -12,8 +12,8 @@ extension Quotas {
       kernel or the kubelet kills other pods as well.
       """,
     fix: """
-      Set resources.limits.memory, ideally equal to the request. A container that exceeds its \
-      limit is killed, so measure its peak use first.
+      Set resources.limits.memory above the peak use of the container, and above the heap or cache size \
+      in its settings: a container that exceeds its limit is killed. Ideally, raise the request to the same value.
       """,
     aliases: [
       "memoryLimitsMissing", "C-0271", "C-0009", "KSV-0018", "CKV_K8S_13", "LimitsMemory",

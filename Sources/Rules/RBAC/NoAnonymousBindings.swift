@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 
 extension RBAC {
   static let noAnonymousBindings = Rule(
@@ -77,6 +78,12 @@ extension RBAC {
         kind: Role
         name: kubeadm:bootstrap-signer-clusterinfo
       subjects: [{kind: User, name: system:anonymous}]
+      # fails, mitigated: the role only reads custom resources
+      -- ClusterRole menus --
+      rules: [{apiGroups: [shop.example.com], resources: [menus], verbs: [get, list]}]
+      -- ClusterRoleBinding menus --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: menus}
+      subjects: [{kind: User, name: ↓"system:anonymous"}]
       """,
     judging: \.bindings
   ) { binding, cluster in
@@ -85,8 +92,20 @@ extension RBAC {
     }
     guard let anonymous, !isDiscovery(binding, in: cluster) else { return .passes }
     return .fails(
-      "grants \(binding.roleName) to anyone who can reach the API server (\(anonymous.name))",
-      at: anonymous.location)
+      "grants \(binding.roleKind) \(binding.roleName) to anyone who can reach the API server (\(anonymous.name))",
+      at: anonymous.location
+    ).mitigated(
+      by: cluster.access.role(of: binding).map(onlyReadsCustomResources) == true
+        ? "the role only reads custom resources" : nil)
+  }
+
+  private static func onlyReadsCustomResources(_ role: Role) -> Bool {
+    !role.rules.isEmpty
+      && role.rules.allSatisfy { rule in
+        rule.nonResourceURLs.isEmpty && !rule.namesEverything
+          && rule.verbs.allSatisfy(["get", "list", "watch"].contains)
+          && rule.apiGroups.allSatisfy { $0.holds(".") && !$0.hasSuffix(".k8s.io") }
+      }
   }
 
   /// Whether a binding grants only what clients need before they authenticate.

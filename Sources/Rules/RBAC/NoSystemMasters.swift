@@ -2,6 +2,7 @@ import Certificates
 import Inventory
 import Kubernetes
 import Text
+import YAML
 
 extension RBAC {
   static let noSystemMasters = Rule(
@@ -34,11 +35,17 @@ extension RBAC {
       -- ClusterRoleBinding cluster-admin --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
       subjects: [{kind: Group, name: system:masters}]
+      # fails
+      -- ConfigMap kube-system/aws-auth --
+      data:
+        mapUsers: ↓|
+          - userarn: arn:aws:iam::111122223333:user/ana
+            groups: [system:masters]
       """,
     judging: \.mastersGrants
   ) { grant, _ in
     guard let place = grant.place else { return .passes }
-    return .fails(grant.message, at: place)
+    return .fails(grant.message, at: place, fix: grant.fix)
   }
 }
 
@@ -51,7 +58,8 @@ extension Cluster {
         return certificate.map { MastersGrant(user: user, certificate: $0, of: kubeconfig) }
       }
     }
-    return bindings.map(MastersGrant.init(binding:)) + users
+    let ofEKS = objects("ConfigMap", named: "aws-auth").map(MastersGrant.init(mapping:))
+    return bindings.map(MastersGrant.init(binding:)) + users + ofEKS
   }
 
   /// The certificate in the file that a kubeconfig user refers to.
@@ -63,7 +71,7 @@ extension Cluster {
   }
 }
 
-/// A binding or a client certificate that may contain the group system:masters.
+/// A binding, a client certificate or a mapping that may contain the group system:masters.
 private struct MastersGrant: Subject {
   let title: String
   let location: Location
@@ -72,6 +80,21 @@ private struct MastersGrant: Subject {
   /// Where the group is; nil if it is not there or is there by default.
   let place: Location?
   let message: String
+  var fix: Fix?
+
+  /// The ConfigMap in which EKS looks up the groups of IAM users and roles.
+  init(mapping: Object) {
+    (title, location, apiObject, hostName) = (mapping.title, mapping.location, mapping, nil)
+    place =
+      mapping.node["data"].entries.map(\.value).first { list in
+        (list.text ?? "").pieces("\n").contains { $0.prefix { $0 != "#" }.holds("system:masters") }
+      }?.location
+    message = "maps IAM users or roles to system:masters, whose members bypass authorization"
+    fix = """
+      First create EKS access entries for them, or bind a group of your own to the role that they need and \
+      add that group. Check that they still have access, and then remove system:masters.
+      """
+  }
 
   init(binding: Binding) {
     title = binding.object.title

@@ -72,9 +72,19 @@ extension RBAC {
       subjects: [{kind: ServiceAccount, name: guard-admission, namespace: guard}]
       -- ValidatingWebhookConfiguration guard --
       webhooks: [{name: guard.example.com, clientConfig: {service: {name: guard, namespace: guard}}}]
+      # fails, mitigated: only Kyverno or KubeVirt has the role
+      -- ClusterRoleBinding --
+      subjects: [{kind: ServiceAccount, name: kyverno-admission-controller, namespace: kyverno}]
       """, exempting: isOfAutoscaler,
     exemptingRoles: { $0.object.name.hasSuffix("cert-manager-cainjector") || isOfInstaller($0) },
-    mitigating: onlyValidatesItself)
+    mitigating: { registersItself($1) ?? onlyValidatesItself($0, $1, $2) })
+
+  /// Kyverno and the operator of KubeVirt create their webhook configurations when they run.
+  private static func registersItself(_ bindings: [Binding]) -> String? {
+    bindings.flatMap(\.subjects).allSatisfy {
+      $0.isServiceAccount && ($0.name.hasPrefix("kyverno") || $0.name == "kubevirt-operator")
+    } ? "the program registers its own webhooks" : nil
+  }
 
   /// Programs write their CA into their own webhook. Validating webhooks can change no object.
   private static func onlyValidatesItself(_ role: Role, _ bindings: [Binding], _ cluster: Cluster)

@@ -14,9 +14,9 @@ extension Storage {
       for example during a drain.
       """,
     fix: """
-      Back up the data, run the database as a StatefulSet with volumeClaimTemplates, and restore the data. \
-      A StatefulSet that exists has to be deleted and created again for it. In a Deployment, mount a \
-      PersistentVolumeClaim and set strategy: {type: Recreate}.
+      Back up the data, mount a PersistentVolumeClaim of a class that is not local to a node, and restore \
+      the data. In a StatefulSet, add volumeClaimTemplates, for which it has to be deleted and created \
+      again. In a Deployment, also set strategy: {type: Recreate}.
       """,
     aliases: ["SEC013"],
     needs: [.manifests],
@@ -124,7 +124,7 @@ extension Storage {
     }
     if let container = running.first(where: \.servesDatabase) {
       return .fails(
-        "runs a database in \(container.name) \(storage)",
+        "runs a database in \([container].named) \(storage)",
         at: placeOfData(workload), leading: second)
     }
     guard workload.kind == "StatefulSet",
@@ -149,6 +149,7 @@ extension Storage {
   private static func placeOfData(_ workload: Workload) -> Location? {
     workload.template.volumes.first {
       $0["emptyDir"] != nil && ($0["name"]?.text?.holds("data") == true || isLocalData($0))
+        || $0["hostPath"].given != nil && Workloads.holdsData($0)
     }?.location
   }
 

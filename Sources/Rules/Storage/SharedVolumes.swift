@@ -81,6 +81,13 @@ extension Storage {
       spec.template.spec.containers:
       - {name: db, image: "postgres:17", volumeMounts: [{name: db, mountPath: /var/lib/postgresql/data}]}
       spec.template.spec.volumes: [{name: db, persistentVolumeClaim: {claimName: ↓elsewhere}}]
+      # fails: two Redis servers write the same files
+      -- Deployment db --
+      spec.template.spec.containers:
+      - {name: db, image: "redis:8.2", volumeMounts: [{name: data, mountPath: /data}]}
+      spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: ↓data}}]
+      -- PersistentVolumeClaim data --
+      spec: {accessModes: [ReadWriteOnce], storageClassName: local-path}
       # passes: NFS is not attached to a node
       -- Deployment db --
       spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
@@ -161,13 +168,20 @@ extension Storage {
   /// On one node, two pods can mount a ReadWriteOnce volume, which no database server expects.
   private static func overlapsOnData(_ workload: Workload) -> Bool {
     workload.declaredReplicas == 1 && !workload.stopsFirst
-      && workload.template.running.contains { $0.image?.isDatabase == true && !$0.rests }
+      && workload.template.running.contains { ownsFiles($0) && !$0.rests }
+  }
+
+  /// Redis does not lock its files: the new server loads them before the old one has saved.
+  private static func ownsFiles(_ container: Container) -> Bool {
+    container.image?.isDatabase == true
+      || ["redis", "valkey"].contains(container.image?.baseName)
+        && container.mount(of: "/data") != nil
   }
 
   /// Whether the database has its files there, and not only its dumps or scripts.
   private static func isOfDatabase(_ volume: Node, in workload: Workload) -> Bool {
     workload.template.running.filter {
-      $0.image?.isDatabase == true && $0.node["command"].given == nil
+      ownsFiles($0) && $0.node["command"].given == nil
     }
     .flatMap(\.volumeMounts)
     .contains {

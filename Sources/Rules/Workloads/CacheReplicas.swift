@@ -12,8 +12,8 @@ extension Workloads {
       databases or services behind it. These may be too slow for the full load.
       """,
     fix: """
-      Run several replicas. Each key must have its place in one of them: let the clients find all \
-      pods by the DNS name of a headless Service, or use the replication of the program.
+      Run several replicas, but not behind one ClusterIP, where each request reaches another cache. Let the \
+      clients shard their keys over the pods of a headless Service, or use the replication of the program.
       """,
     needs: [.manifests, .controllers],
     examples: """

@@ -49,6 +49,11 @@ extension Workloads {
       kind: Cluster
       metadata: {name: db, namespace: shop-dev}
       spec: {instances: 1}
+      # not applicable: a copy for staging, beside those for production
+      -- db.yaml --
+      {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db-staging}, spec: {instances: 1}}
+      -- Deployment a --
+      -- Deployment b --
       """,
     judging: \.postgresClusters
   ) { database, cluster in
@@ -61,11 +66,5 @@ extension Workloads {
     if count > 1 { return .passes }
     if isMeantToBeAlone(instances) || cluster.isForDevelopment(database) { return .notApplicable }
     return .fails("has only one PostgreSQL instance", at: instances.location)
-  }
-}
-
-extension Cluster {
-  var postgresClusters: [Object] {
-    objects("Cluster", group: "postgresql.cnpg.io") + objects("postgresql", group: "acid.zalan.do")
   }
 }

@@ -67,7 +67,7 @@ extension Workloads {
       && liveness.timeout <= readiness.timeout && liveness.initialDelay <= readiness.initialDelay
     guard isSame else { return .passes }
     return .fails(
-      "has the same liveness and readiness probe, so it is restarted as soon as it is not ready",
+      "has the same liveness and readiness probe, so a failed readiness check also restarts it",
       at: liveness.location, related: [Related("readinessProbe", at: readiness.location)])
   }
 

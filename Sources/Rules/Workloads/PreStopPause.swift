@@ -7,7 +7,7 @@ extension Workloads {
   static let preStopPause = Rule(
     "workloads/pre-stop-pause",
     title: "Pods behind a load balancer serve until it stops sending requests",
-    problem: "Pods stop before the load balancer knows",
+    problem: "Pods stop while they still get requests",
     severity: .medium,
     why: """
       A pod gets SIGTERM at the same time as load balancers and ingress controllers learn that it \

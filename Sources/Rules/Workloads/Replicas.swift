@@ -12,9 +12,9 @@ extension Workloads {
       After a node failure this takes about 6 minutes, because Kubernetes waits for the node to return.
       """,
     fix: """
-      Set replicas to 2 or more, or use a HorizontalPodAutoscaler with minReplicas of 2 or more. If \
-      the program keeps files or sessions in its pod, first move them to a store that all pods share. \
-      If it can run only once, waive the finding: kready explain workloads/replicas shows how.
+      If the program keeps no files or sessions in its pod, set replicas to 2 or more, or use a \
+      HorizontalPodAutoscaler with minReplicas of 2 or more. Otherwise, first move them to a store that \
+      all pods share. If it can run only once, waive the finding: kready explain workloads/replicas shows how.
       """,
     aliases: [
       "deployment-replicas", "minimum-three-replicas", "deploymentMissingReplicas", "K8S002",
@@ -291,6 +291,10 @@ extension Workloads {
       -- Deployment mail-worker --
       spec.replicas: ↓1
       spec.template.metadata.labels: {app: web}
+      # fails, mitigated: it is no database, but has data of its own
+      -- Deployment --
+      spec.replicas: ↓1
+      spec.template.spec.containers: [{name: web, env: [{name: DB, value: "sqlite:///web.db"}]}]
       """,
     judging: \.workloads,
     where: { workload, cluster in
@@ -303,6 +307,7 @@ extension Workloads {
         && !cluster.worksAgainstItself(workload) && cluster.hasDataOfOnePod(workload) == false
     },
     { workload, cluster in
-      twoReplicas(workload, cluster).mitigated(by: cluster.traffic.sideRole(of: workload)?.reason)
+      twoReplicas(workload, cluster).mitigated(
+        by: cluster.traffic.sideRole(of: workload)?.reason ?? doubtAboutReplicas(workload, cluster))
     })
 }

@@ -34,6 +34,14 @@ extension Workloads {
       fix: fixForOneReplica(of: workload, in: cluster))
   }
 
+  /// Why the program may be made for one pod, as those are that workloads/shared-data reports.
+  static func doubtAboutReplicas(_ workload: Workload, _ cluster: Cluster) -> String? {
+    let hasOwnData =
+      !workload.spec["volumeClaimTemplates"].items.isEmpty || cluster.usesSQLite(workload)
+    return hasOwnData && !workload.keepsData
+      ? "a program with its own data may not support a second pod" : nil
+  }
+
   /// Kinds of add-ons that set the number of replicas.
   private static let otherAutoscalers = [
     "HTTPScaledObject", "PredictiveHorizontalPodAutoscaler", "WatermarkPodAutoscaler",
@@ -52,9 +60,10 @@ extension Workloads {
     if cluster.usesSQLite(workload) {
       return "First move the data from SQLite to a database server. Then set replicas: 2."
     }
-    if workload.runs(["dex", "anubis"]) {
-      return
-        "If its storage is memory, first give it one that all pods share, or logins fail. Then set replicas: 2."
+    if let name = ["dex", "anubis"].first(where: { workload.runs([$0]) }) {
+      return Fix(
+        "If \(name) keeps its state in memory, first configure a store that all pods share, or logins fail. Then set replicas: 2."
+      )
     }
     if workload.runs(["keycloak"]) { return fixForKeycloakCaches }
     let spec = workload.template.spec
@@ -70,12 +79,12 @@ extension Workloads {
   }
 
   private static let fixForKeycloakCaches: Fix = """
-    First give Keycloak an external database, and check that its pods find each other \
+    First check that Keycloak uses an external database, and that its pods can find each other \
     (keycloak.org/server/caching), or logins fail. Then set replicas: 2.
     """
 
   private static let fixForOneNode: Fix = """
-    The pod may run on only one node. Move the files and sessions that it keeps to a shared store, let it \
+    The pod is pinned to one node. Move the files and sessions that it keeps to a shared store, let it \
     run on other nodes, and then set replicas: 2.
     """
 
@@ -104,16 +113,16 @@ extension Workloads {
     if workload.keepsData { return workload.carriesDatabase ? fixForSidecars : fixForDatabases }
     if !hasOwn, !isBound { return nil }
     return """
-      Each pod would have its own data, so set replicas: 2 only if that is a cache or read-only. \
-      Otherwise, use the replication of the application, with its operator if it has one. \
-      If the application has no replication, keep one replica, and waive the finding: kready explain \
+      Do not just raise replicas, unless the volume is a cache or read-only: each pod would have its own \
+      data. Use the replication of the application. \
+      If it has none, keep one replica, and waive the finding: kready explain \
       workloads/replicas shows how.
       """
   }
 
   private static let fixForDatabases: Fix = """
-    Do not just raise replicas: each pod would have its own data. Set up the replication of the program, \
-    with its operator if it has one. If the downtime is acceptable, waive the finding: kready explain \
+    Do not just raise replicas: each pod would have its own data. Set up replication with automatic failover, \
+    with an operator if the program has one. If the downtime is acceptable, waive the finding: kready explain \
     workloads/replicas shows how.
     """
 

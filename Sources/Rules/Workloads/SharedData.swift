@@ -91,8 +91,9 @@ extension Workloads {
     case false?: return .passes
     case true?:
       let volume = workload.template.volumes.first(where: holdsData)
+      let outage = workload.stopsFirst ? "during each update" : "during each drain"
       return .fails(
-        "has one pod with a volume that it cannot share, so it is down during each update",
+        "is limited to one pod by its volume, so it is down \(outage)",
         at: volume?.location)
     }
   }

@@ -1,0 +1,235 @@
+import Kustomize
+import Text
+
+/// Sorts roots into clusters: those that bring the same objects are alternatives.
+struct Environments {
+  /// The roots of each cluster, by its name; one without a name when there are no alternatives.
+  private(set) var clusters: [(name: String?, roots: [Root])] = []
+  /// Variants of what is judged: another database, another provider.
+  private(set) var variants: [String] = []
+
+  /// More clusters than this are not told apart.
+  static let mostClusters = 12
+
+  /// `areClusters` says that each root is all that one cluster runs.
+  init(_ roots: [Root], areClusters: Bool) {
+    let roots = areClusters ? Self.withoutParts(roots) : roots
+    // `production` comes before `production-eu`.
+    func order(_ name: String) -> (EnvironmentRank, Int, String) {
+      (EnvironmentRank(name), name.pieces { !$0.isLetter }.count, name)
+    }
+    let destinations = Set(roots.compactMap(\.cluster)).subtracting([""])
+    if destinations.count > 1 {
+      clusters = destinations.sorted { order($0) < order($1) }.prefix(Self.mostClusters).map {
+        name in
+        (name, roots.filter { $0.cluster == name || $0.cluster == "" })
+      }
+      return
+    }
+    let groups = Self.alternatives(roots)
+    var shared = groups.filter { $0.count == 1 }.flatMap { $0.map { roots[$0] } }
+    // By their label, the roots of a group: `prod` of one application belongs to that of the other.
+    var environments: [[String: [Root]]] = []
+    for group in groups where group.count > 1 {
+      let labels = Self.labels(group.map { roots[$0].title })
+      // `demo` or `test` alone is a variant of what is beside it.
+      let ranks = Set(labels.map { EnvironmentRank($0) }).subtracting([.unknown])
+      let isOfEnvironments = ranks.count > 1 || ranks.contains { $0 < .development }
+      // `overlays/berlin` beside `overlays/tokyo` are two places that run the same.
+      let areWhole = group.allSatisfy { index in
+        roots[index].objects.count { ["Deployment", "StatefulSet"].contains($0.kind) } > 4
+      }
+      let areSites =
+        (groups.count == 1 || areWhole) && group.count <= Self.mostClusters
+        && Set(group.map { TreePath.parent(roots[$0].title) }).count == 1
+      if isOfEnvironments || areClusters || areSites {
+        environments.append(
+          Dictionary(zip(labels, group.map { [roots[$0]] }), uniquingKeysWith: +))
+      } else if let main = group.min(by: { roots[$0].rankOfVariant < roots[$1].rankOfVariant }) {
+        shared.append(roots[main])
+        variants += group.filter { $0 != main }.map { roots[$0].title }
+      }
+    }
+    if environments.isEmpty {
+      clusters = [(nil, shared)]
+      return
+    }
+    let labels = Set(environments.flatMap(\.keys))
+    // A folder that is not one of several belongs to its environment by its name.
+    let isNamed = shared.contains { $0.title.pieces("/").contains { labels.contains(String($0)) } }
+    if !areClusters, !isNamed { Self.joinSpellings(&environments) }
+    var names = Set(environments.flatMap(\.keys)).sorted { order($0) < order($1) }
+    // Beside environments, other labels are variants.
+    if !areClusters, names.contains(where: { EnvironmentRank($0) != .unknown }) {
+      // But `acme-infra` beside `acme-prod` is a cluster.
+      func stem(_ name: String) -> Substring { name.dropLast(name.lastPiece("-").count) }
+      let stems = Set(names.filter { EnvironmentRank($0) == .production }.map(stem)).subtracting([
+        ""
+      ])
+      names.removeAll { EnvironmentRank($0) == .unknown && !stems.contains(stem($0)) }
+    }
+    let ranks = Set(names.map { EnvironmentRank($0) })
+    for name in names.prefix(Self.mostClusters) {
+      // `clusters/prod/apps` belongs to `prod`, also if no other cluster has applications.
+      var own = shared.filter { root in
+        let named = root.title.pieces("/").map(String.init).filter(names.contains)
+        guard named.isEmpty else { return named.contains(name) }
+        // `overlays/local` is not part of production, although it has no counterpart there.
+        let overlay = root.title.pieces("/").drop { $0 != "overlays" }.dropFirst().first
+        let isLocal = overlay.map { EnvironmentRank(String($0)) } == .development
+        let rank = isLocal ? .development : root.rankOfNamespaces
+        return rank == .unknown || rank == EnvironmentRank(name) || !ranks.contains(rank)
+      }
+      for group in environments {
+        // The first cluster decides, so it gets the overlay nearest to production if it has none. The
+        // others do not get the overlay of a cluster that is judged anyway.
+        let isAbsent = name != names.first && group.keys.contains(where: names.contains)
+        let other = group.min { order($0.key) < order($1.key) }
+        own += group[name] ?? (isAbsent ? [] : other?.value ?? [])
+      }
+      clusters.append((name, own))
+    }
+  }
+
+  /// `prod` of one application is the `production` of another, unless one has both.
+  private static func joinSpellings(_ groups: inout [[String: [Root]]]) {
+    let spellings = [
+      ("prod", "production"), ("dev", "development"), ("stage", "staging"), ("stg", "staging"),
+    ]
+    for (short, long) in spellings {
+      let with = groups.filter { $0[long] != nil }
+      if with.isEmpty || with.contains(where: { $0[short] != nil }) { continue }
+      for index in groups.indices {
+        if let roots = groups[index].removeValue(forKey: short) { groups[index][long] = roots }
+      }
+    }
+  }
+
+  /// Leaves out the folders that another one deploys too, one beside the other: that is the whole, as an
+  /// application of Argo CD that makes all others.
+  private static func withoutParts(_ roots: [Root]) -> [Root] {
+    if !(3...50).contains(roots.count) { return roots }
+    let keys = roots.map(\.keys)
+    for whole in roots.indices {
+      let parts = roots.indices.filter {
+        $0 != whole && !keys[$0].isEmpty && keys[$0].isSubset(of: keys[whole])
+      }
+      let all = parts.reduce(into: Set<String>()) { $0.formUnion(keys[$1]) }
+      // Clusters that run less than another one have much in common.
+      if parts.count > 1, all.count == parts.reduce(0, { $0 + keys[$1].count }) {
+        return roots.indices.filter { !parts.contains($0) }.map { roots[$0] }
+      }
+    }
+    return roots
+  }
+
+  /// Leaves out clusters that bring nothing, such as a folder that only installs Flux from elsewhere.
+  func withoutEmptyClusters() -> Environments {
+    var kept = self
+    kept.clusters.removeAll { $0.roots.allSatisfy(\.objects.isEmpty) }
+    if kept.clusters.isEmpty { return self }
+    if kept.clusters.count == 1, clusters.count > 1 { kept.clusters[0].name = nil }
+    return kept
+  }
+
+  /// Groups of roots that bring the same objects to the same namespaces, or build an environment of
+  /// their own from the same files.
+  private static func alternatives(_ roots: [Root]) -> [[Int]] {
+    var group = Groups(roots.count)
+    var byKey: [String: [Int]] = [:]
+    let keys = roots.map(\.keys)
+    for (index, keys) in keys.enumerated() {
+      for key in keys { byKey[key, default: []].append(index) }
+    }
+    var common: [Pair: Int] = [:]
+    for indices in byKey.values where indices.count > 1 && indices.count < 200 {
+      for (position, first) in indices.enumerated() {
+        for second in indices[(position + 1)...] { common[Pair(first, second), default: 0] += 1 }
+      }
+    }
+    for (pair, count) in common {
+      let least = min(keys[pair.first].count, keys[pair.second].count)
+      // Folders that are not called as environments are must have more in common than an odd object.
+      let isNamed = [pair.first, pair.second].contains {
+        EnvironmentRank(roots[$0].title) != .unknown
+      }
+      if count * 4 >= least,
+        isNamed || count > 1 && count * 2 >= least
+          || least < 3 && keys[pair.first].count + keys[pair.second].count < 10
+      {
+        group.join(pair.first, pair.second)
+      }
+    }
+    joinEnvironments(roots, &group)
+    return Dictionary(grouping: roots.indices) { group.leader(of: $0) }.values.map { $0.sorted() }
+      .sorted {
+        ($0.first ?? 0) < ($1.first ?? 0)
+      }
+  }
+
+  private struct Pair: Hashable {
+    let first, second: Int
+
+    init(_ one: Int, _ other: Int) { (first, second) = (min(one, other), max(one, other)) }
+  }
+
+  /// `overlays/prod` and `overlays/staging` of one base, in namespaces of their own. What stands
+  /// beside an environment is one too, but `apps/development` beside `apps/media` is a namespace.
+  private static func joinEnvironments(_ roots: [Root], _ group: inout Groups) {
+    var known: [String: Int] = [:]
+    let ranks = Dictionary(grouping: roots) { TreePath.parent($0.title) }.mapValues { siblings in
+      siblings.map { EnvironmentRank(TreePath.lastPart($0.title)) }
+    }
+    func holdsEnvironments(_ folder: String) -> Bool {
+      let ranks = ranks[folder] ?? []
+      let named = ranks.filter { $0 != .unknown }
+      return named.contains { $0 < .development } || named.count * 2 >= ranks.count
+    }
+    let parents = Set(ranks.keys.filter(holdsEnvironments))
+    for (index, root) in roots.enumerated() {
+      guard parents.contains(TreePath.parent(root.title)) else { continue }
+      let sources = Set(root.objects.map { "\($0.place.path):\($0.place.offset)" })
+      for source in sources {
+        if let other = known[source] { group.join(other, index) } else { known[source] = index }
+      }
+    }
+  }
+
+  /// The first part in which the paths differ, if that tells them apart; else the one that names
+  /// environments, each with folders for its namespaces; else the whole paths.
+  private static func labels(_ titles: [String]) -> [String] {
+    let parts = titles.map { $0.pieces("/").map(String.init) }
+    let shortest = parts.map(\.count).min() ?? 0
+    for index in 0..<shortest {
+      let labels = parts.map { $0[index] }
+      if Set(labels).count == titles.count { return labels }
+    }
+    // Beside overlays, what is left of the bases belongs to no environment.
+    let overlays = parts.map {
+      $0.contains("overlays")
+        ? $0.drop { $0 != "overlays" }.dropFirst().first : $0.first { $0 == "base" }
+    }
+    if !overlays.contains(nil), Set(overlays).count > 2 { return overlays.compactMap(\.self) }
+    let named = parts.map { $0.first { EnvironmentRank($0) != .unknown } }
+    guard named.count(where: { $0 != nil }) * 2 > titles.count else { return titles }
+    return zip(named, titles).map { $0 ?? $1 }
+  }
+}
+
+/// Numbers that belong together.
+private struct Groups {
+  private var leaders: [Int]
+
+  init(_ count: Int) { leaders = Array(0..<count) }
+
+  func leader(of number: Int) -> Int {
+    var number = number
+    while leaders[number] != number { number = leaders[number] }
+    return number
+  }
+
+  mutating func join(_ one: Int, _ other: Int) {
+    let (first, second) = (leader(of: one), leader(of: other))
+    leaders[max(first, second)] = min(first, second)
+  }
+}

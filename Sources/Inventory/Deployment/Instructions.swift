@@ -1,0 +1,72 @@
+import Kustomize
+import Text
+
+/// Scripts and texts of the repository, which can apply files that no kustomization lists.
+struct Instructions {
+  private let texts: [SourceFile]
+  private let readme: SourceFile?
+
+  init(_ files: [SourceFile]) {
+    let endings = [
+      ".md", ".sh", ".mk", "makefile", "justfile", ".just", "taskfile.yml", "taskfile.yaml",
+    ]
+    texts = files.filter { file in
+      let path = file.path.lowercased()
+      return endings.contains(where: path.hasSuffix) || path.contains(".github/workflows/")
+    }
+    readme = texts.filter { $0.path.hasSuffix("README.md") }.min {
+      $0.path.utf8.count < $1.path.utf8.count
+    }
+  }
+
+  /// Whether users are told to install a file of the documentation: `doc/install.yaml` by the README at
+  /// the top, `docs/deploy/driver.yaml` by any of them.
+  func install(_ file: SourceFile) -> Bool {
+    let parts = file.path.pieces("/").suffix(3)
+    let name = file.path.lastPiece("/")
+    if parts.first.map({ SetAside.isOfTexts(String($0)) }) == true,
+      ["deploy", "releases", "install"].contains(parts.dropFirst().first)
+    {
+      return EnvironmentRank(String(name)) <= .unknown && mention(parts.joined(separator: "/"))
+    }
+    guard let readme, ["install", "deploy"].contains(where: name.holds),
+      !parts.suffix(2).contains(where: { SetAside.showsUse(String($0)) })
+    else { return false }
+    let path = file.path.dropFirst(readme.path.count - "README.md".count)
+    return readme.bytes.firstRange(of: Array("-f \(path)".utf8)) != nil
+  }
+
+  /// The folders that they give to `kubectl apply -k`, seen from their own and from that of the last `cd`.
+  func appliedFolders(in tree: InputTree) -> Set<String> {
+    var applied: Set<String> = []
+    for file in texts where file.bytes.holds("apply -k ") {
+      let own = TreePath.parent(tree.path(of: file))
+      var current = own
+      let words = String(decoding: file.bytes, as: UTF8.self).pieces(atAnyOf: " \t\r\n`")
+      for index in words.indices.dropFirst() {
+        let path = String(words[index])
+        if words[index - 1] == "cd" { current = TreePath.join(own, path) ?? own }
+        guard index > 1, words[index - 2] == "apply", words[index - 1] == "-k" else { continue }
+        applied.formUnion([own, current].compactMap { TreePath.join($0, path) })
+      }
+    }
+    return applied
+  }
+
+  /// Whether one of them names the path in a command with `-f`.
+  func apply(_ path: String) -> Bool {
+    let path = Array(path.utf8)
+    return texts.contains { file in
+      file.bytes.firstRange(of: path) != nil
+        && file.bytes.split(separator: UInt8(ascii: "\n")).lazy.map(Array.init).contains {
+          $0.holds("-f ") && $0.firstRange(of: path) != nil
+        }
+    }
+  }
+
+  /// Whether one of them has the name of the file.
+  func mention(_ name: String) -> Bool {
+    let name = Array(name.utf8)
+    return texts.contains { $0.bytes.firstRange(of: name) != nil }
+  }
+}

@@ -1,0 +1,44 @@
+import Text
+
+/// Tells by its prefix which service has issued a token.
+enum TokenIssuer {
+  /// The name of the service, if the bytes hold one of its tokens, also as the login of a registry.
+  static func of(_ bytes: [UInt8]) -> String? {
+    if let issuer = issuer(in: bytes) { return issuer }
+    guard bytes.holds("\"auths\"") else { return nil }
+    return bytes.split(separator: UInt8(ascii: "\"")).lazy.compactMap { Base64.decode($0) }
+      .compactMap(issuer).first
+  }
+
+  private static func issuer(in bytes: [UInt8]) -> String? {
+    prefixes.first { prefix, _ in
+      guard let start = bytes.firstPlace(of: prefix, in: bytes.indices),
+        start == 0 || !isOfToken(bytes[start - 1])
+      else { return false }
+      return isRandom(bytes[(start + prefix.utf8CodeUnitCount)...].prefix(while: isOfToken))
+    }?.issuer
+  }
+
+  /// `xxxxxxxx`, `YOUR_TOKEN_GOES_HERE` and `0123456789abcdefghij` wait to be replaced.
+  private static func isRandom(_ token: ArraySlice<UInt8>) -> Bool {
+    let steps = zip(token, token.dropFirst()).count { $0 == $1 || $0 &+ 1 == $1 }
+    let text = String(decoding: token, as: UTF8.self).lowercased()
+    return token.count >= 20 && steps * 3 < token.count && token.contains { (48...57).contains($0) }
+      && !["your", "example", "replace", "change", "dummy", "fake", "placeholder"].contains(
+        where: text.holds)
+  }
+
+  private static func isOfToken(_ byte: UInt8) -> Bool {
+    (48...57).contains(byte) || (97...122).contains(byte | 0x20) || byte == UInt8(ascii: "-")
+      || byte == UInt8(ascii: "_")
+  }
+
+  /// The formats are those of gitleaks, `config/gitleaks.toml`, and of the services' documentation.
+  private static let prefixes: [(prefix: StaticString, issuer: String)] = [
+    ("ghp_", "GitHub"), ("gho_", "GitHub"), ("github_pat_", "GitHub"), ("glpat-", "GitLab"),
+    ("gldt-", "GitLab"), ("glrt-", "GitLab"), ("dckr_pat_", "Docker Hub"), ("xoxb-", "Slack"),
+    ("xoxp-", "Slack"), ("sk_live_", "Stripe"), ("rk_live_", "Stripe"), ("sk-ant-", "Anthropic"),
+    ("sk-proj-", "OpenAI"), ("SG.", "SendGrid"), ("dop_v1_", "DigitalOcean"), ("hvs.", "Vault"),
+    ("tskey-", "Tailscale"), ("GOCSPX-", "Google"), ("glc_", "Grafana Cloud"), ("px-dep-", "Pixie"),
+  ]
+}

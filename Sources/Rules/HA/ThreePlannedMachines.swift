@@ -1,0 +1,69 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension HA {
+  static let threePlannedMachines = Rule(
+    "ha/three-planned-machines",
+    title: "Control planes of Cluster API have at least three machines",
+    problem: "Cluster API creates fewer than three control-plane machines",
+    severity: .high,
+    why: """
+      With one machine, the API of the cluster stops when this machine fails. Cluster API does not replace \
+      it, because it has the only etcd member.
+      """,
+    fix: """
+      Check that the control-plane endpoint is a load balancer or a virtual IP, and not the address of the \
+      first machine. Then set replicas: 3. Cluster API adds the machines one by one.
+      """,
+    examples: """
+      # fails
+      apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+      kind: KubeadmControlPlane
+      metadata: {name: shop}
+      spec: {replicas: ↓1}
+      # passes
+      apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+      kind: KubeadmControlPlane
+      metadata: {name: shop}
+      spec: {replicas: 3}
+      # fails: a cluster of a ClusterClass
+      apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Cluster
+      metadata: {name: shop}
+      spec: {topology: {controlPlane: {replicas: ↓1}}}
+      # not assessed: clusterctl fills in the number
+      apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+      kind: KubeadmControlPlane
+      metadata: {name: shop}
+      spec: {replicas: "${CONTROL_PLANE_MACHINE_COUNT}"}
+      # not applicable: the provider runs the control plane
+      apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Cluster
+      metadata: {name: shop}
+      spec: {topology: {controlPlane: {}}}
+      """,
+    judging: \.plannedControlPlanes
+  ) { object, _ in
+    let spec = object.kind == "Cluster" ? object.spec["topology"]["controlPlane"] : object.spec
+    guard let replicas = spec["replicas"].given else { return .notApplicable }
+    guard let count = replicas.int else { return .notAssessed(missing: .finalValues) }
+    if count >= 3 { return .passes }
+    return count < 1
+      ? .notApplicable
+      : .fails("has only \(counted(count, "control-plane machine"))", at: replicas.location)
+  }
+}
+
+extension Cluster {
+  /// Without those that Cluster API makes from the topology of a Cluster.
+  fileprivate var plannedControlPlanes: [Object] {
+    let kinds = [
+      "KubeadmControlPlane", "RKE2ControlPlane", "KThreesControlPlane", "TalosControlPlane",
+    ]
+    let own = kinds.flatMap { objects($0, group: "controlplane.cluster.x-k8s.io") }
+      .filter { $0.labels["topology.cluster.x-k8s.io/owned"] == nil }
+    return own + objects("Cluster", group: "cluster.x-k8s.io")
+  }
+}
