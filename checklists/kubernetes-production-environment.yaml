@@ -53,7 +53,7 @@ items:
     decided-by: [rbac/authorization-mode, rbac/rbac-enabled, rbac/node-authorizer]
   - id: P-17
     says: Every user has their own credentials and role bindings, and no user bypasses authorization
-    decided-by: [rbac/no-system-masters, rbac/no-cluster-admin-bindings, rbac/guarded-system-namespace, rbac/no-broad-groups, rbac/no-widened-view]
+    decided-by: [rbac/no-system-masters, rbac/no-admins-on-workers, rbac/no-cluster-admin-bindings, rbac/guarded-system-namespace, rbac/no-broad-groups, rbac/no-widened-view]
   - id: P-18
     says: Admission controllers are enabled
     decided-by: [apiserver/admission-plugins, apiserver/node-restriction, apiserver/no-always-admit, network/webhook-failure-policy, network/restartable-webhooks]

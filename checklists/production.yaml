@@ -350,6 +350,8 @@ items:
       - versions/external-cloud-provider
       - versions/scheduler-configuration
       - versions/starts-after-upgrade
+      - versions/flags-kept-by-kubeadm
+      - versions/files-mounted-by-kubeadm
       - versions/current-flags
       - versions/compatible-add-ons
       - versions/lasting-labels

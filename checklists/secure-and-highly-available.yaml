@@ -18,7 +18,7 @@ items:
     decided-by: [tls/client-ca]
   - id: Z-05
     says: The API server and the kubelets verify each other's certificates
-    decided-by: [nodes/kubelet-client-ca, tls/verified-kubelets, tls/kubelet-client-certificate, nodes/kubelet-serving-certificate]
+    decided-by: [nodes/kubelet-client-ca, tls/verified-kubelets, tls/verified-node-metrics, tls/kubelet-client-certificate, nodes/kubelet-serving-certificate]
   - id: Z-06
     says: RBAC is enabled
     decided-by: [rbac/rbac-enabled, rbac/authorization-mode]

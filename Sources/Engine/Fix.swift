@@ -43,9 +43,9 @@ public struct Fix: Sendable, Equatable, ExpressibleByStringInterpolation {
   }
 
   /// A fix that refers to the message of each finding.
-  public init(byMessage text: String) {
+  public init(byMessage text: String, _ steps: Step...) {
     self.text = text
-    steps = []
+    self.steps = steps
     installers = [:]
     needsMessage = true
   }

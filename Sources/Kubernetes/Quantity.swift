@@ -79,7 +79,12 @@ public struct Quantity: Sendable, Hashable, Comparable {
 extension Quantity: CustomStringConvertible {
   /// `250m`, `3`, `1536Mi`: as short as it is exact.
   public var description: String {
-    if thousandths % 1000 != 0 { return "\(thousandths)m" }
+    if thousandths % 1000 != 0 {
+      // 12.5 processors are easier to read than 12500m.
+      if thousandths < 10_000 { return "\(thousandths)m" }
+      let fraction = String(1000 + thousandths % 1000).dropFirst().reversed().drop { $0 == "0" }
+      return "\(thousandths / 1000).\(String(fraction.reversed()))"
+    }
     let whole = thousandths / 1000
     for (suffix, size) in [("Ti", 1 << 40), ("Gi", 1 << 30), ("Mi", 1 << 20)] as [(String, Int128)]
     where whole != 0 && whole % size == 0 {

@@ -78,6 +78,13 @@ import Text
     #expect(mitigated(audit(side, application("web", ingress: "nginx"))) == [name])
   }
 
+  @Test(arguments: [("shop/web", ["web"]), ("shop/other", ["try-beta-2", "web"])])
+  func aBetaWithTheImageOfProductionIsACopy(image: String, reported: [String]) {
+    let web = application("web").replacing("image: a", with: "image: shop/web")
+    let beta = application("try-beta-2").replacing("image: a", with: "image: \(image)")
+    #expect(audit(web, beta).findings.compactMap(\.object?.name).sorted() == reported)
+  }
+
   @Test func stagingBesideProductionMayGoDown() {
     #expect(mitigated(audit(application("web")) { $0.isBesideProduction = true }) == ["web"])
   }

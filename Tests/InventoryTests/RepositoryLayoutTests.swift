@@ -81,6 +81,35 @@ import Testing
     #expect(found.clusters == ["": judged])
   }
 
+  @Test func fluxDeploysAnArtifactOfAFolder() {
+    let sync = """
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: apps}
+      spec: {path: cloud/apps, sourceRef: {kind: OCIRepository, name: flux-system}}
+      """
+    let found = read([
+      ("k8s/clusters/prod/apps.yaml", sync), ("k8s/cloud/apps/a.yaml", Self.map("a")),
+      ("k8s/docker/apps/b.yaml", Self.map("b")),
+    ])
+    #expect(found.clusters == ["": ["a"]])
+  }
+
+  @Test func eachClusterHasAFolderAndItsOwnArgoCD() {
+    let files = ["shop-prod", "tools"].flatMap { name in
+      let deployments = (1...3).map {
+        "{apiVersion: apps/v1, kind: Deployment, metadata: {name: \(name)-\($0)}}"
+      }
+      return [
+        ("clusters/\(name)/app.yaml", Self.application(name, "clusters/\(name)/web")),
+        ("clusters/\(name)/web/kustomization.yaml", "resources: [a.yaml]"),
+        ("clusters/\(name)/web/a.yaml", deployments.joined(separator: "\n---\n")),
+      ]
+    }
+    let found = read(files)
+    #expect(found.decisive == ["shop-prod"] && found.clusters.count == 2)
+  }
+
   @Test func instructionsChangeTheirFolder() {
     let found = read([
       ("app.yaml", Self.application("cart", "cart")), ("cart/b.yaml", Self.map("b")),

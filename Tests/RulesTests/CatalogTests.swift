@@ -39,7 +39,7 @@ import Testing
 
   private static let lowerCaseNames = [
     "cert-manager", "cluster-admin", "containerd", "keepalived", "etcd", "gitRepo", "hostAliases",
-    "hostPath", "kube-proxy",
+    "hostPath", "kube-proxy", "kubeadm", "metrics-server",
     "seccomp", "system", "view or edit",
   ]
 

@@ -88,7 +88,7 @@ extension Power {
     switch self {
     case .everything: "every verb on every resource"
     case .escalation: "escalate and bind on roles"
-    case .impersonation: "impersonate on users and groups"
+    case .impersonation: "impersonate on service accounts"
     case .tokens: "create on serviceaccounts/token"
     case .exec: "create on pods/exec"
     case .nodeProxy: "every verb on nodes/proxy"

@@ -1,5 +1,5 @@
 public import Kubernetes
-import YAML
+public import YAML
 
 /// The workloads whose volumes are in scheduled backups.
 public struct BackupCoverage {
@@ -50,6 +50,20 @@ public struct BackupCoverage {
         Self.includes($0, namespace) && Self.selects($0, workload)
       }
     }
+  }
+
+  /// The field of a Velero schedule that leaves out the volumes of a namespace.
+  public static func exclusion(of namespace: String, in schedule: Object) -> (
+    field: String, node: Node
+  )? {
+    let template = schedule.spec["template"]
+    if let node = template["excludedNamespaces"].items.first(where: { $0.text == namespace }) {
+      return ("excludedNamespaces", node)
+    }
+    guard let template, includes(template, namespace), !savesVolumes(template),
+      let node = template["snapshotVolumes"], node.bool == false
+    else { return nil }
+    return ("snapshotVolumes", node)
   }
 
   /// Whether a label excludes it from Velero's backups.

@@ -24,6 +24,7 @@ final class AnswerCache: Sendable {
   let scrapedPorts = Once<[ObjectIdentifier: Set<String>]>()
   let routes = Once<[ObjectIdentifier: [Object]]>()
   let hasOpenEntrance = Once<Bool>()
+  let calledServices = Once<Set<ObjectIdentifier>>()
   let hasApplication = Once<Bool>()
   let callers = Once<[Substring: [Object]]>()
   let calls = Once<[ServiceCall]>()

@@ -51,7 +51,16 @@ struct Environments {
       }
     }
     if environments.isEmpty {
-      clusters = [(nil, shared)]
+      let names = areClusters ? Self.namesOfFolders(shared).sorted { order($0) < order($1) } : []
+      clusters =
+        names.count < 2
+        ? [(nil, shared)]
+        : names.map { name in
+          (
+            name,
+            shared.filter { $0.clusterFolder.map { $0 == name || !names.contains($0) } ?? true }
+          )
+        }
       return
     }
     let labels = Set(environments.flatMap(\.keys))
@@ -89,6 +98,16 @@ struct Environments {
       }
       clusters.append((name, own))
     }
+  }
+
+  /// The folders below `clusters` that each deploy several workloads: each cluster has its own Argo CD.
+  private static func namesOfFolders(_ roots: [Root]) -> [String] {
+    let names = Dictionary(grouping: roots, by: \.clusterFolder).compactMap { name, roots in
+      let built = roots.flatMap(\.objects).count { $0.kind == "Deployment" }
+      let plain = roots.flatMap(\.files).count { $0.bytes.holds("\nkind: Deployment") }
+      return max(built, plain) > 2 ? name : nil
+    }
+    return names.count > mostClusters ? [] : names
   }
 
   /// `prod` of one application is the `production` of another, unless one has both.

@@ -4,9 +4,18 @@ import Text
 
 // What the folders bring that GitOps objects deploy.
 extension GitOps {
+  /// The folders that one of the paths of an object means.
+  func folders(_ path: String, of object: GitOpsObject) -> [String] {
+    if object.mayBePacked(path) {
+      let above = Self.parents(of: [tree.path(of: object.object.file)]).filter(tree.knows)
+      return folders(path, below: above + tops)
+    }
+    return object.isElsewhere ? [] : folders(path, below: tops, with: object.markerFiles)
+  }
+
   /// The folders of a path, in which `*` stands for any name or part of one, below the first top
   /// that has them. `**` stands for the folders at any depth that have one of the `markers`.
-  func folders(_ path: String, with markers: [Glob] = []) -> [String] {
+  func folders(_ path: String, below tops: [String], with markers: [Glob] = []) -> [String] {
     for top in tops {
       var found = [top]
       for part in path.pieces("/") where part != "." {

@@ -65,7 +65,7 @@ struct GitOps {
   }
 
   /// Where the repository may begin when it cannot be seen: paths in a folder of it name that too.
-  private static func parents(of paths: [String]) -> [String] {
+  static func parents(of paths: [String]) -> [String] {
     var parents: [String] = []
     for path in paths {
       var parent = path
@@ -147,9 +147,7 @@ struct GitOps {
       guard var step = steps[key], step.next.isEmpty else { continue }
       for object in step.files.filter(GitOpsObject.mayStand).flatMap(GitOpsObject.read) {
         needed += object.neededPaths.map { (key, $0) }
-        let found = object.paths.map {
-          object.isElsewhere ? [] : folders($0, with: object.markerFiles)
-        }
+        let found = object.paths.map { folders($0, of: object) }
         let hasAny = found.contains { !$0.isEmpty }
         // Of the paths that a template can make, some are for clusters that do not exist.
         for (path, folders) in zip(object.paths, found) {
@@ -168,7 +166,8 @@ struct GitOps {
           }
         }
       }
-      for folder in step.paths.flatMap({ folders($0) }) where "\(folder)|chart" != key {
+      for folder in step.paths.flatMap({ folders($0, below: tops) }) where "\(folder)|chart" != key
+      {
         let next = "\(folder)|chart"
         if steps[next] == nil {
           steps[next] = deployed(folder, by: nil)

@@ -55,6 +55,15 @@ struct GitOpsObject {
   /// Whether its paths are in an artifact or a bucket, not in a repository.
   private(set) var isElsewhere = false
 
+  /// Whether a path in an artifact may be a folder of this repository, of which pipelines make artifacts.
+  /// Those of others have short paths, such as `./deploy`.
+  func mayBePacked(_ path: String) -> Bool {
+    let source = object.spec["sourceRef"]
+    let depth = path.pieces("/").count { $0 != "." }
+    return ["OCIRepository", "ExternalArtifact"].contains(source["kind"]?.string)
+      && depth > (source["name"]?.string == "flux-system" ? 0 : 1)
+  }
+
   /// Whether its paths are made for each of many clusters.
   var isTemplate: Bool { object.kind == "ApplicationSet" }
 

@@ -35,6 +35,12 @@ extension Root {
     return (EnvironmentRank(title), words.contains("ha") ? 0 : 1, -objects.count, title)
   }
 
+  /// `berlin` of `argocd/clusters/berlin/apps/shop.yaml`.
+  var clusterFolder: String? {
+    let folders = title.pieces("/").filter { !$0.hasSuffix(".yaml") && !$0.hasSuffix(".yml") }
+    return folders.drop { $0 != "clusters" }.dropFirst().first.map(String.init)
+  }
+
   /// The environment of which all its namespaces are, as in `shop-stage`.
   var rankOfNamespaces: EnvironmentRank {
     let ranks = Set(objects.map(\.namespace)).map { EnvironmentRank($0) }

@@ -25,7 +25,9 @@ public struct QuotaDemand: Sendable {
         if one == .zero { return nil }
         return User(
           title: group.workload.title, amount: one * pods,
-          surge: one * (isStuck && pods > 0 ? 1 : 0), location: group.workload.location)
+          surge: one * (isStuck && pods > 0 ? 1 : 0),
+          location: cluster.autoscaler(of: group.workload)?.spec["maxReplicas"]?.location
+            ?? group.workload.location)
       }
     } else if let quota, let found = Self.objects(key, beside: quota, groups, cluster) {
       users = found

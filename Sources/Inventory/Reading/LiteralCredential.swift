@@ -109,7 +109,11 @@ public enum LiteralCredential {
     // `existingSecretAdminPassword` names a Secret.
     guard let last = words.last, words.first != "existing" else { return nil }
     // A truststore has only public certificates.
-    if words.dropLast().joined().hasSuffix("truststore") { return nil }
+    if words.dropLast().joined().hasSuffix("truststore")
+      || words.contains("trust") && words.dropLast().last == "store"
+    {
+      return nil
+    }
     if last.hasSuffix("password") || passwords.contains(last) {
       return words.count == 1 && last == "pwd" ? nil : .password
     }

@@ -56,6 +56,14 @@ extension TrafficFacts {
       + (["LoadBalancer", "NodePort"].contains(service.type) ? [service.object] : [])
   }
 
+  /// Whether a route leads to the Service, or a workload is configured with its address.
+  public func hasClients(_ service: Service) -> Bool {
+    !entrances(of: service).isEmpty
+      || cluster.cache.calledServices.value {
+        Set(calls.flatMap(\.services).map { ObjectIdentifier($0.object) })
+      }.contains(ObjectIdentifier(service.object))
+  }
+
   /// Whether anything names the Service but the workload and its own settings.
   private func isCalled(_ service: Service, beside workload: Workload) -> Bool {
     callers[service.name[...], default: []].contains {
@@ -138,7 +146,7 @@ extension Workload {
   ]
   private static let accessories: Set<Substring> = [
     "docs", "swagger", "storybook", "errors", "maintenance", "nginx-errors", "custom-error-pages",
-    "error-pages", "httpbin", "go-httpbin", "speedtest", "librespeed", "it-tools", "cyberchef",
+    "error-pages", "speedtest", "librespeed", "it-tools", "cyberchef",
     "mcp", "exporter",
     "chrome", "chromium", "flaresolverr", "grafana-image-renderer", "longhorn-ui",
   ]

@@ -7,6 +7,8 @@ struct DevelopmentCopies: Sendable {
   private var common = 0
   /// The words of the names, namespaces and folders of the unmarked workloads, without `prod`.
   private var known: Set<[Substring]> = []
+  /// The images of the workloads that nothing marks.
+  private var images: Set<String> = []
   private var isMostlyProduction = false
   private let disk = DiskTree()
 
@@ -28,6 +30,7 @@ struct DevelopmentCopies: Sendable {
       unmarked.flatMap { [$0.name[...]] + places(of: $0) }.map { name in
         name.pieces("-").filter { !Self.isProduction($0) }
       })
+    images = Set(unmarked.filter { !Self.hasStage($0) }.compactMap(Self.image))
     isMostlyProduction = unmarked.count * 2 > objects.count
   }
 
@@ -38,6 +41,20 @@ struct DevelopmentCopies: Sendable {
     // Who audits a staging environment by itself wants it judged like production.
     return isMostlyProduction && isMarked(object)
       || (places(of: object) + [object.name[...]]).contains(where: hasTwin)
+      || Self.hasStage(object) && Self.image(of: object).map(images.contains) == true
+  }
+
+  /// `shop-beta-2` is a copy if `shop-public` runs the same image.
+  private static func hasStage(_ object: Object) -> Bool {
+    object.name.pieces("-").dropFirst().contains { certain.contains($0) || $0 == "beta" }
+  }
+
+  /// nil for images such as `nginx`, which many programs use.
+  private static func image(of object: Object) -> String? {
+    guard let repository = object.template?.running.first?.image?.repository, repository.holds("/"),
+      !repository.hasPrefix("library/"), !repository.holds("nginx")
+    else { return nil }
+    return repository
   }
 
   /// The namespace and the folders.

@@ -105,7 +105,7 @@ extension Layer {
   /// Since release 5.7 kustomize looks for images in all volumes, and those of a policy are words.
   private static func refusal(of policy: Resource) -> BuildError {
     BuildError(
-      "contains \(policy.identity.title), on which the images field fails in kustomize 5.7 and later",
+      "contains \(policy.identity.title), which kustomize 5.7 and later refuses in a kustomization with images",
       at: policy.object["kind"]?.place ?? policy.object.place,
       fix:
         """

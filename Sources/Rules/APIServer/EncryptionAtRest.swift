@@ -55,7 +55,14 @@ extension APIServer {
       $0.spec["encryption"]["type"]?.text.map { kinds.contains($0.lowercased()) } ?? false
     }
     if isEnabled { return .passes }
+    let other = cluster.apiServers.first { $0.has("encryption-provider-config") }
     return server.verdictOnAbsence(
-      .fails("stores Secrets in plain text: --encryption-provider-config is not set"))
+      .fails(
+        "stores Secrets in plain text: --encryption-provider-config is not set",
+        fix: other.map {
+          Fix(
+            "Copy the EncryptionConfiguration from \($0.host) unchanged, mount it in the same way, and set --encryption-provider-config to it. Then rewrite the Secrets: kubectl get secrets -A -o json | kubectl replace -f -.",
+            .set("encryption-provider-config"))
+        }))
   }
 }

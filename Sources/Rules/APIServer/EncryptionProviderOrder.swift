@@ -68,7 +68,14 @@ extension APIServer {
     }
     guard first.kind == "identity" else { return .passes }
     return .fails(
-      "stores new Secrets in plain text, because identity is the first provider", at: first.location
+      "stores new Secrets in plain text, because identity is the first provider",
+      at: first.location,
+      fix: entry["providers"].items.count > 1 ? fixForOrder : nil
     )
   }
+
+  private static let fixForOrder: Fix = """
+    When all API servers run with this list, move identity to its end, and restart them one at a time. \
+    Then rewrite the Secrets: kubectl get secrets -A -o json | kubectl replace -f -.
+    """
 }

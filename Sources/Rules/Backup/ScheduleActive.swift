@@ -13,7 +13,7 @@ extension Backup {
       A paused schedule creates no backups. Backups that are kept for only a day or two can be \
       gone before anyone notices a loss.
       """,
-    fix: "Set paused: false, and set ttl to at least 168h0m0s (a week) on one of the schedules.",
+    fix: "Set ttl to at least 168h0m0s (a week), and longer than the time between two backups.",
     aliases: ["validate-cron-schedule", "kasten-minimum-retention"],
     examples: """
       # passes
@@ -49,7 +49,7 @@ extension Backup {
     judging: \.veleroSchedules
   ) { schedule, cluster in
     if let paused = schedule.spec["paused"], paused.bool == true {
-      return .fails("is paused", at: paused.location)
+      return .fails("is paused", at: paused.location, fix: "Set paused: false.")
     }
     if let text = schedule.spec["schedule"]?.text {
       do throws(CronSchedule.Mistake) {
@@ -57,7 +57,8 @@ extension Backup {
       } catch {
         return .fails(
           "has an invalid schedule: \(error.message)",
-          at: schedule.spec["schedule"]?.location)
+          at: schedule.spec["schedule"]?.location,
+          fix: "Write five fields, such as 0 3 * * * for every night.")
       }
     }
     let week = 7 * 86_400

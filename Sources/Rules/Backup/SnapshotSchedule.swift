@@ -7,10 +7,10 @@ extension Backup {
     "backup/snapshot-schedule",
     title: "etcd snapshots are taken at least daily",
     problem: "etcd snapshots are too rare",
-    severity: .medium,
+    severity: .high,
     why: "A restore loses all changes since the last snapshot. A suspended job takes no snapshots.",
     fix: """
-      Run the CronJob at least once a day, as with schedule: 0 */6 * * *, and set suspend: false.
+      Run the CronJob at least once a day, as with schedule: 0 */6 * * *.
       """,
     aliases: ["kasten-hourly-rpo"],
     examples: """
@@ -20,7 +20,7 @@ extension Backup {
       spec.jobTemplate.spec.template.spec.containers:
       - name: etcdctl
         command: [sh, -c, "etcdctl snapshot save /snapshots/etcd.db"]
-      # fails: no snapshots at the weekend
+      # fails, mitigated: snapshots are still taken, but more than a day apart
       -- CronJob kube-system/etcd-backup --
       spec.schedule: ↓0 2 * * 1-5
       spec.jobTemplate.spec.template.spec.containers:
@@ -50,7 +50,11 @@ extension Backup {
   ) { job, cluster in
     let spec = job.workload.object.spec
     if spec["suspend"]?.bool == true {
-      return .fails("is suspended", at: spec["suspend"]?.location)
+      let others = cluster.backups.snapshotJobs.contains {
+        $0.workload.isScheduled && $0.workload.spec["suspend"]?.bool != true
+      }
+      return .fails("is suspended", at: spec["suspend"]?.location, fix: "Set suspend: false.")
+        .mitigated(by: others ? "another job takes snapshots" : nil)
     }
     guard let text = spec["schedule"]?.text, let schedule = try? CronSchedule(text),
       let gap = schedule.longestGap
@@ -59,7 +63,8 @@ extension Backup {
       .compactMap { try? CronSchedule($0["schedule"]?.text ?? "") }
     if CronSchedule.longestGap(of: all) ?? gap <= 86_400 { return .passes }
     return .fails(
-      "takes snapshots up to \(hours(gap)) apart", at: spec["schedule"]?.location)
+      "takes snapshots up to \(hours(gap)) apart", at: spec["schedule"]?.location
+    ).mitigated(by: "snapshots are still taken")
   }
 
   /// `36 hours`, `1 hour`, `90 minutes`

@@ -1,6 +1,7 @@
 import Inventory
 import Kubernetes
 import Text
+import YAML
 
 extension Backup {
   static let volumesCovered = Rule(
@@ -50,9 +51,18 @@ extension Backup {
     if saved.isCovered { return .passes }
     // backup/api-objects reports a cluster without any schedule.
     if cluster.isWhole, !saved.hasPlans { return .notApplicable }
-    return cluster.isWhole
-      ? .fails("has persistent volumes that no backup schedule includes")
-      : .notAssessed(missing: .wholeCluster)
+    if !cluster.isWhole { return .notAssessed(missing: .wholeCluster) }
+    for schedule in cluster.veleroSchedules {
+      guard
+        let (field, node) = BackupCoverage.exclusion(
+          of: saved.workload.namespace ?? "", in: schedule)
+      else { continue }
+      return .fails(
+        "has persistent volumes that Schedule \(schedule.name) leaves out by \(field)",
+        related: [Related(field, at: node.location)],
+        fix: Fix("Change \(field) of the Schedule, or back up the volumes with another one."))
+    }
+    return .fails("has persistent volumes that no backup schedule includes")
   }
 }
 

@@ -37,6 +37,13 @@ extension Disruption {
       -- Deployment --
       -- PodDisruptionBudget --
       spec.maxUnavailable: 1
+      # fails, mitigated: it is a database that may work without a majority
+      -- StatefulSet db --
+      spec.replicas: 3
+      spec.template.spec.containers: [{name: db, image: "mongo:8.0"}]
+      -- PodDisruptionBudget db --
+      spec.selector: {matchLabels: {app: db}}
+      spec.maxUnavailable: ↓2
       """,
     judging: \.coverages, where: concerns
   ) { coverage, cluster in
@@ -46,12 +53,16 @@ extension Disruption {
     let allowed = coverage.budget.allowedDisruptions(of: members)
     if allowed <= (members - 1) / 2 { return .passes }
     return .fails(
-      "allows \(allowed) of \(members) voting members to be evicted at once",
+      "allows \(allowed) of \(members) \(workload.votes ? "voting" : "database") members to be evicted at once",
       at: coverage.limitLocation,
-      related: [Related("the workload with the members", at: workload.location)])
+      related: [Related("the workload with the members", at: workload.location)]
+    ).mitigated(by: workload.votes ? nil : "this database may not need a majority")
   }
 
   private static func concerns(_ coverage: Coverage, in _: Cluster) -> Bool {
-    coverage.workloads.count == 1 && coverage.workloads[0].votes
+    coverage.workloads.count == 1
+      && (coverage.workloads[0].votes
+        || coverage.workloads[0].kind == "StatefulSet"
+          && coverage.workloads[0].program?.isDatabase == true)
   }
 }

@@ -76,7 +76,8 @@ extension HA {
       related: users.map { Related("\($0.user) also uses it", at: $0.location) },
       fix: shared.map {
         "Set server to \($0.address), the controlPlaneEndpoint, in these kubeconfig files, and restart their programs."
-      })
+      }
+    ).mitigated(by: shared != nil && endpoint.uses.count == 1 ? "only one client uses it" : nil)
   }
 }
 

@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 extension Network {
@@ -7,7 +8,7 @@ extension Network {
     "network/ingress-classes",
     title: "Ingresses have an existing IngressClass",
     problem: "IngressClass does not exist",
-    severity: .medium,
+    severity: .high,
     why: """
       No controller serves an Ingress whose class does not exist, and no error reports it. An \
       Ingress without a class is served only by controllers that accept Ingresses without one.
@@ -28,7 +29,7 @@ extension Network {
       -- IngressClass --
       -- Ingress --
       spec.ingressClassName: ↓traefik
-      # fails, complete
+      # fails, complete, mitigated: the Ingress names no class, which some controllers accept
       -- IngressClass --
       -- Ingress ↓web --
       spec.rules: []
@@ -48,12 +49,17 @@ extension Network {
     if classes.isEmpty { return .notAssessed(missing: .objects("IngressClass")) }
     if let name = ingress.spec["ingressClassName"], let text = name.text {
       return classes.contains { $0.name == text }
-        ? .passes : .fails("uses IngressClass \(text), which does not exist", at: name.location)
+        ? .passes
+        : .fails(
+          "uses IngressClass \(text), but the cluster has only \(classes.map(\.name).firstNames)",
+          at: name.location)
     }
     // Controllers also read this older annotation.
     if ingress.annotations["kubernetes.io/ingress.class"] != nil { return .passes }
     return classes.contains(where: isDefaultClass)
-      ? .passes : .fails("has no ingressClassName, and no IngressClass is the default")
+      ? .passes
+      : .fails("has no ingressClassName, and no IngressClass is the default").mitigated(
+        by: "some controllers accept that")
   }
 
   static func isDefaultClass(_ object: Object) -> Bool {

@@ -68,6 +68,12 @@ extension Network {
       -- Service --
       spec.type: LoadBalancer
       spec.ports: [{port: 22}]
+      # fails: the image tells what listens there
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, image: "postgres:17"}]
+      -- Service --
+      spec.type: LoadBalancer
+      spec.ports: [{port: ↓8008}]
       """,
     judging: \.services
   ) { service, cluster in
@@ -87,14 +93,28 @@ extension Network {
         continue
       }
       if number == 22, cluster.workloads(of: service).contains(where: offersSSH) { continue }
-      let target = port["targetPort"]?.int.flatMap { databases[$0] }
-      guard let name = guarded[number] ?? databases[number] ?? target else { continue }
+      let target = port["targetPort"]?.int.flatMap { databasePorts[$0] }
+      guard
+        let name = guarded[number] ?? databasePorts[number] ?? target
+          ?? database(behind: service, in: cluster)
+      else { continue }
       return .fails(
         "exposes port \(number) (\(name)) to all IP addresses", at: port["port"]?.location,
         fix: service.ports.contains { $0["port"]?.int == 443 || $0["port"]?.int == 80 }
           && number != 80 && number != 443 ? fixBesideWeb : nil)
     }
     return .passes
+  }
+
+  /// The database that is all that the pods run; brokers and object stores are often meant to be public.
+  private static func database(behind service: Service, in cluster: Cluster) -> String? {
+    let images = cluster.workloads(of: service).flatMap(\.template.running).compactMap(\.image)
+      .filter { !$0.baseName.hasSuffix("exporter") }
+    let areClosed = images.allSatisfy {
+      $0.isDatabase
+        && !["minio", "rabbitmq", "kafka", "influxdb"].contains(where: $0.baseName.holds)
+    }
+    return areClosed ? images.first?.baseName : nil
   }
 
   /// Whether SSH is what its users come for, as for Git and SFTP, or an ingress controller passes it on.
@@ -117,7 +137,7 @@ extension Network {
   ]
 
   /// Ports that nothing else uses, so that they tell of a database behind any other port too.
-  private static let databases = [
+  static let databasePorts = [
     1433: "SQL Server", 1521: "Oracle", 2181: "ZooKeeper", 2379: "etcd", 3306: "MySQL",
     5432: "PostgreSQL", 5984: "CouchDB", 6379: "Redis", 7474: "Neo4j", 7687: "Neo4j",
     9042: "Cassandra", 9200: "Elasticsearch", 9300: "Elasticsearch", 11211: "Memcached",

@@ -7,7 +7,7 @@ extension Network {
     "network/no-allow-all",
     title: "NetworkPolicies do not allow all ingress traffic",
     problem: "NetworkPolicy allows all ingress traffic",
-    severity: .low,
+    severity: .medium,
     why: """
       NetworkPolicies are additive: one policy that allows all traffic to all pods cancels the \
       limits of every other policy in the namespace.
@@ -24,10 +24,15 @@ extension Network {
       # fails
       -- NetworkPolicy open --
       spec: {podSelector: {}, ingress: [↓{}]}
+      -- NetworkPolicy --
+      spec: {podSelector: {matchLabels: {app: db}}, ingress: [{ports: [{port: 5432}]}]}
+      # fails, mitigated: no other policy limits ingress in the namespace
+      -- NetworkPolicy open --
+      spec: {podSelector: {}, ingress: [↓{}]}
       # passes
       -- NetworkPolicy --
       spec: {podSelector: {}, ingress: [{ports: [{port: 443}]}]}
-      # fails
+      # fails, mitigated
       -- NetworkPolicy open --
       spec: {podSelector: {}, ingress: [{from: [{ipBlock: {cidr: ↓0.0.0.0/0}}]}]}
       # passes: a default-deny policy
@@ -41,7 +46,16 @@ extension Network {
       spec: {podSelector: {}, policyTypes: [Egress], egress: [{}], ingress: [{}]}
       """,
     judging: \.traffic.networkPolicies
-  ) { policy, _ in
+  ) { policy, cluster in
+    func cancelsOthers() -> Bool {
+      cluster.placement.objects("NetworkPolicy", beside: policy).contains {
+        $0 !== policy && NetworkReach.limits($0, .ingress)
+      }
+    }
+    return openness(of: policy).mitigated(by: cancelsOthers() ? nil : "it cancels no other policy")
+  }
+
+  private static func openness(of policy: Object) -> Verdict {
     guard NetworkReach.limits(policy, .ingress),
       LabelSelector(policy.spec["podSelector"])?.isEmpty ?? true
     else { return .passes }

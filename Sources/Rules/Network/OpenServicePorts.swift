@@ -7,7 +7,7 @@ extension Network {
     "network/open-service-ports",
     title: "NetworkPolicies allow traffic to every Service port",
     problem: "NetworkPolicies block a Service port",
-    severity: .medium,
+    severity: .high,
     why: """
       No client can connect to a Service port that no NetworkPolicy allows, and metrics scrapes \
       and webhooks fail too. Once a policy selects a pod, every port that no policy allows is \
@@ -20,12 +20,19 @@ extension Network {
       spec.template.spec.containers:
       - name: web
         ports: [{name: http, containerPort: 8080}]
-      # fails
+      # fails, complete
+      -- Service --
+      spec.ports: [{port: ↓80, targetPort: http}]
+      -- Ingress --
+      spec.defaultBackend.service: {name: web, port: {number: 80}}
+      -- NetworkPolicy --
+      spec.ingress: [{ports: [{port: 80}]}]
+      # fails, mitigated: the input is not the whole cluster, or does not show that clients need this port
       -- Service --
       spec.ports: [{port: ↓80, targetPort: http}]
       -- NetworkPolicy --
       spec.ingress: [{ports: [{port: 80}]}]
-      # fails: the plugin's policy is for other pods
+      # fails, mitigated
       -- Service --
       spec.ports: [{port: ↓80, targetPort: http}]
       -- NetworkPolicy --
@@ -92,5 +99,14 @@ extension Network {
         Related("a NetworkPolicy that isolates the pods", at: $0.location)
       }
     ).relying(on: closed.policies.flatMap { $0.spec["ingress"].items }.map { $0["ports"] })
+      .mitigated(
+        by: doubtAboutPolicies(in: cluster)
+          ?? (service.ports.count == 1 && cluster.traffic.hasClients(service)
+            ? nil : "no client of this port is known"))
+  }
+
+  /// Policies add up, so only the whole cluster proves that none allows a connection.
+  static func doubtAboutPolicies(in cluster: Cluster) -> String? {
+    cluster.isWhole ? nil : "a policy outside the input may allow it"
   }
 }

@@ -8,7 +8,7 @@ extension Network {
     "network/reachable-ingress-backends",
     title: "NetworkPolicies allow traffic from the ingress controller to its backends",
     problem: "NetworkPolicy blocks an Ingress backend",
-    severity: .medium,
+    severity: .high,
     why: """
       If a policy does not allow the ingress controller, clients get a gateway error for every \
       request. The controller usually runs in another namespace, so a policy for the application's \
@@ -30,11 +30,15 @@ extension Network {
       -- Ingress ↓web --
       spec.ingressClassName: traefik
       spec.defaultBackend.service: {name: web, port: {number: 80}}
-      # fails
+      # fails, complete
       -- NetworkPolicy --
       spec.ingress:
       - from: [{podSelector: {}}]
-      # fails: the plugin's policy is for another namespace
+      # fails, mitigated: the input is not the whole cluster
+      -- NetworkPolicy --
+      spec.ingress:
+      - from: [{podSelector: {}}]
+      # fails, mitigated
       -- NetworkPolicy --
       spec.ingress:
       - from: [{podSelector: {}}]
@@ -47,7 +51,7 @@ extension Network {
       -- NetworkPolicy --
       spec.ingress:
       - from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: ingress}}}]
-      # fails
+      # fails, mitigated
       -- NetworkPolicy --
       spec.ingress:
       - from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: nginx}}}]
@@ -88,7 +92,8 @@ extension Network {
           "cannot reach \(workload.title): no NetworkPolicy allows \(rule)",
           related: isolating.prefix(2).map {
             Related("a NetworkPolicy that isolates the pods", at: $0.location)
-          })
+          }
+        ).mitigated(by: doubtAboutPolicies(in: cluster))
       }
     }
     return routed.backends.isEmpty ? .notApplicable : .passes

@@ -13,8 +13,8 @@ extension Network {
       their own address or with that of a node.
       """,
     fix: """
-      Add an ingress rule for the port with an ipBlock, or without from. If only pods should \
-      connect, set type: ClusterIP.
+      If only pods should connect, set type: ClusterIP. Otherwise, add an ingress rule for the port with \
+      an ipBlock for the clients, or without from if the service is public.
       """,
     needs: [.manifests],
     examples: """

@@ -7,7 +7,7 @@ extension Network {
     "network/services-match",
     title: "Services select existing pods",
     problem: "Service selects no pods",
-    severity: .medium,
+    severity: .high,
     why: """
       A Service whose selector matches no pods has no endpoints, so every connection to it is \
       refused. Often a label was renamed on one side only.
@@ -23,6 +23,12 @@ extension Network {
       -- Service --
       spec.ports: [{port: 80}]
       # fails
+      -- Service --
+      spec.selector: ↓{app: wbe}
+      spec.ports: [{port: 80}]
+      -- Ingress --
+      spec.defaultBackend.service: {name: web, port: {number: 80}}
+      # fails, mitigated: nothing in the input uses the Service, or its pods may be in other files
       -- Service --
       spec.selector: ↓{app: wbe}
       spec.ports: [{port: 80}]
@@ -51,7 +57,7 @@ extension Network {
       spec.ports: [{port: 9092}]
       -- input.yaml --
       {apiVersion: kafka.strimzi.io/v1, kind: Kafka, metadata: {name: kafka}}
-      # fails: the operator does not explain the misspelt label
+      # fails, mitigated
       -- Service --
       spec.selector: ↓{app: wbe}
       spec.ports: [{port: 80}]
@@ -84,18 +90,20 @@ extension Network {
     if !cluster.workloads(of: service).isEmpty { return .passes }
     if cluster.isControlPlane(service) { return .notApplicable }
     let pairs = service.selector.pairs.map { "\($0.key)=\($0.value)" }.joined(separator: ",")
-    guard cluster.isClosed(around: service.object), !cluster.mayBeServedByOperator(service) else {
-      guard let meant = cluster.misspelt(service.selector, of: service.object) else {
-        return .notAssessed(missing: .wholeCluster)
-      }
-      return .fails(
-        "selects \(pairs), which no pod in the input has", at: service.selector.node?.location,
-        related: [Related("pods with similar labels", at: meant.location)])
-    }
+    let meant = cluster.misspelt(service.selector, of: service.object)
+    let isClosed =
+      cluster.isClosed(around: service.object) && !cluster.mayBeServedByOperator(service)
+    if !isClosed, meant == nil { return .notAssessed(missing: .wholeCluster) }
+    let isSure = isClosed && (cluster.isWhole || meant != nil)
     return .fails(
       "selects \(pairs), but no pod \(cluster.isWhole ? "matches" : "in the input matches")",
       at: service.selector.node?.location,
-      fix: cluster.isWhole ? nil : "Set the selector to the labels of the pod template.")
+      related: meant.map { [Related("pods with similar labels", at: $0.location)] } ?? [],
+      fix: meant.map { Fix("Set the selector to the labels of the pods of \($0.title).") }
+        ?? (cluster.isWhole ? nil : "Set the selector to the labels of the pod template.")
+    ).mitigated(
+      by: !cluster.traffic.hasClients(service)
+        ? "nothing in the input uses the Service" : isSure ? nil : "its pods may be in other files")
   }
 }
 

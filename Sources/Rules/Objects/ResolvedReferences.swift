@@ -61,6 +61,14 @@ extension Objects {
       kind: HelmRelease
       metadata: {name: web, namespace: shop}
       spec: {dependsOn: [{name: ↓db}]}
+      # fails: without a kind, the reference means a SecretStore
+      -- secrets.yaml --
+      {apiVersion: external-secrets.io/v1, kind: ClusterSecretStore, metadata: {name: vault}}
+      ---
+      apiVersion: external-secrets.io/v1
+      kind: ExternalSecret
+      metadata: {name: db, namespace: shop}
+      spec: {secretStoreRef: {name: ↓vault}}
       """,
     judging: \.judgedReferences
   ) { reference, cluster in
@@ -70,6 +78,15 @@ extension Objects {
       missing: cluster.isWhole ? .objects(reference.kind) : .wholeCluster)
     if cluster.mayMakeTarget(of: reference) { return cluster.isWhole ? .notApplicable : unknown }
     let wanted = "refers to \(reference.kind) \(reference.name)"
+    if reference.kind == "SecretStore",
+      cluster.objects("SecretStore", named: reference.name).isEmpty,
+      let other = cluster.objects("ClusterSecretStore", named: reference.name).first
+    {
+      return .fails(
+        "\(wanted), but that is a \(other.kind)",
+        related: [Related("the \(other.kind)", at: other.location)],
+        fix: Fix("Set kind: \(other.kind) in secretStoreRef."))
+    }
     let elsewhere = cluster.objects(reference.kind, named: reference.name)
     if elsewhere.isEmpty,
       let path = cluster.inputs.deployment.unlistedObjects["\(reference.kind)/\(reference.name)"],

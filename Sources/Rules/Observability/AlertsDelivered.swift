@@ -92,7 +92,9 @@ extension Observability {
       guard let unused = unheard(configuration.route, working) else { return .passes }
       return .fails(
         "sends all alerts to \(unused.text ?? ""), a receiver without notifications",
-        at: configuration.isEmbedded ? nil : unused.location)
+        at: configuration.isEmbedded ? nil : unused.location,
+        fix: Fix(
+          "Set the receiver of the route to one that notifies: \(working.sorted().firstNames)."))
     }
     let place =
       configuration.isEmbedded

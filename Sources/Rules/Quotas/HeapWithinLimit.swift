@@ -102,8 +102,8 @@ extension Quotas {
 
   // Only for options that Java gets as they are: start scripts would add an -Xmx of their own.
   private static let fixForJava: Fix = """
-    Use -XX:MaxRAMPercentage=75 instead of -Xmx, which follows the memory limit, or raise the limit. \
-    Java needs memory besides its heap.
+    If the program needs this heap, raise the limit to about 130 % of it, because Java needs memory \
+    besides. Otherwise, replace -Xmx with -XX:MaxRAMPercentage=75, which makes the heap smaller.
     """
 
   /// What the configuration files of Redis say that the pod mounts.

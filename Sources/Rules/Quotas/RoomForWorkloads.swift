@@ -141,7 +141,9 @@ extension Quotas {
     let users = first.users.sorted { ($1.amount, $0.title) < ($0.amount, $1.title) }
     return .fails(
       exceeded.map(\.text).joined(separator: "; "), at: first.place,
-      related: users.prefix(9).map { Related("needs \($0.amount)", at: $0.location) },
+      related: users.prefix(9).map {
+        Related("\($0.title) needs \($0.amount) of \(first.key)", at: $0.location)
+      },
       fix: fix(for: exceeded.map(\.key)))
   }
 

@@ -8,7 +8,7 @@ extension RBAC {
     "rbac/existing-service-accounts",
     title: "Role bindings and pods refer to existing service accounts",
     problem: "Service account does not exist",
-    severity: .medium,
+    severity: .high,
     why: """
       The API server rejects pods with a missing service account, so the next rollout or restart \
       fails. If a binding names a missing account, anyone who creates that account gets its \
@@ -35,6 +35,14 @@ extension RBAC {
       # passes, complete: every namespace has the service account default
       -- ClusterRoleBinding --
       subjects: [{kind: ServiceAccount, name: default, namespace: ops}]
+      # fails, complete: the pods get no permissions
+      -- Deployment ops/web --
+      spec.template.spec.serviceAccountName: robot
+      -- ClusterRoleBinding --
+      subjects: [{kind: ServiceAccount, name: ↓robot, namespace: default}]
+      # fails, complete, mitigated: only a binding names the account
+      -- ClusterRoleBinding --
+      subjects: [{kind: ServiceAccount, name: ↓gone, namespace: ops}]
       """,
     judging: \.accountReferences
   ) { reference, cluster in
@@ -45,7 +53,17 @@ extension RBAC {
       return .notAssessed(missing: .objects("ServiceAccount"))
     }
     let place = reference.namespace.map { " in namespace \($0)" } ?? ""
-    return .fails("refers to service account \(reference.name), which does not exist\(place)")
+    let meant = cluster.workloads.first {
+      !reference.isOfPods && $0.template.serviceAccountName == reference.name
+        && cluster.access.bindings(ofAccountOf: $0).isEmpty
+    }
+    return .fails(
+      "refers to service account \(reference.name), which does not exist\(place)",
+      related: meant.map {
+        [Related("pods with an account of this name and no permissions", at: $0.location)]
+      } ?? [],
+      fix: meant?.namespace.map { Fix("Set the namespace of the subject to \($0).") }
+    ).mitigated(by: reference.isOfPods || meant != nil ? nil : "no pod uses such an account")
   }
 }
 
@@ -63,6 +81,7 @@ private struct AccountReference: Subject {
   let apiObject: Object?
   let name: String
   let namespace: String?
+  var isOfPods: Bool { apiObject?.template != nil }
 
   init(_ object: Object, name: String, namespace: String?, at location: Location) {
     title = object.title

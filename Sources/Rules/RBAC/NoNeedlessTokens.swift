@@ -60,6 +60,12 @@ extension RBAC {
       kind: Pod
       metadata: {}
       spec: {containers: [{name: healthcheck, image: "registry.example/healthcheck:1"}]}
+      # not applicable, complete: a binding for the account has the wrong namespace
+      -- ServiceAccount ops/robot --
+      -- Deployment ops/web --
+      spec.template.spec.serviceAccountName: robot
+      -- ClusterRoleBinding --
+      subjects: [{kind: ServiceAccount, name: robot, namespace: default}]
       """,
     judging: \.workloads
   ) { workload, cluster in
@@ -83,6 +89,14 @@ extension RBAC {
     if name != "default", !cluster.isWhole || cluster.bindings.isEmpty {
       return .notAssessed(missing: .roles)
     }
+    // rbac/existing-service-accounts reports a binding that is meant for it.
+    let isMeant =
+      name != "default"
+      && cluster.bindings.flatMap(\.subjects).contains {
+        $0.isServiceAccount && $0.name == name
+          && !cluster.access.hasServiceAccount(name, in: $0.namespace)
+      }
+    if isMeant { return .notApplicable }
     return .fails("mounts the token of service account \(name), which has no role bindings")
   }
 }

@@ -14,8 +14,8 @@ extension TLS {
       file can issue certificates for an administrator or add a node to the cluster.
       """,
     fix: """
-      Encrypt the file with SOPS, or keep the secrets in a file of their own outside the \
-      repository. If others could read the file, rotate the CAs and tokens in it.
+      If others could read the file or its history, rotate the CAs and tokens in it: encrypting it later \
+      does not take them back. Keep the new ones encrypted with SOPS, or outside the repository.
       """,
     examples: """
       # fails

@@ -13,11 +13,11 @@ extension Versions {
       (removed in 1.30).
       """,
     fix: Fix(
-      """
-      Remove the plugin from --enable-admission-plugins and --disable-admission-plugins. Pod \
-      Security levels (pod-security.kubernetes.io/enforce) replace PodSecurityPolicy and \
-      SecurityContextDeny.
-      """,
+      byMessage: """
+        Remove the plugin from --enable-admission-plugins and --disable-admission-plugins. Pod \
+        Security levels (pod-security.kubernetes.io/enforce) replace PodSecurityPolicy and \
+        SecurityContextDeny.
+        """,
       .set("enable-admission-plugins"),
       .set("disable-admission-plugins")),
     aliases: ["CKV_K8S_81", "CKV_K8S_84", "KCV-0013", "C-0124"],

@@ -13,7 +13,8 @@ extension Versions {
       feature becomes stable.
       """,
     fix: Fix(
-      "Remove the gate from --feature-gates, or from featureGates in the configuration file.",
+      byMessage:
+        "Remove the gate from --feature-gates, or from featureGates in the configuration file.",
       .set("feature-gates")),
     aliases: ["*_no_unsupported_config_overrides"],
     examples: """

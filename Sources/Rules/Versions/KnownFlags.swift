@@ -13,7 +13,7 @@ extension Versions {
       A component does not start with a flag that its version does not have. A running process \
       hides this until its next restart.
       """,
-    fix: "Remove the flag, or replace it with its successor.",
+    fix: Fix(byMessage: "Remove the flag, or replace it with its successor."),
     aliases: ["CKV_K8S_71", "KCV-0004", "api_server_https_for_kubelet_conn"],
     examples: """
       # passes

@@ -10,6 +10,7 @@ enum Versions: Area {
     externalCloudProvider, schedulerConfiguration, startsAfterUpgrade, noAlphaFeatures,
     supportedPatch, deprecatedApis, lastAppliedApis, prunedObjects, currentNames, currentFlags,
     lastingLabels, compatibleAddOns,
-    noPreReleases, fixedCharts, supportedAddOns, patchedIngressNginx,
+    noPreReleases, fixedCharts, supportedAddOns, patchedIngressNginx, flagsKeptByKubeadm,
+    filesMountedByKubeadm,
   ]
 }

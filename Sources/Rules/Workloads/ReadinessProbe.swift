@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 extension Workloads {
@@ -123,6 +124,14 @@ extension Workloads {
       spec.template.metadata.labels: {app: web}
       spec.template.spec.containers:
       - ↓name: web
+      # passes: a sidecar for telemetry should not decide whether the application gets requests
+      -- Service --
+      spec.ports: [{name: http, port: 80}, {name: otlp, port: 4317}]
+      -- Deployment --
+      spec.replicas: 2
+      spec.template.spec.containers:
+      - {name: web, image: web, ports: [{containerPort: 80}], readinessProbe: {tcpSocket: {port: 80}}}
+      - {name: otel, image: "otel/opentelemetry-collector:0.120.0", ports: [{containerPort: 4317}]}
       """,
     judging: probedContainers, where: concerns
   ) { subject, cluster in
@@ -138,6 +147,13 @@ extension Workloads {
     // Nobody but the operators would notice.
     if subject.workload.isConsole { return .notApplicable }
     if container.readinessProbe != nil { return .passes }
+    // A probe that fails here would take the application out of service too.
+    if subject.workload.template.running.count > 1,
+      ["opentelemetry-collector", "exporter", "jaeger-agent", "fluent"].contains(
+        where: (container.image?.baseName ?? "").holds) || container.name == "sentinel"
+    {
+      return .notApplicable
+    }
     return .fails(
       "has no readinessProbe",
       fix: fixForPeers(of: subject.workload, in: cluster)

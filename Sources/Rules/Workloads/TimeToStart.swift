@@ -40,12 +40,19 @@ extension Workloads {
         readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 45}
       # not applicable
       -- Deployment --
+      # fails: three tries, one second apart
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, startupProbe: ↓{tcpSocket: {port: 80}, periodSeconds: 1}}
       """,
     judging: \.runningContainers, where: concerns
   ) { subject, _ in
     let container = subject.container
+    if let startup = container.startupProbe.map(Probe.init) {
+      return verdict(onStartup: startup, of: container)
+    }
     guard let liveness = container.livenessProbe.map(Probe.init),
-      let readiness = container.readinessProbe.map(Probe.init), container.startupProbe == nil
+      let readiness = container.readinessProbe.map(Probe.init)
     else { return .passes }
     // The last failure that counts comes one period before the end of all periods.
     let (end, overflow) = liveness.initialDelay.addingReportingOverflow(
@@ -59,7 +66,20 @@ extension Workloads {
       """, at: liveness.location, related: [Related("readinessProbe", at: readiness.location)])
   }
 
+  /// A short period with the default failureThreshold of 3 ends the start after a few seconds.
+  private static func verdict(onStartup probe: Probe, of container: Container) -> Verdict {
+    guard probe.initialDelay < 10, probe.patience < 10, probe.initialDelay + probe.patience < 10
+    else { return .passes }
+    return .fails(
+      "is restarted if its start takes more than \(probe.initialDelay + probe.patience) s",
+      at: probe.location,
+      fix:
+        "Raise failureThreshold of the startupProbe, so that it allows the slowest start, such as one after a crash."
+    ).relying(on: container.startupProbe.entries.map(\.value).filter { !$0.isMapping })
+  }
+
   private static func concerns(_ subject: WorkloadContainer, in _: Cluster) -> Bool {
-    subject.container.livenessProbe != nil && subject.container.readinessProbe != nil
+    subject.container.startupProbe != nil
+      || subject.container.livenessProbe != nil && subject.container.readinessProbe != nil
   }
 }

@@ -53,7 +53,11 @@ extension Review {
       atLeast(0, spec[key])
     }
     guard let job = spec["jobTemplate"]["spec"], job.isMapping else {
-      miss("jobTemplate", in: spec)
+      if let template = spec["jobTemplate"], template.isMapping {
+        miss("spec", in: template)
+      } else {
+        miss("jobTemplate", in: spec)
+      }
       return
     }
     jobSpec(job)

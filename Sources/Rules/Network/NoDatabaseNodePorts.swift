@@ -1,0 +1,41 @@
+import Inventory
+import Kubernetes
+import YAML
+
+extension Network {
+  static let noDatabaseNodePorts = Rule(
+    "network/no-database-node-ports",
+    title: "Databases are not exposed on the ports of nodes",
+    problem: "Database is exposed on every node",
+    severity: .medium,
+    why: """
+      A NodePort is open on every node to everything that can reach it, including the internet if a node \
+      has a public address. Redis and Memcached ask for no password by default.
+      """,
+    fix: """
+      If only pods use the database, set type: ClusterIP and remove nodePort. Otherwise, limit the port to \
+      the clients with a firewall in front of the nodes.
+      """,
+    examples: """
+      # fails
+      -- Service --
+      spec.type: ↓NodePort
+      spec.ports: [{port: 6379}]
+      # passes
+      -- Service --
+      spec.ports: [{port: 6379}]
+      # not applicable: network/no-node-ports covers other programs
+      -- Service --
+      spec.type: NodePort
+      spec.ports: [{port: 80}]
+      """,
+    judging: \.services
+  ) { service, _ in
+    guard let name = service.ports.lazy.compactMap({ databasePorts[$0["port"]?.int ?? 0] }).first
+    else { return .notApplicable }
+    if service.type != "NodePort" { return .passes }
+    return .fails(
+      "exposes \(name) on a port of every node", at: service.object.spec["type"]?.location,
+      leading: ["network/no-node-ports"])
+  }
+}

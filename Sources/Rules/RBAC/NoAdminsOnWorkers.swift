@@ -1,0 +1,57 @@
+import Certificates
+import Flags
+import Inventory
+import Kubernetes
+import Text
+
+extension RBAC {
+  static let noAdminsOnWorkers = Rule(
+    "rbac/no-admins-on-workers",
+    title: "Worker nodes have no kubeconfig of an administrator",
+    problem: "Administrator kubeconfig on a worker node",
+    severity: .high,
+    why: """
+      Anyone who breaks out of a container on the node can read the file, and then controls the cluster. \
+      A client certificate cannot be revoked before it expires.
+      """,
+    fix: """
+      Check that the kubelet does not use this file, and give other programs that use it an account of \
+      their own. Then delete it from the node. If it may have been read, replace the CA of the cluster.
+      """,
+    examples: """
+      cp-1$ kube-apiserver --secure-port=6443
+      w-1$ kubelet --max-pods=110
+      # fails
+      -- hosts/w-1/etc/kubernetes/admin.conf --
+      apiVersion: v1
+      kind: Config
+      users: [{name: admin, user: {client-certificate-data: ↓<administrator.crt>}}]
+      # passes
+      -- hosts/w-1/etc/kubernetes/kubelet.conf --
+      apiVersion: v1
+      kind: Config
+      users: [{name: node, user: {client-certificate-data: <client-only.crt>}}]
+      # not applicable: kubeadm writes it on each control-plane host
+      -- hosts/cp-1/etc/kubernetes/admin.conf --
+      apiVersion: v1
+      kind: Config
+      users: [{name: admin, user: {client-certificate-data: <administrator.crt>}}]
+      """,
+    judging: \.kubeconfigs
+  ) { kubeconfig, cluster in
+    // Where no control-plane host is known, any host could be one.
+    guard let host = kubeconfig.host.flatMap(cluster.host(named:)), !host.isControlPlane,
+      host.component(.kubelet) != nil, host.component(.etcd) == nil,
+      !cluster.controlPlaneHosts.isEmpty
+    else { return .notApplicable }
+    for user in kubeconfig.users {
+      let groups = user.certificates.first?.subject.organizations ?? []
+      guard let group = groups.first(where: ["system:masters", "kubeadm:cluster-admins"].contains)
+      else { continue }
+      return .fails(
+        "on worker \(host.name) has a client certificate of the group \(group)",
+        at: user.certificateLocation)
+    }
+    return .passes
+  }
+}

@@ -1,0 +1,44 @@
+import Flags
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension TLS {
+  static let verifiedNodeMetrics = Rule(
+    "tls/verified-node-metrics",
+    title: "metrics-server verifies the certificates of kubelets",
+    problem: "metrics-server does not verify kubelets",
+    severity: .low,
+    why: """
+      With --kubelet-insecure-tls, metrics-server sends its token to whoever answers at the address of a \
+      node, and autoscalers act on whatever that program reports.
+      """,
+    fix: """
+      First give the kubelets serving certificates of the cluster's CA (serverTLSBootstrap: true, with \
+      something that approves their requests). Then remove the flag. Without such certificates, metrics \
+      and autoscaling stop.
+      """,
+    examples: """
+      # fails
+      -- Deployment kube-system/metrics-server --
+      spec.template.spec.containers:
+      - name: metrics-server
+        image: registry.k8s.io/metrics-server/metrics-server:v0.8.0
+        args: [↓--kubelet-insecure-tls]
+      # passes
+      -- Deployment kube-system/metrics-server --
+      spec.template.spec.containers:
+      - name: metrics-server
+        image: registry.k8s.io/metrics-server/metrics-server:v0.8.0
+        args: [--kubelet-insecure-tls=false]
+      """,
+    judging: \.runningContainers,
+    where: { subject, _ in subject.container.image?.baseName == "metrics-server" }
+  ) { subject, _ in
+    let flag = subject.container.arguments.first {
+      ["--kubelet-insecure-tls", "--kubelet-insecure-tls=true"].contains($0.text)
+    }
+    return flag.map { .fails("has --kubelet-insecure-tls", at: $0.location) } ?? .passes
+  }
+}

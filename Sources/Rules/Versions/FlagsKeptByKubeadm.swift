@@ -1,0 +1,110 @@
+import Flags
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Versions {
+  static let flagsKeptByKubeadm = Rule(
+    "versions/flags-kept-by-kubeadm",
+    title:
+      "Encryption, authentication and audit flags of the API server are in kubeadm's configuration",
+    problem: "kubeadm upgrade will remove flags of the API server",
+    severity: .high,
+    why: """
+      kubeadm upgrade writes the static pods anew from the ClusterConfiguration, and drops what was added \
+      by hand. Without its encryption flag, the API server cannot read Secrets; without those for \
+      authentication, users cannot log in.
+      """,
+    fix: """
+      Add the flags to apiServer.extraArgs and their files to apiServer.extraVolumes, in the ConfigMap \
+      kubeadm-config of kube-system. Check the result with kubeadm upgrade diff. If you keep them in \
+      patches, pass --patches to every upgrade.
+      """,
+    examples: """
+      # fails
+      -- hosts/cp-1/etc/kubernetes/manifests/kube-apiserver.yaml --
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: kube-apiserver}
+      spec:
+        containers:
+        - command: [kube-apiserver, ↓--encryption-provider-config=/etc/kubernetes/pki/keys.yaml]
+      -- kubeadm.yaml --
+      apiVersion: kubeadm.k8s.io/v1beta4
+      kind: ClusterConfiguration
+      # passes
+      -- hosts/cp-1/etc/kubernetes/manifests/kube-apiserver.yaml --
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: kube-apiserver}
+      spec:
+        containers:
+        - command: [kube-apiserver, --encryption-provider-config=/etc/kubernetes/pki/keys.yaml]
+      -- kubeadm.yaml --
+      apiVersion: kubeadm.k8s.io/v1beta4
+      kind: ClusterConfiguration
+      apiServer:
+        extraArgs: [{name: encryption-provider-config, value: /etc/kubernetes/pki/keys.yaml}]
+      # fails, mitigated: only flags of the audit log are missing
+      -- hosts/cp-1/etc/kubernetes/manifests/kube-apiserver.yaml --
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: kube-apiserver}
+      spec:
+        containers:
+        - command: [kube-apiserver, ↓--audit-log-path=-]
+      -- kubeadm.yaml --
+      apiVersion: kubeadm.k8s.io/v1beta4
+      kind: ClusterConfiguration
+      # not assessed: patches may add the flag
+      -- hosts/cp-1/etc/kubernetes/manifests/kube-apiserver.yaml --
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: kube-apiserver}
+      spec:
+        containers:
+        - command: [kube-apiserver, --audit-log-path=-]
+      -- kubeadm.yaml --
+      apiVersion: kubeadm.k8s.io/v1beta4
+      kind: ClusterConfiguration
+      ---
+      apiVersion: kubeadm.k8s.io/v1beta4
+      kind: InitConfiguration
+      patches: {directory: /etc/kubernetes/patches}
+      # not applicable: the configuration is not in the input
+      -- hosts/cp-1/etc/kubernetes/manifests/kube-apiserver.yaml --
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: kube-apiserver}
+      spec:
+        containers:
+        - command: [kube-apiserver, --audit-log-path=-]
+      """,
+    judging: \.kubeadmConfigurations
+  ) { configuration, cluster in
+    let servers = cluster.apiServers.filter { $0.source == .staticPod }
+    if servers.isEmpty { return .notApplicable }
+    let kept = Set(cluster.kubeadmConfigurations.flatMap(\.arguments).map(\.flag))
+    let lost = vitalFlags.filter { flag in !kept.contains(flag) && servers.contains { $0.has(flag) }
+    }
+    guard let first = lost.first, let server = servers.first(where: { $0.has(first) }) else {
+      return .passes
+    }
+    if cluster.hasKubeadmPatches { return .notAssessed(missing: .other("the patches of kubeadm")) }
+    return .fails(
+      "does not have \(lost.map { "--" + $0 }.firstNames), so the next upgrade removes \(lost.count == 1 ? "it" : "them") from the API server",
+      at: server[first].location,
+      related: [Related("the ClusterConfiguration", at: configuration.location)],
+      whateverValue: true
+    ).mitigated(by: first.hasPrefix("audit-") ? "only the audit log stops" : nil)
+  }
+
+  /// kubeadm sets none of them itself. Those whose loss does most harm come first.
+  private static let vitalFlags = [
+    "encryption-provider-config", "authentication-config", "oidc-issuer-url",
+    "authentication-token-webhook-config-file", "authorization-config",
+    "admission-control-config-file",
+    "audit-policy-file", "audit-log-path", "audit-webhook-config-file",
+  ]
+}
