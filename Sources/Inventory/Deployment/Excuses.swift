@@ -33,7 +33,7 @@ struct Excuses {
   private func isInAbsentSubmodule(_ error: BuildError) -> Bool {
     let namer = TreePath.parent(tree.path(of: error.place.outermost.file))
     guard let name = error.missingFile, let path = TreePath.join(namer, name) else { return false }
-    return foldersAbove(path).contains { top in
+    return TreePath.folders(above: path).contains { top in
       guard let list = TreePath.join(top, ".gitmodules"),
         case .file(let file)? = tree.item(at: list)
       else { return false }
@@ -45,11 +45,6 @@ struct Excuses {
         return path.isInside(module) && !tree.has(module)
       }
     }
-  }
-
-  /// From the folder of a path up to the root.
-  private func foldersAbove(_ path: String) -> [String] {
-    Array(sequence(first: TreePath.parent(path)) { $0 == "/" ? nil : TreePath.parent($0) })
   }
 
   /// Whether no pipeline can avoid the error, by writing a file, replacing a variable or passing a flag.
@@ -93,7 +88,7 @@ struct Excuses {
   }
 
   private func isIgnored(_ path: String, isFolder: Bool) -> Bool {
-    for above in foldersAbove(path) {
+    for above in TreePath.folders(above: path) {
       let prefix = above == "/" ? "/" : above + "/"
       if case .file(let file)? = tree.item(at: prefix + ".gitignore"),
         let ignores = IgnoreFile(file.bytes)

@@ -7,8 +7,8 @@ extension GitOps {
   /// The folders that one of the paths of an object means.
   func folders(_ path: String, of object: GitOpsObject) -> [String] {
     if object.mayBePacked(path) {
-      let above = Self.parents(of: [tree.path(of: object.object.file)]).filter(tree.knows)
-      return folders(path, below: above + tops)
+      let above = TreePath.folders(above: tree.path(of: object.object.file)).filter(tree.knows)
+      return folders(path, below: above)
     }
     return object.isElsewhere ? [] : folders(path, below: tops, with: object.markerFiles)
   }

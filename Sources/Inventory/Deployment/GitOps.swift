@@ -65,7 +65,7 @@ struct GitOps {
   }
 
   /// Where the repository may begin when it cannot be seen: paths in a folder of it name that too.
-  static func parents(of paths: [String]) -> [String] {
+  private static func parents(of paths: [String]) -> [String] {
     var parents: [String] = []
     for path in paths {
       var parent = path

@@ -68,4 +68,9 @@ public enum TreePath {
     }
     return String(path[..<slash])
   }
+
+  /// From the folder of a path up to the root, or to the first part of a relative path.
+  public static func folders(above path: String) -> [String] {
+    Array(sequence(first: parent(path)) { parent($0) == $0 ? nil : parent($0) })
+  }
 }
