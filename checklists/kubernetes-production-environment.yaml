@@ -29,7 +29,7 @@ items:
     decided-by: [etcd/distinct-hosts, etcd/quorum-size, etcd/synced-writes, etcd/durable-data, etcd/corruption-checks, backup/etcd-snapshots]
   - id: P-09
     says: The scheduler runs as several instances that use leader election
-    decided-by: [ha/leader-election, ha/leader-election-timings, ha/scheduler-and-controllers-on-two-hosts]
+    decided-by: [ha/leader-election, ha/leader-election-timings, ha/valid-leader-election, ha/scheduler-and-controllers-on-two-hosts]
   - id: P-10
     says: The control plane and the worker nodes span several zones
     decided-by: [ha/control-plane-across-zones, ha/workers-across-zones, ha/zone-labels]

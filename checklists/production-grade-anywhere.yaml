@@ -41,7 +41,7 @@ items:
     decided-by: [etcd/distinct-hosts, etcd/distinct-zones, ha/control-plane-across-zones]
   - id: G-12
     says: The limits on API requests match the size of the cluster
-    decided-by: [apiserver/request-limits, apiserver/priority-and-fairness, apiserver/no-exempt-flows, apiserver/mounted-files]
+    decided-by: [apiserver/request-limits, apiserver/enough-concurrency, apiserver/priority-and-fairness, apiserver/no-exempt-flows, apiserver/mounted-files]
   - id: G-13
     says: The number of pods per node is limited and matches the node's capacity and address range
     decided-by: [nodes/pods-per-node, network/room-for-pods]
@@ -56,7 +56,7 @@ items:
     decided-by: [quotas/every-namespace, quotas/default-limits, quotas/consistent-limit-ranges, quotas/within-limit-ranges, quotas/claims-within-limit-ranges, quotas/pods-within-limit-ranges, quotas/valid-quantities, quotas/plausible-requests, quotas/admitted-pods, quotas/room-for-workloads]
   - id: G-17
     says: Every component has a valid certificate from the right CA that does not expire soon
-    decided-by: [tls/certificates-valid, tls/current-bundles, tls/certificates-renewed, tls/certificates-expiring, tls/authorities-valid, tls/signed-by-its-ca, tls/authorities-may-sign, tls/authorities-not-shown, tls/kubeconfig-authority, tls/token-keys-match, tls/front-proxy-names, tls/root-ca-file, tls/signing-duration, tls/readable-bundles, tls/readable-secrets, tls/renewable-certificates, tls/suitable-issuers, tls/matching-keys, tls/matching-secret-keys, tls/no-authority-keys, tls/no-keys-in-configurations, tls/etcd-names, tls/version-three, tls/certificate-usage, tls/serving-certificate, tls/strong-keys, tls/strong-signatures, tls/separate-etcd-ca, tls/separate-front-proxy-ca, tls/short-lived-leaves]
+    decided-by: [tls/certificates-valid, tls/current-bundles, tls/certificates-renewed, tls/certificates-expiring, tls/authorities-valid, tls/signed-by-its-ca, tls/authorities-may-sign, tls/authorities-not-shown, tls/kubeconfig-authority, tls/token-keys-match, tls/front-proxy-names, tls/root-ca-file, tls/trusted-signer, tls/signing-duration, tls/readable-bundles, tls/readable-secrets, tls/renewable-certificates, tls/suitable-issuers, tls/matching-keys, tls/matching-secret-keys, tls/no-authority-keys, tls/no-keys-in-configurations, tls/etcd-names, tls/version-three, tls/certificate-usage, tls/serving-certificate, tls/strong-keys, tls/strong-signatures, tls/separate-etcd-ca, tls/separate-front-proxy-ca, tls/short-lived-leaves]
   - id: G-18
     says: API access requires authentication and authorization, and Secrets are encrypted at rest
     decided-by: [rbac/authorization-mode, rbac/anonymous-auth, apiserver/encryption-at-rest, apiserver/encryption-provider-order, apiserver/service-account-keys]

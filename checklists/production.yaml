@@ -109,6 +109,7 @@ items:
       - workloads/spread-heals
       - workloads/stateful-recovery
       - quotas/default-priority
+      - quotas/low-default-priority
   - id: K-75
     says: PodDisruptionBudgets protect each workload, and liveness probes check only their own pod
     decided-by:
@@ -333,6 +334,8 @@ items:
       - nodes/static-pod-path
       - nodes/unique-machines
       - nodes/unique-addresses
+      - nodes/own-identity
+      - nodes/unique-pod-ranges
       - nodes/unique-names
       - nodes/reachable-kubelet
       - nodes/proxy-exceptions

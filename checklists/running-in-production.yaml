@@ -5,7 +5,7 @@ document: 004_a093653555f0bacc.txt
 items:
   - id: R-01
     says: Control-plane HA, etcd backups, quotas, NetworkPolicies, RBAC, monitoring, probes, PodDisruptionBudgets and tested restores are in place
-    decided-by: [ha/three-control-plane-hosts, etcd/quorum-size, backup/etcd-snapshots, quotas/every-namespace, network/default-deny, rbac/rbac-enabled, observability/metrics-collected, observability/logs-collected, workloads/readiness-probe, workloads/cache-readiness, workloads/readiness-after-start, workloads/probe-ports, workloads/liveness-probe, disruption/every-workload]
+    decided-by: [ha/three-control-plane-hosts, etcd/quorum-size, backup/etcd-snapshots, quotas/every-namespace, network/default-deny, rbac/rbac-enabled, observability/metrics-collected, observability/logs-collected, workloads/readiness-probe, workloads/cache-readiness, workloads/readiness-after-start, workloads/probe-ports, workloads/answered-probes, workloads/liveness-probe, disruption/every-workload]
     evidence: {max-age: 180d}
   - id: R-02
     says: An odd number of control-plane hosts, at least three, run in several zones behind a load balancer, and etcd has three or five members
@@ -70,7 +70,7 @@ items:
     decided-by: [quotas/requests, quotas/memory-limits, workloads/autoscaled-by-requests, workloads/reachable-targets, workloads/existing-scale-targets, quotas/room-for-workloads]
   - id: R-20
     says: The network plugin suits the cluster, and Services reach their pods
-    decided-by: [network/services-match, network/announced-addresses, network/listening-addresses, network/internal-traffic, network/called-services, network/called-ports, network/named-ports, network/unique-ingress-paths, network/effective-paths, network/no-external-ips, network/ingress-backends, network/service-addresses, network/cluster-dns-address, network/cluster-domain]
+    decided-by: [network/services-match, network/announced-addresses, network/separate-pools, network/listening-addresses, network/internal-traffic, network/called-services, network/called-ports, network/named-ports, network/unique-ingress-paths, network/effective-paths, network/no-external-ips, network/ingress-backends, network/service-addresses, network/cluster-dns-address, network/cluster-domain]
   - id: R-21
     says: A default StorageClass exists, and volumes can be expanded and are kept when their claim is deleted
     decided-by: [storage/default-class, storage/expandable-classes, storage/retained-volumes, quotas/storage-quota]

@@ -17,7 +17,7 @@ items:
     decided-by: [storage/topology-aware-binding]
   - id: N-05
     says: Services that are exposed externally are behind a load balancer
-    decided-by: [network/ingress-backends, network/no-node-ports, network/no-database-node-ports]
+    decided-by: [network/ingress-backends, network/no-node-ports, network/safe-node-port-range, network/no-database-node-ports]
   - id: N-06
     says: Applications run under controllers, not as bare pods, and are spread over failure domains
     decided-by: [workloads/controlled-pods, workloads/replicas, workloads/spread, workloads/matching-selector]

@@ -3,7 +3,7 @@ public import YAML
 
 /// The target of an exec probe's command.
 public struct ProbeCommand: Sendable {
-  private let words: [Substring]
+  public let words: [Substring]
 
   /// nil for a probe that runs no command.
   public init?(_ probe: Node) {

@@ -69,6 +69,7 @@ import Text
   @Test func whatIsCalledOrRoutedIsNoWorker() {
     #expect(mitigated(audit(application("worker", ingress: "nginx"))) == [])
     #expect(mitigated(audit(application("worker"), application("web", calling: "worker"))) == [])
+    #expect(mitigated(audit(application("docs"), application("web", calling: "docs"))) == [])
   }
 
   @Test(arguments: [("docs", "nginx"), ("wiki", "internal")])

@@ -148,7 +148,8 @@ import Text
       #expect(
         error.problems.map(\.message) == [
           "unknown rule pods/no-privilege; did you mean pods/no-privileged?",
-          "until is missing: pods/no-privileged is high", "until must be a date such as 2027-03-31",
+          "until is missing: findings of pods/no-privileged can be high",
+          "until must be a date such as 2027-03-31",
           "unknown key mach; did you mean match?", "reason is missing",
         ])
     }

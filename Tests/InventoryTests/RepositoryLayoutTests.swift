@@ -68,8 +68,11 @@ import Testing
     #expect(found.clusters == ["prod": ["a", "b"], "staging": ["a"], "dev": ["a", "b"]])
   }
 
-  @Test(arguments: [(["a", "b", "c"], ["a", "b", "c"]), (["a"], ["a", "b", "c", "d"])])
-  func whatNoOverlayTakesFromALibraryDoesNotRun(taken: [String], judged: [String]) {
+  @Test(arguments: [
+    (["a", "b", "c"], "", ["a", "b", "c"]), (["a"], "", ["a", "b", "c", "d"]),
+    (["a", "b", "c"], "kubectl apply -k base/d", ["a", "b", "c", "d"]),
+  ])
+  func whatNoOverlayTakesFromALibraryDoesNotRun(taken: [String], script: String, judged: [String]) {
     let library = ["a", "b", "c", "d"].flatMap {
       [
         ("base/\($0)/kustomization.yaml", "resources: [a.yaml]"),
@@ -77,7 +80,8 @@ import Testing
       ]
     }
     let list = taken.map { "../base/\($0)" }.joined(separator: ", ")
-    let found = read(library + [("prod/kustomization.yaml", "resources: [\(list)]")])
+    let found = read(
+      library + [("prod/kustomization.yaml", "resources: [\(list)]"), ("deploy.sh", script)])
     #expect(found.clusters == ["": judged])
   }
 

@@ -41,7 +41,8 @@ public struct WaiversReader {
       until = date.text.flatMap { Timestamp($0) }
       if until == nil { keys.problem("until must be a date such as 2027-03-31", at: date.location) }
     } else if rule.severity >= .high {
-      keys.problem("until is missing: \(rule.id) is \(rule.severity.rawValue)", at: place)
+      keys.problem(
+        "until is missing: findings of \(rule.id) can be \(rule.severity.rawValue)", at: place)
     }
     return Waiver(
       rule: rule.id, reason: reason, until: until, owner: keys.text(node, "owner"),

@@ -1,6 +1,8 @@
 public import Engine
 public import Flags
 public import Inventory
+import Kubernetes
+import Text
 
 /// A fix, adapted to the installer of the audited cluster.
 public struct Advice: Sendable {
@@ -42,8 +44,14 @@ public struct Advice: Sendable {
 }
 
 extension Advice {
-  /// Some fixes keep the value at their place, so a comment about that value is no reason against them.
-  static func quotesComments(for rule: Rule) -> Bool {
-    !["images/qualified-names", "pods/secrets-as-files", "storage/shared-volumes"].contains(rule.id)
+  /// The comment beside the place of a failure, where it may be a reason against the fix.
+  static func comment(on judgement: Judgement, of rule: Rule) -> String? {
+    // These fixes keep the value at its place.
+    let keeping = ["images/qualified-names", "pods/secrets-as-files", "storage/shared-volumes"]
+    // A comment beside a credential may repeat it.
+    guard let place = judgement.failure?.location, !keeping.contains(rule.id),
+      judgement.object?.kind != "Secret", !LiteralCredential.wasTaken(at: place)
+    else { return nil }
+    return place.reason
   }
 }

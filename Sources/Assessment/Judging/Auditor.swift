@@ -153,7 +153,7 @@ public enum Auditor {
         message: failure.message + note,
         advice: Advice(
           failure.fix ?? rule.fix, in: cluster, program: judgement.configured,
-          reason: Advice.quotesComments(for: rule) ? failure.location?.reason : nil))
+          reason: Advice.comment(on: judgement, of: rule)))
     }
   }
 

@@ -83,7 +83,10 @@ extension Rule {
   private static let broken: Set<String> = [
     "apiserver/mounted-files", "apiserver/secure-port", "apiserver/valid-encryption-configuration",
     "etcd/answering-members", "etcd/no-alarms", "etcd/agreed-leader", "network/separate-ranges",
-    "tls/certificates-valid", "versions/known-admission-plugins", "versions/known-feature-gates",
+    "tls/certificates-valid", "ha/valid-leader-election", "workloads/answered-probes",
+    "nodes/own-identity", "network/services-match", "network/ingress-classes",
+    "rbac/existing-service-accounts", "versions/known-admission-plugins",
+    "versions/known-feature-gates",
     "versions/known-flags", "versions/served-apis", "versions/valid-options",
     "workloads/probe-ports", "workloads/restart-policy", "workloads/cron-schedule",
     "workloads/matching-selector", "workloads/ending-init-containers", "etcd/listeners",

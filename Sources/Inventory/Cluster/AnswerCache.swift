@@ -25,6 +25,8 @@ final class AnswerCache: Sendable {
   let routes = Once<[ObjectIdentifier: [Object]]>()
   let hasOpenEntrance = Once<Bool>()
   let calledServices = Once<Set<ObjectIdentifier>>()
+  let missingAccounts = Once<Set<String>>()
+  let unbound = Once<[String: Workload]>()
   let hasApplication = Once<Bool>()
   let callers = Once<[Substring: [Object]]>()
   let calls = Once<[ServiceCall]>()

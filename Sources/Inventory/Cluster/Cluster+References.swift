@@ -59,7 +59,8 @@ extension Cluster {
   public func misspelt(_ selector: Labels, of object: Object) -> Workload? {
     let pairs = selector.pairs
     if pairs.isEmpty { return nil }
-    return workloads(besides: object).first { workload in
+    // Of thousands, one would always be similar.
+    return workloads(besides: object).prefix(200).first { workload in
       workload.object.folder == object.folder
         && pairs.allSatisfy { pair in
           guard let own = workload.template.labels[pair.key] else { return false }

@@ -151,6 +151,12 @@ extension Deployment {
       } && !instructions.apply(name)
   }
 
+  /// `prod/eu` of `overlays/prod/eu`, else the last part of the path.
+  static func nameOfOverlay(_ folder: String) -> String {
+    folder.holds("/overlays/")
+      ? String(folder.pieces(around: "/overlays/").last ?? "") : TreePath.lastPart(folder)
+  }
+
   /// Whether a folder is there to be built on, by its name or that of the folder above.
   private static func isBase(_ folder: String) -> Bool {
     let names = [TreePath.lastPart(folder), TreePath.lastPart(TreePath.parent(folder))]

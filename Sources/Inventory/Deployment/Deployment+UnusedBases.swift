@@ -3,7 +3,8 @@ import Text
 
 // A folder `base` with many kustomizations is a library: what no overlay takes from it does not run.
 extension Deployment {
-  /// Those of `overlays` that lie in a library, of which the real overlays use more than half.
+  /// Those of `overlays` that lie in a library, of which the real overlays use more than half, and that
+  /// no instruction applies.
   func unusedBases(among overlays: [String], of folders: [String]) -> Set<String> {
     func library(of folder: String) -> Substring? {
       let name = folder.pieces("/").dropLast().last { $0 == "base" || $0 == "bases" }
@@ -11,7 +12,7 @@ extension Deployment {
     }
     if !overlays.contains(where: { library(of: $0) != nil }) { return [] }
     let used = reached(from: overlays.filter { library(of: $0) == nil })
-    let unnamed = Set(overlays)
+    let unnamed = Set(overlays).subtracting(instructions.appliedFolders(in: tree))
     return Set(
       Dictionary(grouping: folders, by: library).flatMap { library, parts in
         let taken = parts.count(where: used.contains)

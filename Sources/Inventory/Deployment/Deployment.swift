@@ -200,7 +200,7 @@ struct Deployment {
       }
       var note = DeploymentNotes.Note(error.place.path, error.message, at: error.place)
       note.stopsProduction =
-        excuses.isCertain(error) && EnvironmentRank(TreePath.lastPart(folder)) == .production
+        excuses.isCertain(error) && EnvironmentRank(Self.nameOfOverlay(folder)) == .production
       // Of equal notes, the first is kept.
       notes.refused.insert(note, at: note.stopsProduction ? 0 : notes.refused.count)
       return nil

@@ -1,4 +1,4 @@
-import Text
+public import Text
 
 /// Decides by its name and value whether a variable contains a password or key.
 public enum LiteralCredential {
@@ -11,6 +11,12 @@ public enum LiteralCredential {
   public static func wasTaken(fromName name: String, value: String) -> Bool {
     speaks(name) && value.utf8.contains(filler)
       && value.utf8.allSatisfy { $0 == filler || $0 <= 0x20 }
+  }
+
+  /// Whether the reader took a credential out of the value at a place.
+  public static func wasTaken(at place: Location) -> Bool {
+    place.file.bytes.firstPlace(of: "xxx", in: place.offset..<place.offset + max(0, place.length))
+      != nil
   }
 
   /// Whether the whole text was a credential, which the reader took out.
@@ -110,7 +116,7 @@ public enum LiteralCredential {
     guard let last = words.last, words.first != "existing" else { return nil }
     // A truststore has only public certificates.
     if words.dropLast().joined().hasSuffix("truststore")
-      || words.contains("trust") && words.dropLast().last == "store"
+      || words.suffix(5).starts(with: ["trust", "certificate", "key", "store"])
     {
       return nil
     }

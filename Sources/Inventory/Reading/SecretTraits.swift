@@ -42,17 +42,13 @@ public struct SecretTraits: Sendable {
         {
           fittingKeys[place(node)] = leaf.publicKey == key
         }
-        for entry in data.entries {
-          issuers[place(entry.value)] = TokenIssuer.of(
-            Base64.decode((entry.value.text ?? "").utf8) ?? [])
-        }
         for entry in object.node["stringData"].entries {
-          issuers[place(entry.value)] = TokenIssuer.of(Array((entry.value.text ?? "").utf8))
+          issuers[place(entry.value)] = IssuedToken.issuer(of: Array((entry.value.text ?? "").utf8))
         }
         for entry in data.entries {
-          guard let text = entry.value.string, text.utf8.count < 1024,
-            let bytes = Base64.decode(text.utf8),
-            bytes.last == 0x0A, bytes.count > 1,
+          guard let bytes = Base64.decode((entry.value.text ?? "").utf8) else { continue }
+          issuers[place(entry.value)] = IssuedToken.issuer(of: bytes)
+          guard bytes.last == 0x0A, (2..<768).contains(bytes.count),
             bytes.dropLast().allSatisfy({ (0x21...0x7E).contains($0) })
           else { continue }
           lineBreaks.insert(place(entry.value))

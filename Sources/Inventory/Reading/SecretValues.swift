@@ -10,7 +10,9 @@ extension Redaction {
   ) {
     for field in ["data", "stringData"] {
       for entry in node[field].entries where !isCertificate(entry.value, field: field) {
-        if isReference(entry.value, field: field) {
+        if isReference(entry.value, field: field)
+          || namesPlace(entry.key) && isPlainAddress(entry.value, field: field)
+        {
           add(entry.value, &harmless)
         } else {
           add(entry.value, &ranges)
@@ -62,13 +64,21 @@ extension Redaction {
     if LiteralCredential.isReference(text) { return true }
     let bytes = field == "data" ? Base64.decode(text.utf8) : Array(text.utf8)
     guard let bytes else { return false }
-    let plain = String(decoding: bytes, as: UTF8.self)
-    return LiteralCredential.isReference(plain) || isPlainAddress(plain)
+    return LiteralCredential.isReference(String(decoding: bytes, as: UTF8.self))
       || isConfigurationWithoutSecrets(bytes)
   }
 
+  /// The address of a webhook or of a topic is a credential, whatever it looks like.
+  private static func namesPlace(_ key: String) -> Bool {
+    key == "url"
+      || ["repository", "repo", "endpoint"].contains(LiteralCredential.words(of: key).last)
+  }
+
   /// Whether it is a URL of words only: without a login, a query or the random part of a webhook.
-  private static func isPlainAddress(_ text: String) -> Bool {
+  private static func isPlainAddress(_ value: Node, field: String) -> Bool {
+    let written = value.text ?? ""
+    let text =
+      field == "data" ? String(decoding: Base64.decode(written.utf8) ?? [], as: UTF8.self) : written
     guard
       ["https://", "http://", "s3:", "oci://", "git@", "ssh://git@"].contains(where: text.hasPrefix)
     else { return false }

@@ -42,10 +42,12 @@ extension TrafficFacts {
         ? .ownWebhooks : nil
     }
     // Where there is nothing else, a bot or a site with documentation is the product.
-    if let role = workload.roleByName, hasApplication { return role }
+    let role = hasApplication ? workload.roleByName : nil
+    if role == .tooling { return role }
     if workload.keepsData || services.contains(where: { isCalled($0, beside: workload) }) {
       return nil
     }
+    if let role { return role }
     if entrances.isEmpty { return workload.isNamedAsWorker ? .background : nil }
     return entrances.allSatisfy(\.isForStaff) && hasOpenEntrance ? .forStaff : nil
   }

@@ -46,7 +46,9 @@ struct DevelopmentCopies: Sendable {
 
   /// `shop-beta-2` is a copy if `shop-public` runs the same image.
   private static func hasStage(_ object: Object) -> Bool {
-    object.name.pieces("-").dropFirst().contains { certain.contains($0) || $0 == "beta" }
+    object.name.pieces("-").dropFirst().contains {
+      ["staging", "uat", "preprod", "beta"].contains($0)
+    }
   }
 
   /// nil for images such as `nginx`, which many programs use.

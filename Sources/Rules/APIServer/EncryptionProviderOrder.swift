@@ -57,11 +57,29 @@ extension APIServer {
       - resources: [secrets]
         providers:
         - kms: {name: vault, endpoint: "unix:///run/kms.sock"}
+      # fails: resources are named in the plural
+      -- encryption.yaml --
+      apiVersion: apiserver.config.k8s.io/v1
+      kind: EncryptionConfiguration
+      resources: [{resources: [↓secret], providers: [{secretbox: {keys: [{name: a}]}}]}]
       """,
     judging: \.encryptionConfigurations
   ) { configuration, _ in
     guard let entry = configuration.encryptionEntry(for: "secrets") else {
-      return .fails("does not encrypt Secrets", at: configuration.node.location)
+      let listed = configuration.node["resources"].items.flatMap { $0["resources"].items }
+      guard
+        let slip = listed.first(where: {
+          $0.text?.lowercased().hasPrefix("secret") == true && $0.text?.holds(".") == false
+        })
+      else {
+        return .fails("does not encrypt Secrets", at: configuration.node.location)
+      }
+      return .fails(
+        "lists \(slip.text ?? "") instead of secrets, so it does not encrypt them",
+        at: slip.location,
+        fix:
+          "Write secrets on all hosts, and restart the API servers. Then rewrite the Secrets: kubectl get secrets -A -o json | kubectl replace -f -."
+      )
     }
     guard let first = entry["providers"].items.first.map(EncryptionProvider.init) else {
       return .fails("has no provider for Secrets", at: entry.location)

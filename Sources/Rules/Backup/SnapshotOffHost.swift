@@ -53,9 +53,15 @@ extension Backup {
           command: [sh, -c, "etcdctl snapshot save /snapshots/etcd.db"]
           volumeMounts: [{name: snapshots, mountPath: /snapshots}]
         volumes: [{name: snapshots, emptyDir: {}}]
+      # fails: the upload does not find the snapshot
+      -- CronJob kube-system/etcd-backup --
+      spec.jobTemplate.spec.template.spec:
+        initContainers: [{name: save, command: [etcdctl, snapshot, save, /backup/etcd.db]}]
+        containers: [{name: upload, command: [rclone, copy, ↓/backup/snapshot.db, "store:etcd"]}]
       """,
     judging: \.backups.snapshotJobs
   ) { job, _ in
+    if let failure = uploadOfAnotherFile(job) { return failure }
     if uploads(job) { return .passes }
     let volumes = job.workload.template.volumes.filter { !isInput($0) }
     if volumes.contains(where: { leavesHost($0) }) { return .passes }
@@ -71,6 +77,29 @@ extension Backup {
     }
     if !paths.isEmpty { return .passes }
     return .fails("stores snapshots in the pod, and they are deleted with it")
+  }
+
+  /// The failure if one container saves a file, and the others name only other files beside it.
+  private static func uploadOfAnotherFile(_ job: SnapshotJob) -> Verdict? {
+    let containers = job.workload.template.containers
+    guard let saver = containers.first(where: { $0.arguments.dropLast().last?.text == "save" }),
+      let file = saver.arguments.last?.text, file.hasPrefix("/"), !file.holds("$")
+    else { return nil }
+    let folder = String(file.folder)
+    let others = containers.filter { $0 !== saver }.flatMap(\.arguments)
+    let paths = others.flatMap { argument in
+      (argument.text ?? "").pieces(atAnyOf: " =\n\"'").filter { $0.hasPrefix(folder) }.map {
+        (path: $0, argument: argument)
+      }
+    }
+    guard !folder.isEmpty, let first = paths.first,
+      paths.allSatisfy({ $0.path.hasSuffix(".db") && !$0.path.holds("*") && !$0.path.holds("$") }),
+      !others.contains(where: { $0.text?.contains(String(file.lastPiece("/"))) == true })
+    else { return nil }
+    return .fails(
+      "saves the snapshot as \(file), but the next step reads \(first.path)",
+      at: first.argument.location,
+      fix: "Use the same path in both steps.")
   }
 
   static func uploads(_ job: SnapshotJob) -> Bool {

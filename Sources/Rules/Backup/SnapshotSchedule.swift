@@ -20,7 +20,7 @@ extension Backup {
       spec.jobTemplate.spec.template.spec.containers:
       - name: etcdctl
         command: [sh, -c, "etcdctl snapshot save /snapshots/etcd.db"]
-      # fails, mitigated: snapshots are still taken, but more than a day apart
+      # fails, mitigated: snapshots are still taken every week
       -- CronJob kube-system/etcd-backup --
       spec.schedule: ↓0 2 * * 1-5
       spec.jobTemplate.spec.template.spec.containers:
@@ -61,10 +61,11 @@ extension Backup {
     else { return .notApplicable }
     let all = cluster.snapshotCronJobs.map(\.workload.spec).filter { $0["suspend"]?.bool != true }
       .compactMap { try? CronSchedule($0["schedule"]?.text ?? "") }
-    if CronSchedule.longestGap(of: all) ?? gap <= 86_400 { return .passes }
+    let longest = CronSchedule.longestGap(of: all) ?? gap
+    if longest <= 86_400 { return .passes }
     return .fails(
       "takes snapshots up to \(hours(gap)) apart", at: spec["schedule"]?.location
-    ).mitigated(by: "snapshots are still taken")
+    ).mitigated(by: longest <= 7 * 86_400 ? "snapshots are still taken every week" : nil)
   }
 
   /// `36 hours`, `1 hour`, `90 minutes`

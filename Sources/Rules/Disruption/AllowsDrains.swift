@@ -152,8 +152,11 @@ extension Disruption {
     let labels = budget.object.spec["selector"]["matchLabels"].entries.flatMap {
       [$0.key, $0.value.text ?? ""]
     }
-    return (labels + [budget.object.name]).flatMap { $0.lowercased().pieces(atAnyOf: "-./") }
-      .contains { ["job", "jobs", "session", "sessions", "prow"].contains($0) }
+    // `session-store` and `job-queue` never end.
+    return (labels + [budget.object.name]).compactMap {
+      $0.lowercased().pieces(atAnyOf: "-./").last
+    }
+    .contains { ["job", "jobs", "session", "sessions", "prow"].contains($0) }
   }
 
   /// Whether the value allows no eviction for any number of pods.

@@ -6,7 +6,7 @@ extension Etcd {
     "etcd/backend-quota",
     title: "The etcd database has a valid size limit",
     problem: "Bad size limit for the etcd database",
-    severity: .medium,
+    severity: .high,
     why: """
       A negative quota turns the size limit off, and the database can grow until the disk is full. \
       etcd recommends at most 8 GiB: with a larger database a member takes minutes to start and to \
@@ -24,13 +24,13 @@ extension Etcd {
       # passes
       etcd-1$ etcd --name=etcd-1 --quota-backend-bytes=8589934592
       # fails
+      cp-1$ etcd ↓--quota-backend-bytes=85899345
+      # fails, mitigated: the limit is too high, or there is none
       etcd-1$ etcd --name=etcd-1 ↓--quota-backend-bytes=17179869184
-      # fails
+      # fails, mitigated
       etcd-1$ etcd --name=etcd-1 ↓--quota-backend-bytes=-1
       # passes: the default is 2 GiB
       etcd-1$ etcd --name=etcd-1 --data-dir=/var/lib/etcd
-      # fails
-      cp-1$ etcd ↓--quota-backend-bytes=8192
       """,
     judging: \.etcd.members
   ) { member, _ in
@@ -40,7 +40,8 @@ extension Etcd {
       if bytes < 0 {
         return .fails(
           "has no size limit for its database (quota-backend-bytes is \(bytes))",
-          at: option.location)
+          at: option.location
+        ).mitigated(by: "etcd still accepts writes")
       }
       if bytes > 0, bytes < 1 << 29 {
         return .fails(
@@ -51,7 +52,8 @@ extension Etcd {
       if bytes > 8 << 30 {
         return .fails(
           "has quota-backend-bytes set to \(bytes), but at most 8589934592 (8 GiB) is recommended",
-          at: option.location)
+          at: option.location
+        ).mitigated(by: "etcd still accepts writes")
       }
       return .passes
     }

@@ -24,6 +24,9 @@ extension Etcd {
       cp-1$ etcd ↓--listen-client-urls=https://10.0.1.11:2379
       # fails
       cp-1$ etcd ↓--listen-peer-urls=https://127.0.0.1:2380 --initial-advertise-peer-urls=https://10.0.1.11:2380 --initial-cluster=default=https://10.0.1.11:2380,b=https://10.0.2.11:2380
+      # fails: 2380 is the port for peers
+      cp-1$ etcd --listen-client-urls=https://127.0.0.1:2379 --listen-peer-urls=https://127.0.0.1:2380
+      cp-1$ kube-apiserver ↓--etcd-servers=https://127.0.0.1:2380
       """,
     judging: \.etcd.members
   ) { member, cluster in
@@ -47,6 +50,15 @@ extension Etcd {
         where url.isLoopback ? server.host == process.host : addresses.contains(url.host) {
           // Another port may be that of a proxy or of a second etcd, and another address may be translated.
           let open = listeners.filter { $0.port == url.port }
+          if open.isEmpty,
+            process.endpoints([peers.name])?.contains(where: { $0.port == url.port }) == true
+          {
+            return .fails(
+              "serves only its peers on port \(url.port ?? ""), where \(server.title) connects",
+              at: server["etcd-servers"].location,
+              fix: Fix(
+                "Use the client port, \(listeners.first?.port ?? "2379"), in --etcd-servers."))
+          }
           if open.isEmpty || open.contains(where: { $0.accepts(url.isLoopback ? url.host : nil) }) {
             continue
           }

@@ -68,7 +68,12 @@ extension Etcd {
     let isListed = etcd.lists.contains(where: \.isAuthoritative)
     if !isListed, cluster.mayHaveUnseenMembers(of: etcd) { return unseen }
     let place = etcd.lists.first(where: \.isAuthoritative) ?? etcd.lists.first
-    let fix = cluster.joinsByKubeadm(etcd) ? joining : nil
+    let learner = etcd.members.first(where: \.isLearner)
+    let fix =
+      learner.map {
+        Fix("Promote the learner \($0.name) with etcdctl member promote, when it has caught up.")
+      }
+      ?? (cluster.joinsByKubeadm(etcd) ? joining : nil)
     let effect = etcd.keepsEvents ? "the cluster loses its events" : "the Kubernetes API stops"
     if voters.count == 1 {
       return .fails(

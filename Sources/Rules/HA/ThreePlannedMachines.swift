@@ -43,6 +43,11 @@ extension HA {
       kind: Cluster
       metadata: {name: shop}
       spec: {topology: {controlPlane: {}}}
+      # fails, mitigated: a ClusterClass with two replicas may run a hosted control plane
+      apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Cluster
+      metadata: {name: shop}
+      spec: {topology: {controlPlane: {replicas: ↓2}}}
       """,
     judging: \.plannedControlPlanes
   ) { object, _ in
@@ -53,6 +58,9 @@ extension HA {
     return count < 1
       ? .notApplicable
       : .fails("has only \(counted(count, "control-plane machine"))", at: replicas.location)
+        .mitigated(
+          by: object.kind == "Cluster" && count == 2
+            ? "its ClusterClass may keep etcd elsewhere" : nil)
   }
 }
 

@@ -72,6 +72,17 @@ extension HA {
         containers:
         - command: [etcd, "--listen-metrics-urls=http://0.0.0.0:2381"]
           livenessProbe: {httpGet: {host: 127.0.0.1, port: 2381}}
+      # fails: the manifest was copied from another host
+      -- Node cp-1 --
+      status: {addresses: [{type: InternalIP, address: 10.0.1.11}]}
+      -- hosts/cp-1/etc/kubernetes/manifests/kube-apiserver.yaml --
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: kube-apiserver}
+      spec:
+        containers:
+        - command: [kube-apiserver, --advertise-address=10.0.1.11]
+          livenessProbe: {httpGet: {host: ↓10.0.2.11, path: /livez, port: 6443, scheme: HTTPS}}
       """,
     judging: \.staticComponents
   ) { component, cluster in
@@ -99,6 +110,15 @@ extension HA {
         return .fails(
           "is probed at \(host.map { "\($0):" } ?? "the pod's address, port ")\(port), where it does not listen",
           at: request.location)
+      }
+      if let host, let address = IPAddress(host), !address.isLoopback,
+        host != component["advertise-address"].value,
+        let node = cluster.host(named: component.host)?.node, !node.internalAddresses.isEmpty,
+        !node.internalAddresses.contains(host), component.program == .kubeAPIServer
+      {
+        return .fails(
+          "is probed at \(host), which is not an address of \(node.name)",
+          at: request["host"]?.location)
       }
       if listener.scheme != scheme {
         return .fails(

@@ -58,5 +58,5 @@ extension Network {
 }
 
 extension Cluster {
-  fileprivate var addressPools: [Object] { objects("IPAddressPool", group: "metallb.io") }
+  var addressPools: [Object] { objects("IPAddressPool", group: "metallb.io") }
 }

@@ -78,7 +78,6 @@ extension Network {
       && (cluster.isWhole || selected.allSatisfy { $0.object.folder == folder })
     // kubernetes `pkg/api/v1/pod/util.go`, `FindPort`: name and protocol, of running containers.
     let declared = selected.flatMap { $0.template.running }.flatMap(\.ports)
-    func isForMetrics(_ port: Node) -> Bool { port["targetPort"]?.text?.holds("metrics") == true }
     for port in service.ports.filter({ !isForMetrics($0) }) + service.ports.filter(isForMetrics) {
       guard let target = port["targetPort"], let name = target.string, !name.isEmpty,
         Int(name) == nil
@@ -88,6 +87,9 @@ extension Network {
       if named.contains(where: { $0["protocol"].given?.text ?? "TCP" == transport }) { continue }
       // An overlay or an operator may add a container with this port.
       guard isSure else { return .notAssessed(missing: .wholeCluster) }
+      if isForMetrics(port), let worse = wrongNumber(of: service, selected, in: cluster) {
+        return worse
+      }
       let related = selected.prefix(1).map { Related("the selected pods", at: $0.location) }
       let missing = named.isEmpty ? "with this name" : "with this name for \(transport)"
       return .fails(
@@ -99,11 +101,16 @@ extension Network {
     return isSure ? wrongNumber(of: service, selected, in: cluster) ?? .passes : .passes
   }
 
+  private static func isForMetrics(_ port: Node) -> Bool {
+    port["targetPort"]?.text?.holds("metrics") == true
+  }
+
   /// Declared ports are only documentation, unless a probe proves that the program listens there.
   private static func wrongNumber(of service: Service, _ selected: [Workload], in cluster: Cluster)
     -> Verdict?
   {
-    guard service.ports.count == 1, !service.isHeadless, selected.count == 1,
+    let ports = service.ports.filter { !isForMetrics($0) }
+    guard ports.count == 1, !service.isHeadless, selected.count == 1,
       !(selected[0].template.annotations.pairs + selected[0].template.labels.pairs).contains(
         where: { $0.key.holds("inject") || $0.key.holds("dapr") }),
       selected[0].template.running.count == 1,
@@ -112,7 +119,7 @@ extension Network {
       container.ports.count == 1, let own = container.ports[0]["containerPort"]?.int,
       let probed = (container.readinessProbe ?? container.livenessProbe).map(Probe.init)?.port?
         .text, container.declares(probed),
-      let number = cluster.traffic.target(of: service.ports[0], in: selected[0]).number,
+      let number = cluster.traffic.target(of: ports[0], in: selected[0]).number,
       number != own,
       !container.settings.contains(where: { $0.value.contains("\(number)") }),
       !["health", "metric", "probe", "manage", "admin", "actuator", "mgmt", "status"].contains(
@@ -120,7 +127,7 @@ extension Network {
     else { return nil }
     return .fails(
       "forwards to port \(number), but its pods listen on \(own)",
-      at: (service.ports[0]["targetPort"].given ?? service.ports[0]["port"])?.location,
+      at: (ports[0]["targetPort"].given ?? ports[0]["port"])?.location,
       related: [Related("the port of the container", at: container.ports[0].location)],
       fix:
         "Set targetPort: \(own). If the program listens on \(number) too, declare that port instead.",

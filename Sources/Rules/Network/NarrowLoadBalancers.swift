@@ -96,7 +96,7 @@ extension Network {
       let target = port["targetPort"]?.int.flatMap { databasePorts[$0] }
       guard
         let name = guarded[number] ?? databasePorts[number] ?? target
-          ?? database(behind: service, in: cluster)
+          ?? database(at: port, of: service, in: cluster)
       else { continue }
       return .fails(
         "exposes port \(number) (\(name)) to all IP addresses", at: port["port"]?.location,
@@ -106,10 +106,12 @@ extension Network {
     return .passes
   }
 
-  /// The database that is all that the pods run; brokers and object stores are often meant to be public.
-  private static func database(behind service: Service, in cluster: Cluster) -> String? {
-    let images = cluster.workloads(of: service).flatMap(\.template.running).compactMap(\.image)
-      .filter { !$0.baseName.hasSuffix("exporter") }
+  /// The database that listens behind a port; brokers and object stores are often meant to be public.
+  private static func database(at port: Node, of service: Service, in cluster: Cluster) -> String? {
+    let containers = cluster.workloads(of: service).flatMap(\.template.running)
+    let target = (port["targetPort"].given ?? port["port"])?.text ?? ""
+    let listening = containers.filter { $0.declares(target) }
+    let images = (listening.isEmpty ? containers : listening).compactMap(\.image)
     let areClosed = images.allSatisfy {
       $0.isDatabase
         && !["minio", "rabbitmq", "kafka", "influxdb"].contains(where: $0.baseName.holds)

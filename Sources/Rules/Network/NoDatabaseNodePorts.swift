@@ -31,7 +31,10 @@ extension Network {
       """,
     judging: \.services
   ) { service, _ in
-    guard let name = service.ports.lazy.compactMap({ databasePorts[$0["port"]?.int ?? 0] }).first
+    guard
+      let name = service.ports.lazy.compactMap({
+        databasePorts[$0["port"]?.int ?? 0] ?? databasePorts[$0["targetPort"]?.int ?? 0]
+      }).first
     else { return .notApplicable }
     if service.type != "NodePort" { return .passes }
     return .fails(

@@ -110,6 +110,7 @@ extension Network {
       || (snippet.text ?? "").pieces(atAnyOf: " \t\n;{}\"'").contains {
         $0.holds("_lua") || $0.hasPrefix("lua_") || $0.hasPrefix("js_")
           || ["alias", "root", "include", "load_module", "ssl_engine"].contains($0)
+          || ["//169.254.", "//127.", "//localhost", "/etc/"].contains(where: $0.holds)
       }
   }
 

@@ -52,6 +52,15 @@ extension Network {
       spec.clusterIP: None
       spec.selector: {part-of: shop}
       spec.ports: [{port: 80, targetPort: 8080}]
+      # fails: the pods of a Job are a copy of those of the server
+      -- Service --
+      spec.selector: ↓{app: web}
+      spec.ports: [{port: 80}]
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, ports: [{containerPort: 80}]}]
+      -- Job report --
+      spec.template.metadata.labels: {app: web}
+      spec.template.spec.containers: [{name: web, ports: [{containerPort: 80}]}]
       """,
     judging: \.services
   ) { service, cluster in
@@ -81,6 +90,17 @@ extension Network {
           Related("the pods that do not", at: wrong.location),
         ]
       ).relying(on: [service.selector.node] + wrong.template.running.map { $0.node["ports"] })
+    }
+    if let job = selected.first(where: { !$0.isLongRunning && $0.kind != "Pod" }),
+      let server = selected.first(where: \.isReplicated),
+      cluster.isWhole || job.object.folder == server.object.folder
+    {
+      return .fails(
+        "also selects the pods of \(job.title), which get requests while they run",
+        at: service.selector.node?.location, related: [Related("the other pods", at: job.location)],
+        fix:
+          "Give the pods of the Job labels of their own, and check which NetworkPolicies then select them."
+      ).relying(on: [service.selector.node])
     }
     guard let meant = selected.first(where: { $0.name == service.name }),
       let other = selected.first(where: { other in

@@ -64,16 +64,20 @@ extension Network {
       -- NetworkPolicy --
       spec.ingress:
       - from: [{podSelector: {}}]
+      # fails, complete: the controller may only resolve names
+      -- NetworkPolicy ingress/dns --
+      spec: {podSelector: {}, policyTypes: [Egress], egress: [{ports: [{port: 53, protocol: UDP}]}]}
       """,
     judging: \.routedIngresses
   ) { routed, cluster in
     let controllers = routed.controllers
     for (service, port) in routed.backends {
       for workload in cluster.workloads(of: service) {
+        let target = cluster.traffic.target(of: port, in: workload)
+        if let failure = closedEgress(of: controllers, to: target, in: cluster) { return failure }
         let reach = cluster.traffic.networkReach(of: workload)
         let isolating = reach.limits(.ingress)
         if isolating.isEmpty || workload.template.hostNetwork { continue }
-        let target = cluster.traffic.target(of: port, in: workload)
         let openings = reach.openings(.ingress).filter { $0.allows(target) }
         if openings.contains(where: \.admitsOutside) { continue }
         let isAdmitted = openings.contains { opening in
@@ -97,6 +101,24 @@ extension Network {
       }
     }
     return routed.backends.isEmpty ? .notApplicable : .passes
+  }
+
+  /// The failure if no controller may connect to a port, wherever that is.
+  private static func closedEgress(
+    of controllers: [Workload], to target: TargetPort, in cluster: Cluster
+  ) -> Verdict? {
+    let areClosed = controllers.allSatisfy { controller in
+      let reach = cluster.traffic.networkReach(of: controller)
+      return !reach.limits(.egress).isEmpty && !controller.template.hostNetwork
+        && !reach.openings(.egress).contains { $0.allows(target) }
+        && !cluster.traffic.mayObeyPlugin(controller, .egress)
+    }
+    guard cluster.isWhole, areClosed, let controller = controllers.first else { return nil }
+    return .fails(
+      "cannot be served: no NetworkPolicy allows \(controller.title) egress to port \(target.shown)",
+      related: cluster.traffic.networkReach(of: controller).limits(.egress).prefix(2).map {
+        Related("a NetworkPolicy that isolates the controller", at: $0.location)
+      }, fix: "Allow the controller egress to the ports of its backends, and to the API server.")
   }
 }
 

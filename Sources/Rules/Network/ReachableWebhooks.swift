@@ -7,7 +7,7 @@ extension Network {
     "network/reachable-webhooks",
     title: "NetworkPolicies allow the API server to call webhooks",
     problem: "NetworkPolicy blocks a webhook",
-    severity: .medium,
+    severity: .high,
     why: """
       A webhook that the API server cannot reach times out, and requests are rejected or admitted \
       without its check. The API server connects from a host address, which podSelector and \
@@ -25,7 +25,10 @@ extension Network {
       - name: ↓web.shop.example
         clientConfig: {service: {name: web, namespace: shop}}
       -- Deployment --
-      # fails
+      # fails, complete
+      -- NetworkPolicy --
+      spec.ingress: [{from: [{podSelector: {}}], ports: [{port: 443}]}]
+      # fails, mitigated: the webhook fails open, the control plane is managed, or the input is not the whole cluster
       -- NetworkPolicy --
       spec.ingress: [{from: [{podSelector: {}}], ports: [{port: 443}]}]
       # passes
@@ -43,7 +46,7 @@ extension Network {
       kind: CiliumNetworkPolicy
       metadata: {name: web, namespace: shop}
       spec: {endpointSelector: {}, ingress: [{fromEntities: [kube-apiserver]}]}
-      # fails: the plugin's policy is for other pods
+      # fails, mitigated
       -- NetworkPolicy --
       spec.ingress: [{from: [{podSelector: {}}], ports: [{port: 443}]}]
       -- input.yaml --
@@ -80,8 +83,16 @@ extension Network {
         "is blocked: no NetworkPolicy allows the API server to reach \(place)",
         related: isolating.prefix(2).map {
           Related("a NetworkPolicy that isolates the pods", at: $0.location)
-        })
+        }
+      ).mitigated(by: doubt(about: webhook, in: cluster))
     }
     return backends.isEmpty ? .notApplicable : .passes
+  }
+
+  private static func doubt(about webhook: AdmissionWebhook, in cluster: Cluster) -> String? {
+    if !webhook.refusesWhenDown { return "requests are admitted without it" }
+    // With Konnectivity, the calls come from its agents.
+    return cluster.managedControlPlane != nil
+      ? "the provider may connect through a pod" : doubtAboutPolicies(in: cluster)
   }
 }

@@ -83,6 +83,14 @@ extension Network {
       kind: Service
       metadata: {name: other, namespace: shop}
       spec: {selector: {app: other}, ports: [{port: 80}]}
+      # fails, mitigated
+      -- Service --
+      spec.ports: [{port: 80}]
+      -- Service web2 --
+      spec.selector: ↓{app: web2}
+      spec.ports: [{port: 80}]
+      -- Ingress --
+      spec.defaultBackend.service: {name: web2, port: {number: 80}}
       """,
     judging: \.services
   ) { service, cluster in
@@ -90,19 +98,22 @@ extension Network {
     if !cluster.workloads(of: service).isEmpty { return .passes }
     if cluster.isControlPlane(service) { return .notApplicable }
     let pairs = service.selector.pairs.map { "\($0.key)=\($0.value)" }.joined(separator: ",")
-    let meant = cluster.misspelt(service.selector, of: service.object)
     let isClosed =
       cluster.isClosed(around: service.object) && !cluster.mayBeServedByOperator(service)
+    let isUsed = cluster.traffic.hasClients(service)
+    let meant = isClosed && !isUsed ? nil : cluster.misspelt(service.selector, of: service.object)
     if !isClosed, meant == nil { return .notAssessed(missing: .wholeCluster) }
-    let isSure = isClosed && (cluster.isWhole || meant != nil)
+    // Pods with a Service of their own are another version, and not what was meant.
+    let unserved = meant.flatMap { cluster.services(of: $0).isEmpty ? $0 : nil }
+    let isSure = isClosed && (cluster.isWhole || unserved != nil)
     return .fails(
       "selects \(pairs), but no pod \(cluster.isWhole ? "matches" : "in the input matches")",
       at: service.selector.node?.location,
       related: meant.map { [Related("pods with similar labels", at: $0.location)] } ?? [],
-      fix: meant.map { Fix("Set the selector to the labels of the pods of \($0.title).") }
+      fix: unserved.map { Fix("Set the selector to the labels of the pods of \($0.title).") }
         ?? (cluster.isWhole ? nil : "Set the selector to the labels of the pod template.")
     ).mitigated(
-      by: !cluster.traffic.hasClients(service)
+      by: !isUsed
         ? "nothing in the input uses the Service" : isSure ? nil : "its pods may be in other files")
   }
 }

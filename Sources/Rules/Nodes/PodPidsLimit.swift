@@ -5,7 +5,7 @@ extension Nodes {
   static let podPidsLimit = Rule(
     "nodes/pod-pids-limit",
     title: "Kubelets limit the number of processes per pod",
-    problem: "No process limit for pods",
+    problem: "Process limit for pods is missing or too low",
     severity: .medium,
     why: """
       Without a limit, one pod with a fork bomb or a thread leak can use all process IDs of the \
@@ -36,12 +36,19 @@ extension Nodes {
       w-1$ kubelet --v=2
       -- Node --
       status: {nodeInfo: {kubeletVersion: v1.13.12}}
+      # fails
+      w-1$ kubelet ↓--pod-max-pids=20
       """,
     judging: \.kubelets
   ) { kubelet, cluster in
     if kubelet.isBefore(14) { return .notApplicable }
     return judge("pod-max-pids", of: kubelet) { option in
-      if let limit = option.int, limit > 0 { return .passes }
+      if let limit = option.int, limit > 0 {
+        return limit >= 100
+          ? .passes
+          : .fails(
+            "limits each pod to \(limit) processes, and threads count too", at: option.location)
+      }
       return .fails(
         "does not limit the processes of a pod", at: place(of: option, on: kubelet, cluster))
     }

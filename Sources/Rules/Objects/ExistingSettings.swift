@@ -117,8 +117,11 @@ extension Objects {
       guard let object = cluster.referenced(reference.kind, name, from: workload.object) else {
         if cluster.makes(reference.kind, name, for: workload.object) { continue }
         if cluster.isWhole && cluster.shows(reference.kind) {
-          let names = cluster.placement.objects(reference.kind, beside: workload.object).map(\.name)
-          let guess = nearest(to: name, among: names).map { "; did you mean \($0)?" } ?? ""
+          let meant = cluster.lookalike(
+            for: ObjectReference(
+              from: workload.object, to: reference.kind, name, in: workload.namespace,
+              node: reference.name))
+          let guess = meant.flatMap { $0.name == name ? nil : "; did you mean \($0.name)?" } ?? ""
           return .fails(
             "needs \(reference.kind) \(name), which does not exist\(guess)",
             at: reference.name.location)

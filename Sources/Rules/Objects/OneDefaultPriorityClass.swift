@@ -44,9 +44,3 @@ extension Objects {
       related: [Related("the other default", at: first.location)])
   }
 }
-
-extension Cluster {
-  fileprivate var defaultPriorityClasses: [Object] {
-    objects("PriorityClass").filter { $0.node["globalDefault"]?.bool == true }
-  }
-}

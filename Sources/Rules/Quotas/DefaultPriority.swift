@@ -75,7 +75,7 @@ extension Quotas {
 }
 
 extension Cluster {
-  fileprivate var defaultPriorityClasses: [Object] {
+  var defaultPriorityClasses: [Object] {
     objects("PriorityClass", group: "scheduling.k8s.io").filter {
       $0.node["globalDefault"]?.bool == true
     }

@@ -88,7 +88,9 @@ extension Quotas {
     return .fails(
       tooLarge(
         group,
-        isFree ? "any of its possible nodes has left" : "any node has"))
+        isFree ? "any of its possible nodes has left" : "any node has"),
+      fix: group.cpu.units >= 100
+        ? "A CPU request without m counts whole processors: write 100m for a tenth of one." : nil)
   }
 
   private static func concerns(_ group: PodGroup, in cluster: Cluster) -> Bool {

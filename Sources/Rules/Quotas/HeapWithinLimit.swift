@@ -10,7 +10,7 @@ extension Quotas {
     problem: "Program may use more memory than its limit",
     severity: .high,
     why: """
-      Java, Node.js and Redis free memory only when they come near the size that they were given. \
+      Java, Node.js and databases free memory only when they come near the size that they were given. \
       If the memory limit of the container is lower, the kernel kills the program first, which \
       happens under load.
       """,
@@ -82,6 +82,10 @@ extension Quotas {
       - name: web
         env: [{name: JAVA_OPTS, valueFrom: {configMapKeyRef: {name: java, key: options}}}]
         resources: {limits: {memory: 1Gi}}
+      # fails
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: db, args: [-c, ↓shared_buffers=4GB], resources: {limits: {memory: 2Gi}}}
       """,
     judging: \.runningContainers
   ) { subject, cluster in
@@ -180,10 +184,19 @@ private struct MemorySize {
     return found
   }
 
-  /// The heap that an option of Java or Node.js sets.
+  /// The size that an option of Java, Node.js or a database sets.
   private static func heap(_ word: Substring) -> Int? {
     for option in ["-Xmx", "-XX:MaxHeapSize="] where word.hasPrefix(option) {
       return bytes(word.dropFirst(option.count), isRedis: false)
+    }
+    // The buffers of PostgreSQL and MySQL, where they have a unit.
+    for option in [
+      "shared_buffers=", "--shared_buffers=", "--innodb-buffer-pool-size=",
+      "--innodb_buffer_pool_size=",
+    ]
+    where word.hasPrefix(option) && word.last?.isLetter == true {
+      return bytes(
+        word.dropFirst(option.count).dropLast(word.hasSuffix("B") ? 1 : 0), isRedis: false)
     }
     for option in ["--max-old-space-size=", "--max_old_space_size="] where word.hasPrefix(option) {
       return bytes(word.dropFirst(option.count) + "m", isRedis: false)

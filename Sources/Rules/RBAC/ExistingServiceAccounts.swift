@@ -35,7 +35,7 @@ extension RBAC {
       # passes, complete: every namespace has the service account default
       -- ClusterRoleBinding --
       subjects: [{kind: ServiceAccount, name: default, namespace: ops}]
-      # fails, complete: the pods get no permissions
+      # fails, complete, mitigated
       -- Deployment ops/web --
       spec.template.spec.serviceAccountName: robot
       -- ClusterRoleBinding --
@@ -53,17 +53,18 @@ extension RBAC {
       return .notAssessed(missing: .objects("ServiceAccount"))
     }
     let place = reference.namespace.map { " in namespace \($0)" } ?? ""
-    let meant = cluster.workloads.first {
-      !reference.isOfPods && $0.template.serviceAccountName == reference.name
-        && cluster.access.bindings(ofAccountOf: $0).isEmpty
-    }
+    let meant = reference.isOfPods ? nil : cluster.access.unboundWorkloads[reference.name]
     return .fails(
       "refers to service account \(reference.name), which does not exist\(place)",
       related: meant.map {
         [Related("pods with an account of this name and no permissions", at: $0.location)]
       } ?? [],
-      fix: meant?.namespace.map { Fix("Set the namespace of the subject to \($0).") }
-    ).mitigated(by: reference.isOfPods || meant != nil ? nil : "no pod uses such an account")
+      fix: reference.isOfPods
+        ? nil
+        : Fix(
+          "Delete the subject. Only if it is meant for \(meant?.title ?? "pods that exist"), correct its namespace or name, which gives them the permissions of the role."
+        )
+    ).mitigated(by: reference.isOfPods ? nil : "no pod fails to start without it")
   }
 }
 

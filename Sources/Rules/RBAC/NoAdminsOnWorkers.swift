@@ -50,7 +50,10 @@ extension RBAC {
       else { continue }
       return .fails(
         "on worker \(host.name) has a client certificate of the group \(group)",
-        at: user.certificateLocation)
+        at: user.certificateLocation,
+        fix: kubeconfig.fileName.hasSuffix("kubelet.conf")
+          ? "Drain the node and join it again, so that the kubelet gets a certificate of its own. If the file may have been read, replace the CA of the cluster."
+          : nil)
     }
     return .passes
   }

@@ -90,13 +90,7 @@ extension RBAC {
       return .notAssessed(missing: .roles)
     }
     // rbac/existing-service-accounts reports a binding that is meant for it.
-    let isMeant =
-      name != "default"
-      && cluster.bindings.flatMap(\.subjects).contains {
-        $0.isServiceAccount && $0.name == name
-          && !cluster.access.hasServiceAccount(name, in: $0.namespace)
-      }
-    if isMeant { return .notApplicable }
+    if cluster.access.namesOfMissingAccounts.contains(name) { return .notApplicable }
     return .fails("mounts the token of service account \(name), which has no role bindings")
   }
 }

@@ -175,7 +175,13 @@ extension Storage {
   private static func ownsFiles(_ container: Container) -> Bool {
     container.image?.isDatabase == true
       || ["redis", "valkey"].contains(container.image?.baseName)
-        && container.mount(of: "/data") != nil
+        && container.mount(of: "/data") != nil && !savesNothing(container)
+  }
+
+  private static func savesNothing(_ redis: Container) -> Bool {
+    let line = redis.arguments.map { $0.text?.isEmpty == false ? $0.text ?? "" : "''" }.joined(
+      separator: " ")
+    return (line.holds("--save ''") || line.holds("--save \"\"")) && !line.holds("appendonly yes")
   }
 
   /// Whether the database has its files there, and not only its dumps or scripts.

@@ -14,6 +14,6 @@ enum TLS: Area {
     noEmbeddedPasswords, encryptedIngresses, ingressCertificateNames, shortLivedLeaves,
     frontProxyNames, rootCAFile, signingDuration, readableBundles, readableSecrets,
     renewableCertificates,
-    noKeysInConfigurations, suitableIssuers, matchingSecretKeys, verifiedNodeMetrics,
+    noKeysInConfigurations, suitableIssuers, matchingSecretKeys, verifiedNodeMetrics, trustedSigner,
   ]
 }

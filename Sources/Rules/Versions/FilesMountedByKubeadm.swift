@@ -57,7 +57,9 @@ extension Versions {
     let own =
       [node["certificatesDir"].given]
       + node["apiServer"]["extraVolumes"].items.map { $0["mountPath"] }
-    let mounted = alwaysMounted + own.compactMap { $0?.text }
+    let mounted =
+      alwaysMounted + (node["certificatesDir"].given == nil ? ["/etc/kubernetes/pki"] : [])
+      + own.compactMap { $0?.text }
     guard
       let (flag, value) = files.first(where: {
         !mounted.contains(where: ($0.value.text ?? "").isInside)
@@ -72,7 +74,7 @@ extension Versions {
 
   /// kubernetes `cmd/kubeadm/app/phases/controlplane/volumes.go`; some only where the host has them.
   private static let alwaysMounted = [
-    "/etc/kubernetes/pki", "/etc/ssl/certs", "/etc/pki", "/etc/ca-certificates",
+    "/etc/ssl/certs", "/etc/pki", "/etc/ca-certificates",
     "/usr/share/ca-certificates", "/usr/local/share/ca-certificates",
   ]
 }

@@ -80,20 +80,35 @@ extension Versions {
       spec:
         containers:
         - command: [kube-apiserver, --audit-log-path=-]
+      # fails: the upgrade goes back to the old keys
+      -- hosts/cp-1/etc/kubernetes/manifests/kube-apiserver.yaml --
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: kube-apiserver}
+      spec: {containers: [{command: [kube-apiserver, ↓--encryption-provider-config=/etc/pki/new.yaml]}]}
+      -- kubeadm.yaml --
+      apiVersion: kubeadm.k8s.io/v1beta3
+      kind: ClusterConfiguration
+      apiServer: {extraArgs: {encryption-provider-config: /etc/pki/old.yaml}}
       """,
     judging: \.kubeadmConfigurations
   ) { configuration, cluster in
     let servers = cluster.apiServers.filter { $0.source == .staticPod }
     if servers.isEmpty { return .notApplicable }
-    let kept = Set(cluster.kubeadmConfigurations.flatMap(\.arguments).map(\.flag))
-    let lost = vitalFlags.filter { flag in !kept.contains(flag) && servers.contains { $0.has(flag) }
+    let kept = cluster.kubeadmConfigurations.flatMap(\.arguments)
+    func loser(of flag: String) -> Component? {
+      servers.first { server in
+        server.has(flag)
+          && !kept.contains {
+            $0.flag == flag && ($0.value.isUnknown || $0.value.text == server[flag].value)
+          }
+      }
     }
-    guard let first = lost.first, let server = servers.first(where: { $0.has(first) }) else {
-      return .passes
-    }
+    let lost = vitalFlags.filter { loser(of: $0) != nil }
+    guard let first = lost.first, let server = loser(of: first) else { return .passes }
     if cluster.hasKubeadmPatches { return .notAssessed(missing: .other("the patches of kubeadm")) }
     return .fails(
-      "does not have \(lost.map { "--" + $0 }.firstNames), so the next upgrade removes \(lost.count == 1 ? "it" : "them") from the API server",
+      "does not have \(lost.map { "--" + $0 }.firstNames) as on \(server.host), so the next upgrade undoes that",
       at: server[first].location,
       related: [Related("the ClusterConfiguration", at: configuration.location)],
       whateverValue: true

@@ -101,7 +101,7 @@ extension Workloads {
 }
 
 extension Container {
-  fileprivate var probes: [Probe] {
+  var probes: [Probe] {
     [readinessProbe, startupProbe, livenessProbe].compactMap { $0.map(Probe.init) }
   }
 }

@@ -36,6 +36,10 @@ extension Workloads {
       # fails
       -- HorizontalPodAutoscaler --
       spec.behavior.scaleUp.selectPolicy: ↓Disabled
+      # fails
+      -- HorizontalPodAutoscaler --
+      spec.maxReplicas: 9
+      spec.metrics: [{type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: ↓7}}}]
       """,
     judging: \.autoscalers
   ) { autoscaler, cluster in
@@ -69,6 +73,15 @@ extension Workloads {
               "scales up only when a pod uses \(node.text ?? "") \(name == "cpu" ? "CPUs" : "of memory"), which it cannot",
               at: node.location))
         }
+      } else if let node = target["averageUtilization"], let share = node.int,
+        (1..<10).contains(share)
+      {
+        return .fails(
+          "aims at only \(share) % of the \(name) request, so even idle pods scale it up",
+          at: node.location,
+          fix:
+            "Set averageUtilization to the percentage of the request that pods should use, such as 70."
+        )
       } else if let node = target["averageUtilization"], let share = node.int, let limit,
         limit > .zero,
         let request = sum(containers.map { $0.request(name) ?? $0.limit(name) }),

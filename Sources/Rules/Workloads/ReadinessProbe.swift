@@ -132,6 +132,12 @@ extension Workloads {
       spec.template.spec.containers:
       - {name: web, image: web, ports: [{containerPort: 80}], readinessProbe: {tcpSocket: {port: 80}}}
       - {name: otel, image: "otel/opentelemetry-collector:0.120.0", ports: [{containerPort: 4317}]}
+      # fails: the probe checks nothing
+      -- Service --
+      spec.ports: [{port: 80}]
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, readinessProbe: ↓{exec: {command: [/bin/true]}}}
       """,
     judging: probedContainers, where: concerns
   ) { subject, cluster in
@@ -146,19 +152,30 @@ extension Workloads {
     }
     // Nobody but the operators would notice.
     if subject.workload.isConsole { return .notApplicable }
-    if container.readinessProbe != nil { return .passes }
-    // A probe that fails here would take the application out of service too.
-    if subject.workload.template.running.count > 1,
-      ["opentelemetry-collector", "exporter", "jaeger-agent", "fluent"].contains(
-        where: (container.image?.baseName ?? "").holds) || container.name == "sentinel"
-    {
-      return .notApplicable
+    if let probe = container.readinessProbe {
+      let words = ProbeCommand(probe)?.words.map { $0.lastPiece("/") }.filter {
+        !["sh", "bash", "-c"].contains($0)
+      }
+      guard words == ["true"] || words == ["exit", "0"], !startsHarmlessly(subject, in: cluster)
+      else { return .passes }
+      return .fails("has a readinessProbe that always succeeds", at: probe.location)
+        .mitigated(by: cluster.traffic.sideRole(of: subject.workload)?.reason)
     }
+    // A probe that fails here would take the application out of service too.
+    if isAuxiliary(container, in: subject.workload) { return .notApplicable }
     return .fails(
       "has no readinessProbe",
       fix: fixForPeers(of: subject.workload, in: cluster)
         ?? (waitsForVolume(subject.workload, in: cluster) ? fixForVolumes : nil)
     ).mitigated(by: cluster.traffic.sideRole(of: subject.workload)?.reason)
+  }
+
+  private static func isAuxiliary(_ container: Container, in workload: Workload) -> Bool {
+    let image = container.image?.baseName ?? ""
+    return workload.template.running.first { $0.role == .main } !== container
+      && (["opentelemetry-collector", "jaeger-agent", "fluent-bit", "fluentd"].contains(
+        where: image.hasPrefix)
+        || container.name == "sentinel")
   }
 
   private static func concerns(_ subject: WorkloadContainer, in cluster: Cluster) -> Bool {

@@ -49,7 +49,7 @@ extension Workloads {
   ) { subject, _ in
     let container = subject.container
     if let startup = container.startupProbe.map(Probe.init) {
-      return verdict(onStartup: startup, of: container)
+      return verdict(onStartup: startup)
     }
     guard let liveness = container.livenessProbe.map(Probe.init),
       let readiness = container.readinessProbe.map(Probe.init)
@@ -63,19 +63,22 @@ extension Workloads {
       """
       can be restarted after \(end) s, but its readinessProbe starts only after \
       \(readiness.initialDelay) s
-      """, at: liveness.location, related: [Related("readinessProbe", at: readiness.location)])
+      """, at: liveness.location, related: [Related("readinessProbe", at: readiness.location)],
+      fix: readiness.initialDelay >= 1000
+        ? "Lower initialDelaySeconds of the readinessProbe: it counts seconds, not milliseconds."
+        : nil)
   }
 
   /// A short period with the default failureThreshold of 3 ends the start after a few seconds.
-  private static func verdict(onStartup probe: Probe, of container: Container) -> Verdict {
-    guard probe.initialDelay < 10, probe.patience < 10, probe.initialDelay + probe.patience < 10
-    else { return .passes }
+  private static func verdict(onStartup probe: Probe) -> Verdict {
+    guard max(probe.initialDelay, probe.patience, probe.timeout) < 10 else { return .passes }
+    let end = probe.initialDelay + probe.patience - probe.period + probe.timeout
+    if end >= 10 { return .passes }
     return .fails(
-      "is restarted if its start takes more than \(probe.initialDelay + probe.patience) s",
-      at: probe.location,
+      "is restarted if its start takes more than \(end) s", at: probe.location,
       fix:
         "Raise failureThreshold of the startupProbe, so that it allows the slowest start, such as one after a crash."
-    ).relying(on: container.startupProbe.entries.map(\.value).filter { !$0.isMapping })
+    ).relying(on: probe.node.entries.map(\.value).filter { !$0.isMapping })
   }
 
   private static func concerns(_ subject: WorkloadContainer, in _: Cluster) -> Bool {

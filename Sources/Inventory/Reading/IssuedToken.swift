@@ -1,29 +1,34 @@
 import Text
 
 /// Tells by its prefix which service has issued a token.
-enum TokenIssuer {
+enum IssuedToken {
   /// The name of the service, if the bytes hold one of its tokens, also as the login of a registry.
-  static func of(_ bytes: [UInt8]) -> String? {
+  static func issuer(of bytes: [UInt8]) -> String? {
     if let issuer = issuer(in: bytes) { return issuer }
     guard bytes.holds("\"auths\"") else { return nil }
     return bytes.split(separator: UInt8(ascii: "\"")).lazy.compactMap { Base64.decode($0) }
-      .compactMap(issuer).first
+      .compactMap(issuer(in:)).first
   }
 
   private static func issuer(in bytes: [UInt8]) -> String? {
     prefixes.first { prefix, _ in
-      guard let start = bytes.firstPlace(of: prefix, in: bytes.indices),
-        start == 0 || !isOfToken(bytes[start - 1])
-      else { return false }
-      return isRandom(bytes[(start + prefix.utf8CodeUnitCount)...].prefix(while: isOfToken))
+      var rest = bytes.indices
+      while let start = bytes.firstPlace(of: prefix, in: rest) {
+        let token = bytes[(start + prefix.utf8CodeUnitCount)...].prefix(while: isOfToken)
+        if start == 0 || !isOfToken(bytes[start - 1]), isRandom(token) { return true }
+        rest = token.endIndex..<bytes.count
+      }
+      return false
     }?.issuer
   }
 
-  /// `xxxxxxxx`, `YOUR_TOKEN_GOES_HERE` and `0123456789abcdefghij` wait to be replaced.
+  /// `xxxxxxxx`, `YOUR_TOKEN_GOES_HERE` and `0123456789abcdefghij` wait to be replaced, and
+  /// `order-events-consumer-v2` is a name.
   private static func isRandom(_ token: ArraySlice<UInt8>) -> Bool {
     let steps = zip(token, token.dropFirst()).count { $0 == $1 || $0 &+ 1 == $1 }
     let text = String(decoding: token, as: UTF8.self).lowercased()
-    return token.count >= 20 && steps * 3 < token.count && token.contains { (48...57).contains($0) }
+    return token.count >= 20 && steps * 3 < token.count
+      && text.pieces(atAnyOf: "-_").contains { $0.count >= 12 && $0.contains(where: \.isNumber) }
       && !["your", "example", "replace", "change", "dummy", "fake", "placeholder"].contains(
         where: text.holds)
   }

@@ -1,0 +1,36 @@
+import Flags
+import Inventory
+
+extension APIServer {
+  static let enoughConcurrency = Rule(
+    "apiserver/enough-concurrency",
+    title: "The API server handles enough requests at once",
+    problem: "Limit for concurrent requests is too low",
+    severity: .high,
+    why: """
+      Controllers, kubelets and leader elections share these requests. With only a few, they wait \
+      in queues or get status 429 under ordinary load, and controllers lose their leases.
+      """,
+    fix: """
+      Remove --max-requests-inflight and --max-mutating-requests-inflight, whose defaults are 400 \
+      and 200.
+      """,
+    needs: [.apiServer],
+    examples: """
+      # fails
+      cp-1$ kube-apiserver ↓--max-requests-inflight=10 --max-mutating-requests-inflight=5
+      # passes
+      cp-1$ kube-apiserver --max-requests-inflight=800
+      # passes: 0 is no limit, see apiserver/request-limits
+      cp-1$ kube-apiserver --max-requests-inflight=0 --max-mutating-requests-inflight=0
+      """,
+    judging: \.apiServers
+  ) { server, _ in
+    let limits = ["max-requests-inflight", "max-mutating-requests-inflight"].map { server[$0] }
+    let numbers = limits.compactMap(\.int).filter { (0..<50).contains($0) }
+    let sum = numbers.reduce(0, +)
+    guard numbers.count == limits.count, (1..<50).contains(sum) else { return .passes }
+    return .fails(
+      "handles only \(sum) requests at once; the default is 600", at: limits[0].location)
+  }
+}

@@ -1,0 +1,50 @@
+import Flags
+import Inventory
+
+extension HA {
+  static let validLeaderElection = Rule(
+    "ha/valid-leader-election",
+    title: "Leader election timings let the component start",
+    problem: "Component cannot start with its leader election timings",
+    severity: .critical,
+    why: """
+      A scheduler or controller manager exits at once unless its lease duration is longer than its \
+      renew deadline, and that is longer than 1.2 times its retry period.
+      """,
+    fix: fixForTimings,
+    needs: [.controlPlane],
+    examples: """
+      # passes
+      cp-1$ kube-scheduler --leader-elect-lease-duration=60s --leader-elect-renew-deadline=40s
+      # fails
+      cp-1$ kube-scheduler ↓--leader-elect-lease-duration=10s --leader-elect-renew-deadline=10s
+      # fails: the default renew deadline is 10s
+      cp-1$ kube-controller-manager ↓--leader-elect-retry-period=9s
+      # not applicable
+      cp-1$ kube-scheduler --leader-elect=false
+      """,
+    judging: \.electors
+  ) { component, _ in
+    if component["leader-elect"].bool == false { return .notApplicable }
+    let lease = component["leader-elect-lease-duration"]
+    let deadline = component["leader-elect-renew-deadline"]
+    let retry = component["leader-elect-retry-period"]
+    guard let leaseSeconds = lease.seconds, let deadlineSeconds = deadline.seconds,
+      let retrySeconds = retry.seconds
+    else { return .notApplicable }
+    if deadlineSeconds >= leaseSeconds {
+      return .fails(
+        "cannot start: its renew deadline (\(deadline.value ?? "")) is not shorter than its lease "
+          + "duration (\(lease.value ?? ""))",
+        at: lease.isSet ? lease.location : deadline.location)
+    }
+    // client-go leaderelection.go, JitterFactor: the retry period can be up to 1.2 times as long.
+    if retrySeconds * 1.2 >= deadlineSeconds {
+      return .fails(
+        "cannot start: its retry period (\(retry.value ?? "")) is too long for its renew deadline "
+          + "(\(deadline.value ?? ""))",
+        at: retry.isSet ? retry.location : deadline.location)
+    }
+    return .passes
+  }
+}

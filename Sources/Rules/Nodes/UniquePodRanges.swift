@@ -1,0 +1,55 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Nodes {
+  static let uniquePodRanges = Rule(
+    "nodes/unique-pod-ranges",
+    title: "Every node has its own range of pod addresses",
+    problem: "Nodes share a range of pod addresses",
+    severity: .high,
+    why: """
+      Network plugins that use podCIDR give the same addresses to pods on both nodes, and route \
+      the range to only one of them.
+      """,
+    fix: """
+      Drain one of the nodes, delete its Node object and restart its kubelet, so that it gets a \
+      free range. podCIDR cannot be changed in place.
+      """,
+    needs: [.nodes],
+    examples: """
+      -- Node w-0 --
+      spec.podCIDR: 10.244.1.0/24
+      # fails
+      -- Node --
+      spec.podCIDR: ↓10.244.1.0/24
+      # passes
+      -- Node --
+      spec.podCIDR: 10.244.2.0/24
+      """,
+    judging: rangedNodes
+  ) { subject, _ in
+    guard let twin = subject.twin else { return .passes }
+    return .fails(
+      "has the same podCIDR as \(twin.name): \(subject.object.spec["podCIDR"]?.text ?? "")",
+      at: subject.object.spec["podCIDR"]?.location,
+      related: [Related("the other node", at: twin.location)])
+  }
+
+  private static func rangedNodes(_ cluster: Cluster) -> [RangedNode] {
+    var first: [CIDR: Object] = [:]
+    return cluster.nodes.map(\.object).compactMap { node in
+      guard let range = node.spec["podCIDR"]?.text.flatMap({ CIDR($0) }) else { return nil }
+      let other = first[range] ?? node
+      first[range] = other
+      return RangedNode(object: node, twin: other.name == node.name ? nil : other)
+    }
+  }
+}
+
+/// A node with a range of pod addresses, and the node before it that has the same one.
+private struct RangedNode: ObjectSubject {
+  let object: Object
+  let twin: Object?
+}

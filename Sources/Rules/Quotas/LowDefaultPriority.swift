@@ -1,0 +1,54 @@
+import Inventory
+import Kubernetes
+import YAML
+
+extension Quotas {
+  static let lowDefaultPriority = Rule(
+    "quotas/low-default-priority",
+    title: "The default PriorityClass is below those of services",
+    problem: "Pods without a class can preempt services",
+    severity: .medium,
+    why: """
+      Every pod without a priorityClassName gets the default. If that is higher than the class of \
+      a service, any such pod can preempt it when the nodes are full.
+      """,
+    fix: """
+      Make a class with a lower value the global default. The value of a PriorityClass cannot be \
+      changed, and running pods keep their priority.
+      """,
+    examples: """
+      -- PriorityClass business --
+      value: 1000
+      -- Deployment --
+      spec.template.spec.priorityClassName: business
+      -- Service --
+      spec.type: LoadBalancer
+      spec.ports: [{port: 80}]
+      # fails
+      -- PriorityClass batch --
+      globalDefault: true
+      value: ↓9000
+      # passes
+      -- PriorityClass batch --
+      globalDefault: true
+      value: 10
+      """,
+    judging: \.defaultPriorityClasses
+  ) { object, cluster in
+    guard let node = object.node["value"], let value = node.int,
+      object.node["preemptionPolicy"]?.text != "Never"
+    else { return .notApplicable }
+    let lower = Set(
+      cluster.objects("PriorityClass", group: object.group).filter {
+        $0.node["value"]?.int ?? value < value
+      }.map(\.name))
+    let service = cluster.workloads.first { workload in
+      workload.template.priorityClassName.map(lower.contains) == true
+        && cluster.services(of: workload).contains { !cluster.traffic.entrances(of: $0).isEmpty }
+    }
+    guard let service else { return .passes }
+    return .fails(
+      "is the default, and higher than the class of \(service.title)", at: node.location,
+      related: [Related("the workload", at: service.location)])
+  }
+}

@@ -1,0 +1,43 @@
+import Flags
+import Inventory
+
+extension TLS {
+  static let trustedSigner = Rule(
+    "tls/trusted-signer",
+    title: "The controller manager signs client certificates with the CA for clients",
+    problem: "Renewed certificates of kubelets will be rejected",
+    severity: .high,
+    why: """
+      Kubelets renew their client certificates through the controller manager. If it signs them \
+      with a CA that the API server does not accept for clients, each node drops out at its next \
+      renewal.
+      """,
+    fix: """
+      Set --cluster-signing-cert-file and --cluster-signing-key-file to the CA in --client-ca-file \
+      of the API server. Join nodes again that have already renewed their certificate.
+      """,
+    needs: [.controllerManager],
+    examples: """
+      cp-1$ kube-apiserver --client-ca-file=/pki/ca.crt --requestheader-client-ca-file=/pki/proxy.crt
+      # fails
+      cp-1$ kube-controller-manager ↓--cluster-signing-cert-file=/pki/proxy.crt
+      # passes
+      cp-1$ kube-controller-manager --cluster-signing-cert-file=/pki/ca.crt
+      # not applicable: the file for clients may contain this CA too
+      cp-1$ kube-controller-manager --cluster-signing-cert-file=/pki/new.crt
+      """,
+    judging: \.controllerManagers
+  ) { manager, cluster in
+    let own = manager["cluster-signing-kubelet-client-cert-file"]
+    let signer = own.isSet ? own : manager["cluster-signing-cert-file"]
+    guard signer.isSet, let server = cluster.apiServers.first(where: { $0.host == manager.host })
+    else { return .notApplicable }
+    if signer.value == server["client-ca-file"].value { return .passes }
+    guard
+      let other = ["requestheader-client-ca-file", "etcd-cafile"].first(where: {
+        server[$0].value == signer.value
+      })
+    else { return .notApplicable }
+    return .fails("signs with the CA in --\(other), not with that for clients", at: signer.location)
+  }
+}
