@@ -27,8 +27,10 @@ enum IssuedToken {
   private static func isRandom(_ token: ArraySlice<UInt8>) -> Bool {
     let steps = zip(token, token.dropFirst()).count { $0 == $1 || $0 &+ 1 == $1 }
     let text = String(decoding: token, as: UTF8.self).lowercased()
-    return token.count >= 20 && steps * 3 < token.count
-      && text.pieces(atAnyOf: "-_").contains { $0.count >= 12 && $0.contains(where: \.isNumber) }
+    let isMixed =
+      token.contains { (65...90).contains($0) } && token.contains { (97...122).contains($0) }
+    return token.count >= 20 && steps * 3 < token.count && text.contains(where: \.isNumber)
+      && (isMixed || text.pieces(atAnyOf: "-_").contains { $0.count >= 12 })
       && !["your", "example", "replace", "change", "dummy", "fake", "placeholder"].contains(
         where: text.holds)
   }

@@ -42,12 +42,14 @@ extension TrafficFacts {
         ? .ownWebhooks : nil
     }
     // Where there is nothing else, a bot or a site with documentation is the product.
-    let role = hasApplication ? workload.roleByName : nil
-    if role == .tooling { return role }
-    if workload.keepsData || services.contains(where: { isCalled($0, beside: workload) }) {
-      return nil
+    let isNeeded = services.contains { isCalled($0, beside: workload) }
+    // A service for documents or maintenance that programs call is no page for people.
+    if let role = workload.roleByName, hasApplication,
+      !(isNeeded && ["docs", "maintenance"].contains(workload.noun))
+    {
+      return role
     }
-    if let role { return role }
+    if workload.keepsData || isNeeded { return nil }
     if entrances.isEmpty { return workload.isNamedAsWorker ? .background : nil }
     return entrances.allSatisfy(\.isForStaff) && hasOpenEntrance ? .forStaff : nil
   }
@@ -121,7 +123,7 @@ extension Object {
 
 extension Workload {
   /// The word of its name that says what it is: `worker` of `mail-worker-deployment`.
-  private var noun: Substring {
+  fileprivate var noun: Substring {
     name.pieces("-").last {
       !["deployment", "deploy", "server", "prod", "production"].contains($0)
     } ?? ""
