@@ -110,6 +110,7 @@ extension Workload {
     template.labels["app.kubernetes.io/component"] == "dashboard"
       || name.hasSuffix("argocd-dex-server")
       || template.running.contains { $0.image?.upstream.hasPrefix("kubernetesui/") == true }
+      || program?.repository.hasSuffix("redpandadata/console") == true
       || Self.consoles.contains(program?.baseName ?? "")
   }
 
@@ -120,7 +121,8 @@ extension Workload {
     "scope",
     "pgadmin4", "pgadmin", "phpmyadmin", "adminer", "mongo-express", "redis-commander",
     "redisinsight", "kafka-ui", "akhq", "kafdrop", "cerebro", "portainer", "rancher-dashboard",
-    "postgres-operator-ui", "goldpinger", "polaris", "heapster-grafana-amd64", "mailhog",
+    "postgres-operator-ui", "goldpinger", "polaris", "goldilocks", "heapster-grafana-amd64",
+    "mailhog",
     "mailpit", "maildev", "mailcatcher", "whoami", "http-https-echo", "http-echo", "echoserver",
     "echo-server", "httpbin", "go-httpbin", "opencost", "opencost-ui", "kubecost-cost-model",
     "karma", "cmak",

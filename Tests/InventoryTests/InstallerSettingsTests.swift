@@ -14,7 +14,8 @@ import Testing
       Installer.kubeadm,
       "With kubeadm: audit-log-maxage: \"30\" in apiServer.extraArgs of the ConfigMap "
         + "kubeadm-config of kube-system; then kubeadm init phase control-plane apiserver --config "
-        + "FILE on each host."
+        + "FILE on one host at a time, where FILE has that configuration and the host's "
+        + "InitConfiguration."
     ),
     (
       .kops,

@@ -76,6 +76,16 @@ struct BuildTests {
     #expect(error?.message == message)
   }
 
+  @Test(arguments: [("annotations", true), ("labels", false)])
+  func onlyAnnotationsMayStandTwice(key: String, isBuilt: Bool) {
+    let tree = TextTree([
+      "kustomization.yaml": "resources: [a.yaml]",
+      "a.yaml":
+        "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, \(key): {a: b}, \(key): {c: d}}\n",
+    ])
+    #expect(((try? Builder(tree).build("/top")) != nil) == isBuilt)
+  }
+
   @Test func tellsWhatAMergeDrops() throws {
     let tree = TextTree([
       "kustomization.yaml": "resources: [a.yaml]\npatches:\n- path: p.yaml\n",

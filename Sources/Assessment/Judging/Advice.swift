@@ -28,7 +28,7 @@ public struct Advice: Sendable {
     // No program may act against a reason.
     steps = reason == nil ? fix.steps : []
     let first = reason.map {
-      "A comment there says: “\($0.hasSuffix(".") ? $0.dropLast() : $0[...])”. Keep the setting only if that explains it and is still true. "
+      "A comment there says: “\($0.hasSuffix(".") ? $0.dropLast() : $0[...])”. If that still requires the setting, keep it and waive the finding. Otherwise: "
     }
     let installer = cluster?.installer
     if let own = installer.flatMap({ fix.installers[$0] }) {

@@ -16,13 +16,15 @@ enum Kubeadm: InstallerFacts {
     of program: Program, in configurations: [Object] = []
   ) -> OptionMapping? {
     let phase = "kubeadm init phase"
+    let oneByOne =
+      "on one host at a time, where FILE has that configuration and the host's InitConfiguration"
     let step: String
     switch program {
-    case .kubeAPIServer: step = "\(phase) control-plane apiserver --config FILE on each host"
+    case .kubeAPIServer: step = "\(phase) control-plane apiserver --config FILE \(oneByOne)"
     case .kubeControllerManager:
-      step = "\(phase) control-plane controller-manager --config FILE on each host"
-    case .kubeScheduler: step = "\(phase) control-plane scheduler --config FILE on each host"
-    case .etcd: step = "\(phase) etcd local --config FILE on each host, one at a time"
+      step = "\(phase) control-plane controller-manager --config FILE \(oneByOne)"
+    case .kubeScheduler: step = "\(phase) control-plane scheduler --config FILE \(oneByOne)"
+    case .etcd: step = "\(phase) etcd local --config FILE \(oneByOne)"
     case .kubelet:
       return OptionMapping(
         "the ConfigMap kubelet-config of kube-system", arguments: .init("", .fields),

@@ -47,6 +47,7 @@ public enum ClusterReader {
     draft.inputs.excluded = found.excluded
     draft.inputs.excludedPaths = found.excludedPaths
     draft.inputs.ignoredByGit = found.ignoredByGit
+    draft.inputs.isRepository = found.files.contains { $0.path.lastPiece("/") == ".gitignore" }
     for error in found.unreadable {
       let file = SourceFile(path: error.path, bytes: [])
       draft.inputs.unreadable.append(.init(message: error.reason, location: file.location()))

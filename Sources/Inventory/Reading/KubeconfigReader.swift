@@ -31,16 +31,20 @@ enum KubeconfigReader {
       let user = item["user"]
       let name = item["name"]?.text ?? ""
       let data = user["client-certificate-data"]
-      users.append(
-        Kubeconfig.User(
-          name: name, location: item["name"]?.location ?? item.location,
-          certificates: certificates(
-            in: data, as: .kubeconfigUser, title: "user \(name) of \(fileName)", host: host,
-            &draft),
-          certificateLocation: data?.location, token: nonEmpty(user["token"]),
-          password: nonEmpty(user["password"]),
-          usesPlugin: user["exec"] != nil || user["auth-provider"] != nil,
-          certificateFile: user["client-certificate"]?.text, tokenFile: user["tokenFile"]?.text))
+      var entry = Kubeconfig.User(
+        name: name, location: item["name"]?.location ?? item.location,
+        certificates: certificates(
+          in: data, as: .kubeconfigUser, title: "user \(name) of \(fileName)", host: host,
+          &draft),
+        certificateLocation: data?.location, token: nonEmpty(user["token"]),
+        password: nonEmpty(user["password"]),
+        usesPlugin: user["exec"] != nil || user["auth-provider"] != nil,
+        certificateFile: user["client-certificate"]?.text, tokenFile: user["tokenFile"]?.text)
+      // The shortest keys have some 300 characters; REDACTED is none.
+      entry.key =
+        user["client-key-data"]?.text?.utf8.count ?? 0 > 200
+        ? nonEmpty(user["client-key-data"]) : nil
+      users.append(entry)
     }
     var kubeconfig = Kubeconfig(
       host: host, clusters: clusters, users: users, current: current(in: node),

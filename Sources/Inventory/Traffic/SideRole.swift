@@ -133,7 +133,8 @@ extension Workload {
 
   fileprivate var roleByName: SideRole? {
     let image = program?.baseName ?? ""
-    if Self.toolNamespaces.contains(namespace ?? "") && !keepsData
+    if (Self.toolNamespaces.contains(namespace ?? "")
+      || namespace?.hasSuffix("-monitoring") == true) && !keepsData
       || ["argocd", "argocli"].contains(image)
       || program?.repository.holds("prow/") == true
     {

@@ -35,6 +35,8 @@ public struct Kubeconfig: Sendable {
     public let location: Location
     public let certificates: [Certificate]
     public let certificateLocation: Location?
+    /// The place of an embedded private key, whose text was dropped.
+    public internal(set) var key: Location?
     /// The place of an inline token, whose text was dropped.
     public let token: Location?
     /// The place of an inline password, whose text was dropped.
@@ -119,5 +121,13 @@ extension Kubeconfig {
     let names = ["admin.conf", "super-admin.conf", "kubelet.conf", "kubelet.kubeconfig"]
     return host != nil && clusters.count == 1
       && (names.contains(fileName) || fileName.hasSuffix(".conf"))
+  }
+}
+
+extension Kubeconfig.User {
+  /// The group in its embedded certificate that may do anything in the cluster.
+  public var administratorGroup: String? {
+    certificates.first?.subject.organizations.first(
+      where: ["system:masters", "kubeadm:cluster-admins"].contains)
   }
 }

@@ -9,6 +9,7 @@ struct DevelopmentCopies: Sendable {
   private var known: Set<[Substring]> = []
   /// The images of the workloads that nothing marks.
   private var images: Set<String> = []
+  private var namesProduction = false
   private var isMostlyProduction = false
   private let disk = DiskTree()
 
@@ -25,6 +26,7 @@ struct DevelopmentCopies: Sendable {
     if let first = folders.first {
       common = folders.map { zip($0, first).prefix { $0 == $1 }.count }.min() ?? 0
     }
+    namesProduction = objects.contains { places(of: $0).contains(where: Self.isProduction) }
     let unmarked = objects.filter { !isMarked($0) }
     known = Set(
       unmarked.flatMap { [$0.name[...]] + places(of: $0) }.map { name in
@@ -73,7 +75,8 @@ struct DevelopmentCopies: Sendable {
     let places = places(of: object)
     // `web-dev` can be the site web.dev.
     let isNamed = ["-staging", "-uat", "-preprod"].contains(where: object.name.hasSuffix)
-    let isPlaced = places.contains {
+    // Beside `media` and `home`, `development` holds tools for developers.
+    let isPlaced = places.filter { $0 != "development" || namesProduction }.contains {
       Self.certain.contains($0.lastPiece("-")) || Self.possible.contains($0)
         || $0.holds("smoke-test")
     }

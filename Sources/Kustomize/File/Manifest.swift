@@ -11,6 +11,14 @@ enum Manifest {
     }
     // Kubernetes takes `on` and `yes` for one key, kustomize does not.
     for repeated in stream.duplicateKeys where written(repeated.first) == written(repeated.second) {
+      // kustomize reads the annotations of an object into a map, and writes them back, before it checks.
+      if repeated.key == "annotations",
+        stream.documents.contains(where: {
+          $0["metadata"]?.keyLocation("annotations") == repeated.second
+        })
+      {
+        continue
+      }
       throw BuildError("has the key \(repeated.key) twice", at: repeated.second)
     }
     var pending: [Value] = []

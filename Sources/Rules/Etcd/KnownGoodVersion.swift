@@ -53,7 +53,7 @@ extension Etcd {
     guard let bad = Releases.etcdKnownBad(version) else { return .passes }
     let image = member.component?.pod?.containers.first { $0.image?.baseName == "etcd" }
     return .fails(
-      "runs \(version), which has known bugs; use \(bad.fixedIn) or later: \(bad.reason)",
+      "runs \(version), which has known bugs that \(bad.fixedIn) fixes, such as: \(bad.reason)",
       at: member.seen?.status?.location ?? image?.imageLocation)
   }
 }

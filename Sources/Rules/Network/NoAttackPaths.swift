@@ -16,9 +16,10 @@ extension Network {
     fix: """
       If nobody outside the cluster needs this workload, make its Service a ClusterIP Service \
       without nodePort, and remove it from Ingresses and routes. Limit a tool for administrators \
-      to known addresses, or put a login in its Ingress. In your own application, move the code \
-      that needs the privilege or the token to a workload that cannot be reached from outside, \
-      and then remove it here.
+      to known addresses, or require authentication at its Ingress; check its API clients first. \
+      In your own application, move the code that needs the privilege or the token to a workload \
+      that cannot be reached from outside, and then remove the privilege or the token from this \
+      one.
       """,
     aliases: ["C-0256", "C-0266"],
     needs: [.manifests],
@@ -101,10 +102,20 @@ extension Network {
       -- Ingress --
       metadata.annotations: {nginx.ingress.kubernetes.io/whitelist-source-range: "10.8.0.0/16"}
       spec.defaultBackend.service: {name: web, port: {number: 80}}
+      # not applicable: no pod runs
+      -- Deployment --
+      spec.replicas: 0
+      spec.template.spec.containers: [{name: web, securityContext: {privileged: true}}]
+      -- Service --
+      spec.type: LoadBalancer
+      spec.ports: [{port: 80}]
       """,
     judging: \.exposedWorkloads
   ) { exposed, cluster in
     let workload = exposed.workload
+    if workload.declaredReplicas == 0, cluster.autoscaler(of: workload) == nil {
+      return .notApplicable
+    }
     let entry = [Related("the \(exposed.entry.kind) that exposes it", at: exposed.entry.location)]
     if let container = workload.template.running.first(where: {
       $0.securityContext["privileged"]?.bool == true

@@ -72,7 +72,7 @@ extension Network {
       "accepts external requests and \(message)", at: place,
       related: [Related("the \(exposed.entry.kind) that exposes it", at: exposed.entry.location)],
       fix: server.image?.baseName == "prometheus"
-        ? "Remove --web.enable-admin-api, or put a login in front of Prometheus."
+        ? "Remove --web.enable-admin-api, or require authentication in front of Prometheus."
         : "Set --auth-mode=sso or --auth-mode=client. Until then, remove the server from Ingresses and routes."
     )
   }

@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 extension Network {
@@ -20,7 +21,10 @@ extension Network {
     examples: """
       -- Deployment --
       # passes
+      -- Deployment --
+      spec.template.metadata.labels: {app: web}
       -- Service --
+      spec.selector: {app: web}
       spec.ports: [{port: 80}]
       # fails
       -- Service --
@@ -91,6 +95,13 @@ extension Network {
       spec.ports: [{port: 80}]
       -- Ingress --
       spec.defaultBackend.service: {name: web2, port: {number: 80}}
+      # fails: only the Service has the new label
+      -- Service --
+      spec.selector: ↓{app: storefront}
+      spec.type: LoadBalancer
+      spec.ports: [{port: 80}]
+      -- input.yaml --
+      {apiVersion: kafka.strimzi.io/v1, kind: Kafka, metadata: {name: kafka}}
       """,
     judging: \.services
   ) { service, cluster in
@@ -101,11 +112,15 @@ extension Network {
     let isClosed =
       cluster.isClosed(around: service.object) && !cluster.mayBeServedByOperator(service)
     let isUsed = cluster.traffic.hasClients(service)
-    let meant = isClosed && !isUsed ? nil : cluster.misspelt(service.selector, of: service.object)
+    let meant =
+      isClosed && !isUsed
+      ? nil
+      : cluster.misspelt(service.selector, of: service.object)
+        ?? cluster.unservedNamesake(of: service)
     if !isClosed, meant == nil { return .notAssessed(missing: .wholeCluster) }
     // Pods with a Service of their own are another version, and not what was meant.
     let unserved = meant.flatMap { cluster.services(of: $0).isEmpty ? $0 : nil }
-    let isSure = isClosed && (cluster.isWhole || unserved != nil)
+    let isSure = isClosed && cluster.isWhole || unserved != nil
     return .fails(
       "selects \(pairs), but no pod \(cluster.isWhole ? "matches" : "in the input matches")",
       at: service.selector.node?.location,
@@ -119,6 +134,18 @@ extension Network {
 }
 
 extension Cluster {
+  /// The Deployment of the same name beside a Service, if no Service selects its pods.
+  fileprivate func unservedNamesake(of service: Service) -> Workload? {
+    guard let object = referenced("Deployment", service.name, from: service.object),
+      object.sourceFolder == service.object.sourceFolder, let workload = Workload(object),
+      service.selector.pairs.allSatisfy({
+        workload.template.labels[$0.key] != nil && !hasPlaceholder($0.value)
+      }),
+      !workload.template.node["metadata"]["labels"].entries.contains(where: \.value.isUnknown)
+    else { return nil }
+    return services(of: workload).isEmpty ? workload : nil
+  }
+
   /// Whether the Service is for static pods or another part of the control plane.
   fileprivate func isControlPlane(_ service: Service) -> Bool {
     let selected = service.selector

@@ -130,10 +130,15 @@ extension Objects {
         continue
       }
       guard let key = reference.key, let text = key.text,
-        cluster.keys(of: reference.kind, name, for: workload.object)?.contains(text) == false
+        let present = cluster.keys(of: reference.kind, name, for: workload.object),
+        !present.contains(text)
       else { continue }
+      let missing = references.filter {
+        !$0.isOptional && $0.kind == reference.kind && $0.name.text == name
+      }
+      .compactMap { $0.key?.text }.filter { !present.contains($0) }
       return .fails(
-        "needs key \(text), which \(reference.kind) \(name) does not have",
+        "needs \(Set(missing).count == 1 ? "key" : "keys") \(missing.firstNames), which \(reference.kind) \(name) does not have",
         at: key.location, related: [Related(reference.kind, at: object.location)])
     }
     return isUnsure ? .notAssessed(missing: .wholeCluster) : .passes

@@ -15,8 +15,8 @@ extension Quotas {
       happens under load.
       """,
     fix: """
-      Set the size to at most 75 % of the memory limit, because each program needs memory besides it, \
-      or raise the limit.
+      Raise the memory limit to about 130 % of this size, to leave room for overhead. Lower the \
+      size instead only if the data fits: a full Redis rejects writes or evicts keys.
       """,
     needs: [.manifests],
     examples: """

@@ -1,4 +1,3 @@
-import Certificates
 import Flags
 import Inventory
 import Kubernetes
@@ -45,9 +44,7 @@ extension RBAC {
       !cluster.controlPlaneHosts.isEmpty
     else { return .notApplicable }
     for user in kubeconfig.users {
-      let groups = user.certificates.first?.subject.organizations ?? []
-      guard let group = groups.first(where: ["system:masters", "kubeadm:cluster-admins"].contains)
-      else { continue }
+      guard let group = user.administratorGroup else { continue }
       return .fails(
         "on worker \(host.name) has a client certificate of the group \(group)",
         at: user.certificateLocation,

@@ -15,7 +15,7 @@ extension RBAC {
       webhook can turn off its checks.
       """,
     fix: """
-      Move update, patch and delete to a separate rule with the resourceNames of the \
+      Remove create, and limit update, patch and delete with the resourceNames of the \
       configurations that the program manages. If it creates them itself, as Kyverno does, it \
       needs the permission: waive the finding (kready explain rbac/no-webhook-writes shows how). \
       Otherwise, create them when you install it.

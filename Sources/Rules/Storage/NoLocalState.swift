@@ -14,9 +14,9 @@ extension Storage {
       for example during a drain.
       """,
     fix: """
-      Back up the data, mount a PersistentVolumeClaim of a class that is not local to a node, and restore \
-      the data. In a StatefulSet, add volumeClaimTemplates, for which it has to be deleted and created \
-      again. In a Deployment, also set strategy: {type: Recreate}.
+      Stop the clients that write, back up the data, mount a PersistentVolumeClaim of a class that \
+      is not local to a node, and restore the data. In a StatefulSet, add volumeClaimTemplates, \
+      which means recreating it. In a Deployment, also set strategy: {type: Recreate}.
       """,
     aliases: ["SEC013"],
     needs: [.manifests],
@@ -139,10 +139,10 @@ extension Storage {
 
   /// docker-library/postgres, `Dockerfile-debian.template`
   private static let fixForPostgres: Fix = """
-    Back up the data, run the database as a StatefulSet with volumeClaimTemplates, and restore the data. \
-    A StatefulSet that exists has to be deleted and created again for it. Mount the volume at \
-    /var/lib/postgresql from PostgreSQL 18 on. Before 18, mount it at /var/lib/postgresql/data and set \
-    PGDATA to a folder in it.
+    Stop the clients that write, back up the data, run the database as a StatefulSet with \
+    volumeClaimTemplates, and restore the data. A StatefulSet that exists has to be deleted and \
+    created again for it. Mount the volume at /var/lib/postgresql from PostgreSQL 18 on. Before \
+    18, mount it at /var/lib/postgresql/data and set PGDATA to a folder in it.
     """
 
   /// The volume with the data, if a name tells which one this is.

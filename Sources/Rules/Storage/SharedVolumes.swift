@@ -11,7 +11,7 @@ extension Storage {
     severity: .high,
     why: """
       A ReadWriteOnce volume attaches to one node, so a second pod on another node waits for it \
-      forever. This affects further replicas and the new pod of a rolling update.
+      forever. This affects additional replicas and the new pod of a rolling update.
       """,
     fix: """
       Run one replica with strategy type Recreate, or use a ReadWriteMany volume. If each replica \
@@ -203,7 +203,7 @@ extension Storage {
     if cluster.objects("Kustomization", group: "kustomize.toolkit.fluxcd.io").isEmpty {
       return Fix(
         "Set strategy: {type: Recreate, rollingUpdate: null}, which stops the old pod first. "
-          + "Server-side apply rejects this change, so make it with kubectl patch first if you use that.",
+          + "Server-side apply rejects this change; in that case, make it with kubectl patch first.",
         .write("spec.strategy", as: "{type: Recreate, rollingUpdate: null}"))
     }
     let namespace = workload.namespace.map { " -n \($0)" } ?? ""

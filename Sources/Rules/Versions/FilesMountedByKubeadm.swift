@@ -6,16 +6,18 @@ import YAML
 extension Versions {
   static let filesMountedByKubeadm = Rule(
     "versions/files-mounted-by-kubeadm",
-    title: "kubeadm mounts the files that extra flags of the API server name",
-    problem: "API server will not find a file",
+    title: "Files in the API server's extraArgs are mounted into its pod",
+    problem: "File is not mounted into the API server",
     severity: .high,
     why: """
       kubeadm mounts only the directories with certificates into the pod of the API server. If a flag \
       names a file elsewhere, the API server does not start after kubeadm init, join or upgrade.
       """,
     fix: """
-      Add the directory to apiServer.extraVolumes, with name, hostPath, mountPath and readOnly: true. For \
-      a running cluster, also add it in the ConfigMap kubeadm-config of kube-system.
+      Add the file (pathType: File), or a directory with only such files, to \
+      apiServer.extraVolumes, with name, hostPath and mountPath. The directory of the audit log \
+      must be writable. For a running cluster, also add it in the ConfigMap kubeadm-config of \
+      kube-system.
       """,
     examples: """
       # fails
@@ -38,28 +40,49 @@ extension Versions {
       kind: ClusterConfiguration
       apiServer:
         extraArgs: {encryption-provider-config: /etc/kubernetes/pki/keys.yaml}
-      # not applicable: the API server creates its log itself
+      # fails, mitigated: only the audit log is not on a volume
       -- kubeadm.yaml --
       apiVersion: kubeadm.k8s.io/v1beta4
       kind: ClusterConfiguration
       apiServer:
-        extraArgs: [{name: audit-log-path, value: /var/log/audit.log}]
+        extraArgs: [{name: audit-log-path, value: ↓/var/log/audit.log}]
+      # fails
+      -- kubeadm.yaml --
+      apiVersion: kubeadm.k8s.io/v1beta4
+      kind: ClusterConfiguration
+      apiServer:
+        extraArgs: [{name: audit-log-path, value: /var/log/audit/log}]
+        extraVolumes: [{name: log, hostPath: /var/log/audit, mountPath: /var/log/audit, readOnly: ↓true}]
       """,
     judging: \.kubeadmConfigurations
   ) { configuration, cluster in
     let node = configuration.object.node
-    let files = configuration.arguments.filter { flag, value in
-      ["file", "-config", "-certificate", "-certificate-authority", "-key"].contains(
-        where: flag.hasSuffix)
-        && value.text?.hasPrefix("/") == true && !flag.hasPrefix("etcd-")
+    let paths = configuration.arguments.filter { $0.value.text?.hasPrefix("/") == true }
+    let log = paths.first {
+      $0.flag == "audit-log-path" && $0.value.text?.hasPrefix("/dev/") == false
     }
+    let files =
+      paths.filter { flag, _ in
+        ["file", "-config", "-certificate", "-certificate-authority", "-key"].contains(
+          where: flag.hasSuffix) && !flag.hasPrefix("etcd-")
+      } + [log].compactMap(\.self)
     if files.isEmpty { return .notApplicable }
-    let own =
-      [node["certificatesDir"].given]
-      + node["apiServer"]["extraVolumes"].items.map { $0["mountPath"] }
+    let list = node["apiServer"]["extraVolumes"]
+    let folders = list.items.map { $0["mountPath"] } + [node["certificatesDir"]]
+    if list.isUnknown || folders.contains(where: \.isUnknown) {
+      return .notAssessed(missing: .finalValues)
+    }
     let mounted =
-      alwaysMounted + (node["certificatesDir"].given == nil ? ["/etc/kubernetes/pki"] : [])
-      + own.compactMap { $0?.text }
+      alwaysMounted + folders.compactMap { $0?.text }
+      + (node["certificatesDir"].given == nil ? ["/etc/kubernetes/pki"] : [])
+    let ofLog = list.items.filter { volume in
+      volume["mountPath"]?.text.map { log?.value.text?.isInside($0) == true } ?? false
+    }
+    if let locked = ofLog.first?["readOnly"], ofLog.allSatisfy({ $0["readOnly"]?.bool == true }) {
+      return .fails(
+        "mounts the audit log read-only, so the API server does not start", at: locked.location,
+        fix: "Remove readOnly from this volume.")
+    }
     guard
       let (flag, value) = files.first(where: {
         !mounted.contains(where: ($0.value.text ?? "").isInside)
@@ -67,9 +90,9 @@ extension Versions {
     else { return .passes }
     if cluster.hasKubeadmPatches { return .notAssessed(missing: .other("the patches of kubeadm")) }
     return .fails(
-      "sets --\(flag) to \(value.text ?? ""), which no volume of the API server contains",
+      "sets --\(flag) to \(value.text ?? ""), but that path is not mounted into the API server's pod",
       at: value.location
-    ).relying(on: own + [node["apiServer"]["extraVolumes"]].filter { $0?.isSequence == false })
+    ).mitigated(by: flag == log?.flag ? "only the log is lost with the container" : nil)
   }
 
   /// kubernetes `cmd/kubeadm/app/phases/controlplane/volumes.go`; some only where the host has them.

@@ -12,9 +12,9 @@ extension Versions {
     problem: "kubeadm upgrade will remove flags of the API server",
     severity: .high,
     why: """
-      kubeadm upgrade writes the static pods anew from the ClusterConfiguration, and drops what was added \
-      by hand. Without its encryption flag, the API server cannot read Secrets; without those for \
-      authentication, users cannot log in.
+      kubeadm upgrade regenerates the static pod manifests from the ClusterConfiguration, and \
+      drops what was added by hand. Without its encryption flag, the API server cannot read \
+      Secrets; without those for authentication, users cannot log in.
       """,
     fix: """
       Add the flags to apiServer.extraArgs and their files to apiServer.extraVolumes, in the ConfigMap \
@@ -108,7 +108,7 @@ extension Versions {
     guard let first = lost.first, let server = loser(of: first) else { return .passes }
     if cluster.hasKubeadmPatches { return .notAssessed(missing: .other("the patches of kubeadm")) }
     return .fails(
-      "does not have \(lost.map { "--" + $0 }.firstNames) as on \(server.host), so the next upgrade undoes that",
+      "lacks \(lost.map { "--" + $0 }.firstNames) as set on \(server.host), so the next kubeadm upgrade drops the setting",
       at: server[first].location,
       related: [Related("the ClusterConfiguration", at: configuration.location)],
       whateverValue: true

@@ -3,7 +3,7 @@ import Kubernetes
 import Text
 import YAML
 
-/// A ClusterConfiguration, from which kubeadm writes the static pods anew in each upgrade.
+/// A ClusterConfiguration, from which kubeadm regenerates the static pod manifests in each upgrade.
 struct KubeadmConfiguration: ObjectSubject {
   let object: Object
 

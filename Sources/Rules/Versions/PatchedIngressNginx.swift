@@ -15,13 +15,14 @@ extension Versions {
       The controller can read all Secrets of the cluster, so this usually means control of the cluster.
       """,
     fix: """
-      Upgrade to the last release of ingress-nginx. The first ones with this fix are 1.11.5 and \
-      1.12.1 (charts 4.11.5 and 4.12.1). From 1.9 on, snippets are off by default. 1.12 takes \
-      them only with annotations-risk-level: Critical, refuses more paths, and has metrics off by \
-      default. Without Helm, delete the two admission Jobs first. Until then, turn the webhook \
-      off: set controller.admissionWebhooks.enabled to false in the values of the chart, or else \
-      delete its ValidatingWebhookConfiguration and then the argument --validating-webhook. Turn \
-      it on again after the upgrade.
+      Upgrade to the latest release; the fix is in 1.11.5 and 1.12.1 (charts 4.11.5 and 4.12.1). \
+      Without Helm, delete the two admission Jobs and apply the whole manifest of the release, \
+      because a new image alone lacks permissions. From 1.9 on, snippets are off by default; 1.12 \
+      also needs annotations-risk-level: Critical for them, validates paths more strictly, and has \
+      metrics off by default. If you cannot upgrade yet, turn the webhook off: set \
+      controller.admissionWebhooks.enabled to false in the values of the chart, or delete the \
+      ValidatingWebhookConfiguration, the admission Jobs with their roles, and then the argument \
+      --validating-webhook.
       """,
     examples: """
       # fails
@@ -67,6 +68,12 @@ extension Versions {
       -- kustomization.yaml --
       resources:
       - ↓https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.10.0/deploy/static/provider/cloud/deploy.yaml
+      # passes: without its address, the webhook does not start
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: controller
+        image: registry.k8s.io/ingress-nginx/controller:v1.10.0
+        args: [--validating-webhook-key=/key]
       """,
     judging: \.ingressControllers
   ) { controller, _ in
@@ -77,14 +84,14 @@ extension Versions {
       || version.minor == 11 && version >= Version(major: 1, minor: 11, patch: 5)
     if isFixed || !controller.hasWebhook { return .passes }
     return .fails(
-      "runs ingress-nginx \(version), whose webhook executes code from any pod (CVE-2025-1974)",
+      "runs ingress-nginx \(version), whose admission webhook lets any pod run code in it (CVE-2025-1974)",
       at: controller.place)
   }
 
   fileprivate static func hasWebhook(_ use: WorkloadContainer, _ cluster: Cluster) -> Bool {
     guard use.isOfChart else {
       return use.container.arguments.contains {
-        $0.text?.hasPrefix("--validating-webhook") ?? false
+        $0.text?.pieces("=").first == "--validating-webhook"
       }
     }
     return !cluster.releases.contains { release in

@@ -13,8 +13,9 @@ extension Workloads {
       """,
     fix: """
       If the program keeps no files or sessions in its pod, set replicas to 2 or more, or use a \
-      HorizontalPodAutoscaler with minReplicas of 2 or more. Otherwise, first move them to a store that \
-      all pods share. If it can run only once, waive the finding: kready explain workloads/replicas shows how.
+      HorizontalPodAutoscaler with minReplicas of 2 or more. If it does, first move them to shared \
+      storage. If only one instance may run at a time, waive the finding: kready explain \
+      workloads/replicas shows how.
       """,
     aliases: [
       "deployment-replicas", "minimum-three-replicas", "deploymentMissingReplicas", "K8S002",
@@ -291,7 +292,7 @@ extension Workloads {
       -- Deployment mail-worker --
       spec.replicas: ↓1
       spec.template.metadata.labels: {app: web}
-      # fails, mitigated: it is no database, but has data of its own
+      # fails, mitigated: it stores data, but is not a database
       -- Deployment --
       spec.replicas: ↓1
       spec.template.spec.containers: [{name: web, env: [{name: DB, value: "sqlite:///web.db"}]}]

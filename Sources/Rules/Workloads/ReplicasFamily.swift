@@ -72,7 +72,7 @@ extension Workloads {
     }
     if workload.leaderElectionFlag == true { return fixForLeaders }
     let isTimed = workload.name.pieces("-").contains {
-      ["cron", "scheduler", "beat", "bot"].contains($0)
+      ["cron", "scheduler", "beat", "bot", "master"].contains($0)
     }
     return isTimed
       ? "First check that two pods do not run each task twice. Only then set replicas: 2." : nil

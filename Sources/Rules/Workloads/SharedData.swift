@@ -14,10 +14,10 @@ extension Workloads {
       confirms that it is off.
       """,
     fix: """
-      Keep one replica if the program can run only once, for example because it uses SQLite: a \
-      second pod would damage the data. Plan the downtime, and test that backups can be restored. \
-      If the downtime is not acceptable, use a program that keeps its data in a replicated \
-      database or in object storage.
+      Keep one replica if only one instance may run at a time, for example because it uses SQLite: \
+      a second pod would damage the data. Plan the downtime, and test that backups can be \
+      restored. If the downtime is not acceptable, use a program that keeps its data in a \
+      replicated database or in object storage.
       """,
     needs: [.manifests, .controllers],
     examples: """
