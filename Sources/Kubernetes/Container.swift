@@ -22,6 +22,10 @@ public final class Container: Sendable {
   public let resources: Node?
   public let readinessProbe: Node?
   public let livenessProbe: Node?
+  public let ports: [Node]
+  public let environment: [Node]
+  /// `command` and `args`, the whole argument vector as far as the manifest tells it.
+  public let arguments: [Node]
   let knownSettings = Once<[Setting]>()
 
   public init(_ node: Node, role: Role) {
@@ -33,6 +37,9 @@ public final class Container: Sendable {
     resources = node["resources"]
     readinessProbe = Self.probe("readinessProbe", in: node)
     livenessProbe = Self.probe("livenessProbe", in: node)
+    ports = node["ports"].items
+    environment = node["env"].items
+    arguments = node["command"].items + node["args"].items
   }
 
   public var location: Location { node.location }
@@ -69,11 +76,7 @@ public final class Container: Sendable {
 
   public var startupProbe: Node? { probe("startupProbe") }
 
-  public var ports: [Node] { node["ports"].items }
-  public var environment: [Node] { node["env"].items }
   public var volumeMounts: [Node] { node["volumeMounts"].items }
-  /// `command` and `args`, the whole argument vector as far as the manifest tells it.
-  public var arguments: [Node] { node["command"].items + node["args"].items }
 }
 
 extension Container {

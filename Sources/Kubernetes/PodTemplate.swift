@@ -11,6 +11,7 @@ public final class PodTemplate: Sendable {
   public let containers: [Container]
   public let labels: Labels
   public let securityContext: Node?
+  public let volumes: [Node]
   /// The containers that run as long as the pod does.
   public let running: [Container]
   /// Whether an operator adds to what is written, so that missing fields tell nothing.
@@ -54,6 +55,7 @@ public final class PodTemplate: Sendable {
     running = containers.filter(\.runsAlong)
     labels = Labels(node["metadata"]["labels"])
     securityContext = spec["securityContext"]
+    volumes = spec["volumes"].items
   }
 
   /// The containers of a pod spec, in the order in which they start.
@@ -85,7 +87,6 @@ public final class PodTemplate: Sendable {
   }
 
   public var annotations: Labels { Labels(node["metadata"]["annotations"]) }
-  public var volumes: [Node] { spec["volumes"].items }
   /// Whether a container mounts the volume, as far as the containers are known.
   public func mounts(_ volume: Node) -> Bool {
     guard !isPartial, let name = volume["name"]?.text else { return true }

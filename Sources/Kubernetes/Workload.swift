@@ -96,7 +96,11 @@ public final class Workload: Sendable {
     let spec = template.spec
     if spec["os"]["name"]?.text == "windows" { return true }
     let keys = ["kubernetes.io/os", "beta.kubernetes.io/os"]
-    if keys.contains(where: { spec["nodeSelector"][$0]?.text == "windows" }) { return true }
+    if let selector = spec["nodeSelector"],
+      keys.contains(where: { selector[$0]?.text == "windows" })
+    {
+      return true
+    }
     let terms = spec["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"][
       "nodeSelectorTerms"
     ].items

@@ -29,7 +29,7 @@ extension Workload {
     let images = template.running.compactMap(\.image).filter { !$0.baseName.hasSuffix("exporter") }
     if images.isEmpty { return false }
     if images.allSatisfy({ $0.baseName == "memcached" }) { return true }
-    let redis: Set<String> = ["redis", "valkey", "keydb", "dragonfly", "redis-cache"]
+    let redis = ["redis", "valkey", "keydb", "dragonfly", "redis-cache"]
     return images.allSatisfy { redis.contains($0.baseName) } && !hasPersistentVolumes
       && (name.pieces("-").contains("cache") || name.hasSuffix("argocd-redis")
         || template.running.flatMap(\.arguments).contains { $0.text?.holds("allkeys-") == true })
@@ -56,13 +56,12 @@ extension Container {
       "balancer",
     ]
     if routers.contains(where: name.holds) { return false }
-    let ports: Set<Int> = [3306, 5432, 27017, 9042, 1433, 1521]
-    if node["ports"].items.contains(where: { $0["containerPort"]?.int.map(ports.contains) ?? false }
-    ) {
+    let databasePorts = [3306, 5432, 27017, 9042, 1433, 1521]
+    if ports.contains(where: { databasePorts.contains($0["containerPort"]?.int ?? 0) }) {
       return true
     }
-    return node["env"].items.contains { $0["name"]?.text.map(Self.dataPrograms.contains) ?? false }
-      && !node["ports"].items.isEmpty
+    return environment.contains { $0["name"]?.text.map(Self.dataPrograms.contains) ?? false }
+      && !ports.isEmpty
   }
 
   private static let dataPrograms: Set<String> = [

@@ -122,10 +122,3 @@ extension IPAddress: CustomStringConvertible {
     return longest
   }
 }
-
-extension IPAddress {
-  /// Whether it is in 127.0.0.0/8, or is ::1.
-  public var isLoopback: Bool {
-    isIPv4 ? bytes.first == 127 : bytes.dropLast().allSatisfy { $0 == 0 } && bytes.last == 1
-  }
-}

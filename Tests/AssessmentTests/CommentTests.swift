@@ -31,6 +31,11 @@ import Text
         == [true])
   }
 
+  @Test func aCommentAboutAPasswordIsNot() {
+    let text = pod.replacing("to see all processes", with: "while the password is KRSEC")
+    #expect(advice(text, of: "pods/no-host-namespaces").map { $0.holds("KRSEC") } == [false])
+  }
+
   @Test func aCommentBesideACredentialIsNot() {
     let secret = """
       apiVersion: v1

@@ -52,6 +52,8 @@ extension Advice {
     guard let place = judgement.failure?.location, !keeping.contains(rule.id),
       judgement.object?.kind != "Secret", !LiteralCredential.wasTaken(at: place)
     else { return nil }
-    return place.reason
+    return place.reason.flatMap {
+      ["password", "passwd", "token"].contains(where: $0.lowercased().holds) ? nil : $0
+    }
   }
 }

@@ -41,8 +41,6 @@ public struct Inputs: Sendable {
   var excludedPaths: Set<String> = []
   /// How many files and folders `.gitignore` left out.
   public var ignoredByGit = 0
-  /// Whether the input has a `.gitignore`, which does not leave out the files that were read.
-  public var isRepository = false
   /// Patches and other fragments of objects, which are counted but not checked.
   public var fragments: [Location] = []
   /// Files with template actions outside of quotes, which must be rendered before they can be audited.

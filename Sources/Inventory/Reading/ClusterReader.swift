@@ -47,7 +47,6 @@ public enum ClusterReader {
     draft.inputs.excluded = found.excluded
     draft.inputs.excludedPaths = found.excludedPaths
     draft.inputs.ignoredByGit = found.ignoredByGit
-    draft.inputs.isRepository = found.files.contains { $0.path.lastPiece("/") == ".gitignore" }
     for error in found.unreadable {
       let file = SourceFile(path: error.path, bytes: [])
       draft.inputs.unreadable.append(.init(message: error.reason, location: file.location()))
@@ -55,6 +54,10 @@ public enum ClusterReader {
     // Sorted by path, so that the order of the arguments does not matter.
     readFiles(found.files.sorted { $0.path < $1.path }, found.memory, into: &draft)
     attachFiles(found, to: &draft)
+    for (index, each) in draft.kubeconfigs.enumerated()
+    where each.users.contains(where: { $0.key != nil }) {
+      draft.kubeconfigs[index].isCommitted = found.isCommitted(each.location.outermost.file)
+    }
     draft.inputs.unusedCertificates = ForgottenCertificates.expired(in: draft, among: found.files)
     if !options.judgesAllFiles {
       leaveOutChartTests(&draft)
@@ -281,8 +284,10 @@ public enum ClusterReader {
   private static func isPlainlyWhole(_ draft: Draft) -> Bool {
     let hasAPIServer = draft.hosts.contains { $0.component(.kubeAPIServer) != nil }
     // Longhorn and OpenShift have a kind Node too.
-    let kinds = Set(draft.objects.lazy.filter { !$0.group.holds(".") }.map(\.kind))
-    return hasAPIServer && kinds.contains("Node") && kinds.contains("Namespace")
-      && kinds.contains("Deployment")
+    let kinds = ["Node", "Namespace", "Deployment"]
+    return hasAPIServer
+      && kinds.allSatisfy { kind in
+        draft.objects.contains { $0.kind == kind && !$0.group.holds(".") }
+      }
   }
 }

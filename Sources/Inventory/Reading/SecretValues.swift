@@ -70,8 +70,10 @@ extension Redaction {
 
   /// The address of a webhook or of a topic is a credential, whatever it looks like.
   private static func namesPlace(_ key: String) -> Bool {
-    key == "url"
-      || ["repository", "repo", "endpoint"].contains(LiteralCredential.words(of: key).last)
+    let words = LiteralCredential.words(of: key)
+    return !words.contains("webhook")
+      && (key == "url"
+        || words.contains { ["repository", "repo", "endpoint", "issuer"].contains($0) })
   }
 
   /// Whether it is a URL of words only: without a login, a query or the random part of a webhook.

@@ -86,8 +86,8 @@ private func userInformation(_ bytes: [UInt8], from start: Int) -> Range<Int>? {
   while at < bytes.count, bytes[at] > 0x20 {
     switch bytes[at] {
     case UInt8(ascii: "@"):
-      let examples = ["user:pass", "user:password", "username:password"]
-      if examples.contains(where: { bytes[start..<at].elementsEqual($0.utf8) }) { return nil }
+      // `rtsp://user:pass@camera-ip` is an example; `user:password@db` may be in use.
+      if bytes[start..<at].elementsEqual("user:pass".utf8) { return nil }
       return password.map { $0 < at && !isReference(bytes[$0..<at]) } ?? false ? start..<at : nil
     case UInt8(ascii: ":"): password = password ?? at + 1
     case UInt8(ascii: "/"), UInt8(ascii: "?"), UInt8(ascii: "#"), UInt8(ascii: "\""),

@@ -133,8 +133,7 @@ extension Workload {
 
   fileprivate var roleByName: SideRole? {
     let image = program?.baseName ?? ""
-    if (Self.toolNamespaces.contains(namespace ?? "")
-      || namespace?.hasSuffix("-monitoring") == true) && !keepsData
+    if Self.toolNamespaces.contains(namespace ?? "") && !keepsData
       || ["argocd", "argocli"].contains(image)
       || program?.repository.holds("prow/") == true
     {
@@ -157,6 +156,6 @@ extension Workload {
   ]
   private static let toolNamespaces: Set<String> = [
     "monitoring", "observability", "linkerd-viz", "argocd", "argo-cd", "flux-system", "prow",
-    "tekton-pipelines", "tekton-ci", "renovate",
+    "prow-monitoring", "tekton-pipelines", "tekton-ci", "renovate",
   ]
 }

@@ -77,6 +77,8 @@ public struct Kubeconfig: Sendable {
   public let current: (cluster: String, user: String)?
   public let location: Location
   public internal(set) var problems: [Problem] = []
+  /// Whether it has a private key, and its file is part of a Git repository.
+  public internal(set) var isCommitted = false
   /// The ConfigMap that the kubeconfig stands in.
   var mounted: MountedFile?
   /// The Secret that the kubeconfig stands in, with the key.

@@ -73,6 +73,8 @@ extension HA {
         - command: [etcd, "--listen-metrics-urls=http://0.0.0.0:2381"]
           livenessProbe: {httpGet: {host: 127.0.0.1, port: 2381}}
       # fails: the manifest was copied from another host
+      -- Node cp-2 --
+      status: {addresses: [{type: InternalIP, address: 10.0.2.11}]}
       -- Node cp-1 --
       status: {addresses: [{type: InternalIP, address: 10.0.1.11}]}
       -- hosts/cp-1/etc/kubernetes/manifests/kube-apiserver.yaml --
@@ -111,14 +113,13 @@ extension HA {
           "is probed at \(host.map { "\($0):" } ?? "the pod's address, port ")\(port), where it does not listen",
           at: request.location)
       }
-      if let host, let address = IPAddress(host), !address.isLoopback,
-        host != component["advertise-address"].value,
-        let node = cluster.host(named: component.host)?.node, !node.internalAddresses.isEmpty,
-        !node.internalAddresses.contains(host), component.program == .kubeAPIServer
+      // A host can have addresses that its Node does not list, but not that of another node.
+      if let host, let own = cluster.host(named: component.host)?.node,
+        !own.internalAddresses.contains(host),
+        let other = cluster.nodes.first(where: { $0.internalAddresses.contains(host) })
       {
         return .fails(
-          "is probed at \(host), which is not an address of \(node.name)",
-          at: request["host"]?.location)
+          "is probed at \(host), the address of \(other.name)", at: request["host"]?.location)
       }
       if listener.scheme != scheme {
         return .fails(

@@ -111,7 +111,8 @@ extension Network {
     let containers = cluster.workloads(of: service).flatMap(\.template.running)
     let target = (port["targetPort"].given ?? port["port"])?.text ?? ""
     let listening = containers.filter { $0.declares(target) }
-    let images = (listening.isEmpty ? containers : listening).compactMap(\.image)
+    let others = containers.filter { $0.image?.baseName.hasSuffix("exporter") != true }
+    let images = (listening.isEmpty ? others : listening).compactMap(\.image)
     let areClosed = images.allSatisfy {
       $0.isDatabase
         && !["minio", "rabbitmq", "kafka", "influxdb"].contains(where: $0.baseName.holds)

@@ -113,7 +113,9 @@ extension Network {
     judging: \.exposedWorkloads
   ) { exposed, cluster in
     let workload = exposed.workload
-    if workload.declaredReplicas == 0, cluster.autoscaler(of: workload) == nil {
+    if workload.declaredReplicas == 0, cluster.autoscaler(of: workload) == nil,
+      cluster.placement.objects("Rollout", beside: workload.object).isEmpty
+    {
       return .notApplicable
     }
     let entry = [Related("the \(exposed.entry.kind) that exposes it", at: exposed.entry.location)]

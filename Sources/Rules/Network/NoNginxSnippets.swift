@@ -106,11 +106,14 @@ extension Network {
 
   /// Whether it can read the token of the controller, as in CVE-2021-25742.
   private static func reachesController(_ snippet: Node) -> Bool {
-    snippet.holdsUnknown && !(snippet.text ?? "").holds(";")
+    let inner: [StaticString] = [
+      "_pass http://169.254.", "_pass http://127.", "_pass http://localhost", "_log /etc/",
+    ]
+    return inner.contains(where: (snippet.text ?? "").holds)
+      || snippet.holdsUnknown && !(snippet.text ?? "").holds(";")
       || (snippet.text ?? "").pieces(atAnyOf: " \t\n;{}\"'").contains {
         $0.holds("_lua") || $0.hasPrefix("lua_") || $0.hasPrefix("js_")
           || ["alias", "root", "include", "load_module", "ssl_engine"].contains($0)
-          || ["//169.254.", "//127.", "//localhost", "/etc/"].contains(where: $0.holds)
       }
   }
 

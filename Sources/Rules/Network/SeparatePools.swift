@@ -29,30 +29,41 @@ extension Network {
       # fails
       -- pool.yaml --
       {apiVersion: metallb.io/v1beta1, kind: IPAddressPool, metadata: {name: a}, spec: {addresses: [↓10.0.1.9-10.0.1.99]}}
-      # passes: a cluster of one node shares its address on purpose
+      # passes: a single address is shared with the node on purpose
       -- pool.yaml --
       {apiVersion: metallb.io/v1beta1, kind: IPAddressPool, metadata: {name: a}, spec: {addresses: [10.0.1.21/32]}}
+      # fails, mitigated: the pool has autoAssign: false
+      -- pool.yaml --
+      apiVersion: metallb.io/v1beta1
+      kind: IPAddressPool
+      metadata: {name: a}
+      spec: {autoAssign: false, addresses: [↓10.0.1.0/24]}
       """,
     judging: \.addressPools
   ) { pool, cluster in
     if cluster.nodes.isEmpty { return .notAssessed(missing: .nodes) }
     for range in pool.spec["addresses"].items {
-      let node = cluster.nodes.first { node in
-        node.internalAddresses.compactMap { IPAddress($0) }.contains {
-          isOneOfSeveral($0, in: range.text ?? "")
-        }
-      }
-      if let node { return .fails("contains the address of node \(node.name)", at: range.location) }
+      guard let contains = test(for: range.text ?? ""),
+        let node = cluster.nodes.first(where: {
+          $0.internalAddresses.compactMap { IPAddress($0) }.contains(where: contains)
+        })
+      else { continue }
+      return .fails("contains the address of node \(node.name)", at: range.location)
+        .mitigated(
+          by: pool.spec["autoAssign"]?.bool == false
+            ? "Services get these addresses only on request" : nil)
     }
     return .passes
   }
 
-  /// A range is `10.0.1.0/24` or `10.0.1.9-10.0.1.99`.
-  private static func isOneOfSeveral(_ address: IPAddress, in range: String) -> Bool {
-    if let network = CIDR(range) { return network.freeBits > 0 && network.contains(address) }
+  /// Whether an address is in `10.0.1.0/24` or `10.0.1.9-10.0.1.99`; nil for a single address.
+  private static func test(for range: String) -> ((IPAddress) -> Bool)? {
+    if let network = CIDR(range) { return network.freeBits > 0 ? { network.contains($0) } : nil }
     let ends = range.pieces(atAnyOf: "- ").compactMap { IPAddress(String($0))?.bytes }
-    return ends.count == 2 && ends[0] != ends[1] && ends[0].count == address.bytes.count
-      && !address.bytes.lexicographicallyPrecedes(ends[0])
-      && !ends[1].lexicographicallyPrecedes(address.bytes)
+    guard ends.count == 2, ends[0] != ends[1] else { return nil }
+    return { address in
+      ends[0].count == address.bytes.count && !address.bytes.lexicographicallyPrecedes(ends[0])
+        && !ends[1].lexicographicallyPrecedes(address.bytes)
+    }
   }
 }

@@ -102,6 +102,12 @@ extension Network {
       spec.ports: [{port: 80}]
       -- input.yaml --
       {apiVersion: kafka.strimzi.io/v1, kind: Kafka, metadata: {name: kafka}}
+      # not assessed: Flagger creates the pods
+      -- Service --
+      spec.selector: {app: storefront}
+      spec.ports: [{port: 80}]
+      -- input.yaml --
+      {apiVersion: flagger.app/v1beta1, kind: Canary, metadata: {name: web, namespace: shop}}
       """,
     judging: \.services
   ) { service, cluster in
@@ -119,7 +125,9 @@ extension Network {
         ?? cluster.unservedNamesake(of: service)
     if !isClosed, meant == nil { return .notAssessed(missing: .wholeCluster) }
     // Pods with a Service of their own are another version, and not what was meant.
-    let unserved = meant.flatMap { cluster.services(of: $0).isEmpty ? $0 : nil }
+    let unserved = meant.flatMap {
+      cluster.services(of: $0).isEmpty && $0.declaredReplicas != 0 ? $0 : nil
+    }
     let isSure = isClosed && cluster.isWhole || unserved != nil
     return .fails(
       "selects \(pairs), but no pod \(cluster.isWhole ? "matches" : "in the input matches")",
@@ -138,10 +146,12 @@ extension Cluster {
   fileprivate func unservedNamesake(of service: Service) -> Workload? {
     guard let object = referenced("Deployment", service.name, from: service.object),
       object.sourceFolder == service.object.sourceFolder, let workload = Workload(object),
-      service.selector.pairs.allSatisfy({
-        workload.template.labels[$0.key] != nil && !hasPlaceholder($0.value)
-      }),
-      !workload.template.node["metadata"]["labels"].entries.contains(where: \.value.isUnknown)
+      // Other labels choose among roles and versions. Flagger and Argo Rollouts make pods of their own.
+      workload.declaredReplicas != 0, service.selector.pairs.count == 1,
+      let (key, value) = service.selector.pairs.first,
+      ["app", "name", "app.kubernetes.io/name"].contains(key),
+      workload.template.labels[key].map({ !hasPlaceholder($0 + value) }) == true,
+      ["Canary", "Rollout"].allSatisfy({ objects($0).isEmpty })
     else { return nil }
     return services(of: workload).isEmpty ? workload : nil
   }

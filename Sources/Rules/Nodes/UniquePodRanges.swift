@@ -38,11 +38,13 @@ extension Nodes {
   }
 
   private static func rangedNodes(_ cluster: Cluster) -> [RangedNode] {
-    var first: [CIDR: Object] = [:]
+    // Nodes in different files may be of different clusters.
+    var first: [String: Object] = [:]
     return cluster.nodes.map(\.object).compactMap { node in
       guard let range = node.spec["podCIDR"]?.text.flatMap({ CIDR($0) }) else { return nil }
-      let other = first[range] ?? node
-      first[range] = other
+      let key = "\(range) \(cluster.isWhole ? "" : node.file.path)"
+      let other = first[key] ?? node
+      first[key] = other
       return RangedNode(object: node, twin: other.name == node.name ? nil : other)
     }
   }

@@ -92,6 +92,12 @@ extension Nodes {
     .set("resolv-conf", to: "/run/systemd/resolve/resolv.conf"))
 }
 
+extension IPAddress {
+  fileprivate var isLoopback: Bool {
+    isIPv4 ? bytes.first == 127 : bytes.dropLast().allSatisfy { $0 == 0 } && bytes.last == 1
+  }
+}
+
 extension Cluster {
   /// The kubelets; none where CoreDNS has name servers of its own and does not use those of nodes.
   fileprivate var resolvingKubelets: [Component] {

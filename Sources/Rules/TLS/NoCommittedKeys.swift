@@ -30,7 +30,7 @@ extension TLS {
         user:
           client-certificate-data: <administrator.crt>
           client-key-data: ↓<private.key>
-      # fails, mitigated: the certificate is not that of an administrator
+      # fails, mitigated: the certificate is not that of an administrator, or the server is localhost
       -- admin.conf --
       apiVersion: v1
       kind: Config
@@ -40,16 +40,23 @@ extension TLS {
         user:
           client-certificate-data: <client-only.crt>
           client-key-data: ↓<private.key>
-      # passes
+      # passes: Git ignores the file
+      -- .gitignore --
+      *.conf
       -- admin.conf --
       apiVersion: v1
       kind: Config
-      users: [{name: admin, user: {exec: {command: kubelogin}}}]
+      clusters: [{name: a, cluster: {server: "https://api.example.com"}}]
+      users:
+      - name: admin
+        user:
+          client-certificate-data: <administrator.crt>
+          client-key-data: <private.key>
       # not applicable: a cluster on the machine of a developer
       -- admin.conf --
       apiVersion: v1
       kind: Config
-      clusters: [{name: a, cluster: {server: "https://127.0.0.1:6443"}}]
+      clusters: [{name: kind-shop, cluster: {server: "https://127.0.0.1:6443"}}]
       users:
       - name: admin
         user:
@@ -58,17 +65,26 @@ extension TLS {
       """,
     judging: \.kubeconfigs
   ) { kubeconfig, cluster in
-    guard cluster.inputs.isRepository, kubeconfig.host == nil else { return .notApplicable }
-    for user in kubeconfig.users {
-      guard let key = user.key, let certificate = user.certificates.first,
-        certificate.notAfter > cluster.now
+    guard kubeconfig.host == nil, !kubeconfig.clusters.allSatisfy(isOfLaptop) else {
+      return .notApplicable
+    }
+    for user in kubeconfig.users where kubeconfig.isCommitted {
+      guard let key = user.key, user.certificates.first?.notAfter ?? cluster.now > cluster.now
       else { continue }
-      if kubeconfig.clusters.allSatisfy({ Endpoint($0.server)?.isLoopback ?? true }) {
-        return .notApplicable
-      }
+      let isLocal = kubeconfig.clusters.allSatisfy { Endpoint($0.server)?.isLoopback ?? true }
       return .fails("contains the private key of user \(user.name)", at: key, whateverValue: true)
-        .mitigated(by: user.administratorGroup == nil ? "it may have few permissions" : nil)
+        .mitigated(
+          by: user.administratorGroup == nil
+            ? "it may have few permissions"
+            : isLocal ? "it does not name the address of the cluster" : nil)
     }
     return .passes
+  }
+
+  /// k3s and RKE2 write 127.0.0.1 too, so the address does not tell.
+  private static func isOfLaptop(_ cluster: Kubeconfig.Cluster) -> Bool {
+    ["kind-", "k3d-", "docker-desktop", "minikube", "rancher-desktop", "colima", "orbstack"]
+      .contains(where: cluster.name.hasPrefix)
+      || ["//0.0.0.0:", ".docker.internal"].contains(where: cluster.server.holds)
   }
 }

@@ -13,8 +13,9 @@ extension TLS {
       renewal.
       """,
     fix: """
-      Set --cluster-signing-cert-file and --cluster-signing-key-file to the CA in --client-ca-file \
-      of the API server. Join nodes again that have already renewed their certificate.
+      Set --cluster-signing-cert-file and --cluster-signing-key-file to the CA of the cluster, \
+      which is in --client-ca-file of the API server. Join nodes again that have already renewed \
+      their certificate.
       """,
     needs: [.controllerManager],
     examples: """
@@ -33,11 +34,11 @@ extension TLS {
     guard signer.isSet, let server = cluster.apiServers.first(where: { $0.host == manager.host })
     else { return .notApplicable }
     if signer.value == server["client-ca-file"].value { return .passes }
-    guard
-      let other = ["requestheader-client-ca-file", "etcd-cafile"].first(where: {
-        server[$0].value == signer.value
-      })
-    else { return .notApplicable }
-    return .fails("signs with the CA in --\(other), not with that for clients", at: signer.location)
+    // The file for clients may be a bundle with several CAs, but that of the front proxy is never among them.
+    guard server["requestheader-client-ca-file"].value == signer.value else {
+      return .notApplicable
+    }
+    return .fails(
+      "signs with the CA of the front proxy, not with that for clients", at: signer.location)
   }
 }

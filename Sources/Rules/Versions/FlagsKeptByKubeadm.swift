@@ -107,12 +107,21 @@ extension Versions {
     let lost = vitalFlags.filter { loser(of: $0) != nil }
     guard let first = lost.first, let server = loser(of: first) else { return .passes }
     if cluster.hasKubeadmPatches { return .notAssessed(missing: .other("the patches of kubeadm")) }
+    if let other = kept.first(where: { $0.flag == first }) {
+      return .fails(
+        "has another value for --\(first) than \(server.host), so the next kubeadm upgrade changes it",
+        at: server[first].location,
+        related: [Related("the value in the ClusterConfiguration", at: other.value.location)],
+        fix:
+          "Decide which value is right, and use it both in the manifests and in the ConfigMap kubeadm-config of kube-system."
+      ).mitigated(by: first.hasPrefix("audit-") ? "it is only about the audit log" : nil)
+    }
     return .fails(
       "lacks \(lost.map { "--" + $0 }.firstNames) as set on \(server.host), so the next kubeadm upgrade drops the setting",
       at: server[first].location,
       related: [Related("the ClusterConfiguration", at: configuration.location)],
       whateverValue: true
-    ).mitigated(by: first.hasPrefix("audit-") ? "only the audit log stops" : nil)
+    ).mitigated(by: first.hasPrefix("audit-") ? "it is only about the audit log" : nil)
   }
 
   /// kubeadm sets none of them itself. Those whose loss does most harm come first.

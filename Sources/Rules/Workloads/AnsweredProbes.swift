@@ -44,7 +44,7 @@ extension Workloads {
     if probes.isEmpty { return .notApplicable }
     if let command = container.node["command"].given, container.rests,
       subject.workload.template.running.count == 1,
-      !subject.workload.template.hostNetwork
+      !subject.workload.template.hostNetwork, container.node["lifecycle"]["postStart"].given == nil
     {
       return .fails(
         "only sleeps, so nothing answers its probes", at: command.location,

@@ -44,9 +44,20 @@ extension Workloads {
       spec.template.spec.containers:
       - name: web
         readinessProbe: {exec: {command: [nc, -z, db, "5432"]}}
+      # fails: the paths are swapped
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        livenessProbe: {httpGet: {port: 80, path: ↓/health/ready}}
+        readinessProbe: {httpGet: {port: 80, path: /health/live}}
       """,
     judging: \.runningContainers, where: concerns
   ) { subject, cluster in
+    if let path = swappedPath(of: subject.container) {
+      return .fails(
+        "checks readiness in its livenessProbe, and liveness in its readinessProbe",
+        at: path.location, fix: "Swap the paths of the two probes.")
+    }
     guard let probe = subject.container.livenessProbe,
       let host = ProbeCommand(probe)?.askedHost
     else { return .passes }
@@ -60,7 +71,16 @@ extension Workloads {
       at: probe["exec"]["command"]?.location)
   }
 
+  /// The path of the liveness probe, if each probe has the path that is named after the other.
+  private static func swappedPath(of container: Container) -> Node? {
+    let live = container.livenessProbe["httpGet"]["path"]
+    let ready = container.readinessProbe["httpGet"]["path"]
+    return ["ready", "readyz", "readiness"].contains(live?.text?.lastPiece("/"))
+      && ["live", "livez", "alive", "liveness"].contains(ready?.text?.lastPiece("/")) ? live : nil
+  }
+
   private static func concerns(_ subject: WorkloadContainer, in _: Cluster) -> Bool {
-    subject.container.livenessProbe?["exec"] != nil
+    subject.container.livenessProbe["exec"].given != nil
+      || swappedPath(of: subject.container) != nil
   }
 }

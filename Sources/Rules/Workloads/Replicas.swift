@@ -13,8 +13,8 @@ extension Workloads {
       """,
     fix: """
       If the program keeps no files or sessions in its pod, set replicas to 2 or more, or use a \
-      HorizontalPodAutoscaler with minReplicas of 2 or more. If it does, first move them to shared \
-      storage. If only one instance may run at a time, waive the finding: kready explain \
+      HorizontalPodAutoscaler with minReplicas of 2 or more. If it keeps some, first move them to \
+      shared storage. If only one instance may run at a time, waive the finding: kready explain \
       workloads/replicas shows how.
       """,
     aliases: [
