@@ -19,4 +19,12 @@ import Text
     #expect(cluster.objects.count == folders.count)
     #expect(cluster.objects.filter(cluster.isForDevelopment).map { String($0.folder) } == copies)
   }
+
+  @Test func aStagingPartNeedsNoCounterpartInProduction() {
+    let files = ["shop-production-web", "shop-staging-cache", "data-staging-loader"].map {
+      SourceFile(path: "\($0).yaml", text: Self.deployment($0, 1))
+    }
+    let cluster = ClusterReader.read(files, options: ReadingOptions(now: Timestamp(seconds: 0)))
+    #expect(cluster.objects.filter(cluster.isForDevelopment).map(\.name) == ["shop-staging-cache"])
+  }
 }

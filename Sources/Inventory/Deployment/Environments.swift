@@ -51,16 +51,9 @@ struct Environments {
       }
     }
     if environments.isEmpty {
-      let names = areClusters ? Self.namesOfFolders(shared).sorted { order($0) < order($1) } : []
-      clusters =
-        names.count < 2
-        ? [(nil, shared)]
-        : names.map { name in
-          (
-            name,
-            shared.filter { $0.clusterFolder.map { $0 == name || !names.contains($0) } ?? true }
-          )
-        }
+      let folders =
+        areClusters ? Self.byFolders(shared).sorted { order($0.name) < order($1.name) } : []
+      clusters = folders.count < 2 ? [(nil, shared)] : folders.map { ($0.name, $0.roots) }
       return
     }
     let labels = Set(environments.flatMap(\.keys))
@@ -101,13 +94,16 @@ struct Environments {
   }
 
   /// The folders below `clusters` that each deploy several workloads: each cluster has its own Argo CD.
-  private static func namesOfFolders(_ roots: [Root]) -> [String] {
+  private static func byFolders(_ roots: [Root]) -> [(name: String, roots: [Root])] {
     let names = Dictionary(grouping: roots, by: \.clusterFolder).compactMap { name, roots in
       let built = roots.flatMap(\.objects).count { $0.kind == "Deployment" }
       let plain = roots.flatMap(\.files).count { $0.bytes.holds("\nkind: Deployment") }
       return max(built, plain) > 2 ? name : nil
     }
-    return names.count > mostClusters ? [] : names
+    if names.count > mostClusters { return [] }
+    return names.map { name in
+      (name, roots.filter { $0.clusterFolder == name || !names.contains($0.clusterFolder ?? "") })
+    }
   }
 
   /// `prod` of one application is the `production` of another, unless one has both.

@@ -50,6 +50,9 @@ enum KubeconfigReader {
       host: host, clusters: clusters, users: users, current: current(in: node),
       location: node["kind"]?.location ?? node.location)
     kubeconfig.problems = KubeconfigFields(of: node).problems
+    kubeconfig.isAbridged = (node["clusters"].items + node["users"].items).contains {
+      $0.text == "..."
+    }
     return kubeconfig
   }
 

@@ -77,6 +77,8 @@ public struct Kubeconfig: Sendable {
   public let current: (cluster: String, user: String)?
   public let location: Location
   public internal(set) var problems: [Problem] = []
+  /// Whether `[...]` stands for its clusters or users, as in documentation.
+  public internal(set) var isAbridged = false
   /// Whether it has a private key, and its file is part of a Git repository.
   public internal(set) var isCommitted = false
   /// The ConfigMap that the kubeconfig stands in.

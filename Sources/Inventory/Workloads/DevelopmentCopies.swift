@@ -9,6 +9,8 @@ struct DevelopmentCopies: Sendable {
   private var known: Set<[Substring]> = []
   /// The images of the workloads that nothing marks.
   private var images: Set<String> = []
+  /// What stands before `production` in names: `shop` of `shop-production-web`.
+  private var stems: Set<[Substring]> = []
   private var namesProduction = false
   private var isMostlyProduction = false
   private let disk = DiskTree()
@@ -33,6 +35,7 @@ struct DevelopmentCopies: Sendable {
         name.pieces("-").filter { !Self.isProduction($0) }
       })
     images = Set(unmarked.filter { !Self.hasStage($0) }.compactMap(Self.image))
+    stems = Set(objects.compactMap { Self.stem(of: $0, before: ["prod", "production"]) })
     isMostlyProduction = unmarked.count * 2 > objects.count
   }
 
@@ -44,6 +47,14 @@ struct DevelopmentCopies: Sendable {
     return isMostlyProduction && isMarked(object)
       || (places(of: object) + [object.name[...]]).contains(where: hasTwin)
       || Self.hasStage(object) && Self.image(of: object).map(images.contains) == true
+      || Self.stem(of: object, before: ["staging", "uat", "preprod"]).map(stems.contains) == true
+  }
+
+  /// The words of the name before one of the marks; nil if there are none.
+  private static func stem(of object: Object, before marks: [Substring]) -> [Substring]? {
+    let words = object.name.pieces("-")
+    guard let index = words.firstIndex(where: marks.contains), index > 0 else { return nil }
+    return Array(words[..<index])
   }
 
   /// `shop-beta-2` is a copy if `shop-public` runs the same image.

@@ -68,9 +68,12 @@ extension Input {
         user: {token: ↓[a]}
       # fails
       {apiVersion: v1, kind: Config, clusters: ↓{prod: {}}, users: []}
+      # not applicable: an excerpt in documentation
+      {apiVersion: v1, kind: Config, clusters: [...], users: [...]}
       """,
     judging: \.kubeconfigs
   ) { kubeconfig, _ in
+    if kubeconfig.isAbridged { return .notApplicable }
     guard let first = kubeconfig.problems.first else { return .passes }
     return .fails(
       first.message, at: first.location,

@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 
 extension RBAC {
   static let noBroadGroups = Rule(
@@ -93,6 +94,12 @@ extension RBAC {
         verbs: [use]
       -- ClusterRoleBinding --
       subjects: [{kind: Group, name: system:serviceaccounts}]
+      # passes: so is the public key of a vendor
+      -- Role shop/keys --
+      rules: [{apiGroups: [""], resources: [secrets], resourceNames: [a-public-key], verbs: [get]}]
+      -- RoleBinding shop/keys --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: keys}
+      subjects: [{kind: Group, name: system:authenticated}]
       """,
     judging: \.bindings
   ) { binding, cluster in
@@ -148,7 +155,8 @@ extension RBAC {
     }
     if rule.covers("secrets") {
       // Operators publish the public key of signatures in a Secret of its own.
-      return rule.isNarrowed && rule.resourceNames.allSatisfy { $0.hasPrefix("public-") }
+      return rule.isNarrowed
+        && rule.resourceNames.allSatisfy { $0.hasPrefix("public-") || $0.holds("-public-key") }
     }
     if rule.isNarrowed || !binding.isClusterWide { return true }
     // The names of namespaces are no secret.
