@@ -33,9 +33,9 @@ extension TLS {
         image: registry.k8s.io/metrics-server/metrics-server:v0.8.0
         args: [--kubelet-insecure-tls=false]
       """,
-    judging: \.runningContainers,
-    where: { subject, _ in subject.container.image?.baseName == "metrics-server" }
+    judging: \.runningContainers
   ) { subject, _ in
+    guard subject.container.image?.baseName == "metrics-server" else { return .notApplicable }
     let flag = subject.container.arguments.first {
       ["--kubelet-insecure-tls", "--kubelet-insecure-tls=true"].contains($0.text)
     }
