@@ -16,7 +16,8 @@ extension Nodes {
       when files or machines are copied.
       """,
     fix: """
-      Set --node-ip to the address of this host, and restart the kubelet.
+      Set --node-ip to the address of this host, and restart the kubelet. A host with the \
+      certificate of another node has to be drained and joined again.
       """,
     needs: [.kubelet],
     examples: """
@@ -36,7 +37,9 @@ extension Nodes {
     if let address = option.list.first, !own.internalAddresses.contains(address),
       let other = cluster.nodes.first(where: { $0.internalAddresses.contains(address) })
     {
-      return .fails("has --node-ip=\(address), the address of \(other.name)", at: option.location)
+      return .fails(
+        "has --node-ip=\(address), the address of \(other.name)", at: option.location,
+        fix: "Set --node-ip to the address of this host, and restart the kubelet.")
     }
     let users = cluster.kubeconfigs.lazy.filter {
       $0.host == kubelet.host && $0.fileName == "kubelet.conf"
@@ -48,7 +51,9 @@ extension Nodes {
       guard node != own.name, !cluster.objects("Node", named: node).isEmpty else { continue }
       return .fails(
         "has the client certificate of \(node)", at: user.certificateLocation,
-        fix: "Delete kubelet.conf and /var/lib/kubelet/pki on this host, and join it again.")
+        fix:
+          "Drain the node. Then delete kubelet.conf and /var/lib/kubelet/pki on it, and join it again."
+      )
     }
     return .passes
   }
