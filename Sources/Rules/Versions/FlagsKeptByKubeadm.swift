@@ -96,7 +96,7 @@ extension Versions {
     let servers = cluster.apiServers.filter { $0.source == .staticPod }
     if servers.isEmpty { return .notApplicable }
     let kept = cluster.kubeadmConfigurations.flatMap(\.arguments)
-    func loser(of flag: String) -> Component? {
+    func serverLosing(_ flag: String) -> Component? {
       servers.first { server in
         server.has(flag)
           && !kept.contains {
@@ -104,9 +104,10 @@ extension Versions {
           }
       }
     }
-    let lost = vitalFlags.filter { loser(of: $0) != nil }
-    guard let first = lost.first, let server = loser(of: first) else { return .passes }
+    let lost = vitalFlags.filter { serverLosing($0) != nil }
+    guard let first = lost.first, let server = serverLosing(first) else { return .passes }
     if cluster.hasKubeadmPatches { return .notAssessed(missing: .other("the patches of kubeadm")) }
+    let mitigation = first.hasPrefix("audit-") ? "it is only about the audit log" : nil
     if let other = kept.first(where: { $0.flag == first }) {
       return .fails(
         "has another value for --\(first) than \(server.host), so the next kubeadm upgrade changes it",
@@ -114,14 +115,14 @@ extension Versions {
         related: [Related("the value in the ClusterConfiguration", at: other.value.location)],
         fix:
           "Decide which value is right, and use it both in the manifests and in the ConfigMap kubeadm-config of kube-system."
-      ).mitigated(by: first.hasPrefix("audit-") ? "it is only about the audit log" : nil)
+      ).mitigated(by: mitigation)
     }
     return .fails(
       "lacks \(lost.map { "--" + $0 }.firstNames) as set on \(server.host), so the next kubeadm upgrade drops the setting",
       at: server[first].location,
       related: [Related("the ClusterConfiguration", at: configuration.location)],
       whateverValue: true
-    ).mitigated(by: first.hasPrefix("audit-") ? "it is only about the audit log" : nil)
+    ).mitigated(by: mitigation)
   }
 
   /// kubeadm sets none of them itself. Those whose loss does most harm come first.
