@@ -129,6 +129,7 @@ items:
       - workloads/startup-probe
       - workloads/probe-timeouts
       - workloads/spread-over-zones
+      - workloads/no-fixed-zone
       - workloads/leaves-lost-nodes
       - workloads/evictable
       - workloads/finished-jobs

@@ -25,6 +25,7 @@ public final class Rule: Sendable {
   public let aliases: [String]
   /// The inputs without which there is nothing to judge.
   public let needs: [Need]
+  public let traits: [Trait]
   private let exampleText: StaticString
   private let subjects: @Sendable (Cluster) -> Subjects
 
@@ -32,7 +33,7 @@ public final class Rule: Sendable {
   /// that it does not concern. `Example` says how the examples are written.
   public init<S: Subject>(
     _ id: String, title: String, problem: String, severity: Severity, why: String, fix: Fix,
-    aliases: [String] = [], needs: [Need] = [], examples: StaticString,
+    aliases: [String] = [], needs: [Need] = [], traits: [Trait] = [], examples: StaticString,
     judging subjects: @escaping @Sendable (Cluster) -> [S],
     where concerns: (@Sendable (S, Cluster) -> Bool)? = nil,
     _ verdict: @escaping @Sendable (S, Cluster) -> Verdict
@@ -47,6 +48,7 @@ public final class Rule: Sendable {
     self.fix = fix
     self.aliases = aliases
     self.needs = needs
+    self.traits = traits
     exampleText = examples
     self.subjects = { Subjects(subjects($0), of: $0, where: concerns, verdict) }
   }
@@ -54,7 +56,7 @@ public final class Rule: Sendable {
   private init(_ rule: Rule, _ severity: Severity, isMitigated: Bool = false) {
     (id, area, title, problem) = (rule.id, rule.area, rule.title, rule.problem)
     (why, fix, aliases, needs) = (rule.why, rule.fix, rule.aliases, rule.needs)
-    (exampleText, subjects) = (rule.exampleText, rule.subjects)
+    (traits, exampleText, subjects) = (rule.traits, rule.exampleText, rule.subjects)
     (self.severity, self.isMitigated) = (severity, isMitigated)
   }
 

@@ -42,6 +42,22 @@ public struct NodeSelection: Sendable {
       }
   }
 
+  /// Where a template asks for one zone and allows no other; nil if it allows several.
+  public static func onlyZone(of template: PodTemplate) -> Node? {
+    let keys = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"]
+    if let zone = keys.lazy.compactMap({ template.spec["nodeSelector"][$0].given }).first {
+      return zone
+    }
+    let terms = NodeSelection(template).terms ?? []
+    let zones = terms.compactMap { term in
+      term["matchExpressions"].items.first {
+        keys.contains($0["key"]?.text ?? "") && $0["operator"]?.text == "In"
+          && $0["values"].items.count == 1
+      }?["values"].items.first
+    }
+    return zones.count == terms.count && Set(zones.map(\.text)).count == 1 ? zones.first : nil
+  }
+
   /// A pair of labels that every fitting node has, to look them up by.
   public var certainLabel: (key: String, value: String)? { labels.first }
 

@@ -200,6 +200,7 @@ import YAML
   @Test(arguments: [
     (["web-1-node.yaml": 1, "web-3-nodes.yaml": 3], "web-3-nodes"),
     (["web.yaml": 1, "web-dev.yaml": 2], "web"), (["web-prod.yaml": 1, "web.yaml": 2], "web-prod"),
+    (["web.yaml": 1, "pre-k8s-1.16/web.yaml": 2], "web"),
   ])
   func oneOfTheAlternativesIsJudged(_ files: [String: Int], _ chosen: String) throws {
     var objects = files.flatMap { path, replicas in

@@ -46,10 +46,8 @@ public struct Advice: Sendable {
 extension Advice {
   /// The comment beside the place of a failure, where it may be a reason against the fix.
   static func comment(on judgement: Judgement, of rule: Rule) -> String? {
-    // These fixes keep the value at its place.
-    let keeping = ["images/qualified-names", "pods/secrets-as-files", "storage/shared-volumes"]
     // A comment beside a credential may repeat it.
-    guard let place = judgement.failure?.location, !keeping.contains(rule.id),
+    guard let place = judgement.failure?.location, !rule.traits.contains(.keepsValue),
       judgement.object?.kind != "Secret", !LiteralCredential.wasTaken(at: place)
     else { return nil }
     return place.reason.flatMap {

@@ -18,20 +18,11 @@ struct Mitigations {
   func reason(for judgement: Judgement, of rule: Rule) -> String? {
     guard let failure = judgement.failure, !rated.contains(rule.id) else { return nil }
     // What is broken or open in staging counts in full; that it could go down does not.
-    if Self.ofAvailability.contains(rule.id),
+    if rule.traits.contains(.availability),
       isBesideProduction || judgement.object.map(cluster.isForDevelopment) == true
     {
       return "it is not in production"
     }
     return failure.mitigation
   }
-
-  private static let ofAvailability: Set<String> = [
-    "ha/cluster-dns-replicated", "ha/control-plane-across-zones", "ha/dedicated-control-plane",
-    "ha/replicated-add-ons", "ha/replicated-ingress-charts", "ha/spare-worker",
-    "ha/three-planned-machines",
-    "ha/workers-across-zones", "storage/no-local-state", "storage/shared-volumes",
-    "workloads/database-instances", "workloads/readiness-probe", "workloads/replicas",
-    "workloads/running-apart",
-  ]
 }

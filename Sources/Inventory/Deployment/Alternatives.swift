@@ -24,16 +24,17 @@ enum Alternatives {
     let groups = Dictionary(grouping: files) { file in
       let own = workloads[ObjectIdentifier(file)] ?? []
       return Key(
-        folder: own.first?.file.path.folder ?? "",
+        folder: isSuperseded(file) ? file.path.folder.folder : file.path.folder,
         workloads: Set(own.map { "\($0.kind)/\($0.namespace ?? "")/\($0.name)" }))
     }
     // `longhorn.yaml` comes before `longhorn-okd.yaml`.
-    func rank(_ file: SourceFile) -> (EnvironmentRank, Int, Int, String) {
+    func rank(_ file: SourceFile) -> (Int, EnvironmentRank, Int, Int, String) {
       let replicas = (workloads[ObjectIdentifier(file)] ?? []).map {
         min($0.spec["replicas"]?.int ?? 1, 1_000)
       }.reduce(0, +)
       return (
-        EnvironmentRank(TreePath.lastPart(file.path)), -replicas, file.path.utf8.count, file.path
+        isSuperseded(file) ? 1 : 0, EnvironmentRank(TreePath.lastPart(file.path)), -replicas,
+        file.path.utf8.count, file.path
       )
     }
     // By the file that is left out, the one that counts instead.
@@ -61,5 +62,11 @@ enum Alternatives {
         ?? false
     }
     return others.sorted()
+  }
+
+  /// Whether its folder, such as `pre-k8s-1.16`, holds copies of the files above it for older clusters.
+  private static func isSuperseded(_ file: SourceFile) -> Bool {
+    let name = file.path.folder.lastPiece("/")
+    return ["pre-", "pre_", "before-"].contains(where: name.hasPrefix) && name.holds("1.")
   }
 }

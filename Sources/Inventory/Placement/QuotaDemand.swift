@@ -110,6 +110,22 @@ public struct QuotaDemand: Sendable {
   private static func claims(
     beside quota: Object, _ groups: [PodGroup], _ cluster: Cluster, _ amount: (Node) -> Quantity
   ) -> [User] {
+    // The operator makes the StatefulSets `prometheus-NAME` and `prometheus-NAME-shard-1`.
+    let planned = ["Prometheus", "Alertmanager"].flatMap {
+      cluster.placement.objects($0, beside: quota)
+    }.filter { object in
+      let name = "\(object.kind.lowercased())-\(object.name)"
+      return object.group == "monitoring.coreos.com" && object.metadata["uid"] == nil
+        && !groups.contains { $0.workload.name == name }
+    }.compactMap { object in
+      object.spec["storage"]["volumeClaimTemplate"].given.map { claim in
+        User(
+          title: object.title,
+          amount: amount(claim) * max(0, object.spec["replicas"]?.int ?? 1)
+            * max(1, object.spec["shards"]?.int ?? 1),
+          surge: .zero, location: object.location)
+      }
+    }
     // In a dump of the cluster, the claims of a StatefulSet are objects as well.
     let created = groups.flatMap { group -> [User] in
       let replicas = max(0, group.most ?? 1)
@@ -128,7 +144,7 @@ public struct QuotaDemand: Sendable {
     let own = cluster.placement.objects("PersistentVolumeClaim", beside: quota).filter { claim in
       seen.insert(claim.name).inserted && !templates.contains { claim.name.hasPrefix($0) }
     }
-    return created
+    return created + planned
       + own.map {
         User(title: $0.title, amount: amount($0.node), surge: .zero, location: $0.location)
       }

@@ -67,13 +67,29 @@ extension Cluster {
     return referenced(workload.kind, workload.name, from: autoscaler)?.folder == autoscaler.folder
   }
 
+  /// The Argo Rollout that takes its pod template from the workload, and runs the pods in its place.
+  public func rollout(of workload: Workload) -> Object? {
+    if objects("Rollout").isEmpty { return nil }
+    return placement.objects("Rollout", beside: workload.object).first {
+      let reference = $0.spec["workloadRef"]
+      return reference["kind"]?.text == workload.kind && reference["name"]?.text == workload.name
+    }
+  }
+
   /// The minimum number of pods: that of the autoscaler, or `replicas`; nil if there is none or
   /// only a proportional autoscaler knows it.
   public func leastReplicas(of workload: Workload) -> Int? {
     guard let declared = workload.declaredReplicas, !isScaledProportionally(workload) else {
       return nil
     }
-    guard let autoscaler = autoscaler(of: workload) else { return declared }
+    let rollout = rollout(of: workload)
+    let scaler = rollout.flatMap {
+      autoscalers(ofKind: $0.kind, named: $0.name, in: $0.namespace).first
+    }
+    guard let autoscaler = scaler ?? autoscaler(of: workload) else {
+      guard let rollout else { return declared }
+      return rollout.spec["replicas"].isUnknown ? nil : rollout.spec["replicas"]?.int ?? 1
+    }
     let least = autoscaler.spec["minReplicas"] ?? autoscaler.spec["minReplicaCount"]
     return least.isUnknown ? nil : autoscaler.leastScaled
   }

@@ -14,6 +14,7 @@ extension HA {
       """,
     fix: Fix("Set spec.replicas to 2 or more.", .write("spec.replicas", as: "2")),
     needs: [.manifests],
+    traits: [.availability],
     examples: """
       # passes
       -- Deployment kube-system/coredns --

@@ -14,6 +14,7 @@ extension HA {
     fix: "Run one control-plane host in each of three zones. Move one host at a time.",
     aliases: ["control_plane_nodes_in_three_zones"],
     needs: [.nodes, .controlPlane],
+    traits: [.availability],
     examples: """
       -- Node cp-1 --
       metadata.labels: {node-role.kubernetes.io/control-plane: "", topology.kubernetes.io/zone: ↓a}

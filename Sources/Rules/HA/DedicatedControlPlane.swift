@@ -21,6 +21,7 @@ extension HA {
       "system pool taint",
     ],
     needs: [.nodes],
+    traits: [.availability],
     examples: """
       -- Node --
       # passes

@@ -18,6 +18,7 @@ extension HA {
       podAntiAffinity. The Helm charts of the add-ons have a value for this.
       """,
     needs: [.manifests],
+    traits: [.availability],
     examples: """
       # passes
       -- Deployment front --

@@ -18,6 +18,7 @@ extension HA {
       over nodes. With host ports, each pod needs a node of its own, and a rollout needs one \
       more.
       """,
+    traits: [.availability],
     examples: """
       # passes
       -- release.yaml --

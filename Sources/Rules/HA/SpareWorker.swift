@@ -17,6 +17,7 @@ extension HA {
       node free.
       """,
     needs: [.nodes],
+    traits: [.availability],
     examples: """
       # passes, complete
       -- Node w-{1..2} --

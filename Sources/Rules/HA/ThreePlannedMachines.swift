@@ -17,6 +17,7 @@ extension HA {
       Check that the control-plane endpoint is a load balancer or a virtual IP, and not the address of the \
       first machine. Then set replicas: 3. Cluster API adds the machines one by one.
       """,
+    traits: [.availability],
     examples: """
       # fails
       apiVersion: controlplane.cluster.x-k8s.io/v1beta2

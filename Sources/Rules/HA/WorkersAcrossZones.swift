@@ -20,6 +20,7 @@ extension HA {
       "node pool redundancy", "AZ",
     ],
     needs: [.nodes],
+    traits: [.availability],
     examples: """
       # passes
       -- Node w-1 --

@@ -18,6 +18,7 @@ extension Images {
       "fully-qualified-image", "restrict-image-registries", "SEC014",
     ],
     needs: [.manifests],
+    traits: [.keepsValue],
     examples: """
       # passes
       -- Deployment --

@@ -75,9 +75,15 @@ extension Network {
       - name: agent
         args:
         - ↓nslookup kubernetes.default.svc.cluster.local
+      # fails
+      -- Service orders --
+      spec.selector: {app: orders}
+      -- Pod agent --
+      spec.dnsPolicy: Default
+      spec.containers: [{name: agent, env: [{name: ORDERS_URL, value: ↓"http://orders"}]}]
       """,
     judging: \.workloads
-  ) { workload, _ in
+  ) { workload, cluster in
     let spec = workload.template.spec
     let policy = spec["dnsPolicy"]
     let usesNodeServers =
@@ -88,14 +94,25 @@ extension Network {
     if workload.servesClusterDNS || workload.runs(nameServers) { return .notApplicable }
     for container in workload.template.running {
       let values = container.arguments + container.environment.compactMap { $0["value"] }
-      guard let name = values.first(where: namesService) else { continue }
+      guard
+        let place = values.first(where: namesService)?.location ?? shortName(in: workload, cluster)
+      else { continue }
       return .fails(
         policy?.text == "Default"
           ? "uses a Service name, but has dnsPolicy: Default"
           : "uses a Service name, but has hostNetwork without dnsPolicy: ClusterFirstWithHostNet",
-        at: name.location)
+        at: place)
     }
     return .passes
+  }
+
+  /// Where the workload is given the address of a Service of the input, such as `orders:8080`.
+  private static func shortName(in workload: Workload, _ cluster: Cluster) -> Location? {
+    // With more name servers, the pod may ask the cluster DNS after all.
+    guard workload.template.spec["dnsConfig"]["nameservers"].items.isEmpty else { return nil }
+    return cluster.traffic.calls.first {
+      $0.client === workload && !$0.isShared && !$0.services.isEmpty
+    }?.location
   }
 
   /// CoreDNS, kube-dns with its sidecar, and DNS caches.

@@ -120,6 +120,13 @@ extension Quotas {
       -- CronJob --
       -- ResourceQuota --
       spec.hard: {count/jobs.batch: ↓3}
+      # fails: the operator creates a claim for each replica
+      -- ResourceQuota --
+      spec.hard: {requests.storage: ↓150Gi}
+      -- Deployment --
+      -- Prometheus --
+      spec.replicas: 2
+      spec.storage.volumeClaimTemplate.spec.resources.requests.storage: 100Gi
       """,
     judging: subjects
   ) { quota, cluster in

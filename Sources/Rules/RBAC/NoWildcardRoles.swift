@@ -87,6 +87,15 @@ extension RBAC {
       -- ClusterRoleBinding all --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: all}
       subjects: [{kind: ServiceAccount, name: argocd-application-controller, namespace: argocd}]
+      # fails, mitigated: a team manages its own namespace
+      -- Role team --
+      rules:
+      - ↓apiGroups: ["*"]
+        resources: ["*"]
+        verbs: ["*"]
+      -- RoleBinding team --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: team}
+      subjects: [{kind: Group, name: shop-admins}]
       """,
     judging: \.access.ownRoles
   ) { role, cluster in
@@ -103,11 +112,17 @@ extension RBAC {
       && holders.allSatisfy {
         $0.isServiceAccount && (isDeployer($0.name) || $0.name == "olm-operator-serviceaccount")
       }
+    // In kube-system, the accounts of the controllers lead to the whole cluster.
+    let isOfTeam =
+      !role.isClusterRole && !["kube-system", nil].contains(role.object.namespace)
+      && !holders.isEmpty
+      && holders.allSatisfy { !$0.isServiceAccount && !$0.name.hasPrefix("system:") }
     let scope = role.isClusterRole ? "" : " in its namespace"
     return .fails(
       "grants \(rule.verbsInWords) on every resource of \(groups)\(scope)", at: rule.location,
       fix: installs ? fixForInstallers : nil
     ).mitigated(by: installs ? "it installs objects of any kind" : nil)
+      .mitigated(by: isOfTeam ? "only people have it, and only in this namespace" : nil)
   }
 
   private static let fixForInstallers: Fix =

@@ -20,6 +20,7 @@ extension Storage {
       """,
     aliases: ["SEC013"],
     needs: [.manifests],
+    traits: [.availability],
     examples: """
       # passes
       -- Deployment db --

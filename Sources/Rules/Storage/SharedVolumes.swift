@@ -19,6 +19,7 @@ extension Storage {
       """,
     aliases: ["dobs-pod-owner"],
     needs: [.manifests],
+    traits: [.availability, .keepsValue],
     examples: """
       -- PersistentVolumeClaim data --
       spec.accessModes: [ReadWriteOnce]

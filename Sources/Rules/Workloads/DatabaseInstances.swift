@@ -17,6 +17,7 @@ extension Workloads {
       Run at least two instances. The operator copies the data to the standby, which needs a volume of \
       the same size on another node.
       """,
+    traits: [.availability],
     examples: """
       # passes
       -- db.yaml --

@@ -20,6 +20,7 @@ extension Workloads {
       "lifecycle-readiness-probe",
     ],
     needs: [.manifests],
+    traits: [.availability],
     examples: """
       # passes
       -- Deployment --

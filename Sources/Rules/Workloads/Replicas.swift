@@ -23,6 +23,7 @@ extension Workloads {
       "pod-high-availability", "POP-1109",
     ],
     needs: [.manifests, .controllers],
+    traits: [.availability],
     examples: """
       -- Service --
       spec.ports: [{port: 80}]
@@ -131,9 +132,7 @@ extension Workloads {
       -- StatefulSet --
       spec.replicas: ↓1
       spec.serviceName: web
-      spec.template.spec.containers:
-      - name: db
-        image: docker.io/library/mongo:8.0
+      spec.template.spec.containers: [{name: db, image: "docker.io/library/mongo:8.0"}]
       -- Service --
       spec.clusterIP: None
       # not applicable: it is scaled to zero
@@ -143,26 +142,21 @@ extension Workloads {
       -- Deployment --
       spec.replicas: 1
       spec.template.spec.containers:
-      - name: a
-        image: quay.io/prometheus-operator/prometheus-operator:v0.86.1
+      - {name: a, image: "quay.io/prometheus-operator/prometheus-operator:v0.86.1"}
       # not applicable: two replicas would export every metric twice
       -- Deployment --
       spec.replicas: 1
       spec.template.spec.containers:
-      - name: a
-        image: registry.k8s.io/kube-state-metrics/kube-state-metrics:v2.17.0
+      - {name: a, image: "registry.k8s.io/kube-state-metrics/kube-state-metrics:v2.17.0"}
       # not applicable: only the leader of Flux's source-controller becomes ready
       -- Deployment --
       spec.replicas: 1
-      spec.template.spec.containers:
-      - name: a
-        image: ghcr.io/fluxcd/source-controller:v1.7.0
+      spec.template.spec.containers: [{name: a, image: "ghcr.io/fluxcd/source-controller:v1.7.0"}]
       # not applicable: two would renew their keys without each other
       -- Deployment --
       spec.replicas: 1
       spec.template.spec.containers:
-      - name: a
-        image: docker.io/bitnami/sealed-secrets-controller:0.32.2
+      - {name: a, image: "docker.io/bitnami/sealed-secrets-controller:0.32.2"}
       # not applicable: each Vaultwarden tells only its own clients of changes
       -- Deployment --
       spec.replicas: 1
@@ -177,17 +171,13 @@ extension Workloads {
       # fails
       -- Deployment --
       spec.replicas: ↓1
-      spec.template.spec.containers:
-      - name: a
-        image: ghcr.io/dexidp/dex:v2.44.0
+      spec.template.spec.containers: [{name: a, image: "ghcr.io/dexidp/dex:v2.44.0"}]
       # not applicable: a second exporter, with a sidecar that reloads its settings
       -- Deployment --
       spec.replicas: 1
       spec.template.spec.containers:
-      - name: blackbox-exporter
-        image: quay.io/prometheus/blackbox-exporter:v0.27.0
-      - name: reload
-        image: ghcr.io/jimmidyson/configmap-reload:v0.15.0
+      - {name: blackbox-exporter, image: "quay.io/prometheus/blackbox-exporter:v0.27.0"}
+      - {name: reload, image: "ghcr.io/jimmidyson/configmap-reload:v0.15.0"}
       # not applicable: workloads/shared-data covers programs with data for one pod
       -- Deployment --
       spec.replicas: 1
@@ -203,9 +193,7 @@ extension Workloads {
       # not applicable: observability/replicated-monitoring covers Prometheus
       -- Deployment --
       spec.replicas: 1
-      spec.template.spec.containers:
-      - name: a
-        image: quay.io/prometheus/prometheus:v3.5.0
+      spec.template.spec.containers: [{name: a, image: "quay.io/prometheus/prometheus:v3.5.0"}]
       # not applicable: a controller without leader election can run only once
       -- Deployment --
       spec.replicas: 1
@@ -224,9 +212,7 @@ extension Workloads {
       # not applicable: workloads/standby-replicas covers tools of the operators
       -- Deployment --
       spec.replicas: 1
-      spec.template.spec.containers:
-      - name: a
-        image: grafana/grafana:12.2.0
+      spec.template.spec.containers: [{name: a, image: "grafana/grafana:12.2.0"}]
       # not applicable: the autoscaler sets the number of replicas
       -- Deployment --
       spec.replicas: 1
@@ -296,19 +282,14 @@ extension Workloads {
       -- Deployment --
       spec.replicas: ↓1
       spec.template.spec.containers: [{name: web, env: [{name: DB, value: "sqlite:///web.db"}]}]
+      # passes: the Rollout runs the pods
+      -- Deployment --
+      -- Rollout --
+      spec: {replicas: 3, workloadRef: {apiVersion: apps/v1, kind: Deployment, name: web}}
       """,
-    judging: \.workloads,
-    where: { workload, cluster in
-      // ha/cluster-dns-replicated covers the cluster DNS, ha/replicated-add-ons other add-ons, and
-      // observability/replicated-monitoring Prometheus and Alertmanager.
-      workload.isReplicated && !workload.servesClusterDNS && !workload.isMonitor
-        && workload.criticalAddOn == nil && workload.metricsAPI == nil && !workload.runsOnce
-        && !workload.isCache && cluster.isMissedAtOnce(workload)
-        && (!workload.neverOverlaps || workload.keepsData)
-        && !cluster.worksAgainstItself(workload) && cluster.hasDataOfOnePod(workload) == false
-    },
-    { workload, cluster in
-      twoReplicas(workload, cluster).mitigated(
-        by: cluster.traffic.sideRole(of: workload)?.reason ?? doubtAboutReplicas(workload, cluster))
-    })
+    judging: \.workloads, where: mustBeReplicated
+  ) { workload, cluster in
+    twoReplicas(workload, cluster).mitigated(
+      by: cluster.traffic.sideRole(of: workload)?.reason ?? doubtAboutReplicas(workload, cluster))
+  }
 }

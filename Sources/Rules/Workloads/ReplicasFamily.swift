@@ -6,6 +6,16 @@ import YAML
 extension Workloads {
   /// Fails a workload with one replica; workloads/autoscaler-floor covers autoscaled workloads.
   static func twoReplicas(_ workload: Workload, _ cluster: Cluster) -> Verdict {
+    if let rollout = cluster.rollout(of: workload) {
+      guard let least = cluster.leastReplicas(of: workload) else {
+        return .notAssessed(missing: .finalValues)
+      }
+      if least != 1 { return least == 0 ? .notApplicable : .passes }
+      return .fails(
+        "has only one replica, which Rollout/\(rollout.name) runs",
+        at: rollout.spec["replicas"]?.location ?? rollout.location,
+        fix: fixForOneReplica(of: workload, in: cluster))
+    }
     guard workload.isReplicated, workload.declaredReplicas != 0,
       cluster.autoscaler(of: workload) == nil, !cluster.isScaledProportionally(workload)
     else { return .notApplicable }
@@ -40,6 +50,17 @@ extension Workloads {
       !workload.spec["volumeClaimTemplates"].items.isEmpty || cluster.usesSQLite(workload)
     return hasOwnData && !workload.keepsData
       ? "a program with its own data may not support a second pod" : nil
+  }
+
+  /// Whether workloads/replicas judges the workload, and no rule for its kind of program.
+  @Sendable static func mustBeReplicated(_ workload: Workload, _ cluster: Cluster) -> Bool {
+    // ha/cluster-dns-replicated covers the cluster DNS, ha/replicated-add-ons other add-ons, and
+    // observability/replicated-monitoring Prometheus and Alertmanager.
+    workload.isReplicated && !workload.servesClusterDNS && !workload.isMonitor
+      && workload.criticalAddOn == nil && workload.metricsAPI == nil && !workload.runsOnce
+      && !workload.isCache && cluster.isMissedAtOnce(workload)
+      && (!workload.neverOverlaps || workload.keepsData)
+      && !cluster.worksAgainstItself(workload) && cluster.hasDataOfOnePod(workload) == false
   }
 
   /// Kinds of add-ons that set the number of replicas.

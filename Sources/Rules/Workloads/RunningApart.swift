@@ -18,6 +18,7 @@ extension Workloads {
       kubectl rollout restart, so that the scheduler places the pods again.
       """,
     needs: [.manifests],
+    traits: [.availability],
     examples: """
       -- Node w-1 --
       -- Node w-2 --

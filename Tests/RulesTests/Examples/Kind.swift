@@ -63,6 +63,7 @@ struct Kind {
     "ResourceQuota": Kind(version: "v1"),
     "LimitRange": Kind(version: "v1"),
     "ServiceMonitor": Kind(version: "monitoring.coreos.com/v1"),
+    "Rollout": Kind(version: "argoproj.io/v1alpha1"),
     "Prometheus": Kind(version: "monitoring.coreos.com/v1"),
     "PrometheusRule": Kind(version: "monitoring.coreos.com/v1"),
     "Certificate": Kind(version: "cert-manager.io/v1"),

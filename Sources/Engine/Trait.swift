@@ -1,0 +1,7 @@
+/// What the assessment has to know of a rule, beyond its severity.
+public enum Trait: Sendable {
+  /// Its findings say only that something could go down, which hurts less outside production.
+  case availability
+  /// Its fix keeps the value that a finding points to, so a comment there is no reason against it.
+  case keepsValue
+}
