@@ -19,6 +19,23 @@ import Testing
     #expect(found.clusters == ["": ["a"]])
   }
 
+  @Test func eachElementOfAListHasItsOwnCluster() {
+    let set = """
+      apiVersion: argoproj.io/v1alpha1
+      kind: ApplicationSet
+      metadata: {name: all}
+      spec:
+        generators: [{list: {elements: [{env: stage}, {env: production}]}}]
+        template: {spec: {source: {path: "shop/{{.env}}"}, destination: {name: "{{.env}}"}}}
+      """
+    let found = read([
+      ("set.yaml", set), ("shop/stage/a.yaml", Self.map("a")),
+      ("shop/production/b.yaml", Self.map("b")),
+    ])
+    #expect(
+      found.clusters == ["stage": ["a"], "production": ["b"]] && found.decisive == ["production"])
+  }
+
   @Test func aChartOfApplicationsIsInstalledByHand() {
     let found = read([
       ("other.yaml", Self.application("other", "cart")), ("cart/b.yaml", Self.map("b")),

@@ -24,7 +24,8 @@ enum EnvironmentRank: Int, Comparable {
   private static let ofOthers: Set<Substring> = ["non", "nonprod", "pre"]
   private static let plain: Set<Substring> = ["staging", "stage", "stg", "dev", "development"]
   private static let ofStaging: Set<Substring> = [
-    "staging", "stage", "stg", "preprod", "nonprod", "non", "pre", "uat", "qa", "acceptance",
+    "staging", "stage", "stg", "preprod", "preproduction", "nonprod", "nonproduction", "non", "pre",
+    "uat", "qa", "acceptance",
     "canary", "integration", "load", "performance", "perftest", "nonlive", "sit", "aat", "acpt",
     "ithc",
   ]

@@ -24,6 +24,17 @@ enum Generators {
     return paths
   }
 
+  /// The cluster that each path goes to, for the paths that go to one whose name is known.
+  static func destinations(of template: String, to cluster: String, _ generators: [Node])
+    -> [String: String]
+  {
+    var names: [String: Set<String>] = [:]
+    for parameters in generators.flatMap(parameters(_:)) {
+      names[filled(template, parameters), default: []].insert(filled(cluster, parameters))
+    }
+    return names.compactMapValues { $0.count == 1 ? $0.first : nil }.filter { !$0.value.holds("*") }
+  }
+
   private static func parameters(_ generator: Node) -> [Parameters] {
     var sets: [Parameters] = []
     for element in generator["list"]["elements"].items {

@@ -44,7 +44,6 @@ extension GitOps {
   /// What a GitOps object brings from a folder; without one, an Application that is only a template.
   mutating func deployed(_ folder: String, by object: GitOpsObject?) -> Step {
     var step = Step()
-    step.destination = object?.destination
     step.paths = paths(ofApplicationsIn: folder)
     // The manifests of a chart lie in its subfolders.
     let filter = tree.hasFile(folder + "/Chart.yaml") ? .all : object?.filter ?? .all

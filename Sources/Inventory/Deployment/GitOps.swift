@@ -160,6 +160,7 @@ struct GitOps {
             let next = "\(folder)|\(object.key)"
             if steps[next] == nil {
               steps[next] = deployed(folder, by: variables.filled(object))
+              steps[next]?.destination = object.destination(of: path)
               pending.append(next)
             }
             if next != key { step.next.append(next) }

@@ -23,14 +23,26 @@ struct GitOpsObject {
   /// What Argo CD calls the cluster in which it runs.
   static let ownCluster = "in-cluster"
 
+  /// The clusters of the paths that an ApplicationSet makes for one cluster each.
+  private var destinations: [String: String] = [:]
+
   /// The cluster that Argo CD deploys to, as the object names it; empty where a template fills in
   /// one after the other, nil for Flux.
-  var destination: String? {
-    let spec = isTemplate ? object.spec["template"]["spec"] : object.spec
-    guard let destination = spec["destination"] else { return nil }
-    let name = destination["name"]?.string ?? destination["server"]?.string ?? ""
+  var destination: String? { writtenDestination.map(Self.cluster) }
+
+  /// The same for one of the `paths`.
+  func destination(of path: String) -> String? {
+    destinations[path].map(Self.cluster) ?? destination
+  }
+
+  private static func cluster(_ name: String) -> String {
     if name == "https://kubernetes.default.svc" { return Self.ownCluster }
     return hasPlaceholder(name) ? "" : name
+  }
+
+  private var writtenDestination: String? {
+    let spec = isTemplate ? object.spec["template"]["spec"] : object.spec
+    return spec["destination"].map { $0["name"]?.string ?? $0["server"]?.string ?? "" }
   }
 
   /// Whether a file has nothing but objects of Argo CD.
@@ -144,6 +156,9 @@ struct GitOpsObject {
         path.holds("{{") ? Generators.paths(of: path, generators) : [path]
       }
       (finish, filter) = (template.finish, template.filter)
+      if let path = template.paths.first, let cluster = writtenDestination, cluster.holds("{{") {
+        destinations = Generators.destinations(of: path, to: cluster, generators)
+      }
     default: return nil
     }
   }

@@ -16,7 +16,7 @@ struct DevelopmentCopies: Sendable {
   private let disk = DiskTree()
 
   private static let certain: Set<Substring> = [
-    "dev", "development", "staging", "stg", "uat", "preprod",
+    "dev", "development", "staging", "stg", "uat", "preprod", "preproduction",
   ]
   /// `link-preview` and `speed-test` are applications, unless `link` and `speed` are there too.
   private static let possible: Set<Substring> = [
