@@ -2,6 +2,8 @@
 public enum Trait: Sendable {
   /// Its findings say only that something could go down, which hurts less outside production.
   case availability
+  /// Its findings are about what running pods can do, so they wait while a workload has none.
+  case runningPods
   /// Its fix keeps the value that a finding points to, so a comment there is no reason against it.
   case keepsValue
 }

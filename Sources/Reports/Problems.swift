@@ -168,7 +168,7 @@ extension Problem {
     let more = findings.count - 1
     let source =
       findings.first?.location.outermost.file.isGenerated == true
-      ? " (generated; change its source)" : ""
+      ? " (generated; change its source, or patch it)" : ""
     return (
       findings.first?.location.description(below: root) ?? "",
       source + (more > 0 ? " and \(counted(more, "more place"))" : "")

@@ -1,4 +1,5 @@
 import Assessment
+import Engine
 import Inventory
 import Rules
 import Testing
@@ -47,6 +48,16 @@ import Text
 
   private func mitigated(_ audit: Audit) -> [String?] {
     audit.findings.filter(\.rule.isMitigated).map(\.object?.name)
+  }
+
+  @Test(arguments: [(0, Severity.medium), (1, .high)])
+  func podsThatDoNotRunAreLessOfARisk(_ replicas: Int, _ severity: Severity) {
+    let text = application("web").replacing(
+      "image: a,", with: "image: a, securityContext: {privileged: true},"
+    )
+    .replacing("spec:\n  selector", with: "spec:\n  replicas: \(replicas)\n  selector")
+    let found = audit(text) { $0.selection = Selection(included: ["pods/no-privileged"]) }
+    #expect(found.findings.map(\.severity) == [severity])
   }
 
   @Test func aMitigatedFindingCountsByItsOwnSeverity() {

@@ -1,5 +1,6 @@
 import Engine
 import Inventory
+import Kubernetes
 
 /// Decides which findings are one level less severe than their rule, and why.
 struct Mitigations {
@@ -22,6 +23,12 @@ struct Mitigations {
       isBesideProduction || judgement.object.map(cluster.isForDevelopment) == true
     {
       return "it is not in production"
+    }
+    if rule.traits.contains(.runningPods), let workload = judgement.object.flatMap(Workload.init),
+      workload.declaredReplicas == 0, cluster.mostReplicas(of: workload) == 0,
+      cluster.rollout(of: workload) == nil
+    {
+      return "it is scaled to zero"
     }
     return failure.mitigation
   }

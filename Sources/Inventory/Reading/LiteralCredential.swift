@@ -54,7 +54,9 @@ public enum LiteralCredential {
     }
     // A script or a configuration of several lines has variables of its own.
     let lines = value.utf8.split(separator: UInt8(ascii: "\n"))
-    return lines.count == 1 && value.holds("${")
+    // Argo CD's plugin for Vault fills in `postgres://<USER>:<PASSWORD>@db`.
+    return lines.count == 1
+      && (value.holds("${") || value.holds("://") && value.holds(":<") && value.holds(">@"))
   }
 
   /// Whether the value is the URL of a database without a password.
@@ -207,6 +209,8 @@ public enum LiteralCredential {
     }
     for gap in ["replace", "placeholder", "your-", "your_", "insert", "dummy", "change_me_"]
     where lower.hasPrefix(gap) { return true }
+    // `VAULT_REPLACE_PASSWORD` is a pattern for sed.
+    if value.holds("_REPLACE_"), value == value.uppercased() { return true }
     let isMasked = Set(value.utf8).count == 1 && "*xX".contains(value.first ?? "-")
     return isMasked
   }

@@ -20,10 +20,11 @@ extension TrafficFacts {
       }
       if targets.isEmpty { return [] }
       let running = workload.template.running
-      // Without any port and probe it is at least the first one that gets no requests in time.
+      // Without any port and probe, one container stands for the pod: a web server, or the first.
       let isSilent = running.allSatisfy { $0.ports.isEmpty && $0.readinessProbe == nil }
       if running.count > 1, isSilent, let first = running.first {
-        return [WorkloadContainer(container: first, workload: workload)]
+        let server = running.first { ["nginx", "httpd", "apache", "caddy"].contains($0.name) }
+        return [WorkloadContainer(container: server ?? first, workload: workload)]
       }
       return running.filter { container in
         !container.rests

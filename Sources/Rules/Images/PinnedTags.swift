@@ -119,13 +119,18 @@ extension Images {
       return .notApplicable
     }
     if image.digest != nil { return .passes }
+    let fix = use.container.node["imagePullPolicy"]?.text == "Always" ? fixForAlways : nil
     guard let tag = image.tag else {
       if use.isOfChart { return .notApplicable }
-      return .fails("uses \(image.text) without a tag", at: use.container.imageLocation)
+      return .fails("uses \(image.text) without a tag", at: use.container.imageLocation, fix: fix)
     }
     return moves(tag)
-      ? .fails("uses \(image.text) instead of a version", at: use.container.imageLocation) : .passes
+      ? .fails("uses \(image.text) instead of a version", at: use.container.imageLocation, fix: fix)
+      : .passes
   }
+
+  private static let fixForAlways: Fix =
+    "Set the tag of the version that runs today, or its digest. Then remove imagePullPolicy: Always."
 
   /// Tags that each build of a branch takes over.
   static let movingTags: Set<String> = [

@@ -48,11 +48,18 @@ extension Objects {
       - name: web
         args: [--config=/etc/web/web.yaml]
         volumeMounts: [{name: conf, mountPath: /etc/web}]
+      # fails, mitigated: one page is missing
+      -- Deployment --
+      spec.template.spec.volumes: [{name: conf, configMap: {name: web}}]
+      spec.template.spec.containers:
+      - name: web
+        volumeMounts: [{name: conf, mountPath: /var/www/about.html, subPath: ↓about.html}]
       """,
     judging: \.allContainers
   ) { subject, cluster in
     let container = subject.container
     var verdict = Verdict.notApplicable
+    var page: Verdict?
     for mount in container.volumeMounts where mount["subPathExpr"].given == nil {
       guard let volume = cluster.settingsVolume(of: mount, in: subject.workload),
         let files = volume.files,
@@ -68,7 +75,11 @@ extension Objects {
         "\(volume.title) has only \(files.prefix(3).joined(separator: ", "))\(files.count > 3 ? " and others" : "")"
       verdict = .passes
       if let node = mount["subPath"].given, let path = node.text, !path.isEmpty {
-        if lacks(path[...]) { return .fails("mounts \(path), but \(content)", at: node.location) }
+        guard lacks(path[...]) else { continue }
+        let isPage = path.hasPrefix("README") || path.hasSuffix(".html") && path != "index.html"
+        verdict = .fails("mounts \(path), but \(content)", at: node.location)
+        if !isPage { return verdict }
+        page = page ?? verdict.mitigated(by: "only one document is missing")
         continue
       }
       // Images have nothing in this directory.
@@ -98,6 +109,6 @@ extension Objects {
         return .fails("uses \(setting.value), but \(content)", at: setting.node.location)
       }
     }
-    return verdict
+    return page ?? verdict
   }
 }

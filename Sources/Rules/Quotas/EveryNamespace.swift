@@ -15,7 +15,8 @@ extension Quotas {
     fix: """
       Set requests and memory limits in all containers, or defaults with a LimitRange, because a \
       quota rejects pods without them. Then add a ResourceQuota with requests.cpu, requests.memory \
-      and limits.memory above the current use.
+      and limits.memory. Leave room for the extra pods of a rolling update, for Jobs, and for \
+      autoscalers at maxReplicas.
       """,
     aliases: [
       "KSV-0040", "NS002", "ensure_namespace_quotas_exist", "add-ns-quota",

@@ -15,9 +15,11 @@ extension RBAC {
     }
     if ["kustomize-controller", "helm-controller"].contains(name) {
       return """
-        Flux needs this to deploy every kind of object. Keep the binding. First set serviceAccountName \
-        in every Kustomization and HelmRelease, including flux-system, and only then start the \
-        controller with --default-service-account.
+        Flux needs this to deploy every kind of object. Keep the binding. In each namespace with a \
+        Kustomization or HelmRelease, create a service account that may deploy its objects, and \
+        name it in serviceAccountName; for the Kustomization flux-system, use \
+        kustomize-controller. Only then start kustomize-controller and helm-controller with \
+        --default-service-account=default.
         """
     }
     if name.hasPrefix("velero") {

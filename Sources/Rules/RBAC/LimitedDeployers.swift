@@ -45,20 +45,28 @@ extension RBAC {
       -- ClusterRoleBinding team --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
       subjects: [{kind: ServiceAccount, name: robot, namespace: ops}]
+      # fails: the other controller still deploys as itself
+      -- ClusterRoleBinding cluster-reconciler --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
+      subjects:
+      - {kind: ServiceAccount, name: ↓kustomize-controller, namespace: flux-system}
+      - {kind: ServiceAccount, name: helm-controller, namespace: flux-system}
+      -- Deployment flux-system/kustomize-controller --
+      spec.template.spec.containers: [{name: manager, args: [--default-service-account=default]}]
+      -- Deployment flux-system/helm-controller --
       """,
     judging: \.deployers
   ) { deployer, cluster in
     guard let place = deployer.place else { return .passes }
     // Flux then impersonates an account of the namespace, whatever its own permissions are.
-    let isLocked = cluster.workloads.contains { workload in
-      workload.name == deployer.name
-        && workload.template.running.contains { container in
-          container.arguments.contains { $0.text?.holds("--default-service-account") == true }
-        }
+    let controllers = cluster.workloads.filter { deployer.names.contains($0.name) }
+    let open = controllers.first { workload in
+      !workload.template.running.flatMap(\.arguments).contains {
+        $0.text?.holds("--default-service-account") == true
+      }
     }
-    if isLocked { return .passes }
-    return .fails(
-      "lets \(deployer.name) change every object", at: place, fix: fixForDeployers(deployer.name))
+    guard let name = controllers.isEmpty ? deployer.names.first : open?.name else { return .passes }
+    return .fails("lets \(name) change every object", at: place, fix: fixForDeployers(name))
   }
 
   /// Whether the permissions of a program are judged here and nowhere else.
@@ -68,7 +76,8 @@ extension RBAC {
 /// A role or a binding of Argo CD or Flux.
 private struct DeployerGrant: ObjectSubject {
   let object: Object
-  let name: String
+  /// The programs that it is for.
+  let names: [String]
   /// Where it gets every permission; nil if it does not.
   let place: Location?
 }
@@ -77,13 +86,14 @@ extension Cluster {
   fileprivate var deployers: [DeployerGrant] {
     let roles = ownClusterRoles.filter { RBAC.isDeployer($0.object.name) }.map { role in
       DeployerGrant(
-        object: role.object, name: role.object.name,
+        object: role.object, names: [role.object.name],
         place: role.rules.first(where: \.grantsEverything)?.location)
     }
     let accounts = access.ownBindings.filter { $0.isClusterWide && $0.roleName == "cluster-admin" }
       .flatMap { binding in
-        binding.subjects.filter { $0.isServiceAccount && RBAC.isDeployer($0.name) }.prefix(1).map {
-          DeployerGrant(object: binding.object, name: $0.name, place: $0.location)
+        let own = binding.subjects.filter { $0.isServiceAccount && RBAC.isDeployer($0.name) }
+        return own.prefix(1).map {
+          DeployerGrant(object: binding.object, names: own.map(\.name), place: $0.location)
         }
       }
     return roles + accounts

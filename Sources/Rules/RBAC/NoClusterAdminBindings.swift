@@ -78,6 +78,12 @@ extension RBAC {
       -- ClusterRoleBinding --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
       subjects: [{kind: Group, name: ↓cluster-admins}, {kind: Group, name: local-cluster-admins}]
+      # fails, mitigated: a list of users takes the place of the group
+      -- ClusterRoleBinding cluster-admins --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
+      subjects:
+      - kind: User
+        name: ↓alice
       """,
     judging: \.adminGrants
   ) { grant, _ in
@@ -103,7 +109,13 @@ extension RBAC {
       "grants cluster-admin to \(subject.described)\(rest)", at: subject.location
     ).mitigated(
       by: subjects.allSatisfy { $0.group?.lowercased().hasSuffix("cluster-admins") == true }
-        ? "only groups of cluster administrators have it" : nil)
+        ? "only groups of cluster administrators have it" : nil
+    )
+    .mitigated(
+      by: grant.administrators == nil && binding.object.name.hasSuffix("admins")
+        && subjects.count <= 5
+        && subjects.allSatisfy { $0.kind == "User" && !$0.name.hasPrefix("system:") }
+        ? "it names a few administrators" : nil)
   }
 
   /// Groups that Kubernetes and kubeadm define; other rules report those that have too many members.

@@ -12,9 +12,10 @@ extension RBAC {
       tokens to get more permissions. The verbs list and watch return the content of Secrets, too.
       """,
     fix: """
-      Limit the program to its namespaces, and move this rule to a role of its own that RoleBindings \
-      grant there. A controller for all namespaces needs the permission: keep it, and let only \
-      administrators create pods in its namespace.
+      Limit the program to its namespaces, and move this rule to a role of its own that \
+      RoleBindings grant there. A controller for all namespaces needs the permission: keep it, let \
+      only administrators create pods in its namespace, and waive the finding: kready explain \
+      rbac/no-cluster-wide-secrets shows how.
       """,
     aliases: [
       "CIS 5.1.2", "access-to-secrets", "C-0015", "C-0186", "KSV-0041", "KSV-0113",

@@ -14,9 +14,10 @@ extension RBAC {
       in any pod.
       """,
     fix: """
-      If the pod does not use the Kubernetes API, set automountServiceAccountToken: false. Otherwise, \
-      remove the permission from the role, or grant it with RoleBindings in single namespaces. If the \
-      program needs it everywhere, let only administrators create pods in its namespace.
+      If the pod does not use the Kubernetes API, set automountServiceAccountToken: false. \
+      Otherwise, remove the permission from the role, or grant it with RoleBindings in single \
+      namespaces. If the program needs it everywhere, let only administrators create pods in its \
+      namespace, and waive the finding: kready explain rbac/no-takeover-accounts shows how.
       """,
     aliases: ["C-0267", "C-0272", "RBAC010"],
     needs: [.manifests, .roles],

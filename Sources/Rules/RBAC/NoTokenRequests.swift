@@ -12,8 +12,9 @@ extension RBAC {
       with all their permissions.
       """,
     fix: """
-      List the service accounts in resourceNames, or grant the permission with RoleBindings in \
-      single namespaces.
+      Remove the permission if nothing uses it. Otherwise grant it with RoleBindings in single \
+      namespaces, and list the service accounts in resourceNames. List none that has more \
+      permissions than the holder of the role.
       """,
     aliases: ["CIS 5.1.13", "C-0282", "token_request", "issue_token_secrets"],
     examples: """

@@ -14,8 +14,9 @@ extension TLS {
       content. Browsers also warn the users.
       """,
     fix: """
-      Add the host to spec.tls, with the Secret that contains its certificate. cert-manager can \
-      create this Secret.
+      First create a Secret with the certificate, for example with a Certificate of cert-manager. \
+      Then add the host and the Secret to spec.tls. If a load balancer or CDN terminates TLS, \
+      switch it to HTTPS in the same change, or a redirect of the ingress controller can loop.
       """,
     aliases: [
       "tlsSettingsMissing", "C-0263", "require-ingress-https", "ingress-host-match-tls", "NET003",

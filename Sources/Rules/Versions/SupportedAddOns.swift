@@ -58,9 +58,13 @@ extension Versions {
       let day = Timestamp(end), cluster.now.days(since: day) > mostDays
     else { return .passes }
     let time = "\(isOlder ? "before" : "in") \(end.prefix(7))"
+    let ended = addOn.ends.last { Timestamp($0.end).map { $0 < cluster.now } ?? false }?.release
     return .fails(
       "runs \(addOn.name) \(version), which reached end of life \(time)",
-      at: use.container.imageLocation)
+      at: use.container.imageLocation,
+      fix: Fix(
+        "Upgrade to a release after \(ended ?? version.release.description). Read the upgrade notes of each minor version "
+          + "between, because many add-ons must not skip one."))
   }
 
   /// Some of them end a release every four months, and upgrades take time.

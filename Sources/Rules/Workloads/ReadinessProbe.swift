@@ -168,6 +168,7 @@ extension Workloads {
       "has no readinessProbe",
       fix: fixForPeers(of: subject.workload, in: cluster)
         ?? (waitsForVolume(subject.workload, in: cluster) ? fixForVolumes : nil)
+        ?? fixForProbe(of: subject)
     ).mitigated(by: cluster.traffic.sideRole(of: subject.workload)?.reason)
   }
 
@@ -211,6 +212,20 @@ extension Workloads {
       let modes = claim.spec["accessModes"].items.compactMap(\.text)
       return workload.keepsData || !modes.isEmpty && !modes.contains { $0.hasSuffix("Many") }
     }
+  }
+
+  private static func fixForProbe(of subject: WorkloadContainer) -> Fix? {
+    if subject.container.ports.isEmpty, subject.workload.template.running.count > 1 {
+      return """
+        Add a readinessProbe to the container that listens on the port of the Service. No container \
+        declares that port, so check which one it is.
+        """
+    }
+    guard subject.container.livenessProbe != nil else { return nil }
+    return """
+      Add a readinessProbe that fails while the container cannot serve requests. If it makes the same \
+      request as the livenessProbe, give it a lower failureThreshold.
+      """
   }
 
   private static let fixForVolumes: Fix = """

@@ -12,7 +12,7 @@ extension Workloads {
       After a node failure this takes about 6 minutes, because Kubernetes waits for the node to return.
       """,
     fix: """
-      If the program keeps no files or sessions in its pod, set replicas to 2 or more, or use a \
+      If the program keeps no state in its memory or files, set replicas to 2 or more, or use a \
       HorizontalPodAutoscaler with minReplicas of 2 or more. If it keeps some, first move them to \
       shared storage. If only one instance may run at a time, waive the finding: kready explain \
       workloads/replicas shows how.
