@@ -35,6 +35,8 @@ OPTIONAL = {
     ("storage.v1.CSIDriver", "spec"), ("storage.v1.CSINode", "spec"), ("core.v1.LimitRangeSpec", "limits"),
     ("admissionregistration.v1.ServiceReference", "namespace"),
     ("apiextensions.v1.ServiceReference", "namespace"), ("core.v1.TopologySelectorTerm", "values"), ("discovery.v1.EndpointSlice", "endpoints"),
+    ("core.v1.HTTPHeader", "value"), ("core.v1.SleepAction", "seconds"), ("core.v1.Sysctl", "value"),
+    ("core.v1.PreferredSchedulingTerm", "preference"),
 }
 WHOLE = {"b"}
 

@@ -199,6 +199,7 @@ items:
       - objects/accepted-traffic
       - objects/accepted-storage
       - objects/accepted-policies
+      - objects/accepted-extensions
       - objects/accepted-settings
       - objects/mounted-volumes
       - objects/unique-pod-parts

@@ -8,6 +8,13 @@ import Testing
     ("v1, kind: Service", "spec: {ports: [{port: 80}, {port: 81}]}", "has no spec.ports[0].name"),
     ("v1, kind: Service", "spec: {ports: [{port: 80}], externalIPs: [127.0.0.1]}", "loopback"),
     ("v1, kind: Service", "spec: {type: NodePort, clusterIP: None}", "may not be None"),
+    ("v1, kind: Service", "spec: {ports: [{port: 80}], ipFamilyPolicy: ''}", "must have a value"),
+    ("v1, kind: ConfigMap", "binaryData: {a: web}", "must be base64"),
+    ("networking.k8s.io/v1, kind: Ingress", "spec: {ingressClassName: ''}", "or be left out"),
+    (
+      "networking.k8s.io/v1, kind: Ingress",
+      "spec: {rules: [{http: {paths: [{pathType: Prefix}]}}]}", "when pathType is Prefix"
+    ),
     ("v1, kind: ConfigMap", "data: {a b: c}", "has the key \"a b\""),
     ("v1, kind: Namespace", "spec: {finalizers: [keep]}", "must have a domain in front"),
     ("v1, kind: LimitRange", "spec: {limits: [{type: Pod, min: {cpu: 2}, max: {cpu: 1}}]}", "max"),
@@ -38,7 +45,23 @@ import Testing
   }
 
   @Test(arguments: [
+    ("v1, kind: Service", "spec: {ports: [{port: 80}], externalIPs: [10.0.050.1]}", 36),
+    (
+      "autoscaling/v2, kind: HorizontalPodAutoscaler",
+      "spec: {scaleTargetRef: {kind: Deployment, name: a}}", 34
+    ),
+  ]) func refusesFromAVersionOn(_ kind: String, _ fields: String, _ minor: Int) throws {
+    let text = "{apiVersion: \(kind), metadata: {name: a}, \(fields)}"
+    #expect(try refusals(text, minor: minor - 1) == [])
+    #expect(try refusals(text, minor: minor).count == 1)
+  }
+
+  @Test(arguments: [
     ("v1, kind: Service", "spec: {clusterIP: None}"),
+    (
+      "networking.k8s.io/v1, kind: Ingress",
+      "spec: {rules: [{host: a}], tls: [{hosts: [10.1.2.3]}]}"
+    ),
     ("v1, kind: Service", "spec: {type: ExternalName, externalName: a.example.com.}"),
     ("v1, kind: Namespace", "spec: {finalizers: [kubernetes]}"),
     ("v1, kind: ResourceQuota", "spec: {hard: {requests.nvidia.com/gpu: 4, count/pods: 1}}"),

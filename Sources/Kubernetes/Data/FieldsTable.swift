@@ -1383,7 +1383,7 @@ protocol s 37-
 scheme s
 :core.v1.HTTPHeader
 name* s
-value* s
+value s
 :core.v1.GRPCAction
 mode s 37-
 port* i
@@ -1400,7 +1400,7 @@ httpGet @195
 sleep @201
 tcpSocket @194
 :core.v1.SleepAction
-seconds* l
+seconds l
 :core.v1.Container
 args [s]
 command [s]
@@ -1447,7 +1447,7 @@ sysctls [@205]
 windowsOptions @186
 :core.v1.Sysctl
 name* s
-value* s
+value s
 :core.v1.PodSchedulingGroup
 podGroupName s 36-
 :core.v1.PodOS
@@ -1483,7 +1483,7 @@ requiredDuringSchedulingIgnoredDuringExecution [@213]
 preferredDuringSchedulingIgnoredDuringExecution [@216]
 requiredDuringSchedulingIgnoredDuringExecution @219
 :core.v1.PreferredSchedulingTerm
-preference* @217
+preference @217
 weight* i
 :core.v1.NodeSelectorTerm
 matchExpressions [@218]

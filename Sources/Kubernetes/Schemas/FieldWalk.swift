@@ -85,7 +85,14 @@ public struct FieldWalk {
       if isWalked(step) { return }
       items.removeAll(keepingCapacity: true)
       values.appendItems(of: step.value, to: &items)
-      for item in items { push(item, inner, step.owner) }
+      for item in items {
+        if case .object(let type) = FieldCode(number: inner), isNull(item) {
+          // A `-` with nothing after it is an item without fields.
+          noteMissing(type, in: item)
+        } else {
+          push(item, inner, step.owner)
+        }
+      }
     case .map(let inner):
       guard values.shape(step.value) == .mapping else { return readScalar(step, code) }
       if isWalked(step) { return }
@@ -102,6 +109,13 @@ public struct FieldWalk {
   private mutating func push(_ value: Int, _ code: Int, _ owner: Int) {
     if case .text = FieldCode(number: code), values.isPlainlyText(value) { return }
     stack.append(Step(value: value, code: code, owner: owner))
+  }
+
+  /// Go's decoder reads null as if the field were not there.
+  private func isNull(_ value: Int) -> Bool {
+    let shape = values.shape(value)
+    return shape != .mapping && shape != .sequence && !values.isPlainlyText(value)
+      && values.node(value).isNull
   }
 
   /// Whether the value is an alias that was walked for the same purpose.
@@ -122,7 +136,7 @@ public struct FieldWalk {
         continue
       }
       let field = table.fields[number]
-      if field.isNeeded { needed += 1 }
+      if field.isNeeded, !isNull(value) { needed += 1 }
       if let minor, minor >= table.known.lowerBound, !field.minors.contains(minor) {
         let kind: FieldProblem.Kind =
           minor < field.minors.lowerBound
@@ -186,8 +200,8 @@ public struct FieldWalk {
       // A field of some minors only is not due in all.
       if minor == nil, field.minors != table.known { continue }
       let name = table.name(field)
-      guard node[name] == nil else { continue }
-      note(.missing, field, name: name, at: node.location, in: mapping)
+      guard node[name]?.isNull ?? true else { continue }
+      note(.missing, field, name: name, at: node.keyLocation(name) ?? node.location, in: mapping)
     }
   }
 }

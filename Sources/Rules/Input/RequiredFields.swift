@@ -77,6 +77,11 @@ extension Input {
       kind: Thing
       metadata: {name: a, namespace: shop}
       spec: ↓{port: 1}
+      # fails: a key without a value is no field
+      -- Service --
+      spec.ports:
+      - name: http
+        ↓port:
       """,
     judging: \.objectFields
   ) { fields, cluster in

@@ -11,6 +11,6 @@ enum Objects: Area {
     noStuckNamespaces, noDebugContainers, noReservedNamespaces, followedFiles, recommendedLabels,
     acceptedWorkloads, acceptedTraffic, acceptedStorage, acceptedPolicies, acceptedSettings,
     guardedPruning, mountedKeys, fileModes, runnableCommands, noTrailingNewlines,
-    resolvedReferences, usableSources, parsableFiles, oneSecretOwner,
+    resolvedReferences, usableSources, parsableFiles, oneSecretOwner, acceptedExtensions,
   ]
 }

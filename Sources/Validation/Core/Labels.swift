@@ -53,7 +53,7 @@ extension Review {
   /// An IP address (`IsValidIP`).
   mutating func address(_ node: Node?) {
     guard let node, let text = node.string else { return }
-    if IPAddress(text) == nil, !hasCapitalPlaceholder(text) {
+    if IPAddress(server.address(text)) == nil, !hasCapitalPlaceholder(text) {
       refuse(node, "must be an IP address")
     }
   }

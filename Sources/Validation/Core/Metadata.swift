@@ -5,15 +5,16 @@ import YAML
 extension Review {
   /// apimachinery `pkg/api/validation/objectmeta.go`, `ValidateObjectMeta`.
   mutating func metadata() {
+    // kubelets take static Pods without a name from installers, and a LimitRange is given one.
+    let needsName =
+      nameForm != nil && !object.isCustomResource && !["Pod", "LimitRange"].contains(object.kind)
+    if needsName, object.metadata?.isNull ?? true { miss("metadata", in: object.node) }
     guard let metadata = object.metadata, metadata.isMapping else { return }
-    // kubelets take static Pods without a name from installers.
-    if nameForm != nil, !object.isCustomResource, object.kind != "Pod",
-      metadata["name"]?.isBlank ?? true,
-      metadata["generateName"]?.isBlank ?? true
-    {
+    if needsName, metadata["name"]?.isBlank ?? true, metadata["generateName"]?.isBlank ?? true {
       miss("name", in: metadata)
     }
-    form(.label, metadata["namespace"])
+    // The server clears the namespace of an object that is in none.
+    if object.namespace != nil { form(.label, metadata["namespace"]) }
     name(metadata["name"])
     labels(metadata["labels"])
     if object.kind != "Pod" { labels(object.template?.node["metadata"]["labels"]) }
@@ -44,8 +45,11 @@ extension Review {
   /// The `NameFn` of the kind's create strategy; nil for kinds that take any name.
   private var nameForm: TextForm? {
     switch (object.group, object.kind) {
-    case ("", "Namespace"), ("", "Service"), ("apps", "StatefulSet"): .label
-    case ("rbac.authorization.k8s.io", _), ("flowcontrol.apiserver.k8s.io", _): .segment
+    case ("", "Service"): server.serviceName
+    case ("", "Namespace"), ("apps", "StatefulSet"): .label
+    case ("rbac.authorization.k8s.io", _), ("flowcontrol.apiserver.k8s.io", _),
+      ("policy", "PodDisruptionBudget"):
+      .segment
     case ("", "Event"), ("events.k8s.io", _), ("certificates.k8s.io", _): nil
     case ("", _), ("apps", _), ("batch", _), ("networking.k8s.io", _), ("policy", _),
       ("storage.k8s.io", _), ("autoscaling", _), ("scheduling.k8s.io", _), ("node.k8s.io", _),
@@ -61,6 +65,7 @@ extension Review {
   private mutating func owners(_ metadata: Node) {
     var hasController = false
     for owner in metadata["ownerReferences"].items {
+      notEmpty("apiVersion", "kind", "name", "uid", in: owner)
       if owner["kind"]?.text == "Event", let kind = owner["kind"] {
         refuse(kind, "may not be Event")
       }
@@ -72,7 +77,7 @@ extension Review {
 
   /// `ValidateFinalizerName` and `validateKubeFinalizerName`.
   mutating func finalizer(_ node: Node) {
-    guard let text = node.string else { return }
+    guard let text = node.isNull ? "" : node.string else { return }
     if let problem = TextForm.qualifiedName.problem(text) {
       refuse(node, problem)
     } else if !text.utf8.contains(UInt8(ascii: "/")), KindNames.isBuiltIn(object.apiVersion),

@@ -56,6 +56,10 @@ extension Review {
     case ("admissionregistration.k8s.io", "ValidatingWebhookConfiguration"),
       ("admissionregistration.k8s.io", "MutatingWebhookConfiguration"):
       webhooks()
+    case ("admissionregistration.k8s.io", "ValidatingAdmissionPolicy"): admissionPolicy()
+    case ("admissionregistration.k8s.io", "ValidatingAdmissionPolicyBinding"): policyBinding()
+    case ("apiextensions.k8s.io", "CustomResourceDefinition"): definition()
+    case ("apiregistration.k8s.io", "APIService"): apiService()
     case ("", "ConfigMap"), ("", "Secret"): settings()
     case ("", "Namespace"): namespace()
     case ("scheduling.k8s.io", "PriorityClass"): priorityClass()

@@ -69,6 +69,17 @@ extension Review {
     if !values.contains(text) { refuse(node, "must be \(Self.list(values))") }
   }
 
+  /// For fields that get no default when they are empty: pointers in Go, and the items of lists.
+  mutating func notEmpty(_ keys: String..., in parent: Node?) {
+    for key in keys {
+      guard let node = parent[key] else { continue }
+      if node.string == "" { refuse(node, "must have a value, or be left out") }
+      for item in node.items where item.isNull || item.string == "" {
+        refuse(item, "must have a value")
+      }
+    }
+  }
+
   mutating func atLeast(_ least: Int, _ node: Node?) {
     guard let node, let value = node.int, value < least else { return }
     refuse(node, "must be at least \(least)")
@@ -82,7 +93,10 @@ extension Review {
   /// The text must have a form; an empty one counts as missing, which is no matter of form.
   mutating func form(_ form: TextForm, _ node: Node?) {
     guard let node, let text = node.string, !text.isEmpty else { return }
-    if let problem = form.problem(text), !hasCapitalPlaceholder(text) { refuse(node, problem) }
+    // Keys of ConfigMaps and Secrets are often in capitals.
+    if let problem = form.problem(text), form == .settingKey || !hasCapitalPlaceholder(text) {
+      refuse(node, problem)
+    }
   }
 
   /// The field, when it says something; otherwise it is reported as missing.

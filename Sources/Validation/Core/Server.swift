@@ -1,3 +1,5 @@
+import Text
+
 /// What is known of the API server that decides whether it accepts an object.
 public struct Server: Sendable {
   /// The minor version, `33` for Kubernetes 1.33; nil when it is not known.
@@ -15,6 +17,21 @@ public struct Server: Sendable {
     self.nodePorts = nodePorts
     self.scalesToZero = scalesToZero
   }
+
+  /// Whether the version is known to be older than a minor.
+  func isBefore(_ first: Int) -> Bool { minor.map { $0 < first } ?? false }
+
+  /// An address or range as the server reads it. It ignores leading zeros in IPv4 until the feature gate
+  /// StrictIPCIDRValidation, which is on from 1.36.
+  func address(_ text: String) -> String {
+    guard isBefore(36), !text.holds(":") else { return text }
+    return text.pieces(".", keepingEmpty: true).map { part in
+      part.dropLast().drop { $0 == "0" } + part.suffix(1)
+    }.map { $0.hasPrefix("/") ? "0" + $0 : String($0) }.joined(separator: ".")
+  }
+
+  /// The form of the name of a Service; RelaxedServiceNameValidation, on from 1.36, allows a digit first.
+  var serviceName: TextForm { isBefore(36) ? .word : .label }
 
   /// `DefaultServiceNodePortRange` in kubernetes `pkg/kubeapiserver/options`.
   static let defaultNodePorts = 30000...32767

@@ -11,6 +11,8 @@ enum TextForm {
   case searchDomain
   /// `IsDNS1035Label`: an API version.
   case word
+  /// The same in any case: the name of a kind.
+  case kind
   /// `IsWildcardDNS1123Subdomain`: a host with `*.` in front.
   case wildcard
   /// `IsQualifiedName`: the key of a label, with or without a domain in front.
@@ -46,6 +48,9 @@ enum TextForm {
     case .word:
       if let problem = Self.labelProblem(bytes[...], most: 63) { return problem }
       return Self.isLower(bytes.first) ? nil : "must begin with a lower-case letter"
+    case .kind:
+      return TextForm.word.problem(text.lowercased()) == nil
+        ? nil : "must consist of at most 63 letters, digits and '-', and begin with a letter"
     case .wildcard:
       guard bytes.starts(with: "*.".utf8) else {
         return "must begin with '*.', followed by a domain"

@@ -35,12 +35,14 @@ extension Review {
     let group = "rbac.authorization.k8s.io"
     if let role = require("roleRef", in: object.node) {
       choose(role["apiGroup"], [group])
+      notEmpty("kind", in: role)
       choose(role["kind"], isOfCluster ? ["ClusterRole"] : ["Role", "ClusterRole"])
       if let name = require("name", in: role) { form(.segment, name) }
     }
     for subject in object.node["subjects"].items where subject.isMapping {
       let name = require("name", in: subject)
       let kind = subject["kind"]
+      notEmpty("kind", in: subject)
       choose(kind, ["ServiceAccount", "User", "Group"])
       guard kind?.text == "ServiceAccount" else {
         choose(subject["apiGroup"], [group])

@@ -27,16 +27,34 @@ extension Review {
     if let target = require("scaleTargetRef", in: spec) {
       if let kind = require("kind", in: target) { form(.segment, kind) }
       if let name = require("name", in: target) { form(.segment, name) }
+      targetGroup(target)
     }
+    atLeast(1, spec["targetCPUUtilizationPercentage"])
     if object.apiVersion == "autoscaling/v2" { for metric in metrics { self.metric(metric) } }
     for key in ["scaleUp", "scaleDown"] {
       if let rules = spec["behavior"].field(key) { scaling(rules) }
     }
   }
 
+  /// `ValidateCrossVersionObjectReference`. Before 1.34 the object is accepted, and finds no target.
+  private mutating func targetGroup(_ target: Node) {
+    guard !server.isBefore(34), target["kind"]?.text != "ReplicationController",
+      !target["kind"].isUnknown
+    else { return }
+    let since = server.minor == nil ? " from Kubernetes 1.34 on" : ""
+    guard let version = require("apiVersion", in: target, "is required\(since)"),
+      let text = version.string
+    else { return }
+    let parts = text.pieces("/", keepingEmpty: true)
+    if parts.count != 2 || parts.first == "" {
+      refuse(version, "must have an API group\(since), as apps/v1 has")
+    }
+  }
+
   /// `validateScalingRules`; missing policies get their defaults only where there are none at all.
   private mutating func scaling(_ rules: Node) {
     within(0...3600, rules["stabilizationWindowSeconds"])
+    notEmpty("selectPolicy", in: rules)
     choose(rules["selectPolicy"], ["Max", "Min", "Disabled"])
     if let tolerance = rules["tolerance"], let amount = Quantity(tolerance), amount < .zero {
       refuse(tolerance, "must be at least 0")
@@ -112,6 +130,7 @@ extension Review {
   mutating func disruptionBudget() {
     guard let spec = object.spec, spec.isMapping else { return }
     selector(spec["selector"])
+    notEmpty("unhealthyPodEvictionPolicy", in: spec)
     choose(spec["unhealthyPodEvictionPolicy"], ["IfHealthyBudget", "AlwaysAllow"])
   }
 }

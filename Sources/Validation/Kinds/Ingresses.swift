@@ -23,9 +23,13 @@ extension Review {
       for path in paths { ingressPath(path) }
     }
     for tls in spec["tls"].items {
-      for host in tls["hosts"].items { self.host(host) }
+      notEmpty("hosts", in: tls)
+      for host in tls["hosts"].items {
+        form(host.text?.holds("*") == true ? .wildcard : .subdomain, host)
+      }
       form(.subdomain, tls["secretName"])
     }
+    notEmpty("ingressClassName", in: spec)
     form(.subdomain, spec["ingressClassName"])
     let annotation = object.metadata["annotations"]["kubernetes.io/ingress.class"]
     if let name = spec["ingressClassName"]?.text, let annotation, annotation.text != name {
@@ -46,6 +50,10 @@ extension Review {
   private mutating func ingressPath(_ path: Node) {
     let type = path["pathType"]
     choose(type, ["Exact", "Prefix", "ImplementationSpecific"])
+    notEmpty("pathType", in: path)
+    if let text = type?.text, ["Exact", "Prefix"].contains(text) {
+      require("path", in: path, "is required when pathType is \(text)")
+    }
     if let node = path["path"], let text = node.string, !text.isEmpty {
       let parts = ["//", "/./", "/../", "%2f", "%2F"]
       if !text.hasPrefix("/") {
@@ -72,7 +80,7 @@ extension Review {
       refuse(backend, "must have a service or a resource")
       return
     }
-    if let name = require("name", in: service) { form(.label, name) }
+    if let name = require("name", in: service) { form(server.serviceName, name) }
     let port = service["port"]
     let number = port.field("number")
     if let name = port.field("name"), !name.isBlank {
@@ -112,6 +120,7 @@ extension Review {
     for rule in spec["egress"].items { peers(rule, "to") }
     let types = spec["policyTypes"].items
     if types.count > 2, let list = spec["policyTypes"] { refuse(list, "may have at most 2 types") }
+    notEmpty("policyTypes", in: spec)
     for type in types { choose(type, ["Ingress", "Egress"]) }
   }
 
@@ -119,6 +128,7 @@ extension Review {
   private mutating func peers(_ rule: Node, _ key: String) {
     for port in rule["ports"].items {
       choose(port["protocol"], ["TCP", "UDP", "SCTP"])
+      notEmpty("protocol", in: port)
       self.port(port, "port")
       guard let end = port.field("endPort") else { continue }
       if let first = port["port"]?.int {
@@ -145,13 +155,16 @@ extension Review {
 
   private mutating func block(_ block: Node) {
     guard let range = require("cidr", in: block), let text = range.string else { return }
-    guard let network = CIDR(text) else {
+    guard let network = CIDR(server.address(text)) else {
       refuse(range, "must be a range of addresses, such as 10.9.8.0/24")
       return
     }
+    notEmpty("except", in: block)
     for exception in block["except"].items {
-      guard let text = exception.string else { continue }
-      guard let inner = CIDR(text), network.contains(inner), inner.length > network.length else {
+      guard let text = exception.string, !text.isEmpty else { continue }
+      guard let inner = CIDR(server.address(text)), network.contains(inner),
+        inner.length > network.length
+      else {
         refuse(exception, "must be a part of \(network)")
         continue
       }

@@ -14,6 +14,8 @@ extension Review {
           refuseKey(entry.key, of: data, problem)
         } else if key == "binaryData", plain?[entry.key] != nil {
           refuseKey(entry.key, of: data, "may not be in data too")
+        } else if key == "binaryData", let text = entry.value.string, !Base64.isPadded(text.utf8) {
+          refuse(entry.value, "must be base64; plain text belongs in data", isSecret: true)
         } else if object.kind == "Secret", key == "data", let text = entry.value.string,
           !Base64.isPadded(text.utf8), text.contains("^")
         {
@@ -39,6 +41,7 @@ extension Review {
   mutating func priorityClass() {
     let name = object.metadata["name"]
     let isOfSystem = ["system-node-critical", "system-cluster-critical"].contains(name?.text)
+    notEmpty("preemptionPolicy", in: object.node)
     choose(object.node["preemptionPolicy"], ["PreemptLowerPriority", "Never"])
     if isOfSystem { return }
     if let name, name.text?.hasPrefix("system-") == true {

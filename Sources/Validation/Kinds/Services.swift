@@ -18,6 +18,8 @@ extension Review {
       if spec["ports"].items.isEmpty, !isHeadless { miss("ports", in: spec) }
     }
     ports(spec, type)
+    notEmpty("ipFamilies", "ipFamilyPolicy", "trafficDistribution", in: spec)
+    if type != "ExternalName" { notEmpty("internalTrafficPolicy", in: spec) }
     labels(spec["selector"])
     for address in spec["externalIPs"].items { outsideAddress(address) }
     choose(spec["sessionAffinity"], ["ClientIP", "None"])
@@ -52,6 +54,9 @@ extension Review {
     if let first, let text = first.text, !text.isEmpty, let own = all.first, own.text != text {
       refuse(own, "must equal clusterIP")
     }
+    if first?.isBlank ?? true, !all.isEmpty, let list = spec["clusterIPs"] {
+      refuse(list, "may only be set with clusterIP")
+    }
     if all.count > 2, let list = spec["clusterIPs"] { refuse(list, "may have at most 2 addresses") }
     var families: Set<String> = []
     for family in spec["ipFamilies"].items {
@@ -76,6 +81,7 @@ extension Review {
       if port["targetPort"]?.int != 0, port["targetPort"]?.isBlank == false {
         self.port(port, "targetPort")
       }
+      notEmpty("appProtocol", in: port)
       form(.qualifiedName, port["appProtocol"])
       let transport = port["protocol"].given?.text ?? "TCP"
       if let node = port["port"], let number = node.int,
@@ -118,7 +124,11 @@ extension Review {
         refuse(node, "may only be set when type is LoadBalancer")
       }
     }
-    for range in spec["loadBalancerSourceRanges"].items { sourceRange(range, range.string) }
+    notEmpty("loadBalancerClass", in: spec)
+    form(.qualifiedName, spec["loadBalancerClass"])
+    for range in spec["loadBalancerSourceRanges"].items {
+      sourceRange(range, range.isNull ? "" : range.string)
+    }
     let key = "service.beta.kubernetes.io/load-balancer-source-ranges"
     if spec["loadBalancerSourceRanges"].items.isEmpty,
       let annotation = object.metadata["annotations"][key], let text = annotation.string
@@ -134,7 +144,7 @@ extension Review {
   private mutating func sourceRange(_ node: Node, _ text: String?) {
     guard let text else { return }
     let words = text.pieces(" ")
-    if words.count != 1 || CIDR(words[0]) == nil {
+    if words.count != 1 || CIDR(server.address(String(words[0]))) == nil {
       refuse(node, "must be a range of addresses, such as 10.9.8.0/24")
     }
   }
@@ -149,8 +159,8 @@ extension Review {
 
   /// `ValidateNonSpecialIP`.
   mutating func outsideAddress(_ node: Node) {
-    guard let text = node.string, !hasCapitalPlaceholder(text) else { return }
-    guard let address = IPAddress(text)?.unmapped else {
+    guard let text = node.isNull ? "" : node.string, !hasCapitalPlaceholder(text) else { return }
+    guard let address = IPAddress(server.address(text))?.unmapped else {
       refuse(node, "must be an IP address")
       return
     }
@@ -176,6 +186,8 @@ extension Review {
       for address in addresses {
         if let own = require("ip", in: address) { outsideAddress(own) }
         form(.label, address["hostname"])
+        notEmpty("nodeName", in: address)
+        form(.subdomain, address["nodeName"])
       }
       let ports = subset["ports"].items
       for port in ports {
@@ -197,14 +209,25 @@ extension Review {
       for address in addresses {
         guard let text = address.string else { continue }
         switch type?.text {
-        case "IPv4" where IPAddress(text)?.isIPv4 != true:
+        case "IPv4" where IPAddress(server.address(text))?.isIPv4 != true:
           refuse(address, "must be an IPv4 address")
         case "IPv6" where IPAddress(text)?.isIPv4 != false:
           refuse(address, "must be an IPv6 address")
         case "FQDN": form(.subdomain, address)
-        default: break
+        default: outsideAddress(address)
         }
       }
+      notEmpty("hostname", "nodeName", in: endpoint)
+      form(.label, endpoint["hostname"])
+      form(.subdomain, endpoint["nodeName"])
+    }
+    var names: Set<String> = []
+    for port in object.node["ports"].items {
+      form(.label, port["name"])
+      beUnique(port["name"], among: &names)
+      notEmpty("protocol", "appProtocol", in: port)
+      choose(port["protocol"], ["TCP", "UDP", "SCTP"])
+      form(.qualifiedName, port["appProtocol"])
     }
   }
 }

@@ -11,6 +11,7 @@ extension Review {
       if let size = require("storage", in: capacity) { positive(size) }
     }
     choose(spec["persistentVolumeReclaimPolicy"], ["Delete", "Recycle", "Retain"])
+    notEmpty("volumeMode", in: spec)
     choose(spec["volumeMode"], ["Block", "Filesystem"])
     form(.subdomain, spec["storageClassName"])
     let affinity = spec.field("nodeAffinity")
@@ -52,6 +53,7 @@ extension Review {
     }
     form(.subdomain, spec["storageClassName"])
     form(.subdomain, spec["volumeAttributesClassName"])
+    notEmpty("volumeMode", in: spec)
     choose(spec["volumeMode"], ["Block", "Filesystem"])
     let source = spec.field("dataSource")
     let reference = spec.field("dataSourceRef")
@@ -59,6 +61,7 @@ extension Review {
       require("name", in: node)
       require("kind", in: node)
     }
+    form(.subdomain, reference["apiGroup"])
     // The same mistake in dataSource is taken: the field is dropped.
     if let reference, let kind = reference["kind"], reference["apiGroup"]?.isBlank ?? true,
       kind.text != "PersistentVolumeClaim"
@@ -98,6 +101,7 @@ extension Review {
     {
       refuse(name, problem)
     }
+    notEmpty("volumeBindingMode", in: node)
     choose(node["reclaimPolicy"], ["Delete", "Retain"])
     choose(node["volumeBindingMode"], ["Immediate", "WaitForFirstConsumer"])
     if let parameters = node["parameters"], parameters.entries.contains(where: { $0.key.isEmpty }) {
@@ -122,6 +126,7 @@ extension Review {
   /// `ValidateCSIDriver`.
   mutating func storageDriver() {
     guard let spec = object.spec else { return }
+    notEmpty("fsGroupPolicy", "volumeLifecycleModes", in: spec)
     choose(spec["fsGroupPolicy"], ["ReadWriteOnceWithFSType", "File", "None"])
     for mode in spec["volumeLifecycleModes"].items { choose(mode, ["Persistent", "Ephemeral"]) }
     var audiences: Set<String> = []

@@ -29,6 +29,7 @@ extension Review {
   }
 
   private mutating func webhookFields(_ webhook: Node) {
+    notEmpty("failurePolicy", "matchPolicy", "reinvocationPolicy", in: webhook)
     choose(webhook["failurePolicy"], ["Fail", "Ignore"])
     choose(webhook["matchPolicy"], ["Exact", "Equivalent"])
     choose(webhook["reinvocationPolicy"], ["Never", "IfNeeded"])
@@ -36,23 +37,30 @@ extension Review {
     within(1...30, webhook["timeoutSeconds"])
     selector(webhook["namespaceSelector"])
     selector(webhook["objectSelector"])
-    let versions = webhook["admissionReviewVersions"].items
+    reviewVersions("admissionReviewVersions", in: webhook)
+  }
+
+  /// `validateAdmissionReviewVersions`; those of conversions have the same conditions.
+  mutating func reviewVersions(_ key: String, in webhook: Node) {
+    notEmpty(key, in: webhook)
+    let versions = webhook[key].items
     var seen: Set<String> = []
     for version in versions {
       beUnique(version, among: &seen)
       form(.word, version)
     }
     if versions.isEmpty {
-      miss("admissionReviewVersions", in: webhook)
+      miss(key, in: webhook)
     } else if seen.isDisjoint(with: ["v1", "v1beta1"]),
-      let list = webhook["admissionReviewVersions"], !list.holdsUnknown
+      let list = webhook[key], !list.holdsUnknown
     {
       refuse(list, "must have v1 or v1beta1")
     }
   }
 
   /// `validateRuleWithOperations`, `validateRule` and `validateResources`.
-  private mutating func webhookRule(_ rule: Node) {
+  mutating func webhookRule(_ rule: Node) {
+    notEmpty("operations", "apiVersions", "resources", "scope", in: rule)
     for key in ["operations", "apiGroups", "apiVersions", "resources"] {
       let items = rule[key].items
       if items.isEmpty { miss(key, in: rule) }
@@ -83,7 +91,7 @@ extension Review {
   }
 
   /// apiserver `pkg/util/webhook/validation.go`, `ValidateWebhookURL` and `ValidateWebhookService`.
-  private mutating func webhookClient(_ client: Node) {
+  mutating func webhookClient(_ client: Node) {
     let service = client.field("service")
     guard let url = client.field("url") else {
       guard let service else {
@@ -99,6 +107,10 @@ extension Review {
           refuse(path, "must begin with '/'")
         } else if parts.dropLast().contains("") {
           refuse(path, "may not have two '/' in a row")
+        } else if parts.contains(where: {
+          !$0.isEmpty && TextForm.subdomain.problem(String($0)) != nil
+        }) {
+          refuse(path, "must consist of lower-case letters, digits, '-' and '.' between its '/'")
         }
       }
       return
@@ -119,52 +131,14 @@ extension Review {
   }
 
   /// `validateMatchConditions`; of the expressions only plain mistakes are told.
-  private mutating func conditions(_ webhook: Node) {
+  mutating func conditions(_ webhook: Node) {
     var names: Set<String> = []
     for condition in webhook["matchConditions"].items {
       if let name = require("name", in: condition) {
         form(.qualifiedName, name)
         beUnique(name, among: &names)
       }
-      guard let expression = require("expression", in: condition), let text = expression.string,
-        let problem = Self.expressionProblem(text)
-      else { continue }
-      refuse(expression, problem)
+      expression(require("expression", in: condition), isCondition: true)
     }
-  }
-
-  /// What is wrong with an expression of CEL whatever it is about.
-  private static func expressionProblem(_ text: String) -> String? {
-    var open: [Character] = []
-    var quote: Character?
-    var isEscaped = false
-    var code = ""
-    for character in text {
-      if let mark = quote {
-        if character == mark, !isEscaped { quote = nil }
-        isEscaped = character == "\\" && !isEscaped
-        continue
-      }
-      switch character {
-      case "'", "\"":
-        quote = character
-        code.append("'")
-      case "(", "[", "{":
-        open.append(character)
-        code.append(character)
-      case ")", "]", "}":
-        guard let last = open.popLast(), ["()", "[]", "{}"].contains("\(last)\(character)") else {
-          return "has a '\(character)' too many"
-        }
-        code.append(character)
-      case _ where character.isWhitespace: break
-      default: code.append(character)
-      }
-    }
-    if quote != nil { return "has a text without an end" }
-    if let last = open.last { return "has a '\(last)' without its end" }
-    if code == "'" || Int(code) != nil { return "must be true or false, not a constant" }
-    if let last = code.last, "<>=!&|+-*/%.,?:".contains(last) { return "ends too early" }
-    return nil
   }
 }

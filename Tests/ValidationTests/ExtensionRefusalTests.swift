@@ -1,0 +1,96 @@
+import Testing
+
+@testable import Validation
+
+/// What the API server refuses in definitions, API services and admission policies.
+@Suite struct ExtensionRefusalTests {
+  private func definition(_ schema: String, more: String = "") throws -> [String] {
+    try refusals(
+      """
+      apiVersion: apiextensions.k8s.io/v1
+      kind: CustomResourceDefinition
+      metadata: {name: shops.example.com}
+      spec:
+        group: example.com
+        scope: Cluster
+        names: {kind: Shop, plural: shops}
+        versions:
+        - name: v1
+          storage: true
+          schema: {openAPIV3Schema: {type: object, properties: {a: \(schema)}}}
+          \(more)
+      """)
+  }
+
+  private func policy(_ expression: String) throws -> [String] {
+    try refusals(
+      """
+      apiVersion: admissionregistration.k8s.io/v1
+      kind: ValidatingAdmissionPolicy
+      metadata: {name: a}
+      spec:
+        matchConstraints:
+          resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
+        variables: [{name: known, expression: object}]
+        validations:
+        - expression: |
+            \(expression)
+      """)
+  }
+
+  @Test(arguments: [
+    ("{type: int}", "must be array, boolean"), ("{description: a}", "has no spec.versions[0]"),
+    ("{type: array}", "is required for an array"),
+    ("{type: array, items: {type: string}, uniqueItems: true}", "may not be true"),
+    ("{type: array, items: {type: object}, x-kubernetes-list-type: map}", "list-map-keys"),
+    (
+      "{type: object, properties: {b: {type: string}}, additionalProperties: false}",
+      "with properties"
+    ),
+    ("{type: string, x-kubernetes-validations: [{rule: 'self =='}]}", "ends too early"),
+  ]) func refusesASchema(_ schema: String, _ expected: String) throws {
+    let found = try definition(schema)
+    #expect(found.count == 1 && found[0].contains(expected), "\(found)")
+  }
+
+  @Test(arguments: [
+    "{x-kubernetes-int-or-string: true, anyOf: [{type: integer}, {type: string}]}",
+    "{x-kubernetes-preserve-unknown-fields: true}",
+    "{type: object, properties: {type: {type: string}}}",
+  ]) func acceptsASchema(_ schema: String) throws { #expect(try definition(schema) == []) }
+
+  @Test(arguments: [
+    (
+      "additionalPrinterColumns: [{name: A, type: string, jsonPath: spec.a}]", "must begin with '.'"
+    ),
+    ("subresources: {scale: {specReplicasPath: .a, statusReplicasPath: .status.a}}", "'.spec.'"),
+    ("deprecationWarning: old", "when deprecated is true"),
+  ]) func refusesAVersion(_ more: String, _ expected: String) throws {
+    let found = try definition("{type: string}", more: more)
+    #expect(found.count == 1 && found[0].contains(expected), "\(found)")
+  }
+
+  @Test(arguments: [
+    ("has(object.a", "without its end"), ("object.a == 'b", "a string without an end"),
+    ("variables.unknown in [1]", "variables.unknown, which is not defined"), ("web", "uses web"),
+  ]) func refusesAnExpression(_ expression: String, _ expected: String) throws {
+    let found = try policy(expression)
+    #expect(found.count == 1 && found[0].contains(expected), "\(found)")
+  }
+
+  @Test(arguments: [
+    "variables.known in [1] // it's one (of two", "object.a == 'variables.b)'",
+    "has(object.variables.a)",
+    #"object.a.matches(r'\d\')"#, "object.a == 'https://a'",
+  ]) func acceptsAnExpression(_ expression: String) throws { #expect(try policy(expression) == []) }
+
+  @Test(arguments: [("v1.example.com", 0), ("example.com", 1)])
+  func anAPIServiceIsNamedAfterItsVersionAndGroup(_ name: String, _ count: Int) throws {
+    let found = try refusals(
+      """
+      {apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: \(name)},
+        spec: {group: example.com, version: v1, groupPriorityMinimum: 1, versionPriority: 1}}
+      """)
+    #expect(found.count == count)
+  }
+}
