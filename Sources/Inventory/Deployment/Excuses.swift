@@ -25,8 +25,11 @@ struct Excuses {
   /// ignores, or one of a submodule.
   func isKeptOutside(_ error: BuildError, in folder: String) -> Bool {
     guard let file = error.missingFile else { return false }
-    return [".env", ".key", ".pem", ".crt", ".txt", ".properties"].contains(where: file.holds)
-      && isGenerated(file, in: folder) || isInAbsentSubmodule(error)
+    // A file in JSON can also be a manifest.
+    let isForGenerator =
+      [".env", ".key", ".pem", ".crt", ".txt", ".properties"].contains(where: file.holds)
+      || file.hasSuffix(".json") && error.place.file.bytes.holds("secretGenerator")
+    return isForGenerator && isGenerated(file, in: folder) || isInAbsentSubmodule(error)
   }
 
   /// Whether the missing file is in a submodule of Git that is not checked out.
