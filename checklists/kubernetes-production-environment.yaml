@@ -35,7 +35,7 @@ items:
     decided-by: [ha/control-plane-across-zones, ha/workers-across-zones, ha/zone-labels]
   - id: P-11
     says: Versions are supported, and no removed APIs or flags are used
-    decided-by: [versions/supported, versions/no-pre-releases, versions/supported-patch, versions/skew, versions/served-apis, versions/deprecated-apis, versions/known-flags, versions/valid-options]
+    decided-by: [versions/supported, versions/no-pre-releases, versions/supported-patch, versions/skew, versions/served-apis, versions/deprecated-apis, versions/known-flags, versions/valid-options, versions/valid-kubeadm-configuration, versions/loadable-configurations]
   - id: P-12
     says: Cluster DNS has several replicas
     decided-by: [ha/cluster-dns-replicated, ha/local-dns-cache]

@@ -20,6 +20,8 @@ public enum GoValue {
       digits = digits.dropFirst()
     }
     guard let first = digits.first, first >= 0x30, first <= 0x39 else { return nil }
+    // `1_000`
+    if digits.last != UInt8(ascii: "_") { digits.removeAll { $0 == UInt8(ascii: "_") } }
     var radix = 10
     if first == 0x30, digits.count > 2, let mark = digits.dropFirst().first {
       switch mark | 0x20 {

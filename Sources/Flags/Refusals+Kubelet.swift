@@ -7,7 +7,7 @@ extension Options {
     let ranges = Self.kubeletRanges.compactMap { names, range in outside(range, names) }
     let choices = kubeletChoices.compactMap { name, allowed in notOne(of: allowed, name) }
     return ranges + choices + evictions + collection + enforcement + shutdown
-      + [swap, pulls].compactMap { $0 }
+      + [swap, pulls, sysctls].compactMap { $0 } + reservations + companions
   }
 
   /// `names` are the field and, where there is one, the flag.
@@ -18,6 +18,8 @@ extension Options {
     ("nodeStatusMaxImages", -1...Int.max), ("healthzPort", 0...65535), ("port", 0...65535),
     ("readOnlyPort", 0...65535), ("oomScoreAdj", -1000...1000),
     ("imageGCHighThresholdPercent", 0...100), ("imageGCLowThresholdPercent", 0...100),
+    ("containerLogMaxFiles", 2...Int.max), ("containerLogMaxWorkers", 1...Int.max),
+    ("maxParallelImagePulls", 1...Int.max),
   ]
 
   private var kubeletChoices: [(name: String, allowed: [String])] {
@@ -31,7 +33,7 @@ extension Options {
     ]
   }
 
-  private func outside(_ range: ClosedRange<Int>, _ name: String) -> CommandLine.Problem? {
+  func outside(_ range: ClosedRange<Int>, _ name: String) -> CommandLine.Problem? {
     let option = self[name]
     guard option.isSet, let value = option.int, !range.contains(value) else { return nil }
     let limit =
@@ -57,12 +59,102 @@ extension Options {
         problems.append(problem("\(name) contains the unknown signal \(signal)", option))
       }
     }
+    for name in ["evictionHard", "evictionSoft"] {
+      problems += wrongEntry(in: name, "a quantity or a percentage, such as 500Mi or 10%") {
+        _, value in
+        guard value.hasSuffix("%") else {
+          return value.first?.isNumber == true || value.hasPrefix(".")
+        }
+        return Double(value.dropLast()).map((0...100).contains) ?? false
+      }
+    }
+    problems += wrongEntry(in: "evictionSoftGracePeriod", "a duration, such as 90s") { _, value in
+      GoValue.seconds(value) ?? -1 >= 0
+    }
     let (soft, periods) = (self["evictionSoft"], self["evictionSoftGracePeriod"])
     guard soft.isSet, !soft.isUnknown, !periods.isUnknown else { return problems }
     let known = periods.map
     if let signal = soft.map.keys.filter({ known[$0] == nil }).min() {
       problems.append(
         problem("evictionSoft has no grace period for \(signal) in evictionSoftGracePeriod", soft))
+    }
+    return problems
+  }
+
+  /// cmd/kubelet/app/server.go, parseResourceList.
+  private var reservations: [CommandLine.Problem] {
+    ["kubeReserved", "systemReserved"].flatMap { name in
+      wrongEntry(in: name, "a quantity of cpu, memory, ephemeral-storage or pid") { key, value in
+        (["cpu", "memory", "ephemeral-storage", "pid"].contains(key) || key.hasPrefix("hugepages-"))
+          && !value.hasSuffix("%") && !value.hasPrefix("-")
+      }
+    }
+  }
+
+  /// The first entry of a map that does not have the form. An installer may translate what it is given.
+  private func wrongEntry(in name: String, _ words: String, isRight: (String, String) -> Bool)
+    -> [CommandLine.Problem]
+  {
+    let option = self[name]
+    guard option.isSet, option.origin != .installer else { return [] }
+    let wrong = option.map.filter {
+      Self.isFinal($0.key) && Self.isFinal($0.value) && !$0.value.isEmpty
+        && !isRight($0.key, $0.value)
+    }
+    return wrong.min { $0.key < $1.key }.map {
+      [problem("\(name) has \($0.key): \($0.value), but needs \(words)", option)]
+    } ?? []
+  }
+
+  /// pkg/kubelet/sysctl/allowlist.go, NewAllowlist.
+  private var sysctls: CommandLine.Problem? {
+    let option = self["allowedUnsafeSysctls"]
+    guard option.isSet,
+      let name = option.list.first(where: {
+        $0.hasPrefix("vm.") || $0.hasPrefix("fs.inotify") || $0 == "fs.file-max"
+      })
+    else { return nil }
+    return problem("allowedUnsafeSysctls has \(name), which applies to the whole node", option)
+  }
+
+  /// Fields that need or exclude another one.
+  private var companions: [CommandLine.Problem] {
+    func has(_ name: String) -> Bool {
+      isSet(name) && !["", "0s", "[]"].contains(self[name].value)
+    }
+    var problems: [CommandLine.Problem] = []
+    for cgroup in ["systemReservedCgroup", "kubeReservedCgroup"]
+    where has("reservedSystemCPUs") && has(cgroup) {
+      problems.append(
+        problem("reservedSystemCPUs cannot be used together with \(cgroup)", self[cgroup]))
+    }
+    let (least, most) = (self["imageMinimumGCAge"], self["imageMaximumGCAge"])
+    if most.isSet, let top = most.seconds, top > 0, let bottom = least.seconds, top <= bottom {
+      problems.append(problem("imageMaximumGCAge is not above imageMinimumGCAge", most))
+    }
+    let factor = self["memoryThrottlingFactor"]
+    if factor.isSet, let value = factor.value.flatMap({ Double($0) }), value <= 0 || value > 1 {
+      problems.append(problem("memoryThrottlingFactor is not above 0 and at most 1", factor))
+    }
+    return problems
+  }
+
+  /// What only a whole command line with its file shows: a policy without the reservation that it needs.
+  var missingForKubelet: [CommandLine.Problem] {
+    guard configFileIsRead, !isSet("config-dir") else { return [] }
+    var problems: [CommandLine.Problem] = []
+    // pkg/kubelet/cm/cpumanager/cpu_manager.go, NewManager.
+    let reserved = [self["kubeReserved"], self["systemReserved"]]
+    if self["cpuManagerPolicy"].value == "static", !isSet("reservedSystemCPUs"),
+      reserved.allSatisfy({ !$0.isUnknown && $0.map["cpu"] == nil })
+    {
+      problems.append(
+        problem(
+          "cpuManagerPolicy static requires reserved CPU, such as cpu in kubeReserved",
+          self["cpuManagerPolicy"]))
+    }
+    if isSet("systemCgroups"), self["systemCgroups"].value != "", !isSet("cgroupRoot") {
+      problems.append(problem("systemCgroups requires cgroupRoot", self["systemCgroups"]))
     }
     return problems
   }
@@ -128,30 +220,5 @@ extension Options {
       return nil
     }
     return problem("maxParallelImagePulls is \(count), but serializeImagePulls is true", most)
-  }
-}
-
-/// What kube-proxy does not start with (pkg/proxy/apis/config/validation/validation.go).
-extension Options {
-  var refusedByProxy: [CommandLine.Problem] {
-    var modes = ["", "iptables", "ipvs", "nftables", "kernelspace"]
-    // The userspace mode was removed in 1.26.
-    if version.map({ $0.release < Version(major: 1, minor: 26) }) ?? false {
-      modes.append("userspace")
-    }
-    let locals = ["", "ClusterCIDR", "NodeCIDR", "BridgeInterface", "InterfaceNamePrefix"]
-    return [notOne(of: modes, "mode"), notOne(of: locals, "detectLocalMode")].compactMap { $0 }
-  }
-
-  private func notOne(of allowed: [String], _ name: String) -> CommandLine.Problem? {
-    let option = self[name]
-    guard option.isSet, !option.isUnknown, let value = option.value, !allowed.contains(value) else {
-      return nil
-    }
-    return problem("\(name) is \(value), which is not supported", option)
-  }
-
-  func problem(_ message: String, _ option: Option) -> CommandLine.Problem {
-    .init(kind: .conflict, message: message, location: option.location)
   }
 }

@@ -9,10 +9,16 @@ extension Options {
       let option = self[name]
       guard let form = form(of: option.name) else { return nil }
       guard option.isSet, !option.isUnknown, let text = option.value, Self.isFinal(text),
-        let wrong = option.list.first(where: { !$0.isEmpty && !form.accepts($0) })
+        let wrong = items(of: option).first(where: { !$0.isEmpty && !form.accepts($0) })
       else { return nil }
       return problem("\(name) has '\(wrong)', but needs \(form.words)", option)
     }
+  }
+
+  /// Of an option that holds one value, only the last use counts.
+  private func items(of option: Option) -> [String] {
+    [.list, .map, nil].contains(kind(of: option.name))
+      ? option.list : option.value.map(GoValue.list) ?? []
   }
 
   /// Whether nothing in it is filled in later, by a shell, systemd, Cluster API or a person.
@@ -29,16 +35,31 @@ extension Options {
       .url
     case (.etcd, "initial-cluster-state"): .choice(["new", "existing"])
     case (.etcd, "auto-compaction-mode"): .choice(["periodic", "revision"])
-    case (.etcd, "cipher-suites"), (_, "tls-cipher-suites"): .cipher
+    case (.etcd, "cipher-suites"): .cipher(trims: true)
+    case (_, "tls-cipher-suites"): .cipher(trims: false)
     case (.etcd, _): nil
     case (_, "bind-address"), (_, "advertise-address"), (.kubelet, "address"): .address
-    case (.kubeAPIServer, "service-cluster-ip-range"): .network
+    case (.kubeAPIServer, "service-cluster-ip-range"), (.kubeProxy, "cluster-cidr"): .network
+    case (.kubeControllerManager, "cluster-cidr") where self["allocate-node-cidrs"].bool == true:
+      .network
+    case (.kubeProxy, "metrics-bind-address"), (.kubeProxy, "healthz-bind-address"):
+      .addressWithPort
+    case (.kubeAPIServer, "enable-admission-plugins"),
+      (.kubeAPIServer, "disable-admission-plugins"):
+      .plugin
+    case (.kubeProxy, "nodeport-addresses") where self[name].value != "primary": .network
+    case (_, "feature-gates") where self[name].origin == .flag: .gate
+    case (.kubeAPIServer, "storage-backend") where version?.minor ?? 0 >= 13: .choice(["etcd3"])
+    case (.kubeAPIServer, "oidc-signing-algs") where isSet("oidc-issuer-url"):
+      .choice(["RS", "ES", "PS"].flatMap { [$0 + "256", $0 + "384", $0 + "512"] })
+    case (.kubelet, "register-with-taints") where self[name].origin == .flag: .taint
     case (_, "service-node-port-range"): .ports
-    case (_, "tls-min-version"):
+    case (_, "tls-min-version") where self["secure-port"].int != 0:
       .choice(["VersionTLS10", "VersionTLS11", "VersionTLS12", "VersionTLS13"])
-    case (_, "logging-format"): .choice(["text", "json"])
-    case (_, "audit-log-format") where isSet("audit-log-path"): .choice(["json", "legacy"])
-    case (_, "audit-log-mode") where isSet("audit-log-path"):
+    case (_, "logging-format"), (_, "logging.format"): .choice(["text", "json"])
+    case (_, "audit-log-format") where self["audit-log-path"].value?.isEmpty == false:
+      .choice(["json", "legacy"])
+    case (_, "audit-log-mode") where self["audit-log-path"].value?.isEmpty == false:
       .choice(["batch", "blocking", "blocking-strict"])
     case (_, "endpoint-reconciler-type"): .choice(["lease", "master-count", "none"])
     case (_, "oidc-issuer-url"), (_, "service-account-jwks-uri"): .https
@@ -59,7 +80,10 @@ extension Options {
 
 /// What a value, or each item of a list, has to look like.
 private enum ValueForm {
-  case address, network, ports, url, listener, https, cipher, quantity, ownLabel
+  case address, network, ports, url, listener, https, quantity, ownLabel
+  case addressWithPort, plugin, taint, gate
+  /// Only etcd may ignore a space after a comma.
+  case cipher(trims: Bool)
   case choice([String])
 
   var words: String {
@@ -70,7 +94,11 @@ private enum ValueForm {
     case .url: "a URL with scheme and port"
     case .listener: "a URL with scheme, IP address and port"
     case .https: "a URL with https"
-    case .cipher: "names such as TLS_AES_128_GCM_SHA256"
+    case .cipher: "names such as TLS_AES_128_GCM_SHA256, without spaces"
+    case .addressWithPort: "an IP address and a port, such as 0.0.0.0:10249"
+    case .plugin: "names such as NodeRestriction, in their own case and without spaces"
+    case .gate: "pairs such as Name=true"
+    case .taint: "taints such as key=value:NoSchedule"
     case .quantity: "a quantity such as 500Mi"
     case .ownLabel: "labels that a node may set itself (set roles with kubectl label)"
     case .choice(let all): "one of \(all.joined(separator: ", "))"
@@ -81,7 +109,24 @@ private enum ValueForm {
     let text = item.drop { $0 == " " }
     switch self {
     case .address: return IPAddress(text) != nil
-    case .network: return text.holds("/")
+    case .network:
+      // Leading zeros are allowed.
+      return CIDR(text.filter { $0 != " " }) != nil
+        || text.holds("/")
+          && text.pieces(".").contains { $0.hasPrefix("0") && $0.prefix { $0 != "/" }.count > 1 }
+    case .addressWithPort:
+      let port = text.lastPiece(":")
+      return IPAddress(text) != nil || text.hasPrefix("[")
+        || IPAddress(text.dropLast(port.count + 1)) != nil && UInt16(port) != nil
+    case .plugin:
+      // Distributions have plugins of their own.
+      return !AdmissionPlugins.names.contains {
+        $0 != item && $0.utf8.count == text.utf8.count && $0.lowercased() == text.lowercased()
+      }
+    case .gate: return GoValue.bool(text.lastPiece("=").filter { $0 != " " }) != nil
+    case .taint:
+      return !text.holds(":")
+        || ["NoSchedule", "PreferNoSchedule", "NoExecute"].contains(text.lastPiece(":"))
     case .ports:
       let ends = text.pieces(atAnyOf: "-+").map { UInt16($0) }
       return !ends.contains(nil)
@@ -93,7 +138,7 @@ private enum ValueForm {
         && (text.hasPrefix("unix") || host.hasPrefix("[") || host == "localhost"
           || IPAddress(host) != nil)
     case .https: return text.lowercased().hasPrefix("https://")
-    case .cipher: return text.hasPrefix("TLS_")
+    case .cipher(let trims): return (trims ? text : item[...]).hasPrefix("TLS_") && !item.holds(",")
     case .quantity: return !["B", "b", "K", "gi", "mi", "g"].contains(where: text.hasSuffix)
     case .ownLabel:
       return !text.hasPrefix("node-role.kubernetes.io/") && !text.hasPrefix("kubernetes.io/role=")

@@ -6,17 +6,96 @@ extension Options {
   ///
   /// `isComplete` is whether the whole command line is known. Otherwise no flag counts as missing.
   public func refusals(isComplete: Bool) -> [CommandLine.Problem] {
-    conflicts(isComplete: isComplete) + malformedValues
+    conflicts(isComplete: isComplete) + malformedValues + unfitCiphers + repeatedFamilies
+      + (isComplete ? missingCompanions : [])
   }
 
   private func conflicts(isComplete: Bool) -> [CommandLine.Problem] {
     switch program {
     case .etcd: shadowed
     case .kubeAPIServer: excluded + impossible + (isComplete ? missing : [])
-    case .kubelet: refusedByKubelet
+    case .kubelet: refusedByKubelet + (isComplete ? missingForKubelet : [])
+    case .kubeControllerManager: nodeMasks
     case .kubeProxy: refusedByProxy
     default: []
     }
+  }
+
+  /// golang.org/x/net/http2, ConfigureServer. With TLS 1.3 the list does not count.
+  private var unfitCiphers: [CommandLine.Problem] {
+    guard program != .etcd, program != .kubeProxy, isSet("tls-cipher-suites") else { return [] }
+    let (option, least) = (self["tls-cipher-suites"], self["tls-min-version"])
+    let names = option.list.filter { !$0.isEmpty }
+    guard !names.isEmpty, names.allSatisfy({ $0.hasPrefix("TLS_") }), !least.isUnknown,
+      least.value != "VersionTLS13",
+      self["disable-http2-serving"].bool != true, self["secure-port"].int != 0,
+      !names.contains(where: {
+        $0.hasPrefix("TLS_ECDHE_") && $0.hasSuffix("_WITH_AES_128_GCM_SHA256")
+      })
+    else { return [] }
+    return [
+      problem(
+        "HTTP/2 requires TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256 or TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256 among the cipher suites",
+        option)
+    ]
+  }
+
+  /// Flags that are useless without another one. A file that is not in the input may set that.
+  private var missingCompanions: [CommandLine.Problem] {
+    var pairs = [("tls-cert-file", "tls-private-key-file")]
+    if program == .etcd {
+      pairs = [("cert-file", "key-file"), ("peer-cert-file", "peer-key-file")]
+    }
+    pairs += pairs.map { ($1, $0) }
+    func lacks(_ name: String) -> Bool { !self[name].isUnknown && (self[name].value ?? "").isEmpty }
+    var needs = pairs.filter { one, _ in
+      // etcd opens the files only for a listener with TLS, and the kubelet has its own checks.
+      let listeners = self[one.hasPrefix("peer") ? "listen-peer-urls" : "listen-client-urls"]
+      let isUsed =
+        program == .etcd ? listeners.value?.holds("https") == true : self["secure-port"].int != 0
+      return program != .kubelet && isSet(one) && self[one].value != "" && isUsed
+    }.map { (reason: "--\($0)", needed: $1, place: self[$0]) }
+    // plugin/pkg/admission/eventratelimit: the plugin has no default limits.
+    if program == .kubeAPIServer, !isSet("openshift-config"),
+      self["enable-admission-plugins"].list.contains("EventRateLimit")
+    {
+      needs.append(
+        (
+          "the admission plugin EventRateLimit", "admission-control-config-file",
+          self["enable-admission-plugins"]
+        ))
+    }
+    return needs.filter { lacks($0.needed) }.map {
+      problem("\($0.reason) requires --\($0.needed)", $0.place)
+    }
+  }
+
+  /// A list of ranges is one of IPv4, one of IPv6, or one of each.
+  private var repeatedFamilies: [CommandLine.Problem] {
+    let name = program == .kubeAPIServer ? "service-cluster-ip-range" : "cluster-cidr"
+    guard isSet(name), program != .kubeControllerManager || self["allocate-node-cidrs"].bool == true
+    else { return [] }
+    let families = GoValue.list(self[name].value ?? "").compactMap { CIDR($0)?.isIPv4 }
+    guard Set(families).count < families.count else { return [] }
+    return [problem("\(name) has two ranges of the same address family", self[name])]
+  }
+
+  /// cmd/kube-controller-manager/app/core.go, setNodeCIDRMaskSizes.
+  private var nodeMasks: [CommandLine.Problem] {
+    let mask = self["node-cidr-mask-size"]
+    guard self["allocate-node-cidrs"].bool == true, mask.isSet, mask.int ?? 0 > 0,
+      version?.minor ?? 21 > 20,
+      !self["controllers"].list.contains(where: { $0.hasPrefix("-node") })
+    else { return [] }
+    let hasOther = ["node-cidr-mask-size-ipv4", "node-cidr-mask-size-ipv6"].contains {
+      isSet($0) && self[$0].int ?? 0 > 0
+    }
+    guard hasOther || self["cluster-cidr"].list.count > 1 else { return [] }
+    return [
+      problem(
+        "--node-cidr-mask-size cannot be used with two address families or their own mask sizes",
+        mask)
+    ]
   }
 
   private var shadowed: [CommandLine.Problem] {

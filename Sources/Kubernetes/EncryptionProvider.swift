@@ -9,7 +9,8 @@ public struct EncryptionProvider: Sendable {
   public let location: Location
 
   public init(_ node: Node) {
-    let entries = node.entries
+    // Go reads null as if the field were not there.
+    let entries = node.entries.count > 1 ? node.entries.filter { !$0.value.isNull } : node.entries
     kind = entries.count == 1 ? entries.first?.key ?? "" : ""
     settings = entries.first?.value
     location = node.location

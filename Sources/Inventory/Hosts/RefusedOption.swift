@@ -33,7 +33,9 @@ extension Component {
 
   /// Unknown feature gates and other values of locked ones (component-base featuregate).
   public func refusedGates(in version: Version) -> [RefusedOption] {
-    gateSettings.compactMap { setting in
+    // The gates are then those of an older version.
+    if options.isSet("emulated-version") { return [] }
+    return gateSettings.compactMap { setting in
       guard let gate = FeatureGates.gate(setting.name, of: program) else { return nil }
       // Distributions added gates of newer releases to old ones.
       let isEarly = gate.introduced.map { version < $0 && version.minor < 24 } ?? false

@@ -145,6 +145,17 @@ extension APIServer {
       - resources: [secrets]
         providers:
         - kms: {apiVersion: v2, name: a, endpoint: "unix:///s", pandas: best}
+      # passes: fields without a value are not there
+      -- EncryptionConfiguration --
+      resources:
+      - resources: [secrets]
+        providers:
+        - kms: {apiVersion: v2, name: vault, endpoint: "unix:/run/kms.sock", cachesize: null}
+          aescbc: null
+      # fails
+      apiVersion: ↓v1
+      kind: EncryptionConfiguration
+      resources: [{resources: [secrets], providers: [{identity: {}}]}]
       """,
     judging: \.encryptionConfigurations
   ) { configuration, _ in
@@ -152,6 +163,14 @@ extension APIServer {
       return .fails(
         "has the unknown kind \(configuration.kind) instead of EncryptionConfiguration",
         at: configuration.node["kind"]?.location)
+    }
+    // The old kind has the old version, and no other.
+    let version = configuration.kind == "EncryptionConfig" ? "v1" : "apiserver.config.k8s.io/v1"
+    if let written = configuration.node["apiVersion"], written.text != version {
+      return .fails(
+        "has the kind \(configuration.kind), which needs apiVersion: \(version)",
+        at: written.location,
+        fix: "Set apiVersion: apiserver.config.k8s.io/v1 and kind: EncryptionConfiguration.")
     }
     if let verdict = problem(inResourcesOf: configuration) { return verdict }
     for entry in configuration.node["resources"].items {
@@ -233,13 +252,18 @@ extension APIServer {
     }
     // staging/src/k8s.io/apiserver/pkg/apis/apiserver/validation/validation_encryption.go,
     // validateKMSCacheSize.
-    if version?.text == "v2", let size = settings["cachesize"] {
+    if version?.text == "v2", let size = settings["cachesize"].given {
       return .fails(
         "has cachesize, which KMS v2 does not allow, so the API server does not start",
         at: size.location, fix: "Remove cachesize.")
     }
-    if let endpoint = settings["endpoint"], endpoint.text?.hasPrefix("unix://") != true {
+    if let endpoint = settings["endpoint"], endpoint.text?.hasPrefix("unix:") != true {
       return .fails("has a KMS endpoint that is not a unix:// socket", at: endpoint.location)
+    }
+    if version?.text == "v2", settings["name"].given?.text?.holds(":") ?? true {
+      return .fails(
+        "has a KMS v2 plugin without a name, or with a colon in it",
+        at: settings["name"]?.location ?? provider.location)
     }
     if let name = settings["name"], !names.insert("kms/\(name.text ?? "")").inserted {
       return .fails("has two KMS plugins named \(name.text ?? "")", at: name.location)

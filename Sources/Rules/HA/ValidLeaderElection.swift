@@ -32,6 +32,10 @@ extension HA {
     guard let leaseSeconds = lease.seconds, let deadlineSeconds = deadline.seconds,
       let retrySeconds = retry.seconds
     else { return .notApplicable }
+    // In a file, 0s stands for the default.
+    if [lease, deadline, retry].contains(where: { $0.origin == .configFile && $0.seconds == 0 }) {
+      return .notApplicable
+    }
     if deadlineSeconds >= leaseSeconds {
       return .fails(
         "cannot start: its renew deadline (\(deadline.value ?? "")) is not shorter than its lease "

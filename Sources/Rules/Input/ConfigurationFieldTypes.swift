@@ -6,7 +6,7 @@ extension Input {
     "input/configuration-field-types",
     title: "Configuration fields have the right type",
     problem: "Wrong type in a configuration file",
-    severity: .high,
+    severity: .critical,
     why: """
       A component cannot read its configuration if a value has the wrong type, and does not start. \
       A component that is running fails at its next restart.
@@ -46,11 +46,11 @@ extension Input {
       # passes
       -- KubeletConfiguration --
       logging: {flushFrequency: 5s, verbosity: 2}
-      # fails
+      # fails, mitigated: only kubeadm reads it
       apiVersion: kubeadm.k8s.io/v1beta3
       kind: ClusterConfiguration
       apiServer: {extraArgs: {profiling: ↓false}}
-      # fails
+      # fails, mitigated
       -- ClusterConfiguration --
       apiServer: {extraArgs: ↓{profiling: "false"}}
       # not applicable
@@ -63,6 +63,6 @@ extension Input {
       case .wrongType, .outOfRange, .unquoted, .noQuantity: true
       default: false
       }
-    }
+    }.mitigated(by: fields.object.group == "kubeadm.k8s.io" ? "only kubeadm reads this file" : nil)
   }
 }

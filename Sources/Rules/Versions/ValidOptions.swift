@@ -122,6 +122,11 @@ extension Versions {
       # fails
       -- KubeletConfiguration --
       kubeReserved: {memory: ↓500MB}
+      # fails: HTTP/2 needs a cipher suite with AES_128_GCM_SHA256
+      w-1$ kubelet ↓--tls-cipher-suites=TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384
+      # passes: an empty value stands for the default
+      -- KubeletConfiguration --
+      cpuManagerPolicy: ""
       """,
     judging: \.configuredComponents
   ) { component, _ in

@@ -79,7 +79,8 @@ extension Review {
   /// What can stand alone: constants, types and the variables of admission and of definitions.
   private static let words: Set<String> = [
     "true", "false", "null", "object", "oldObject", "request", "params", "namespaceObject",
-    "authorizer", "variables", "self", "oldSelf", "int", "uint", "double", "bool", "string",
+    "authorizer", "claims", "user", "variables", "self", "oldSelf", "int", "uint", "double", "bool",
+    "string",
     "bytes",
     "list", "map", "type",
   ]

@@ -9,6 +9,8 @@ public struct Server: Sendable {
 
   /// Whether the feature gate HPAScaleToZero is on; it is off by default. nil when it is not known.
   public let scalesToZero: Bool?
+  /// Whether the admission plugin EventRateLimit is on, or may be.
+  public var limitsEvents = true
 
   public init(
     minor: Int? = nil, nodePorts: ClosedRange<Int>? = nil, scalesToZero: Bool? = false

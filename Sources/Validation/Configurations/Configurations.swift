@@ -1,0 +1,114 @@
+public import Kubernetes
+import Text
+import YAML
+
+extension Object {
+  /// Why the program that reads this configuration file refuses it, in the order of its text; nil for
+  /// kinds that are not checked.
+  ///
+  /// Only what no flag can change counts, so most of what the kubelet and kube-proxy refuse is not here.
+  public func configurationRefusals(by server: Server) -> [Refusal]? {
+    var review = Review(self, for: server)
+    guard review.configuration() else { return nil }
+    return review.refusals.sorted { $0.location.offset < $1.location.offset }
+  }
+}
+
+extension Review {
+  /// - Returns: whether the kind is one that is checked.
+  fileprivate mutating func configuration() -> Bool {
+    let node = object.node
+    switch (object.group, object.kind) {
+    case ("kubelet.config.k8s.io", "KubeletConfiguration"): kubelet(node)
+    case ("kubeproxy.config.k8s.io", "KubeProxyConfiguration"): proxy(node)
+    case ("kubescheduler.config.k8s.io", "KubeSchedulerConfiguration"): scheduler(node)
+    case ("audit.k8s.io", "Policy"): auditPolicy(node)
+    case ("apiserver.config.k8s.io", "AuthenticationConfiguration"): authentication(node)
+    case ("apiserver.config.k8s.io", "AuthorizationConfiguration"): authorization(node)
+    case ("apiserver.config.k8s.io", "AdmissionConfiguration"): admission(node)
+    case ("pod-security.admission.config.k8s.io", "PodSecurityConfiguration"):
+      podSecurityDefaults(node)
+    case ("kubeadm.k8s.io", "ClusterConfiguration"): kubeadmCluster(node)
+    case ("kubeadm.k8s.io", "InitConfiguration"), ("kubeadm.k8s.io", "JoinConfiguration"):
+      kubeadmNode(node)
+    default: return false
+    }
+    return true
+  }
+
+  /// The version of the document must be one that a release has had, up to Kubernetes 1.37.
+  mutating func version(of node: Node?, among versions: [String]) {
+    guard server.minor ?? 0 <= 37, let field = node["apiVersion"], let text = field.string,
+      !versions.contains(String(text.lastPiece("/")))
+    else { return }
+    refuse(field, "must be \(text.folder)/\(versions.last ?? "")")
+  }
+
+  /// Fields of the type `metav1.Duration`, which Go's `time.ParseDuration` reads.
+  mutating func durations(_ keys: [String], in parent: Node?) {
+    for key in keys {
+      guard let node = parent[key], let text = node.string, !hasCapitalPlaceholder(text),
+        GoDuration.nanoseconds(text.hasPrefix("-") ? String(text.dropFirst()) : text) == nil
+      else { continue }
+      refuse(node, "must be a duration in ms, s, m or h, such as 90s or 48h")
+    }
+  }
+
+  /// A part that is decoded strictly, and of which the table of fields knows nothing.
+  mutating func onlyKeys(_ known: [String], in parent: Node?) {
+    guard let parent else { return }
+    for entry in parent.entries where !known.contains(entry.key) {
+      refuseKey(entry.key, of: parent, "is not one of \(Self.list(known))")
+    }
+  }
+
+  mutating func absolutePath(_ node: Node?) {
+    // On Windows, paths begin with a drive or a backslash.
+    guard let node, let text = node.string, !text.isEmpty, !text.hasPrefix("/"), !text.holds(":"),
+      !text.holds("\\"), !hasCapitalPlaceholder(text)
+    else { return }
+    refuse(node, "must be an absolute path")
+  }
+
+  /// k8s.io/kubelet `config/v1beta1/types.go`.
+  private mutating func kubelet(_ node: Node) {
+    version(of: node, among: ["v1beta1"])
+    durations(
+      [
+        "syncFrequency", "fileCheckFrequency", "httpCheckFrequency",
+        "streamingConnectionIdleTimeout",
+        "nodeStatusUpdateFrequency", "nodeStatusReportFrequency", "imageMinimumGCAge",
+        "imageMaximumGCAge",
+        "volumeStatsAggPeriod", "cpuManagerReconcilePeriod", "runtimeRequestTimeout",
+        "cpuCFSQuotaPeriod",
+        "evictionPressureTransitionPeriod", "containerLogMonitorInterval", "shutdownGracePeriod",
+        "shutdownGracePeriodCriticalPods",
+      ], in: node)
+    durations(["cacheTTL"], in: node["authentication"]["webhook"])
+    durations(["cacheAuthorizedTTL", "cacheUnauthorizedTTL"], in: node["authorization"]["webhook"])
+    durations(["maxContainerRestartPeriod"], in: node["crashLoopBackOff"])
+    choose(node["configMapAndSecretChangeDetectionStrategy"], ["Get", "Cache", "Watch"])
+    for taint in node["registerWithTaints"].items { self.taint(taint) }
+  }
+
+  /// kubernetes `pkg/util/taints`, `CheckTaintValidation`.
+  mutating func taint(_ node: Node) {
+    form(.qualifiedName, node["key"])
+    form(.labelValue, node["value"])
+    choose(node["effect"], ["NoSchedule", "PreferNoSchedule", "NoExecute"])
+  }
+
+  /// k8s.io/kube-proxy `config/v1alpha1/types.go`.
+  private mutating func proxy(_ node: Node) {
+    version(of: node, among: ["v1alpha1"])
+    durations(["configSyncPeriod"], in: node)
+    for mode in ["iptables", "ipvs", "nftables"] {
+      durations(["syncPeriod", "minSyncPeriod"], in: node[mode])
+    }
+    durations(["tcpTimeout", "tcpFinTimeout", "udpTimeout"], in: node["ipvs"])
+    durations(
+      ["tcpEstablishedTimeout", "tcpCloseWaitTimeout", "udpTimeout", "udpStreamTimeout"],
+      in: node["conntrack"])
+    atLeast(0, node["clientConnection"]["burst"])
+  }
+}

@@ -1,0 +1,113 @@
+import Kubernetes
+import Text
+import YAML
+
+// kubernetes `cmd/kubeadm/app/apis/kubeadm/validation`. Tools such as kind and Cluster API complete
+// these documents, so only what is written is judged.
+
+extension Review {
+  /// `ValidateClusterConfiguration`.
+  mutating func kubeadmCluster(_ node: Node) {
+    guard isOfCurrentKubeadm(node) else { return }
+    durations(["certificateValidityPeriod", "caCertificateValidityPeriod"], in: node)
+    durations(["timeoutForControlPlane"], in: node["apiServer"])
+    endpoint(node["controlPlaneEndpoint"], needsPort: false)
+    absolutePath(node["certificatesDir"])
+    choose(
+      node["encryptionAlgorithm"], ["RSA-2048", "RSA-3072", "RSA-4096", "ECDSA-P256", "ECDSA-P384"])
+    if let version = node["kubernetesVersion"], let text = version.string,
+      !hasCapitalPlaceholder(text),
+      text.hasPrefix("v1.") || text.hasPrefix("1."), text.pieces(".").count == 2
+    {
+      refuse(version, "must name a patch release, such as \(text).0")
+    }
+    let etcd = node["etcd"]
+    for name in node["apiServer"]["certSANs"].items + etcd["local"]["serverCertSANs"].items
+      + etcd["local"]["peerCertSANs"].items
+    {
+      guard let text = name.string, !text.isEmpty, IPAddress(text) == nil else { continue }
+      form(text.hasPrefix("*") ? .wildcard : .loweredSubdomain, name)
+    }
+    absolutePath(etcd["local"]["dataDir"])
+    if let external = etcd.field("external") {
+      if etcd.field("local") != nil { refuse(external, "may not be set with local") }
+      for url in external["endpoints"].items
+      where url.string.map({ !$0.holds("://") && !hasCapitalPlaceholder($0) }) == true {
+        refuse(url, "must be a URL with a scheme")
+      }
+    }
+    form(.subdomain, node["networking"]["dnsDomain"])
+    subnets(node["networking"]["podSubnet"], leastBits: 2)
+    subnets(node["networking"]["serviceSubnet"], leastBits: 4)
+  }
+
+  /// `ValidateInitConfiguration` and `ValidateJoinConfiguration`.
+  mutating func kubeadmNode(_ node: Node) {
+    guard isOfCurrentKubeadm(node) else { return }
+    let registration = node["nodeRegistration"]
+    form(.loweredSubdomain, registration["name"])
+    choose(registration["imagePullPolicy"], ["Always", "IfNotPresent", "Never"])
+    let own = node["localAPIEndpoint"] ?? node["controlPlane"]["localAPIEndpoint"]
+    if own["advertiseAddress"]?.isBlank == false { address(own["advertiseAddress"]) }
+    within(0...65535, own["bindPort"])
+    absolutePath(node["caCertPath"])
+    durations(node["timeouts"].entries.map(\.key), in: node["timeouts"])
+    for token in node["bootstrapTokens"].items {
+      durations(["ttl"], in: token)
+      if token.field("ttl") != nil, let end = token.field("expires") {
+        refuse(end, "may not be set with ttl")
+      }
+      for group in token["groups"].items
+      where group.string?.hasPrefix("system:bootstrappers:") == false {
+        refuse(group, "must begin with system:bootstrappers:")
+      }
+    }
+    guard let token = node["discovery"].field("bootstrapToken") else { return }
+    if let file = node["discovery"].field("file") {
+      refuse(file, "may not be set with bootstrapToken")
+    }
+    endpoint(token["apiServerEndpoint"], needsPort: true)
+    if token["token"] != nil, token["apiServerEndpoint"] != nil,
+      token["unsafeSkipCAVerification"]?.bool != true,
+      !token["unsafeSkipCAVerification"].isUnknown
+    {
+      require("caCertHashes", in: token, "is required to verify the cluster")
+    }
+  }
+
+  /// Older versions have other fields, and versions/current-configurations reports them.
+  private mutating func isOfCurrentKubeadm(_ node: Node) -> Bool {
+    version(
+      of: node,
+      among: ["v1alpha1", "v1alpha2", "v1alpha3", "v1beta1", "v1beta2", "v1beta3", "v1beta4"])
+    return ["v1beta3", "v1beta4"].contains(object.apiVersion.lastPiece("/"))
+  }
+
+  /// `cmd/kubeadm/app/util`, `ParseHostPort`.
+  private mutating func endpoint(_ node: Node?, needsPort: Bool) {
+    guard let node, let text = node.string, !text.isEmpty, !hasCapitalPlaceholder(text),
+      !text.hasPrefix("["), needsPort || IPAddress(text) == nil
+    else { return }
+    let parts = text.pieces(":", keepingEmpty: true).map(String.init)
+    let hasPort = parts.count == 2 && UInt16(parts[1]) ?? 0 > 0
+    if !(hasPort || parts.count == 1 && !needsPort)
+      || TextForm.loweredSubdomain.problem(parts.first ?? "") != nil
+    {
+      refuse(node, "must be a host and a port, such as api.example.com:6443")
+    }
+  }
+
+  /// `ValidateIPNetFromString`.
+  private mutating func subnets(_ node: Node?, leastBits: Int) {
+    guard let node, let text = node.string, !text.isEmpty, !hasCapitalPlaceholder(text) else {
+      return
+    }
+    let parts = text.pieces(",")
+    let ranges = parts.compactMap { CIDR(Server(minor: 0).address($0.filter { $0 != " " })) }
+    if ranges.count < parts.count || Set(ranges.map(\.isIPv4)).count < ranges.count {
+      refuse(node, "must be a range such as 10.96.0.0/12, or one of IPv4 and one of IPv6")
+    } else if ranges.contains(where: { $0.freeBits < leastBits }) {
+      refuse(node, "must have at least \(1 << leastBits) addresses")
+    }
+  }
+}

@@ -1,0 +1,61 @@
+import Flags
+import Testing
+import Text
+
+/// Command lines with which Kubernetes 1.34 and etcd exit, and similar ones with which they start.
+@Suite struct RefusalTests {
+  private func messages(_ program: Program, _ line: String) -> [String] {
+    let place = Location(file: SourceFile(path: "a", text: line), offset: 0, length: 0)
+    let settings = line.pieces(";").map { flag in
+      let parts = flag.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
+      return Setting(
+        name: String(parts[0]), value: String(parts[1]), location: place, origin: .flag)
+    }
+    return Options(
+      program: program, version: nil, settings: settings, hasConfigFile: false, location: place
+    )
+    .refusals(isComplete: true).filter { $0.kind != .missingFlag }.map(\.message)
+  }
+
+  @Test(arguments: [
+    (
+      Program.kubeAPIServer, "enable-admission-plugins=NodeRestriction, AlwaysPullImages",
+      "without spaces"
+    ),
+    (.kubeAPIServer, "enable-admission-plugins=nodeRestriction", "in their own case"),
+    (.kubeAPIServer, "feature-gates=AllBeta=yes", "Name=true"),
+    (.kubeAPIServer, "service-cluster-ip-range=10.96.0.0/12,10.0.0.0/16", "same address family"),
+    (.kubeScheduler, "tls-private-key-file=a.key", "requires --tls-cert-file"),
+    (
+      .kubeControllerManager, "allocate-node-cidrs=true;cluster-cidr=10.244.0.0/33", "needs a range"
+    ),
+    (
+      .kubeControllerManager,
+      "allocate-node-cidrs=true;node-cidr-mask-size=24;node-cidr-mask-size-ipv4=24",
+      "own mask sizes"
+    ),
+    (.kubelet, "kube-reserved=memory=10%", "needs a quantity of"),
+    (.kubelet, "eviction-hard=nodefs.available<110%", "or a percentage"),
+    (.kubelet, "cpu-manager-policy=static", "requires reserved CPU"),
+    (.kubelet, "register-with-taints=a=b:noschedule", "key=value:NoSchedule"),
+    (.kubelet, "allowed-unsafe-sysctls=vm.max_map_count", "the whole node"),
+    (.kubeProxy, "metrics-bind-address=localhost:10249", "an IP address and a port"),
+    (.kubeProxy, "iptables-min-sync-period=1m", "longer than syncPeriod"),
+    (
+      .etcd, "listen-peer-urls=https://10.0.0.1:2380;peer-cert-file=a.crt",
+      "requires --peer-key-file"
+    ),
+  ]) func exits(_ program: Program, _ line: String, _ expected: String) {
+    let found = messages(program, line)
+    #expect(found.count == 1 && found[0].contains(expected), "\(found)")
+  }
+
+  @Test(arguments: [
+    (Program.kubeAPIServer, "tls-min-version=TLS12;tls-min-version=VersionTLS12"),
+    (.kubeAPIServer, "tls-min-version=VersionTLS13;tls-cipher-suites=TLS_AES_128_GCM_SHA256"),
+    (.kubeAPIServer, "audit-log-path=;audit-log-format=text"),
+    (.kubeControllerManager, "cluster-cidr=none"),
+    (.kubelet, "cpu-manager-policy=static;kube-reserved=cpu=500m"),
+    (.kubeProxy, "metrics-bind-address=0.0.0.0;cluster-cidr=10.244.0.0/16,fd00::/56"),
+  ]) func starts(_ program: Program, _ line: String) { #expect(messages(program, line) == []) }
+}
