@@ -99,6 +99,7 @@ items:
     says: All pods can be scheduled, even when a node or a zone fails
     decided-by:
       - workloads/matching-nodes
+      - workloads/existing-schedulers
       - workloads/satisfiable-spread
       - ha/spare-zone
       - disruption/drainable-nodes

@@ -18,8 +18,7 @@ extension Options {
     ("nodeStatusMaxImages", -1...Int.max), ("healthzPort", 0...65535), ("port", 0...65535),
     ("readOnlyPort", 0...65535), ("oomScoreAdj", -1000...1000),
     ("imageGCHighThresholdPercent", 0...100), ("imageGCLowThresholdPercent", 0...100),
-    ("containerLogMaxFiles", 2...Int.max), ("containerLogMaxWorkers", 1...Int.max),
-    ("maxParallelImagePulls", 1...Int.max),
+    ("containerLogMaxFiles", 2...Int.max),
   ]
 
   private var kubeletChoices: [(name: String, allowed: [String])] {
@@ -63,9 +62,10 @@ extension Options {
       problems += wrongEntry(in: name, "a quantity or a percentage, such as 500Mi or 10%") {
         _, value in
         guard value.hasSuffix("%") else {
-          return value.first?.isNumber == true || value.hasPrefix(".")
+          return "0123456789.+".contains(value.first ?? " ")
         }
-        return Double(value.dropLast()).map((0...100).contains) ?? false
+        // In a unit of systemd it is `10%%`.
+        return Double(value.filter { $0 != "%" }).map((0...100).contains) ?? false
       }
     }
     problems += wrongEntry(in: "evictionSoftGracePeriod", "a duration, such as 90s") { _, value in
@@ -98,7 +98,8 @@ extension Options {
     let option = self[name]
     guard option.isSet, option.origin != .installer else { return [] }
     let wrong = option.map.filter {
-      Self.isFinal($0.key) && Self.isFinal($0.value) && !$0.value.isEmpty
+      Self.isFinal($0.key) && Self.isFinal($0.value) && !hasCapitalPlaceholder($0.value)
+        && !$0.value.isEmpty
         && !isRight($0.key, $0.value)
     }
     return wrong.min { $0.key < $1.key }.map {
@@ -129,7 +130,9 @@ extension Options {
         problem("reservedSystemCPUs cannot be used together with \(cgroup)", self[cgroup]))
     }
     let (least, most) = (self["imageMinimumGCAge"], self["imageMaximumGCAge"])
-    if most.isSet, let top = most.seconds, top > 0, let bottom = least.seconds, top <= bottom {
+    if most.isSet, version?.minor ?? 30 >= 30, let top = most.seconds, top > 0,
+      let bottom = least.seconds, top <= bottom
+    {
       problems.append(problem("imageMaximumGCAge is not above imageMinimumGCAge", most))
     }
     let factor = self["memoryThrottlingFactor"]
@@ -141,12 +144,14 @@ extension Options {
 
   /// What only a whole command line with its file shows: a policy without the reservation that it needs.
   var missingForKubelet: [CommandLine.Problem] {
-    guard configFileIsRead, !isSet("config-dir") else { return [] }
+
     var problems: [CommandLine.Problem] = []
     // pkg/kubelet/cm/cpumanager/cpu_manager.go, NewManager.
     let reserved = [self["kubeReserved"], self["systemReserved"]]
     if self["cpuManagerPolicy"].value == "static", !isSet("reservedSystemCPUs"),
-      reserved.allSatisfy({ !$0.isUnknown && $0.map["cpu"] == nil })
+      reserved.allSatisfy({
+        !$0.isUnknown && $0.map["cpu"] == nil && $0.values.allSatisfy { Self.isFinal($0.value) }
+      })
     {
       problems.append(
         problem(

@@ -39,8 +39,8 @@ extension Options {
     case (_, "tls-cipher-suites"): .cipher(trims: false)
     case (.etcd, _): nil
     case (_, "bind-address"), (_, "advertise-address"), (.kubelet, "address"): .address
-    case (.kubeAPIServer, "service-cluster-ip-range"), (.kubeProxy, "cluster-cidr"): .network
-    case (.kubeControllerManager, "cluster-cidr") where self["allocate-node-cidrs"].bool == true:
+    case (.kubeAPIServer, "service-cluster-ip-range"): .network
+    case (_, "cluster-cidr") where readsClusterRange:
       .network
     case (.kubeProxy, "metrics-bind-address"), (.kubeProxy, "healthz-bind-address"):
       .addressWithPort
@@ -107,6 +107,8 @@ private enum ValueForm {
 
   func accepts(_ item: String) -> Bool {
     let text = item.drop { $0 == " " }
+    // `NODE_IP` is filled in later; names of cipher suites look the same.
+    if !text.hasPrefix("TLS"), !text.holds("_WITH_"), hasCapitalPlaceholder(text) { return true }
     switch self {
     case .address: return IPAddress(text) != nil
     case .network:
@@ -123,7 +125,7 @@ private enum ValueForm {
       return !AdmissionPlugins.names.contains {
         $0 != item && $0.utf8.count == text.utf8.count && $0.lowercased() == text.lowercased()
       }
-    case .gate: return GoValue.bool(text.lastPiece("=").filter { $0 != " " }) != nil
+    case .gate: return GoValue.bool(text.lastPiece("=").filter { !$0.isWhitespace }) != nil
     case .taint:
       return !text.holds(":")
         || ["NoSchedule", "PreferNoSchedule", "NoExecute"].contains(text.lastPiece(":"))

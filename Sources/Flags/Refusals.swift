@@ -6,15 +6,19 @@ extension Options {
   ///
   /// `isComplete` is whether the whole command line is known. Otherwise no flag counts as missing.
   public func refusals(isComplete: Bool) -> [CommandLine.Problem] {
-    conflicts(isComplete: isComplete) + malformedValues + unfitCiphers + repeatedFamilies
-      + (isComplete ? missingCompanions : [])
+    let found = conflicts(isComplete: isComplete) + malformedValues + repeatedFamilies
+    // What is missing may stand in a drop-in, or come from a template.
+    guard isComplete, configFileIsRead, !isSet("config-dir"),
+      settings.first(where: { $0.origin == .configFile })?.location.file.bytes.holds("{{") != true
+    else { return found }
+    return found + unfitCiphers + missingCompanions + (program == .kubelet ? missingForKubelet : [])
   }
 
   private func conflicts(isComplete: Bool) -> [CommandLine.Problem] {
     switch program {
     case .etcd: shadowed
     case .kubeAPIServer: excluded + impossible + (isComplete ? missing : [])
-    case .kubelet: refusedByKubelet + (isComplete ? missingForKubelet : [])
+    case .kubelet: refusedByKubelet
     case .kubeControllerManager: nodeMasks
     case .kubeProxy: refusedByProxy
     default: []
@@ -27,7 +31,8 @@ extension Options {
     let (option, least) = (self["tls-cipher-suites"], self["tls-min-version"])
     let names = option.list.filter { !$0.isEmpty }
     guard !names.isEmpty, names.allSatisfy({ $0.hasPrefix("TLS_") }), !least.isUnknown,
-      least.value != "VersionTLS13",
+      least.value != "VersionTLS13", Self.isFinal(least.value ?? ""),
+      self["enableServer"].bool != false,
       self["disable-http2-serving"].bool != true, self["secure-port"].int != 0,
       !names.contains(where: {
         $0.hasPrefix("TLS_ECDHE_") && $0.hasSuffix("_WITH_AES_128_GCM_SHA256")
@@ -70,10 +75,17 @@ extension Options {
     }
   }
 
+  /// Whether the component has a use for `--cluster-cidr`.
+  var readsClusterRange: Bool {
+    program == .kubeProxy
+      ? ["", "ClusterCIDR", nil].contains(self["detectLocalMode"].value)
+      : program == .kubeControllerManager && self["allocate-node-cidrs"].bool == true
+  }
+
   /// A list of ranges is one of IPv4, one of IPv6, or one of each.
   private var repeatedFamilies: [CommandLine.Problem] {
     let name = program == .kubeAPIServer ? "service-cluster-ip-range" : "cluster-cidr"
-    guard isSet(name), program != .kubeControllerManager || self["allocate-node-cidrs"].bool == true
+    guard isSet(name), program == .kubeAPIServer || readsClusterRange
     else { return [] }
     let families = GoValue.list(self[name].value ?? "").compactMap { CIDR($0)?.isIPv4 }
     guard Set(families).count < families.count else { return [] }
@@ -90,7 +102,7 @@ extension Options {
     let hasOther = ["node-cidr-mask-size-ipv4", "node-cidr-mask-size-ipv6"].contains {
       isSet($0) && self[$0].int ?? 0 > 0
     }
-    guard hasOther || self["cluster-cidr"].list.count > 1 else { return [] }
+    guard hasOther || self["cluster-cidr"].value?.holds(",") == true else { return [] }
     return [
       problem(
         "--node-cidr-mask-size cannot be used with two address families or their own mask sizes",

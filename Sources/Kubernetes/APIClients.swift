@@ -29,7 +29,7 @@ extension Workload {
     case "cert-manager-controller": return [("secrets", "")]
     case "kube-state-metrics", "velero", "external-dns", "prometheus-operator", "external-secrets",
       "sealed-secrets-controller", "cert-manager-cainjector", "kustomize-controller",
-      "helm-controller", "reloader":
+      "helm-controller", "reloader", "cilium", "flannel":
       return []
     default: return nil
     }

@@ -56,12 +56,15 @@ extension Container {
       "balancer",
     ]
     if routers.contains(where: name.holds) { return false }
-    let databasePorts = [3306, 5432, 27017, 9042, 1433, 1521]
+    let databasePorts = [3306, 5432, 27017, 9042, 1433, 1521, 7687]
     if ports.contains(where: { databasePorts.contains($0["containerPort"]?.int ?? 0) }) {
       return true
     }
-    return environment.contains { $0["name"]?.text.map(Self.dataPrograms.contains) ?? false }
-      && !ports.isEmpty
+    // A client may be given the password too, with the address of the server.
+    let variables = environment.compactMap { $0["name"]?.text }
+    return variables.contains(where: Self.dataPrograms.contains) && !ports.isEmpty
+      && !variables.contains(
+        where: ["MYSQL_HOST", "MARIADB_HOST", "DB_HOST", "MONGO_HOST"].contains)
   }
 
   private static let dataPrograms: Set<String> = [

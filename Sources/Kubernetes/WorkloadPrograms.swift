@@ -122,7 +122,7 @@ extension Workload {
     "pgadmin4", "pgadmin", "phpmyadmin", "adminer", "mongo-express", "redis-commander",
     "redisinsight", "kafka-ui", "akhq", "kafdrop", "cerebro", "portainer", "rancher-dashboard",
     "postgres-operator-ui", "goldpinger", "polaris", "goldilocks", "heapster-grafana-amd64",
-    "mailhog",
+    "mailhog", "flower", "perfdash",
     "mailpit", "maildev", "mailcatcher", "whoami", "http-https-echo", "http-echo", "echoserver",
     "echo-server", "httpbin", "go-httpbin", "opencost", "opencost-ui", "kubecost-cost-model",
     "karma", "cmak",

@@ -55,6 +55,8 @@ import Text
     (.kubeAPIServer, "tls-min-version=VersionTLS13;tls-cipher-suites=TLS_AES_128_GCM_SHA256"),
     (.kubeAPIServer, "audit-log-path=;audit-log-format=text"),
     (.kubeControllerManager, "cluster-cidr=none"),
+    (.kubelet, "eviction-hard=nodefs.available<10%%"),
+    (.kubeProxy, "metrics-bind-address=NODE_IP:10249"),
     (.kubelet, "cpu-manager-policy=static;kube-reserved=cpu=500m"),
     (.kubeProxy, "metrics-bind-address=0.0.0.0;cluster-cidr=10.244.0.0/16,fd00::/56"),
   ]) func starts(_ program: Program, _ line: String) { #expect(messages(program, line) == []) }

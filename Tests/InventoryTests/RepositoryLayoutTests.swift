@@ -36,6 +36,28 @@ import Testing
       found.clusters == ["stage": ["a"], "production": ["b"]] && found.decisive == ["production"])
   }
 
+  @Test func eachInventoryOfKubesprayIsACluster() {
+    let found = read(
+      ["berlin", "tokyo"].flatMap { name in
+        [
+          ("inventory/\(name)/hosts.ini", "[kube_control_plane]\n\(name)-1\n"),
+          ("inventory/\(name)/a.yaml", Self.map(name)),
+        ]
+      })
+    #expect(found.clusters == ["berlin": ["berlin"], "tokyo": ["tokyo"]])
+  }
+
+  @Test func noDestinationIsLeftOut() {
+    let names = (10...23).map { "site-\($0)" }
+    let found = read(
+      names.flatMap { name in
+        let text = Self.application(name, name).replacing(
+          "}}", with: "}, destination: {name: \(name)}}")
+        return [("apps/\(name).yaml", text), ("\(name)/a.yaml", Self.map(name))]
+      })
+    #expect(found.clusters.count == 12 && found.clusters.values.joined().sorted() == names)
+  }
+
   @Test func aChartOfApplicationsIsInstalledByHand() {
     let found = read([
       ("other.yaml", Self.application("other", "cart")), ("cart/b.yaml", Self.map("b")),

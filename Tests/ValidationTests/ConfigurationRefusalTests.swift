@@ -44,7 +44,8 @@ import YAML
     ),
     ("scheduler", "profiles: [{schedulerName: a}, {}]", "several profiles"),
     (
-      "scheduler", "profiles: [{plugins: {bind: {disabled: [{name: '*'}]}}}]", "one plugin for bind"
+      "scheduler", "profiles: [{plugins: {bind: {disabled: [{name: '*'}]}}}]",
+      "may not disable every bind plugin"
     ),
     (
       "scheduler",
@@ -58,7 +59,7 @@ import YAML
       "cluster", "networking: {podSubnet: '10.0.0.0/16,10.1.0.0/16'}", "one of IPv4 and one of IPv6"
     ),
     ("cluster", "apiServer: {certSANs: ['api:6443']}", "must consist of"),
-    ("join", "discovery: {bootstrapToken: {apiServerEndpoint: api}}", "a host and a port"),
+    ("join", "discovery: {bootstrapToken: {apiServerEndpoint: api}}", "with a port"),
   ]) func refuses(_ kind: String, _ fields: String, _ expected: String) throws {
     let found = try messages(kind, fields)
     #expect(found.contains { $0.contains(expected) }, "\(found)")

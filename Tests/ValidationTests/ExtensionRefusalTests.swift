@@ -80,7 +80,7 @@ import Testing
 
   @Test(arguments: [
     "variables.known in [1] // it's one (of two", "object.a == 'variables.b)'",
-    "has(object.variables.a)",
+    "has(object.variables.a)", "object.?variables.orValue(true)",
     #"object.a.matches(r'\d\')"#, "object.a == 'https://a'",
   ]) func acceptsAnExpression(_ expression: String) throws { #expect(try policy(expression) == []) }
 

@@ -25,8 +25,7 @@ struct Mitigations {
       return "it is not in production"
     }
     if rule.traits.contains(.runningPods), let workload = judgement.object.flatMap(Workload.init),
-      workload.declaredReplicas == 0, cluster.mostReplicas(of: workload) == 0,
-      cluster.rollout(of: workload) == nil
+      cluster.isParked(workload)
     {
       return "it is scaled to zero"
     }

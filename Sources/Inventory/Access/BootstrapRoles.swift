@@ -65,6 +65,22 @@ extension Binding {
     let place = BootstrapPolicy.Place(kind: roleKind, namespace: namespace, name: roleName)
     return BootstrapPolicy.known.roles[place] != nil
   }
+
+  /// The ClusterRole of Kubernetes whose name nearly is that of its role. Add-ons begin the names of their
+  /// roles with `system:` too, and new releases add controllers.
+  public var nearBootstrapRole: String? {
+    let prefix = "system:"
+    guard roleName.hasPrefix(prefix), roleName.pieces(":").count == 2, !namesBootstrapRole else {
+      return nil
+    }
+    let names = BootstrapPolicy.known.roles.keys.filter {
+      $0.kind == roleKind && $0.name.hasPrefix(prefix)
+    }
+    return nearest(
+      to: String(roleName.dropFirst(prefix.count)),
+      among: names.map { String($0.name.dropFirst(prefix.count)) }.sorted()
+    ).map { prefix + $0 }
+  }
 }
 
 extension AccessFacts {

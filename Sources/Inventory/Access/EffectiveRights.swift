@@ -77,6 +77,29 @@ extension AccessFacts {
         guard let grant = powers[power] else { continue }
         return HeldPower(power: power, binding: binding, role: role(of: binding), grant: grant)
       }
+      if let role = role(of: binding), let grant = tokenOfAdministrator(in: role, for: workload) {
+        return HeldPower(power: .tokens, binding: binding, role: role, grant: grant)
+      }
+    }
+    return nil
+  }
+
+  /// A rule that creates tokens only for named service accounts, of which one has cluster-admin.
+  private func tokenOfAdministrator(in role: Role, for workload: Workload) -> RoleGrant? {
+    for rule in role.rules
+    where rule.isNarrowed && rule.allows("create") && rule.covers("serviceaccounts/token") {
+      let administrator = cluster.bindings.lazy.filter {
+        $0.isClusterWide && $0.roleName == "cluster-admin"
+      }
+      .flatMap(\.subjects).first {
+        $0.isServiceAccount && $0.name != workload.template.serviceAccountName
+          && rule.resourceNames.contains($0.name)
+      }
+      if let administrator {
+        return RoleGrant(
+          rule: rule,
+          words: "create on serviceaccounts/token for \(administrator.name) (cluster-admin)")
+      }
     }
     return nil
   }

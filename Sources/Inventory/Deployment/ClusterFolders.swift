@@ -68,6 +68,13 @@ enum ClusterFolders {
 
   /// The name or the address that tells the cluster of a file from others.
   private static func cluster(of file: SourceFile) -> String? {
+    // Each inventory of Kubespray has a folder with its variables.
+    let name = file.path.lastPiece("/")
+    if name.hasPrefix("hosts.") || name.hasPrefix("inventory."),
+      file.bytes.holds("kube_control_plane") || file.bytes.holds("kube-master")
+    {
+      return String(file.path.folder)
+    }
     let marks: [StaticString] = [
       "kubeadm.k8s.io/", "kops.k8s.io/", "k0sctl.k0sproject.io/", "eksctl.io/", "clusterName:",
     ]

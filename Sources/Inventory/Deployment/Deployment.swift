@@ -126,7 +126,9 @@ struct Deployment {
       own.builds = cluster.roots.map(\.title)
       inputs.deployment = own
       inputs.destinations = ChartDestinations(for: cluster.name, among: environments.clusters)
-      return ClusterInputs(name: cluster.name, isDecisive: rank == ranks.min(), found: inputs)
+      // Argo CD has the credentials of all other clusters in its own.
+      let isDecisive = rank == ranks.min() || cluster.name == GitOpsObject.ownCluster
+      return ClusterInputs(name: cluster.name, isDecisive: isDecisive, found: inputs)
     }
   }
 

@@ -20,14 +20,16 @@ enum EnvironmentRank: Int, Comparable {
     }
   }
 
-  private static let ofProduction: Set<Substring> = ["prod", "production", "prd", "live"]
+  private static let ofProduction: Set<Substring> = [
+    "prod", "production", "prd", "live", "mainnet",
+  ]
   private static let ofOthers: Set<Substring> = ["non", "nonprod", "pre"]
   private static let plain: Set<Substring> = ["staging", "stage", "stg", "dev", "development"]
   private static let ofStaging: Set<Substring> = [
     "staging", "stage", "stg", "preprod", "preproduction", "nonprod", "nonproduction", "non", "pre",
     "uat", "qa", "acceptance",
     "canary", "integration", "load", "performance", "perftest", "nonlive", "sit", "aat", "acpt",
-    "ithc",
+    "ithc", "testnet",
   ]
   private static let ofDevelopment: Set<Substring> = [
     "dev", "develop", "development", "test", "testing", "local", "kind", "minikube", "microshift",

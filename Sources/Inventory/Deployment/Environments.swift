@@ -20,9 +20,16 @@ struct Environments {
     }
     let destinations = Set(roots.compactMap(\.cluster)).subtracting([""])
     if destinations.count > 1 {
-      clusters = destinations.sorted { order($0) < order($1) }.prefix(Self.mostClusters).map {
-        name in
-        (name, roots.filter { $0.cluster == name || $0.cluster == "" })
+      let names = destinations.sorted { order($0) < order($1) }
+      var groups = names.prefix(Self.mostClusters).map { [$0] }
+      // Those that are not told apart are judged together.
+      groups[groups.count - 1] += names.dropFirst(Self.mostClusters)
+      clusters = groups.map { group in
+        let own = Set(group + [""])
+        return (
+          group[0] + (group.count > 1 ? " and \(group.count - 1) more" : ""),
+          roots.filter { $0.cluster.map(own.contains) ?? false }
+        )
       }
       return
     }

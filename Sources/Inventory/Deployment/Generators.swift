@@ -32,6 +32,9 @@ enum Generators {
     for parameters in generators.flatMap(parameters(_:)) {
       names[filled(template, parameters), default: []].insert(filled(cluster, parameters))
     }
+    // Only environments are told apart: a fleet is judged as one cluster.
+    let ranks = Set(names.values.joined()).map(EnvironmentRank.init)
+    guard Set(ranks).count == ranks.count, !ranks.contains(.unknown) else { return [:] }
     return names.compactMapValues { $0.count == 1 ? $0.first : nil }.filter { !$0.value.holds("*") }
   }
 

@@ -128,7 +128,9 @@ enum SetAside {
     if let folder { return String(folder.0) }
     guard let name = parts.last else { return nil }
     // `app.yaml.sample` is copied before it is used.
-    if sampleEndings.contains(where: name.hasSuffix) {
+    if sampleEndings.contains(where: name.hasSuffix)
+      || name.hasPrefix("sample.") && name.pieces(".").count > 2
+    {
       return "sample"
     }
     if ["-old.yaml", ".old.yaml", "-old.yml"].contains(where: name.hasSuffix) { return "old" }

@@ -92,6 +92,10 @@ enum KubesprayReader {
     ]
     return parts.map { program, own in
       var arguments = own
+      // Releases that had the insecure port turned it off.
+      if program == .kubeAPIServer, version(variables)?.minor ?? 20 < 20 {
+        arguments.set("insecure-port", variables.text("kube_apiserver_insecure_port") ?? "0")
+      }
       arguments.give(Kubespray.options(of: program), in: variables.effective)
       return DescribedComponent(
         program: program, place: Self.place(machine, "control plane"), installer: .kubespray,

@@ -67,6 +67,22 @@ extension Cluster {
     return referenced(workload.kind, workload.name, from: autoscaler)?.folder == autoscaler.folder
   }
 
+  /// Whether it is scaled to zero, and nothing in the input scales it up or runs its pods.
+  public func isParked(_ workload: Workload) -> Bool {
+    guard workload.declaredReplicas == 0,
+      !workload.object.labels.pairs.contains(where: { $0.key.hasPrefix("sablier.") })
+    else { return false }
+    let kinds = [
+      "HorizontalPodAutoscaler", "ScaledObject", "HTTPScaledObject", "Canary", "Rollout",
+    ]
+    return !kinds.flatMap { objects($0) }.contains { object in
+      let target =
+        (object.spec["scaleTargetRef"] ?? object.spec["targetRef"] ?? object.spec["workloadRef"])[
+          "name"]
+      return target.isUnknown || target?.text == workload.name
+    }
+  }
+
   /// The Argo Rollout that takes its pod template from the workload, and runs the pods in its place.
   public func rollout(of workload: Workload) -> Object? {
     if objects("Rollout").isEmpty { return nil }

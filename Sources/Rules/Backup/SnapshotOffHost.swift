@@ -94,7 +94,9 @@ extension Backup {
     }
     guard !folder.isEmpty, let first = paths.first,
       paths.allSatisfy({ $0.path.hasSuffix(".db") && !$0.path.holds("*") && !$0.path.holds("$") }),
-      !others.contains(where: { $0.text?.contains(String(file.lastPiece("/"))) == true })
+      !others.contains(where: {
+        ($0.text ?? "").pieces(atAnyOf: " =/\n\"';").contains(file.lastPiece("/"))
+      })
     else { return nil }
     return .fails(
       "saves the snapshot as \(file), but the next step reads \(first.path)",

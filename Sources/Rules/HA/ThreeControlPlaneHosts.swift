@@ -53,9 +53,11 @@ extension HA {
       return .fails(
         "runs on only 1 host: if \(hosts[0].name) fails, nothing in the cluster can be changed")
     }
+    let effect = effectOfFailure(of: hosts.map(\.name), in: cluster.etcd.main)
     return .fails(
-      "runs on only 2 hosts: \(effectOfFailure(of: hosts.map(\.name), in: cluster.etcd.main))",
-      related: hosts.dropFirst().map { Related("the other host", at: $0.subjectLocation) })
+      "runs on only 2 hosts: \(effect)",
+      related: hosts.dropFirst().map { Related("the other host", at: $0.subjectLocation) }
+    ).mitigated(by: effect == needsOne ? "etcd keeps its quorum without either" : nil)
   }
 
   /// What happens to etcd if one of two hosts fails.
@@ -70,8 +72,9 @@ extension HA {
     if heavy.count == 1 {
       return "\(heavy[0]) runs most etcd members, so the API stops if it fails"
     }
-    return heavy.isEmpty ? "if one is down, only one is left" : needsBoth
+    return heavy.isEmpty ? needsOne : needsBoth
   }
 
+  private static let needsOne = "if one is down, only one is left"
   private static let needsBoth = "etcd needs both, so the API stops if one fails"
 }

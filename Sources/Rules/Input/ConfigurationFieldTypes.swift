@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 
 extension Input {
   static let configurationFieldTypes = Rule(
@@ -40,6 +41,7 @@ extension Input {
       -- KubeletConfiguration --
       maxPods: ${MAX_PODS}
       clusterDomain:
+      podPidsLimit: MAX_PIDS
       # passes: flushFrequency may be nanoseconds or a duration
       -- KubeletConfiguration --
       logging: {flushFrequency: 5000000000}
@@ -60,9 +62,18 @@ extension Input {
   ) { fields, _ in
     verdict(on: fields) { problem in
       switch problem.kind {
-      case .wrongType, .outOfRange, .unquoted, .noQuantity: true
+      // A script fills in `maxPods: MAX_PODS`.
+      case .wrongType: !isPlaceholder(at: problem.location)
+      case .outOfRange, .unquoted, .noQuantity: true
       default: false
       }
     }.mitigated(by: fields.object.group == "kubeadm.k8s.io" ? "only kubeadm reads this file" : nil)
+  }
+
+  private static func isPlaceholder(at place: Location) -> Bool {
+    let text = String(
+      decoding: place.file.bytes.dropFirst(max(0, place.offset)).prefix(max(0, place.length)),
+      as: UTF8.self)
+    return text == text.uppercased() && hasCapitalPlaceholder(text)
   }
 }

@@ -43,17 +43,25 @@ extension RBAC {
       # not assessed
       -- ClusterRoleBinding --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: deployer}
+      # fails, complete: the role of Kubernetes is system:node-proxier
+      -- ClusterRole other --
+      -- ClusterRoleBinding --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: ↓system:node-proxy}
       """,
     judging: \.bindings
   ) { binding, cluster in
-    if binding.roleKind == "ClusterRole", Role.isBuiltInName(binding.roleName) { return .passes }
     if binding.namesBootstrapRole || cluster.access.role(of: binding) != nil { return .passes }
+    let meant = cluster.isWhole ? binding.nearBootstrapRole : nil
+    if binding.roleKind == "ClusterRole", Role.isBuiltInName(binding.roleName), meant == nil {
+      return .passes
+    }
     // Inputs without any role do not prove that none exist.
     guard cluster.isWhole, !cluster.roles.isEmpty else {
       return .notAssessed(missing: .roles)
     }
     return .fails(
-      "refers to \(binding.roleKind) \(binding.roleName), which does not exist",
+      "refers to \(binding.roleKind) \(binding.roleName), which does not exist"
+        + (meant.map { " (\($0) does)" } ?? ""),
       at: binding.object.node["roleRef"]["name"]?.location)
   }
 }

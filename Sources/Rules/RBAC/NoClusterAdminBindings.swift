@@ -114,8 +114,16 @@ extension RBAC {
     .mitigated(
       by: grant.administrators == nil && binding.object.name.hasSuffix("admins")
         && subjects.count <= 5
-        && subjects.allSatisfy { $0.kind == "User" && !$0.name.hasPrefix("system:") }
+        && subjects.allSatisfy { isPerson($0) }
         ? "it names a few administrators" : nil)
+  }
+
+  private static func isPerson(_ subject: Binding.Subject) -> Bool {
+    let machines: Set<Substring> = [
+      "system", "kubelet", "gserviceaccount", "ci", "bot", "deploy", "deployer",
+    ]
+    return subject.kind == "User"
+      && machines.isDisjoint(with: subject.name.pieces(atAnyOf: ":-_@."))
   }
 
   /// Groups that Kubernetes and kubeadm define; other rules report those that have too many members.

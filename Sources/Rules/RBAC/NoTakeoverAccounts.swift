@@ -100,6 +100,14 @@ extension RBAC {
         verbs: [create]
       -- ClusterRoleBinding --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: system:node-proxier}
+      # fails: it can get a token of an account that has cluster-admin
+      -- Deployment ↓web --
+      spec.template.spec.serviceAccountName: watcher
+      -- ClusterRole --
+      rules: [{apiGroups: [""], resources: [serviceaccounts/token], resourceNames: [deployer], verbs: [create]}]
+      -- ClusterRoleBinding deployer --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
+      subjects: [{kind: ServiceAccount, name: deployer, namespace: ci}]
       """,
     judging: \.workloads
   ) { workload, cluster in

@@ -112,11 +112,18 @@ extension RBAC {
       && holders.allSatisfy {
         $0.isServiceAccount && (isDeployer($0.name) || $0.name == "olm-operator-serviceaccount")
       }
-    // In kube-system, the accounts of the controllers lead to the whole cluster.
+    // They can use every account of the namespace, and those in kube-system lead to the whole cluster.
     let isOfTeam =
       !role.isClusterRole && !["kube-system", nil].contains(role.object.namespace)
       && !holders.isEmpty
       && holders.allSatisfy { !$0.isServiceAccount && !$0.name.hasPrefix("system:") }
+      && !cluster.bindings.contains { binding in
+        binding.isClusterWide
+          && binding.subjects.contains {
+            $0.isServiceAccount && $0.namespace == role.object.namespace
+          }
+          && cluster.access.powers(of: binding).keys.contains(where: \.takesOver)
+      }
     let scope = role.isClusterRole ? "" : " in its namespace"
     return .fails(
       "grants \(rule.verbsInWords) on every resource of \(groups)\(scope)", at: rule.location,

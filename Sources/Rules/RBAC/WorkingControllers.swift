@@ -1,3 +1,4 @@
+import Flags
 import Inventory
 import Kubernetes
 import Text
@@ -56,8 +57,13 @@ extension RBAC {
       workload.isIngressController && !workload.runs(["envoy", "proxyv2", "kong"])
       && cluster.access.bindings(ofAccountOf: workload).compactMap(cluster.access.role).flatMap(
         \.rules
-      ).contains { $0.covers("ingresses", in: "networking.k8s.io") }
-    guard let resources = workload.listedResources ?? (watchesIngresses ? [] : nil) else {
+      ).contains {
+        $0.covers("ingresses", in: "networking.k8s.io") || $0.covers("ingresses", in: "extensions")
+      }
+    // The group extensions is gone since Kubernetes 1.22.
+    let ingresses =
+      cluster.version?.minor ?? 0 >= 22 ? [(name: "ingresses", group: "networking.k8s.io")] : []
+    guard let resources = workload.listedResources ?? (watchesIngresses ? ingresses : nil) else {
       return .notApplicable
     }
     let template = workload.template

@@ -123,7 +123,11 @@ extension Versions {
       -- KubeletConfiguration --
       kubeReserved: {memory: ↓500MB}
       # fails: HTTP/2 needs a cipher suite with AES_128_GCM_SHA256
-      w-1$ kubelet ↓--tls-cipher-suites=TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384
+      -- Pod kube-system/kube-scheduler --
+      spec.containers:
+      - name: kube-scheduler
+        image: registry.k8s.io/kube-scheduler:v1.36.4
+        command: [kube-scheduler, ↓--tls-cipher-suites=TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384]
       # passes: an empty value stands for the default
       -- KubeletConfiguration --
       cpuManagerPolicy: ""

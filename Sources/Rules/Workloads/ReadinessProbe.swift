@@ -13,7 +13,10 @@ extension Workloads {
       Without a readiness probe, a container gets requests as soon as it starts, before it can \
       answer them. A rollout of a broken version also continues and replaces working pods.
       """,
-    fix: "Add a readinessProbe that fails while the container cannot serve requests.",
+    fix: """
+      Add a readinessProbe that fails while the container cannot serve requests. If a livenessProbe \
+      makes the same request, give the readinessProbe a lower failureThreshold.
+      """,
     aliases: [
       "CKV_K8S_9", "readinessProbeMissing", "no-readiness-probe", "pod-probes", "C-0018",
       "POP-102", "POP-104", "K8S006", "WRK007", "check_readiness_probes", "require-probes",
@@ -215,16 +218,12 @@ extension Workloads {
   }
 
   private static func fixForProbe(of subject: WorkloadContainer) -> Fix? {
-    if subject.container.ports.isEmpty, subject.workload.template.running.count > 1 {
-      return """
-        Add a readinessProbe to the container that listens on the port of the Service. No container \
-        declares that port, so check which one it is.
-        """
+    guard subject.container.ports.isEmpty, subject.workload.template.running.count > 1 else {
+      return nil
     }
-    guard subject.container.livenessProbe != nil else { return nil }
     return """
-      Add a readinessProbe that fails while the container cannot serve requests. If it makes the same \
-      request as the livenessProbe, give it a lower failureThreshold.
+      Add a readinessProbe to the container that listens on the port of the Service. No container \
+      declares that port, so check which one it is.
       """
   }
 

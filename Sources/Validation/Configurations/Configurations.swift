@@ -48,7 +48,8 @@ extension Review {
   mutating func durations(_ keys: [String], in parent: Node?) {
     for key in keys {
       guard let node = parent[key], let text = node.string, !hasCapitalPlaceholder(text),
-        GoDuration.nanoseconds(text.hasPrefix("-") ? String(text.dropFirst()) : text) == nil
+        GoDuration.nanoseconds(
+          text.hasPrefix("-") || text.hasPrefix("+") ? String(text.dropFirst()) : text) == nil
       else { continue }
       refuse(node, "must be a duration in ms, s, m or h, such as 90s or 48h")
     }
@@ -78,24 +79,22 @@ extension Review {
         "syncFrequency", "fileCheckFrequency", "httpCheckFrequency",
         "streamingConnectionIdleTimeout",
         "nodeStatusUpdateFrequency", "nodeStatusReportFrequency", "imageMinimumGCAge",
-        "imageMaximumGCAge",
         "volumeStatsAggPeriod", "cpuManagerReconcilePeriod", "runtimeRequestTimeout",
         "cpuCFSQuotaPeriod",
-        "evictionPressureTransitionPeriod", "containerLogMonitorInterval", "shutdownGracePeriod",
+        "evictionPressureTransitionPeriod", "shutdownGracePeriod",
         "shutdownGracePeriodCriticalPods",
       ], in: node)
     durations(["cacheTTL"], in: node["authentication"]["webhook"])
     durations(["cacheAuthorizedTTL", "cacheUnauthorizedTTL"], in: node["authorization"]["webhook"])
-    durations(["maxContainerRestartPeriod"], in: node["crashLoopBackOff"])
+    // The kubelet ignores fields that it does not know yet.
+    if !server.isBefore(30) {
+      durations(["imageMaximumGCAge", "containerLogMonitorInterval"], in: node)
+    }
+    if !server.isBefore(32) {
+      durations(["maxContainerRestartPeriod"], in: node["crashLoopBackOff"])
+    }
     choose(node["configMapAndSecretChangeDetectionStrategy"], ["Get", "Cache", "Watch"])
-    for taint in node["registerWithTaints"].items { self.taint(taint) }
-  }
 
-  /// kubernetes `pkg/util/taints`, `CheckTaintValidation`.
-  mutating func taint(_ node: Node) {
-    form(.qualifiedName, node["key"])
-    form(.labelValue, node["value"])
-    choose(node["effect"], ["NoSchedule", "PreferNoSchedule", "NoExecute"])
   }
 
   /// k8s.io/kube-proxy `config/v1alpha1/types.go`.

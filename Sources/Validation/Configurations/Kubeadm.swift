@@ -9,12 +9,16 @@ extension Review {
   /// `ValidateClusterConfiguration`.
   mutating func kubeadmCluster(_ node: Node) {
     guard isOfCurrentKubeadm(node) else { return }
-    durations(["certificateValidityPeriod", "caCertificateValidityPeriod"], in: node)
+    // In v1beta3 these are unknown fields, which kubeadm ignores.
+    if object.apiVersion.hasSuffix("v1beta4") {
+      durations(["certificateValidityPeriod", "caCertificateValidityPeriod"], in: node)
+      choose(
+        node["encryptionAlgorithm"],
+        ["RSA-2048", "RSA-3072", "RSA-4096", "ECDSA-P256", "ECDSA-P384"])
+    }
     durations(["timeoutForControlPlane"], in: node["apiServer"])
     endpoint(node["controlPlaneEndpoint"], needsPort: false)
     absolutePath(node["certificatesDir"])
-    choose(
-      node["encryptionAlgorithm"], ["RSA-2048", "RSA-3072", "RSA-4096", "ECDSA-P256", "ECDSA-P384"])
     if let version = node["kubernetesVersion"], let text = version.string,
       !hasCapitalPlaceholder(text),
       text.hasPrefix("v1.") || text.hasPrefix("1."), text.pieces(".").count == 2
@@ -31,9 +35,11 @@ extension Review {
     absolutePath(etcd["local"]["dataDir"])
     if let external = etcd.field("external") {
       if etcd.field("local") != nil { refuse(external, "may not be set with local") }
-      for url in external["endpoints"].items
-      where url.string.map({ !$0.holds("://") && !hasCapitalPlaceholder($0) }) == true {
-        refuse(url, "must be a URL with a scheme")
+      for url in external["endpoints"].items {
+        guard let text = url.string, !text.holds("://"), !hasCapitalPlaceholder(text),
+          text.first?.isNumber == true || external["caFile"]?.isBlank == false
+        else { continue }
+        refuse(url, "must be a URL with a scheme", isSecret: text.holds("@"))
       }
     }
     form(.subdomain, node["networking"]["dnsDomain"])
@@ -90,11 +96,12 @@ extension Review {
     else { return }
     let parts = text.pieces(":", keepingEmpty: true).map(String.init)
     let hasPort = parts.count == 2 && UInt16(parts[1]) ?? 0 > 0
-    if !(hasPort || parts.count == 1 && !needsPort)
-      || TextForm.loweredSubdomain.problem(parts.first ?? "") != nil
-    {
-      refuse(node, "must be a host and a port, such as api.example.com:6443")
-    }
+    let hasHost = TextForm.loweredSubdomain.problem(parts.first ?? "") == nil
+    // The address for discovery is only split.
+    if needsPort ? hasPort : hasHost && (hasPort || parts.count == 1) { return }
+    refuse(
+      node, "must be a DNS name or an IP address with a port, such as api.example.com:6443",
+      isSecret: text.holds("@"))
   }
 
   /// `ValidateIPNetFromString`.

@@ -29,7 +29,11 @@ extension Review {
       var configured: Set<String> = []
       for plugin in profile["pluginConfig"].items {
         beUnique(plugin["name"], among: &configured)
-        if let arguments = plugin.field("args") {
+        // The arguments of a plugin that is off may never be looked at.
+        let isOff = profile["plugins"]["multiPoint"]["disabled"].items.contains {
+          $0["name"]?.text == plugin["name"]?.text
+        }
+        if !isOff, let arguments = plugin.field("args") {
           self.arguments(arguments, of: plugin["name"]?.text)
         }
       }
@@ -46,7 +50,7 @@ extension Review {
         points["multiPoint"]["enabled"].items.isEmpty,
         let all = point.value["disabled"].items.first(where: { $0["name"]?.text == "*" })?["name"]
       else { continue }
-      refuse(all, "must leave one plugin for \(point.key)")
+      refuse(all, "may not disable every \(point.key) plugin")
     }
   }
 

@@ -61,15 +61,16 @@ extension Review {
 
   /// A name that stands alone, or after `variables.` in an admission policy, and that nothing defines.
   private func undefinedVariable(in code: String) -> String? {
-    let paths = code.pieces { !$0.isLetter && !$0.isNumber && $0 != "_" && $0 != "." }
+    // `a.?b` is the field b of a, and a path may go on in the next line.
+    let joined = code.pieces(".", keepingEmpty: true).map { $0.drop { $0 == "?" || $0 == " " } }
+      .joined(separator: ".")
+    let paths = joined.pieces { !$0.isLetter && !$0.isNumber && $0 != "_" && $0 != "." }
     if let word = paths.first, word.first?.isLetter == true, !word.holds("."),
       code.filter({ $0 != " " }) == word, !Self.words.contains(String(word))
     {
       return "uses \(word), which is not defined"
     }
-    guard object.kind == "ValidatingAdmissionPolicy", object.spec["variables"]?.holdsUnknown != true
-    else { return nil }
-    let names = Set(object.spec["variables"].items.compactMap { $0["name"]?.text })
+    guard let names = variables else { return nil }
     let unknown = paths.map { $0.pieces(".", keepingEmpty: true) }.first {
       $0.count > 1 && $0[0] == "variables" && !$0[1].isEmpty && !names.contains(String($0[1]))
     }

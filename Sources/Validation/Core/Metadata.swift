@@ -8,7 +8,7 @@ extension Review {
     // kubelets take static Pods without a name from installers, and a LimitRange is given one.
     let needsName =
       nameForm != nil && !object.isCustomResource && !["Pod", "LimitRange"].contains(object.kind)
-    if needsName, object.metadata?.isNull ?? true { miss("metadata", in: object.node) }
+
     guard let metadata = object.metadata, metadata.isMapping else { return }
     if needsName, metadata["name"]?.isBlank ?? true, metadata["generateName"]?.isBlank ?? true {
       miss("name", in: metadata)
@@ -65,7 +65,7 @@ extension Review {
   private mutating func owners(_ metadata: Node) {
     var hasController = false
     for owner in metadata["ownerReferences"].items {
-      notEmpty("apiVersion", "kind", "name", "uid", in: owner)
+      notEmpty("apiVersion", "kind", "name", in: owner)
       if owner["kind"]?.text == "Event", let kind = owner["kind"] {
         refuse(kind, "may not be Event")
       }

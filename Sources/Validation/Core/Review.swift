@@ -12,6 +12,8 @@ struct Review {
   let server: Server
   /// Whether it may be a part of an object, a patch for a controller that has its selector.
   let isPart: Bool
+  /// The variables of an admission policy; nil for other kinds, and where they are not known.
+  var variables: Set<String>?
   private(set) var refusals: [Refusal] = []
 
   init(_ object: Object, for server: Server) {
@@ -20,9 +22,12 @@ struct Review {
     isPart = object.group == "apps" && object.spec["selector"] == nil
   }
 
+  /// Finding the path of a field takes a search, and more refusals say nothing new.
+  private var isFull: Bool { refusals.count >= 100 }
+
   /// The field is there, and the API server does not take it.
   mutating func refuse(_ node: Node, _ reason: String, isSecret: Bool = false) {
-    if node.isUnknown { return }
+    if node.isUnknown || isFull { return }
     refusals.append(
       Refusal(
         field: object.node.path(to: node), value: isSecret ? nil : Self.shown(node),
@@ -31,7 +36,7 @@ struct Review {
 
   /// The key of a mapping is not one that the API server takes.
   mutating func refuseKey(_ key: String, of mapping: Node, _ reason: String) {
-    guard let place = mapping.keyLocation(key), !hasPlaceholder(key) else { return }
+    guard !isFull, let place = mapping.keyLocation(key), !hasPlaceholder(key) else { return }
     refusals.append(
       Refusal(
         field: object.node.path(to: mapping), value: nil,
@@ -42,7 +47,7 @@ struct Review {
   /// The field is missing or empty.
   mutating func miss(_ key: String, in parent: Node, _ reason: String = "is required") {
     let written = parent[key]
-    if isPart || written.isUnknown { return }
+    if isPart || written.isUnknown || isFull { return }
     let path = object.node.path(to: parent)
     refusals.append(
       Refusal(
@@ -57,7 +62,8 @@ struct Review {
 
   private static func short(_ text: String) -> String {
     let line = text.pieces(where: \.isNewline).first.map(String.init) ?? ""
-    let shown = line.count > 60 ? "\(line.prefix(57))..." : line
+    let shown =
+      line.count > 60 || text.pieces(where: \.isNewline).count > 1 ? "\(line.prefix(57))..." : line
     return shown.contains(" ") || shown.isEmpty ? "\"\(shown)\"" : shown
   }
 }
@@ -66,16 +72,18 @@ extension Review {
   /// The value must be one of a few; empty texts get their default.
   mutating func choose(_ node: Node?, _ values: [String]) {
     guard let node, let text = node.string, !text.isEmpty else { return }
-    if !values.contains(text) { refuse(node, "must be \(Self.list(values))") }
+    if !values.contains(text), !hasCapitalPlaceholder(text) {
+      refuse(node, "must be \(Self.list(values))")
+    }
   }
 
   /// For fields that get no default when they are empty: pointers in Go, and the items of lists.
   mutating func notEmpty(_ keys: String..., in parent: Node?) {
     for key in keys {
       guard let node = parent[key] else { continue }
-      if node.string == "" { refuse(node, "must have a value, or be left out") }
+      if node.string == "" { refuse(node, "may not be empty") }
       for item in node.items where item.isNull || item.string == "" {
-        refuse(item, "must have a value")
+        refuse(item, "may not be empty")
       }
     }
   }

@@ -8,6 +8,9 @@ extension Review {
   /// `validateValidatingAdmissionPolicySpec`.
   mutating func admissionPolicy() {
     guard let spec = require("spec", in: object.node) else { return }
+    if spec["variables"]?.holdsUnknown != true {
+      variables = Set(spec["variables"].items.compactMap { $0["name"]?.text })
+    }
     notEmpty("failurePolicy", in: spec)
     choose(spec["failurePolicy"], ["Fail", "Ignore"])
     if let parameters = spec.field("paramKind") { parameterKind(parameters) }
@@ -93,7 +96,10 @@ extension Review {
       } else if let name {
         refuse(name, "may not be set with selector")
       }
-      choose(require("parameterNotFoundAction", in: reference), ["Allow", "Deny"])
+      if !object.apiVersion.hasSuffix("alpha1") {
+        require("parameterNotFoundAction", in: reference)
+      }
+      choose(reference["parameterNotFoundAction"], ["Allow", "Deny"])
     }
     guard let list = require("validationActions", in: spec) else { return }
     notEmpty("validationActions", in: spec)

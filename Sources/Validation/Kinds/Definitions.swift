@@ -31,9 +31,7 @@ extension Review {
     }
     let stored = versions.items.map { $0["storage"] }
     if stored.count(where: { $0?.bool == true }) != 1, !stored.contains(where: \.isUnknown) {
-      refuse(
-        stored.last { $0?.bool == true }.flatMap(\.self) ?? stored.first.flatMap(\.self)
-          ?? versions, "must be true in exactly one version")
+      refuse(versions, "must have storage: true in exactly one version")
     }
   }
 

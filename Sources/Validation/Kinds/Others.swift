@@ -14,7 +14,9 @@ extension Review {
           refuseKey(entry.key, of: data, problem)
         } else if key == "binaryData", plain?[entry.key] != nil {
           refuseKey(entry.key, of: data, "may not be in data too")
-        } else if key == "binaryData", let text = entry.value.string, !Base64.isPadded(text.utf8) {
+        } else if key == "binaryData", let text = entry.value.string, !Base64.isPadded(text.utf8),
+          !hasCapitalPlaceholder(text)
+        {
           refuse(entry.value, "must be base64; plain text belongs in data", isSecret: true)
         } else if object.kind == "Secret", key == "data", let text = entry.value.string,
           !Base64.isPadded(text.utf8), text.contains("^")

@@ -1,0 +1,64 @@
+import Certificates
+import Flags
+import Inventory
+import Text
+
+extension TLS {
+  static let pairedKeys = Rule(
+    "tls/paired-keys",
+    title: "Flags name a certificate together with its own key",
+    problem: "Flag names the key of another certificate",
+    severity: .critical,
+    why: """
+      A component does not start if its private key does not belong to its certificate. A running \
+      process hides the mistake until its next restart.
+      """,
+    fix: """
+      Set the flag to the key of the certificate in the message.
+      """,
+    needs: [.certificates],
+    examples: """
+      -- hosts/cp-1/etc/kubernetes/pki/apiserver.crt --
+      <server.crt>
+      -- hosts/cp-1/etc/kubernetes/pki/ca.crt --
+      <authority.crt>
+      # passes
+      cp-1$ kube-apiserver --tls-cert-file=/etc/kubernetes/pki/apiserver.crt --tls-private-key-file=/etc/kubernetes/pki/apiserver.key
+      # fails
+      cp-1$ kube-apiserver --tls-cert-file=/etc/kubernetes/pki/apiserver.crt ↓--tls-private-key-file=/etc/kubernetes/pki/ca.key
+      """,
+    judging: \.everyComponent
+  ) { component, cluster in
+    func certificate(at path: String) -> CertificateUse? {
+      cluster.trust.certificateFile(at: path, on: component.host).flatMap {
+        $0.location.path.hasSuffix(path) ? $0 : nil
+      }
+    }
+    var verdict = Verdict.notApplicable
+    for (flag, keyFlag) in keyFlags where component.has(flag) && component.has(keyFlag) {
+      // A key belongs to the certificate of the same name; tls/matching-keys checks that.
+      guard let key = component[keyFlag].value, key.hasSuffix(".key"),
+        let own = component[flag].value.flatMap(certificate),
+        let other = certificate(at: key.dropLast(4) + ".crt")
+      else { continue }
+      verdict = .passes
+      // An unused certificate may be an old one, whose key has been replaced.
+      let isInUse = keyFlags.contains {
+        component[$0.certificate].value?.lastPiece("/") == other.fileName[...]
+      }
+      if own.certificate.publicKey != other.certificate.publicKey, isInUse || other.certificate.isCA
+      {
+        return .fails(
+          "uses \(own.fileName) with the key of \(other.fileName)", at: component[keyFlag].location)
+      }
+    }
+    return verdict
+  }
+
+  private static let keyFlags: [(certificate: String, key: String)] = [
+    ("tls-cert-file", "tls-private-key-file"), ("kubelet-client-certificate", "kubelet-client-key"),
+    ("etcd-certfile", "etcd-keyfile"), ("proxy-client-cert-file", "proxy-client-key-file"),
+    ("cluster-signing-cert-file", "cluster-signing-key-file"), ("cert-file", "key-file"),
+    ("peer-cert-file", "peer-key-file"),
+  ]
+}
