@@ -32,15 +32,6 @@ extension Options {
     ]
   }
 
-  func outside(_ range: ClosedRange<Int>, _ name: String) -> CommandLine.Problem? {
-    let option = self[name]
-    guard option.isSet, let value = option.int, !range.contains(value) else { return nil }
-    let limit =
-      range.upperBound == Int.max
-      ? "less than \(range.lowerBound)" : "not from \(range.lowerBound) to \(range.upperBound)"
-    return problem("\(name) is \(value), \(limit)", option)
-  }
-
   /// The signals of pkg/kubelet/eviction/helpers.go, `signalToResource`.
   private static let signals: Set<String> = [
     "memory.available", "nodefs.available", "nodefs.inodesFree", "imagefs.available",
@@ -121,7 +112,7 @@ extension Options {
   /// Fields that need or exclude another one.
   private var companions: [CommandLine.Problem] {
     func has(_ name: String) -> Bool {
-      isSet(name) && !["", "0s", "[]"].contains(self[name].value)
+      isSet(name) && self[name].value != ""
     }
     var problems: [CommandLine.Problem] = []
     for cgroup in ["systemReservedCgroup", "kubeReservedCgroup"]
@@ -144,7 +135,6 @@ extension Options {
 
   /// What only a whole command line with its file shows: a policy without the reservation that it needs.
   var missingForKubelet: [CommandLine.Problem] {
-
     var problems: [CommandLine.Problem] = []
     // pkg/kubelet/cm/cpumanager/cpu_manager.go, NewManager.
     let reserved = [self["kubeReserved"], self["systemReserved"]]

@@ -25,19 +25,4 @@ extension Options {
     }
     return problems.compactMap { $0 }
   }
-
-  /// An empty value stands for the default.
-  func notOne(of allowed: [String], _ name: String) -> CommandLine.Problem? {
-    let option = self[name]
-    guard option.isSet, !option.isUnknown, let value = option.value, !value.isEmpty,
-      !allowed.contains(value)
-    else {
-      return nil
-    }
-    return problem("\(name) is \(value), which is not supported", option)
-  }
-
-  func problem(_ message: String, _ option: Option) -> CommandLine.Problem {
-    .init(kind: .conflict, message: message, location: option.location)
-  }
 }

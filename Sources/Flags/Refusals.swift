@@ -221,6 +221,32 @@ extension Options {
   }
 }
 
+extension Options {
+  func outside(_ range: ClosedRange<Int>, _ name: String) -> CommandLine.Problem? {
+    let option = self[name]
+    guard option.isSet, let value = option.int, !range.contains(value) else { return nil }
+    let limit =
+      range.upperBound == Int.max
+      ? "less than \(range.lowerBound)" : "not from \(range.lowerBound) to \(range.upperBound)"
+    return problem("\(name) is \(value), \(limit)", option)
+  }
+
+  /// An empty value stands for the default.
+  func notOne(of allowed: [String], _ name: String) -> CommandLine.Problem? {
+    let option = self[name]
+    guard option.isSet, !option.isUnknown, let value = option.value, !value.isEmpty,
+      !allowed.contains(value)
+    else {
+      return nil
+    }
+    return problem("\(name) is \(value), which is not supported", option)
+  }
+
+  func problem(_ message: String, _ option: Option) -> CommandLine.Problem {
+    .init(kind: .conflict, message: message, location: option.location)
+  }
+}
+
 extension String {
   fileprivate var replacingDashes: String {
     String(decoding: utf8.map { $0 == 0x2D ? 0x5F : $0 }, as: UTF8.self)

@@ -58,6 +58,7 @@ import Testing
 
   @Test(arguments: [
     ("v1, kind: Service", "spec: {clusterIP: None}"),
+    ("v1, kind: PersistentVolumeClaim", "spec: {dataSourceRef: {kind: A, name: a, namespace: b}}"),
     (
       "networking.k8s.io/v1, kind: Ingress",
       "spec: {rules: [{host: a}], tls: [{hosts: [10.1.2.3]}]}"

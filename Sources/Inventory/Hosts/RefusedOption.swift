@@ -33,8 +33,9 @@ extension Component {
 
   /// Unknown feature gates and other values of locked ones (component-base featuregate).
   public func refusedGates(in version: Version) -> [RefusedOption] {
-    // The gates are then those of an older version.
-    if options.isSet("emulated-version") { return [] }
+    // `--emulated-version=1.32` and `kube=1.32` bring the gates of that release.
+    let emulated = options.isSet("emulated-version") ? self["emulated-version"].value : nil
+    let version = emulated.flatMap { Version(String($0.lastPiece("="))) } ?? version
     return gateSettings.compactMap { setting in
       guard let gate = FeatureGates.gate(setting.name, of: program) else { return nil }
       // Distributions added gates of newer releases to old ones.

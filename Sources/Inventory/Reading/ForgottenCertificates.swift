@@ -23,15 +23,11 @@ enum ForgottenCertificates {
     }
   }
 
-  /// The places of those that expired more than a year ago, in files and in manifests of Secrets, and of
-  /// expired ones that a program has among its sources.
+  /// The places of those that expired more than a year ago, in files and in manifests of Secrets.
   static func expired(in draft: Draft, among files: [SourceFile]) -> Set<Location> {
     let old = draft.certificates.filter {
-      $0.host == nil && $0.certificate.isExpired(at: draft.now)
-    }.enumerated().filter { index, use in
-      draft.now.days(since: use.certificate.notAfter) > 365
-        || index < 20 && use.source == .file && isOfProgram(use.location.path, among: files)
-    }.map(\.element)
+      $0.host == nil && draft.now.days(since: $0.certificate.notAfter) > 365
+    }
     guard !old.isEmpty, files.contains(where: { $0.path.hasSuffix("README.md") }) else { return [] }
     let names = names(in: files)
     // Each of these takes a search of all files.
@@ -39,12 +35,10 @@ enum ForgottenCertificates {
       $0.source == .file && isInRepository($0.location.path) && !names.contains($0.fileName)
     }.prefix(20).filter { use in
       // `--from-file=certs/` takes all files of a folder.
-      let folder = use.location.path.folder.lastPiece("/")
+      let folder = Array((use.location.path.pieces("/").dropLast().last ?? "").utf8)
       return !files.contains { file in
         ["kubectl", "COPY", ".Files.Glob"].contains(where: file.bytes.holds)
-          && [" ", "/", "=", "\""].contains {
-            file.bytes.firstRange(of: Array(($0 + folder).utf8)) != nil
-          }
+          && file.bytes.firstRange(of: folder) != nil
       }
     }
     let inSecrets = old.filter { $0.source == .secret }.prefix(20).filter { use in
@@ -56,22 +50,6 @@ enum ForgottenCertificates {
       return !files.contains { $0.path != secret.file.path && $0.bytes.firstRange(of: name) != nil }
     }
     return Set((inFiles + inSecrets).map(\.location))
-  }
-
-  /// Whether it has no key beside it and lies in the folder of a program, or just below: it is a copy of
-  /// somebody else's certificate that the program trusts.
-  private static func isOfProgram(_ path: String, among files: [SourceFile]) -> Bool {
-    let folder = path.folder
-    let near = files.filter { $0.path.folder == folder || $0.path.folder == folder.folder }
-    // The top of a repository has programs for any purpose.
-    return files.contains {
-      $0.path.hasSuffix("/README.md") && $0.path.folder.utf8.count < folder.folder.utf8.count
-        || $0.path == "README.md" && folder.holds("/")
-    }
-      && near.contains { file in
-        [".py", ".go", ".js", ".ts", ".java", ".rb"].contains(where: file.path.hasSuffix)
-      }
-      && !near.contains { $0.path.hasSuffix(".key") || $0.bytes.holds("PRIVATE KEY") }
   }
 
   /// Whether it is a certificate, and not one from the folders of a host.

@@ -9,9 +9,8 @@ extension TLS {
     problem: "Expired certificate that nothing refers to",
     severity: .medium,
     why: """
-      A certificate that expired more than a year ago, and that no other file names, is probably \
-      left over. So is an expired one without a key among the sources of a program. If somebody \
-      applies it, it can replace a valid one.
+      A certificate that expired more than a year ago, and that no other file names, is probably left \
+      over. If somebody applies it, it can replace a valid one.
       """,
     fix: """
       Delete the certificate and its private key. If something outside the repository uses it, renew it \
@@ -32,11 +31,6 @@ extension TLS {
       <long-expired.crt>
       -- install.sh --
       kubectl create secret tls shop --cert certs/shop.crt --key certs/shop.key
-      # fails: a program keeps a copy of the certificate of another server
-      -- services/feeds/main.py --
-      print("feeds")
-      -- services/feeds/certificates/partner.pem --
-      ↓<expired.crt>
       """,
     judging: \.distinctCertificates,
     where: { subject, _ in subject.use.host == nil && !subject.isInBundle },

@@ -55,8 +55,11 @@ extension Review {
     form(.subdomain, spec["volumeAttributesClassName"])
     notEmpty("volumeMode", in: spec)
     choose(spec["volumeMode"], ["Block", "Filesystem"])
-    let source = spec.field("dataSource")
-    let reference = spec.field("dataSourceRef")
+    // The server drops a source without a kind, and by default one in another namespace.
+    let source = spec.field("dataSource").flatMap { $0["kind"]?.isBlank ?? true ? nil : $0 }
+    let reference = spec.field("dataSourceRef").flatMap {
+      $0["namespace"]?.isBlank ?? true ? $0 : nil
+    }
     for node in [source, reference].compactMap({ $0 }) {
       require("name", in: node)
       require("kind", in: node)

@@ -1,0 +1,43 @@
+import Text
+
+extension LiteralCredential {
+  /// Whether the untouched value names a secret in a store (1Password, Vault, vals, Argo CD's
+  /// plugin for them), or somebody or something fills it in later.
+  static func isReference(_ value: String) -> Bool {
+    for start in ["op://", "vault:", "ref+", "{{"] where value.hasPrefix(start) { return true }
+    // References of Grafana (`$__env{NAME}`) and opencode (`{env:NAME}`).
+    for start in ["$__", "{env:", "{file:"] where value.hasPrefix(start) && value.hasSuffix("}") {
+      return true
+    }
+    // `&operhash;` is defined elsewhere in the file.
+    if value.hasPrefix("&"), value.hasSuffix(";") { return true }
+    for (start, end) in [("<", ">"), ("‹", "›")]
+    where value.hasPrefix(start) && value.contains(end) { return true }
+    if value.holds("<path:") || value.hasSuffix("@azurekeyvault") || isAddressOfDatabase(value) {
+      return true
+    }
+    // A file of SOPS, age or Ansible as the whole value.
+    if value.holds("ENC[AES256_GCM,") || value.hasPrefix("$ANSIBLE_VAULT")
+      || value.hasPrefix("-----BEGIN AGE ENCRYPTED FILE")
+      || value.hasPrefix("-----BEGIN PGP MESSAGE")
+    {
+      return true
+    }
+    // A script or a configuration of several lines has variables of its own.
+    let lines = value.utf8.split(separator: UInt8(ascii: "\n"))
+    // Argo CD's plugin for Vault fills in `postgres://<USER>:<PASSWORD>@db`.
+    return lines.count == 1
+      && (value.holds("${") || value.holds("://") && value.holds(":<") && value.holds(">@"))
+  }
+
+  /// Whether the value is the URL of a database without a password.
+  private static func isAddressOfDatabase(_ value: String) -> Bool {
+    let schemes = ["postgres://", "postgresql://", "mysql://", "mongodb://", "redis://", "jdbc:"]
+    let lower = value.lowercased()
+    guard schemes.contains(where: value.hasPrefix),
+      !["pass", "pwd", "secret", "token", "key"].contains(where: lower.holds)
+    else { return false }
+    let user = value.utf8.firstIndex(of: UInt8(ascii: "@")).map { value[..<$0] } ?? ""
+    return user.utf8.count { $0 == UInt8(ascii: ":") } <= (value.hasPrefix("jdbc:") ? 2 : 1)
+  }
+}
