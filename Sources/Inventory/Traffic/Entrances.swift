@@ -17,6 +17,15 @@ extension Object {
         || ranges.isEmpty
           && limits(annotations["service.beta.kubernetes.io/load-balancer-source-ranges"])
     }
+    if kind == "IngressRoute" {
+      let routes = spec["routes"].items
+      return !routes.isEmpty
+        && routes.allSatisfy { route in
+          route["middlewares"].items.contains {
+            ["auth", "allowlist", "whitelist"].contains(where: ($0["name"]?.text ?? "").holds)
+          }
+        }
+    }
     // Funnel opens an Ingress of Tailscale to the internet.
     if spec["ingressClassName"]?.text == "tailscale" {
       return annotations["tailscale.com/funnel"] != "true"

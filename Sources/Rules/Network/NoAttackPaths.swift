@@ -109,6 +109,16 @@ extension Network {
       -- Service --
       spec.type: LoadBalancer
       spec.ports: [{port: 80}]
+      # not applicable: every route of Traefik asks for a login
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, securityContext: {privileged: true}}]
+      -- Service --
+      spec.ports: [{port: 80}]
+      -- route.yaml --
+      apiVersion: traefik.io/v1alpha1
+      kind: IngressRoute
+      metadata: {name: web, namespace: shop}
+      spec: {routes: [{middlewares: [{name: forward-auth}], services: [{name: web, port: 80}]}]}
       """,
     judging: \.exposedWorkloads
   ) { exposed, cluster in

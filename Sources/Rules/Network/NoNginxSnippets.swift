@@ -125,9 +125,11 @@ extension Network {
   }
 
   private static func fix(of snippet: Node) -> Fix? {
-    if ["access_by_lua", "auth_request", "Authorization"].contains(
-      where: (snippet.text ?? "").holds)
-    {
+    // Headers of CORS only list Authorization.
+    let lines = (snippet.text ?? "").pieces("\n").filter { !$0.holds("Access-Control-") }
+    if lines.contains(where: {
+      ["access_by_lua", "auth_request", "Authorization"].contains(where: $0.holds)
+    }) {
       return fixForLogins
     }
     return limitsAccess(snippet) ? fixForLimits : nil

@@ -17,9 +17,9 @@ extension RBAC {
       return """
         Flux needs this to deploy every kind of object. Keep the binding. In each namespace with a \
         Kustomization or HelmRelease, create a service account that may deploy its objects, and \
-        name it in serviceAccountName; for the Kustomization flux-system, use \
-        kustomize-controller. Only then start kustomize-controller and helm-controller with \
-        --default-service-account=default.
+        name it in serviceAccountName; for those in flux-system that install cluster-wide objects, \
+        name kustomize-controller or helm-controller. Only then start kustomize-controller and \
+        helm-controller with --default-service-account=default.
         """
     }
     if name.hasPrefix("velero") {
