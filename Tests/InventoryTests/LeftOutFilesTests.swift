@@ -204,13 +204,17 @@ import YAML
   ])
   func oneOfTheAlternativesIsJudged(_ files: [String: Int], _ chosen: String) throws {
     var objects = files.flatMap { path, replicas in
-      let text = Self.deployment("web", replicas) + "---\n" + Self.map(path)
+      let version = path.hasPrefix("pre-") ? "extensions/v1beta1" : "apps/v1"
+      let text =
+        Self.deployment("web", replicas).replacing("apps/v1", with: version) + "---\n"
+        + Self.map(path)
       let file = SourceFile(path: "deploy/" + path, text: text)
       return Stream(reading: file).documents.compactMap { Object($0, in: file) }
     }
     let others = Alternatives.remove(from: &objects)
     #expect(others.count == 1 && others != ["deploy/\(chosen).yaml"])
     // What only one of them has stays.
-    #expect(objects.count { $0.kind == "ConfigMap" } == 2 && objects.count == 3)
+    let maps = files.keys.count { !$0.hasPrefix("pre-") }
+    #expect(objects.count { $0.kind == "ConfigMap" } == maps && objects.count == maps + 1)
   }
 }

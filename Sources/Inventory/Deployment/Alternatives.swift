@@ -56,10 +56,10 @@ enum Alternatives {
     for object in objects where wanted.contains(ObjectIdentifier(object.file)) {
       names[ObjectIdentifier(object.file), default: []].insert(name(object))
     }
-    // What only the other file has may run beside it.
+    // What only the other file has may run beside it, unless that is for older clusters.
     objects.removeAll { object in
-      chosen[ObjectIdentifier(object.file)].map { names[$0]?.contains(name(object)) ?? false }
-        ?? false
+      guard let other = chosen[ObjectIdentifier(object.file)] else { return false }
+      return isSuperseded(object.file) || names[other]?.contains(name(object)) == true
     }
     return others.sorted()
   }

@@ -50,11 +50,12 @@ extension RBAC {
       """,
     judging: \.bindings
   ) { binding, cluster in
-    if binding.namesBootstrapRole || cluster.access.role(of: binding) != nil { return .passes }
+    if cluster.access.role(of: binding) != nil { return .passes }
     let meant = cluster.isWhole ? binding.nearBootstrapRole : nil
     if binding.roleKind == "ClusterRole", Role.isBuiltInName(binding.roleName), meant == nil {
       return .passes
     }
+    if binding.namesBootstrapRole { return .passes }
     // Inputs without any role do not prove that none exist.
     guard cluster.isWhole, !cluster.roles.isEmpty else {
       return .notAssessed(missing: .roles)
