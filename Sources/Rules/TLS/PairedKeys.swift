@@ -14,7 +14,7 @@ extension TLS {
       process hides the mistake until its next restart.
       """,
     fix: """
-      Set the flag to the key of the certificate in the message.
+      Set the flag for the key to the key of the certificate that the component uses.
       """,
     needs: [.certificates],
     examples: """
@@ -26,6 +26,10 @@ extension TLS {
       cp-1$ kube-apiserver --tls-cert-file=/etc/kubernetes/pki/apiserver.crt --tls-private-key-file=/etc/kubernetes/pki/apiserver.key
       # fails
       cp-1$ kube-apiserver --tls-cert-file=/etc/kubernetes/pki/apiserver.crt ↓--tls-private-key-file=/etc/kubernetes/pki/ca.key
+      # not applicable: nothing uses old.crt, so old.key may have been replaced
+      cp-1$ kube-apiserver --tls-cert-file=/etc/kubernetes/pki/ca.crt --tls-private-key-file=/etc/kubernetes/pki/old.key
+      -- hosts/cp-1/etc/kubernetes/pki/old.crt --
+      <server.crt>
       """,
     judging: \.everyComponent
   ) { component, cluster in
@@ -41,15 +45,18 @@ extension TLS {
         let own = component[flag].value.flatMap(certificate),
         let other = certificate(at: key.dropLast(4) + ".crt")
       else { continue }
-      verdict = .passes
+      if own.certificate.publicKey == other.certificate.publicKey {
+        verdict = .passes
+        continue
+      }
       // An unused certificate may be an old one, whose key has been replaced.
       let isInUse = keyFlags.contains {
         component[$0.certificate].value?.lastPiece("/") == other.fileName[...]
       }
-      if own.certificate.publicKey != other.certificate.publicKey, isInUse || other.certificate.isCA
-      {
+      if isInUse || other.certificate.isCA {
         return .fails(
-          "uses \(own.fileName) with the key of \(other.fileName)", at: component[keyFlag].location)
+          "uses \(own.fileName) with the key of \(other.fileName)", at: component[keyFlag].location,
+          fix: Fix("Set --\(keyFlag) to the key of \(own.fileName)."))
       }
     }
     return verdict
