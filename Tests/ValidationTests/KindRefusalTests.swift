@@ -8,9 +8,9 @@ import Testing
     ("v1, kind: Service", "spec: {ports: [{port: 80}, {port: 81}]}", "has no spec.ports[0].name"),
     ("v1, kind: Service", "spec: {ports: [{port: 80}], externalIPs: [127.0.0.1]}", "loopback"),
     ("v1, kind: Service", "spec: {type: NodePort, clusterIP: None}", "may not be None"),
-    ("v1, kind: Service", "spec: {ports: [{port: 80}], ipFamilyPolicy: ''}", "may not be empty"),
+    ("v1, kind: Service", "spec: {ports: [{port: 80}], ipFamilyPolicy: ''}", "must have a value"),
     ("v1, kind: ConfigMap", "binaryData: {a: web}", "must be base64"),
-    ("networking.k8s.io/v1, kind: Ingress", "spec: {ingressClassName: ''}", "may not be empty"),
+    ("networking.k8s.io/v1, kind: Ingress", "spec: {ingressClassName: ''}", "must have a value"),
     (
       "networking.k8s.io/v1, kind: Ingress",
       "spec: {rules: [{http: {paths: [{pathType: Prefix}]}}]}", "when pathType is Prefix"

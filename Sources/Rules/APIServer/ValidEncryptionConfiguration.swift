@@ -156,6 +156,11 @@ extension APIServer {
       apiVersion: ↓v1
       kind: EncryptionConfiguration
       resources: [{resources: [secrets], providers: [{identity: {}}]}]
+      # fails
+      -- EncryptionConfiguration --
+      resources:
+      - resources: [secrets]
+        providers: [{kms: {apiVersion: v2, name: ↓"a:b", endpoint: "unix:///run/kms.sock"}}]
       """,
     judging: \.encryptionConfigurations
   ) { configuration, _ in

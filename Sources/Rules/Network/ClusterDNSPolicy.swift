@@ -92,18 +92,17 @@ extension Network {
     guard usesNodeServers else { return .passes }
     // The cluster's DNS servers use those of the node for all other names.
     if workload.servesClusterDNS || workload.runs(nameServers) { return .notApplicable }
-    for container in workload.template.running {
-      let values = container.arguments + container.environment.compactMap { $0["value"] }
-      guard
-        let place = values.first(where: namesService)?.location ?? shortName(in: workload, cluster)
-      else { continue }
-      return .fails(
-        policy?.text == "Default"
-          ? "uses a Service name, but has dnsPolicy: Default"
-          : "uses a Service name, but has hostNetwork without dnsPolicy: ClusterFirstWithHostNet",
-        at: place)
+    let values = workload.template.running.flatMap {
+      $0.arguments + $0.environment.compactMap { $0["value"] }
     }
-    return .passes
+    guard
+      let place = values.first(where: namesService)?.location ?? shortName(in: workload, cluster)
+    else { return .passes }
+    return .fails(
+      policy?.text == "Default"
+        ? "uses a Service name, but has dnsPolicy: Default"
+        : "uses a Service name, but has hostNetwork without dnsPolicy: ClusterFirstWithHostNet",
+      at: place)
   }
 
   /// Where the workload is given the address of a Service of the input, such as `orders:8080`.

@@ -41,8 +41,7 @@ extension Objects {
       spec: {policyName: replicas, validationActions: ↓[Deny, Warn]}
       """,
     judging: subjects
-  ) { reviewed, _ in reviewed.verdict
-  }
+  ) { reviewed, _ in reviewed.verdict }
 
   private static func subjects(_ cluster: Cluster) -> [ReviewedObject] {
     reviewed(kinds, in: cluster)

@@ -59,7 +59,7 @@ extension Objects {
   ) { subject, cluster in
     let container = subject.container
     var verdict = Verdict.notApplicable
-    var page: Verdict?
+    var missingPage: Verdict?
     for mount in container.volumeMounts where mount["subPathExpr"].given == nil {
       guard let volume = cluster.settingsVolume(of: mount, in: subject.workload),
         let files = volume.files,
@@ -77,9 +77,9 @@ extension Objects {
       if let node = mount["subPath"].given, let path = node.text, !path.isEmpty {
         guard lacks(path[...]) else { continue }
         let isPage = path.hasPrefix("README") || path.hasSuffix(".html") && path != "index.html"
-        verdict = .fails("mounts \(path), but \(content)", at: node.location)
-        if !isPage { return verdict }
-        page = page ?? verdict.mitigated(by: "only one document is missing")
+        let failure = Verdict.fails("mounts \(path), but \(content)", at: node.location)
+        if !isPage { return failure }
+        missingPage = missingPage ?? failure.mitigated(by: "only one document is missing")
         continue
       }
       // Images have nothing in this directory.
@@ -109,6 +109,6 @@ extension Objects {
         return .fails("uses \(setting.value), but \(content)", at: setting.node.location)
       }
     }
-    return page ?? verdict
+    return missingPage ?? verdict
   }
 }

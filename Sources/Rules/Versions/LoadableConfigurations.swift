@@ -38,8 +38,7 @@ extension Versions {
       rules: [{level: "${AUDIT_LEVEL}"}]
       """,
     judging: subjects
-  ) { reviewed, _ in reviewed.verdict
-  }
+  ) { reviewed, _ in reviewed.verdict }
 
   private static func subjects(_ cluster: Cluster) -> [ReviewedObject] {
     reviewed(cluster.configurations.filter { $0.group != "kubeadm.k8s.io" }, in: cluster)

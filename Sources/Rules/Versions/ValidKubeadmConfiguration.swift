@@ -24,8 +24,7 @@ extension Versions {
       certificateValidityPeriod: ↓365d
       """,
     judging: subjects
-  ) { reviewed, _ in reviewed.verdict
-  }
+  ) { reviewed, _ in reviewed.verdict }
 
   private static func subjects(_ cluster: Cluster) -> [ReviewedObject] {
     reviewed(cluster.configurations.filter { $0.group == "kubeadm.k8s.io" }, in: cluster)

@@ -13,9 +13,9 @@ extension Workloads {
       """,
     fix: """
       If the program keeps no state in its memory or files, set replicas to 2 or more, or use a \
-      HorizontalPodAutoscaler with minReplicas of 2 or more. If it keeps some, first move them to \
-      shared storage. If only one instance may run at a time, waive the finding: kready explain \
-      workloads/replicas shows how.
+      HorizontalPodAutoscaler with minReplicas of 2 or more. If it keeps some, first move that to \
+      a database or shared storage. If only one instance may run at a time, waive the finding: \
+      kready explain workloads/replicas shows how.
       """,
     aliases: [
       "deployment-replicas", "minimum-three-replicas", "deploymentMissingReplicas", "K8S002",

@@ -81,9 +81,9 @@ extension Review {
   mutating func notEmpty(_ keys: String..., in parent: Node?) {
     for key in keys {
       guard let node = parent[key] else { continue }
-      if node.string == "" { refuse(node, "may not be empty") }
+      if node.string == "" { refuse(node, "must have a value") }
       for item in node.items where item.isNull || item.string == "" {
-        refuse(item, "may not be empty")
+        refuse(item, "must have a value")
       }
     }
   }
