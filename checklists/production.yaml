@@ -167,6 +167,7 @@ items:
       - observability/selected-monitors
       - observability/valid-rules
       - observability/firing-alerts
+      - observability/timely-alerts
       - observability/sent-alerts
       - observability/node-health
       - observability/logs-of-every-node

@@ -111,11 +111,7 @@ private enum ValueForm {
     if !text.hasPrefix("TLS"), !text.holds("_WITH_"), hasCapitalPlaceholder(text) { return true }
     switch self {
     case .address: return IPAddress(text) != nil
-    case .network:
-      // Leading zeros are allowed.
-      return CIDR(text.filter { $0 != " " }) != nil
-        || text.holds("/")
-          && text.pieces(".").contains { $0.hasPrefix("0") && $0.prefix { $0 != "/" }.count > 1 }
+    case .network: return CIDR(CIDR.withoutLeadingZeros(text.filter { $0 != " " })) != nil
     case .addressWithPort:
       let port = text.lastPiece(":")
       return IPAddress(text) != nil || text.hasPrefix("[")

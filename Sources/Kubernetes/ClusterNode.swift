@@ -22,6 +22,9 @@ public struct ClusterNode: Sendable {
   public var location: Location { object.location }
   public var labels: Labels { object.labels }
 
+  /// Whether kwok only pretends that it exists, for tests.
+  public var isSimulated: Bool { object.annotations["kwok.x-k8s.io/node"] == "fake" }
+
   public var taints: [Node] { object.spec["taints"].items }
   /// `topology.kubernetes.io/zone`, or the label it replaced in 1.17.
   public var zone: String? {

@@ -118,16 +118,24 @@ private struct Names {
 
 extension Problem {
   /// Each fix once; where subjects need different ones, `scope` names those of each: `db, redis: `.
-  func fixes(below root: String?) -> [(scope: String, text: String)] {
-    var order: [String] = []
+  func fixes(below root: String?) -> [(scope: String, advice: Advice)] {
+    var order: [Advice] = []
     var names: [String: Names] = [:]
     for finding in findings {
       let text = finding.advice.text
-      if names[text] == nil { order.append(text) }
+      if names[text] == nil { order.append(finding.advice) }
       names[text, default: Names()].add(finding.shortName(below: root))
     }
+    // A fix that only adds to another one for the same subjects stands for both.
+    let first = order.prefix(8).map(\.text)
+    order.removeAll { advice in
+      first.contains {
+        $0 != advice.text && $0.hasPrefix(advice.text)
+          && names[$0]?.list == names[advice.text]?.list
+      }
+    }
     if order.count == 1 { return [("", order[0])] }
-    return order.map { text in ("\(names[text, default: Names()].text(3)): ", text) }
+    return order.map { ("\(names[$0.text, default: Names()].text(3)): ", $0) }
   }
 
   /// `shop/Deployment/web has only one replica`, or `Only one replica: web, shop, cart and 3 more`.
@@ -135,13 +143,15 @@ extension Problem {
     if let finding = findings.first, findings.count == 1 || rule.fix.needsMessage {
       let more = findings.count - 1
       if more == 0 { return finding.sentence }
+      let files = Set(findings.map(\.location.path)).count
+      let rest = files > 1 ? "\(more) more, in \(files) files in all" : "\(more) more"
       var others = Names()
       for other in findings.dropFirst() {
-        if other.message != finding.message { return "\(finding.sentence) (and \(more) more)" }
+        if other.message != finding.message { return "\(finding.sentence) (and \(rest))" }
         others.add(other.shortName(below: root))
       }
       return others.list == [finding.shortName(below: root)]
-        ? "\(finding.sentence) (and \(more) more)" : "\(finding.sentence) (also \(others.text(3)))"
+        ? "\(finding.sentence) (and \(rest))" : "\(finding.sentence) (also \(others.text(3)))"
     }
     var names = Names()
     for finding in findings { names.add(finding.shortName(below: root)) }

@@ -29,6 +29,15 @@ public struct CIDR: Sendable, Hashable {
     self.init(address, length: length)
   }
 
+  /// An address or range without the leading zeros of IPv4 numbers, which Kubernetes long ignored
+  /// (k8s.io/utils `net.ParseCIDRSloppy`).
+  public static func withoutLeadingZeros(_ text: String) -> String {
+    if text.holds(":") { return text }
+    return text.pieces(".", keepingEmpty: true).map { part in
+      part.dropLast().drop { $0 == "0" } + part.suffix(1)
+    }.map { $0.hasPrefix("/") ? "0" + $0 : String($0) }.joined(separator: ".")
+  }
+
   public var isIPv4: Bool { address.isIPv4 }
 
   /// How many bits of an address are free: the network has 2 to this power addresses.

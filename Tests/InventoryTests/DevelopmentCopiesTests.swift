@@ -8,6 +8,7 @@ import Text
     (["shop", "shop-dev"], ["shop-dev"]), (["shop", "shop-preview"], ["shop-preview"]),
     (["shop", "link-preview", "dev-portal"], []), (["shop-dev", "cart-dev"], []),
     (["staging/shop", "proxy"], []), (["shop/shop-staging", "proxy"], []),
+    (["mainnet/relay", "hoodi/relay", "home"], ["hoodi/relay"]),
     (["prod/data-staging", "a", "b"], []),
     (["home/dev/shop", "home/dev/pay", "home/dev/cart-staging"], ["home/dev/cart-staging"]),
   ])

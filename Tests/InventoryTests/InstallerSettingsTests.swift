@@ -24,8 +24,7 @@ import Testing
     ),
     (
       .kubespray,
-      "With Kubespray: audit_log_maxage: 30 in group_vars; then ansible-playbook cluster.yml, one "
-        + "control-plane host at a time."
+      "With Kubespray: audit_log_maxage: 30 in group_vars; then ansible-playbook upgrade-cluster.yml."
     ),
     (
       .rke2,

@@ -28,6 +28,12 @@ import Text
     """
   }
 
+  @Test func aLabelThatIsThereIsNotAskedForAgain() throws {
+    let text = try fix(
+      "pods/namespace-level", namespace("labels: {pod-security.kubernetes.io/warn: restricted}"))
+    #expect(text.hasPrefix("Add the label pod-security.kubernetes.io/enforce=baseline"))
+  }
+
   /// What the rule says in general would break these programs.
   @Test(arguments: [
     ("pods/no-privileged", "Rook's toolbox", "rook-direct-mount", "sleep 1d"),

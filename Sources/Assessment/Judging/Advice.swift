@@ -12,6 +12,9 @@ public struct Advice: Sendable {
   public let setting: String?
   public let steps: [Fix.Step]
 
+  /// The instruction and, on a separate line, the setting of the installer.
+  public var whole: String { setting.map { "\(text)\n\($0)" } ?? text }
+
   /// Advice that was given before.
   init(saved text: String, setting: String?, steps: [Fix.Step]) {
     let end = setting.map { "\n\($0)" } ?? ""

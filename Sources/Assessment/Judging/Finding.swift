@@ -96,9 +96,7 @@ public final class Finding: Sendable {
   }
 
   /// The complete advice; the setting of the installer is on a separate line.
-  public var fix: String {
-    advice.setting.map { "\(advice.text)\n\($0)" } ?? advice.text
-  }
+  public var fix: String { advice.whole }
 
   /// A stable id: the same problem of the same subject has the same id in every run, even if its
   /// line number changes.

@@ -134,13 +134,14 @@ extension Cluster {
     changes.kustomizedFolders.contains(object.folder)
   }
 
-  /// Whether a kustomization in the input sets the tag or digest of the image.
+  /// Whether a kustomization or a pipeline in the input sets the tag or digest of the image.
   public func isRewritten(_ image: ImageReference) -> Bool {
-    if changes.rewrittenImages.isEmpty { return false }
+    let replaced = inputs.deployment.replacedImages
+    if changes.rewrittenImages.isEmpty, replaced.isEmpty { return false }
     var name = Substring(image.text)
     if let digest = image.digest { name = name.dropLast(digest.count + 1) }
     if let tag = image.tag { name = name.dropLast(tag.count + 1) }
-    return changes.rewrittenImages.contains(String(name))
+    return changes.rewrittenImages.contains(String(name)) || replaced.contains(String(name))
   }
 
   /// Whether the two objects meet in the cluster as they are written: they name one namespace or

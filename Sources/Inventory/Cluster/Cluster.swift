@@ -125,7 +125,7 @@ public final class Cluster: Sendable {
     // A node has one name in a cluster: what is told twice is told of one node.
     var nodeNames: Set<String> = []
     nodes = draft.objects.compactMap(ClusterNode.init).filter {
-      $0.name.isEmpty || nodeNames.insert($0.name).inserted
+      !$0.isSimulated && ($0.name.isEmpty || nodeNames.insert($0.name).inserted)
     }
     roles = draft.objects.compactMap(Role.init)
     bindings = draft.objects.compactMap(Binding.init)

@@ -45,7 +45,11 @@ extension Deployment {
     func run(_ files: [(path: String, file: SourceFile)]) -> Bool {
       files.contains { Manifests.mayRun($0.file) }
     }
-    if !examples.isEmpty, isEmpty || run(examples) && !run(kept) {
+    // A template for operators has its only cluster in `clusters/example`.
+    let hasOnlyCluster =
+      examples.contains { $0.path.hasSuffix("/flux-system/gotk-sync.yaml") }
+      && !kept.contains { GitOpsObject.holdsSync($0.file) }
+    if !examples.isEmpty, isEmpty || hasOnlyCluster || run(examples) && !run(kept) {
       notes.showsOnlyExamples = true
       return kept + examples
     }

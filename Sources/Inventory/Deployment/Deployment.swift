@@ -106,6 +106,8 @@ struct Deployment {
     where !tree.used.contains(path) && deployed?.contains(path) != true {
       notes.setAside[folder, default: 0] += 1
     }
+    // A controller deploys what is committed.
+    if deployed == nil { notes.replacedImages = instructions.replacedImages }
     let environments = Environments(roots.map { $0.root }, areClusters: deployed != nil)
       .withoutEmptyClusters()
     notes.variants += environments.variants
@@ -165,7 +167,7 @@ struct Deployment {
         return root(of: folder, build)
       }
       // Secrets that are kept out of the repository do not change the rest of the overlay.
-      let excuses = Excuses(tree: tree)
+      let excuses = Excuses(tree: tree, instructions: instructions)
       if excuses.isKeptOutside(error, in: folder),
         let build = try? builder.passingOverMistakes.build(folder),
         build.mistakes.allSatisfy({ excuses.isKeptOutside($0, in: folder) })
@@ -205,85 +207,5 @@ struct Deployment {
   /// Whether a file was read for a kustomization that could not be built: it is judged as it stands.
   private func isOfRefused(_ path: String, _ built: Set<String>) -> Bool {
     hasUnbuilt && !built.contains { path.hasPrefix($0 + "/") }
-  }
-
-  /// Whether an object was read from the API server, or is a static pod of a host: it runs, whatever
-  /// the repository deploys.
-  private func isObserved(_ object: Object, in file: SourceFile) -> Bool {
-    object.metadata["uid"] != nil || HostPath.host(of: file.path) != nil
-      || file.path.holds("etc/kubernetes/manifests/")
-  }
-
-  /// Whether a file can stand for a kustomization: it lies in its folder or in one above, or has a
-  /// whole application in it. `prod/web.yaml` is no variant of `staging/`.
-  private func isAllInOne(_ objects: [Object], _ path: String, _ built: Set<String>) -> Bool {
-    let folder = TreePath.parent(path)
-    return objects.count > 4 || folder.isEmpty || built.contains(folder)
-      || built.contains { $0.hasPrefix(folder + "/") }
-  }
-
-  /// Whether a file that no GitOps object takes is a backup, has an ending that switches it off, or is
-  /// unreadable and not listed in the kustomization of its folder.
-  private func isLeftOver(_ file: SourceFile, _ path: String, _ built: Set<String>) -> Bool {
-    guard file.bytes.holds("apiVersion:"), file.bytes.holds("\nmetadata:"),
-      !tree.used.contains(path),
-      HostPath.host(of: file.path) == nil, !file.path.holds("etc/kubernetes/")
-    else { return false }
-    let folder = TreePath.parent(path)
-    if ["backup", "backups"].contains(folder.lastPiece("/")), file.bytes.holds(" uid: ") {
-      return true
-    }
-    let name = path.lastPiece("/")
-    return name.holds(".yaml.") && found.memory.kind(of: file) == .documents
-      && !file.bytes.holds(" uid: ")
-      || built.contains(folder) && Manifests.mayStand(in: file)
-        && !Stream(reading: file).errors.isEmpty
-  }
-
-  /// Decides on a file that no build has taken.
-  private mutating func sort(
-    _ file: SourceFile, _ path: String, _ built: Set<String>, _ hasGitOps: Bool,
-    _ known: Set<String>, _ plain: inout [SourceFile]
-  ) {
-    if isCommentedOutAbove(path) {
-      if !path.holds("/patches/"), Manifests.mayStand(in: file) {
-        notes.undeployed.append(file.path)
-      }
-      return
-    }
-    let objects = Manifests.onlyObjects(in: file)
-    if hasGitOps, isLeftOver(file, path, built) { return notes.undeployed.append(file.path) }
-    guard let object = objects.first, !isObserved(object, in: file) else {
-      return plain.append(file)
-    }
-    // What is there for those who do not use kustomize, or in the place of a part of it.
-    let workloads = objects.filter { $0.template != nil }
-    let telling = workloads.isEmpty ? objects : workloads
-    if telling.count > 1 || !workloads.isEmpty,
-      isAllInOne(objects, path, built),
-      telling.allSatisfy({ known.contains("\($0.kind)/\($0.name)") })
-    {
-      notes.variants.append(file.path)
-      return
-    }
-    guard hasGitOps || built.contains(TreePath.parent(path)) else { return plain.append(file) }
-    if hasGitOps { notes.undeployed.append(file.path) }
-    guard built.contains(TreePath.parent(path)),
-      tree.kustomization(in: TreePath.parent(path)) != nil,
-      !objects.contains(where: { Fragment.isOne($0, of: file) }), !isSwitchedOff(path)
-    else { return }
-    if instructions.mention(TreePath.lastPart(path)) {
-      // People apply it themselves.
-      if !hasGitOps { plain.append(file) }
-      return
-    }
-    // Secrets are kept out of GitOps on purpose.
-    let names = objects.filter { $0.kind != "Secret" }.map { "\($0.kind)/\($0.name)" }
-    if hasGitOps, names.allSatisfy(known.contains) { return }
-    for name in names { notes.unlistedObjects[name] = file.path.shownPath }
-    notes.unlisted.append(
-      .init(
-        file.path, "is not listed in the kustomization of its folder, so it is not applied",
-        at: object.node.location))
   }
 }

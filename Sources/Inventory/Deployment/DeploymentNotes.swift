@@ -80,6 +80,8 @@ public struct DeploymentNotes: Sendable {
   /// The paths of these, by the `Kind/name` of their objects.
   public var unlistedObjects: [String: String] = [:]
   public var missing: [Missing] = []
+  /// The names of the images whose tags a pipeline sets before it builds a kustomization.
+  var replacedImages: Set<String> = []
   /// The folders of kustomizations that are variants of those that are judged.
   public var variants: [String] = []
   /// The folders of kustomizations that no GitOps object leads to.

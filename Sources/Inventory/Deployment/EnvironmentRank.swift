@@ -29,11 +29,11 @@ enum EnvironmentRank: Int, Comparable {
     "staging", "stage", "stg", "preprod", "preproduction", "nonprod", "nonproduction", "non", "pre",
     "uat", "qa", "acceptance",
     "canary", "integration", "load", "performance", "perftest", "nonlive", "sit", "aat", "acpt",
-    "ithc", "testnet",
+    "ithc", "testnet", "previewnet",
   ]
   private static let ofDevelopment: Set<Substring> = [
     "dev", "develop", "development", "test", "testing", "local", "kind", "minikube", "microshift",
-    "sandbox", "sbox", "tst", "ci", "e2e", "demo", "example", "preview",
+    "sandbox", "sbox", "tst", "ci", "e2e", "demo", "example", "preview", "review", "devnet",
   ]
 
   static func < (one: EnvironmentRank, other: EnvironmentRank) -> Bool {

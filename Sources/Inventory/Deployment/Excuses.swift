@@ -5,6 +5,8 @@ import YAML
 /// Why a kustomization can be right although what it needs is not in the repository.
 struct Excuses {
   let tree: InputTree
+  /// Nil where a controller builds, so that no script runs first.
+  var instructions: Instructions?
 
   /// Whether what kustomize refuses is no mistake of the repository.
   func accept(_ error: BuildError, in folder: String) -> Bool {
@@ -82,10 +84,11 @@ struct Excuses {
       && patches.contains { !node[$0].items.isEmpty }
   }
 
-  /// Whether git ignores a file that the kustomization names, so that a script makes it.
+  /// Whether a script makes a file that the kustomization names: one writes it, or git ignores it.
   private func isGenerated(_ name: String, in folder: String) -> Bool {
     guard let path = TreePath.join(folder, name) else { return false }
-    return isIgnored(path, isFolder: false)
+    let ending = path.pieces("/").suffix(2).joined(separator: "/")
+    return instructions?.write(ending) == true || isIgnored(path, isFolder: false)
       || name.holds("/") && TreePath.parent(path) != "/"
         && isIgnored(TreePath.parent(path), isFolder: true)
   }

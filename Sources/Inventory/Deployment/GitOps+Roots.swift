@@ -29,7 +29,13 @@ extension GitOps {
     func isLeftOut(_ index: Int) -> Bool {
       guard let folder = kustomizedFolder(above: starts[index].key) else { return false }
       return starts.indices.contains { other in
-        other != index && deployed[other].contains(folder) && !leads(index, to: other)
+        // Beside a list of several applications, a single one that it leaves out is off, too.
+        let isSibling =
+          starts[other].key == TreePath.parent(starts[index].key) + "|"
+          && reached[index].count == 2
+          && (steps[starts[other].key]?.files.first).map(GitOpsObject.read)?.count ?? 0 > 3
+        return other != index && (deployed[other].contains(folder) || isSibling)
+          && !leads(index, to: other)
       }
     }
     // Two ways to apply the same Applications are not two clusters.

@@ -43,6 +43,8 @@ struct GitOps {
   var builds: [String: (build: Build, text: SourceFile, mistakes: [DeploymentNotes.Note])] =
     [:]
   private var needed: [(step: String, path: NeededPath)] = []
+  /// The places of the objects that have led to a folder.
+  private var followed: Set<Location> = []
   var notes = DeploymentNotes()
   /// The paths in the tree of all files that something deploys as they are.
   var taken: Set<String> = []
@@ -118,6 +120,8 @@ struct GitOps {
       starts.append((key, TreePath.parent(file.path)))
       follow(key)
     }
+    // Alone, an object lacks the variables that the one which deploys it fills into its path.
+    notes.missing.removeAll { $0.name.holds("${") && followed.contains($0.place.outermost) }
     let own = Set(starts.map(\.key))
     let deployed = steps.filter { !own.contains($0.key) }.reduce(into: Set<String>()) {
       $0.formUnion($1.value.folders)
@@ -149,6 +153,7 @@ struct GitOps {
         needed += object.neededPaths.map { (key, $0) }
         let found = object.paths.map { folders($0, of: object) }
         let hasAny = found.contains { !$0.isEmpty }
+        if hasAny { followed.insert(object.object.location.outermost) }
         // Of the paths that a template can make, some are for clusters that do not exist.
         for (path, folders) in zip(object.paths, found) {
           if folders.isEmpty, !object.isTemplate || path == object.paths.first && !hasAny {

@@ -64,6 +64,32 @@ struct Instructions {
     }
   }
 
+  /// Whether a script or a workflow writes a file whose path ends so.
+  func write(_ ending: String) -> Bool {
+    let ending = Array(ending.utf8)
+    return texts.contains { file in
+      !file.path.hasSuffix(".md") && file.bytes.firstRange(of: ending) != nil
+        && file.bytes.split(separator: UInt8(ascii: "\n")).contains { line in
+          line.reversed().starts(with: ending.reversed())
+            && line.split(separator: 0x20).dropLast().last?.last == UInt8(ascii: ">")
+        }
+    }
+  }
+
+  /// The names of the images whose tags scripts and workflows fill in with `kustomize edit set image`.
+  var replacedImages: Set<String> {
+    var names: Set<String> = []
+    for file in texts where !file.path.hasSuffix(".md") && file.bytes.holds("edit set image") {
+      for line in String(decoding: file.bytes, as: UTF8.self).pieces("\n") where line.holds("$") {
+        guard let rest = line.pieces(around: "edit set image").dropFirst().first else { continue }
+        for word in rest.pieces(atAnyOf: " \t\r\"'=") {
+          names.insert(String(word.prefix { $0 != ":" && $0 != "@" }))
+        }
+      }
+    }
+    return names
+  }
+
   /// Whether one of them has the name of the file.
   func mention(_ name: String) -> Bool {
     let name = Array(name.utf8)

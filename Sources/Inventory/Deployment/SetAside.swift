@@ -1,4 +1,6 @@
+import Kubernetes
 import Text
+import YAML
 
 /// Folders that by convention hold nothing that runs: data of tests, examples, tools, archives.
 enum SetAside {
@@ -53,6 +55,13 @@ enum SetAside {
     else { return false }
     let comment = head.split(separator: UInt8(ascii: "\n")).prefix { $0.first == UInt8(ascii: "#") }
     return place < comment.last?.endIndex ?? 0
+  }
+
+  /// Whether it is a Secret that people fill in before they apply it: no value is encoded as it must be.
+  static func isForm(_ object: Object) -> Bool {
+    let values = object.node["data"].entries.map { $0.value.text ?? "" }
+    return object.kind == "Secret" && !values.isEmpty && object.node["sops"] == nil
+      && values.allSatisfy { !Base64.isPadded($0.utf8) && $0.utf8.count < 24 }
   }
 
   static func isOfTexts(_ folder: String) -> Bool { texts.contains(folder.lowercased()) }

@@ -15,6 +15,9 @@ enum Kubespray: InstallerFacts {
   private static let pki = "/etc/kubernetes/ssl"
   private static let document = "group_vars"
   private static let step = "ansible-playbook cluster.yml"
+  /// `cluster.yml` leaves the static pods of a running cluster as they are
+  /// (roles/kubernetes/control-plane/tasks/kubeadm-setup.yml, `upgrade_cluster_setup`).
+  private static let upgrade = "ansible-playbook upgrade-cluster.yml"
 
   static func options(of program: Program, in _: [Object] = []) -> OptionMapping? {
     switch program {
@@ -92,7 +95,7 @@ enum Kubespray: InstallerFacts {
       "token-auth-file": .on("kube_token_auth", "/etc/kubernetes/tokens/known_tokens.csv"),
     ],
     arguments: .init("kube_kubeadm_apiserver_extra_args", .map),
-    step: "\(step), one control-plane host at a time")
+    step: upgrade)
 
   private static let controllerManager = OptionMapping(
     document,
@@ -112,7 +115,7 @@ enum Kubespray: InstallerFacts {
       "tls-min-version": "tls_min_version", "tls-cipher-suites": .list("tls_cipher_suites"),
     ],
     arguments: .init("kube_kubeadm_controller_extra_args", .map),
-    step: "\(step), one control-plane host at a time")
+    step: upgrade)
 
   private static let scheduler = OptionMapping(
     document,
@@ -125,7 +128,7 @@ enum Kubespray: InstallerFacts {
       "tls-min-version": "tls_min_version", "tls-cipher-suites": .list("tls_cipher_suites"),
     ],
     arguments: .init("kube_kubeadm_scheduler_extra_args", .map),
-    step: "\(step), one control-plane host at a time")
+    step: upgrade)
 
   /// roles/kubernetes/node/templates/kubelet-config.v1beta1.yaml.j2.
   private static let kubelet = OptionMapping(

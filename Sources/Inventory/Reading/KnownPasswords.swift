@@ -14,7 +14,7 @@ extension LiteralCredential {
   /// because everybody knows it.
   static func isKnownDefault(name: String, value: String) -> Bool {
     let words = words(of: name)
-    guard kind(of: words) == .password else { return false }
+    guard let kind = kind(of: words) else { return false }
     let plain = value.lowercased().filter { $0 != "-" && $0 != "_" }
     // `Ple4seCh4ngeMe!`
     let read = plain.map { ["4": "a", "3": "e", "0": "o", "1": "i"][$0] ?? $0 }
@@ -26,6 +26,7 @@ extension LiteralCredential {
     {
       return true
     }
+    guard kind == .password else { return false }
     return ["default", "admin", "postgres", "root", "guest", "promoperator"].contains(plain)
       || plain == words.last
   }

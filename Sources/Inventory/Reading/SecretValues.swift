@@ -61,11 +61,25 @@ extension Redaction {
 
   private static func isReference(_ value: Node, field: String) -> Bool {
     guard let text = value.text else { return false }
-    if LiteralCredential.isReference(text) { return true }
+    if LiteralCredential.isReference(text) || isVariable(text) { return true }
     let bytes = field == "data" ? Base64.decode(text.utf8) : Array(text.utf8)
     guard let bytes else { return false }
     return LiteralCredential.isReference(String(decoding: bytes, as: UTF8.self))
-      || isConfigurationWithoutSecrets(bytes)
+      || isConfigurationWithoutSecrets(bytes) || isOwnClusterOfArgo(bytes)
+  }
+
+  /// `$HMAC_TOKEN`, which envsubst replaces.
+  private static func isVariable(_ text: String) -> Bool {
+    text.hasPrefix("$") && text.holds("_")
+      && text.utf8.dropFirst().allSatisfy {
+        $0 == 0x5F || (65...90).contains($0) || (48...57).contains($0)
+      }
+  }
+
+  /// The `config` of the cluster in which Argo CD runs, for which it needs no credentials.
+  private static func isOwnClusterOfArgo(_ bytes: [UInt8]) -> Bool {
+    bytes.count < 100
+      && bytes.filter { $0 > 0x20 }.elementsEqual(#"{"tlsClientConfig":{"insecure":false}}"#.utf8)
   }
 
   /// The address of a webhook or of a topic is a credential, whatever it looks like.

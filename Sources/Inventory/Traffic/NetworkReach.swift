@@ -33,10 +33,12 @@ public struct NetworkReach: Sendable {
   }
 
   public func openings(_ direction: Direction) -> [Opening] {
-    limits(direction).flatMap { policy in
-      policy.spec[direction.rawValue].items.map {
-        Opening(policy: policy, node: $0, direction: direction)
-      }
+    limits(direction).flatMap { Self.openings(of: $0, direction) }
+  }
+
+  public static func openings(of policy: Object, _ direction: Direction) -> [Opening] {
+    policy.spec[direction.rawValue].items.map {
+      Opening(policy: policy, node: $0, direction: direction)
     }
   }
 
@@ -74,6 +76,9 @@ extension NetworkReach.Opening {
       return target.name == nil || wanted.text == target.name
     }
   }
+
+  /// Whether it has a port over which Istio's ambient mode or Linkerd carries all connections.
+  public var isForMesh: Bool { ports.contains { [15008, 4143].contains($0["port"]?.int) } }
 
   /// Whether the rule allows traffic that is not from pods: the API server, nodes, external
   /// clients.
@@ -212,6 +217,14 @@ extension TrafficFacts {
           })
     }
     return isOpen ? [] : reach.limits(direction)
+  }
+
+  /// Whether the settings of a workload have the address of a Service of another.
+  public func isConfigured(_ client: Workload, toCall server: Workload) -> Bool {
+    calls.contains { call in
+      call.client === client && !call.isShared
+        && call.services.contains { cluster.workloads(of: $0).contains { $0 === server } }
+    }
   }
 
   private func mayHoldPods(_ block: Node?) -> Bool {

@@ -157,5 +157,7 @@ extension TrafficFacts {
     pluginPolicies.contains { $0.isolates(workload, in: cluster) }
   }
 
+  public var hasPluginPolicies: Bool { !pluginPolicies.isEmpty }
+
   private var pluginPolicies: [PluginPolicy] { cluster.index.policies.others }
 }

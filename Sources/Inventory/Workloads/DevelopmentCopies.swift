@@ -16,7 +16,8 @@ struct DevelopmentCopies: Sendable {
   private let disk = DiskTree()
 
   private static let certain: Set<Substring> = [
-    "dev", "development", "staging", "stg", "uat", "preprod", "preproduction",
+    "dev", "development", "staging", "stg", "uat", "preprod", "preproduction", "testnet", "devnet",
+    "previewnet", "sepolia", "holesky", "hoodi",
   ]
   /// `link-preview` and `speed-test` are applications, unless `link` and `speed` are there too.
   private static let possible: Set<Substring> = [
@@ -43,6 +44,7 @@ struct DevelopmentCopies: Sendable {
     if Self.isProduction(object.name[...]) || Self.isProduction((object.namespace ?? "")[...]) {
       return false
     }
+    if isMostlyProduction, object.namespace?.holds("smoke-test") == true { return true }
     // Who audits a staging environment by itself wants it judged like production.
     return isMostlyProduction && isMarked(object)
       || (places(of: object) + [object.name[...]]).contains(where: hasTwin)
@@ -91,7 +93,16 @@ struct DevelopmentCopies: Sendable {
       Self.certain.contains($0.lastPiece("-")) || Self.possible.contains($0)
         || $0.holds("smoke-test")
     }
-    return (isNamed || isPlaced) && !places.contains(where: Self.isProduction)
+    return (isNamed || isPlaced || Self.isLabelled(object))
+      && !places.contains(where: Self.isProduction)
+  }
+
+  /// `environment: staging`. Examples have `env: dev` and `env: test`, and people copy them.
+  private static func isLabelled(_ object: Object) -> Bool {
+    object.labels.pairs.contains {
+      ["env", "environment"].contains($0.key.lastPiece("/"))
+        && ["staging", "uat", "preprod", "lab", "sandbox"].contains($0.value)
+    }
   }
 
   /// Whether the same name is there without its mark, or with that of production.

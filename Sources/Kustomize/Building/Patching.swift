@@ -31,7 +31,15 @@ private enum PatchText {
 extension Layer {
   /// `patchesStrategicMerge`, then `patches`.
   mutating func patch() throws(BuildError) {
-    for entry in fields.texts("patchesStrategicMerge") {
+    let paths = fields.pathsOfPatches
+    if let first = paths.first {
+      let mistake = BuildError(
+        "has a plain path in patches, which kustomize 5 and later refuses", at: first.place,
+        fix: "Write each entry as a mapping, such as - path: \(first.text.prefix { $0 != "\n" })")
+      guard builder.passesOverMistakes else { throw mistake }
+      yield.mistakes.append(mistake)
+    }
+    for entry in fields.texts("patchesStrategicMerge") + paths {
       let embedded = Manifest.embedded(entry)
       // An entry is the patch itself, or else a path.
       let objects =
@@ -41,7 +49,7 @@ extension Layer {
       if objects.isEmpty { throw BuildError("has an empty patch", at: entry.place) }
       for object in objects { try merge(object, Options(), at: entry.place) }
     }
-    for entry in fields.list("patches") { try patch(entry) }
+    for entry in fields.list("patches") where paths.isEmpty { try patch(entry) }
   }
 
   /// What a merge patch may change beside the content.

@@ -58,7 +58,13 @@ indirect enum FieldShape: Sendable {
 
 extension FieldShape {
   /// The fields of a kustomization (`api/types` of kustomize 5.7 and 5.8).
-  static let kustomization = FieldShape.fields([
+  static let kustomization = FieldShape.fields(ofKustomization)
+
+  /// The same with paths in `patches`.
+  static let olderKustomization = FieldShape.fields(
+    ofKustomization.merging(["patches": .list(.text)]) { $1 })
+
+  private static let ofKustomization: [String: FieldShape] = [
     "apiVersion": .text, "kind": .text, "metadata": metadata, "openapi": .texts,
     "namePrefix": .text, "nameSuffix": .text, "namespace": .text, "commonLabels": .texts,
     "labels": .list(
@@ -88,7 +94,7 @@ extension FieldShape {
     "helmGlobals": .anything, "helmCharts": .anything, "helmChartInflationGenerator": .anything,
     "configurations": .list(.text), "generators": .list(.text), "transformers": .list(.text),
     "validators": .list(.text), "buildMetadata": .list(.text),
-  ])
+  ]
 
   private static let metadata = FieldShape.fields([
     "name": .text, "namespace": .text, "labels": .texts, "annotations": .texts,

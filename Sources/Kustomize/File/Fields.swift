@@ -41,6 +41,11 @@ struct Fields: Sendable {
     self[name].items.map { PlacedText(text: $0.string ?? "", place: $0.location) }
   }
 
+  /// The entries of `patches` if all are paths, as kustomize took them until release 5.
+  var pathsOfPatches: [PlacedText] {
+    self["patches"].items.allSatisfy { $0.string != nil } ? texts("patches") : []
+  }
+
   /// The items of a list of mappings.
   func list(_ name: String) -> [Fields] { self[name].items.map { Fields($0) } }
 

@@ -25,8 +25,9 @@ struct Kustomization {
     guard let node = stream.documents.first, node.isMapping, !node.entries.isEmpty else {
       throw BuildError("is empty", at: file.location())
     }
-    try FieldShape.kustomization.check(node, name: "")
     fields = Fields(node)
+    let shape = fields.pathsOfPatches.isEmpty ? FieldShape.kustomization : .olderKustomization
+    try shape.check(node, name: "")
     isComponent = fields.word("kind") == "Component"
     if let kind = fields.text("kind"), !["Kustomization", "Component"].contains(kind.text) {
       throw BuildError("has the kind \(kind.text) instead of Kustomization", at: kind.place)

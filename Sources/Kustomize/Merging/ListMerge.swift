@@ -146,12 +146,19 @@ private struct DisorderlyJoin {
       let keptPatches = Set(made.compactMap(\.patch)).union(deleted.patches)
       // Of equal elements one is left, which is no loss.
       func isKept(_ value: Value) -> Bool { made.contains { $0.value.isEqual(value) } }
+      let deletions = allPatches.map(\.value).filter { $0["$patch"]?.text == "delete" }
+      func isDeleted(_ value: Value) -> Bool {
+        deletions.contains { $0["name"] != nil && $0["name"]?.text == value["name"]?.text }
+      }
+      func isMeant(_ value: Value) -> Bool {
+        isKept(value) || isDeleted(value) && !made.contains { isDeleted($0.value) }
+      }
       for (index, element) in allOlds.enumerated()
-      where !keptOlds.contains(index) && !isKept(element.value) {
+      where !keptOlds.contains(index) && !isMeant(element.value) {
         merge.note(.init(element: element.value, list: list, isOfPatch: false))
       }
       for (index, element) in allPatches.enumerated()
-      where !keptPatches.contains(index) && !isKept(element.value) {
+      where !keptPatches.contains(index) && !isMeant(element.value) {
         merge.note(.init(element: element.value, list: list, isOfPatch: true))
       }
     }

@@ -68,7 +68,9 @@ extension MarkdownWriter {
         return [
           problem.severity.rawValue, plain(problem.sentence(below: style.root)),
           plain(place.first + place.more),
-          plain(problem.fixes(below: style.root).map { $0.scope + $0.text }.joined(separator: " ")),
+          plain(
+            problem.fixes(below: style.root).map { $0.scope + $0.advice.whole }.joined(
+              separator: " ")),
         ]
       })
   }

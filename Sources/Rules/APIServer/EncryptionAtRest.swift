@@ -22,7 +22,16 @@ extension APIServer {
       the Secrets: kubectl get secrets -A -o json | kubectl replace -f -. Keep a copy of the key \
       outside the cluster.
       """,
-      .set("encryption-provider-config")),
+      .set("encryption-provider-config"),
+      with: [
+        // roles/kubernetes/control-plane/templates/secrets_encryption.yaml.j2 has identity last.
+        .kubespray: """
+        Set kube_encrypt_secret_data: true in group_vars, and run ansible-playbook \
+        upgrade-cluster.yml. Change no Secrets until it ends: an API server that is not yet changed \
+        cannot read new ones. Then rewrite the Secrets: kubectl get secrets -A -o json | kubectl \
+        replace -f -. Keep a copy of the key, which is in the folder credentials of the inventory.
+        """
+      ]),
     aliases: [
       "CIS 1.2.27", "C-0066", "C-0141", "KCV-0030", "CKV_K8S_104",
       "api_server_encryption_provider_config", "secrets encryption", "secret_encryption",

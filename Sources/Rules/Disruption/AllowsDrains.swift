@@ -138,9 +138,10 @@ extension Disruption {
         ? "First add a third member, because two lose their quorum with one. Then set maxUnavailable: 1, and remove minAvailable."
         : "Set maxUnavailable: 1, and remove minAvailable."
     }
+    let hasOwnVolumes = !workload.spec["volumeClaimTemplates"].items.isEmpty
     guard
-      workload.keepsData || workload.hasPersistentVolumes
-        || cluster.hasDataOfOnePod(workload) == true
+      workload.keepsData || hasOwnVolumes
+        || cluster.hasDataOfOnePod(workload) ?? workload.hasPersistentVolumes
     else { return nil }
     return """
       Delete the budget, and accept a short outage in each drain. Do not just raise replicas: the pods \

@@ -61,6 +61,9 @@ extension Disruption {
     // Installers and operators create pods that are in no manifest.
     let isOfOthers =
       budget.object.namespace == "kube-system"
+      || selector.keys.contains {
+        $0.hasSuffix("/gateway-name") || $0.hasSuffix("/owning-gateway-name")
+      }
       || selector.node["matchLabels"]["app.kubernetes.io/managed-by"]?.text?.holds("operator")
         == true
     if !cluster.isClosed(around: budget.object) || isOfOthers && !cluster.isWhole {

@@ -10,7 +10,7 @@ extension Etcd {
       Every write waits for more than half of the members, so each additional member makes etcd \
       slower. etcd recommends at most seven members, which tolerate three failures.
       """,
-    fix: "Remove members with etcdctl member remove ID, one at a time, until 7 or 5 are left.",
+    fix: removingMembers("Remove members one at a time, until 7 or 5 are left."),
     needs: [.etcd],
     examples: """
       # passes

@@ -11,7 +11,7 @@ extension Etcd {
       member only makes failures more likely and writes slower, and a network split into two \
       halves stops both halves.
       """,
-    fix: "Run 3 or 5 voting members: add one, or remove one with etcdctl member remove ID.",
+    fix: removingMembers("Run 3 or 5 voting members: add one, or remove one."),
     needs: [.etcd],
     examples: """
       # passes

@@ -11,7 +11,9 @@ extension HA {
     """,
     .kubespray: """
     Append two hosts to the end of the groups kube_control_plane and etcd in the inventory, and \
-    run ansible-playbook cluster.yml --limit=etcd,kube_control_plane -e ignore_assert_errors=yes.
+    run ansible-playbook cluster.yml --limit=etcd,kube_control_plane -e ignore_assert_errors=yes. \
+    Older inventories call the first group kube-master. If etcd already has three hosts, leave its \
+    group as it is.
     """,
     .clusterAPI: """
     Set spec.replicas of the KubeadmControlPlane to 3. Cluster API adds the machines and their \

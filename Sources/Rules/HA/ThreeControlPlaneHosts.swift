@@ -53,15 +53,15 @@ extension HA {
       return .fails(
         "runs on only 1 host: if \(hosts[0].name) fails, nothing in the cluster can be changed")
     }
-    let effect = effectOfFailure(of: hosts.map(\.name), in: cluster.etcd.main)
+    let loss = lossOfEtcd(withOneOf: hosts.map(\.name), in: cluster.etcd.main)
     return .fails(
-      "runs on only 2 hosts: \(effect)",
+      "runs on only 2 hosts: \(loss ?? "if one is down, only one is left")",
       related: hosts.dropFirst().map { Related("the other host", at: $0.subjectLocation) }
-    ).mitigated(by: effect == needsOne ? "etcd keeps its quorum without either" : nil)
+    ).mitigated(by: loss == nil ? "etcd keeps its quorum without either" : nil)
   }
 
-  /// What happens to etcd if one of two hosts fails.
-  private static func effectOfFailure(of hosts: [String], in etcd: EtcdCluster?) -> String {
+  /// How the failure of one of two hosts stops etcd; nil if it keeps its quorum.
+  private static func lossOfEtcd(withOneOf hosts: [String], in etcd: EtcdCluster?) -> String? {
     if let only = etcd?.voters.first, etcd?.voters.count == 1 {
       return "the API stops if \(only.host ?? only.name) fails, because it has the only etcd member"
     }
@@ -72,9 +72,8 @@ extension HA {
     if heavy.count == 1 {
       return "\(heavy[0]) runs most etcd members, so the API stops if it fails"
     }
-    return heavy.isEmpty ? needsOne : needsBoth
+    return heavy.isEmpty ? nil : needsBoth
   }
 
-  private static let needsOne = "if one is down, only one is left"
   private static let needsBoth = "etcd needs both, so the API stops if one fails"
 }

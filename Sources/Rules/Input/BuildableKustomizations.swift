@@ -55,7 +55,7 @@ extension Input {
       resources: [↓../secrets/db]
       """,
     judging: \.builtKustomizations
-  ) { kustomization, _ in kustomization.buildVerdict }
+  ) { kustomization, _ in kustomization.verdict }
 }
 
 /// Something that was found out about the files of a deployment; no message where all is well.
@@ -78,8 +78,8 @@ struct DeploymentRemark: Subject {
     self.location = location
   }
 
-  /// What is said of a kustomization: whether it can be built.
-  var buildVerdict: Verdict {
+  /// Fails with the message, if there is one.
+  var verdict: Verdict {
     message.map { .fails($0, fix: fix.map { Fix($0) }) } ?? .passes
   }
 }

@@ -31,7 +31,7 @@ extension Input {
       # not applicable: a pipeline may write the missing file, see input/buildable-kustomizations
       """,
     judging: \.productionBuilds
-  ) { kustomization, _ in kustomization.buildVerdict }
+  ) { kustomization, _ in kustomization.verdict }
 }
 
 extension Cluster {

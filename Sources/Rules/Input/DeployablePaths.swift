@@ -58,7 +58,7 @@ extension Input {
       spec: {path: ↓./database}
       """,
     judging: \.deployedKustomizations
-  ) { kustomization, _ in kustomization.buildVerdict }
+  ) { kustomization, _ in kustomization.verdict }
 }
 
 extension Cluster {

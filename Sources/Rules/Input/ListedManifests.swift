@@ -33,7 +33,7 @@ extension Input {
       """,
     judging: \.unlistedManifests
   ) { remark, _ in
-    remark.message.map { .fails($0) } ?? .passes
+    remark.verdict
   }
 }
 

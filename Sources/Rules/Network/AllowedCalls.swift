@@ -60,11 +60,8 @@ extension Network {
       }
       if isOpen { continue }
       let reach = cluster.traffic.networkReach(of: direction == .egress ? call.client : server)
-      // Istio's ambient mode and Linkerd carry all connections over one port.
       let openings = reach.openings(direction)
-      if openings.flatMap(\.ports).contains(where: { [15008, 4143].contains($0["port"]?.int) }) {
-        return .notApplicable
-      }
+      if openings.contains(where: \.isForMesh) { return .notApplicable }
       // Policies that only open something else, such as metrics, add to those of a platform.
       let isMeant =
         reach.limits(direction).contains {

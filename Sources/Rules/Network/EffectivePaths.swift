@@ -32,6 +32,11 @@ extension Network {
       -- Ingress --
       metadata.annotations: {nginx.ingress.kubernetes.io/rewrite-target: /$2}
       spec.rules: [{http: {paths: [{path: "/api(/|$)(.*)", pathType: ImplementationSpecific}]}}]
+      # fails, complete: every other page gives 404
+      -- Ingress --
+      spec.rules:
+      - host: shop.example.com
+        http: {paths: [{path: /, pathType: ↓Exact}]}
       """,
     judging: \.traffic.ingresses
   ) { ingress, cluster in
@@ -39,8 +44,7 @@ extension Network {
     let group = rewrite?.pieces("$", keepingEmpty: true).dropFirst().compactMap {
       $0.first?.wholeNumberValue
     }.min()
-    let name =
-      ingress.spec["ingressClassName"]?.text ?? ingress.annotations["kubernetes.io/ingress.class"]
+    let name = ingress.ingressClass.isEmpty ? nil : ingress.ingressClass
     let kind =
       cluster.objects("IngressClass", named: name ?? "").first?.spec["controller"]?.text ?? name
     for path in ingress.spec["rules"].items.flatMap({ $0["http"]["paths"].items }) {
@@ -63,6 +67,29 @@ extension Network {
           "has the path \(text), but pathType \(type) has no wildcards", at: node.location)
       }
     }
-    return .passes
+    guard let type = onlyHomePage(of: ingress, in: cluster) else { return .passes }
+    return .fails(
+      "routes only the path / itself, because its pathType is Exact", at: type.location,
+      fix: "If the application has other paths too, set pathType: Prefix.")
+  }
+
+  /// The `pathType` of an Ingress that has nothing but an exact `/` for a host that no other one has.
+  private static func onlyHomePage(of ingress: Object, in cluster: Cluster) -> Node? {
+    let rules = ingress.spec["rules"].items
+    let paths = rules.flatMap { $0["http"]["paths"].items }
+    guard paths.allSatisfy({ $0["path"]?.text == "/" && $0["pathType"]?.text == "Exact" }),
+      let type = paths.first?["pathType"], ingress.spec["defaultBackend"].given == nil,
+      cluster.isClosed(around: ingress),
+      !ingress.annotations.pairs.contains(where: { pair in
+        !pair.key.hasSuffix("ssl-redirect")
+          && ["redirect", "rewrite", "regex", "app-root", "snippet", "actions", "middlewares"]
+            .contains(where: pair.key.holds)
+      })
+    else { return nil }
+    let hosts = Set(rules.map { $0["host"]?.text })
+    let isShared = cluster.traffic.ingresses.contains { other in
+      other !== ingress && other.spec["rules"].items.contains { hosts.contains($0["host"]?.text) }
+    }
+    return isShared ? nil : type
   }
 }

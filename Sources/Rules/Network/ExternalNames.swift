@@ -62,12 +62,13 @@ extension Network {
     guard service.type == "ExternalName", let node = service.object.spec["externalName"],
       let text = node.text
     else { return .notApplicable }
+    // Traefik connects to the value itself, without DNS.
+    let routes = cluster.traffic.entrances(of: service)
+    let isForTraefik =
+      !routes.isEmpty
+      && routes.allSatisfy { $0.group.hasPrefix("traefik.") || $0.ingressClass.holds("traefik") }
+    if isForTraefik, IPAddress(text) != nil || text == "localhost" { return .notApplicable }
     if IPAddress(text) != nil {
-      // Traefik connects to the value itself, without DNS.
-      let routes = cluster.traffic.entrances(of: service)
-      if !routes.isEmpty, routes.allSatisfy({ $0.group.hasPrefix("traefik.") }) {
-        return .notApplicable
-      }
       return .fails(
         "has externalName \(text), which is an IP address and not a host name", at: node.location)
     }

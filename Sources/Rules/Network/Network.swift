@@ -20,6 +20,6 @@ enum Network: Area {
     noOpenServers, clusterDomain, calledPorts, calledServices, allowedCalls, reachableDNS,
     reachableLoadBalancers, reachableAPIServer, internalTraffic, listeningAddresses,
     restartableWebhooks, effectivePaths, validCorefile, joinedPeers, announcedAddresses,
-    effectivePolicyRules, noDatabaseNodePorts, separatePools, safeNodePortRange,
+    effectivePolicyRules, noDatabaseNodePorts, separatePools, safeNodePortRange, agreeingPolicies,
   ]
 }

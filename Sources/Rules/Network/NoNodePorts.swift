@@ -31,6 +31,13 @@ extension Network {
       -- Service --
       spec.type: LoadBalancer
       spec.ports: [{port: 80, nodePort: 30080}]
+      # not applicable: the Ingress of GKE needs the node port
+      -- Service --
+      spec.type: NodePort
+      spec.ports: [{port: 80}]
+      -- Ingress --
+      metadata.annotations: {kubernetes.io/ingress.class: gce}
+      spec.defaultBackend.service: {name: web, port: {number: 80}}
       """,
     judging: \.services
   ) { service, cluster in
@@ -38,6 +45,15 @@ extension Network {
     if cluster.workloads(of: service).contains(where: \.isIngressController) {
       return .notApplicable
     }
+    // The load balancers of GKE and AWS send to node ports, unless they are told to send to pods.
+    let needsNodePort = cluster.traffic.entrances(of: service).contains { entrance in
+      switch entrance.ingressClass {
+      case "gce", "gce-internal": service.object.annotations["cloud.google.com/neg"] == nil
+      case "alb": entrance.annotations["alb.ingress.kubernetes.io/target-type"] == "instance"
+      default: false
+      }
+    }
+    if needsNodePort { return .notApplicable }
     return service.type == "NodePort"
       ? .fails("is of type NodePort", at: service.object.spec["type"]?.location) : .passes
   }

@@ -73,9 +73,30 @@ extension Observability {
         route:
           receiver: chat
           routes: [{receiver: ↓none, matchers: [{name: severity, value: critical}]}]
+      # fails, complete: no alert has this severity
+      apiVersion: monitoring.coreos.com/v1alpha1
+      kind: AlertmanagerConfig
+      metadata: {name: all}
+      spec:
+        route: {receiver: pager, matchers: ↓[{name: severity, value: page}]}
+        receivers: [{name: pager, pagerdutyConfigs: [{}]}]
+      -- PrometheusRule --
+      spec.groups: [{name: web, rules: [{alert: Down, expr: up == 0, labels: {severity: critical}}]}]
+      # passes: the second configuration silences one alert
+      apiVersion: monitoring.coreos.com/v1alpha1
+      kind: AlertmanagerConfig
+      metadata: {name: all}
+      spec: {receivers: [{name: pager, pagerdutyConfigs: [{}]}]}
+      ---
+      apiVersion: monitoring.coreos.com/v1alpha1
+      kind: AlertmanagerConfig
+      metadata: {name: quiet}
+      spec:
+        route: {receiver: none, matchers: [{name: alertname, value: CPUThrottlingHigh}]}
+        receivers: [{name: none}]
       """,
     judging: \.alertConfigurations
-  ) { configuration, _ in
+  ) { configuration, cluster in
     guard let receivers = configuration.receivers else {
       return .notAssessed(
         missing: .other("the Alertmanager configuration (AlertmanagerConfig or ConfigMap)"))
@@ -89,12 +110,22 @@ extension Observability {
           fix: "Remove this inhibition rule.")
       }
       if let failure = lostRoute(of: configuration, receivers, working) { return failure }
+      if let failure = idleRoute(of: configuration, working, in: cluster) { return failure }
       guard let unused = unheard(configuration.route, working) else { return .passes }
       return .fails(
         "sends all alerts to \(unused.text ?? ""), a receiver without notifications",
         at: configuration.isEmbedded ? nil : unused.location,
         fix: Fix(
           "Set the receiver of the route to one that notifies: \(working.sorted().firstNames)."))
+    }
+    // One of several configurations may be there to silence the alerts that it matches.
+    let routes = [configuration.route] + configuration.route["routes"].items
+    if routes.contains(where: { $0["matchers"].given != nil }),
+      cluster.alertConfigurations.contains(where: {
+        $0.receivers?.contains(where: delivers) == true
+      })
+    {
+      return .notApplicable
     }
     let place =
       configuration.isEmbedded
@@ -131,6 +162,28 @@ extension Observability {
       }
     }
     return nil
+  }
+
+  /// The failure of the only configuration, if its only route that notifies waits for a severity that
+  /// no alert has.
+  private static func idleRoute(
+    of configuration: AlertConfiguration, _ working: Set<String>, in cluster: Cluster
+  ) -> Verdict? {
+    guard cluster.isWhole, let root = configuration.route else { return nil }
+    let children = root["routes"].items
+    let notifying = ([root] + children).filter { working.contains($0["receiver"]?.text ?? "") }
+    guard notifying.count == 1, let route = notifying.first,
+      children.allSatisfy({ $0["routes"].items.isEmpty }),
+      let wanted = conditions(route["match"], route["matchers"]).first(where: {
+        $0.hasPrefix("severity=") && !$0.holds("~") && !$0.holds(",")
+      })?.dropFirst("severity=".count), cluster.alertConfigurations.count == 1
+    else { return nil }
+    let used = Set(cluster.alertingRules.map { $0["labels"]["severity"]?.text ?? "" })
+    if used.isEmpty || used.contains(where: { $0 == wanted || $0.holds("{{") }) { return nil }
+    return .fails(
+      "notifies only for severity \(wanted), which no alerting rule has",
+      at: configuration.isEmbedded ? nil : (route["matchers"] ?? route["match"])?.location,
+      fix: "Match a severity that the alerting rules have, or remove the matcher.")
   }
 
   /// The receiver of the default route, if no route leads to one of the working receivers.

@@ -46,6 +46,10 @@ extension Observability {
       - name: web
         image: grafana/loki:3.5.0
         args: [-target=distributor]
+      # passes: Loki writes to a bucket
+      -- StatefulSet loki --
+      spec.template.spec.containers:
+      - {name: a, image: "grafana/loki:3.5.0", env: [{name: S3_BUCKET, value: logs}]}
       """,
     judging: \.metricStores
   ) { store, _ in
@@ -90,7 +94,9 @@ extension Cluster {
     return operated
       + plain.map { workload in
         let arguments = workload.template.containers.flatMap(\.arguments).compactMap(\.text)
-        let isRemote = arguments.contains { $0.contains("agent") || $0.contains("remote") }
+        let isRemote =
+          arguments.contains { $0.contains("agent") || $0.contains("remote") }
+          || workload.runs(["loki"]) && usesObjectStore(workload)
         let isVolume =
           workload.hasClaimedVolumes
           || workload.template.volumes.contains {

@@ -7,6 +7,6 @@ enum Observability: Area {
     logsCollected,
     replicatedMonitoring, reachableMetrics, scrapedServices, keptMetrics, deadMansSwitch,
     nodeHealth, logsOfEveryNode, terminationMessages, grafanaLogin, monitoringApart, validRules,
-    firingAlerts, selectedMonitors, fittingRetention, scrapeTimeouts, readableLogs,
+    firingAlerts, selectedMonitors, fittingRetention, scrapeTimeouts, readableLogs, timelyAlerts,
   ]
 }

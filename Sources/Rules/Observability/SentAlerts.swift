@@ -41,6 +41,13 @@ extension Observability {
       # not applicable: it evaluates no rules
       -- Prometheus monitoring/main --
       spec: {replicas: 1}
+      # fails, complete: no NetworkPolicy allows the port of Alertmanager
+      -- Prometheus --
+      spec.ruleSelector: {}
+      spec.alerting.alertmanagers: [{name: ↓alertmanager-operated, port: web}]
+      -- Alertmanager --
+      -- NetworkPolicy --
+      spec.ingress: [{ports: [{port: 9090}]}]
       """,
     judging: \.evaluatingPrometheuses
   ) { prometheus, cluster in
@@ -77,12 +84,31 @@ extension Observability {
         "sends alerts to Service \(name), which does not exist in \(namespace ?? "its namespace")",
         at: target["name"]?.location)
     }
+    if let policy = operated.lazy.compactMap({ closingPolicy(of: $0, in: cluster) }).first {
+      return .fails(
+        "sends alerts to port 9093 of Alertmanager, which no NetworkPolicy allows",
+        at: target["name"]?.location,
+        related: [Related("a NetworkPolicy that isolates the pods", at: policy.location)],
+        fix: "Add an ingress rule for port 9093 from the pods of Prometheus.")
+    }
     guard let port = target["port"]?.string, Int(port) == nil, !ports.contains(port) else {
       return nil
     }
     return .fails(
       "sends alerts to the port \(port), which Service \(name) does not have",
       at: target["port"]?.location)
+  }
+
+  /// A policy that isolates the whole namespace of an Alertmanager, if none opens its web port.
+  private static func closingPolicy(of manager: Object, in cluster: Cluster) -> Object? {
+    guard cluster.isWhole, !cluster.traffic.hasPluginPolicies else { return nil }
+    let policies = cluster.traffic.networkPolicies.filter {
+      $0.namespace == manager.namespace && NetworkReach.limits($0, .ingress)
+    }
+    let web = TargetPort(number: 9093, name: manager.spec["portName"]?.text ?? "web")
+    let openings = policies.flatMap { NetworkReach.openings(of: $0, .ingress) }
+    if openings.contains(where: { $0.allows(web) || $0.isForMesh }) { return nil }
+    return policies.first { LabelSelector($0.spec["podSelector"])?.isEmpty != false }
   }
 }
 

@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 extension RBAC {
@@ -66,6 +67,11 @@ extension RBAC {
       spec.template.spec.serviceAccountName: robot
       -- ClusterRoleBinding --
       subjects: [{kind: ServiceAccount, name: robot, namespace: default}]
+      # not applicable: every account may read this
+      -- Deployment web --
+      spec.template.spec.containers: [{name: a, command: [sh, -c, kubectl get --raw /openid/v1/jwks]}]
+      -- ClusterRoleBinding --
+      subjects: [{kind: Group, name: developers}]
       """,
     judging: \.workloads
   ) { workload, cluster in
@@ -82,6 +88,12 @@ extension RBAC {
     let isForced = template.spec["automountServiceAccountToken"]?.bool == true
     if !isForced, account?.node["automountServiceAccountToken"]?.bool == false { return .passes }
     if !cluster.access.bindings(ofAccountOf: workload).isEmpty { return .passes }
+    // Every account may read the discovery documents and the keys of tokens.
+    let callsServer = template.containers.contains { container in
+      container.image?.baseName == "kubectl"
+        || container.arguments.contains { $0.text?.holds("kubectl ") == true }
+    }
+    if callsServer { return .notApplicable }
     if !cluster.isWhole, cluster.bindings.isEmpty {
       return .notAssessed(missing: .roles)
     }

@@ -127,6 +127,12 @@ extension RBAC {
       related.append(Related("the rule of the role", at: grant.rule.location))
     }
     let account = workload.template.serviceAccountName
+    // rbac/limited-deployers says how to limit them without stopping deployments.
+    if isDeployer(account),
+      held.binding.roleName == "cluster-admin" || isDeployer(held.binding.roleName)
+    {
+      return .notApplicable
+    }
     return .fails(
       "has \(Power.reaching(words)), through service account \(account) and ClusterRole "
         + held.binding.roleName, related: related,

@@ -45,7 +45,11 @@ extension RBAC {
         let more = reported.count > 1 ? " and \(reported.count - 1) more" : ""
         return .fails(
           "grants \(found.grant) in \(place)\(more)", at: found.rule.location,
-          related: reported.prefix(3).map { Related("the binding", at: $0.object.location) })
+          related: reported.prefix(3).map { Related("the binding", at: $0.object.location) },
+          fix: """
+            If the program does not need this permission, remove it from the role. Otherwise, keep other \
+            applications and their Secrets out of the namespace.
+            """)
       case .unbound:
         return cluster.isWhole ? .passes : .notAssessed(missing: .roles)
       }

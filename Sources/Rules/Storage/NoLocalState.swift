@@ -95,6 +95,12 @@ extension Storage {
       # passes: the router of MongoDB holds no data
       -- Deployment --
       spec.template.spec.containers: [{name: a, image: "mongo:8", command: [mongos]}]
+      # fails, mitigated: each replica has a database of its own
+      -- Deployment ↓web --
+      spec.replicas: 2
+      spec.template.spec.containers:
+      - {name: web, image: "registry.example/web:1.0", ports: [{containerPort: 8080}]}
+      - {name: db, image: "docker.io/library/postgres:17.6"}
       """,
     judging: \.longRunningReplicated
   ) { workload, cluster in
@@ -121,7 +127,10 @@ extension Storage {
       return .fails(
         "runs \(image.baseName) \(storage)", at: placeOfData(workload),
         fix: image.baseName == "postgres" ? fixForPostgres : nil,
-        leading: second)
+        leading: second
+      ).mitigated(
+        by: isScratch(workload, in: cluster)
+          ? "each replica has its own, which seems to be for temporary data" : nil)
     }
     if let container = running.first(where: \.servesDatabase) {
       return .fails(
@@ -136,6 +145,11 @@ extension Storage {
     let name = volume["name"]?.text ?? ""
     return .fails(
       "uses an emptyDir for its volume \(name)", at: volume.location, leading: second)
+  }
+
+  /// Whether each of several replicas has a database beside its application.
+  private static func isScratch(_ workload: Workload, in cluster: Cluster) -> Bool {
+    workload.kind == "Deployment" && workload.carriesDatabase && cluster.keepsSeveral(workload)
   }
 
   /// docker-library/postgres, `Dockerfile-debian.template`
@@ -192,7 +206,7 @@ extension Storage {
 
 extension Cluster {
   /// Whether its variables, arguments or ConfigMaps name a store for objects, such as S3.
-  fileprivate func usesObjectStore(_ workload: Workload) -> Bool {
+  func usesObjectStore(_ workload: Workload) -> Bool {
     let isNamed = workload.template.running.contains { container in
       container.environment.contains { variable in
         let words = variable["name"]?.text?.uppercased().pieces("_") ?? []

@@ -43,15 +43,37 @@ extension Storage {
       # not applicable
       -- StorageClass nfs --
       provisioner: nfs.csi.k8s.io
+      # fails: a volume shows that the driver is zonal
+      -- StorageClass fast --
+      provisioner: disks.example.com
+      volumeBindingMode: ↓Immediate
+      -- PersistentVolume data --
+      spec.storageClassName: fast
+      spec.nodeAffinity.required.nodeSelectorTerms:
+      - matchExpressions: [{key: disks.example.com/zone, operator: In, values: [a]}]
+      # not applicable: every node reaches the volumes
+      -- StorageClass shares --
+      provisioner: kubernetes.io/no-provisioner
+      -- PersistentVolume media --
+      spec: {storageClassName: shares, nfs: {server: nas, path: /media}}
       """,
     judging: \.storageClasses
   ) { item, cluster in
     let provisioner = item.node["provisioner"]?.text ?? ""
     let isLocal = provisioner == "kubernetes.io/no-provisioner"
-    guard isLocal || zonal.contains(provisioner) else { return .notApplicable }
+    guard isLocal || zonal.contains(provisioner) || hasZonalVolume(item, in: cluster) else {
+      return .notApplicable
+    }
     let mode = item.node["volumeBindingMode"]
     if mode?.text == "WaitForFirstConsumer" { return .passes }
     if isLocal {
+      let volumes = cluster.objects("PersistentVolume", group: "").filter {
+        $0.spec["storageClassName"]?.text == item.name
+      }
+      // People also use this provisioner for shares of NFS that they list by hand.
+      if !volumes.isEmpty, volumes.allSatisfy({ $0.spec["nodeAffinity"].given == nil }) {
+        return .notApplicable
+      }
       return .fails("binds local volumes before the pod is scheduled", at: mode?.location)
     }
     if !item.node["allowedTopologies"].items.isEmpty { return .passes }
@@ -69,4 +91,16 @@ extension Storage {
     "disk.csi.azure.com", "kubernetes.io/azure-disk", "cinder.csi.openstack.org",
     "kubernetes.io/cinder", "blockvolume.csi.oraclecloud.com", "vpc.block.csi.ibm.io",
   ]
+
+  /// Whether a volume of the class is tied to one zone.
+  private static func hasZonalVolume(_ item: Object, in cluster: Cluster) -> Bool {
+    cluster.objects("PersistentVolume", group: "").contains { volume in
+      guard volume.spec["storageClassName"]?.text == item.name else { return false }
+      let terms = volume.spec["nodeAffinity"]["required"]["nodeSelectorTerms"].items
+      return terms.count == 1
+        && terms[0]["matchExpressions"].items.contains {
+          $0["key"]?.text?.hasSuffix("/zone") == true && $0["values"].items.count == 1
+        }
+    }
+  }
 }

@@ -74,9 +74,16 @@ extension TLS {
       spec.ingressClassName: inner
       spec.tls: [{hosts: [shop.example.com], secretName: a}]
       spec.rules: [{host: shop.example.com}]
+      # not assessed: Traefik can serve every host with its default certificate
+      apiVersion: traefik.io/v1alpha1
+      kind: TLSStore
+      metadata: {name: default}
+      spec: {defaultCertificate: {secretName: wildcard}}
+      -- Ingress shop --
+      spec.rules: [{host: shop.example.com}]
       """,
     judging: \.joinedIngresses
-  ) { joined, _ in
+  ) { joined, cluster in
     let ingress = joined.object
     if isExempt(ingress) { return .passes }
     let rules = ingress.spec["rules"].items
@@ -94,12 +101,25 @@ extension TLS {
       }
       isJudged = true
       if covers(names, host) || joined.isCovered(host) { continue }
+      if hasDefaultCertificate(ingress, in: cluster) {
+        return .notAssessed(
+          missing: .other(
+            "a manual review of the entry points of Traefik, which has a default certificate"))
+      }
       let what = host.isEmpty ? "all hosts" : host
       return .fails(
         "serves \(what) without TLS", at: rule["host"]?.location ?? ingress.location
       ).relying(on: ingress.spec["tls"].items.map { $0["hosts"] })
     }
     return isJudged ? .passes : .notApplicable
+  }
+
+  private static func hasDefaultCertificate(_ ingress: Object, in cluster: Cluster) -> Bool {
+    (ingress.ingressClass.isEmpty || ingress.ingressClass.holds("traefik"))
+      && ingress.annotations["traefik.ingress.kubernetes.io/router.entrypoints"] != "web"
+      && cluster.objects("TLSStore", named: "default").contains {
+        $0.spec["defaultCertificate"].given != nil
+      }
   }
 
   private static func covers(_ names: Set<String>, _ host: String) -> Bool {
@@ -155,7 +175,7 @@ private struct JoinedIngress: ObjectSubject {
 
 extension Object {
   /// The class as written; empty for the default class.
-  fileprivate var ingressClass: String {
+  var ingressClass: String {
     spec["ingressClassName"]?.text ?? annotations["kubernetes.io/ingress.class"] ?? ""
   }
 }

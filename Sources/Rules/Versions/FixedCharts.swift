@@ -75,6 +75,12 @@ extension Versions {
         chart: {spec: {chart: charts/redis, sourceRef: {kind: GitRepository, name: a}}}
       # not applicable
       -- Deployment --
+      # passes: a date is one version
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: docs}
+      spec:
+        chart: {spec: {chart: docs, version: "20250216", sourceRef: {kind: HelmRepository, name: a}}}
       """,
     judging: \.ownReleases
   ) { release, _ in
@@ -95,6 +101,8 @@ extension Versions {
   /// github.com/Masterminds/semver, "Checking Version Constraints".
   private static func takesNewMinors(_ text: String) -> Bool {
     if text == "latest" || Images.movingTags.contains(text) { return true }
+    // A date.
+    if text.utf8.count >= 6, text.allSatisfy(\.isNumber) { return false }
     // `>=1.2.0 <1.3.0`
     let bounds = text.pieces(atAnyOf: " ,<>=").compactMap { Version($0) }
     if bounds.count == 2 {

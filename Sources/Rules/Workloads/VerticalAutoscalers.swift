@@ -57,6 +57,11 @@ extension Workloads {
       spec.updatePolicy: {updateMode: Auto}
       # not applicable
       -- Deployment --
+      # passes: it is scaled to zero
+      -- Deployment --
+      spec.replicas: 0
+      -- VerticalPodAutoscaler --
+      spec.targetRef: {apiVersion: apps/v1, kind: Deployment, name: web}
       """,
     judging: subjects
   ) { object, cluster in
@@ -76,7 +81,7 @@ extension Workloads {
     // YAML 1.1 reads an unquoted Off as a boolean, which the API server rejects.
     if mode?.text == "Off" || mode?.bool == false || mode?.text == "Initial" { return .passes }
     let needed = policy["minReplicas"]?.int ?? 2
-    if let least = cluster.leastReplicas(of: found), least < needed {
+    if let least = cluster.leastReplicas(of: found), (1..<max(1, needed)).contains(least) {
       return .fails(
         "restarts pods only with \(needed) or more replicas, but \(found.title) has \(least)",
         at: mode?.location)

@@ -110,7 +110,7 @@ extension Review {
       return
     }
     let parts = text.pieces(",")
-    let ranges = parts.compactMap { CIDR(Server(minor: 0).address($0.filter { $0 != " " })) }
+    let ranges = parts.compactMap { CIDR(CIDR.withoutLeadingZeros($0.filter { $0 != " " })) }
     if ranges.count < parts.count || Set(ranges.map(\.isIPv4)).count < ranges.count {
       refuse(node, "must be a range such as 10.96.0.0/12, or one of IPv4 and one of IPv6")
     } else if ranges.contains(where: { $0.freeBits < leastBits }) {

@@ -26,10 +26,7 @@ public struct Server: Sendable {
   /// An address or range as the server reads it. It ignores leading zeros in IPv4 until the feature gate
   /// StrictIPCIDRValidation, which is on from 1.36.
   func address(_ text: String) -> String {
-    guard isBefore(36), !text.holds(":") else { return text }
-    return text.pieces(".", keepingEmpty: true).map { part in
-      part.dropLast().drop { $0 == "0" } + part.suffix(1)
-    }.map { $0.hasPrefix("/") ? "0" + $0 : String($0) }.joined(separator: ".")
+    isBefore(36) ? CIDR.withoutLeadingZeros(text) : text
   }
 
   /// The form of the name of a Service; RelaxedServiceNameValidation, on from 1.36, allows a digit first.

@@ -61,7 +61,9 @@ extension Paper {
     let ink = problem.severity.ink
     paragraph(visible(text), indent: 4, lead: self.ink(fitted("\(number)", 2, .right), ink) + "  ")
     if let consequence = problem.consequence { paragraph(consequence, indent: 4) }
-    fixes(of: problem)
+    // Fixes are written for the files that kubeadm leaves on the hosts.
+    let hasOwnSettings = audit.context.installer != Installer.kubeadm.displayName
+    fixes(of: problem, withSettings: hasOwnSettings && style.mostProblems == nil)
     let excerpt = audit.context.inputs.unreadable.first { $0.location == first.location }?.excerpt
     if let excerpt { self.excerpt(excerpt, indent: 4) }
     let (firstPlace, places) = problem.place(below: style.root)
@@ -74,12 +76,15 @@ extension Paper {
   }
 
   /// The fix; where subjects need different ones, the first two, each with its subjects.
-  private mutating func fixes(of problem: Problem) {
+  private mutating func fixes(of problem: Problem, withSettings: Bool) {
     let fixes = problem.fixes(below: style.root)
     for fix in fixes.prefix(2) {
       let most = style.mostProblems != nil ? 2 : fixes.count > 1 ? 3 : 4
-      let lines = shortened(visible(fix.scope + fix.text), lines: most)
+      let lines = shortened(visible(fix.scope + fix.advice.text), lines: most)
       for (index, each) in lines.enumerated() { line((index == 0 ? "    → " : "      ") + each) }
+      if let setting = fix.advice.setting, withSettings {
+        paragraph(visible(setting), indent: 6)
+      }
     }
     if fixes.count > 2 {
       line("      and \(counted(fixes.count - 2, "other fix", plural: "other fixes")) (--all)")

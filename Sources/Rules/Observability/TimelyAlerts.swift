@@ -1,0 +1,79 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Observability {
+  static let timelyAlerts = Rule(
+    "observability/timely-alerts",
+    title: "Alerts for an outage of the control plane fire within an hour",
+    problem: "Alert for an outage fires late",
+    severity: .medium,
+    why: """
+      An alert fires only when its condition has been true for the whole time in its field for. \
+      Until then, no one is notified of the outage.
+      """,
+    fix: """
+      Set for to a few minutes. For an alert that escalates a long outage, add a quicker one with \
+      the same expression.
+      """,
+    examples: """
+      # passes
+      -- PrometheusRule --
+      spec.groups:
+      - name: etcd
+        rules: [{alert: NoLeader, expr: etcd_server_has_leader == 0, for: 1m}]
+      # fails
+      -- PrometheusRule --
+      spec.groups:
+      - name: etcd
+        rules: [{alert: NoLeader, expr: etcd_server_has_leader == 0, for: ↓1d}]
+      # fails
+      -- PrometheusRule --
+      spec.groups:
+      - name: api
+        rules:
+        - alert: APIDown
+          expr: absent(up{job="apiserver"} == 1)
+          for: ↓5h
+      # passes: the second alert escalates the first
+      -- PrometheusRule --
+      spec.groups:
+      - name: etcd
+        rules:
+        - {alert: NoLeader, expr: etcd_server_has_leader == 0, for: 1m}
+        - {alert: StillNoLeader, expr: etcd_server_has_leader == 0, for: 2h}
+      # not applicable: a disk may fill for hours before anyone has to act
+      -- PrometheusRule --
+      spec.groups:
+      - name: disks
+        rules: [{alert: Full, expr: node_filesystem_avail_bytes < 1e9, for: 6h}]
+      """,
+    judging: \.ruleObjects
+  ) { object, cluster in
+    let alerts = object.prometheusRules.filter { outage(in: $0) != nil }
+    for alert in alerts where isLate(alert) {
+      let watched = outage(in: alert)
+      if cluster.alertingRules.contains(where: { !isLate($0) && outage(in: $0) == watched }) {
+        break
+      }
+      return .fails(
+        "reports that \(watched ?? "") only after \(alert["for"]?.text ?? ""), in the alert \(alert["alert"]?.text ?? "")",
+        at: alert["for"]?.location)
+    }
+    return alerts.isEmpty ? .notApplicable : .passes
+  }
+
+  private static func isLate(_ alert: Node) -> Bool {
+    alert["for"]?.text.flatMap(GoDuration.seconds) ?? 0 > 3600
+  }
+
+  /// The outage that an alerting rule watches for, as it reads after "reports that".
+  private static func outage(in rule: Node) -> String? {
+    guard rule["alert"] != nil, let text = rule["expr"]?.text else { return nil }
+    if text.holds("etcd_server_has_leader") { return "etcd has no leader" }
+    guard text.holds("up{"), Query(text).tokens.contains("up") else { return nil }
+    if text.holds("\"apiserver\"") { return "the API server is down" }
+    return text.holds("etcd") ? "etcd is down" : nil
+  }
+}

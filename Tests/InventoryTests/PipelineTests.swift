@@ -1,0 +1,78 @@
+import Kubernetes
+import Testing
+import Text
+
+@testable import Inventory
+
+/// What scripts, people and older tools add to the files of a repository.
+@Suite struct PipelineTests: ReadsRepository {
+  private static let web = [
+    ("web/kustomization.yaml", "resources: [a.yaml]"), ("web/a.yaml", deployment("web", 2)),
+  ]
+
+  @Test(arguments: [
+    ("deploy.sh", "kustomize edit set image a=registry.example/a:$TAG", true),
+    ("deploy.sh", "kustomize edit set image a:latest", false),
+    ("deploy.sh", "kustomize edit set image b=b:$TAG", false),
+    ("README.md", "kustomize edit set image a=a:$TAG", false),
+  ])
+  func aPipelineSetsTags(_ path: String, _ line: String, _ isSet: Bool) throws {
+    let cluster = try #require(clusters(Self.web + [(path, line)])[""])
+    #expect(cluster.isRewritten(ImageReference("a:1")) == isSet)
+  }
+
+  @Test(arguments: [("echo A=$A >> ./prod/.env", 0), ("cat ./prod/.env", 1)])
+  func aPipelineWritesFiles(_ line: String, _ refused: Int) {
+    let found = read([
+      (
+        "prod/kustomization.yaml", "resources: [a.yaml]\nsecretGenerator: [{name: s, envs: [.env]}]"
+      ),
+      ("prod/a.yaml", Self.map("a")), ("deploy.sh", line + "\n"),
+    ])
+    #expect(found.notes.refused.count == refused)
+  }
+
+  @Test(arguments: [("secreturl", 0), ("aHVudGVyLTI=", 1)])
+  func peopleFillInSecrets(_ value: String, _ unlisted: Int) {
+    let secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\ndata: {url: \(value)}\n"
+    let notes = read(Self.web + [("web/db.yaml", secret)]).notes
+    #expect(notes.unlisted.count == unlisted && notes.setAside.count == 1 - unlisted)
+    #expect(notes.unlisted.allSatisfy { $0.fix?.holds("overwrite") == true })
+  }
+
+  @Test func plainPathsInPatchesAreReportedAndApplied() throws {
+    let overlay = [
+      ("prod/kustomization.yaml", "resources: [../web]\npatches: [more.yaml]"),
+      ("prod/more.yaml", Self.deployment("web", 5)),
+    ]
+    let cluster = try #require(clusters(Self.web + overlay)[""])
+    #expect(cluster.workloads.map(\.declaredReplicas) == [5])
+    #expect(
+      cluster.inputs.deployment.refused.map(\.fix) == [
+        "Write each entry as a mapping, such as - path: more.yaml"
+      ])
+  }
+
+  @Test func anApplicationThatTheListLeavesOutIsOff() {
+    let names = ["a", "b", "c", "d", "e"]
+    let files = names.flatMap {
+      [("argo/\($0).yaml", Self.application($0, $0)), ("\($0)/map.yaml", Self.map($0))]
+    }
+    let list = ("argo/kustomization.yaml", "resources: [a.yaml, b.yaml, c.yaml, d.yaml]")
+    let found = read(files + [list])
+    #expect(found.clusters == ["": ["a", "b", "c", "d"]])
+    #expect(found.notes.undeployed.contains("e/map.yaml"))
+  }
+
+  @Test func theOnlyClusterMayBeAnExample() {
+    let sync = Self.flux(to: "apps/example").1.replacing(
+      "name: apps/example", with: "name: flux-system")
+    let found = read([
+      ("clusters/example/flux-system/gotk-sync.yaml", sync),
+      ("apps/example/kustomization.yaml", "resources: [../base]\nnamePrefix: my-"),
+      ("apps/base/kustomization.yaml", "resources: [a.yaml, b.yaml]"),
+      ("apps/base/a.yaml", Self.map("a")), ("apps/base/b.yaml", Self.deployment("web", 2)),
+    ])
+    #expect(found.clusters == ["": ["my-a"]])
+  }
+}
