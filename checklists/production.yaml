@@ -274,6 +274,7 @@ items:
     says: The API server is reachable only from selected networks, and its authorization and admission checks fail closed
     decided-by:
       - apiserver/secure-port
+      - apiserver/privileged-agents
       - apiserver/limited-access
       - rbac/no-abac
       - rbac/fail-closed-webhooks
@@ -503,6 +504,7 @@ items:
       - storage/no-local-default
       - storage/claim-sizes
       - storage/claim-modes
+      - storage/usable-claims
       - storage/bound-claims
       - storage/existing-nodes
       - storage/plausible-sizes

@@ -67,7 +67,7 @@ items:
     evidence: {max-age: 180d}
   - id: R-19
     says: Containers have resource requests and limits, and pods and nodes scale with the load
-    decided-by: [quotas/requests, quotas/memory-limits, workloads/autoscaled-by-requests, workloads/reachable-targets, workloads/existing-scale-targets, quotas/room-for-workloads]
+    decided-by: [quotas/requests, quotas/memory-limits, workloads/autoscaled-by-requests, workloads/reachable-targets, workloads/existing-scale-targets, workloads/measured-containers, quotas/room-for-workloads]
   - id: R-20
     says: The network plugin suits the cluster, and Services reach their pods
     decided-by: [network/services-match, network/announced-addresses, network/separate-pools, network/listening-addresses, network/internal-traffic, network/called-services, network/called-ports, network/named-ports, network/unique-ingress-paths, network/effective-paths, network/no-external-ips, network/ingress-backends, network/service-addresses, network/cluster-dns-address, network/cluster-domain]

@@ -42,7 +42,9 @@ extension Options {
   /// pkg/kubelet/eviction/helpers.go, ParseThresholdConfig.
   private var evictions: [CommandLine.Problem] {
     var problems: [CommandLine.Problem] = []
-    for name in ["evictionHard", "evictionSoft", "evictionSoftGracePeriod"] {
+    for name in [
+      "evictionHard", "evictionSoft", "evictionSoftGracePeriod", "evictionMinimumReclaim",
+    ] {
       let option = self[name]
       let unknown = option.isSet ? option.map.keys.filter { !Self.signals.contains($0) } : []
       if let signal = unknown.min() {
@@ -126,6 +128,25 @@ extension Options {
     {
       problems.append(problem("imageMaximumGCAge is not above imageMinimumGCAge", most))
     }
+    if self["serverTLSBootstrap"].bool == true,
+      self["featureGates"].map["RotateKubeletServerCertificate"] == "false"
+    {
+      problems.append(
+        problem(
+          "serverTLSBootstrap requires the feature gate RotateKubeletServerCertificate",
+          self["serverTLSBootstrap"]))
+    }
+    let families = GoValue.list(self["node-ip"].value ?? "").compactMap { IPAddress($0)?.isIPv4 }
+    if Set(families).count < families.count {
+      problems.append(problem("node-ip has two addresses of the same family", self["node-ip"]))
+    }
+    let runtime = self["containerRuntimeEndpoint"]
+    if runtime.isSet, runtime.value?.hasPrefix("http") == true {
+      problems.append(
+        problem(
+          "containerRuntimeEndpoint needs a socket, such as unix:///run/containerd/containerd.sock",
+          runtime))
+    }
     let factor = self["memoryThrottlingFactor"]
     if factor.isSet, let value = factor.value.flatMap({ Double($0) }), value <= 0 || value > 1 {
       problems.append(problem("memoryThrottlingFactor is not above 0 and at most 1", factor))
@@ -147,6 +168,15 @@ extension Options {
         problem(
           "cpuManagerPolicy static requires reserved CPU, such as cpu in kubeReserved",
           self["cpuManagerPolicy"]))
+    }
+    let policy = self["cpuManagerPolicy"]
+    if !policy.isUnknown, policy.value ?? "none" == "none", isSet("cpuManagerPolicyOptions"),
+      !self["cpuManagerPolicyOptions"].map.isEmpty, version?.minor ?? 23 >= 23
+    {
+      problems.append(
+        problem(
+          "cpuManagerPolicyOptions requires cpuManagerPolicy: static",
+          self["cpuManagerPolicyOptions"]))
     }
     if isSet("systemCgroups"), self["systemCgroups"].value != "", !isSet("cgroupRoot") {
       problems.append(problem("systemCgroups requires cgroupRoot", self["systemCgroups"]))

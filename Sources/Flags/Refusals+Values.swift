@@ -38,6 +38,13 @@ extension Options {
     case (.etcd, "cipher-suites"): .cipher(trims: true)
     case (_, "tls-cipher-suites"): .cipher(trims: false)
     case (.etcd, _): nil
+    case (.kubeAPIServer, "storage-media-type"):
+      .choice(["application/json", "application/yaml", "application/vnd.kubernetes.protobuf"])
+    case (.kubeAPIServer, "watch-cache-sizes"): .cacheSize
+    case (.kubelet, "reserved-cpus"): .processors
+    case (.kubeProxy, "ipvs-exclude-cidrs") where self["mode"].value == "ipvs",
+      (.kubeProxy, "ipvs.excludeCIDRs") where self["mode"].value == "ipvs":
+      .network
     case (_, "bind-address"), (_, "advertise-address"), (.kubelet, "address"): .address
     case (.kubeAPIServer, "service-cluster-ip-range"): .network
     case (_, "cluster-cidr") where readsClusterRange:
@@ -81,7 +88,7 @@ extension Options {
 /// What a value, or each item of a list, has to look like.
 private enum ValueForm {
   case address, network, ports, url, listener, https, quantity, ownLabel
-  case addressWithPort, plugin, taint, gate
+  case addressWithPort, plugin, taint, gate, cacheSize, processors
   /// Only etcd may ignore a space after a comma.
   case cipher(trims: Bool)
   case choice([String])
@@ -97,6 +104,8 @@ private enum ValueForm {
     case .cipher: "names such as TLS_AES_128_GCM_SHA256, without spaces"
     case .addressWithPort: "an IP address and a port, such as 0.0.0.0:10249"
     case .plugin: "names such as NodeRestriction, in their own case and without spaces"
+    case .cacheSize: "pairs such as secrets#100"
+    case .processors: "numbers of CPUs, such as 0-1,4"
     case .gate: "pairs such as Name=true"
     case .taint: "taints such as key=value:NoSchedule"
     case .quantity: "a quantity such as 500Mi"
@@ -121,6 +130,11 @@ private enum ValueForm {
       return !AdmissionPlugins.names.contains {
         $0 != item && $0.utf8.count == text.utf8.count && $0.lowercased() == text.lowercased()
       }
+    case .cacheSize: return text.holds("#")
+    case .processors:
+      let ends = text.pieces("-", keepingEmpty: true).map { UInt16($0) }
+      return ends.count <= 2 && !ends.contains(nil)
+        && ends.compactMap(\.self) == ends.compactMap(\.self).sorted()
     case .gate: return GoValue.bool(text.lastPiece("=").filter { !$0.isWhitespace }) != nil
     case .taint:
       return !text.holds(":")

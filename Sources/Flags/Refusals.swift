@@ -11,15 +11,16 @@ extension Options {
     guard isComplete, configFileIsRead, !isSet("config-dir"),
       settings.first(where: { $0.origin == .configFile })?.location.file.bytes.holds("{{") != true
     else { return found }
-    return found + unfitCiphers + missingCompanions + (program == .kubelet ? missingForKubelet : [])
+    return found + unfitCiphers + missingCompanions
+      + (program == .kubelet ? missingForKubelet : program == .etcd ? missingForEtcd : [])
   }
 
   private func conflicts(isComplete: Bool) -> [CommandLine.Problem] {
     switch program {
-    case .etcd: shadowed
-    case .kubeAPIServer: excluded + impossible + (isComplete ? missing : [])
+    case .etcd: shadowed + refusedByEtcd
+    case .kubeAPIServer: excluded + impossible + refusedByAPIServer + (isComplete ? missing : [])
     case .kubelet: refusedByKubelet
-    case .kubeControllerManager: nodeMasks
+    case .kubeControllerManager: nodeMasks + refusedByControllerManager(isComplete: isComplete)
     case .kubeProxy: refusedByProxy
     default: []
     }

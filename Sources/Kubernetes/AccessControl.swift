@@ -86,9 +86,21 @@ public struct Binding: Sendable {
   /// A user, group or service account in a binding.
   public struct Subject: Sendable {
     public let node: Node
-    public var kind: String { node["kind"]?.text ?? "" }
-    public var name: String { node["name"]?.text ?? "" }
-    public var namespace: String? { node["namespace"]?.text }
+    public let kind: String
+    public let name: String
+    public let namespace: String?
+
+    /// The user `system:serviceaccount:NAMESPACE:NAME` is that service account.
+    init(node: Node) {
+      self.node = node
+      let (kind, name) = (node["kind"]?.text ?? "", node["name"]?.text ?? "")
+      let parts = kind == "User" && name.hasPrefix("system:serviceaccount:") ? name.pieces(":") : []
+      let isAccount = parts.count == 4
+      self.kind = isAccount ? "ServiceAccount" : kind
+      self.name = isAccount ? String(parts[3]) : name
+      namespace = isAccount ? String(parts[2]) : node["namespace"]?.text
+    }
+
     public var location: Location { node["name"]?.location ?? node.location }
 
     /// The group the subject names, or nil.

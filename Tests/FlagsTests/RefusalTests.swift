@@ -31,7 +31,7 @@ import Text
     ),
     (
       .kubeControllerManager,
-      "allocate-node-cidrs=true;node-cidr-mask-size=24;node-cidr-mask-size-ipv4=24",
+      "allocate-node-cidrs=true;cluster-cidr=10.0.0.0/8;node-cidr-mask-size=24;node-cidr-mask-size-ipv4=24",
       "own mask sizes"
     ),
     (.kubelet, "kube-reserved=memory=10%", "needs a quantity of"),
@@ -45,6 +45,22 @@ import Text
       .etcd, "listen-peer-urls=https://10.0.0.1:2380;peer-cert-file=a.crt",
       "requires --peer-key-file"
     ),
+    (.kubeAPIServer, "max-requests-inflight=-1", "less than 0"),
+    (.kubeAPIServer, "service-cluster-ip-range=10.96.0.0/30", "fewer than 8"),
+    (.kubeAPIServer, "authorization-mode=Node,RBAC,", "an empty item"),
+    (.kubeAPIServer, "watch-cache-sizes=secrets=100", "secrets#100"),
+    (.kubeAPIServer, "cors-allowed-origins=*", "regular expressions"),
+    (.kubeControllerManager, "allocate-node-cidrs=true", "requires --cluster-cidr"),
+    (
+      .kubeControllerManager,
+      "allocate-node-cidrs=true;cluster-cidr=10.244.0.0/16;node-cidr-mask-size-ipv6=64",
+      "address family"
+    ),
+    (.kubelet, "reserved-cpus=1-0", "numbers of CPUs"),
+    (.kubelet, "node-ip=10.0.0.1,10.0.0.2", "the same family"),
+    (.etcd, "listen-client-urls=http://10.0.0.1:2379", "requires --advertise-client-urls"),
+    (.etcd, "listen-peer-urls=http://0.0.0.0:2380,http://127.0.0.1:2380", "already takes"),
+    (.etcd, "initial-cluster=a=http://a:2380;discovery-srv=example.com", "cannot be used together"),
   ]) func exits(_ program: Program, _ line: String, _ expected: String) {
     let found = messages(program, line)
     #expect(found.count == 1 && found[0].contains(expected), "\(found)")
@@ -59,5 +75,8 @@ import Text
     (.kubeProxy, "metrics-bind-address=NODE_IP:10249"),
     (.kubelet, "cpu-manager-policy=static;kube-reserved=cpu=500m"),
     (.kubeProxy, "metrics-bind-address=0.0.0.0;cluster-cidr=10.244.0.0/16,fd00::/56"),
+    (.kubeControllerManager, "allocate-node-cidrs=true;cidr-allocator-type=CloudAllocator"),
+    (.kubelet, "reserved-cpus=0-1,4;node-ip=10.0.0.1,fd00::1"),
+    (.etcd, "listen-peer-urls=http://0.0.0.0:2380,http://127.0.0.1:7001"),
   ]) func starts(_ program: Program, _ line: String) { #expect(messages(program, line) == []) }
 }

@@ -14,6 +14,7 @@ import YAML
     "admission": "apiserver.config.k8s.io/v1, kind: AdmissionConfiguration",
     "scheduler": "kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration",
     "proxy": "kubeproxy.config.k8s.io/v1alpha1, kind: KubeProxyConfiguration",
+    "kubelet": "kubelet.config.k8s.io/v1beta1, kind: KubeletConfiguration",
     "future": "kubelet.config.k8s.io/v1, kind: KubeletConfiguration",
     "cluster": "kubeadm.k8s.io/v1beta4, kind: ClusterConfiguration",
     "join": "kubeadm.k8s.io/v1beta4, kind: JoinConfiguration",
@@ -29,6 +30,12 @@ import YAML
 
   @Test(arguments: [
     ("audit", "rules: []", "has no rules"),
+    ("kubelet", "containerLogMonitorInterval: 1s", "at least 3s"),
+    (
+      "kubelet", "shutdownGracePeriod: 30s, shutdownGracePeriodByPodPriority: [{priority: 0}]",
+      "may not be set with"
+    ),
+    ("cluster", "featureGates: {IPv6DualStack: true}", "not a feature gate of kubeadm"),
     ("audit", "rules: [{level: None, namespaces: [a], nonResourceURLs: [/a]}]", "in one rule"),
     (
       "authn", "jwt: [{\(issuer), claimMappings: {username: {claim: sub}}}]",

@@ -60,6 +60,11 @@ public struct BackupCoverage {
     if let node = template["excludedNamespaces"].items.first(where: { $0.text == namespace }) {
       return ("excludedNamespaces", node)
     }
+    if let template, includes(template, namespace), savesVolumes(template),
+      let node = template["labelSelector"].given
+    {
+      return ("labelSelector", node)
+    }
     guard let template, includes(template, namespace), !savesVolumes(template),
       let node = template["snapshotVolumes"], node.bool == false
     else { return nil }

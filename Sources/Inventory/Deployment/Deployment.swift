@@ -140,9 +140,16 @@ struct Deployment {
     var folders: Set<String>
   }
 
-  /// What an overlay brings; where it cannot be built, the folders that it names, each alone.
+  /// What an overlay brings. Where it cannot be built, that is all but its mistakes, or else the folders
+  /// that it names, each alone.
   private mutating func buildWholeOrParts(_ folder: String) -> [BuiltRoot] {
     if let root = build(folder) { return [root] }
+    // Without the patches of the overlay, its bases lack replicas and volumes that it gives them.
+    if let build = try? builder.passingOverMistakes.build(folder), build.isOfAllFolders,
+      let root = root(of: folder, build)
+    {
+      return [root]
+    }
     let parts = outline(of: folder)?.folders ?? []
     return parts.filter { outline(of: $0)?.isComponent == false }.compactMap { part in
       let before = notes
@@ -168,9 +175,9 @@ struct Deployment {
       }
       // Secrets that are kept out of the repository do not change the rest of the overlay.
       let excuses = Excuses(tree: tree, instructions: instructions)
-      if excuses.isKeptOutside(error, in: folder),
+      if excuses.isKeptOutside(error),
         let build = try? builder.passingOverMistakes.build(folder),
-        build.mistakes.allSatisfy({ excuses.isKeptOutside($0, in: folder) })
+        build.mistakes.allSatisfy(excuses.isKeptOutside)
       {
         notes.missing.append(
           .init(kind: .repository, name: error.missingFile ?? "", place: error.place))

@@ -25,13 +25,15 @@ struct Excuses {
 
   /// Whether what is missing is kept outside the repository on purpose: a file for a generator that git
   /// ignores, or one of a submodule.
-  func isKeptOutside(_ error: BuildError, in folder: String) -> Bool {
+  func isKeptOutside(_ error: BuildError) -> Bool {
     guard let file = error.missingFile else { return false }
-    // A file in JSON can also be a manifest.
+    let namer = TreePath.parent(tree.path(of: error.place.outermost.file))
+    // A file in YAML can also be a manifest.
     let isForGenerator =
       [".env", ".key", ".pem", ".crt", ".txt", ".properties"].contains(where: file.holds)
-      || file.hasSuffix(".json") && error.place.file.bytes.holds("secretGenerator")
-    return isForGenerator && isGenerated(file, in: folder) || isInAbsentSubmodule(error)
+      || !file.hasSuffix(".yaml") && !file.hasSuffix(".yml")
+        && error.place.file.bytes.holds("secretGenerator")
+    return isForGenerator && isGenerated(file, in: namer) || isInAbsentSubmodule(error)
   }
 
   /// Whether the missing file is in a submodule of Git that is not checked out.

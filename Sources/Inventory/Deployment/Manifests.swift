@@ -32,7 +32,7 @@ enum Manifests {
       !object.apiVersion.isEmpty && !object.kind.isEmpty && object.apiVersion != "kready/v1"
         && object.kind != "Component" && !DocumentReader.isConfiguration(object)
         && !DocumentReader.isKubeconfig(object) && !DocumentReader.isOfAnotherTool(object)
-        && GitOpsObject(object) == nil
+        && GitOpsObject(object) == nil && object.group != "k0sctl.k0sproject.io"
     }
     return isPlain ? objects : []
   }

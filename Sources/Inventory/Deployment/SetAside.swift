@@ -142,7 +142,10 @@ enum SetAside {
     {
       return "sample"
     }
-    if ["-old.yaml", ".old.yaml", "-old.yml"].contains(where: name.hasSuffix) { return "old" }
+    // `sed -ie` leaves the last two.
+    if ["-old.yaml", ".old.yaml", "-old.yml", ".yamle", ".yaml-e"].contains(where: name.hasSuffix) {
+      return "old"
+    }
     // chart-testing installs a chart with these.
     if parts.dropLast().last == "ci", name.holds("values") { return "ci" }
     return isOfTest(name) || holdsKeys(name) && isForTests(parts.dropLast()) ? "test" : nil

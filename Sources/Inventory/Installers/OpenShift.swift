@@ -98,7 +98,7 @@ extension Cluster {
       else { continue }
       return node.location
     }
-    let plan = objects("Plan").lazy.compactMap(\.plannedVersion)
+    let plan = (objects("Plan") + objects("Cluster")).lazy.compactMap(\.plannedVersion)
       .first { $0.version.release == version.release }
     if let plan { return plan.location }
     return objects("ClusterVersion").lazy.compactMap { OpenShift.kubernetes(in: $0) }

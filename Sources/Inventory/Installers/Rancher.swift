@@ -223,8 +223,12 @@ enum Rancher {
 }
 
 extension Object {
-  /// The version to which Rancher's upgrade controller brings k3s or RKE2, and where its plan says so.
+  /// The version to which Rancher's upgrade controller brings k3s or RKE2, or k0sctl brings k0s, and where
+  /// the object says so.
   var plannedVersion: (version: Version, location: Location)? {
+    if kind == "Cluster", group == "k0sctl.k0sproject.io", let node = spec["k0s"]["version"] {
+      return node.text.flatMap { Version($0) }.map { ($0, node.location) }
+    }
     guard kind == "Plan", group == "upgrade.cattle.io",
       let image = spec["upgrade"]["image"]?.text,
       image.holds("k3s-upgrade") || image.holds("rke2-upgrade"),

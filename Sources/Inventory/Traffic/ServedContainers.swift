@@ -67,7 +67,9 @@ extension TrafficFacts {
   func requestPorts(of service: Service, to workload: Workload) -> [Node] {
     if Self.isForMetrics(service) { return [] }
     let ports = service.ports.filter {
-      !Self.isForUpkeep($0) && target(of: $0, in: workload).name != "metrics"
+      let target = target(of: $0, in: workload)
+      return !Self.isForUpkeep($0) && target.name != "metrics"
+        && !Self.isMetricsPort(target, of: workload)
     }
     // Where an Ingress leads to the Service, its only port is for users, also if it is called `metrics`.
     if isRouted(service) { return ports.isEmpty ? service.ports : ports }
@@ -99,6 +101,16 @@ extension TrafficFacts {
       let scraped = annotations["prometheus.io/port"]?.text
     else { return false }
     return (port["targetPort"] ?? port["port"])?.text == scraped
+  }
+
+  /// Whether a variable such as `METRICS_PORT` has the number, and no other variable has.
+  private static func isMetricsPort(_ target: TargetPort, of workload: Workload) -> Bool {
+    guard let number = target.number.map(String.init) else { return false }
+    let names = workload.template.running.flatMap(\.environment).filter {
+      $0["value"]?.text == number
+    }
+    return !names.isEmpty
+      && names.allSatisfy { $0["name"]?.text?.hasSuffix("METRICS_PORT") == true }
   }
 
   /// Whether the name says so, as `controller-manager-metrics-service` of kubebuilder does.

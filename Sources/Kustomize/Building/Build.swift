@@ -15,6 +15,8 @@ public struct Build: Sendable {
   public let remarks: [BuildRemark]
   /// What kustomize refuses; none unless the builder passes over mistakes.
   public let mistakes: [BuildError]
+  /// Whether no mistake has cost it a file or folder of objects.
+  public let isOfAllFolders: Bool
 }
 
 /// What is known of an object without reading it again.
@@ -124,7 +126,7 @@ extension Builder {
       remarks: yield.remarks
         + Build.leftovers(in: resources, mayHoldDirectives: writer.bytes.holds("$patch:"))
         + Build.unfollowed(hashed, in: resources) + Build.unfollowedHosts(in: resources),
-      mistakes: yield.mistakes)
+      mistakes: yield.mistakes, isOfAllFolders: !yield.lacksObjects && !yield.resources.isEmpty)
   }
 }
 

@@ -12,6 +12,6 @@ enum APIServer: Area {
     priorityAndFairness,
     noExemptFlows,
     requestTimeout, eventTtl, failoverTime, profiling,
-    nodeLocalWatches, enabledApis, enoughConcurrency,
+    nodeLocalWatches, enabledApis, enoughConcurrency, privilegedAgents,
   ]
 }

@@ -78,7 +78,7 @@ extension APIServer {
       - resources: [secrets]
         providers:
         - ↓aesctr: {}
-      # fails
+      # fails, mitigated: two keys have one name, with which the API server starts
       -- EncryptionConfiguration --
       resources:
       - resources: [secrets]
@@ -229,6 +229,7 @@ extension APIServer {
       }
       if !names.insert("\(provider.kind)/\(name.text ?? "")").inserted {
         return .fails("has two keys named \(name.text ?? "")", at: name.location)
+          .mitigated(by: "the API server starts, though it cannot tell the keys apart")
       }
       // Templates and copies without the key cannot be checked.
       guard let text = secret.text, text.utf8.first == keyFiller else { continue }

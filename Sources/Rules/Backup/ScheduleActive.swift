@@ -45,11 +45,25 @@ extension Backup {
       # passes: the default is 30 days
       -- Schedule --
       spec.schedule: 0 1 * * *
+      # fails, mitigated: another Schedule includes all namespaces
+      apiVersion: velero.io/v1
+      kind: Schedule
+      metadata: {name: by-hand}
+      spec: {schedule: "0 3 * * *", paused: ↓true}
+      ---
+      apiVersion: velero.io/v1
+      kind: Schedule
+      metadata: {name: nightly}
+      spec: {schedule: "0 3 * * *"}
       """,
     judging: \.veleroSchedules
   ) { schedule, cluster in
     if let paused = schedule.spec["paused"], paused.bool == true {
+      let isCovered = cluster.veleroSchedules.contains {
+        $0.spec["paused"]?.bool != true && savesEverything($0)
+      }
       return .fails("is paused", at: paused.location, fix: "Set paused: false.")
+        .mitigated(by: isCovered ? "another Schedule includes all namespaces" : nil)
     }
     if let text = schedule.spec["schedule"]?.text {
       do throws(CronSchedule.Mistake) {
@@ -77,6 +91,13 @@ extension Backup {
     }
     return hasLonger
       ? .passes : .fails("keeps its backups for only \(hours(kept))", at: ttl?.location)
+  }
+
+  private static func savesEverything(_ schedule: Object) -> Bool {
+    let template = schedule.spec["template"]
+    return template["includedNamespaces"].items.allSatisfy { $0.text == "*" }
+      && ["excludedNamespaces", "includedResources", "labelSelector", "orLabelSelectors"].allSatisfy
+      { template[$0].given == nil }
   }
 
   /// nil for the default. velero `pkg/controller/backup_controller.go`, `prepareBackupRequest`:

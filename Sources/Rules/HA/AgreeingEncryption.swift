@@ -87,13 +87,25 @@ extension HA {
       - resources: [secrets]
         providers:
         - aescbc: {keys: [{name: key-1, secret: ↓QUJDREVGR0hJSktMTU5PUA==}]}
+      # fails, mitigated: all API servers write with the same key, and one can read with another
+      -- hosts/cp-2/enc.yaml --
+      ↓apiVersion: apiserver.config.k8s.io/v1
+      kind: EncryptionConfiguration
+      resources:
+      - resources: [secrets]
+        providers:
+        - aescbc: {keys: [{name: key-1, secret: c2VjcmV0}, {name: key-2, secret: c2VjcmV0}]}
       """,
     judging: \.sharedEncryption
   ) { shared, cluster in
-    guard case .passes = shared.verdict else { return shared.verdict }
     let files = shared.values.compactMap { value in
       cluster.encryptionConfigurations.first { $0.node.location == value.location }
         .map { (host: value.component.host, keys: $0.node.encryptionKeys) }
+    }
+    guard case .passes = shared.verdict else {
+      let isRotating = files.count == shared.values.count && writeWithOneKey(shared, in: cluster)
+      return shared.verdict.mitigated(
+        by: isRotating ? "all write with the same key, as in the first step of a rotation" : nil)
     }
     for (first, other) in zip(files, files.dropFirst()) {
       for (a, b) in zip(first.keys, other.keys) {
@@ -111,6 +123,29 @@ extension HA {
       }
     }
     return .passes
+  }
+
+  private static func writeWithOneKey(_ shared: SharedOption, in cluster: Cluster) -> Bool {
+    let writers = shared.values.map { value in
+      let entries =
+        cluster.encryptionConfigurations.first { $0.node.location == value.location }?.node[
+          "resources"
+        ].items ?? []
+      return entries.map { entry -> (name: String, secret: Node?) in
+        let provider = entry["providers"].items.first?.entries.first
+        let key = provider?.value["keys"].items.first
+        let resources = entry["resources"].items.compactMap(\.text).joined(separator: " ")
+        let name = (key["name"] ?? provider?.value["name"])?.text ?? ""
+        return ("\(resources) \(provider?.key ?? "") \(name)", key["secret"])
+      }
+    }
+    return zip(writers, writers.dropFirst()).allSatisfy { one, other in
+      one.map(\.name) == other.map(\.name)
+        && !zip(one, other).contains { a, b in
+          guard let a = a.secret, let b = b.secret else { return false }
+          return cluster.inputs.secrets.differ(a, b)
+        }
+    }
   }
 }
 

@@ -1,6 +1,7 @@
 import Flags
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 extension Network {
@@ -34,6 +35,10 @@ extension Network {
       cp-1$ kube-apiserver --secure-port=6443
       -- NetworkPolicy --
       spec.egress: [{ports: [{port: 443}]}]
+      # fails: this is the address of the Service
+      cp-1$ kube-apiserver --service-cluster-ip-range=10.96.0.0/12
+      -- NetworkPolicy --
+      spec.egress: [{to: [{ipBlock: {cidr: 10.96.0.1/32}}]}]
       """,
     judging: \.workloads
   ) { workload, cluster in
@@ -50,11 +55,28 @@ extension Network {
         ![53, 80, 5353].contains($0)
       }
     let isOpen = reach.openings(.egress).contains { opening in
-      opening.admitsOutside && ports.contains { opening.allows(TargetPort(number: $0)) }
+      opening.admitsOutside && !namesOnlyServices(opening, in: cluster)
+        && ports.contains { opening.allows(TargetPort(number: $0)) }
     }
     if isOpen { return .passes }
     return blocked(
       "needs the API server\(known.map { " on port \($0)" } ?? ""), but no NetworkPolicy allows egress to it",
       .egress, of: workload, in: cluster)
+  }
+
+  /// Whether all addresses of a rule are those of Services, which are translated before policies apply.
+  private static func namesOnlyServices(_ opening: NetworkReach.Opening, in cluster: Cluster)
+    -> Bool
+  {
+    let services = cluster.traffic.addressRanges.filter { $0.role == .services }.map(\.network)
+    let blocks = opening.peers.compactMap { $0["ipBlock"].given }.map {
+      $0["cidr"]?.text.flatMap { CIDR($0) }
+    }
+    return !blocks.isEmpty
+      && blocks.allSatisfy { block in
+        services.contains { range in
+          block.map { $0.overlaps(range) && $0.freeBits <= range.freeBits } ?? false
+        }
+      }
   }
 }

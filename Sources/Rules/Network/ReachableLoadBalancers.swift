@@ -5,8 +5,8 @@ import YAML
 extension Network {
   static let reachableLoadBalancers = Rule(
     "network/reachable-load-balancers",
-    title: "NetworkPolicies let the clients of a load balancer in",
-    problem: "NetworkPolicy blocks a load balancer",
+    title: "NetworkPolicies and source ranges let the clients of a load balancer in",
+    problem: "Clients of a load balancer are blocked",
     severity: .high,
     why: """
       podSelector and namespaceSelector match only pods. Clients of a load balancer arrive with \
@@ -28,9 +28,23 @@ extension Network {
       # fails
       -- NetworkPolicy --
       spec.ingress: [{from: [{podSelector: {}}]}]
+      # fails
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: "docker.io/library/traefik:v3.5.0"}]
+      -- Service --
+      spec.type: LoadBalancer
+      spec.loadBalancerSourceRanges: [↓0.0.0.0/32]
       """,
     judging: \.services
   ) { service, cluster in
+    let ranges = service.object.spec["loadBalancerSourceRanges"].items
+    if service.type == "LoadBalancer", ranges.count == 1, ranges[0].text == "0.0.0.0/32",
+      cluster.workloads(of: service).contains(where: \.isIngressController)
+    {
+      return .fails(
+        "admits only the address 0.0.0.0, which no client has", at: ranges[0].location,
+        fix: "List the networks of the clients, or write 0.0.0.0/0 for all.")
+    }
     // With a class, the load balancer may be a pod. network/open-service-ports reports closed ports.
     guard service.type == "LoadBalancer", service.object.spec["loadBalancerClass"].given == nil,
       let server = cluster.workloads(of: service).first, !server.template.hostNetwork,

@@ -40,7 +40,8 @@ extension Nodes {
     judge("enforce-node-allocatable", of: kubelet) { option in
       guard option.isSet else { return .notApplicable }
       // kubelet validation.go, ValidateKubeletConfiguration.
-      for kind in ["system-reserved", "kube-reserved"] where option.list.contains(kind) {
+      for kind in ["system-reserved", "kube-reserved"]
+      where option.list.contains(where: { $0.hasPrefix(kind) }) {
         guard (kubelet["\(kind)-cgroup"].value ?? "").isEmpty else { continue }
         return .fails(
           "enforces \(kind) without --\(kind)-cgroup, so it does not start", at: option.location)

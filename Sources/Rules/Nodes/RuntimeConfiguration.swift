@@ -36,9 +36,14 @@ extension Nodes {
       # passes
       -- hosts/w-1/etc/containerd/config.toml --
       disabled_plugins = [] # ["cri"]
+      # fails
+      -- Node w-1 --
+      status.nodeInfo: {containerRuntimeVersion: "containerd://2.1.4"}
+      w-1$ kubelet ↓--container-runtime-endpoint=unix:///var/run/crio/crio.sock
       """,
     judging: \.kubelets
   ) { kubelet, cluster in
+    if let failure = otherRuntime(of: kubelet, in: cluster) { return failure }
     guard let file = cluster.systemFile(at: "/etc/containerd/config.toml", on: kubelet.host),
       kubelet["container-runtime-endpoint"].value?.holds("/run/containerd/") == true
     else { return .notApplicable }
@@ -69,5 +74,20 @@ extension Nodes {
       }
     }
     return .passes
+  }
+
+  /// The failure of a kubelet that is set to the socket of CRI-O on a node that runs containerd.
+  private static func otherRuntime(of kubelet: Component, in cluster: Cluster) -> Verdict? {
+    let socket = kubelet["container-runtime-endpoint"]
+    guard socket.isSet, let path = socket.value, path.hasSuffix("/crio/crio.sock"),
+      let running = cluster.host(named: kubelet.host)?.node?.nodeInfo["containerRuntimeVersion"],
+      running.text?.hasPrefix("containerd:") == true
+    else { return nil }
+    return .fails(
+      "is set to the socket \(path), but its node runs containerd", at: socket.location,
+      related: [Related("the runtime of the node", at: running.location)],
+      fix:
+        "Unless you are changing the runtime, set the endpoint to the socket of containerd before the kubelet restarts."
+    )
   }
 }

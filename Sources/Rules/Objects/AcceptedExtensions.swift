@@ -1,5 +1,7 @@
 import Inventory
 import Kubernetes
+import Text
+import Validation
 
 extension Objects {
   static let acceptedExtensions = Rule(
@@ -41,7 +43,18 @@ extension Objects {
       spec: {policyName: replicas, validationActions: ↓[Deny, Warn]}
       """,
     judging: subjects
-  ) { reviewed, _ in reviewed.verdict }
+  ) { reviewed, _ in
+    guard let refusal = reviewed.refusal, reviewed.object.kind == "CustomResourceDefinition",
+      refusal.message.lowercased().holds("schema") || refusal.message.holds("preserveUnknownFields")
+    else { return reviewed.verdict }
+    return .fails(
+      refusal.message, at: refusal.location,
+      fix: """
+        Take the current definition from its vendor. If it is your own, correct it as the message says, \
+        and set x-kubernetes-preserve-unknown-fields: true where the schema does not list all fields: \
+        the API server deletes the others.
+        """)
+  }
 
   private static func subjects(_ cluster: Cluster) -> [ReviewedObject] {
     reviewed(kinds, in: cluster)

@@ -120,7 +120,7 @@ extension Observability {
     }
     // One of several configurations may be there to silence the alerts that it matches.
     let routes = [configuration.route] + configuration.route["routes"].items
-    if routes.contains(where: { $0["matchers"].given != nil }),
+    if !configuration.isEmbedded, routes.contains(where: { $0["matchers"].given != nil }),
       cluster.alertConfigurations.contains(where: {
         $0.receivers?.contains(where: delivers) == true
       })

@@ -17,6 +17,6 @@ enum Workloads: Area {
     runningApart, cronMinutes, preStopPause, spreadHeals, statefulRecovery,
     cacheReplicas, cacheReadiness, readinessAfterStart,
     occurringSchedule, endingInitContainers, reachableTargets, endingJobs, writableDirectories,
-    answeredProbes, noFixedZone, existingSchedulers,
+    answeredProbes, noFixedZone, existingSchedulers, measuredContainers,
   ]
 }

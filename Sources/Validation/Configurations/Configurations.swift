@@ -89,12 +89,32 @@ extension Review {
     // The kubelet ignores fields that it does not know yet.
     if !server.isBefore(30) {
       durations(["imageMaximumGCAge", "containerLogMonitorInterval"], in: node)
+      atLeast(1, node["containerLogMaxWorkers"])
+      if let interval = node["containerLogMonitorInterval"], let text = interval.string,
+        GoDuration.seconds(text) ?? 3 < 3
+      {
+        refuse(interval, "must be at least 3s")
+      }
+      if let folder = node["podLogsDir"], let text = folder.string, text.count > 1,
+        text.hasSuffix("/")
+      {
+        refuse(folder, "may not end in a slash")
+      }
     }
     if !server.isBefore(32) {
       durations(["maxContainerRestartPeriod"], in: node["crashLoopBackOff"])
     }
     choose(node["configMapAndSecretChangeDetectionStrategy"], ["Get", "Cache", "Watch"])
-
+    if !server.isBefore(27) { atLeast(1, node["maxParallelImagePulls"]) }
+    if server.isBefore(24) { return }
+    for taint in node["registerWithTaints"].items {
+      choose(taint["effect"], ["NoSchedule", "PreferNoSchedule", "NoExecute"])
+    }
+    if let periods = node["shutdownGracePeriodByPodPriority"], !periods.items.isEmpty,
+      node["shutdownGracePeriod"]?.string.flatMap(GoDuration.seconds) ?? 0 > 0
+    {
+      refuse(periods, "may not be set with shutdownGracePeriod")
+    }
   }
 
   /// k8s.io/kube-proxy `config/v1alpha1/types.go`.

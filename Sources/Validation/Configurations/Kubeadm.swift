@@ -15,10 +15,20 @@ extension Review {
       choose(
         node["encryptionAlgorithm"],
         ["RSA-2048", "RSA-3072", "RSA-4096", "ECDSA-P256", "ECDSA-P384"])
+      // The first two were kubeadm's own once; the gates of components belong in their arguments.
+      for name in ["IPv6DualStack", "CoreDNS", "RotateKubeletServerCertificate"] {
+        guard let gates = node["featureGates"], gates[name] != nil else { continue }
+        refuseKey(name, of: gates, "is not a feature gate of kubeadm")
+      }
     }
     durations(["timeoutForControlPlane"], in: node["apiServer"])
     endpoint(node["controlPlaneEndpoint"], needsPort: false)
     absolutePath(node["certificatesDir"])
+    if let registry = node["imageRepository"], registry.string?.hasSuffix("/") == true,
+      server.minor ?? 0 >= 34
+    {
+      refuse(registry, "may not end in a slash")
+    }
     if let version = node["kubernetesVersion"], let text = version.string,
       !hasCapitalPlaceholder(text),
       text.hasPrefix("v1.") || text.hasPrefix("1."), text.pieces(".").count == 2

@@ -1,0 +1,109 @@
+import Text
+
+/// Numbers and combinations with which Kubernetes 1.34 and etcd 3.4 exit, beyond those of single
+/// values.
+extension Options {
+  var refusedByAPIServer: [CommandLine.Problem] {
+    var counts = ["max-requests-inflight", "max-mutating-requests-inflight", "min-request-timeout"]
+    if self["audit-log-path"].value?.isEmpty == false {
+      counts += ["audit-log-maxage", "audit-log-maxbackup", "audit-log-maxsize"]
+    }
+    var problems =
+      counts.map { outside(0...Int.max, $0) } + [outside(1...Int.max, "apiserver-count")]
+    let timeout = self["request-timeout"]
+    if timeout.value?.hasPrefix("-") == true, timeout.seconds ?? 0 < 0 {
+      problems.append(problem("request-timeout is negative", timeout))
+    }
+    let range = self["service-cluster-ip-range"]
+    if range.isSet, let first = range.list.first.flatMap({ CIDR($0) }), first.freeBits < 3 {
+      problems.append(problem("service-cluster-ip-range has fewer than 8 addresses", range))
+    }
+    let modes = self["authorization-mode"]
+    if modes.origin == .flag, let text = modes.value, text.hasSuffix(",") || text.holds(",,") {
+      problems.append(problem("authorization-mode has an empty item", modes))
+    }
+    let origins = self["cors-allowed-origins"]
+    if origins.isSet, origins.list.contains(where: { $0.hasPrefix("*") }) {
+      problems.append(
+        problem("cors-allowed-origins needs regular expressions, and none begins with *", origins))
+    }
+    return (problems + [deletedAPI]).compactMap(\.self)
+  }
+
+  /// Most removed versions stay known to the API server, but the code of these is gone.
+  private var deletedAPI: CommandLine.Problem? {
+    let option = self["runtime-config"]
+    guard option.isSet, let minor = version?.minor else { return nil }
+    let deleted = [
+      ("batch/v2alpha1", 21), ("settings.k8s.io/v1alpha1", 20),
+      ("auditregistration.k8s.io/v1alpha1", 19),
+    ]
+    let names = option.list.map { $0.prefix { $0 != "=" } }
+    return deleted.first { name, since in minor >= since && names.contains(name[...]) }.map {
+      problem("runtime-config names \($0.0), which was removed in Kubernetes 1.\($0.1)", option)
+    }
+  }
+
+  func refusedByControllerManager(isComplete: Bool) -> [CommandLine.Problem] {
+    var problems = [
+      outside(1...1000, "max-endpoints-per-slice"),
+      outside(1...Int.max, "concurrent-horizontal-pod-autoscaler-syncs"),
+    ].compactMap(\.self)
+    guard self["allocate-node-cidrs"].bool == true, version?.minor ?? 21 > 20,
+      self["cidr-allocator-type"].value ?? "RangeAllocator" == "RangeAllocator",
+      !isSet("controllers") || self["controllers"].list.contains("*"),
+      !self["controllers"].list.contains(where: { $0.hasPrefix("-node") })
+    else { return problems }
+    let range = self["cluster-cidr"]
+    if isComplete, !range.isSet, !range.isUnknown, (self["cloud-provider"].value ?? "").isEmpty {
+      problems.append(
+        problem("--allocate-node-cidrs requires --cluster-cidr", self["allocate-node-cidrs"]))
+    }
+    if let only = range.value.flatMap({ CIDR($0) }) {
+      let other = self["node-cidr-mask-size-" + (only.isIPv4 ? "ipv6" : "ipv4")]
+      if other.origin == .flag, other.isSet, other.int ?? 0 > 0 {
+        problems.append(
+          problem("--\(other.name) is for an address family that --cluster-cidr lacks", other))
+      }
+    }
+    return problems
+  }
+
+  var refusedByEtcd: [CommandLine.Problem] {
+    var problems: [CommandLine.Problem] = []
+    func has(_ name: String) -> Bool {
+      isSet(name) && self[name].value?.isEmpty == false && Self.isFinal(self[name].value ?? "")
+    }
+    if has("initial-cluster"), let other = ["discovery", "discovery-srv"].first(where: has) {
+      problems.append(
+        problem("--\(other) cannot be used together with --initial-cluster", self[other]))
+    }
+    for name in ["listen-client-urls", "listen-peer-urls"] where has(name) {
+      let urls = self[name].list
+      // etcd serves both schemes on one address, but opens each address by itself.
+      let wide = urls.filter { $0.holds("//0.0.0.0:") }.map { $0.lastPiece(":") }
+      guard !isSet("socket-reuse-port"),
+        let url = urls.first(where: {
+          !$0.holds("//0.0.0.0:") && !$0.holds("[") && wide.contains($0.lastPiece(":"))
+        })
+      else { continue }
+      problems.append(problem("\(name) has \(url), whose port 0.0.0.0 already takes", self[name]))
+    }
+    return problems
+  }
+
+  /// What only a whole command line of etcd shows, since variables can set the same.
+  var missingForEtcd: [CommandLine.Problem] {
+    func lacks(_ name: String) -> Bool { !isSet(name) && !self[name].isUnknown }
+    let clients = self["listen-client-urls"]
+    guard clients.origin == .flag, clients.isSet, lacks("proxy"), clients.value?.isEmpty == false
+    else { return [] }
+    if lacks("advertise-client-urls") {
+      return [problem("--listen-client-urls requires --advertise-client-urls", clients)]
+    }
+    guard clients.value?.holds("https://") == true,
+      ["cert-file", "key-file", "auto-tls"].allSatisfy(lacks)
+    else { return [] }
+    return [problem("a client URL with https requires --cert-file and --key-file", clients)]
+  }
+}

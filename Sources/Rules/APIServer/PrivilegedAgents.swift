@@ -1,0 +1,45 @@
+import Flags
+import Inventory
+import Kubernetes
+import YAML
+
+extension APIServer {
+  static let privilegedAgents = Rule(
+    "apiserver/privileged-agents",
+    title: "The API server admits the privileged pods that nodes need",
+    problem: "API server rejects the pods of a node agent",
+    severity: .critical,
+    why: """
+      Without --allow-privileged=true, the API server rejects every new privileged pod. Those that \
+      run stay, but a new node gets no network plugin or storage driver, and neither does a node \
+      whose pod is replaced.
+      """,
+    fix: Fix(
+      "Set --allow-privileged=true. Limit privileged pods with Pod Security Admission instead.",
+      .set("allow-privileged", to: "true")),
+    needs: [.apiServer],
+    examples: """
+      -- DaemonSet --
+      spec.template.spec.containers: [{name: agent, securityContext: {privileged: true}}]
+      # passes
+      cp-1$ kube-apiserver --allow-privileged=true
+      # fails
+      cp-1$ kube-apiserver ↓--allow-privileged=false
+      """,
+    judging: \.apiServers
+  ) { server, cluster in
+    let option = server["allow-privileged"]
+    guard option.isSet, let isAllowed = option.bool else { return .notApplicable }
+    if isAllowed { return .passes }
+    let agent = cluster.workloads.first { workload in
+      workload.isDaemon
+        && workload.template.containers.contains {
+          $0.node["securityContext"]["privileged"]?.bool == true
+        }
+    }
+    guard let agent else { return cluster.isWhole ? .passes : .notAssessed(missing: .wholeCluster) }
+    return .fails(
+      "rejects privileged pods, such as those of \(agent.title)", at: option.location,
+      related: [Related("the DaemonSet", at: agent.location)])
+  }
+}

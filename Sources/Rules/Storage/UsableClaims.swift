@@ -1,0 +1,87 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Storage {
+  static let usableClaims = Rule(
+    "storage/usable-claims",
+    title: "Pods use claims in the way that their modes allow",
+    problem: "Pod cannot use its claim in this mode",
+    severity: .high,
+    why: """
+      A volume in Block mode has no file system to mount, and one in Filesystem mode is no device: \
+      the pod does not start. A new volume that can only be read stays empty, and many drivers \
+      refuse to create it.
+      """,
+    fix: """
+      Use volumeMounts for a file system and volumeDevices for a block device. The modes of a \
+      claim cannot be changed, so a wrong claim or StatefulSet has to be created again.
+      """,
+    needs: [.manifests],
+    examples: """
+      # passes
+      -- StatefulSet --
+      spec.volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce]}}]
+      spec.template.spec.containers: [{name: db, volumeMounts: [{name: data, mountPath: /data}]}]
+      # fails
+      -- StatefulSet --
+      spec.volumeClaimTemplates: [{metadata: {name: data}, spec: {volumeMode: ↓Block}}]
+      spec.template.spec.containers: [{name: db, volumeMounts: [{name: data, mountPath: /data}]}]
+      # fails: the default mode is Filesystem
+      -- PersistentVolumeClaim disk --
+      -- Deployment --
+      spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: disk}}]
+      spec.template.spec.containers: [{name: db, volumeDevices: [{name: ↓data, devicePath: /dev/xvda}]}]
+      # fails
+      -- StatefulSet --
+      spec.volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [↓ReadOnlyMany]}}]
+      spec.template.spec.containers: [{name: db, volumeMounts: [{name: data, mountPath: /data}]}]
+      """,
+    judging: \.statefulWorkloads
+  ) { workload, cluster in
+    var claims: [(name: String?, spec: Node?, isTemplate: Bool)] = workload.spec[
+      "volumeClaimTemplates"
+    ].items.map { ($0["metadata"]["name"]?.text, $0["spec"], true) }
+    for volume in workload.template.volumes {
+      guard let name = volume["persistentVolumeClaim"]["claimName"]?.text,
+        let claim = cluster.referenced("PersistentVolumeClaim", name, from: workload.object),
+        cluster.isAppliedTogether(claim, workload.object)
+      else { continue }
+      claims.append((volume["name"]?.text, claim.spec, false))
+    }
+    let containers = workload.template.containers
+    for (name, spec, isTemplate) in claims where !spec["volumeMode"].isUnknown {
+      let mount = containers.flatMap(\.volumeMounts).first { $0["name"]?.text == name }
+      let device = containers.flatMap { $0.node["volumeDevices"].items }.first {
+        $0["name"]?.text == name
+      }
+      let isBlock = spec["volumeMode"]?.text == "Block"
+      if isBlock, let mount {
+        return .fails(
+          "mounts \(name ?? "") as a directory, but its claim is for a block device",
+          at: spec["volumeMode"]?.location,
+          related: [Related("the mount", at: mount.location)])
+      }
+      if !isBlock, let device {
+        return .fails(
+          "uses \(name ?? "") as a device, but its claim is for a file system",
+          at: device["name"]?.location)
+      }
+      let modes = spec["accessModes"].items
+      if isTemplate, let mount, mount["readOnly"]?.bool != true,
+        modes.map(\.text) == ["ReadOnlyMany"],
+        ["dataSource", "dataSourceRef", "selector", "volumeName"].allSatisfy({
+          spec[$0].given == nil
+        })
+      {
+        return .fails(
+          "creates \(name ?? "") as an empty volume that can only be read", at: modes[0].location,
+          fix:
+            "Set accessModes: [ReadWriteOnce]. The StatefulSet has to be deleted and created again for it."
+        )
+      }
+    }
+    return claims.isEmpty ? .notAssessed(missing: .objects("PersistentVolumeClaim")) : .passes
+  }
+}
