@@ -153,6 +153,7 @@ items:
       - quotas/extended-resources
       - quotas/equal-memory
       - quotas/heap-within-limit
+      - quotas/valid-heap-sizes
       - quotas/critical-priorities
       - quotas/cluster-size
       - quotas/cpu-for-requests
@@ -167,6 +168,7 @@ items:
       - observability/selected-monitors
       - observability/valid-rules
       - observability/firing-alerts
+      - observability/quiet-alerts
       - observability/timely-alerts
       - observability/sent-alerts
       - observability/node-health
@@ -334,11 +336,13 @@ items:
       - nodes/units-start-at-boot
       - ha/control-plane-probes
       - ha/working-probes
+      - ha/runnable-static-pods
       - ha/control-plane-memory
       - nodes/single-static-pods
       - nodes/static-pod-path
       - nodes/unique-machines
       - nodes/unique-addresses
+      - nodes/own-addresses
       - nodes/own-identity
       - nodes/unique-pod-ranges
       - nodes/unique-names
@@ -467,6 +471,7 @@ items:
     says: Services, Ingresses and Gateways route traffic to the intended pods and to nothing else
     decided-by:
       - network/one-workload-per-service
+      - network/own-workload
       - network/ready-endpoints-only
       - network/external-names
       - network/governing-services
@@ -478,6 +483,7 @@ items:
       - network/named-hosts
       - network/route-parents
       - network/route-backends
+      - network/effective-routes
       - network/gateway-certificates
       - network/local-traffic
       - network/effective-affinity
@@ -490,6 +496,7 @@ items:
       - network/cluster-dns-policy
       - network/sound-corefile
       - network/valid-corefile
+      - network/answering-corefile
       - network/kube-proxy-mode
       - nodes/upstream-resolvers
       - network/no-dns-loop
@@ -509,6 +516,7 @@ items:
       - storage/existing-nodes
       - storage/plausible-sizes
       - storage/matching-volumes
+      - storage/one-claim-per-volume
       - storage/used-claims
       - storage/no-released-volumes
       - objects/guarded-pruning

@@ -5,7 +5,7 @@ document: 004_a093653555f0bacc.txt
 items:
   - id: R-01
     says: Control-plane HA, etcd backups, quotas, NetworkPolicies, RBAC, monitoring, probes, PodDisruptionBudgets and tested restores are in place
-    decided-by: [ha/three-control-plane-hosts, etcd/quorum-size, backup/etcd-snapshots, quotas/every-namespace, network/default-deny, rbac/rbac-enabled, observability/metrics-collected, observability/logs-collected, workloads/readiness-probe, workloads/cache-readiness, workloads/readiness-after-start, workloads/probe-ports, workloads/answered-probes, workloads/liveness-probe, disruption/every-workload]
+    decided-by: [ha/three-control-plane-hosts, etcd/quorum-size, backup/etcd-snapshots, quotas/every-namespace, network/default-deny, rbac/rbac-enabled, observability/metrics-collected, observability/logs-collected, workloads/readiness-probe, workloads/cache-readiness, workloads/readiness-after-start, workloads/probe-ports, workloads/listening-ports, workloads/answered-probes, workloads/liveness-probe, disruption/every-workload]
     evidence: {max-age: 180d}
   - id: R-02
     says: An odd number of control-plane hosts, at least three, run in several zones behind a load balancer, and etcd has three or five members
@@ -18,7 +18,7 @@ items:
     decided-by: [workloads/spread, workloads/even-spread, workloads/quorum-members]
   - id: R-05
     says: Containers have liveness and readiness probes that check different things
-    decided-by: [workloads/readiness-probe, workloads/liveness-probe, workloads/distinct-probes, workloads/probe-timing]
+    decided-by: [workloads/readiness-probe, workloads/liveness-probe, workloads/distinct-probes, workloads/probe-timing, workloads/plausible-units]
   - id: R-06
     says: Each replicated workload has a valid PodDisruptionBudget that does not block node drains
     decided-by: [disruption/every-workload, disruption/matches-something, disruption/allows-drains, disruption/one-budget-per-pod, disruption/valid-budget, disruption/evicts-unhealthy-pods]
@@ -34,11 +34,11 @@ items:
     stated-by: operator
   - id: R-10
     says: etcd snapshots are taken with the right endpoints and certificates, and a restore to a new data directory has been tested
-    decided-by: [backup/snapshot-credentials, backup/reachable-etcd, backup/etcd-snapshots]
+    decided-by: [backup/snapshot-credentials, backup/reachable-etcd, backup/working-snapshots, backup/etcd-snapshots]
     evidence: {max-age: 365d, holds: restore}
   - id: R-11
     says: API objects are backed up on a schedule to an available storage location, and a restore has been tested
-    decided-by: [backup/api-objects, backup/storage-location, backup/schedule-active]
+    decided-by: [backup/api-objects, backup/storage-location, backup/valid-schedules, backup/schedule-active]
     evidence: {max-age: 180d, holds: restore}
   - id: R-12
     says: Databases are backed up with their own tools to a separate location, the backups are encrypted, and a restore has been tested
@@ -70,7 +70,7 @@ items:
     decided-by: [quotas/requests, quotas/memory-limits, workloads/autoscaled-by-requests, workloads/reachable-targets, workloads/existing-scale-targets, workloads/measured-containers, quotas/room-for-workloads]
   - id: R-20
     says: The network plugin suits the cluster, and Services reach their pods
-    decided-by: [network/services-match, network/announced-addresses, network/separate-pools, network/listening-addresses, network/internal-traffic, network/called-services, network/called-ports, network/named-ports, network/unique-ingress-paths, network/effective-paths, network/no-external-ips, network/ingress-backends, network/service-addresses, network/cluster-dns-address, network/cluster-domain]
+    decided-by: [network/services-match, network/announced-addresses, network/separate-pools, network/listening-addresses, network/internal-traffic, network/called-services, network/well-formed-names, network/called-ports, network/named-ports, network/unique-ingress-paths, network/effective-paths, network/valid-nginx-annotations, network/no-external-ips, network/ingress-backends, network/service-addresses, network/cluster-dns-address, network/cluster-domain]
   - id: R-21
     says: A default StorageClass exists, and volumes can be expanded and are kept when their claim is deleted
     decided-by: [storage/default-class, storage/expandable-classes, storage/retained-volumes, quotas/storage-quota]

@@ -26,7 +26,7 @@ items:
     decided-by: [ha/zone-labels, workloads/spread, workloads/no-fixed-node]
   - id: N-08
     says: The pod network works on all nodes, and its address ranges are large enough
-    decided-by: [network/enforcing-plugin, network/plugin-on-every-node, network/separate-ranges, network/agreeing-ranges, network/room-for-nodes, network/room-for-pods, network/room-for-services]
+    decided-by: [network/enforcing-plugin, network/plugin-on-every-node, network/plugin-on-host-network, network/separate-ranges, network/agreeing-ranges, network/room-for-nodes, network/room-for-pods, network/room-for-services]
   - id: N-09
     says: Application data is stored on dynamically provisioned persistent volumes, not on nodes
     decided-by: [storage/no-local-state, storage/mounted-data-directories, storage/default-class, storage/existing-classes, storage/existing-claims, storage/shared-volumes]

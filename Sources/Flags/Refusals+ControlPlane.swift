@@ -69,6 +69,27 @@ extension Options {
     return problems
   }
 
+  /// Options for a private key that name the file of a certificate or of a public key.
+  var publicFilesAsKeys: [CommandLine.Problem] {
+    let names =
+      program == .etcd
+      ? ["key-file", "peer-key-file"]
+      : [
+        "tls-private-key-file", "service-account-signing-key-file",
+        "service-account-private-key-file", "kubelet-client-key", "etcd-keyfile",
+      ]
+    // Any file may hold both halves, but not those that kubeadm writes.
+    return names.filter { isSet($0) }.map { self[$0] }.filter { option in
+      guard let path = option.value, path.hasPrefix("/etc/kubernetes/pki/") else { return false }
+      return [
+        "sa.pub", "apiserver.crt", "server.crt", "peer.crt", "apiserver-kubelet-client.crt",
+        "apiserver-etcd-client.crt",
+      ].contains(path.lastPiece("/"))
+    }.map {
+      problem("\($0.name) needs a private key, but names \($0.value?.lastPiece("/") ?? "")", $0)
+    }
+  }
+
   var refusedByEtcd: [CommandLine.Problem] {
     var problems: [CommandLine.Problem] = []
     func has(_ name: String) -> Bool {

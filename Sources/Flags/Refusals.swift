@@ -6,7 +6,8 @@ extension Options {
   ///
   /// `isComplete` is whether the whole command line is known. Otherwise no flag counts as missing.
   public func refusals(isComplete: Bool) -> [CommandLine.Problem] {
-    let found = conflicts(isComplete: isComplete) + malformedValues + repeatedFamilies
+    let found =
+      conflicts(isComplete: isComplete) + malformedValues + repeatedFamilies + publicFilesAsKeys
     // What is missing may stand in a drop-in, or come from a template.
     guard isComplete, configFileIsRead, !isSet("config-dir"),
       settings.first(where: { $0.origin == .configFile })?.location.file.bytes.holds("{{") != true

@@ -27,9 +27,11 @@ extension Workload {
     case "controller" where image.upstream.holds("ingress-nginx"):
       return [("services", ""), ("ingresses", "networking.k8s.io")]
     case "cert-manager-controller": return [("secrets", "")]
-    case "kube-state-metrics", "velero", "external-dns", "prometheus-operator", "external-secrets",
+    case "velero": return [("backups", "velero.io")]
+    case "cilium": return [("nodes", ""), ("ciliumnodes", "cilium.io")]
+    case "kube-state-metrics", "external-dns", "prometheus-operator", "external-secrets",
       "sealed-secrets-controller", "cert-manager-cainjector", "kustomize-controller",
-      "helm-controller", "reloader", "cilium", "flannel":
+      "helm-controller", "reloader", "flannel":
       return []
     default: return nil
     }

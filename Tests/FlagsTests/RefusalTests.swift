@@ -61,6 +61,10 @@ import Text
     (.etcd, "listen-client-urls=http://10.0.0.1:2379", "requires --advertise-client-urls"),
     (.etcd, "listen-peer-urls=http://0.0.0.0:2380,http://127.0.0.1:2380", "already takes"),
     (.etcd, "initial-cluster=a=http://a:2380;discovery-srv=example.com", "cannot be used together"),
+    (
+      .kubeAPIServer, "service-account-signing-key-file=/etc/kubernetes/pki/sa.pub",
+      "needs a private key"
+    ),
   ]) func exits(_ program: Program, _ line: String, _ expected: String) {
     let found = messages(program, line)
     #expect(found.count == 1 && found[0].contains(expected), "\(found)")

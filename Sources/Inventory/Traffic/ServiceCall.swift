@@ -88,7 +88,7 @@ extension TrafficFacts {
 
   /// Whether a program connects to what a setting of this name holds, and does not just compare or
   /// print it.
-  private static func namesServer(_ setting: Substring) -> Bool {
+  public static func namesServer(_ setting: Substring) -> Bool {
     let name = setting.lowercased()
     return ![
       "image", "origin", "cors", "no_proxy", "advertise", "allow", "issuer", "audience", "public",

@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 extension Backup {
@@ -59,6 +60,11 @@ extension Backup {
         "is in the namespace \(own), but Velero reads only \(other)",
         at: schedule.metadata["namespace"]?.location,
         fix: "Move the Schedule to \(other). What it saves is set by includedNamespaces.")
+    }
+    if let bucket = chosen.spec["objectStorage"]["bucket"], bucket.text?.holds("://") == true {
+      return .fails(
+        "uses the BackupStorageLocation \(chosen.name), whose bucket is a URL", at: bucket.location,
+        fix: "Set bucket to the name alone, and prefix to the folder in it.")
     }
     let mode = chosen.spec["accessMode"]
     if mode?.text == "ReadOnly" {

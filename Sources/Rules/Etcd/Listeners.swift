@@ -1,6 +1,5 @@
 import Flags
 import Inventory
-import Kubernetes
 
 extension Etcd {
   static let listeners = Rule(
@@ -28,12 +27,6 @@ extension Etcd {
       # fails: 2380 is the port for peers
       cp-1$ etcd --listen-client-urls=https://127.0.0.1:2379 --listen-peer-urls=https://127.0.0.1:2380
       cp-1$ kube-apiserver ↓--etcd-servers=https://127.0.0.1:2380
-      # fails: the manifest was copied from another host
-      -- Node cp-1 --
-      status: {addresses: [{type: InternalIP, address: 10.0.1.11}]}
-      -- Node cp-2 --
-      status: {addresses: [{type: InternalIP, address: 10.0.2.11}]}
-      cp-1$ etcd ↓--listen-peer-urls=https://10.0.2.11:2380
       """,
     judging: \.etcd.members
   ) { member, cluster in
@@ -49,7 +42,6 @@ extension Etcd {
           "listens for peers only on localhost, but they connect to \(told.host)",
           at: peers.location)
       }
-      if let failure = foreignAddress(of: process, in: cluster) { return failure }
       let clients = process["listen-client-urls"]
       guard clients.isSet, let listeners = process.endpoints([clients.name]) else { return .passes }
       let addresses = cluster.host(named: process.host)?.addresses ?? []
@@ -77,24 +69,5 @@ extension Etcd {
       }
       return .passes
     }
-  }
-
-  /// The failure of a member that listens on the address of another host, as after copying its manifest.
-  private static func foreignAddress(of process: Component, in cluster: Cluster) -> Verdict? {
-    guard let own = cluster.host(named: process.host)?.node?.internalAddresses, !own.isEmpty else {
-      return nil
-    }
-    for name in ["listen-peer-urls", "listen-client-urls"] {
-      for url in process.endpoints([name]) ?? []
-      where !own.contains(url.host) && !url.isLoopback && !url.isWildcard {
-        guard let other = cluster.nodes.first(where: { $0.internalAddresses.contains(url.host) })
-        else { continue }
-        return .fails(
-          "cannot listen on \(url.host), which is the address of \(other.name)",
-          at: process[name].location,
-          fix: Fix("Use the address of this host, \(own[0]), in --\(name)."))
-      }
-    }
-    return nil
   }
 }

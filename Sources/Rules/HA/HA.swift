@@ -13,6 +13,6 @@ enum HA: Area {
     replicatedIngressCharts, replicatedMetricsAPIs,
     dnsMemory, dnsAcrossZones,
     evictionsContinue, workingBalancer, checkedBackends, floatingAddress, workingProbes,
-    controlPlaneMemory, threePlannedMachines, validLeaderElection,
+    controlPlaneMemory, threePlannedMachines, validLeaderElection, runnableStaticPods,
   ]
 }

@@ -40,6 +40,12 @@ extension Network {
       spec.template.spec.containers:
       - name: web
         env: [{name: ORDERS_URL, value: "http://orders"}]
+      # fails, complete
+      -- Service orders --
+      spec.ports: [{port: 80}]
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, env: [{name: ORDERS_URL, value: ↓"http://order"}]}
       """,
     judging: \.traffic.calls
   ) { call, cluster in
@@ -63,6 +69,15 @@ extension Network {
     }
     let elsewhere = cluster.objects("Service", named: wanted.name).first
     // A short name can also be found through the search domains of the node.
+    if !call.host.holds("."), elsewhere == nil, cluster.targets(of: wanted).isEmpty, !call.isShared,
+      let meant = nearest(
+        to: wanted.name,
+        among: cluster.placement.objects("Service", beside: call.client.object).map(\.name)),
+      !(meant + wanted.name).contains(where: \.isNumber)
+    {
+      return .fails(
+        "connects to \(call.host), which does not exist; did you mean Service \(meant)?")
+    }
     guard call.host.holds(".") || elsewhere != nil, cluster.targets(of: wanted).isEmpty else {
       return .notApplicable
     }

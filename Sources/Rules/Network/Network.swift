@@ -21,5 +21,7 @@ enum Network: Area {
     reachableLoadBalancers, reachableAPIServer, internalTraffic, listeningAddresses,
     restartableWebhooks, effectivePaths, validCorefile, joinedPeers, announcedAddresses,
     effectivePolicyRules, noDatabaseNodePorts, separatePools, safeNodePortRange, agreeingPolicies,
+    wellFormedNames, ownWorkload, validNginxAnnotations, effectiveRoutes, answeringCorefile,
+    pluginOnHostNetwork,
   ]
 }

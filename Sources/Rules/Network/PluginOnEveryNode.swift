@@ -87,7 +87,7 @@ extension Network {
 
 extension Cluster {
   /// The DaemonSets that a node needs for its network.
-  fileprivate var networkDaemons: [Workload] {
+  var networkDaemons: [Workload] {
     let images = [
       "kube-proxy", "calico/node", "cilium/cilium", "flannel", "weave-kube", "antrea-agent",
       "antrea-ubuntu", "kube-router", "amazon-k8s-cni",

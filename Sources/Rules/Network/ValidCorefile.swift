@@ -42,6 +42,14 @@ extension Network {
         Corefile: ↓|
           .:53 {
             forward . 10.0.0.2
+      # fails
+      -- ConfigMap kube-system/coredns --
+      data.Corefile: ↓|
+        .:53 {
+            health {
+                lameduck 5
+            }
+        }
       """,
     judging: \.corefiles
   ) { map, cluster in
@@ -71,6 +79,16 @@ extension Network {
       if words.first == "upstream", blocks.last == "kubernetes", minor >= 7 {
         return .fails("uses the option upstream, which CoreDNS 1.7 removed", at: node.location)
       }
+      if words.first == "forward", blocks.count == 1, let target = words.dropFirst(2).first,
+        isHostName(target), (1..<14).contains(minor)
+      {
+        return .fails("forwards to \(target), which is not an IP address", at: node.location)
+      }
+      if let index = words.firstIndex(of: "lameduck"), let time = words.dropFirst(index + 1).first,
+        Int(time) ?? 0 > 0
+      {
+        return .fails("has lameduck \(time) without a unit", at: node.location)
+      }
       for word in words {
         if word == "{" { blocks.append(words[0]) }
         if word == "}" { _ = blocks.popLast() }
@@ -79,5 +97,10 @@ extension Network {
     // CoreDNS takes the last brace for that of the server block.
     let isClosed = blocks.isEmpty || text.last { !$0.isWhitespace } == "}"
     return isClosed ? .passes : .fails("has a brace that is not closed", at: node.location)
+  }
+
+  private static func isHostName(_ word: Substring) -> Bool {
+    word.holds(".") && word.last?.isLetter == true && !word.contains { "/:{$_".contains($0) }
+      && !word.hasSuffix(".conf")
   }
 }

@@ -14,6 +14,6 @@ enum Nodes: Area {
     flagsMatchFile, kubeProxyMetrics, noForgottenCordon, alike,
     upstreamResolvers, plannedUpdates, eventRate, logSize, kernelDefaults, streamingTimeout,
     nodeName, singleStaticPods, staticPodPath, allocatableResources, reachableKubelet, uniqueNames,
-    ipForwarding, noSwapAtBoot, runtimeConfiguration, uniquePodRanges, ownIdentity,
+    ipForwarding, noSwapAtBoot, runtimeConfiguration, uniquePodRanges, ownIdentity, ownAddresses,
   ]
 }

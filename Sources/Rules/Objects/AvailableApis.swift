@@ -23,7 +23,7 @@ extension Objects {
       spec.service: {name: ↓metrics, namespace: shop}
       # passes
       -- Service metrics --
-      spec.ports: [{port: 80}]
+      spec.ports: [{port: 443}]
       # fails, complete
       # not assessed
       # fails
@@ -36,6 +36,11 @@ extension Objects {
       -- no APIService --
       -- APIService v1.apps --
       spec.group: apps
+      # fails: the default port is 443
+      -- APIService --
+      spec.service: {name: ↓metrics, namespace: shop}
+      -- Service metrics --
+      spec.ports: [{port: 8443}]
       """,
     judging: \.aggregatedApis
   ) { api, cluster in
@@ -47,10 +52,24 @@ extension Objects {
     let reference = api.spec["service"]
     guard let name = reference["name"], let text = name.text else { return .notApplicable }
     let namespace = reference["namespace"]?.text ?? ""
-    let exists = cluster.services.contains {
+    let services = cluster.services.filter {
       $0.name == text && ($0.namespace == nil || $0.namespace == namespace)
     }
-    if exists { return .passes }
+    if !services.isEmpty {
+      let (wanted, ports) = (
+        reference["port"]?.int ?? 443, services.flatMap(\.ports).map { $0["port"] }
+      )
+      if ports.isEmpty || services[0].type == "ExternalName"
+        || ports.contains(where: { $0?.int == wanted })
+      {
+        return .passes
+      }
+      return .fails(
+        "is served on port \(wanted), which Service \(text) does not have",
+        at: reference["port"]?.location ?? name.location,
+        fix: "Set spec.service.port to a port of the Service."
+      ).relying(on: ports)
+    }
     guard cluster.isWhole else { return .notAssessed(missing: .wholeCluster) }
     return .fails(
       "is served by Service \(namespace)/\(text), which does not exist", at: name.location)

@@ -40,6 +40,15 @@ struct Query {
       || byte > 127
   }
 
+  /// The tokens without parentheses and label matchers.
+  var operands: [String] {
+    var isInLabels = false
+    return tokens.filter { token in
+      if token == "{" || token == "}" { isInLabels = token == "{" }
+      return !isInLabels && !["(", ")", "}"].contains(token)
+    }
+  }
+
   /// Why it cannot be parsed; nil if no mistake is found.
   var mistake: String? {
     if isCut { return "a string is not closed" }

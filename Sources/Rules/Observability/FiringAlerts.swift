@@ -45,6 +45,27 @@ extension Observability {
         rules:
         - alert: Down
           expr: ↓kubelet_volume_stats_used_bytes / kubelet_volume_stats_capacity_bytes > 90
+      # fails
+      -- PrometheusRule --
+      spec.groups:
+      - name: web
+        rules:
+        - alert: Down
+          expr: ↓kube_pod_container_status_waiting_reason{reason="CrashLoopBackoff"} > 0
+      # fails
+      -- PrometheusRule --
+      spec.groups:
+      - name: web
+        rules:
+        - alert: Down
+          expr: ↓etcd_server_has_leader < 0
+      # fails
+      -- PrometheusRule --
+      spec.groups:
+      - name: web
+        rules:
+        - alert: Down
+          expr: ↓kube_deployment_status_available_replicas == 0
       """,
     judging: \.ruleObjects
   ) { object, cluster in
@@ -75,6 +96,12 @@ extension Observability {
         {
           return "\(label) is compared with a pattern by = instead of =~"
         }
+        if outside.last?.hasPrefix("kube_") == true,
+          ["condition", "reason", "phase"].contains(label),
+          let right = states.first(where: { $0 != value && $0.lowercased() == value.lowercased() })
+        {
+          return "\(label) is \(value), but kube-state-metrics writes \(right)"
+        }
         // kube-state-metrics `internal/store/utils.go`, `addConditionMetrics`.
         if label == "status", ["True", "False", "Unknown"].contains(value),
           ["kube_node_status_condition", "kube_deployment_status_condition"].contains(outside.last)
@@ -92,6 +119,19 @@ extension Observability {
     {
       return "\(old) is a metric that current exporters no longer have"
     }
+    if outside.count == 3, outside[0] == "up" || outside[0] == "etcd_server_has_leader",
+      [["<", "0"], [">", "1"]].contains(Array(outside[1...]))
+    {
+      return "\(outside[0]), which is 0 or 1, is compared with \(outside[1]) \(outside[2])"
+    }
+    if let (name, meant) = outside.lazy.compactMap({ name in misspelt(name).map { (name, $0) } })
+      .first,
+      !cluster.ruleObjects.contains(where: {
+        $0.prometheusRules.contains { $0["record"]?.text == name }
+      })
+    {
+      return "\(name) is no metric; did you mean \(meant)?"
+    }
     if outside.starts(with: ["1", "-"]) { outside.removeFirst(2) }
     guard outside.count == 5, outside[1] == "/", outside[3].hasPrefix(">"),
       Int(outside[4]) ?? 0 > 1,
@@ -100,6 +140,32 @@ extension Observability {
     else { return nil }
     return "a share between 0 and 1 is compared with \(outside[4])"
   }
+
+  /// The well-known metric from which the name differs in the order of its words, or in a plural.
+  private static func misspelt(_ name: String) -> String? {
+    guard name.hasPrefix("kube_") || name.hasPrefix("etcd_"), !common.contains(name) else {
+      return nil
+    }
+    func words(_ name: String) -> [Substring] {
+      name.pieces("_").map { $0.hasSuffix("s") ? $0.dropLast() : $0 }.sorted()
+    }
+    let own = words(name)
+    return common.first { words($0) == own }
+  }
+
+  private static let common = [
+    "etcd_server_has_leader", "etcd_server_leader_changes_seen_total", "kube_node_status_condition",
+    "kube_deployment_status_replicas_available", "kube_deployment_status_replicas_unavailable",
+    "kube_deployment_spec_replicas", "kube_statefulset_status_replicas_ready",
+    "kube_pod_status_phase",
+    "kube_pod_container_status_restarts_total", "kube_pod_container_status_waiting_reason",
+    "kube_job_status_failed",
+  ]
+  private static let states = [
+    "Ready", "MemoryPressure", "DiskPressure", "PIDPressure", "CrashLoopBackOff",
+    "ImagePullBackOff",
+    "ErrImagePull", "OOMKilled", "Pending", "Running", "Failed",
+  ]
 
   private static func isOldExporter(_ subject: WorkloadContainer) -> Bool {
     ["kube-state-metrics:v1.", "node-exporter:v0."].contains(
@@ -116,7 +182,7 @@ extension Observability {
     "kube_node_status_allocatable_memory_bytes",
   ]
 
-  private static let totals = [
+  static let totals = [
     "kubelet_volume_stats_capacity_bytes", "node_filesystem_size_bytes",
     "node_memory_MemTotal_bytes",
     "etcd_server_quota_backend_bytes", "container_spec_memory_limit_bytes",

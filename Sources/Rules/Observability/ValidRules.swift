@@ -54,13 +54,25 @@ extension Observability {
         - alert: Down
           expr: up == 0
           for: ↓5min
+      # fails
+      -- PrometheusRule --
+      spec.groups: [{name: web, rules: []}, {name: ↓web, rules: []}]
       """,
     judging: \.ruleObjects
   ) { object, _ in
+    var groups: Set<String> = []
+    for name in object.spec["groups"].items.compactMap({ $0["name"] })
+    where !groups.insert(name.text ?? "").inserted {
+      return .fails("cannot be loaded: two groups are named \(name.text ?? "")", at: name.location)
+    }
     for rule in object.prometheusRules {
       let name = (rule["alert"] ?? rule["record"])?.text ?? "a rule"
       if let node = rule["expr"], !node.isUnknown, let mistake = Query(node.text ?? "").mistake {
         return .fails("cannot be loaded: in \(name), \(mistake)", at: node.location)
+      }
+      if let note = rule["annotations"].entries.map(\.value).first(where: usesLabel) {
+        return .fails(
+          "cannot be loaded: in \(name), the variable is $labels, not $label", at: note.location)
       }
       guard let node = rule["for"].given, let text = node.text, text != "0", !text.isEmpty,
         !node.isUnknown
@@ -74,5 +86,10 @@ extension Observability {
       }
     }
     return .passes
+  }
+
+  private static func usesLabel(_ template: Node) -> Bool {
+    guard let text = template.text else { return false }
+    return (text.holds("{{ $label.") || text.holds("{{$label.")) && !text.holds(":=")
   }
 }

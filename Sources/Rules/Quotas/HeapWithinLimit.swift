@@ -126,7 +126,7 @@ extension Quotas {
 }
 
 /// The size up to which a program uses memory, as its arguments or variables set it.
-private struct MemorySize {
+struct MemorySize {
   let text: String
   let bytes: Int
   let location: Location
@@ -205,7 +205,7 @@ private struct MemorySize {
   }
 
   /// Java counts in powers of 1024; to Redis, `1g` is 1000³ and `1gb` 1024³ bytes (redis.conf).
-  private static func bytes(_ text: Substring, isRedis: Bool) -> Int? {
+  static func bytes(_ text: Substring, isRedis: Bool) -> Int? {
     let digits = text.prefix { $0.isASCII && $0.isNumber }
     guard let number = Int(digits) else { return nil }
     let unit = text.dropFirst(digits.count).lowercased()

@@ -10,6 +10,6 @@ enum Quotas: Area {
     criticalPriorities, cpuLimits,
     defaultPriority, cpuForRequests,
     fitsPresentNodes, heapWithinLimit,
-    plausibleRequests, claimsWithinLimitRanges, lowDefaultPriority,
+    plausibleRequests, claimsWithinLimitRanges, lowDefaultPriority, validHeapSizes,
   ]
 }

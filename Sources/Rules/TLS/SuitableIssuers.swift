@@ -50,6 +50,18 @@ extension TLS {
       -- Ingress --
       metadata.annotations: {cert-manager.io/issuer: ↓acme}
       spec.tls: [{hosts: [shop.example.com], secretName: web}]
+      # fails
+      apiVersion: cert-manager.io/v1
+      kind: ClusterIssuer
+      metadata: {name: public}
+      spec: {acme: {server: "https://acme-v02.api.letsencrypt.org/directory"}}
+      ---
+      apiVersion: cert-manager.io/v1
+      kind: Certificate
+      metadata: {name: api}
+      spec:
+        issuerRef: {kind: ClusterIssuer, name: public}
+        dnsNames: [api.example.com, ↓api.shop.svc]
       """,
     judging: \.issuerUses
   ) { use, cluster in
@@ -77,6 +89,18 @@ extension TLS {
       return .fails(
         "asks for a wildcard, but \(name) has no dns01 solver", at: wildcard.location,
         fix: "Add a dns01 solver to the issuer, or list the names one by one.")
+    }
+    let servers = issuers.map { $0.spec["acme"]["server"]?.text ?? "" }
+    if servers.allSatisfy({ $0.holds("letsencrypt.org") }),
+      let own = use.names.first(where: { name in
+        [".local", ".svc", ".internal", ".lan"].contains { name.text?.hasSuffix($0) == true }
+      })
+    {
+      return .fails(
+        "asks Let's Encrypt for \(own.text ?? ""), which is not a public name", at: own.location,
+        fix:
+          "Remove the name, because it makes the whole order fail. For private names, use an issuer with a CA of your own."
+      )
     }
     // Repositories keep a staging copy of a Certificate to try changes.
     if issuers.allSatisfy({ $0.spec["acme"]["server"]?.text?.holds("acme-staging") == true }),

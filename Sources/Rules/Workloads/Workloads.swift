@@ -17,6 +17,7 @@ enum Workloads: Area {
     runningApart, cronMinutes, preStopPause, spreadHeals, statefulRecovery,
     cacheReplicas, cacheReadiness, readinessAfterStart,
     occurringSchedule, endingInitContainers, reachableTargets, endingJobs, writableDirectories,
-    answeredProbes, noFixedZone, existingSchedulers, measuredContainers,
+    answeredProbes, noFixedZone, existingSchedulers, measuredContainers, listeningPorts,
+    plausibleUnits,
   ]
 }

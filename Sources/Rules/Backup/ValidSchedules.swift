@@ -1,0 +1,69 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Backup {
+  static let validSchedules = Rule(
+    "backup/valid-schedules",
+    title: "Velero can run the backups of its schedules",
+    problem: "Velero schedule cannot make the intended backup",
+    severity: .high,
+    why: """
+      The API server accepts these values, but Velero cannot use them. It makes no backup, or one \
+      that lacks a namespace, and says so only in its log or in the status of the Backup.
+      """,
+    fix: """
+      Correct the field, run velero backup create --from-schedule NAME, and read the result with \
+      velero backup describe.
+      """,
+    examples: """
+      # passes
+      apiVersion: velero.io/v1
+      kind: Schedule
+      metadata: {name: nightly}
+      spec: {schedule: "0 3 * * *", template: {ttl: 720h}}
+      # fails
+      apiVersion: velero.io/v1
+      kind: Schedule
+      metadata: {name: nightly}
+      spec: {schedule: "0 3 * * *", template: {ttl: ↓30d}}
+      # fails
+      apiVersion: velero.io/v1
+      kind: Schedule
+      metadata: {name: nightly}
+      spec: {schedule: "0 3 * * *", template: {excludedNamespaces: [↓"*"]}}
+      # fails, complete
+      apiVersion: velero.io/v1
+      kind: Schedule
+      metadata: {name: nightly}
+      spec: {schedule: "0 3 * * *", template: {includedNamespaces: [↓monitorng]}}
+      -- Namespace monitoring --
+      """,
+    judging: \.veleroSchedules
+  ) { schedule, cluster in
+    let template = schedule.spec["template"]
+    if let ttl = template["ttl"], let text = ttl.string, GoDuration.nanoseconds(text) == nil,
+      let seconds = GoDuration.seconds(text)
+    {
+      return .fails(
+        "has the ttl \(text), but Velero knows no unit above hours", at: ttl.location,
+        fix: Fix("Set ttl: \(seconds / 3600)h."))
+    }
+    if let all = template["excludedNamespaces"].items.first(where: { $0.text == "*" }) {
+      return .fails("excludes every namespace", at: all.location)
+    }
+    guard cluster.isWhole else { return .passes }
+    let known = cluster.objects("Namespace", group: "").map(\.name)
+    for node in template["includedNamespaces"].items {
+      guard let name = node.text, !name.holds("*"), !known.contains(name),
+        let meant = nearest(to: name, among: known),
+        !template["includedNamespaces"].items.contains(where: { $0.text == meant })
+      else { continue }
+      return .fails(
+        "includes the namespace \(name), which does not exist; did you mean \(meant)?",
+        at: node.location)
+    }
+    return .passes
+  }
+}

@@ -1,0 +1,119 @@
+import Flags
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Backup {
+  static let workingSnapshots = Rule(
+    "backup/working-snapshots",
+    title: "The command of a snapshot job can save a snapshot",
+    problem: "Snapshot command cannot succeed",
+    severity: .high,
+    why: """
+      The job fails in every run, or never starts. Few people notice that before they need the \
+      snapshot.
+      """,
+    fix: """
+      Correct the job, start it once with kubectl create job --from=cronjob/NAME, and check the \
+      file with etcdutl snapshot status.
+      """,
+    examples: """
+      # passes
+      -- CronJob --
+      spec.jobTemplate.spec.template.spec.containers:
+      - name: save
+        command: [etcdctl, --endpoints=https://10.0.0.1:2379, snapshot, save, /backup/etcd.db]
+      # fails
+      -- CronJob --
+      spec.jobTemplate.spec.template.spec.containers:
+      - name: save
+        command: [etcdctl, ↓--endpoints=https://10.0.0.1:2380, snapshot, save, /backup/etcd.db]
+      # fails
+      -- CronJob --
+      spec.jobTemplate.spec.template.spec.containers:
+      - name: save
+        command: [etcdctl, ↓"--endpoints=https://a:2379,https://b:2379", snapshot, save, /etcd.db]
+      # fails
+      -- CronJob --
+      spec.jobTemplate.spec.template.spec.containers:
+      - name: save
+        command: [etcdctl, ↓--endpoints=http://a:2379, --cert=/a.crt, snapshot, save, /etcd.db]
+      # fails
+      -- CronJob --
+      spec.jobTemplate.spec.template.spec.containers:
+      - name: save
+        command: [etcdctl, snapshot, save, ↓/backup/etcd-$(date +%F).db]
+      # fails
+      -- CronJob --
+      spec.jobTemplate.spec.template.spec.containers:
+      - name: save
+        command: [etcdctl, snapshot, save, ↓/backup/etcd.db]
+        volumeMounts: [{name: backup, mountPath: /backup, readOnly: true}]
+      # fails
+      -- CronJob --
+      spec.jobTemplate.spec.template.spec.containers:
+      - name: save
+        command: [etcdctl, snapshot, save, ↓/backup/etcd.db]
+        securityContext: {readOnlyRootFilesystem: true}
+      """,
+    judging: \.backups.snapshotJobs
+  ) { job, cluster in
+    let spec = job.workload.spec["jobTemplate"]["spec"]
+    if let off = spec["suspend"], off.bool == true {
+      return .fails("creates Jobs that are suspended", at: off.location)
+    }
+    if let count = spec["parallelism"], count.int == 0 {
+      return .fails("creates Jobs without pods", at: count.location)
+    }
+    // In a script, other commands may prepare what this one needs.
+    guard
+      let container = job.workload.template.containers.first(where: {
+        $0.arguments.first?.text?.lastPiece("/") == "etcdctl"
+          && $0.arguments.contains { $0.text == "save" }
+      })
+    else { return .notApplicable }
+    return wrongEndpoint(of: container, in: cluster) ?? wrongFile(of: container) ?? .passes
+  }
+
+  private static func wrongEndpoint(of container: Container, in cluster: Cluster) -> Verdict? {
+    let settings = container.settings
+    guard
+      let setting = settings.first(where: { ["endpoints", "ETCDCTL_ENDPOINTS"].contains($0.name) })
+    else { return nil }
+    let place = setting.node.location
+    if setting.value.pieces(",").count > 1 {
+      return .fails(
+        "names several endpoints, but etcdctl saves a snapshot from only one", at: place)
+    }
+    guard let url = Endpoint(String(setting.value)) else { return nil }
+    let isForClients = cluster.etcdProcesses.contains {
+      $0["listen-client-urls"].value?.holds(":2380") == true
+    }
+    if url.port == "2380", !isForClients {
+      return .fails("connects to port 2380, which is for peers; clients use 2379", at: place)
+    }
+    guard url.scheme == "http",
+      settings.contains(where: { ["cert", "ETCDCTL_CERT"].contains($0.name) }),
+      !cluster.etcdProcesses.contains(where: {
+        $0["listen-client-urls"].value?.holds("http://") == true
+      })
+    else { return nil }
+    return .fails("has a client certificate, but connects without TLS", at: place)
+  }
+
+  private static func wrongFile(of container: Container) -> Verdict? {
+    guard let node = container.arguments.drop(while: { $0.text != "save" }).dropFirst().first,
+      let path = node.text, path.hasPrefix("/")
+    else { return nil }
+    if path.holds("$(date") {
+      return .fails(
+        "has $(date) in the name of the file, but no shell to run it", at: node.location)
+    }
+    let mount = container.mount(of: path)
+    let isReadOnly =
+      mount.map { $0["readOnly"] } ?? container.securityContext["readOnlyRootFilesystem"]
+    return isReadOnly?.bool == true
+      ? .fails("saves to \(path), which is read-only", at: node.location) : nil
+  }
+}

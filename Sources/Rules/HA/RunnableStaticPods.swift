@@ -1,0 +1,85 @@
+import Flags
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension HA {
+  static let runnableStaticPods = Rule(
+    "ha/runnable-static-pods",
+    title: "The static pods of the control plane can run",
+    problem: "Static pod of the control plane cannot work",
+    severity: .critical,
+    why: """
+      The control plane has to start before there is a pod network or an API server, and has to be \
+      restarted when it stops. Its pods need the network of the host, and cannot refer to other \
+      objects.
+      """,
+    fix: """
+      Restore the field from the manifest of another host, on one host at a time.
+      """,
+    examples: """
+      # passes
+      -- hosts/cp-1/etc/kubernetes/manifests/kube-scheduler.yaml --
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: kube-scheduler}
+      spec:
+        hostNetwork: true
+        containers:
+        - command: [kube-scheduler]
+          image: registry.k8s.io/kube-scheduler:v1.34.1
+      # fails
+      -- hosts/cp-1/etc/kubernetes/manifests/kube-scheduler.yaml --
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: kube-scheduler}
+      spec:
+        hostNetwork: ↓false
+        containers:
+        - command: [kube-scheduler]
+          image: registry.k8s.io/kube-scheduler:v1.34.1
+      # fails
+      -- hosts/cp-1/etc/kubernetes/manifests/kube-scheduler.yaml --
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: kube-scheduler}
+      spec:
+        hostNetwork: true
+        restartPolicy: ↓Never
+        containers:
+        - command: [kube-scheduler]
+          image: registry.k8s.io/kube-scheduler:v1.34.1
+      # fails
+      -- hosts/cp-1/etc/kubernetes/manifests/kube-scheduler.yaml --
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: kube-scheduler}
+      spec:
+        hostNetwork: true
+        containers:
+        - command: [kube-scheduler]
+          image: ↓registry.k8s.io/kube-controller-manager:v1.34.1
+      """,
+    judging: \.staticComponents
+  ) { component, _ in
+    guard let pod = component.pod, let container = pod.containers.first else {
+      return .notApplicable
+    }
+    // Excerpts and patches have no image.
+    guard let image = container.image else { return .notApplicable }
+    if !pod.hostNetwork, !pod.spec["hostNetwork"].isUnknown,
+      component.program != .etcd || !container.ports.contains(where: { $0["hostPort"] != nil })
+    {
+      return .fails(
+        "has no hostNetwork", at: pod.spec["hostNetwork"]?.location ?? pod.spec.location)
+    }
+    if let policy = pod.spec["restartPolicy"], policy.text == "Never" {
+      return .fails("is not restarted when it stops", at: policy.location)
+    }
+    if let other = Program(rawValue: image.baseName), other != component.program {
+      return .fails("has the image of \(other.rawValue)", at: container.imageLocation)
+    }
+    return .passes
+  }
+}

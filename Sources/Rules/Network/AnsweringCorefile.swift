@@ -1,0 +1,83 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Network {
+  static let answeringCorefile = Rule(
+    "network/answering-corefile",
+    title: "CoreDNS answers the queries of pods",
+    problem: "CoreDNS does not answer pods",
+    severity: .high,
+    why: """
+      CoreDNS starts and passes its probes with this configuration, but pods get no answers for \
+      Services or for outside names.
+      """,
+    fix: """
+      Serve the zone . on the port to which the Service kube-dns leads, on all addresses. In a \
+      hosts block, add fallthrough.
+      """,
+    examples: """
+      # passes
+      -- ConfigMap kube-system/coredns --
+      data:
+        Corefile: |
+          .:53 {
+            hosts {
+              10.0.0.5 db.internal
+              fallthrough
+            }
+            forward . /etc/resolv.conf
+          }
+      # fails
+      -- ConfigMap kube-system/coredns --
+      data:
+        Corefile: ↓|
+          .:53 {
+            hosts {
+              10.0.0.5 db.internal
+            }
+            forward . /etc/resolv.conf
+          }
+      # fails
+      -- ConfigMap kube-system/coredns --
+      data:
+        Corefile: ↓|
+          .:53 {
+            bind 127.0.0.1
+            kubernetes cluster.local
+          }
+      """,
+    judging: \.corefiles
+  ) { map, cluster in
+    guard let node = map.node["data"]["Corefile"], let text = node.text, !text.holds("import")
+    else { return .notApplicable }
+    let lines = text.pieces("\n").map { $0.prefix { $0 != "#" }.pieces(atAnyOf: " \t\r") }.filter {
+      !$0.isEmpty
+    }
+    // With several server blocks, another one may answer.
+    let depths = lines.reduce(into: [0]) {
+      $0.append(($0.last ?? 0) + $1.count { $0 == "{" } - $1.count { $0 == "}" })
+    }
+    guard depths.dropLast().count(where: { $0 == 0 }) == 1, let head = lines.first, head.count == 2
+    else { return .notApplicable }
+    if let start = lines.firstIndex(of: ["hosts", "{"]),
+      !lines[start...].prefix(while: { $0 != ["}"] }).contains(where: { $0[0] == "fallthrough" })
+    {
+      return .fails(
+        "has a hosts block without fallthrough, which answers for all other names too",
+        at: node.location)
+    }
+    if lines.contains(["bind", "127.0.0.1"]), lines.count(where: { $0[0] == "bind" }) == 1 {
+      return .fails("listens only on 127.0.0.1", at: node.location)
+    }
+    guard let service = cluster.traffic.service("kube-dns", in: "kube-system"),
+      let server = cluster.workloads(of: service).first,
+      let port = service.ports.first(where: { $0["port"]?.int == 53 }),
+      let target = cluster.traffic.target(of: port, in: server).number,
+      let own = Int(head[0].lastPiece(":")), own != target, server.template.running.count == 1
+    else { return .passes }
+    return .fails(
+      "listens on port \(own), but Service kube-dns leads to port \(target)", at: node.location)
+  }
+}

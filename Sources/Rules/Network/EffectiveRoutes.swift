@@ -1,0 +1,63 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Network {
+  static let effectiveRoutes = Rule(
+    "network/effective-routes",
+    title: "Rules of HTTPRoutes send requests where they appear to",
+    problem: "HTTPRoute rule does not work as written",
+    severity: .medium,
+    why: """
+      In a path of type PathPrefix or Exact, an asterisk is an ordinary character. If all backends \
+      of a rule have the weight 0, its requests fail.
+      """,
+    fix: """
+      Remove the asterisk: a prefix matches all paths below it. Give at least one backend a weight \
+      above 0.
+      """,
+    examples: """
+      # passes
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: HTTPRoute
+      metadata: {name: web}
+      spec:
+        rules: [{matches: [{path: {value: /api}}], backendRefs: [{name: web}]}]
+      # fails
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: HTTPRoute
+      metadata: {name: web}
+      spec:
+        rules: [{matches: [{path: {value: ↓/api/*}}]}]
+      # fails
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: HTTPRoute
+      metadata: {name: web}
+      spec:
+        rules: [{backendRefs: [{name: web, weight: ↓0}]}]
+      # passes
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: HTTPRoute
+      metadata: {name: web}
+      spec:
+        rules: [{backendRefs: [{name: web, weight: 0}, {name: canary}]}]
+      """,
+    judging: \.gatewayRoutes
+  ) { route, _ in
+    for rule in route.spec["rules"].items {
+      for path in rule["matches"].items.map({ $0["path"] })
+      where path["type"]?.text != "RegularExpression" {
+        guard let value = path["value"], let text = value.text, text.hasSuffix("/*") else {
+          continue
+        }
+        return .fails("has the path \(text), but its type has no wildcards", at: value.location)
+      }
+      let weights = rule["backendRefs"].items.map { $0["weight"] }
+      if let first = weights.first, weights.allSatisfy({ $0?.int == 0 }) {
+        return .fails("has a rule whose backends all have the weight 0", at: first?.location)
+      }
+    }
+    return .passes
+  }
+}

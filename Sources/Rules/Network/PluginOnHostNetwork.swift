@@ -1,0 +1,68 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Network {
+  static let pluginOnHostNetwork = Rule(
+    "network/plugin-on-host-network",
+    title: "The network plugin and kube-proxy run in the network of their node",
+    problem: "Network plugin or kube-proxy cannot set up its node",
+    severity: .high,
+    why: """
+      These programs set up the network of the node. Without hostNetwork, the plugin waits for \
+      itself, and kube-proxy writes its rules where no other pod sees them. With a wrong node \
+      name, kube-proxy does not find its local endpoints.
+      """,
+    fix: """
+      Set hostNetwork: true. Pass the node name as --hostname-override=$(NODE_NAME), with a \
+      variable from the field spec.nodeName.
+      """,
+    needs: [.manifests],
+    examples: """
+      # passes
+      -- DaemonSet kube-proxy --
+      spec.template.spec.hostNetwork: true
+      spec.template.spec.containers:
+      - name: kube-proxy
+        image: registry.k8s.io/kube-proxy:v1.34.1
+        command: [kube-proxy, --hostname-override=$(NODE_NAME)]
+        env: [{name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}]
+      # fails
+      -- DaemonSet kube-proxy --
+      spec.template.spec.hostNetwork: ↓false
+      spec.template.spec.containers:
+      - name: kube-proxy
+        image: registry.k8s.io/kube-proxy:v1.34.1
+        command: [kube-proxy, --hostname-override=$(NODE_NAME)]
+        env: [{name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}]
+      # fails: this is the name of the pod
+      -- DaemonSet kube-proxy --
+      spec.template.spec.hostNetwork: true
+      spec.template.spec.containers:
+      - name: kube-proxy
+        image: registry.k8s.io/kube-proxy:v1.34.1
+        command: [kube-proxy, --hostname-override=$(NODE_NAME)]
+        env: [{name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: ↓metadata.name}}}]
+      """,
+    judging: \.networkDaemons
+  ) { daemon, _ in
+    let template = daemon.template
+    if daemon.isPartial || daemon.isForWindows || template.spec["hostNetwork"].isUnknown {
+      return .notApplicable
+    }
+    if !template.hostNetwork {
+      return .fails("has no hostNetwork", at: template.spec["hostNetwork"]?.location)
+    }
+    for container in template.running {
+      guard let name = container.settings.first(where: { $0.name == "hostname-override" })?.value
+      else { continue }
+      let source = container.environment.first { "$(\($0["name"]?.text ?? ""))" == name }?[
+        "valueFrom"]["fieldRef"]["fieldPath"]
+      if source?.text == "metadata.name" {
+        return .fails("takes the name of its pod for that of its node", at: source?.location)
+      }
+    }
+    return .passes
+  }
+}

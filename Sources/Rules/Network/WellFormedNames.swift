@@ -1,0 +1,67 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Network {
+  static let wellFormedNames = Rule(
+    "network/well-formed-names",
+    title: "Names in the cluster domain have the form that its DNS answers",
+    problem: "DNS name of the cluster cannot exist",
+    severity: .high,
+    why: """
+      The full name of a Service is NAME.NAMESPACE.svc.cluster.local. The cluster DNS answers \
+      other names in its domain with an error, so every connection fails.
+      """,
+    fix: """
+      Write NAME.NAMESPACE.svc.cluster.local. If the program no longer reads the setting, remove \
+      it.
+      """,
+    needs: [.manifests],
+    examples: """
+      -- Service orders --
+      # passes
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, env: [{name: ORDERS_URL, value: "http://orders.shop.svc.cluster.local"}]}
+      # fails
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, env: [{name: ORDERS_URL, value: ↓"http://orders.shop.cluster.local"}]}
+      # fails: the namespace is missing
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, env: [{name: ORDERS_HOST, value: ↓orders.svc.cluster.local}]}
+      # passes: a list of exceptions has endings of names
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, env: [{name: NO_PROXY, value: "localhost,shop.svc.cluster.local"}]}
+      """,
+    judging: \.runningContainers
+  ) { subject, cluster in
+    let settings = subject.container.settings.filter { $0.value.holds(".cluster.local") }
+    if settings.isEmpty || subject.workload.template.spec["hostAliases"].given != nil {
+      return .notApplicable
+    }
+    for setting in settings where TrafficFacts.namesServer(setting.name) {
+      guard !setting.value.holds(" "), let host = Endpoint(String(setting.value))?.host,
+        host.hasSuffix(".cluster.local")
+      else { continue }
+      let labels = host.pieces(".").dropLast(2).map(String.init)
+      guard labels.count == 2 else { continue }
+      // Only the name of a known Service tells an address from a domain.
+      let services = cluster.objects("Service", named: labels[0])
+      if labels[1] == "svc"
+        ? services.isEmpty
+          || !cluster.objects("Namespace", named: labels[0]).isEmpty && !setting.value.holds(":")
+        : !services.contains(where: { $0.namespace ?? labels[1] == labels[1] })
+      {
+        continue
+      }
+      return .fails(
+        "connects to \(host), which lacks \(labels[1] == "svc" ? "the namespace" : "svc after the namespace")",
+        at: setting.node.location)
+    }
+    return .passes
+  }
+}

@@ -1,0 +1,94 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Quotas {
+  static let validHeapSizes = Rule(
+    "quotas/valid-heap-sizes",
+    title: "Java and Go can read their memory settings",
+    problem: "Program cannot start with its memory setting",
+    severity: .high,
+    why: """
+      Java and Go have other units than Kubernetes, and exit at once on a size that they cannot \
+      read. Java also exits if its heap is a few bytes, or if it starts larger than it may become.
+      """,
+    fix: """
+      For Java, write a whole number with k, m or g, such as -Xmx512m. For GOMEMLIMIT, write a \
+      whole number with KiB, MiB or GiB, such as 512MiB.
+      """,
+    needs: [.manifests],
+    examples: """
+      # passes
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, env: [{name: JAVA_TOOL_OPTIONS, value: -Xms128m -Xmx1g}]}
+      # fails
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, env: [{name: GOMEMLIMIT, value: ↓512Mi}]}]
+      # fails
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, command: [java, ↓-Xmx512Mi, -jar, web.jar]}]
+      # fails: these are 512 bytes
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, command: [java, ↓-Xmx512, -jar, web.jar]}]
+      # fails
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, env: [{name: JAVA_TOOL_OPTIONS, value: ↓-Xms2g -Xmx1g}]}
+      # passes
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, env: [{name: GOMEMLIMIT, value: 512MiB}]}]
+      # not applicable: the size is filled in when the container starts
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, command: [java, -Xmx$(HEAP)m, -jar, web.jar]}]
+      """,
+    judging: \.runningContainers
+  ) { subject, _ in
+    let container = subject.container
+    var texts = container.arguments.first?.text?.lastPiece("/") == "java" ? container.arguments : []
+    var isJudged = false
+    for variable in container.environment {
+      guard let name = variable["name"]?.text, let node = variable["value"] else { continue }
+      if javaVariables.contains(name) { texts.append(node) }
+      guard name == "GOMEMLIMIT", let text = node.text, text.first?.isNumber == true,
+        !text.holds("$")
+      else { continue }
+      isJudged = true
+      // Go `runtime.parseByteCount`.
+      if ["", "B", "KiB", "MiB", "GiB", "TiB"].contains(text.drop(while: \.isNumber)) { continue }
+      return .fails("sets GOMEMLIMIT to \(text), with which a Go program exits", at: node.location)
+    }
+    for node in texts {
+      let words = (node.text ?? "").pieces(atAnyOf: " \t\n\"'").filter {
+        ($0.hasPrefix("-Xmx") || $0.hasPrefix("-Xms")) && $0.dropFirst(4).first?.isNumber == true
+          && !$0.holds("$")
+      }
+      isJudged = isJudged || !words.isEmpty
+      if let mistake = mistake(inJavaSizes: words) {
+        return .fails("sets \(mistake)", at: node.location)
+      }
+    }
+    return isJudged ? .passes : .notApplicable
+  }
+
+  private static let javaVariables: Set<String> = [
+    "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS", "JAVA_OPTS", "ES_JAVA_OPTS",
+    "KAFKA_HEAP_OPTS",
+  ]
+
+  private static func mistake(inJavaSizes words: [Substring]) -> String? {
+    func bytes(_ word: Substring) -> Int? { MemorySize.bytes(word.dropFirst(4), isRedis: false) }
+    if let word = words.first(where: { bytes($0) == nil }) {
+      return "\(word), which Java cannot read"
+    }
+    guard let most = words.last(where: { $0.hasPrefix("-Xmx") }), let top = bytes(most) else {
+      return nil
+    }
+    if top < 1 << 20 { return "\(most), which is too small for Java to start" }
+    guard let least = words.last(where: { $0.hasPrefix("-Xms") }), bytes(least) ?? 0 > top else {
+      return nil
+    }
+    return "\(least) above \(most), with which Java exits"
+  }
+}

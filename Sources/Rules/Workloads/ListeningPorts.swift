@@ -1,0 +1,84 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Workloads {
+  static let listeningPorts = Rule(
+    "workloads/listening-ports",
+    title: "Containers are told to listen on the port that their probes use",
+    problem: "Container is set to another port than its probes use",
+    severity: .medium,
+    why: """
+      If the port is changed in the settings of the program but not in its probes and its Service, \
+      they connect to a closed port. The pod never becomes ready, or is restarted again and again.
+      """,
+    fix: """
+      Use the same port in the setting, containerPort, the probes and the targetPort of the \
+      Service. If the setting is about another port, list that in ports, too.
+      """,
+    needs: [.manifests],
+    examples: """
+      # passes
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        args: [--port=8080]
+        ports: [{name: http, containerPort: 8080}]
+        readinessProbe: {httpGet: {port: http}}
+      # fails
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        env: [{name: PORT, value: ↓"3000"}]
+        ports: [{name: http, containerPort: 8080}]
+        readinessProbe: {httpGet: {port: http}}
+      # fails
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: exporter
+        args: [↓--web.listen-address=:9101]
+        ports: [{containerPort: 9100}]
+        livenessProbe: {tcpSocket: {port: 9100}}
+      # not applicable: the probed port is only for health checks
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        args: [--port=9443]
+        ports: [{name: healthz, containerPort: 8081}]
+        readinessProbe: {httpGet: {port: healthz}}
+      """,
+    judging: \.runningContainers
+  ) { subject, cluster in
+    let container = subject.container
+    guard container.ports.count == 1, let declared = container.ports[0]["containerPort"]?.int,
+      container.probes.contains(where: { $0.port?.text.map(container.declares) == true }),
+      subject.workload.template.running.count == 1
+    else { return .notApplicable }
+    let name = container.ports[0]["name"]?.text ?? ""
+    let settings = container.settings.filter { portSettings.contains($0.name) }
+    guard settings.count == 1, let port = Int(settings[0].value.lastPiece(":")), port > 0,
+      !["health", "probe", "metric", "status", "admin", "manage", "read"].contains(
+        where: name.holds)
+    else { return .notApplicable }
+    if port == declared { return .passes }
+    // Another setting may open the port, or a web server in the image may stand before the program.
+    let variables = cluster.variables(of: container, in: subject.workload)
+    let texts = container.arguments + variables.all.compactMap(\.value)
+    let isTarget = cluster.services(of: subject.workload).flatMap(\.ports).contains {
+      cluster.traffic.target(of: $0, in: subject.workload).number == port
+    }
+    if isTarget || [80, 443].contains(declared)
+      || texts.contains(where: { $0.text?.contains("\(declared)") == true })
+    {
+      return .notApplicable
+    }
+    return .fails(
+      "sets \(settings[0].name) to port \(port), but is probed on \(declared)",
+      at: settings[0].node.location)
+  }
+
+  private static let portSettings: Set<Substring> = [
+    "PORT", "SERVER_PORT", "port", "secure-port", "server.port", "web.listen-address",
+  ]
+}
