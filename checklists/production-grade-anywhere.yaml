@@ -13,7 +13,7 @@ items:
     decided-by: [workloads/safe-rollout, disruption/every-workload, disruption/allows-drains, disruption/one-budget-per-pod, disruption/valid-budget, disruption/matches-something, versions/skew, versions/known-flags]
   - id: G-03
     says: Several API servers run behind a load balancer
-    decided-by: [ha/three-control-plane-hosts, ha/balanced-endpoint, ha/distinct-advertise-addresses, ha/lease-endpoint-reconciler, ha/agreeing-api-servers, ha/agreeing-encryption, ha/agreeing-audit-policies, ha/agreeing-authorities, ha/agreeing-service-account-keys, ha/known-backends, ha/floating-address, ha/checked-backends, ha/working-balancer, ha/balancer-on-every-host, ha/soft-shutdown, ha/spread-connections, tls/endpoint-in-certificate]
+    decided-by: [ha/three-control-plane-hosts, ha/balanced-endpoint, ha/distinct-advertise-addresses, ha/lease-endpoint-reconciler, ha/agreeing-api-servers, ha/agreeing-encryption, ha/agreeing-audit-policies, ha/agreeing-authorities, ha/agreeing-service-account-keys, ha/known-backends, ha/agreeing-ports, ha/floating-address, ha/checked-backends, ha/working-balancer, ha/balancer-on-every-host, ha/soft-shutdown, ha/spread-connections, tls/endpoint-in-certificate]
   - id: G-04
     says: Several schedulers and controller managers run with leader election
     decided-by: [ha/scheduler-and-controllers-on-two-hosts, ha/leader-election, ha/leader-election-timings, ha/agreeing-controllers]

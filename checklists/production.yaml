@@ -99,6 +99,7 @@ items:
     says: All pods can be scheduled, even when a node or a zone fails
     decided-by:
       - workloads/matching-nodes
+      - workloads/matching-affinity
       - workloads/existing-schedulers
       - workloads/satisfiable-spread
       - ha/spare-zone
@@ -333,6 +334,7 @@ items:
     says: Similar hosts have the same configuration, and components restart after a failure or a reboot
     decided-by:
       - nodes/units-restart
+      - nodes/one-start-command
       - nodes/units-start-at-boot
       - ha/control-plane-probes
       - ha/working-probes

@@ -26,10 +26,10 @@ extension Layer {
   mutating func generate() throws(BuildError) {
     for (name, isSecret) in [("configMapGenerator", false), ("secretGenerator", true)] {
       for entry in fields.list(name) {
-        try generate(
-          Generator(
-            isSecret: isSecret, fields: entry, options: entry.fields("options"),
-            globalOptions: fields.fields("generatorOptions")))
+        let generator = Generator(
+          isSecret: isSecret, fields: entry, options: entry.fields("options"),
+          globalOptions: fields.fields("generatorOptions"))
+        try attempt { (layer) throws(BuildError) in try layer.generate(generator) }
       }
     }
     for name in ["helmCharts", "helmChartInflationGenerator"] {
@@ -170,9 +170,13 @@ extension Layer {
         yield.gaps.append(BuildGap(kind: .remote, name: path.text, place: path.place))
         continue
       }
-      let file = try builder.file(path, in: folder)
-      let key = parts.count == 2 ? String(parts[0]) : TreePath.lastPart(path.text)
-      pairs.append((key, Content(bytes: file.bytes, place: file.location())))
+      // Where mistakes are passed over, a missing file leaves its key with a placeholder.
+      var content = Content(bytes: Array("${CONTENT}".utf8), place: path.place)
+      try attempt { (layer) throws(BuildError) in
+        let file = try layer.builder.file(path, in: layer.folder)
+        content = Content(bytes: file.bytes, place: file.location())
+      }
+      pairs.append((parts.count == 2 ? String(parts[0]) : TreePath.lastPart(path.text), content))
     }
     var known: Set<String> = []
     for pair in pairs where !known.insert(pair.key).inserted {

@@ -47,7 +47,7 @@ struct Layer {
   }
 
   /// Takes a step; where the builder passes over mistakes, the next ones follow all the same.
-  private mutating func attempt(
+  mutating func attempt(
     isGathering: Bool = false, _ step: (inout Layer) throws(BuildError) -> Void
   ) throws(BuildError) {
     do {

@@ -49,7 +49,9 @@ extension Layer {
       if objects.isEmpty { throw BuildError("has an empty patch", at: entry.place) }
       for object in objects { try merge(object, Options(), at: entry.place) }
     }
-    for entry in fields.list("patches") where paths.isEmpty { try patch(entry) }
+    for entry in fields.list("patches") where paths.isEmpty {
+      try attempt { (layer) throws(BuildError) in try layer.patch(entry) }
+    }
   }
 
   /// What a merge patch may change beside the content.

@@ -27,6 +27,9 @@ extension Etcd {
       # fails: 2380 is the port for peers
       cp-1$ etcd --listen-client-urls=https://127.0.0.1:2379 --listen-peer-urls=https://127.0.0.1:2380
       cp-1$ kube-apiserver ↓--etcd-servers=https://127.0.0.1:2380
+      # fails: two digits are swapped
+      cp-1$ etcd --listen-client-urls=https://127.0.0.1:2379
+      cp-1$ kube-apiserver ↓--etcd-servers=https://127.0.0.1:2397
       """,
     judging: \.etcd.members
   ) { member, cluster in
@@ -58,6 +61,14 @@ extension Etcd {
               at: server["etcd-servers"].location,
               fix: Fix(
                 "Use the client port, \(listeners.first?.port ?? "2379"), in --etcd-servers."))
+          }
+          if open.isEmpty, let port = url.port,
+            let meant = listeners.compactMap(\.port).first(where: { $0.sorted() == port.sorted() })
+          {
+            return .fails(
+              "listens on port \(meant), but \(server.title) connects to \(port)",
+              at: server["etcd-servers"].location,
+              fix: Fix("Use port \(meant) in --etcd-servers."))
           }
           if open.isEmpty || open.contains(where: { $0.accepts(url.isLoopback ? url.host : nil) }) {
             continue

@@ -14,5 +14,6 @@ enum HA: Area {
     dnsMemory, dnsAcrossZones,
     evictionsContinue, workingBalancer, checkedBackends, floatingAddress, workingProbes,
     controlPlaneMemory, threePlannedMachines, validLeaderElection, runnableStaticPods,
+    agreeingPorts,
   ]
 }

@@ -82,6 +82,13 @@ extension Input {
       spec.ports:
       - name: http
         ↓port:
+      # fails
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        env:
+        - name: MODE
+        - value: ↓fast
       """,
     judging: \.objectFields
   ) { fields, cluster in
@@ -91,6 +98,12 @@ extension Input {
     // What only names an object is for its deletion.
     let keys = fields.object.node.entries.map(\.key)
     if keys.allSatisfy(["apiVersion", "kind", "metadata"].contains) { return .notApplicable }
+    if let value = strayValue(in: fields) {
+      return .fails(
+        "has a dash before value, which parts it from the name of its variable", at: value.location,
+        fix: "Remove the dash, so that name and value are one item.",
+        leading: ["input/quoted-texts"])
+    }
     return verdict(on: fields, adding: misspelling(in: fields)) {
       if $0.kind != .missing { return false }
       // `commonLabels` and `labels` of a kustomization in any folder can add the selector.
@@ -105,5 +118,17 @@ extension Input {
       $0.path == missing.path && $0.kind == .unknown(place: .named(missing.name))
     }
     return other.map { " (is \($0.name) a typo?)" } ?? ""
+  }
+
+  /// An item of `env` with only a value, after one with only a name.
+  private static func strayValue(in fields: ObjectFields) -> Node? {
+    guard fields.problems?.contains(where: { $0.kind == .missing }) == true else { return nil }
+    for list in fields.object.template?.containers.map(\.environment) ?? [] {
+      for (first, second) in zip(list, list.dropFirst())
+      where first.entries.map(\.key) == ["name"] && second.entries.map(\.key) == ["value"] {
+        return second["value"]
+      }
+    }
+    return nil
   }
 }

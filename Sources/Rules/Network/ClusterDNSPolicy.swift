@@ -8,7 +8,7 @@ extension Network {
     "network/cluster-dns-policy",
     title: "Pods that use cluster DNS names have a matching dnsPolicy",
     problem: "Pod cannot resolve cluster DNS names",
-    severity: .medium,
+    severity: .high,
     why: """
       These pods use the DNS servers of their node, which cannot resolve the Service names in \
       their configuration. That is the case with dnsPolicy: Default, and with dnsPolicy: \

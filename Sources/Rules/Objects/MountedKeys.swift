@@ -54,6 +54,15 @@ extension Objects {
       spec.template.spec.containers:
       - name: web
         volumeMounts: [{name: conf, mountPath: /var/www/about.html, subPath: ↓about.html}]
+      # fails
+      -- ConfigMap app --
+      data: {app.conf: ""}
+      -- Deployment --
+      spec.template.spec.volumes: [{name: app, configMap: {name: app}}]
+      spec.template.spec.containers:
+      - name: web
+        args: [↓--config=/etc/app/app.conf]
+        volumeMounts: [{name: app, mountPath: /etc/app, subPath: app.conf}]
       """,
     judging: \.allContainers
   ) { subject, cluster in
@@ -75,6 +84,14 @@ extension Objects {
         "\(volume.title) has only \(files.prefix(3).joined(separator: ", "))\(files.count > 3 ? " and others" : "")"
       verdict = .passes
       if let node = mount["subPath"].given, let path = node.text, !path.isEmpty {
+        if files.contains(path),
+          let below = container.settings.first(where: { $0.value == "\(folder)/\(path)" })
+        {
+          return .fails(
+            "uses \(below.value), but with its subPath, \(folder) is the file itself",
+            at: below.node.location,
+            fix: "Remove subPath, or add the name of the file to mountPath.")
+        }
         guard lacks(path[...]) else { continue }
         let isPage = path.hasPrefix("README") || path.hasSuffix(".html") && path != "index.html"
         let failure = Verdict.fails("mounts \(path), but \(content)", at: node.location)
@@ -84,7 +101,7 @@ extension Objects {
       }
       // Images have nothing in this directory.
       let stray = container.settings.first { setting in
-        setting.value.hasPrefix("/run/secrets/")
+        (setting.value.hasPrefix("/run/secrets/") || setting.value.hasPrefix("/run/secret/"))
           && files.contains(String(setting.value.lastPiece("/")))
           && !setting.value.holds(".") && container.mount(of: "/var\(setting.value)") == nil
           && container.mount(of: String(setting.value)) == nil

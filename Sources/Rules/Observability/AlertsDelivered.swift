@@ -8,7 +8,7 @@ extension Observability {
     "observability/alerts-delivered",
     title: "Alerts are delivered to a receiver",
     problem: "Alerts are not delivered",
-    severity: .medium,
+    severity: .high,
     why: """
       The default receiver of Alertmanager discards all alerts, so they fire but no one is notified.
       """,
@@ -23,12 +23,12 @@ extension Observability {
       kind: AlertmanagerConfig
       metadata: {name: all}
       spec: {receivers: [{name: pager, pagerdutyConfigs: [{}]}]}
-      # fails
+      # fails, mitigated: the input is not the whole cluster, so alerts may have another way
       apiVersion: monitoring.coreos.com/v1alpha1
       kind: AlertmanagerConfig
       metadata: {name: all}
       spec: {receivers: [{name: ↓"null"}]}
-      # fails: the pager gets no alerts
+      # fails, mitigated: the pager gets no alerts
       apiVersion: monitoring.coreos.com/v1alpha1
       kind: AlertmanagerConfig
       metadata: {name: all}
@@ -47,14 +47,14 @@ extension Observability {
       data:
         alertmanager.yml: |
           receivers: [{name: mail, email_configs: [{to: ops@example.com}]}]
-      # fails
+      # fails, mitigated
       -- ConfigMap ↓alertmanager --
       data:
         alertmanager.yml: |
           receivers: [{name: "null"}]
       # not assessed
       {apiVersion: monitoring.coreos.com/v1, kind: Alertmanager, metadata: {name: m}}
-      # fails
+      # fails, mitigated
       -- input.yaml --
       apiVersion: monitoring.coreos.com/v1alpha1
       kind: AlertmanagerConfig
@@ -63,7 +63,7 @@ extension Observability {
         receivers: [{name: none}, {name: chat, slackConfigs: [{channel: ops}]}]
         route:
           receiver: ↓slack
-      # fails
+      # fails, mitigated
       -- input.yaml --
       apiVersion: monitoring.coreos.com/v1alpha1
       kind: AlertmanagerConfig
@@ -97,6 +97,11 @@ extension Observability {
       """,
     judging: \.alertConfigurations
   ) { configuration, cluster in
+    verdict(on: configuration, in: cluster).mitigated(by: doubtAboutAlerts(in: cluster))
+  }
+
+  private static func verdict(on configuration: AlertConfiguration, in cluster: Cluster) -> Verdict
+  {
     guard let receivers = configuration.receivers else {
       return .notAssessed(
         missing: .other("the Alertmanager configuration (AlertmanagerConfig or ConfigMap)"))

@@ -4,6 +4,10 @@ import Text
 import YAML
 
 extension Observability {
+  static func doubtAboutAlerts(in cluster: Cluster) -> String? {
+    cluster.isWhole ? nil : "something outside the input may deliver the alerts"
+  }
+
   /// Whether one of the loaders selects the object with the selectors whose names begin with `field`.
   static func selection(
     of object: Object, by loaders: [Object], _ field: String, in cluster: Cluster

@@ -8,7 +8,7 @@ extension Observability {
     "observability/sent-alerts",
     title: "Prometheus sends its alerts to Alertmanager",
     problem: "Prometheus has no Alertmanager",
-    severity: .medium,
+    severity: .high,
     why: """
       Prometheus only evaluates alerts. Without an Alertmanager in its configuration, alerts fire \
       but no one is notified.
@@ -25,10 +25,10 @@ extension Observability {
       spec:
         ruleSelector: {}
         alerting: {alertmanagers: [{namespace: monitoring, name: alertmanager, port: web}]}
-      # fails
+      # fails, mitigated: the input is not the whole cluster, so alerts may have another way
       -- Prometheus monitoring/↓main --
       spec: {ruleSelector: {}}
-      # fails
+      # fails, mitigated
       -- Prometheus monitoring/main --
       spec:
         ruleSelector: {}
@@ -51,6 +51,10 @@ extension Observability {
       """,
     judging: \.evaluatingPrometheuses
   ) { prometheus, cluster in
+    verdict(on: prometheus, in: cluster).mitigated(by: doubtAboutAlerts(in: cluster))
+  }
+
+  private static func verdict(on prometheus: Object, in cluster: Cluster) -> Verdict {
     let spec = prometheus.spec
     let managers = spec["alerting"]["alertmanagers"]
     if managers.items.count == 1,

@@ -29,17 +29,17 @@ extension Workloads {
       # fails
       -- Deployment --
       spec.template.spec.containers:
-      - name: web
-        env: [{name: PORT, value: ↓"3000"}]
-        ports: [{name: http, containerPort: 8080}]
-        readinessProbe: {httpGet: {port: http}}
-      # fails
-      -- Deployment --
-      spec.template.spec.containers:
       - name: exporter
         args: [↓--web.listen-address=:9101]
         ports: [{containerPort: 9100}]
         livenessProbe: {tcpSocket: {port: 9100}}
+      # fails, mitigated: a program may not read the variable
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        env: [{name: PORT, value: ↓"3000"}]
+        ports: [{name: http, containerPort: 8080}]
+        readinessProbe: {httpGet: {port: http}}
       # not applicable: the probed port is only for health checks
       -- Deployment --
       spec.template.spec.containers:
@@ -75,7 +75,9 @@ extension Workloads {
     }
     return .fails(
       "sets \(settings[0].name) to port \(port), but is probed on \(declared)",
-      at: settings[0].node.location)
+      at: settings[0].node.location
+    ).mitigated(
+      by: settings[0].name.hasSuffix("PORT") ? "the program may not read this variable" : nil)
   }
 
   private static let portSettings: Set<Substring> = [

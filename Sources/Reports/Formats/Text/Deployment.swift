@@ -70,7 +70,8 @@ extension DeploymentNotes {
     if let first = refused.first {
       let count = counted(Set(refused.map(\.subject)).count, "kustomization")
       texts.append(
-        "\(count) that cannot be built (see \(first.subject)): only single files are audited")
+        "\(count) that cannot be built (see \(first.subject)): only what can be read of it is audited"
+      )
     }
     if let first = forgotten.first {
       let count = counted(forgotten.count, "kustomization")

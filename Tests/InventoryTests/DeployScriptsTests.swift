@@ -5,7 +5,7 @@ import Text
 @testable import Inventory
 
 /// What scripts, people and older tools add to the files of a repository.
-@Suite struct PipelineTests: ReadsRepository {
+@Suite struct DeployScriptsTests: ReadsRepository {
   private static let web = [
     ("web/kustomization.yaml", "resources: [a.yaml]"), ("web/a.yaml", deployment("web", 2)),
   ]
@@ -51,6 +51,22 @@ import Text
       cluster.inputs.deployment.refused.map(\.fix) == [
         "Write each entry as a mapping, such as - path: more.yaml"
       ])
+  }
+
+  @Test func aMissingFileCostsNeitherPatchesNorOtherGenerators() throws {
+    let overlay = """
+      resources: [../web]
+      patches: [{path: gone.yaml}, {path: more.yaml}]
+      configMapGenerator: [{name: a, files: [a.conf]}, {name: b, literals: [b=1]}]
+      generatorOptions: {disableNameSuffixHash: true}
+      """
+    let files = [
+      ("prod/kustomization.yaml", overlay), ("prod/more.yaml", Self.deployment("web", 5)),
+    ]
+    let cluster = try #require(clusters(Self.web + files)[""])
+    #expect(cluster.workloads.map(\.declaredReplicas) == [5])
+    #expect(cluster.objects("ConfigMap").map(\.name).sorted() == ["a", "b"])
+    #expect(cluster.inputs.deployment.refused.count == 1)
   }
 
   @Test func anApplicationThatTheListLeavesOutIsOff() {

@@ -1,0 +1,55 @@
+import Flags
+import Inventory
+import Text
+
+extension Nodes {
+  static let oneStartCommand = Rule(
+    "nodes/one-start-command",
+    title: "systemd units of components have one start command",
+    problem: "systemd cannot load the unit",
+    severity: .critical,
+    why: """
+      ExecStart in a drop-in adds a command to that of the unit, and systemd refuses a service \
+      with two. The running process hides this until the next restart or reboot.
+      """,
+    fix: """
+      Put an empty line ExecStart= before the command in the drop-in. Run systemctl daemon-reload, \
+      and check the unit with systemd-analyze verify.
+      """,
+    examples: """
+      -- hosts/w-1/etc/systemd/system/kubelet.service --
+      [Service]
+      ExecStart=/usr/bin/kubelet
+      # passes
+      -- hosts/w-1/etc/systemd/system/kubelet.service.d/20-flags.conf --
+      [Service]
+      ExecStart=
+      ExecStart=/usr/bin/kubelet --v=2
+      # fails
+      -- hosts/w-1/etc/systemd/system/kubelet.service.d/20-flags.conf --
+      [Service]
+      ExecStart=↓/usr/bin/kubelet --v=2
+      """,
+    judging: \.serviceUnits
+  ) { service, cluster in
+    let path = service.unit.location.path
+    let dropIns = cluster.units.filter { $0.location.path.hasPrefix(path + ".d/") }.sorted {
+      $0.location.path < $1.location.path
+    }
+    // Drop-ins of other folders may come between these.
+    guard let host = service.hostName, !dropIns.isEmpty,
+      cluster.units.count(where: {
+        $0.location.path.contains("hosts/\(host)/")
+          && $0.location.path.contains("/\(service.name).d/")
+      }) == dropIns.count
+    else { return .notApplicable }
+    let entries = ([service.unit] + dropIns).flatMap(\.entries).filter {
+      $0.section == "Service" && $0.key == "ExecStart"
+    }
+    let commands = entries.reversed().prefix { !$0.value.isEmpty }
+    guard commands.count > 1, let last = commands.first, last.location.path != path else {
+      return .passes
+    }
+    return .fails("has a second ExecStart in a drop-in", at: last.location)
+  }
+}

@@ -1,0 +1,53 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Workloads {
+  static let matchingAffinity = Rule(
+    "workloads/matching-affinity",
+    title: "Required pod affinity matches existing pods",
+    problem: "Required pod affinity matches no pods",
+    severity: .high,
+    why: """
+      A pod that must run beside others stays Pending while no pod has their labels. Pods that run \
+      already are not affected, so this shows at the next rollout or drain.
+      """,
+    fix: """
+      Copy the labels of the other pods into labelSelector, or make the affinity a preference.
+      """,
+    needs: [.manifests],
+    examples: """
+      -- Deployment cache --
+      # passes, complete
+      -- Deployment --
+      spec.template.spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution:
+      - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: cache}}}
+      # fails, complete
+      -- Deployment --
+      spec.template.spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution:
+      - {topologyKey: kubernetes.io/hostname, labelSelector: ↓{matchLabels: {app: redis}}}
+      # not assessed
+      -- Deployment --
+      spec.template.spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution:
+      - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: redis}}}
+      """,
+    judging: \.workloads
+  ) { workload, cluster in
+    let terms = workload.template.spec["affinity"]["podAffinity"][
+      "requiredDuringSchedulingIgnoredDuringExecution"
+    ].items
+    if terms.isEmpty || workload.declaredReplicas == 0 { return .notApplicable }
+    for term in terms
+    where term["namespaces"].given == nil && term["namespaceSelector"].given == nil {
+      guard let selector = LabelSelector(term["labelSelector"]),
+        cluster.workloads(selectedBy: selector, of: workload.object).isEmpty,
+        !cluster.ownsPods(matching: selector, beside: workload.object)
+      else { continue }
+      guard cluster.isWhole else { return .notAssessed(missing: .wholeCluster) }
+      return .fails(
+        "must run beside pods that do not exist in its namespace", at: selector.node.location)
+    }
+    return .passes
+  }
+}
