@@ -100,7 +100,7 @@ extension Options {
         problem("--\(other) cannot be used together with --initial-cluster", self[other]))
     }
     for name in ["listen-client-urls", "listen-peer-urls"] where has(name) {
-      let urls = self[name].list
+      let urls = self[name].list.filter { $0.hasPrefix("http") }
       // etcd serves both schemes on one address, but opens each address by itself.
       let wide = urls.filter { $0.holds("//0.0.0.0:") }.map { $0.lastPiece(":") }
       guard !isSet("socket-reuse-port"),

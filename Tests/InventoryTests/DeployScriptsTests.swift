@@ -14,6 +14,8 @@ import Text
     ("deploy.sh", "kustomize edit set image a=registry.example/a:$TAG", true),
     ("deploy.sh", "kustomize edit set image a:latest", false),
     ("deploy.sh", "kustomize edit set image b=b:$TAG", false),
+    ("deploy.sh", "# kustomize edit set image a=a:$TAG", false),
+    ("deploy.sh", "cd overlays/dev && kustomize edit set image a=a:$TAG", false),
     ("README.md", "kustomize edit set image a=a:$TAG", false),
   ])
   func aPipelineSetsTags(_ path: String, _ line: String, _ isSet: Bool) throws {

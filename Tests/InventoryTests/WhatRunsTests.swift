@@ -19,6 +19,10 @@ import YAML
     #expect(found.clusters == ["production": ["a", "b"], "dev": ["a", "b"]])
   }
 
+  @Test func besideATestOtherOverlaysAreWhatRuns() {
+    #expect(read(Self.overlays(of: "a", ["orders", "review"])).decisive == ["orders"])
+  }
+
   @Test func aLocalOverlayIsNoPartOfProduction() {
     let local = [
       ("overlays/local/kustomization.yaml", "resources: [b.yaml]"),

@@ -100,7 +100,7 @@ extension Cluster {
   public func mayBeServedByOperator(_ service: Service) -> Bool {
     // What controllers made is in the input then.
     if isWhole, changes.showsMadePods { return false }
-    if service.selector.pairs.contains(where: { changes.makerNames.contains($0.value) }) {
+    if mayMakePods(labelled: service.selector) {
       return true
     }
     guard let namespace = service.namespace, changes.makerNamespaces.contains(namespace) else {
@@ -112,6 +112,11 @@ extension Cluster {
           $0.image?.baseName.contains("operator") == true
         }
     }
+  }
+
+  /// Whether an operator may make pods with the labels: one has the name of a custom resource as its value.
+  public func mayMakePods(labelled labels: Labels) -> Bool {
+    labels.pairs.contains { changes.makerNames.contains($0.value) }
   }
 
   /// The objects of a kind and name, in every namespace.

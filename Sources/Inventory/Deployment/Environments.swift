@@ -68,8 +68,10 @@ struct Environments {
     let isNamed = shared.contains { $0.title.pieces("/").contains { labels.contains(String($0)) } }
     if !areClusters, !isNamed { Self.joinSpellings(&environments) }
     var names = Set(environments.flatMap(\.keys)).sorted { order($0) < order($1) }
-    // Beside environments, other labels are variants.
-    if !areClusters, names.contains(where: { EnvironmentRank($0) != .unknown }) {
+    // Beside production or staging, other labels are variants. Beside `test` alone, they are what runs.
+    if !areClusters,
+      names.contains(where: { [.production, .staging].contains(EnvironmentRank($0)) })
+    {
       // But `acme-infra` beside `acme-prod` is a cluster.
       func stem(_ name: String) -> Substring { name.dropLast(name.lastPiece("-").count) }
       let stems = Set(names.filter { EnvironmentRank($0) == .production }.map(stem)).subtracting([

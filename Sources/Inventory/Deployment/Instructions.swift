@@ -80,7 +80,15 @@ struct Instructions {
   var replacedImages: Set<String> {
     var names: Set<String> = []
     for file in texts where !file.path.hasSuffix(".md") && file.bytes.holds("edit set image") {
-      for line in String(decoding: file.bytes, as: UTF8.self).pieces("\n") where line.holds("$") {
+      let text = String(decoding: file.bytes, as: UTF8.self)
+      // What only deploys other environments changes nothing in production.
+      let overlays = text.pieces(around: "overlays/").dropFirst().map { rest in
+        EnvironmentRank(String(rest.prefix(40).prefix { $0.isLetter || $0 == "-" }))
+      }
+      if overlays.min() ?? .unknown > .unknown { continue }
+      for line in text.pieces("\n")
+      where line.holds("$") && !line.drop(while: \.isWhitespace).hasPrefix("#") {
+
         guard let rest = line.pieces(around: "edit set image").dropFirst().first else { continue }
         for word in rest.pieces(atAnyOf: " \t\r\"'=") {
           names.insert(String(word.prefix { $0 != ":" && $0 != "@" }))

@@ -57,11 +57,14 @@ enum SetAside {
     return place < comment.last?.endIndex ?? 0
   }
 
-  /// Whether it is a Secret that people fill in before they apply it: no value is encoded as it must be.
+  /// Whether it is a Secret that people fill in before they apply it: its values are plain words.
   static func isForm(_ object: Object) -> Bool {
     let values = object.node["data"].entries.map { $0.value.text ?? "" }
     return object.kind == "Secret" && !values.isEmpty && object.node["sops"] == nil
-      && values.allSatisfy { !Base64.isPadded($0.utf8) && $0.utf8.count < 24 }
+      && values.allSatisfy { value in
+        !Base64.isPadded(value.utf8) && value.utf8.count < 24
+          && value.allSatisfy { $0.isLetter || "<>_- ".contains($0) }
+      }
   }
 
   static func isOfTexts(_ folder: String) -> Bool { texts.contains(folder.lowercased()) }

@@ -24,7 +24,7 @@ extension HostAssembler {
       ? []
       : commandLine.problems
         + options.refusals(
-          isComplete: isComplete)
+          isComplete: isComplete && !(program == .etcd && Self.hasUnseenVariables(first)))
     return Component(
       program: program, host: host, options: options, version: options.version,
       source: first.source, location: first.invocation.location,
@@ -69,6 +69,16 @@ extension HostAssembler {
       && !configuration.file.path.hasSuffix("kubelet/config.yaml")
       && ["authentication", "authorization", "clusterDNS", "clusterDomain", "staticPodPath"]
         .allSatisfy { configuration.node[$0] == nil }
+  }
+
+  /// Whether its pod takes variables of etcd from elsewhere, which may set any option.
+  private static func hasUnseenVariables(_ found: FoundComponent) -> Bool {
+    found.pod?.containers.contains { container in
+      container.node["envFrom"].given != nil
+        || container.environment.contains {
+          $0["valueFrom"] != nil && $0["name"]?.text?.hasPrefix("ETCD_") == true
+        }
+    } ?? false
   }
 
   /// Whether nothing else can add to the command line.

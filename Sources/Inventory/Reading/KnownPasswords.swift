@@ -14,7 +14,10 @@ extension LiteralCredential {
   /// because everybody knows it.
   static func isKnownDefault(name: String, value: String) -> Bool {
     let words = words(of: name)
-    guard let kind = kind(of: words) else { return false }
+    // A token comes from another party, so there `changeme` is a gap to fill.
+    guard let kind = kind(of: words),
+      kind == .password || words.contains("secret") && !words.contains("client")
+    else { return false }
     let plain = value.lowercased().filter { $0 != "-" && $0 != "_" }
     // `Ple4seCh4ngeMe!`
     let read = plain.map { ["4": "a", "3": "e", "0": "o", "1": "i"][$0] ?? $0 }

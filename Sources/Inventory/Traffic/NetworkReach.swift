@@ -221,8 +221,8 @@ extension TrafficFacts {
 
   /// Whether the settings of a workload have the address of a Service of another.
   public func isConfigured(_ client: Workload, toCall server: Workload) -> Bool {
-    calls.contains { call in
-      call.client === client && !call.isShared
+    calls(of: client).contains { call in
+      !call.isShared
         && call.services.contains { cluster.workloads(of: $0).contains { $0 === server } }
     }
   }

@@ -23,10 +23,12 @@ extension TrafficFacts {
   public var calls: [ServiceCall] {
     cluster.cache.calls.value {
       if cluster.services.isEmpty { return [] }
-      return cluster.workloads.filter { $0.declaredReplicas != 0 }.flatMap { workload in
-        workload.template.containers.flatMap { calls(of: $0, in: workload) }
-      }
+      return cluster.workloads.filter { $0.declaredReplicas != 0 }.flatMap(calls(of:))
     }
+  }
+
+  func calls(of workload: Workload) -> [ServiceCall] {
+    workload.template.containers.flatMap { calls(of: $0, in: workload) }
   }
 
   private func calls(of container: Container, in workload: Workload) -> [ServiceCall] {

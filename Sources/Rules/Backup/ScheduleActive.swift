@@ -59,7 +59,7 @@ extension Backup {
     judging: \.veleroSchedules
   ) { schedule, cluster in
     if let paused = schedule.spec["paused"], paused.bool == true {
-      let isCovered = cluster.veleroSchedules.contains {
+      let isCovered = cluster.veleroSchedules.prefix(100).contains {
         $0.spec["paused"]?.bool != true && savesEverything($0)
       }
       return .fails("is paused", at: paused.location, fix: "Set paused: false.")
@@ -96,8 +96,11 @@ extension Backup {
   private static func savesEverything(_ schedule: Object) -> Bool {
     let template = schedule.spec["template"]
     return template["includedNamespaces"].items.allSatisfy { $0.text == "*" }
-      && ["excludedNamespaces", "includedResources", "labelSelector", "orLabelSelectors"].allSatisfy
-      { template[$0].given == nil }
+      && template["snapshotVolumes"]?.bool != false
+      && [
+        "excludedNamespaces", "includedResources", "includedNamespaceScopedResources",
+        "excludedResources", "labelSelector", "orLabelSelectors",
+      ].allSatisfy { template[$0].given == nil }
   }
 
   /// nil for the default. velero `pkg/controller/backup_controller.go`, `prepareBackupRequest`:

@@ -57,7 +57,7 @@ extension Backup {
     let known = cluster.objects("Namespace", group: "").map(\.name)
     for node in template["includedNamespaces"].items {
       guard let name = node.text, !name.holds("*"), !known.contains(name),
-        let meant = nearest(to: name, among: known),
+        !name.contains(where: \.isNumber), let meant = nearest(to: name, among: known),
         !template["includedNamespaces"].items.contains(where: { $0.text == meant })
       else { continue }
       return .fails(

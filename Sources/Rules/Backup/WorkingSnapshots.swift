@@ -8,11 +8,11 @@ extension Backup {
   static let workingSnapshots = Rule(
     "backup/working-snapshots",
     title: "The command of a snapshot job can save a snapshot",
-    problem: "Snapshot command cannot succeed",
+    problem: "Snapshot command does not work",
     severity: .high,
     why: """
-      The job fails in every run, or never starts. Few people notice that before they need the \
-      snapshot.
+      The job saves nothing, or not what it was meant to. Few people notice that before they need \
+      the snapshot.
       """,
     fix: """
       Correct the job, start it once with kubectl create job --from=cronjob/NAME, and check the \
@@ -35,11 +35,12 @@ extension Backup {
       - name: save
         command: [etcdctl, ↓"--endpoints=https://a:2379,https://b:2379", snapshot, save, /etcd.db]
       # fails
+      cp-1$ etcd --listen-client-urls=https://10.0.0.1:2379
       -- CronJob --
       spec.jobTemplate.spec.template.spec.containers:
       - name: save
         command: [etcdctl, ↓--endpoints=http://a:2379, --cert=/a.crt, snapshot, save, /etcd.db]
-      # fails
+      # fails, mitigated: a snapshot is saved, but always under the same name
       -- CronJob --
       spec.jobTemplate.spec.template.spec.containers:
       - name: save
@@ -90,16 +91,14 @@ extension Backup {
     let isForClients = cluster.etcdProcesses.contains {
       $0["listen-client-urls"].value?.holds(":2380") == true
     }
-    if url.port == "2380", !isForClients {
+    if url.port == "2380", url.scheme == "https", !isForClients {
       return .fails("connects to port 2380, which is for peers; clients use 2379", at: place)
     }
-    guard url.scheme == "http",
-      settings.contains(where: { ["cert", "ETCDCTL_CERT"].contains($0.name) }),
-      !cluster.etcdProcesses.contains(where: {
-        $0["listen-client-urls"].value?.holds("http://") == true
-      })
+    let listeners = cluster.etcdProcesses.map { $0["listen-client-urls"].value ?? "http://" }
+    guard url.scheme == "http", !listeners.isEmpty,
+      !listeners.contains(where: { $0.holds("http://") })
     else { return nil }
-    return .fails("has a client certificate, but connects without TLS", at: place)
+    return .fails("connects without TLS, but etcd serves only TLS", at: place)
   }
 
   private static func wrongFile(of container: Container) -> Verdict? {
@@ -108,7 +107,9 @@ extension Backup {
     else { return nil }
     if path.holds("$(date") {
       return .fails(
-        "has $(date) in the name of the file, but no shell to run it", at: node.location)
+        "has $(date) in the name of the file, but no shell to run it, so each snapshot replaces the last",
+        at: node.location
+      ).mitigated(by: "the newest snapshot is there")
     }
     let mount = container.mount(of: path)
     let isReadOnly =

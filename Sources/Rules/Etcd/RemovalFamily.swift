@@ -22,6 +22,8 @@ extension Etcd {
     let start = "\(goal) To remove a member, take a snapshot first, and then"
     return Fix(
       "\(start) run etcdctl member remove ID, and take its address out of --etcd-servers.",
-      with: ways.mapValues { "\(start) \($0)" })
+      with: ways.mapValues {
+        "\(start) \($0) That is for members on control-plane nodes; remove one of an external etcd with etcdctl member remove ID."
+      })
   }
 }

@@ -105,7 +105,8 @@ extension HA {
     guard case .passes = shared.verdict else {
       let isRotating = files.count == shared.values.count && writeWithOneKey(shared, in: cluster)
       return shared.verdict.mitigated(
-        by: isRotating ? "all write with the same key, as in the first step of a rotation" : nil)
+        by: isRotating
+          ? "all write with the same key; older Secrets may still need the others" : nil)
     }
     for (first, other) in zip(files, files.dropFirst()) {
       for (a, b) in zip(first.keys, other.keys) {

@@ -72,6 +72,8 @@ extension HA {
         title: kubeconfig.title, location: entry.serverLocation, hostName: kubeconfig.host,
         server: url.host, port: url.port ?? "443")
     }
+    // A virtual address can lead to a balancer on one port, and to the API server on its own.
+    let served = Set(cluster.apiServers.compactMap { $0["secure-port"].value })
     let byServer = Dictionary(grouping: uses, by: \.server).mapValues {
       Dictionary(grouping: $0, by: \.port)
     }
@@ -79,7 +81,8 @@ extension HA {
       let ports = byServer[use.server] ?? [:]
       let all = ports.values.reduce(0) { $0 + $1.count }
       var use = use
-      if let most = ports.values.first(where: { $0.count * 2 > all })?.first, most.port != use.port
+      if let most = ports.values.first(where: { $0.count * 2 > all })?.first, most.port != use.port,
+        !served.contains(use.port)
       {
         use.usual = (most.port, most.location)
       }

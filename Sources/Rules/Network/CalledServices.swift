@@ -70,9 +70,11 @@ extension Network {
     let elsewhere = cluster.objects("Service", named: wanted.name).first
     // A short name can also be found through the search domains of the node.
     if !call.host.holds("."), elsewhere == nil, cluster.targets(of: wanted).isEmpty, !call.isShared,
+      wanted.name.utf8.count > 4,
       let meant = nearest(
         to: wanted.name,
-        among: cluster.placement.objects("Service", beside: call.client.object).map(\.name)),
+        among: cluster.placement.objects("Service", beside: call.client.object).prefix(100).map(
+          \.name)),
       !(meant + wanted.name).contains(where: \.isNumber)
     {
       return .fails(

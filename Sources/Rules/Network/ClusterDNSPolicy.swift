@@ -81,6 +81,10 @@ extension Network {
       -- Pod agent --
       spec.dnsPolicy: Default
       spec.containers: [{name: agent, env: [{name: ORDERS_URL, value: ↓"http://orders"}]}]
+      # passes: the name is only compared
+      -- Deployment --
+      spec.template.spec.hostNetwork: true
+      spec.template.spec.containers: [{name: a, args: [--audience=https://kubernetes.default.svc]}]
       """,
     judging: \.workloads
   ) { workload, cluster in
@@ -92,8 +96,14 @@ extension Network {
     guard usesNodeServers else { return .passes }
     // The cluster's DNS servers use those of the node for all other names.
     if workload.servesClusterDNS || workload.runs(nameServers) { return .notApplicable }
-    let values = workload.template.running.flatMap {
-      $0.arguments + $0.environment.compactMap { $0["value"] }
+    if spec["hostAliases"].given != nil { return .notApplicable }
+    let values = workload.template.running.flatMap { container in
+      // An audience or a name in a certificate is only compared.
+      let compared = container.settings.filter { !TrafficFacts.namesServer($0.name) }.map(
+        \.node.location)
+      return (container.arguments + container.environment.compactMap { $0["value"] }).filter {
+        !compared.contains($0.location)
+      }
     }
     guard
       let place = values.first(where: namesService)?.location ?? shortName(in: workload, cluster)

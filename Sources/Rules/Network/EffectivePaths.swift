@@ -32,7 +32,7 @@ extension Network {
       -- Ingress --
       metadata.annotations: {nginx.ingress.kubernetes.io/rewrite-target: /$2}
       spec.rules: [{http: {paths: [{path: "/api(/|$)(.*)", pathType: ImplementationSpecific}]}}]
-      # fails, complete: every other page gives 404
+      # fails, complete, mitigated: every other page gives 404, which an API with one path may intend
       -- Ingress --
       spec.rules:
       - host: shop.example.com
@@ -70,7 +70,8 @@ extension Network {
     guard let type = onlyHomePage(of: ingress, in: cluster) else { return .passes }
     return .fails(
       "routes only the path / itself, because its pathType is Exact", at: type.location,
-      fix: "If the application has other paths too, set pathType: Prefix.")
+      fix: "If the application has other paths too, set pathType: Prefix."
+    ).mitigated(by: "an API may have only this path")
   }
 
   /// The `pathType` of an Ingress that has nothing but an exact `/` for a host that no other one has.
@@ -79,7 +80,7 @@ extension Network {
     let paths = rules.flatMap { $0["http"]["paths"].items }
     guard paths.allSatisfy({ $0["path"]?.text == "/" && $0["pathType"]?.text == "Exact" }),
       let type = paths.first?["pathType"], ingress.spec["defaultBackend"].given == nil,
-      cluster.isClosed(around: ingress),
+      cluster.isClosed(around: ingress), cluster.traffic.ingresses.count < 500,
       !ingress.annotations.pairs.contains(where: { pair in
         !pair.key.hasSuffix("ssl-redirect")
           && ["redirect", "rewrite", "regex", "app-root", "snippet", "actions", "middlewares"]

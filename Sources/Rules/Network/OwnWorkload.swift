@@ -15,14 +15,14 @@ extension Network {
       """,
     fix: """
       Copy the labels of the intended pods into the selector. If the traffic was switched on \
-      purpose, remove the workload that gets none.
+      purpose, waive the finding: kready explain network/own-workload shows how.
       """,
     needs: [.manifests],
     examples: """
       -- Deployment --
       -- Service --
       -- Deployment orders --
-      spec.template.spec.containers: [{name: orders, image: "registry.example/orders:1.0"}]
+      spec.template.spec.containers: [{name: orders, image: "registry.example/orders:1.0", ports: [{containerPort: 80}]}]
       # passes
       -- Service orders --
       # fails
@@ -47,7 +47,9 @@ extension Network {
       cluster.isWhole || own.object.folder == service.object.folder
     else { return .notApplicable }
     // A proxy in front of the workload reaches it by another Service.
-    guard cluster.services(of: own).isEmpty, own.program?.baseName != other.program?.baseName,
+    guard cluster.services(of: own).isEmpty,
+      own.template.running.contains(where: { !$0.ports.isEmpty }),
+      own.program?.baseName != other.program?.baseName,
       cluster.services(of: other).contains(where: { $0.name == other.name })
     else { return .passes }
     return .fails(

@@ -14,10 +14,7 @@ extension Network {
       itself, and kube-proxy writes its rules where no other pod sees them. With a wrong node \
       name, kube-proxy does not find its local endpoints.
       """,
-    fix: """
-      Set hostNetwork: true. Pass the node name as --hostname-override=$(NODE_NAME), with a \
-      variable from the field spec.nodeName.
-      """,
+    fix: "Set hostNetwork: true in the pod spec.",
     needs: [.manifests],
     examples: """
       # passes
@@ -48,7 +45,9 @@ extension Network {
     judging: \.networkDaemons
   ) { daemon, _ in
     let template = daemon.template
-    if daemon.isPartial || daemon.isForWindows || template.spec["hostNetwork"].isUnknown {
+    if daemon.isPartial || template.running.allSatisfy(\.rests) || daemon.isForWindows
+      || template.spec["hostNetwork"].isUnknown
+    {
       return .notApplicable
     }
     if !template.hostNetwork {
@@ -60,7 +59,9 @@ extension Network {
       let source = container.environment.first { "$(\($0["name"]?.text ?? ""))" == name }?[
         "valueFrom"]["fieldRef"]["fieldPath"]
       if source?.text == "metadata.name" {
-        return .fails("takes the name of its pod for that of its node", at: source?.location)
+        return .fails(
+          "takes the name of its pod for that of its node", at: source?.location,
+          fix: "Take the variable from the field spec.nodeName.")
       }
     }
     return .passes

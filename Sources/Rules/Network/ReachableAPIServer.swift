@@ -68,6 +68,8 @@ extension Network {
   private static func namesOnlyServices(_ opening: NetworkReach.Opening, in cluster: Cluster)
     -> Bool
   {
+    // Kubernetes leaves the order to the network plugin, and those of providers differ.
+    if cluster.apiServers.isEmpty { return false }
     let services = cluster.traffic.addressRanges.filter { $0.role == .services }.map(\.network)
     let blocks = opening.peers.compactMap { $0["ipBlock"].given }.map {
       $0["cidr"]?.text.flatMap { CIDR($0) }

@@ -39,6 +39,7 @@ extension Network {
   ) { service, cluster in
     let ranges = service.object.spec["loadBalancerSourceRanges"].items
     if service.type == "LoadBalancer", ranges.count == 1, ranges[0].text == "0.0.0.0/32",
+      !service.object.annotations.pairs.contains(where: { $0.key.hasSuffix("security-groups") }),
       cluster.workloads(of: service).contains(where: \.isIngressController)
     {
       return .fails(

@@ -47,9 +47,10 @@ extension Network {
           "has the unknown annotation \(name); did you mean \(meant)?", at: entry.keyLocation)
       }
       guard let text = entry.value.text?.filter({ !$0.isWhitespace }), !text.isEmpty,
-        let form = missedForm(of: name, text)
+        !hasCapitalPlaceholder(text), let form = missedForm(of: name, text)
       else { continue }
-      return .fails("sets \(name) to \(text), but it needs \(form)", at: entry.value.location)
+      return .fails(
+        "sets \(name) to \(entry.value.text ?? ""), but it needs \(form)", at: entry.value.location)
     }
     return entries.isEmpty ? .notApplicable : .passes
   }
@@ -64,8 +65,7 @@ extension Network {
       return Int(text) == nil ? "a number of seconds without a unit" : nil
     case "whitelist-source-range", "allowlist-source-range", "denylist-source-range":
       let isValid =
-        hasCapitalPlaceholder(text)
-        || text.pieces(",").allSatisfy { CIDR($0) != nil || IPAddress($0) != nil }
+        text.pieces(",").allSatisfy { CIDR($0) != nil || IPAddress($0) != nil }
       return isValid ? nil : "addresses and ranges with commas between them"
     default: return nil
     }

@@ -49,19 +49,25 @@ extension Network {
       else { continue }
       let labels = host.pieces(".").dropLast(2).map(String.init)
       guard labels.count == 2 else { continue }
-      // Only the name of a known Service tells an address from a domain.
-      let services = cluster.objects("Service", named: labels[0])
-      if labels[1] == "svc"
-        ? services.isEmpty
-          || !cluster.objects("Namespace", named: labels[0]).isEmpty && !setting.value.holds(":")
-        : !services.contains(where: { $0.namespace ?? labels[1] == labels[1] })
-      {
-        continue
-      }
+      guard !host.hasPrefix("."),
+        isMeant(
+          labels, isURL: setting.value.holds(":") || setting.name.hasSuffix("HOST"), in: cluster)
+      else { continue }
       return .fails(
         "connects to \(host), which lacks \(labels[1] == "svc" ? "the namespace" : "svc after the namespace")",
         at: setting.node.location)
     }
     return .passes
+  }
+
+  /// Only the name of a known Service tells its address from a domain or from the host of an Ingress.
+  private static func isMeant(_ labels: [String], isURL: Bool, in cluster: Cluster) -> Bool {
+    let services = cluster.objects("Service", named: labels[0])
+    if labels[1] == "svc" { return isURL && !services.isEmpty }
+    return services.contains {
+      $0.namespace == labels[1]
+        && cluster.traffic.service($0.name, in: $0.namespace).map(cluster.traffic.entrances)?
+          .isEmpty != false
+    }
   }
 }

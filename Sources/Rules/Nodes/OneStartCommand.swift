@@ -33,7 +33,9 @@ extension Nodes {
     judging: \.serviceUnits
   ) { service, cluster in
     let path = service.unit.location.path
-    let dropIns = cluster.units.filter { $0.location.path.hasPrefix(path + ".d/") }.sorted {
+    let dropIns = cluster.units.filter {
+      $0.location.path.hasPrefix(path + ".d/") && $0.location.path.hasSuffix(".conf")
+    }.sorted {
       $0.location.path < $1.location.path
     }
     // Drop-ins of other folders may come between these.

@@ -44,6 +44,12 @@ extension Nodes {
       let own = cluster.host(named: component.host)?.node?.internalAddresses, !own.isEmpty
     else { return .notApplicable }
     for option in names.map({ component[$0] }) where option.isSet {
+      // A member may advertise others beside itself.
+      if option.name == "advertise-client-urls",
+        option.list.contains(where: { own.contains(Endpoint($0)?.host ?? "") })
+      {
+        continue
+      }
       for url in option.list.compactMap({ Endpoint($0) })
       where !own.contains(url.host) && !url.isLoopback && !url.isWildcard {
         guard let other = cluster.nodes.first(where: { $0.internalAddresses.contains(url.host) })

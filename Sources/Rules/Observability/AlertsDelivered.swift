@@ -126,9 +126,10 @@ extension Observability {
     // One of several configurations may be there to silence the alerts that it matches.
     let routes = [configuration.route] + configuration.route["routes"].items
     if !configuration.isEmbedded, routes.contains(where: { $0["matchers"].given != nil }),
-      cluster.alertConfigurations.contains(where: {
-        $0.receivers?.contains(where: delivers) == true
-      })
+      !cluster.objects("Alertmanager").isEmpty
+        || cluster.alertConfigurations.prefix(100).contains(where: {
+          $0.receivers?.contains(where: delivers) == true
+        })
     {
       return .notApplicable
     }
@@ -180,11 +181,16 @@ extension Observability {
     guard notifying.count == 1, let route = notifying.first,
       children.allSatisfy({ $0["routes"].items.isEmpty }),
       let wanted = conditions(route["match"], route["matchers"]).first(where: {
-        $0.hasPrefix("severity=") && !$0.holds("~") && !$0.holds(",")
+        $0.hasPrefix("severity=") && !$0.holds("~") && !$0.holds("|") && !$0.holds(",")
       })?.dropFirst("severity=".count), cluster.alertConfigurations.count == 1
     else { return nil }
     let used = Set(cluster.alertingRules.map { $0["labels"]["severity"]?.text ?? "" })
-    if used.isEmpty || used.contains(where: { $0 == wanted || $0.holds("{{") }) { return nil }
+    let hasGroupLabels = cluster.ruleObjects.contains {
+      $0.spec["groups"].items.contains { $0["labels"].given != nil }
+    }
+    if used.isEmpty || hasGroupLabels || used.contains(where: { $0 == wanted || $0.holds("{{") }) {
+      return nil
+    }
     return .fails(
       "notifies only for severity \(wanted), which no alerting rule has",
       at: configuration.isEmbedded ? nil : (route["matchers"] ?? route["match"])?.location,

@@ -96,7 +96,7 @@ extension Observability {
         {
           return "\(label) is compared with a pattern by = instead of =~"
         }
-        if outside.last?.hasPrefix("kube_") == true,
+        if ["kube_pod_", "kube_node_"].contains(where: (outside.last ?? "").hasPrefix),
           ["condition", "reason", "phase"].contains(label),
           let right = states.first(where: { $0 != value && $0.lowercased() == value.lowercased() })
         {

@@ -49,19 +49,24 @@ extension Observability {
       - name: disks
         rules: [{alert: Full, expr: node_filesystem_avail_bytes < 1e9, for: 6h}]
       """,
-    judging: \.ruleObjects
-  ) { object, cluster in
-    let alerts = object.prometheusRules.filter { outage(in: $0) != nil }
+    judging: watchers
+  ) { watcher, _ in
+    let alerts = watcher.object.prometheusRules.filter { outage(in: $0) != nil }
     for alert in alerts where isLate(alert) {
-      let watched = outage(in: alert)
-      if cluster.alertingRules.contains(where: { !isLate($0) && outage(in: $0) == watched }) {
-        break
+      guard let watched = outage(in: alert), !watcher.reportedInTime.contains(watched) else {
+        continue
       }
       return .fails(
-        "reports that \(watched ?? "") only after \(alert["for"]?.text ?? ""), in the alert \(alert["alert"]?.text ?? "")",
+        "reports that \(watched) only after \(alert["for"]?.text ?? ""), in the alert \(alert["alert"]?.text ?? "")",
         at: alert["for"]?.location)
     }
     return alerts.isEmpty ? .notApplicable : .passes
+  }
+
+  private static func watchers(_ cluster: Cluster) -> [OutageWatcher] {
+    if cluster.ruleObjects.isEmpty { return [] }
+    let quick = Set(cluster.alertingRules.filter { !isLate($0) }.compactMap(outage))
+    return cluster.ruleObjects.map { OutageWatcher(object: $0, reportedInTime: quick) }
   }
 
   private static func isLate(_ alert: Node) -> Bool {
@@ -73,7 +78,14 @@ extension Observability {
     guard rule["alert"] != nil, let text = rule["expr"]?.text else { return nil }
     if text.holds("etcd_server_has_leader") { return "etcd has no leader" }
     guard text.holds("up{"), Query(text).tokens.contains("up") else { return nil }
-    if text.holds("\"apiserver\"") { return "the API server is down" }
-    return text.holds("etcd") ? "etcd is down" : nil
+    if text.holds("job=\"apiserver\"") { return "the API server is down" }
+    let jobs: [StaticString] = ["job=\"etcd\"", "job=\"kube-etcd\"", "job=~\".*etcd.*\""]
+    return jobs.contains(where: text.holds) ? "etcd is down" : nil
   }
+}
+
+/// A PrometheusRule, with the outages that any alert of the cluster reports in time.
+private struct OutageWatcher: ObjectSubject {
+  let object: Object
+  let reportedInTime: Set<String>
 }

@@ -46,11 +46,15 @@ extension Quotas {
     judging: \.runningContainers
   ) { subject, _ in
     let container = subject.container
-    var texts = container.arguments.first?.text?.lastPiece("/") == "java" ? container.arguments : []
+    let isJava = container.arguments.first?.text?.lastPiece("/") == "java"
+    // What follows is for the program.
+    var texts = isJava ? Array(container.arguments.prefix { $0.text != "-jar" }) : []
     var isJudged = false
     for variable in container.environment {
       guard let name = variable["name"]?.text, let node = variable["value"] else { continue }
-      if javaVariables.contains(name) { texts.append(node) }
+      if javaVariables.contains(name) || !isJava && scriptVariables.contains(name) {
+        texts.append(node)
+      }
       guard name == "GOMEMLIMIT", let text = node.text, text.first?.isNumber == true,
         !text.holds("$")
       else { continue }
@@ -60,12 +64,14 @@ extension Quotas {
       return .fails("sets GOMEMLIMIT to \(text), with which a Go program exits", at: node.location)
     }
     for node in texts {
-      let words = (node.text ?? "").pieces(atAnyOf: " \t\n\"'").filter {
+      let words = (node.text ?? "").pieces(atAnyOf: " \t\r\n\"'").filter {
         ($0.hasPrefix("-Xmx") || $0.hasPrefix("-Xms")) && $0.dropFirst(4).first?.isNumber == true
           && !$0.holds("$")
       }
       isJudged = isJudged || !words.isEmpty
-      if let mistake = mistake(inJavaSizes: words) {
+      if let mistake = mistake(
+        inJavaSizes: words, isFinal: texts.count { $0.text?.holds("-Xmx") == true } == 1)
+      {
         return .fails("sets \(mistake)", at: node.location)
       }
     }
@@ -73,16 +79,19 @@ extension Quotas {
   }
 
   private static let javaVariables: Set<String> = [
-    "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS", "JAVA_OPTS", "ES_JAVA_OPTS",
-    "KAFKA_HEAP_OPTS",
+    "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS",
   ]
+  /// Variables that the start scripts of Elasticsearch and Kafka pass on. Whether a script reads
+  /// `JAVA_OPTS`, only its image tells.
+  private static let scriptVariables: Set<String> = ["ES_JAVA_OPTS", "KAFKA_HEAP_OPTS"]
 
-  private static func mistake(inJavaSizes words: [Substring]) -> String? {
+  private static func mistake(inJavaSizes words: [Substring], isFinal: Bool) -> String? {
     func bytes(_ word: Substring) -> Int? { MemorySize.bytes(word.dropFirst(4), isRedis: false) }
     if let word = words.first(where: { bytes($0) == nil }) {
       return "\(word), which Java cannot read"
     }
-    guard let most = words.last(where: { $0.hasPrefix("-Xmx") }), let top = bytes(most) else {
+    guard isFinal, let most = words.last(where: { $0.hasPrefix("-Xmx") }), let top = bytes(most)
+    else {
       return nil
     }
     if top < 1 << 20 { return "\(most), which is too small for Java to start" }

@@ -128,7 +128,7 @@ extension RBAC {
     }
     let account = workload.template.serviceAccountName
     // rbac/limited-deployers says how to limit them without stopping deployments.
-    if isDeployer(account),
+    if isDeployer(workload.name), isDeployer(account),
       held.binding.roleName == "cluster-admin" || isDeployer(held.binding.roleName)
     {
       return .notApplicable

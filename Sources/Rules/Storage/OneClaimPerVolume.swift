@@ -50,7 +50,8 @@ extension Storage {
   private static func namingClaims(_ cluster: Cluster) -> [NamingClaim] {
     var known: [String: StorageClaim] = [:]
     return cluster.storageClaims.compactMap { claim in
-      guard let name = claim.node["spec"]["volumeName"]?.text, !name.isEmpty else { return nil }
+      guard let name = claim.node["spec"]["volumeName"]?.text, name.contains(where: \.isLowercase)
+      else { return nil }
       let key = cluster.isWhole ? name : "\(name) \(claim.object.file.path)"
       let earlier = known[key].flatMap { $0.title == claim.title ? nil : $0 }
       known[key] = known[key] ?? claim

@@ -70,7 +70,10 @@ extension Storage {
       }
       let modes = spec["accessModes"].items
       if isTemplate, let mount, mount["readOnly"]?.bool != true,
-        modes.map(\.text) == ["ReadOnlyMany"],
+        modes.map(\.text) == ["ReadOnlyMany"], spec["storageClassName"]?.text != "",
+        !cluster.objects("PersistentVolume", group: "").contains(where: {
+          $0.spec["storageClassName"]?.text == spec["storageClassName"]?.text
+        }),
         ["dataSource", "dataSourceRef", "selector", "volumeName"].allSatisfy({
           spec[$0].given == nil
         })

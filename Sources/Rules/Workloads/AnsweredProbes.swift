@@ -36,10 +36,6 @@ extension Workloads {
       - name: web
         command: ↓[sleep, infinity]
         readinessProbe: {tcpSocket: {port: 80}}
-      # fails
-      -- Deployment --
-      spec.template.spec.containers:
-      - {name: web, readinessProbe: {httpGet: {path: ↓"http://localhost/ready", port: 80}}}
       """,
     judging: \.runningContainers
   ) { subject, _ in
@@ -57,13 +53,6 @@ extension Workloads {
       )
     }
     let requests = probes.compactMap { $0.node["httpGet"].given }
-    if let path = requests.compactMap({ $0["path"] }).first(where: {
-      $0.text?.hasPrefix("http://") == true
-    }) {
-      return .fails(
-        "has a whole URL as the path of a probe", at: path.location,
-        fix: "Write only the path, such as /ready. The kubelet connects to the address of the pod.")
-    }
     let plain = requests.first { request in
       request["scheme"].given?.text ?? "HTTP" == "HTTP"
         && requests.contains {

@@ -68,13 +68,17 @@ extension Workloads {
     let isTarget = cluster.services(of: subject.workload).flatMap(\.ports).contains {
       cluster.traffic.target(of: $0, in: subject.workload).number == port
     }
-    if isTarget || [80, 443].contains(declared)
+    let isOfClient = container.settings.contains {
+      $0.name.lowercased().hasSuffix("host") && $0.name.count < 9
+        && Endpoint(String($0.value))?.isWildcard != true
+    }
+    if isTarget || isOfClient || [80, 443].contains(declared)
       || texts.contains(where: { $0.text?.contains("\(declared)") == true })
     {
       return .notApplicable
     }
     return .fails(
-      "sets \(settings[0].name) to port \(port), but is probed on \(declared)",
+      "is set to listen on port \(port), but is probed on \(declared)",
       at: settings[0].node.location
     ).mitigated(
       by: settings[0].name.hasSuffix("PORT") ? "the program may not read this variable" : nil)

@@ -44,6 +44,11 @@ extension Workloads {
         cluster.workloads(selectedBy: selector, of: workload.object).isEmpty,
         !cluster.ownsPods(matching: selector, beside: workload.object)
       else { continue }
+      // Static pods and the pods of operators are in no manifest.
+      let isMade =
+        workload.namespace == "kube-system"
+        || cluster.mayMakePods(labelled: Labels(selector.node["matchLabels"]))
+      if isMade { return .notAssessed(missing: .objects("Pod")) }
       guard cluster.isWhole else { return .notAssessed(missing: .wholeCluster) }
       return .fails(
         "must run beside pods that do not exist in its namespace", at: selector.node.location)

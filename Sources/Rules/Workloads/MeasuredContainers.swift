@@ -45,7 +45,7 @@ extension Workloads {
       return .notAssessed(missing: .finalValues)
     }
     if names.contains(where: {
-      (present + ["istio-proxy", "linkerd-proxy"]).contains($0.text ?? "")
+      (present + addedContainers).contains($0.text ?? "")
     }) {
       return .passes
     }
@@ -54,4 +54,10 @@ extension Workloads {
       at: first.location,
       related: [Related("the workload", at: workload.location)])
   }
+
+  /// Containers that admission webhooks add to pods.
+  private static let addedContainers = [
+    "istio-proxy", "linkerd-proxy", "daprd", "queue-proxy", "vault-agent", "consul-dataplane",
+    "kuma-sidecar",
+  ]
 }
