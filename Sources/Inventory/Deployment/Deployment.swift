@@ -145,7 +145,7 @@ struct Deployment {
   private mutating func buildWholeOrParts(_ folder: String) -> [BuiltRoot] {
     if let root = build(folder) { return [root] }
     // Without the patches of the overlay, its bases lack replicas and volumes that it gives them.
-    if let build = try? builder.passingOverMistakes.build(folder), build.isOfAllFolders,
+    if let build = try? builder.passingOverMistakes.build(folder), build.hasAllObjects,
       let root = root(of: folder, build)
     {
       return [root]

@@ -25,6 +25,8 @@ enum KubeconfigReader {
           authorities: certificates(
             in: cluster["certificate-authority-data"], as: .kubeconfigAuthority,
             title: "CA of \(fileName)", host: host, &draft)))
+      clusters[clusters.count - 1].hasServerName =
+        cluster["tls-server-name"]?.text?.isEmpty == false
     }
     var users: [Kubeconfig.User] = []
     for item in node["users"].items {

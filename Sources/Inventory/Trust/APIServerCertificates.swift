@@ -48,7 +48,9 @@ extension TrustFacts {
     }
     for kubeconfig in cluster.kubeconfigs where kubeconfig.isOfThisCluster {
       for cluster in kubeconfig.clusters
-      where cluster.server.hasPrefix("https://") && !isOfOneHost(cluster.server) {
+      where cluster.server.hasPrefix("https://") && !cluster.hasServerName
+        && !isOfOneHost(cluster.server)
+      {
         add(cluster.server, at: cluster.serverLocation)
       }
     }
@@ -62,7 +64,8 @@ extension TrustFacts {
     var found: [(host: String, location: Location)] = []
     for kubeconfig in cluster.kubeconfigs
     where kubeconfig.host == name && kubeconfig.isOfThisCluster {
-      for cluster in kubeconfig.clusters where cluster.server.hasPrefix("https://") {
+      for cluster in kubeconfig.clusters
+      where cluster.server.hasPrefix("https://") && !cluster.hasServerName {
         guard let own = URLHost.of(cluster.server),
           URLHost.isLoopback(own) || addresses.contains(own),
           !found.contains(where: { $0.host == own })

@@ -14,6 +14,8 @@ public struct Kubeconfig: Sendable {
     public let authorityFile: String?
     /// The embedded CAs.
     public let authorities: [Certificate]
+    /// Whether `tls-server-name` is verified instead of the host of `server`.
+    var hasServerName = false
 
     public init(
       name: String, server: String, serverLocation: Location, skipsVerification: Location?,

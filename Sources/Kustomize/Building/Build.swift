@@ -16,7 +16,7 @@ public struct Build: Sendable {
   /// What kustomize refuses; none unless the builder passes over mistakes.
   public let mistakes: [BuildError]
   /// Whether no mistake has cost it a file or folder of objects.
-  public let isOfAllFolders: Bool
+  public let hasAllObjects: Bool
 }
 
 /// What is known of an object without reading it again.
@@ -126,7 +126,7 @@ extension Builder {
       remarks: yield.remarks
         + Build.leftovers(in: resources, mayHoldDirectives: writer.bytes.holds("$patch:"))
         + Build.unfollowed(hashed, in: resources) + Build.unfollowedHosts(in: resources),
-      mistakes: yield.mistakes, isOfAllFolders: !yield.lacksObjects && !yield.resources.isEmpty)
+      mistakes: yield.mistakes, hasAllObjects: !yield.lacksObjects && !yield.resources.isEmpty)
   }
 }
 

@@ -41,19 +41,12 @@ extension Backup {
       spec.jobTemplate.spec.template.spec.containers:
       - name: etcdctl
         command: [sh, -c, "/usr/local/bin/cluster-backup.sh /backups"]
-      # fails
-      -- CronJob --
-      spec.jobTemplate.spec.template.spec.containers:
-      - name: save
-        command: [etcdctl, snapshot, save, /backup/etcd.db, ↓--cacert=/etc/kubernetes/pki/ca.crt]
-        volumeMounts: [{name: pki, mountPath: /etc/kubernetes/pki/etcd}]
       """,
     judging: \.backups.snapshotJobs
   ) { job, _ in
     guard job.script.contains("etcdctl"), job.script.contains("snapshot save") else {
       return .notApplicable
     }
-    if let failure = unmountedFile(of: job) { return failure }
     // A shell variable or the arguments of the script may contain them.
     if job.script.contains("$ETCDCTL_") || job.script.contains("$@")
       || job.workload.template.containers.contains(where: { $0.node["envFrom"].given != nil })
@@ -72,28 +65,5 @@ extension Backup {
     if missing.isEmpty { return .passes }
     let listed = missing.map { "--\($0)" }.joined(separator: ", ")
     return .fails("runs etcdctl without \(listed)")
-  }
-
-  /// The failure of a job that names a file of the host which it does not mount.
-  private static func unmountedFile(of job: SnapshotJob) -> Verdict? {
-    for container in job.workload.template.containers {
-      let words =
-        container.arguments
-        + container.environment.filter { $0["name"]?.text?.hasPrefix("ETCDCTL_") == true }
-        .compactMap { $0["value"] }
-      // A script may enter the host, or run etcdctl in another pod.
-      guard container.arguments.first?.text?.lastPiece("/") == "etcdctl" else { continue }
-      for word in words {
-        guard let path = (word.text?.lastPiece("=")).map(String.init),
-          path.hasPrefix("/etc/kubernetes/"), container.mount(of: path) == nil
-        else { continue }
-        return .fails(
-          "needs \(path), which is not mounted into its pod", at: word.location,
-          fix:
-            "Name the files of etcd, such as /etc/kubernetes/pki/etcd/ca.crt, and mount their directory."
-        )
-      }
-    }
-    return nil
   }
 }

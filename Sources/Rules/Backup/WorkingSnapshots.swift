@@ -57,6 +57,12 @@ extension Backup {
       - name: save
         command: [etcdctl, snapshot, save, ↓/backup/etcd.db]
         securityContext: {readOnlyRootFilesystem: true}
+      # fails
+      -- CronJob --
+      spec.jobTemplate.spec.template.spec.containers:
+      - name: save
+        command: [etcdctl, snapshot, save, /backup/etcd.db, ↓--cacert=/etc/kubernetes/pki/ca.crt]
+        volumeMounts: [{name: pki, mountPath: /etc/kubernetes/pki/etcd}]
       """,
     judging: \.backups.snapshotJobs
   ) { job, cluster in
@@ -74,7 +80,8 @@ extension Backup {
           && $0.arguments.contains { $0.text == "save" }
       })
     else { return .notApplicable }
-    return wrongEndpoint(of: container, in: cluster) ?? wrongFile(of: container) ?? .passes
+    return wrongEndpoint(of: container, in: cluster) ?? unmountedFile(of: container) ?? wrongFile(
+      of: container) ?? .passes
   }
 
   private static func wrongEndpoint(of container: Container, in cluster: Cluster) -> Verdict? {
@@ -99,6 +106,14 @@ extension Backup {
       !listeners.contains(where: { $0.holds("http://") })
     else { return nil }
     return .fails("connects without TLS, but etcd serves only TLS", at: place)
+  }
+
+  private static func unmountedFile(of container: Container) -> Verdict? {
+    container.settings.first {
+      $0.value.hasPrefix("/etc/kubernetes/") && container.mount(of: String($0.value)) == nil
+    }.map {
+      .fails("needs \($0.value), which is not mounted into its pod", at: $0.node.location)
+    }
   }
 
   private static func wrongFile(of container: Container) -> Verdict? {

@@ -14,10 +14,10 @@ extension Disruption {
       continue only after a timeout, or when an operator deletes the pod.
       """,
     fix: """
-      Run at least two replicas. Then set maxUnavailable: 1, or set minAvailable lower than the \
-      smallest number of replicas; percentages are rounded up. If the program can run only once, \
-      delete the budget. If the budget protects sessions or jobs on purpose, waive the finding: \
-      kready explain disruption/allows-drains shows how.
+      If only one instance may run, as with a scheduler, delete the budget. Otherwise run at least \
+      two replicas, and set maxUnavailable: 1, or minAvailable lower than the smallest number of \
+      replicas; percentages are rounded up. If the budget protects sessions or jobs on purpose, \
+      waive the finding: kready explain disruption/allows-drains shows how.
       """,
     aliases: [
       "pdb-max-unavailable", "pdb-min-available", "pdbDisruptionsIsZero", "pdb-maxunavailable",

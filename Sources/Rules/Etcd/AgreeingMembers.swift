@@ -120,6 +120,9 @@ extension Cluster {
     guard startsANewCluster(list), startsANewCluster(other) else { return nil }
     let mine = Set(list.members.map(\.name))
     let theirs = Set(other.members.map(\.name))
+    // The flag of a member counts only at its first start, when the cluster may have been smaller.
+    let running = etcd.main?.lists.first(where: \.isAuthoritative)?.members.map(\.name) ?? []
+    if mine.union(theirs).isSubset(of: running) { return nil }
     if mine == theirs || mine.isEmpty || theirs.isEmpty { return nil }
     let odd = mine.symmetricDifference(theirs).sorted().joined(separator: ", ")
     return "lists different members in \(list.title) and \(other.title): only one has \(odd)"

@@ -19,9 +19,9 @@ extension Etcd {
       .rke2: "drain its node, stop rke2-server on it, and delete the Node.",
       .clusterAPI: "lower spec.replicas of the KubeadmControlPlane.",
     ]
-    let start = "\(goal) To remove a member, take a snapshot first, and then"
+    let start = "\(goal) To remove a member, take a snapshot and"
     return Fix(
-      "\(start) run etcdctl member remove ID, and take its address out of --etcd-servers.",
+      "\(start) run etcdctl member remove ID. Then take its address out of --etcd-servers.",
       with: ways.mapValues {
         "\(start) \($0) That is for members on control-plane nodes; remove one of an external etcd with etcdctl member remove ID."
       })

@@ -10,10 +10,11 @@ extension HA {
     have a recent etcd backup first.
     """,
     .kubespray: """
-    Append two hosts to the end of the groups kube_control_plane and etcd in the inventory, and \
-    run ansible-playbook cluster.yml --limit=etcd,kube_control_plane -e ignore_assert_errors=yes. \
-    Older inventories call the first group kube-master. If etcd already has three hosts, leave its \
-    group as it is.
+    Take an etcd snapshot, and append two hosts to the groups kube_control_plane (formerly \
+    kube-master) and etcd; leave etcd as it is if it has three. Run cluster.yml and then \
+    upgrade-cluster.yml, both with --limit=etcd,kube_control_plane -e ignore_assert_errors=yes. Then \
+    run cluster.yml without --limit and restart nginx-proxy on each worker, or the workers use only \
+    the old hosts.
     """,
     .clusterAPI: """
     Set spec.replicas of the KubeadmControlPlane to 3. Cluster API adds the machines and their \

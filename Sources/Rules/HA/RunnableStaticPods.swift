@@ -35,16 +35,6 @@ extension HA {
       kind: Pod
       metadata: {name: kube-scheduler}
       spec:
-        hostNetwork: ↓false
-        containers:
-        - command: [kube-scheduler]
-          image: registry.k8s.io/kube-scheduler:v1.34.1
-      # fails
-      -- hosts/cp-1/etc/kubernetes/manifests/kube-scheduler.yaml --
-      apiVersion: v1
-      kind: Pod
-      metadata: {name: kube-scheduler}
-      spec:
         hostNetwork: true
         restartPolicy: ↓Never
         containers:
@@ -60,6 +50,27 @@ extension HA {
         containers:
         - command: [kube-scheduler]
           image: ↓registry.k8s.io/kube-controller-manager:v1.34.1
+      # fails, mitigated: a scheduler or controller manager has no hostNetwork, and may work while the pod network does
+      -- hosts/cp-1/etc/kubernetes/manifests/kube-scheduler.yaml --
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: kube-scheduler}
+      spec:
+        hostNetwork: ↓false
+        containers:
+        - command: [kube-scheduler]
+          image: registry.k8s.io/kube-scheduler:v1.34.1
+      # fails
+      -- hosts/cp-1/etc/kubernetes/manifests/kube-scheduler.yaml --
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: kube-scheduler}
+      spec:
+        hostNetwork: true
+        containers:
+        - command: [kube-scheduler]
+          image: registry.k8s.io/kube-scheduler:v1.34.1
+          resources: {requests: {memory: 2Gi}, limits: {memory: ↓1Gi}}
       """,
     judging: \.staticComponents
   ) { component, _ in
@@ -72,10 +83,22 @@ extension HA {
       component.program != .etcd || !container.ports.contains(where: { $0["hostPort"] != nil })
     {
       return .fails(
-        "has no hostNetwork", at: pod.spec["hostNetwork"]?.location ?? pod.spec.location)
+        "has no hostNetwork", at: pod.spec["hostNetwork"]?.location ?? pod.spec.location
+      ).mitigated(
+        by: [.etcd, .kubeAPIServer].contains(component.program)
+          ? nil : "it may work while the pod network does")
     }
     if let policy = pod.spec["restartPolicy"], policy.text == "Never" {
       return .fails("is not restarted when it stops", at: policy.location)
+    }
+    for name in ["cpu", "memory"] {
+      guard let request = container.request(name), let limit = container.limit(name),
+        request > limit
+      else { continue }
+      return .fails(
+        "requests more \(Quotas.written(name)) than its limit, so the kubelet rejects its pod",
+        at: container.resources["limits"][name]?.location,
+        fix: "Raise the limit to at least the request.")
     }
     if let other = Program(rawValue: image.baseName), other != component.program {
       return .fails("has the image of \(other.rawValue)", at: container.imageLocation)

@@ -100,8 +100,10 @@ extension Input {
     if keys.allSatisfy(["apiVersion", "kind", "metadata"].contains) { return .notApplicable }
     if let value = strayValue(in: fields) {
       return .fails(
-        "has a dash before value, which parts it from the name of its variable", at: value.location,
-        fix: "Remove the dash, so that name and value are one item.",
+        "has a dash before value, which separates it from the name of its variable",
+        at: value.location,
+        fix:
+          "Remove the dash, so that name and value are one item. Put a number or a boolean in quotes.",
         leading: ["input/quoted-texts"])
     }
     return verdict(on: fields, adding: misspelling(in: fields)) {

@@ -19,7 +19,8 @@ extension Network {
       to known addresses, or require authentication at its Ingress; check its API clients first. \
       In your own application, move the code that needs the privilege or the token to a workload \
       that cannot be reached from outside, and then remove the privilege or the token from this \
-      one.
+      one. If a privileged container has to share the pod, run the pod on dedicated, tainted \
+      nodes, and waive the finding: kready explain network/no-attack-paths shows how.
       """,
     aliases: ["C-0256", "C-0266"],
     needs: [.manifests],

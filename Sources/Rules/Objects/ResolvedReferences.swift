@@ -111,7 +111,8 @@ extension Objects {
           Related(
             "the \(reference.kind)", at: other.metadata["namespace"]?.location ?? other.location)
         ],
-        fix: cluster.isKustomized(other) ? fixForMovedObjects : nil)
+        fix: reference.kind == "Role"
+          ? fixForRoles : cluster.isKustomized(other) ? fixForMovedObjects : nil)
     }
     let isAll =
       cluster.isWhole
@@ -119,6 +120,11 @@ extension Objects {
     return isAll && !cluster.objects(reference.kind).isEmpty
       ? .fails("\(wanted), which does not exist") : unknown
   }
+
+  private static let fixForRoles: Fix = """
+    A RoleBinding can use only a Role of its own namespace. Create the Role there, or delete the \
+    binding if nothing needs it.
+    """
 
   private static let fixForMovedObjects: Fix = """
     Use the same namespace in both places. The namespace of a kustomization replaces the one in the \

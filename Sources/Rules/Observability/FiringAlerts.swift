@@ -130,7 +130,7 @@ extension Observability {
         $0.prometheusRules.contains { $0["record"]?.text == name }
       })
     {
-      return "\(name) is no metric; did you mean \(meant)?"
+      return "\(name) is not a metric; did you mean \(meant)?"
     }
     if outside.starts(with: ["1", "-"]) { outside.removeFirst(2) }
     guard outside.count == 5, outside[1] == "/", outside[3].hasPrefix(">"),

@@ -126,7 +126,8 @@ extension Storage {
     if let image = running.compactMap(\.image).first(where: \.isDatabase) {
       return .fails(
         "runs \(image.baseName) \(storage)", at: placeOfData(workload),
-        fix: image.baseName == "postgres" ? fixForPostgres : nil,
+        fix: workload.carriesDatabase
+          ? fixBesideClient : image.baseName == "postgres" ? fixForPostgres : nil,
         leading: second
       ).mitigated(
         by: isScratch(workload, in: cluster)
@@ -151,6 +152,13 @@ extension Storage {
   private static func isScratch(_ workload: Workload, in cluster: Cluster) -> Bool {
     workload.kind == "Deployment" && workload.carriesDatabase && cluster.keepsSeveral(workload)
   }
+
+  private static let fixBesideClient: Fix = """
+    If the data has to outlive the pod, back it up, move the database to a StatefulSet with \
+    volumeClaimTemplates, a password and a Service, and restore the data. Then point the client at \
+    that Service instead of localhost. If the data is temporary, waive the finding: kready explain \
+    storage/no-local-state shows how.
+    """
 
   /// docker-library/postgres, `Dockerfile-debian.template`
   private static let fixForPostgres: Fix = """

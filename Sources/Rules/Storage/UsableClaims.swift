@@ -10,13 +10,13 @@ extension Storage {
     problem: "Pod cannot use its claim in this mode",
     severity: .high,
     why: """
-      A volume in Block mode has no file system to mount, and one in Filesystem mode is no device: \
-      the pod does not start. A new volume that can only be read stays empty, and many drivers \
-      refuse to create it.
+      A volume in Block mode has no file system to mount, and one in Filesystem mode is not a \
+      device: the pod does not start. A new volume that can only be read stays empty, and many \
+      drivers refuse to create it.
       """,
     fix: """
       Use volumeMounts for a file system and volumeDevices for a block device. The modes of a \
-      claim cannot be changed, so a wrong claim or StatefulSet has to be created again.
+      claim cannot be changed, so a wrong claim has to be created again; save its data first.
       """,
     needs: [.manifests],
     examples: """

@@ -90,7 +90,9 @@ extension Versions {
         ? """
         Upgrade to \(better) or later now. Then plan its replacement: \(addOn.name) was retired in \
         March 2026 and gets no more fixes.
-        """ : "Upgrade to \(better) or later. Read its upgrade notes first.")
+        """
+        : "Upgrade to \(better) or later, in a release that supports the version of the cluster. Read its upgrade notes first, and take its roles from that release too."
+    )
   }
 }
 
