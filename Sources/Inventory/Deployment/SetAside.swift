@@ -170,7 +170,7 @@ enum SetAside {
   }
 
   private static let retired: Set<Substring> = [
-    "deprecated", "obsolete", "retired", "unused", "graveyard", "decommissioned", "old",
+    "deprecated", "obsolete", "retired", "unused", "graveyard", "decommissioned", "old", "legacy",
   ]
 
   /// `kind-e2e` and `e2e-tests-nightly`, but not the namespace `payments-api-e2e`.

@@ -70,6 +70,13 @@ extension Objects {
       spec:
         selector: ↓null
         template: {spec: {containers: [{name: web, image: "web:1"}]}}
+      # passes: the API server fills in an empty selector
+      apiVersion: batch/v1
+      kind: Job
+      metadata: {name: migrate}
+      spec:
+        selector: {}
+        template: {spec: {restartPolicy: Never, containers: [{name: a, image: "a:1"}]}}
       """,
     judging: subjects
   ) { reviewed, _ in reviewed.verdict }

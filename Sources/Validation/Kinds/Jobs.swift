@@ -13,7 +13,10 @@ extension Review {
     if isManual, spec["selector"]?.isBlank ?? true {
       miss("selector", in: spec, "is required when manualSelector is true")
     } else if !isManual, let selector = spec.field("selector") {
-      refuse(selector, "may not be set by hand without manualSelector: true")
+      // `generateSelector` fills an empty one.
+      if LabelSelector(selector)?.isEmpty != true {
+        refuse(selector, "may not be set by hand without manualSelector: true")
+      }
     } else if let selector = LabelSelector(spec["selector"]) {
       self.selector(selector.node)
       if !selector.matches(Labels(spec["template"]["metadata"]["labels"])) {
