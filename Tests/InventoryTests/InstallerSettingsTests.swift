@@ -24,7 +24,8 @@ import Testing
     ),
     (
       .kubespray,
-      "With Kubespray: audit_log_maxage: 30 in group_vars; then ansible-playbook upgrade-cluster.yml."
+      "With Kubespray: audit_log_maxage: 30 in group_vars; then ansible-playbook upgrade-cluster.yml "
+        + "with the present kube_version."
     ),
     (
       .rke2,

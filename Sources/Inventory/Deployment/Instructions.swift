@@ -88,7 +88,6 @@ struct Instructions {
       if overlays.min() ?? .unknown > .unknown { continue }
       for line in text.pieces("\n")
       where line.holds("$") && !line.drop(while: \.isWhitespace).hasPrefix("#") {
-
         guard let rest = line.pieces(around: "edit set image").dropFirst().first else { continue }
         for word in rest.pieces(atAnyOf: " \t\r\"'=") {
           names.insert(String(word.prefix { $0 != ":" && $0 != "@" }))
