@@ -28,9 +28,9 @@ extension APIServer {
         .kubespray: """
         Set kube_encrypt_secret_data: true in group_vars, and run ansible-playbook \
         upgrade-cluster.yml with the present kube_version. Change no Secrets until it ends: an API \
-        server that is not yet changed cannot \
-        read new ones. Then rewrite the Secrets: kubectl get secrets -A -o json | kubectl \
-        replace -f -. Keep a copy of the key, which is in the folder credentials of the inventory.
+        server that is not yet changed cannot read new ones. Then rewrite the Secrets: kubectl get \
+        secrets -A -o json | kubectl replace -f -. Keep a copy of the key, which is in the folder \
+        credentials of the inventory.
         """
       ]),
     aliases: [

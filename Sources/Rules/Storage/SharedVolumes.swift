@@ -155,7 +155,10 @@ extension Storage {
           at: reference.location,
           related: related)
       }
-      if !workload.stopsFirst {
+      // In this old version, maxUnavailable is 1 by default.
+      let isOld =
+        workload.object.apiVersion == "extensions/v1beta1" && workload.spec["strategy"].given == nil
+      if !workload.stopsFirst, !isOld {
         return .fails(
           "can hang in a rolling update, because the old pod still uses claim \(name)",
           at: reference.location, related: related,

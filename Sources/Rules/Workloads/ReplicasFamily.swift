@@ -185,8 +185,6 @@ extension Workload {
   var stopsFirst: Bool {
     if kind == "StatefulSet" || neverOverlaps { return true }
     let down = spec["strategy"]["rollingUpdate"]["maxUnavailable"]
-    // In this old version, the default is 1.
-    if down == nil, object.apiVersion == "extensions/v1beta1" { return true }
     return down?.int ?? 0 >= 1 || down?.text == "100%"
   }
 }
