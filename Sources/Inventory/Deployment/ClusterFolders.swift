@@ -31,12 +31,23 @@ enum ClusterFolders {
     }
   }
 
-  /// The files for one of the clusters: not those in a folder that has the name of another.
+  /// The files for one of the clusters: not those in a folder that has the name of another. A folder
+  /// `dev` or `preprod` is not for production if there is another cluster to take it.
   static func files(
-    _ files: [SourceFile], of cluster: String?, among names: Set<String>
+    _ files: [SourceFile], of cluster: String?, among names: Set<String>, in tree: InputTree
   ) -> [SourceFile] {
     if names.count < 2 { return files }
-    return files.filter { belongs($0.path, to: cluster, among: names) }
+    let own = files.filter { belongs($0.path, to: cluster, among: names) }
+    guard EnvironmentRank(cluster ?? "") == .production,
+      names.contains(where: { EnvironmentRank($0) > .unknown })
+    else { return own }
+
+    let others: Set<Substring> = ["dev", "staging", "stage", "preprod", "uat", "qa"]
+    return own.filter { file in
+      let folders = tree.folders(of: file)
+      return folders.contains { EnvironmentRank(String($0)) == .production }
+        || !folders.contains(where: others.contains)
+    }
   }
 
   static func belongs(_ path: String, to cluster: String?, among names: Set<String>) -> Bool {

@@ -11,6 +11,9 @@ extension Deployment {
     var examples: [(path: String, file: SourceFile)] = []
     let releases = ReleaseFolders(files.map(\.file), named: found.named)
     let compared = Set(files.map(\.path).filter(SetAside.isExpected).map(TreePath.parent))
+    let joining = Set(
+      files.filter { Self.isKustomization($0.file) && $0.path.holds("/example") }
+        .map { TreePath.parent($0.path) }.filter(joinsMany))
     // Tests in Go name the manifests beside them that they read.
     let tests = Dictionary(grouping: files.filter { $0.path.hasSuffix("_test.go") }) {
       TreePath.parent($0.path)
@@ -26,7 +29,8 @@ extension Deployment {
       guard
         let reason = old ?? SetAside.folder(of: file, named: found.named)
           ?? (isForTests() ? "test" : nil),
-        !(reason.hasPrefix("example") && joinsMany(folder)),
+        // Many of them show what can be chosen.
+        !(reason.hasPrefix("example") && joining.contains(folder) && joining.count < 3),
         // Evidence for people may lie beside the texts, and so may what users install.
         !SetAside.isOfTexts(reason) || Self.isKustomization(file)
           || Manifests.mayStand(in: file) && !instructions.install(file)

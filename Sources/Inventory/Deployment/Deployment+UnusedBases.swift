@@ -35,6 +35,12 @@ extension Deployment {
     }
   }
 
+  /// The kustomizations of the kind Component that the overlays do not lead to.
+  func components(among folders: [String], unusedBy overlays: [String]) -> Set<String> {
+    Set(folders.filter { outline(of: $0)?.isComponent == true }).subtracting(
+      reached(from: overlays))
+  }
+
   /// These kustomizations and all that they build on.
   private func reached(from starts: [String]) -> Set<String> {
     var (reached, pending) = (Set<String>(), starts)

@@ -11,8 +11,8 @@ struct Deployment {
   let builder: Builder
   let instructions: Instructions
   var notes = DeploymentNotes()
-  /// Whether a kustomization could not be built.
-  private var hasUnbuilt = false
+  /// The kustomizations that could not be built.
+  private var unbuilt: [String] = []
   /// The files that by convention do not run, with the name of the folder that says so.
   var setAside: [(path: String, folder: String)] = []
 
@@ -85,10 +85,11 @@ struct Deployment {
     }
     let built = Set(roots.flatMap { $0.folders })
     let known = Set(roots.flatMap { $0.root.objects.map { "\($0.kind)/\($0.name)" } })
+    let options = unbuilt.isEmpty ? [] : components(among: folders, unusedBy: unbuilt)
     var plain: [SourceFile] = []
     for (path, file) in files {
       if Self.isKustomization(file), built.contains(TreePath.parent(path)) { continue }
-      if tree.used.contains(path), !isOfRefused(path, built) { continue }
+      if tree.used.contains(path), !isOfRefused(path, besides: built, options) { continue }
       if deployed?.contains(path) == true { continue }
       if roots.isEmpty {
         plain.append(file)
@@ -97,9 +98,9 @@ struct Deployment {
       }
     }
     if !roots.isEmpty, deployed == nil {
-      let (kept, variants) = RenderedFolders.split(plain, known: known)
-      plain = kept
-      notes.variants += variants.map(\.path)
+      let variants = RenderedFolders.variants(among: plain, of: roots, known: known, in: tree)
+      notes.variants += variants.sorted().map { plain[$0].path }
+      plain = plain.indices.filter { !variants.contains($0) }.map { plain[$0] }
     }
     // Whatever its name, what something deploys is not left out.
     for (path, folder) in setAside
@@ -116,7 +117,8 @@ struct Deployment {
     return zip(environments.clusters, ranks).map { cluster, rank in
       var inputs = found
       inputs.files =
-        ClusterFolders.files(plain, of: cluster.name, among: names) + cluster.roots.flatMap(\.files)
+        ClusterFolders.files(plain, of: cluster.name, among: names, in: tree)
+        + cluster.roots.flatMap(\.files)
       inputs.count = found.count ?? found.files.count
       var own = notes
       own.undeployable = cluster.roots.flatMap(\.mistakes)
@@ -183,7 +185,7 @@ struct Deployment {
           .init(kind: .repository, name: error.missingFile ?? "", place: error.place))
         return root(of: folder, build)
       }
-      hasUnbuilt = true
+      unbuilt.append(folder)
       if excuses.accept(error, in: folder) {
         notes.missing.append(
           .init(
@@ -212,7 +214,13 @@ struct Deployment {
   }
 
   /// Whether a file was read for a kustomization that could not be built: it is judged as it stands.
-  private func isOfRefused(_ path: String, _ built: Set<String>) -> Bool {
-    hasUnbuilt && !built.contains { path.hasPrefix($0 + "/") }
+  private func isOfRefused(_ path: String, besides built: Set<String>, _ options: Set<String>)
+    -> Bool
+  {
+    !unbuilt.isEmpty
+      && !TreePath.folders(above: path).contains {
+        $0 != "/" && built.contains($0) || options.contains($0)
+      }
+
   }
 }

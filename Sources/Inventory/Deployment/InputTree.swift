@@ -33,6 +33,13 @@ final class InputTree: FileTree {
   /// The path of an input in the tree.
   func path(of file: SourceFile) -> String { disk.path(of: file.path) }
 
+  /// The folders between the one that the user named and a file: where the input lies says nothing.
+  func folders(of file: SourceFile) -> ArraySlice<Substring> {
+    let path = path(of: file)
+    let top = named.filter { path.hasPrefix($0 + "/") }.map(\.utf8.count).max() ?? 0
+    return Substring(path.utf8.dropFirst(top)).pieces("/").dropLast()
+  }
+
   func knows(_ path: String) -> Bool {
     named.isEmpty || outside != nil
       || named.contains { path == $0 || $0 == "/" || path.hasPrefix($0 + "/") }

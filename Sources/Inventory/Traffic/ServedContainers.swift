@@ -85,7 +85,7 @@ extension TrafficFacts {
   /// Whether an annotation of the Service or a ServiceMonitor sends Prometheus to the port.
   private func isForPrometheus(_ port: Node, of service: Service) -> Bool {
     let annotations = service.object.annotations
-    if annotations["prometheus.io/scrape"] == "true",
+    if annotations["prometheus.io/scrape"] != "false",
       let scraped = annotations["prometheus.io/port"],
       port["port"]?.text == scraped || port["targetPort"]?.text == scraped
     {

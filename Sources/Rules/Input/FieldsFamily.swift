@@ -36,6 +36,8 @@ extension FieldProblem {
   var isSafeguard: Bool {
     // A DeploymentConfig has resources there, for the pod that rolls it out.
     if type.hasSuffix("DeploymentStrategy"), name == "resources" { return false }
+    // Where it has no effect, the pod is safer.
+    if name == "privileged" { return false }
     if Self.safeguards.contains(name) { return true }
     switch kind {
     // Only its place has to do with security.
@@ -65,7 +67,7 @@ extension FieldProblem {
   private static let safeguards: Set<String> = [
     "livenessProbe", "readinessProbe", "startupProbe", "resources", "limits", "requests",
     "securityContext", "runAsNonRoot", "runAsUser", "readOnlyRootFilesystem",
-    "allowPrivilegeEscalation", "privileged", "capabilities", "seccompProfile", "networkPolicy",
+    "allowPrivilegeEscalation", "capabilities", "seccompProfile", "networkPolicy",
     "terminationGracePeriodSeconds", "preStop", "affinity", "topologySpreadConstraints",
     "automountServiceAccountToken", "maxUnavailable", "minAvailable",
   ]

@@ -1,0 +1,64 @@
+import Testing
+import Text
+
+@testable import Inventory
+
+/// Files that no overlay takes, beside overlays.
+@Suite struct LooseFilesTests: ReadsRepository {
+  private static let overlays = [
+    ("base/kustomization.yaml", "resources: [a.yaml]"),
+    (
+      "base/a.yaml",
+      [map("a"), deployment("web", 2), deployment("api", 2)].joined(separator: "---\n")
+    ),
+    ("overlays/prod/kustomization.yaml", "resources: [../../base]"),
+    ("overlays/staging/kustomization.yaml", "resources: [../../base]"),
+  ]
+
+  private static func tree(image: String) -> [(String, String)] {
+    ["web", "api"].map { name in
+      let parts = deployment(name, 1).pieces(around: "a:1")
+      return ("plain/\(name)/a.yaml", parts.joined(separator: image))
+    } + [("plain/common/b.yaml", map("b"))]
+  }
+
+  @Test func aTreeWithTheSameWorkloadsIsAVariant() {
+    let found = read(Self.overlays + Self.tree(image: "a:2"))
+    #expect(found.clusters["prod"] == ["a"] && found.notes.variants.count == 3)
+  }
+
+  @Test func anotherApplicationMayUseTheSameNames() {
+    #expect(read(Self.overlays + Self.tree(image: "other:2")).clusters["prod"] == ["a", "b"])
+  }
+
+  @Test func aFolderForDevelopersIsNoPartOfProduction() {
+    let found = read(Self.overlays + [("tools/dev/b.yaml", Self.map("b"))])
+    #expect(found.clusters == ["prod": ["a"], "staging": ["a", "b"]])
+  }
+
+  @Test func anUnusedComponentDoesNotRunBecauseAnotherOverlayIsBroken() {
+    let found = read([
+      ("app/kustomization.yaml", "resources: [a.yaml, missing.yaml]"),
+      ("app/a.yaml", Self.map("a")),
+      ("option/kustomization.yaml", "kind: Component\nresources: [b.yaml]"),
+      ("option/b.yaml", Self.map("b")),
+    ])
+    #expect(found.clusters == ["": ["a"]])
+  }
+
+  @Test func severalExamplesThatJoinTheSamePartsAreOptions() {
+    let names = ["a", "b", "c", "d", "e"]
+    let parts = names.flatMap { name in
+      [
+        ("parts/\(name)/kustomization.yaml", "resources: [a.yaml]"),
+        ("parts/\(name)/a.yaml", Self.deployment(name, 2)),
+      ]
+    }
+    let list = names.map { "../../parts/\($0)" }.joined(separator: ", ")
+    let examples = ["aws", "gke", "root"].map { name in
+      ("examples/\(name)/kustomization.yaml", "resources: [\(list)]")
+    }
+    #expect(read(parts + examples).notes.setAside["examples"] == 3)
+    #expect(read(parts + examples.prefix(1)).notes.setAside.isEmpty)
+  }
+}
