@@ -23,6 +23,7 @@ final class AnswerCache: Sendable {
   let monitors = Once<[MonitorReach]>()
   let scrapedPorts = Once<[ObjectIdentifier: Set<String>]>()
   let routes = Once<[ObjectIdentifier: [Object]]>()
+  let ingressesByHost = Once<[String?: [Object]]>()
   let hasOpenEntrance = Once<Bool>()
   let calledServices = Once<Set<ObjectIdentifier>>()
   let missingAccounts = Once<Set<String>>()

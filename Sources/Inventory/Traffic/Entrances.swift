@@ -27,7 +27,7 @@ extension Object {
         }
     }
     // Funnel opens an Ingress of Tailscale to the internet.
-    if spec["ingressClassName"]?.text == "tailscale" {
+    if ingressClass == "tailscale" {
       return annotations["tailscale.com/funnel"] != "true"
     }
     let lists = [

@@ -73,4 +73,24 @@ extension Object {
         rule["http"]["paths"].items.compactMap { $0["backend"] }
       }
   }
+
+  /// The class of an Ingress as written; empty for the default class.
+  public var ingressClass: String {
+    spec["ingressClassName"]?.text ?? annotations["kubernetes.io/ingress.class"] ?? ""
+  }
+}
+
+extension TrafficFacts {
+  /// The Ingresses with a rule for a host as it is written; nil stands for rules without a host.
+  public func ingresses(for host: String?) -> [Object] {
+    cluster.cache.ingressesByHost.value {
+      var found: [String?: [Object]] = [:]
+      for ingress in ingresses {
+        for host in Set(ingress.spec["rules"].items.map { $0["host"]?.text }) {
+          found[host, default: []].append(ingress)
+        }
+      }
+      return found
+    }[host] ?? []
+  }
 }

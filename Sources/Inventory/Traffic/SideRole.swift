@@ -109,7 +109,7 @@ extension Object {
   fileprivate var isForStaff: Bool {
     let ways =
       kind == "Ingress"
-      ? [spec["ingressClassName"]?.text ?? annotations["kubernetes.io/ingress.class"]]
+      ? [ingressClass]
       : kind == "Service"
         ? [spec["loadBalancerClass"]?.text] : spec["parentRefs"].items.map { $0["name"]?.text }
     return !ways.isEmpty && annotations["tailscale.com/funnel"] != "true"

@@ -76,11 +76,9 @@ extension Network {
     -> [Workload]
   {
     guard let selector = LabelSelector(peer["podSelector"]), !selector.isEmpty else { return [] }
-    let candidates =
-      peer["namespaceSelector"].given == nil
-      ? cluster.workloads(besides: policy) : cluster.traffic.workloads(matching: selector)
-    if candidates.count > 200 { return [] }
-    let clients = candidates.filter { cluster.traffic.peer(peer, of: policy, matches: $0) == true }
+    let all = cluster.traffic.workloads(matching: selector).lazy
+    let clients = Array(
+      all.filter { cluster.traffic.peer(peer, of: policy, matches: $0) == true }.prefix(4))
     return clients.count > 3 ? [] : clients
   }
 

@@ -80,17 +80,14 @@ extension Network {
     let paths = rules.flatMap { $0["http"]["paths"].items }
     guard paths.allSatisfy({ $0["path"]?.text == "/" && $0["pathType"]?.text == "Exact" }),
       let type = paths.first?["pathType"], ingress.spec["defaultBackend"].given == nil,
-      cluster.isClosed(around: ingress), cluster.traffic.ingresses.count < 500,
+      cluster.isClosed(around: ingress),
       !ingress.annotations.pairs.contains(where: { pair in
         !pair.key.hasSuffix("ssl-redirect")
           && ["redirect", "rewrite", "regex", "app-root", "snippet", "actions", "middlewares"]
             .contains(where: pair.key.holds)
       })
     else { return nil }
-    let hosts = Set(rules.map { $0["host"]?.text })
-    let isShared = cluster.traffic.ingresses.contains { other in
-      other !== ingress && other.spec["rules"].items.contains { hosts.contains($0["host"]?.text) }
-    }
+    let isShared = rules.contains { cluster.traffic.ingresses(for: $0["host"]?.text).count > 1 }
     return isShared ? nil : type
   }
 }

@@ -136,12 +136,12 @@ extension Network {
 
   private static func has(_ service: Service, _ port: String, for ingress: Object) -> Bool {
     // ingress-nginx also takes the target port (`serviceEndpoints` in its `controller.go`).
-    let others: [String?] = [
+    let others = [
       "alb", "gce", "traefik", "haproxy", "kong", "contour", "istio", "cilium",
       "azure-application-gateway",
     ]
     let isForNginx =
-      !others.contains(ingress.spec["ingressClassName"]?.text)
+      !others.contains(ingress.ingressClass)
       && ingress.annotations.pairs.contains {
         $0.key.hasPrefix("nginx.ingress.kubernetes.io/")
       }

@@ -44,9 +44,7 @@ extension Network {
       """,
     judging: \.traffic.ingresses
   ) { ingress, _ in
-    let kind =
-      ingress.spec["ingressClassName"]?.text
-      ?? ingress.annotations["kubernetes.io/ingress.class"] ?? ""
+    let kind = ingress.ingressClass
     if ["alb", "gce", "gce-internal", "tailscale"].contains(kind) { return .notApplicable }
     // Without a class, GKE makes a load balancer for each Ingress.
     let isOfGKE = ingress.metadata["annotations"].entries.contains { entry in

@@ -134,9 +134,7 @@ extension Cluster {
   fileprivate var routedIngresses: [RoutedIngress] {
     let controllers = workloads.filter(\.isIngressController)
     return traffic.ingresses.compactMap { ingress in
-      let kind =
-        ingress.spec["ingressClassName"]?.text
-        ?? ingress.annotations["kubernetes.io/ingress.class"] ?? ""
+      let kind = ingress.ingressClass
       if ["alb", "gce", "gce-internal", "azure-application-gateway"].contains(kind) { return nil }
       let backends = Network.backends(of: ingress).compactMap {
         backend -> (service: Service, port: Node)? in

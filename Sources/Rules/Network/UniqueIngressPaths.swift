@@ -89,15 +89,13 @@ extension Cluster {
   )
     -> ClaimedIngress.Duplicate?
   {
-    let kind =
-      ingress.spec["ingressClassName"]?.text ?? ingress.annotations["kubernetes.io/ingress.class"]
     var duplicate: ClaimedIngress.Duplicate?
     for rule in ingress.spec["rules"].items {
       guard let host = rule["host"]?.text, !host.isEmpty else { continue }
       for path in rule["http"]["paths"].items {
         let text = "\(host)\(path["path"]?.text ?? "/")"
         let scope = isWhole ? "" : String(ingress.folder)
-        let key = "\(scope)\n\(kind ?? "")\n\(path["pathType"]?.text ?? "")\n\(text)"
+        let key = "\(scope)\n\(ingress.ingressClass)\n\(path["pathType"]?.text ?? "")\n\(text)"
         let place = path["path"]?.location ?? path.location
         guard let first = claims[key] else {
           claims[key] = (ingress, place)

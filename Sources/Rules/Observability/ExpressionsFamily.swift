@@ -40,13 +40,28 @@ struct Query {
       || byte > 127
   }
 
-  /// The tokens without parentheses and label matchers.
-  var operands: [String] {
-    var isInLabels = false
-    return tokens.filter { token in
-      if token == "{" || token == "}" { isInLabels = token == "{" }
-      return !isInLabels && !["(", ")", "}"].contains(token)
+  /// `metric{label="value"}`
+  struct Matcher {
+    let metric, label: String
+    let value: Substring
+  }
+
+  /// The tokens without parentheses and label matchers, and the matchers that ask for equality.
+  var parts: (operands: [String], matchers: [Matcher]) {
+    var (operands, matchers, isInLabels) = ([String](), [Matcher](), false)
+    for (index, token) in tokens.enumerated() {
+      if token == "{" || token == "}" {
+        isInLabels = token == "{"
+      } else if !isInLabels {
+        if token != "(" && token != ")" { operands.append(token) }
+      } else if token == "=", index + 1 < tokens.count {
+        matchers.append(
+          Matcher(
+            metric: operands.last ?? "", label: tokens[index - 1],
+            value: tokens[index + 1].dropFirst().dropLast()))
+      }
     }
+    return (operands, matchers)
   }
 
   /// Why it cannot be parsed; nil if no mistake is found.

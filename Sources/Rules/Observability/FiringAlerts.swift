@@ -71,45 +71,42 @@ extension Observability {
   ) { object, cluster in
     for rule in object.prometheusRules {
       guard let name = rule["alert"]?.text, let node = rule["expr"],
-        let reason = whyNever(Query(node.text ?? "").tokens, in: cluster)
+        let reason = whyNever(Query(node.text ?? ""), in: cluster)
       else { continue }
       return .fails("has the alert \(name), in which \(reason)", at: node.location)
     }
     return .passes
   }
 
-  private static func whyNever(_ tokens: [String], in cluster: Cluster) -> String? {
-    var outside: [String] = []
-    var isInLabels = false
-    for (index, token) in tokens.enumerated() {
-      if token == "{" || token == "}" {
-        isInLabels = token == "{"
-      } else if !isInLabels {
-        if token != "(" && token != ")" { outside.append(token) }
-      } else if token == "=", index + 1 < tokens.count {
-        let (label, value) = (tokens[index - 1], tokens[index + 1].dropFirst().dropLast())
-        // Envoy has `|` in the names of clusters, and routes of applications can be patterns.
-        if [
-          "job", "namespace", "pod", "container", "phase", "status", "code", "reason", "instance",
-        ].contains(label),
-          [".*", ".+", "..", "|"].contains(where: value.holds)
-        {
-          return "\(label) is compared with a pattern by = instead of =~"
-        }
-        if ["kube_pod_", "kube_node_"].contains(where: (outside.last ?? "").hasPrefix),
-          ["condition", "reason", "phase"].contains(label),
-          let right = states.first(where: { $0 != value && $0.lowercased() == value.lowercased() })
-        {
-          return "\(label) is \(value), but kube-state-metrics writes \(right)"
-        }
-        // kube-state-metrics `internal/store/utils.go`, `addConditionMetrics`.
-        if label == "status", ["True", "False", "Unknown"].contains(value),
-          ["kube_node_status_condition", "kube_deployment_status_condition"].contains(outside.last)
-        {
-          return "status is \(value), but kube-state-metrics writes \(value.lowercased())"
-        }
-      }
+  private static func whyNoMatch(_ matcher: Query.Matcher) -> String? {
+    let (metric, label, value) = (matcher.metric, matcher.label, matcher.value)
+    // Envoy has `|` in the names of clusters, and routes of applications can be patterns.
+    if [
+      "job", "namespace", "pod", "container", "phase", "status", "code", "reason", "instance",
+    ].contains(label),
+      [".*", ".+", "..", "|"].contains(where: value.holds)
+    {
+      return "\(label) is compared with a pattern by = instead of =~"
     }
+    if ["kube_pod_", "kube_node_"].contains(where: metric.hasPrefix),
+      ["condition", "reason", "phase"].contains(label),
+      let right = states.first(where: { $0 != value && $0.lowercased() == value.lowercased() })
+    {
+      return "\(label) is \(value), but kube-state-metrics writes \(right)"
+    }
+    // kube-state-metrics `internal/store/utils.go`, `addConditionMetrics`.
+    if label == "status", ["True", "False", "Unknown"].contains(value),
+      ["kube_node_status_condition", "kube_deployment_status_condition"].contains(metric)
+    {
+      return "status is \(value), but kube-state-metrics writes \(value.lowercased())"
+    }
+    return nil
+  }
+
+  private static func whyNever(_ query: Query, in cluster: Cluster) -> String? {
+    let (operands, matchers) = query.parts
+    var outside = operands
+    if let reason = matchers.lazy.compactMap(whyNoMatch).first { return reason }
     // The changelogs of node_exporter 0.16 and kube-state-metrics 2.0. With `or`, both names may be tried.
     if !outside.contains("or"), let old = outside.first(where: renamed.contains),
       !cluster.allContainers.contains(where: isOldExporter),

@@ -51,7 +51,7 @@ extension Observability {
     for rule in object.prometheusRules {
       guard let name = rule["alert"]?.text, let node = rule["expr"],
         rule["labels"]["severity"]?.text != "none",
-        let reason = whyAlways(Query(node.text ?? "").operands)
+        let reason = whyAlways(Query(node.text ?? "").parts.operands)
       else { continue }
       return .fails("has the alert \(name), in which \(reason)", at: node.location)
     }

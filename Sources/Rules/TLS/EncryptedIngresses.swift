@@ -132,8 +132,7 @@ extension TLS {
   /// challenge, which has to work over plain HTTP.
   private static func isExempt(_ ingress: Object) -> Bool {
     if ingress.labels["acme.cert-manager.io/http01-solver"] != nil { return true }
-    let name = ingress.spec["ingressClassName"]?.text
-    if name == "tailscale" || name == "cloudflare-tunnel" { return true }
+    if ["tailscale", "cloudflare-tunnel"].contains(ingress.ingressClass) { return true }
     return ingress.annotations.pairs.contains { key, value in
       tlsAnnotations.contains(key) || (value == "true" && tlsSwitches.contains(key))
         || (key == "alb.ingress.kubernetes.io/listen-ports" && value.contains("HTTPS"))
@@ -170,13 +169,6 @@ private struct JoinedIngress: ObjectSubject {
           || other.name != object.name || other.namespace != object.namespace
       }
     }
-  }
-}
-
-extension Object {
-  /// The class as written; empty for the default class.
-  var ingressClass: String {
-    spec["ingressClassName"]?.text ?? annotations["kubernetes.io/ingress.class"] ?? ""
   }
 }
 
