@@ -3,7 +3,8 @@ import Text
 import YAML
 
 extension Review {
-  /// apiserver `pkg/apis/audit/validation`, `ValidatePolicy`, and `pkg/audit/policy/reader.go`.
+  /// apiserver `pkg/apis/audit/validation`, `ValidatePolicy`, and `pkg/audit/policy`,
+  /// `LoadPolicyFromBytes`.
   mutating func auditPolicy(_ node: Node) {
     version(of: node, among: ["v1alpha1", "v1beta1", "v1"])
     stages(node)
@@ -28,13 +29,15 @@ extension Review {
     }
   }
 
+  /// `validateOmitStages`.
   private mutating func stages(_ parent: Node) {
     for stage in parent["omitStages"].items {
       choose(stage, ["RequestReceived", "ResponseStarted", "ResponseComplete", "Panic"])
     }
   }
 
-  /// The configurations that stand inside an AdmissionConfiguration. The first one of a plugin counts.
+  /// The configurations that stand inside an AdmissionConfiguration. The first one of a plugin
+  /// counts (apiserver `pkg/admission`, `ReadAdmissionConfiguration` and `ConfigFor`).
   mutating func admission(_ node: Node) {
     version(of: node, among: ["v1alpha1", "v1"])
     var seen: Set<String?> = []
@@ -83,7 +86,8 @@ extension Review {
     }
   }
 
-  /// kubernetes `plugin/pkg/admission/eventratelimit/apis/eventratelimit/validation`.
+  /// kubernetes `plugin/pkg/admission/eventratelimit/apis/eventratelimit/validation`,
+  /// `ValidateConfiguration`.
   private mutating func eventLimits(_ node: Node) {
     version(of: node, among: ["v1alpha1"])
     choose(node["kind"], ["Configuration"])

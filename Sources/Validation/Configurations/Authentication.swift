@@ -77,6 +77,8 @@ extension Review {
     }
   }
 
+  /// What `validateClaimValidationRules`, `validateClaimMappings` and
+  /// `validatePrefixClaimOrExpression` have in common.
   private mutating func claimOrExpression(_ node: Node, isNeeded: Bool) {
     let hasClaim = node["claim"]?.isBlank == false
     guard let code = node["expression"], !code.isBlank else {

@@ -44,7 +44,7 @@ extension Review {
     refuse(field, "must be \(text.folder)/\(versions.last ?? "")")
   }
 
-  /// Fields of the type `metav1.Duration`, which Go's `time.ParseDuration` reads.
+  /// Fields of the type `metav1.Duration`, whose `UnmarshalJSON` calls Go's `time.ParseDuration`.
   mutating func durations(_ keys: [String], in parent: Node?) {
     for key in keys {
       guard let node = parent[key], let text = node.string, !hasCapitalPlaceholder(text),
@@ -63,6 +63,7 @@ extension Review {
     }
   }
 
+  /// kubeadm's `ValidateAbsolutePath`, and the kubeConfigFile in `ValidateWebhookConfiguration`.
   mutating func absolutePath(_ node: Node?) {
     // On Windows, paths begin with a drive or a backslash.
     guard let node, let text = node.string, !text.isEmpty, !text.hasPrefix("/"), !text.holds(":"),
@@ -71,7 +72,8 @@ extension Review {
     refuse(node, "must be an absolute path")
   }
 
-  /// k8s.io/kubelet `config/v1beta1/types.go`.
+  /// k8s.io/kubelet `config/v1beta1/types.go`, and kubernetes `pkg/kubelet/apis/config/validation`,
+  /// `ValidateKubeletConfiguration`.
   private mutating func kubelet(_ node: Node) {
     version(of: node, among: ["v1beta1"])
     durations(
@@ -117,7 +119,8 @@ extension Review {
     }
   }
 
-  /// k8s.io/kube-proxy `config/v1alpha1/types.go`.
+  /// k8s.io/kube-proxy `config/v1alpha1/types.go`, and kubernetes
+  /// `pkg/proxy/apis/config/validation`, `validateClientConnectionConfiguration`.
   private mutating func proxy(_ node: Node) {
     version(of: node, among: ["v1alpha1"])
     durations(["configSyncPeriod"], in: node)

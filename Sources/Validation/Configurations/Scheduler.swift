@@ -57,7 +57,8 @@ extension Review {
     }
   }
 
-  /// `validation_pluginargs.go`.
+  /// `ValidateNodeResourcesFitArgs`, `ValidateInterPodAffinityArgs`, `ValidateVolumeBindingArgs`
+  /// and `ValidateDefaultPreemptionArgs`.
   private mutating func arguments(_ node: Node, of plugin: String?) {
     let head = ["apiVersion", "kind"]
     switch plugin {

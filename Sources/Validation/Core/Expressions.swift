@@ -3,7 +3,9 @@ import Text
 import YAML
 
 extension Review {
-  /// An expression of CEL. Only what is wrong whatever it is about is told: types are not checked.
+  /// An expression of CEL: `validateCELCondition` in kubernetes
+  /// `pkg/apis/admissionregistration/validation`, and its like for definitions and configurations.
+  /// Only what is wrong whatever it is about is told: types are not checked.
   mutating func expression(_ node: Node?, isCondition: Bool = false) {
     // Strings in triple quotes and raw strings end by other rules.
     guard let node, let text = node.string, !text.isEmpty, !text.holds("'''"),

@@ -50,7 +50,7 @@ extension Review {
     if isStrict { for value in values.items { form(.labelValue, value) } }
   }
 
-  /// An IP address (`IsValidIP`).
+  /// An IP address (`IsValidIPForLegacyField`).
   mutating func address(_ node: Node?) {
     guard let node, let text = node.string else { return }
     if IPAddress(server.address(text)) == nil, !hasCapitalPlaceholder(text) {

@@ -3,7 +3,8 @@ import Text
 import YAML
 
 extension Review {
-  /// apimachinery `pkg/api/validation/objectmeta.go`, `ValidateObjectMeta`.
+  /// apimachinery `pkg/api/validation/objectmeta.go`, `ValidateObjectMetaAccessor`,
+  /// `validateObjectMetaAccessorWithOptsCommon` and `ValidateAnnotations`.
   mutating func metadata() {
     // kubelets take static Pods without a name from installers, and a LimitRange is given one.
     let needsName =
@@ -29,6 +30,7 @@ extension Review {
     for finalizer in metadata["finalizers"].items { self.finalizer(finalizer) }
   }
 
+  /// The name in `ValidateObjectMetaAccessor`.
   private mutating func name(_ name: Node?) {
     // `_` stands for a name that kustomize replaces.
     guard let name, let text = name.string, !text.isEmpty, text != "_",
@@ -42,7 +44,7 @@ extension Review {
     }
   }
 
-  /// The `NameFn` of the kind's create strategy; nil for kinds that take any name.
+  /// The `ValidateNameFunc` that the kind gives `ValidateObjectMeta`; nil if it takes any name.
   private var nameForm: TextForm? {
     switch (object.group, object.kind) {
     case ("", "Service"): server.serviceName

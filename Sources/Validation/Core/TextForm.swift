@@ -6,8 +6,9 @@ enum TextForm {
   case label
   /// `IsDNS1123Subdomain`: most names.
   case subdomain
-  /// The same with underscores, as in DNS search lists.
+  /// The same in any case, as in `ValidateCSIDriverName`.
   case loweredSubdomain
+  /// `IsDNS1123SubdomainWithUnderscore`, as in DNS search lists.
   case searchDomain
   /// `IsDNS1035Label`: an API version.
   case word
@@ -15,9 +16,10 @@ enum TextForm {
   case kind
   /// `IsWildcardDNS1123Subdomain`: a host with `*.` in front.
   case wildcard
-  /// `IsQualifiedName`: the key of a label, with or without a domain in front.
+  /// `IsLabelKey` in `pkg/api/validate/content`, also called `IsQualifiedName`: the key of a label,
+  /// with or without a domain in front.
   case qualifiedName
-  /// `IsValidLabelValue`.
+  /// `IsLabelValue` in `pkg/api/validate/content`, also called `IsValidLabelValue`.
   case labelValue
   /// `IsValidPortName`.
   case portName
@@ -29,7 +31,7 @@ enum TextForm {
   case strictVariable
   /// `IsHTTPHeaderName`.
   case header
-  /// apimachinery `pkg/api/validation/path`, `IsValidPathSegmentName`.
+  /// `IsPathSegmentName` in `pkg/api/validate/content`.
   case segment
   /// `IsDomainPrefixedPath`: `acme.io/foo`.
   case domainPath
@@ -100,6 +102,7 @@ extension TextForm {
   private static let underscore = UInt8(ascii: "_")
   private static let dot = UInt8(ascii: ".")
 
+  /// `IsDNS1123Label`.
   private static func labelProblem(_ bytes: ArraySlice<UInt8>, most: Int) -> String? {
     if bytes.count > most { return "must have at most \(most) characters" }
     let isRight =
@@ -111,6 +114,7 @@ extension TextForm {
         + "digit"
   }
 
+  /// `IsDNS1123Subdomain`.
   private static func subdomainProblem(_ bytes: [UInt8]) -> String? {
     if bytes.count > 253 { return "must have at most 253 characters" }
     let isRight = bytes.split(separator: dot, omittingEmptySubsequences: false)
@@ -121,6 +125,7 @@ extension TextForm {
         + "or digit"
   }
 
+  /// `IsLabelKey`.
   private static func qualifiedProblem(_ bytes: [UInt8]) -> String? {
     let parts = bytes.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false)
     guard let name = parts.last, parts.count <= 2 else { return "may have only one '/'" }
@@ -130,6 +135,7 @@ extension TextForm {
     return name.isEmpty ? "must have a name" : nameProblem(name)
   }
 
+  /// `IsLabelValue`, and the part of `IsLabelKey` after the domain.
   private static func nameProblem(_ name: ArraySlice<UInt8>) -> String? {
     if name.count > 63 { return "must have at most 63 characters" }
     guard let first = name.first, let last = name.last, isAlphanumeric(first),
@@ -142,7 +148,7 @@ extension TextForm {
     return nil
   }
 
-  /// IANA service names without upper case.
+  /// `IsValidPortName`: IANA service names without upper case.
   private static func portProblem(_ bytes: [UInt8]) -> String? {
     if bytes.count > 15 { return "must have at most 15 characters" }
     if !bytes.allSatisfy({ isLowerAlphanumeric($0) || $0 == dash }) {
@@ -154,6 +160,7 @@ extension TextForm {
     return isDoubled ? "may not have two '-' in a row" : nil
   }
 
+  /// `IsConfigMapKey` and `hasChDirPrefix`.
   private static func keyProblem(_ bytes: [UInt8]) -> String? {
     if bytes.count > 253 { return "must have at most 253 characters" }
     if bytes.isEmpty || !bytes.allSatisfy(isNameByte) {

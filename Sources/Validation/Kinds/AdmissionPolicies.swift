@@ -5,7 +5,7 @@ import YAML
 // kubernetes `pkg/apis/admissionregistration/validation/validation.go`
 
 extension Review {
-  /// `validateValidatingAdmissionPolicySpec`.
+  /// `validateValidatingAdmissionPolicySpec`, `validateVariable` and `validateAuditAnnotation`.
   mutating func admissionPolicy() {
     guard let spec = require("spec", in: object.node) else { return }
     if spec["variables"]?.holdsUnknown != true {

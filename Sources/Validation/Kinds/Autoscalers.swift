@@ -5,7 +5,8 @@ import YAML
 // kubernetes `pkg/apis/autoscaling/validation/validation.go`
 
 extension Review {
-  /// `validateHorizontalPodAutoscalerSpec`.
+  /// `validateHorizontalPodAutoscalerSpec`, `validateMetrics` and
+  /// `ValidateCrossVersionObjectReference`.
   mutating func autoscaler() {
     guard let spec = require("spec", in: object.node) else { return }
     let metrics = spec["metrics"].items
@@ -51,7 +52,8 @@ extension Review {
     }
   }
 
-  /// `validateScalingRules`; missing policies get their defaults only where there are none at all.
+  /// `validateScalingRules` and `validateScalingPolicy`; missing policies get their defaults only
+  /// where there are none at all.
   private mutating func scaling(_ rules: Node) {
     within(0...3600, rules["stabilizationWindowSeconds"])
     notEmpty("selectPolicy", in: rules)
@@ -74,7 +76,7 @@ extension Review {
     "ContainerResource": "containerResource",
   ]
 
-  /// `validateMetricSpec`.
+  /// `validateMetricSpec` and `validateMetricIdentifier`.
   private mutating func metric(_ metric: Node) {
     guard let type = require("type", in: metric), let text = type.string else { return }
     guard let key = Self.sources[text] else {
@@ -98,7 +100,9 @@ extension Review {
     self.target(target, of: key)
   }
 
-  /// `validateMetricTarget`, and what each source asks of it.
+  /// `validateMetricTarget`, and what `validateObjectSource`, `validateExternalSource`,
+  /// `validatePodsSource`, `validateResourceSource` and `validateContainerResourceSource` ask of
+  /// it.
   private mutating func target(_ target: Node, of source: String) {
     choose(require("type", in: target), ["Utilization", "Value", "AverageValue"])
     for key in ["value", "averageValue"] {

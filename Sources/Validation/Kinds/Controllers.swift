@@ -5,7 +5,8 @@ import YAML
 // kubernetes `pkg/apis/apps/validation/validation.go`
 
 extension Review {
-  /// What all kinds with a pod template that keeps running have in common.
+  /// What `ValidateDeploymentSpec`, `ValidateReplicaSetSpec`, `ValidateDaemonSetSpec` and
+  /// `ValidateStatefulSetSpec` have in common, with `ValidatePodTemplateSpecForReplicaSet`.
   private mutating func template(_ spec: Node) {
     atLeast(0, spec["replicas"])
     atLeast(0, spec["minReadySeconds"])
@@ -24,7 +25,7 @@ extension Review {
     }
   }
 
-  /// `ValidateDeploymentSpec`.
+  /// `ValidateDeploymentSpec`, `ValidateDeploymentStrategy` and `ValidateRollingUpdateDeployment`.
   mutating func deployment() {
     guard let spec = require("spec", in: object.node) else { return }
     template(spec)
@@ -48,11 +49,13 @@ extension Review {
     }
   }
 
+  /// `ValidateReplicaSetSpec`.
   mutating func replicaSet() {
     if let spec = require("spec", in: object.node) { template(spec) }
   }
 
-  /// `ValidateDaemonSetSpec`.
+  /// `ValidateDaemonSetSpec`, `ValidateDaemonSetUpdateStrategy` and
+  /// `ValidateRollingUpdateDaemonSet`.
   mutating func daemonSet() {
     guard let spec = require("spec", in: object.node) else { return }
     template(spec)
@@ -70,7 +73,9 @@ extension Review {
     }
   }
 
-  /// `ValidateStatefulSetSpec`.
+  /// `ValidateStatefulSetSpec`, `validateRollingUpdateStatefulSet` and
+  /// `ValidatePersistentVolumeClaimRetentionPolicyType`. The names of claim templates become those
+  /// of volumes (`volumesToAddForTemplates`).
   mutating func statefulSet() {
     guard let spec = require("spec", in: object.node) else { return }
     template(spec)

@@ -35,7 +35,8 @@ extension Review {
     }
   }
 
-  /// The name of the object must be two of its fields, with a dot between.
+  /// `ValidateCustomResourceDefinition` and `ValidateAPIService`: the name of the object must be
+  /// two of its fields, with a dot between.
   private mutating func name(mustBe first: Node?, _ second: Node?) {
     guard let name = object.metadata["name"], !first.isUnknown, !second.isUnknown,
       let head = first?.string
@@ -57,7 +58,9 @@ extension Review {
     for name in names["shortNames"].items + names["categories"].items { form(.word, name) }
   }
 
-  /// `validateCustomResourceDefinitionVersion`, with its columns and subresources.
+  /// `validateCustomResourceDefinitionVersion`, `validateDeprecationWarning`,
+  /// `ValidateCustomResourceColumnDefinition`, `ValidateCustomResourceDefinitionSubresources` and
+  /// `ValidateCustomResourceSelectableFields`.
   private mutating func definedVersion(_ version: Node) {
     if let schema = require("schema", in: version),
       let root = require("openAPIV3Schema", in: schema)
@@ -85,6 +88,9 @@ extension Review {
     }
   }
 
+  /// `validateSimpleJSONPath`, and the beginnings that
+  /// `ValidateCustomResourceDefinitionSubresources` and `ValidateCustomResourceSelectableFields`
+  /// ask for.
   private mutating func path(_ node: Node?, below starts: [String]) {
     guard let node, let text = node.string, !text.isEmpty, !starts.contains(where: text.hasPrefix)
     else { return }

@@ -5,7 +5,8 @@ import YAML
 // kubernetes `pkg/apis/networking/validation/validation.go`
 
 extension Review {
-  /// `ValidateIngressCreate`.
+  /// `ValidateIngressCreate`, `ValidateIngressSpec`, `validateHTTPIngressRuleValue` and
+  /// `validateIngressTLS`.
   mutating func ingress() {
     guard object.apiVersion == "networking.k8s.io/v1",
       let spec = require("spec", in: object.node)
@@ -37,6 +38,7 @@ extension Review {
     }
   }
 
+  /// `validateIngressRules`.
   private mutating func host(_ node: Node?) {
     guard let node, let text = node.string, !text.isEmpty else { return }
     if IPAddress(text) != nil {
@@ -93,7 +95,7 @@ extension Review {
     }
   }
 
-  /// `validateIngressClassSpec`.
+  /// `validateIngressClassSpec` and `validateIngressClassParametersReference`.
   mutating func ingressClass() {
     guard let spec = require("spec", in: object.node) else { return }
     if let controller = require("controller", in: spec) { form(.domainPath, controller) }
@@ -124,7 +126,7 @@ extension Review {
     for type in types { choose(type, ["Ingress", "Egress"]) }
   }
 
-  /// `ValidateNetworkPolicyPort`, `ValidateNetworkPolicyPeer` and `ValidateIPBlock`.
+  /// `ValidateNetworkPolicyPort` and `ValidateNetworkPolicyPeer`.
   private mutating func peers(_ rule: Node, _ key: String) {
     for port in rule["ports"].items {
       choose(port["protocol"], ["TCP", "UDP", "SCTP"])
@@ -153,6 +155,7 @@ extension Review {
     }
   }
 
+  /// `ValidateIPBlock`.
   private mutating func block(_ block: Node) {
     guard let range = require("cidr", in: block), let text = range.string else { return }
     guard let network = CIDR(server.address(text)) else {

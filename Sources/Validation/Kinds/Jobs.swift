@@ -5,7 +5,7 @@ import YAML
 // kubernetes `pkg/apis/batch/validation/validation.go`
 
 extension Review {
-  /// `ValidateJobCreate`.
+  /// `ValidateJob`, `ValidateJobSpec` and `validateGeneratedSelector`.
   mutating func job() {
     guard let spec = require("spec", in: object.node) else { return }
     jobSpec(spec)
@@ -23,7 +23,7 @@ extension Review {
         refuse(selector.node, "must match the labels of the template")
       }
     }
-    // `validateNameAllowsCompletions`: each pod has the number of its index in its name.
+    // `ValidateJob`: each pod has the number of its index in its name.
     if let name = object.metadata["name"], let text = name.string,
       spec["completionMode"]?.text == "Indexed", let count = Self.completions(spec), count > 0,
       TextForm.label.problem("\(text)-\(count - 1)") != nil
@@ -40,7 +40,8 @@ extension Review {
     return spec.field("parallelism") == nil ? 1 : nil
   }
 
-  /// `validateCronJobSpec` and `ValidateJobTemplateSpec`.
+  /// `validateCronJobSpec`, `validateScheduleFormat`, `validateConcurrencyPolicy` and
+  /// `ValidateJobTemplateSpec`.
   mutating func cronJob() {
     guard let spec = require("spec", in: object.node) else { return }
     if let schedule = require("schedule", in: spec), schedule.text?.contains("TZ") == true,
@@ -80,7 +81,7 @@ extension Review {
     }
   }
 
-  /// `validateJobSpec`.
+  /// `validateJobSpec` and `validatePodReplacementPolicy`.
   private mutating func jobSpec(_ spec: Node) {
     for key in [
       "parallelism", "completions", "activeDeadlineSeconds", "backoffLimit",
@@ -111,6 +112,7 @@ extension Review {
     }
   }
 
+  /// What `validateJobSpec` asks of indexes, and `validateSuccessPolicy`.
   private mutating func indexes(_ spec: Node, isIndexed: Bool) {
     let limit = spec.field("backoffLimitPerIndex")
     let failures = spec.field("maxFailedIndexes")
@@ -163,7 +165,7 @@ extension Review {
     }
   }
 
-  /// `validatePodFailurePolicy`.
+  /// `validatePodFailurePolicyRule` and `validatePodFailurePolicyRuleOnPodConditions`.
   private mutating func failurePolicy(_ policy: Node, _ spec: Node) {
     let pod = spec["template"]["spec"]
     let names = ["containers", "initContainers"].flatMap { pod[$0].items }

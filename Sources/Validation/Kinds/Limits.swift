@@ -5,7 +5,7 @@ import YAML
 // kubernetes `pkg/apis/core/validation/validation.go`
 
 extension Review {
-  /// `ValidateLimitRange`.
+  /// `ValidateLimitRange` and `validateLimitRangeTypeName`.
   mutating func limitRange() {
     var types: Set<String> = []
     for limit in object.spec["limits"].items {
@@ -19,6 +19,7 @@ extension Review {
     }
   }
 
+  /// One item in `ValidateLimitRange`, and `validateLimitRangeResourceName`.
   private mutating func limits(_ limit: Node, of type: String) {
     let isOfPods = type == "Pod" || type == "Container"
     for key in ["max", "min", "default", "defaultRequest", "maxLimitRequestRatio"] {
@@ -55,6 +56,7 @@ extension Review {
     for entry in limit["maxLimitRequestRatio"].entries { ratio(entry, limit) }
   }
 
+  /// What `ValidateLimitRange` asks of maxLimitRequestRatio.
   private mutating func ratio(_ entry: Node.Entry, _ limit: Node) {
     guard let ratio = Quantity(entry.value) else { return }
     if ratio.thousandths < 1000 {
@@ -67,7 +69,8 @@ extension Review {
     }
   }
 
-  /// `ValidateResourceQuotaSpec`.
+  /// `ValidateResourceQuotaSpec`, `validateResourceQuotaScopes` and
+  /// `validateScopedResourceSelectorRequirement`.
   mutating func resourceQuota() {
     guard let spec = object.spec else { return }
     if let hard = spec["hard"] {
@@ -104,6 +107,7 @@ extension Review {
     }
   }
 
+  /// The operator and the values in `validateScopedResourceSelectorRequirement`.
   private mutating func requirementOfScope(_ expression: Node, _ operation: Node?) {
     let values = expression["values"]
     switch operation?.text {

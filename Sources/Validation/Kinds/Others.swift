@@ -69,7 +69,9 @@ extension Review {
     atLeast(0, object.spec["leaseTransitions"])
   }
 
-  /// `pkg/apis/flowcontrol/validation`, `ValidateFlowSchemaSpec`.
+  /// `pkg/apis/flowcontrol/validation`, `ValidateFlowSchemaSpec`,
+  /// `ValidateFlowSchemaPolicyRulesWithSubjects`, `ValidateFlowSchemaSubject` and
+  /// `ValidateFlowSchemaResourcePolicyRule`.
   mutating func flowSchema() {
     guard let spec = object.spec else { return }
     let precedence = spec["matchingPrecedence"]
@@ -99,7 +101,8 @@ extension Review {
     }
   }
 
-  /// `ValidatePriorityLevelConfigurationSpec`.
+  /// `ValidatePriorityLevelConfigurationSpec`, `ValidateLimitedPriorityLevelConfiguration`,
+  /// `ValidateLimitResponse` and `ValidatePriorityLevelQueuingConfiguration`.
   mutating func priorityLevel() {
     guard let spec = object.spec else { return }
     let type = spec["type"]

@@ -20,7 +20,8 @@ extension Review {
     }
   }
 
-  /// `validateStructuralInvariants` for one schema, which adds those inside it to `pending`.
+  /// `validateStructuralInvariants` and `ValidateCustomResourceDefinitionOpenAPISchema` for one
+  /// schema, which adds those inside it to `pending`.
   private mutating func schema(_ node: Node, _ pending: inout [Node]) {
     var type: String?
     var needsType = true
@@ -62,7 +63,8 @@ extension Review {
 
   private static let types = ["array", "boolean", "integer", "number", "object", "string"]
 
-  /// The extensions that say how server-side apply merges lists and maps.
+  /// The extensions that say how server-side apply merges lists and maps, in
+  /// `ValidateCustomResourceDefinitionOpenAPISchema`.
   private mutating func topology(_ entry: Node.Entry, of node: Node) {
     let value = entry.value
     if value.isNull { return }

@@ -5,7 +5,7 @@ import YAML
 // kubernetes `pkg/apis/core/validation/validation.go`
 
 extension Review {
-  /// `ValidateService`.
+  /// `validateService` and `validateAffinityTimeout`.
   mutating func service() {
     guard let spec = require("spec", in: object.node) else { return }
     let type = spec["type"].given?.text ?? "ClusterIP"
@@ -29,6 +29,7 @@ extension Review {
     traffic(spec, type)
   }
 
+  /// What `validateService` asks of the type ExternalName.
   private mutating func externalName(_ spec: Node) {
     if let name = require("externalName", in: spec), let text = name.string {
       let domain = text.hasSuffix(".") ? String(text.dropLast()) : text
@@ -40,7 +41,7 @@ extension Review {
     }
   }
 
-  /// `ValidateServiceClusterIPsRelatedFields`.
+  /// `ValidateServiceClusterIPsRelatedFields`, and `validateService` for headless Services.
   private mutating func addresses(_ spec: Node, _ type: String, isHeadless: Bool) {
     let first = spec["clusterIP"]
     let all = spec["clusterIPs"].items
@@ -66,7 +67,7 @@ extension Review {
     choose(spec["ipFamilyPolicy"], ["SingleStack", "PreferDualStack", "RequireDualStack"])
   }
 
-  /// `validateServicePort`, and what ports may not have in common.
+  /// `validateServicePort`, and from `validateService` what ports may not have in common.
   private mutating func ports(_ spec: Node, _ type: String) {
     let ports = spec["ports"].items
     var names: Set<String> = []
@@ -100,7 +101,9 @@ extension Review {
     }
   }
 
-  /// `validateServiceExternalTrafficPolicy` and the other fields of traffic from outside.
+  /// `validateServiceExternalTrafficPolicy`, `validateServiceInternalTrafficFieldsValue`,
+  /// `validateServiceTrafficDistribution`, `validateLoadBalancerClassField`, and the fields of load
+  /// balancers in `validateService`.
   private mutating func traffic(_ spec: Node, _ type: String) {
     let isBalanced = type == "LoadBalancer"
     let isReached = isBalanced || type == "NodePort" || !spec["externalIPs"].items.isEmpty
@@ -141,6 +144,7 @@ extension Review {
     }
   }
 
+  /// `IsValidCIDRForLegacyField`, as `validateService` calls it for source ranges.
   private mutating func sourceRange(_ node: Node, _ text: String?) {
     guard let text else { return }
     let words = text.pieces(" ")
@@ -149,7 +153,7 @@ extension Review {
     }
   }
 
-  /// `pkg/registry/core/service/portallocator`.
+  /// `pkg/registry/core/service/storage`, `initNodePorts` and `allocHealthCheckNodePort`.
   private mutating func nodePort(_ node: Node) {
     let range = server.nodePorts ?? Server.defaultNodePorts
     guard let number = node.int, !range.contains(number) else { return }
@@ -157,7 +161,7 @@ extension Review {
     refuse(node, "must be between \(range.lowerBound) and \(range.upperBound)\(source)")
   }
 
-  /// `ValidateNonSpecialIP`.
+  /// `IsValidIPForLegacyField` and `ValidateEndpointIP`.
   mutating func outsideAddress(_ node: Node) {
     guard let text = node.isNull ? "" : node.string, !hasCapitalPlaceholder(text) else { return }
     guard let address = IPAddress(server.address(text))?.unmapped else {
@@ -178,7 +182,7 @@ extension Review {
     ("ff02::/16", "a link-local multicast address"),
   ]
 
-  /// `validateEndpointSubsets`.
+  /// `validateEndpointSubsets`, `validateEndpointAddress` and `validateEndpointPort`.
   mutating func endpoints() {
     for subset in object.node["subsets"].items {
       let addresses = subset["addresses"].items + subset["notReadyAddresses"].items
@@ -199,7 +203,8 @@ extension Review {
     }
   }
 
-  /// `pkg/apis/discovery/validation`, `ValidateEndpointSlice`.
+  /// `pkg/apis/discovery/validation`, `ValidateEndpointSlice`, with `validateAddressType`,
+  /// `validateEndpoints` and `validatePorts`.
   mutating func endpointSlice() {
     let type = require("addressType", in: object.node)
     choose(type, ["IPv4", "IPv6", "FQDN"])

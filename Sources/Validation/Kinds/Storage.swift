@@ -3,7 +3,8 @@ import Text
 import YAML
 
 extension Review {
-  /// kubernetes `pkg/apis/core/validation`, `ValidatePersistentVolumeSpec`.
+  /// kubernetes `pkg/apis/core/validation`, `ValidatePersistentVolumeSpec`,
+  /// `validateVolumeNodeAffinity` and `validateCSIPersistentVolumeSource`.
   mutating func persistentVolume() {
     guard let spec = require("spec", in: object.node) else { return }
     accessModes(spec)
@@ -40,8 +41,8 @@ extension Review {
     }
   }
 
-  /// `ValidatePersistentVolumeClaimSpec`. Another rule tells of claims without a size or an access mode,
-  /// but for those in volumes of pods.
+  /// `ValidatePersistentVolumeClaimSpec`, `validateDataSource` and `validateDataSourceRef`. Another
+  /// rule tells of claims without a size or an access mode, but for those in volumes of pods.
   mutating func claimSpec(_ spec: Node, isInPod: Bool = false) {
     accessModes(spec, isNeeded: isInPod)
     selector(spec["selector"])
@@ -78,10 +79,12 @@ extension Review {
     }
   }
 
+  /// `ValidatePositiveQuantityValue`.
   private mutating func positive(_ size: Node) {
     if let amount = Quantity(size), amount <= .zero { refuse(size, "must be more than 0") }
   }
 
+  /// The access modes in `ValidatePersistentVolumeSpec` and `ValidatePersistentVolumeClaimSpec`.
   private mutating func accessModes(_ spec: Node, isNeeded: Bool = true) {
     let modes = spec["accessModes"].items
     if modes.isEmpty, isNeeded { miss("accessModes", in: spec) }
@@ -96,7 +99,9 @@ extension Review {
     }
   }
 
-  /// `pkg/apis/storage/validation`, `ValidateStorageClass`.
+  /// `pkg/apis/storage/validation`, `ValidateStorageClass`, with `validateProvisioner`,
+  /// `validateParameters`, `validateReclaimPolicy`, `validateVolumeBindingMode` and
+  /// `validateAllowedTopologies`; `pkg/apis/core/validation`, `ValidateTopologySelectorTerm`.
   mutating func storageClass() {
     let node = object.node
     if let name = require("provisioner", in: node), let text = name.string,
@@ -126,7 +131,8 @@ extension Review {
     }
   }
 
-  /// `ValidateCSIDriver`.
+  /// `ValidateCSIDriver`, with `validateFSGroupPolicy`, `validateVolumeLifecycleModes` and
+  /// `validateTokenRequests`.
   mutating func storageDriver() {
     guard let spec = object.spec else { return }
     notEmpty("fsGroupPolicy", "volumeLifecycleModes", in: spec)

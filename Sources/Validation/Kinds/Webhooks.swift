@@ -5,7 +5,8 @@ import YAML
 // kubernetes `pkg/apis/admissionregistration/validation/validation.go`
 
 extension Review {
-  /// `ValidateValidatingWebhookConfiguration` and `ValidateMutatingWebhookConfiguration`.
+  /// `validateValidatingWebhookConfiguration` and `validateMutatingWebhookConfiguration`; for the
+  /// names, `IsFullyQualifiedName`.
   mutating func webhooks() {
     var names: Set<String> = []
     for webhook in object.node["webhooks"].items where webhook.isMapping {
@@ -28,6 +29,7 @@ extension Review {
     }
   }
 
+  /// `validateValidatingWebhook` and `validateMutatingWebhook`.
   private mutating func webhookFields(_ webhook: Node) {
     notEmpty("failurePolicy", "matchPolicy", "reinvocationPolicy", in: webhook)
     choose(webhook["failurePolicy"], ["Fail", "Ignore"])
@@ -130,7 +132,8 @@ extension Review {
     }
   }
 
-  /// `validateMatchConditions`; of the expressions only plain mistakes are told.
+  /// `validateMatchConditions` and `validateMatchCondition`; of the expressions only plain mistakes
+  /// are told.
   mutating func conditions(_ webhook: Node) {
     var names: Set<String> = []
     for condition in webhook["matchConditions"].items {
