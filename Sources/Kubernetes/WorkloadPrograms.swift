@@ -128,7 +128,7 @@ extension Workload {
     "karma", "cmak",
     "kafka-manager", "burrow", "skooner", "otel-lgtm", "swagger-ui", "redoc", "flower", "capacitor",
     "wego-app", "gatekeeper-policy-manager", "kubeview", "hubble-ui", "hubble-relay", "pgweb",
-    "pghero",
+    "pghero", "headplane", "garage-webui",
     "jaeger-all-in-one", "tempo", "thanos", "loki", "mimir", "opentelemetry-collector",
     "opentelemetry-collector-contrib", "proxy-wavefront",
     // They only say that there is nothing.

@@ -144,7 +144,7 @@ extension Problem {
       let more = findings.count - 1
       if more == 0 { return finding.sentence }
       let files = Set(findings.map(\.location.path)).count
-      let rest = files > 1 ? "\(more) more, in \(files) files in all" : "\(more) more"
+      let rest = counted(more, "similar finding") + (files > 1 ? "; \(files) files in all" : "")
       var others = Names()
       for other in findings.dropFirst() {
         if other.message != finding.message { return "\(finding.sentence) (and \(rest))" }

@@ -32,14 +32,14 @@ extension Flag {
       request.baseline = text
     },
     Flag(
-      names: ["--write-baseline"], value: "FILE", help: "write the findings of today to this file",
+      names: ["--write-baseline"], value: "FILE", help: "write the current findings to this file",
       group: .gate, commands: auditing
     ) { request, text throws(UsageError) in
       request.newBaseline = text
     },
     Flag(
       names: ["--waivers"], value: "FILE",
-      help: "accepted findings, with reason and end (see kready init waivers); can be repeated",
+      help: "accepted findings, with reason and expiry (see kready init waivers); can be repeated",
       group: .gate, commands: auditing
     ) { request, text throws(UsageError) in
       request.waivers.append(text)

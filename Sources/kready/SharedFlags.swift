@@ -15,7 +15,8 @@ extension Flag {
     },
     Flag(
       names: ["--owners"], value: "KEY|FILE",
-      help: "who has to act: a label or annotation of objects or namespaces, or a CODEOWNERS file",
+      help:
+        "owners of findings: a label or annotation of objects or namespaces, or a CODEOWNERS file",
       group: .input, commands: auditing
     ) { request, text throws(UsageError) in
       request.owners = text

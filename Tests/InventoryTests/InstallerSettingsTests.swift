@@ -25,7 +25,7 @@ import Testing
     (
       .kubespray,
       "With Kubespray: audit_log_maxage: 30 in group_vars; then ansible-playbook upgrade-cluster.yml "
-        + "with the present kube_version."
+        + "with the current kube_version."
     ),
     (
       .rke2,

@@ -61,4 +61,27 @@ import Text
     #expect(read(parts + examples).notes.setAside["examples"] == 3)
     #expect(read(parts + examples.prefix(1)).notes.setAside.isEmpty)
   }
+
+  private static func kubeadm(_ folder: String) -> [(String, String)] {
+    let text = """
+      apiVersion: kubeadm.k8s.io/v1beta4
+      kind: ClusterConfiguration
+      controlPlaneEndpoint: \(folder.lastPiece("/")).example.com
+      """
+    return [
+      ("\(folder)/kubeadm.yaml", text), ("\(folder)/b.yaml", map(String(folder.lastPiece("/")))),
+    ]
+  }
+
+  @Test func installersOfDifferentClustersAreNotJoined() {
+    let found = read(Self.overlays + Self.kubeadm("sites/east") + Self.kubeadm("sites/west"))
+    #expect(
+      found.clusters == ["prod": ["a"], "staging": ["a"], "east": ["east"], "west": ["west"]])
+    #expect(found.decisive == ["prod", "east", "west"])
+  }
+
+  @Test func anInstallerGoesToTheClusterOfItsName() {
+    let found = read(Self.overlays + Self.kubeadm("sites/prod") + Self.kubeadm("sites/staging"))
+    #expect(found.clusters == ["prod": ["a", "prod"], "staging": ["a", "staging"]])
+  }
 }

@@ -23,7 +23,7 @@ import Text
       #expect(page.contains("until: YYYY-MM-DD") == (rule.severity >= .high))
       for text in [rule.why, rule.fix.text].map({ $0.lowercased() }) {
         #expect(!text.contains("suppress"), "\(rule.id)")
-        let says = text.contains("kready explain \(rule.id) shows how")
+        let says = text.contains("(see kready explain \(rule.id))")
         #expect(!text.contains("waive the finding") || says, "\(rule.id)")
       }
     }

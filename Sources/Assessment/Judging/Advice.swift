@@ -31,7 +31,7 @@ public struct Advice: Sendable {
     // No program may act against a reason.
     steps = reason == nil ? fix.steps : []
     let first = reason.map {
-      "A comment there says: “\($0.hasSuffix(".") ? $0.dropLast() : $0[...])”. If that still requires the setting, keep it and waive the finding. Otherwise: "
+      "A comment in the file says: “\($0.hasSuffix(".") ? $0.dropLast() : $0[...])”. If this reason still applies, keep the setting and waive the finding. Otherwise: "
     }
     let installer = cluster?.installer
     if let own = installer.flatMap({ fix.installers[$0] }) {

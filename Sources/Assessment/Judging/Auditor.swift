@@ -128,7 +128,8 @@ public enum Auditor {
     let groups = sameOrigins(failed).map { same in
       let severe = same.filter { reasons[$0] == nil }
       let worst = severe.isEmpty ? Array(same) : severe
-      return (same: same, shown: worst.first { !isCopy[$0] } ?? worst[0])
+      let named = worst.first { failed[$0].object?.name.pieces("-").contains("prod") == true }
+      return (same: same, shown: named ?? worst.first { !isCopy[$0] } ?? worst[0])
     }
     let ordered = groups.filter { !isCopy[$0.shown] } + groups.filter { isCopy[$0.shown] }
     return ordered.compactMap { same, shown in

@@ -12,47 +12,32 @@ enum ClusterFolders {
 
   /// One for each cluster, if the files tell of several; files in none of their folders go to all.
   static func split(_ inputs: ClusterInputs) -> [ClusterInputs] {
-    let signs = inputs.found.files.compactMap { file in
-      cluster(of: file).map { Sign(folders: folders(of: file), cluster: $0) }
-    }
-    guard let level = level(at: signs) else { return [inputs] }
-    let names = Set(signs.map { $0.folders[level] })
-    let ranked = names.map { (rank: EnvironmentRank(String($0)), name: $0) }.sorted { $0 < $1 }
-    let top = signs[0].folders[..<level]
+    let names = names(of: inputs.found.files)
+    let ranked = Set(names.compactMap(\.self)).map { (rank: EnvironmentRank($0), name: $0) }
+      .sorted { $0 < $1 }
+    if ranked.isEmpty { return [inputs] }
     return ranked.map { rank, name in
       var found = inputs.found
       found.count = found.count ?? found.files.count
-      found.files = found.files.filter { file in
-        let folders = folders(of: file)
-        guard folders.count > level, folders[..<level] == top else { return true }
-        return folders[level] == name || !names.contains(folders[level])
-      }
-      return ClusterInputs(name: String(name), isDecisive: rank == ranked[0].rank, found: found)
+      found.files = zip(found.files, names).filter { $1 == nil || $1 == name }.map(\.0)
+      return ClusterInputs(name: name, isDecisive: rank == ranked[0].rank, found: found)
     }
   }
 
-  /// The files for one of the clusters: not those in a folder that has the name of another. A folder
-  /// `dev` or `preprod` is not for production if there is another cluster to take it.
-  static func files(
-    _ files: [SourceFile], of cluster: String?, among names: Set<String>, in tree: InputTree
-  ) -> [SourceFile] {
-    if names.count < 2 { return files }
-    let own = files.filter { belongs($0.path, to: cluster, among: names) }
-    guard EnvironmentRank(cluster ?? "") == .production,
-      names.contains(where: { EnvironmentRank($0) > .unknown })
-    else { return own }
-
-    let others: Set<Substring> = ["dev", "staging", "stage", "preprod", "uat", "qa"]
-    return own.filter { file in
-      let folders = tree.folders(of: file)
-      return folders.contains { EnvironmentRank(String($0)) == .production }
-        || !folders.contains(where: others.contains)
+  /// For each file, the folder of its cluster; nil if it is in none, or the files tell of only one.
+  static func names(of files: [SourceFile]) -> [String?] {
+    let signs = files.compactMap { file in
+      cluster(of: file).map { Sign(folders: folders(of: file), cluster: $0) }
     }
-  }
-
-  static func belongs(_ path: String, to cluster: String?, among names: Set<String>) -> Bool {
-    let named = path.pieces("/").dropLast().map(String.init).filter(names.contains)
-    return named.isEmpty || named.contains(cluster ?? "")
+    guard let level = level(at: signs) else { return files.map { _ in nil } }
+    let names = Set(signs.map { $0.folders[level] })
+    let top = signs[0].folders[..<level]
+    return files.map { file in
+      let folders = folders(of: file)
+      guard folders.count > level, folders[..<level] == top, names.contains(folders[level])
+      else { return nil }
+      return String(folders[level])
+    }
   }
 
   /// The depth at which the folders part: all files of one cluster have to lie in one folder there,

@@ -85,8 +85,8 @@ extension Deployment {
     for name in names { notes.unlistedObjects[name] = file.path.shownPath }
     let message = "is not listed in the kustomization of its folder, so it is not applied"
     let fix = """
-      If it is a form to fill in, rename it to end in .example. Do not list it before you have \
-      checked its values: it would overwrite the Secret in the cluster.
+      If the file is a template, add .example to its name. Do not list it before you have checked \
+      its values: it would overwrite the Secret in the cluster.
       """
     notes.unlisted.append(
       .init(file.path, message, at: object.node.location, fix: names.isEmpty ? fix : nil))

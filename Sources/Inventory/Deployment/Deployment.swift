@@ -112,28 +112,31 @@ struct Deployment {
     let environments = Environments(roots.map { $0.root }, areClusters: deployed != nil)
       .withoutEmptyClusters()
     notes.variants += environments.variants
+    return inputs(of: environments, LooseFiles(plain, for: environments.clusters, in: tree))
+  }
+
+  private func inputs(of environments: Environments, _ loose: LooseFiles) -> [ClusterInputs] {
     let ranks = environments.clusters.map { EnvironmentRank($0.name ?? "") }
-    let names = Set(environments.clusters.compactMap(\.name))
-    return zip(environments.clusters, ranks).map { cluster, rank in
-      var inputs = found
-      inputs.files =
-        ClusterFolders.files(plain, of: cluster.name, among: names, in: tree)
-        + cluster.roots.flatMap(\.files)
-      inputs.count = found.count ?? found.files.count
+    var inputs = found
+    inputs.count = found.count ?? found.files.count
+    let others = loose.others.sorted { $0.key < $1.key }.map { name, files in
+      inputs.files = files
+      return ClusterInputs(name: name, isDecisive: EnvironmentRank(name) <= .unknown, found: inputs)
+    }
+    return environments.clusters.enumerated().map { index, cluster in
+      inputs.files = loose.files(of: index) + cluster.roots.flatMap(\.files)
       var own = notes
       own.undeployable = cluster.roots.flatMap(\.mistakes)
       own.unfollowed = cluster.roots.flatMap(\.unfollowed)
-      own.ineffective.removeAll {
-        !ClusterFolders.belongs($0.place.path, to: cluster.name, among: names)
-      }
+      own.ineffective.removeAll { !loose.belongs($0.place.path, to: index) }
       own = own.withoutRepetitions
       own.builds = cluster.roots.map(\.title)
       inputs.deployment = own
       inputs.destinations = ChartDestinations(for: cluster.name, among: environments.clusters)
       // Argo CD has the credentials of all other clusters in its own.
-      let isDecisive = rank == ranks.min() || cluster.name == GitOpsObject.ownCluster
+      let isDecisive = ranks[index] == ranks.min() || cluster.name == GitOpsObject.ownCluster
       return ClusterInputs(name: cluster.name, isDecisive: isDecisive, found: inputs)
-    }
+    } + others
   }
 
   /// A kustomization that is judged, with the folders that it builds on.

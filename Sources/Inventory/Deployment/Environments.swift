@@ -33,7 +33,14 @@ struct Environments {
       }
       return
     }
-    let groups = Self.alternatives(roots)
+    let groups = Self.alternatives(roots).map { group in
+      // `clusters/a/apps/dns` repeats a part of what `clusters/a/flux` deploys, and is no cluster.
+      let parts = group.filter { index in
+        areClusters && group.contains { roots[index].isApplication(in: roots[$0]) }
+      }
+      variants += parts.map { roots[$0].title }
+      return group.filter { !parts.contains($0) }
+    }
     var shared = groups.filter { $0.count == 1 }.flatMap { $0.map { roots[$0] } }
     // By their label, the roots of a group: `prod` of one application belongs to that of the other.
     var environments: [[String: [Root]]] = []

@@ -23,7 +23,7 @@ enum LocalCharts {
       else { return nil }
       let path = file.path.shownPath.pieces("/", keepingEmpty: true).dropLast()
       // Helm needs the charts that it depends on beside it, and `-u` downloads them.
-      let update = file.bytes.holds("dependencies:") ? "-u " : ""
+      let update = file.bytes.holds("dependencies:") ? "--dependency-update " : ""
       return .init(
         kind: .localChart, name: folder(of: file.path, up: 1), place: file.location(),
         rendering: Self.rendering(path.joined(separator: "/"), update))

@@ -41,6 +41,13 @@ extension Root {
     return folders.drop { $0 != "clusters" }.dropFirst().first.map(String.init)
   }
 
+  /// Whether it is one of the applications in the folder of a cluster that the other one deploys.
+  func isApplication(in other: Root) -> Bool {
+    guard let folder = clusterFolder, folder == other.clusterFolder else { return false }
+    return title.holds("/apps/") && !other.title.holds("/apps")
+      && objects.count * 4 < other.objects.count
+  }
+
   /// The environment of which all its namespaces are, as in `shop-stage`.
   var rankOfNamespaces: EnvironmentRank {
     let ranks = Set(objects.map(\.namespace)).map { EnvironmentRank($0) }

@@ -53,6 +53,13 @@ enum Fragment {
     guard isCalledPatch(file.path) || isAppliedInPart(object) && !opensHost(object) else {
       return false
     }
+    let metadata = object.node["metadata"]
+    if metadata != nil, metadata["name"] == nil, metadata["generateName"] == nil { return true }
+    if object.kind == "Service", object.group.isEmpty,
+      ["ports", "selector", "externalName", "clusterIP"].allSatisfy({ object.spec[$0] == nil })
+    {
+      return true
+    }
     let containers = object.template?.spec["containers"].items ?? []
     if containers.contains(where: { $0["image"] == nil }) { return true }
     if let template = object.template, object.kind != "Pod",

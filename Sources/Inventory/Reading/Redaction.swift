@@ -163,6 +163,8 @@ enum Redaction {
       return true
     }
     return text.hasPrefix("ENC[") || text.hasPrefix("$ANSIBLE_VAULT") || text.hasPrefix("${")
+      // The proxy of Tailscale needs no token, but kubectl asks for one.
+      || key == "token" && text == "unused"
       || text.hasPrefix("$(") || LiteralCredential.isReference(text)
   }
 
@@ -243,6 +245,7 @@ enum Redaction {
       return
     }
     if LiteralCredential.isKnownDefault(name: name, value: text) { return }
+    if name.holds("ALLOW_EMPTY_"), ["yes", "true", "1", "no", "false"].contains(text) { return }
     let isOne =
       LiteralCredential.speaks(name)
       ? LiteralCredential.isOne(name: name, value: text) : holdsOne(value)

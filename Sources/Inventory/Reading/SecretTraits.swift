@@ -5,6 +5,7 @@ public import YAML
 /// What rules need to know of secret values, noted before these are taken out of the input.
 public struct SecretTraits: Sendable {
   private var lineBreaks: Set<Location> = []
+  private var malformed: Set<Location> = []
   private var fittingKeys: [Location: Bool] = [:]
   /// Of encryption keys, which are random, so that their digests tell nothing.
   private var digests: [Location: String] = [:]
@@ -15,6 +16,17 @@ public struct SecretTraits: Sendable {
 
   /// Whether the value under `data` of a Secret is one line with a line break at its end.
   public func endsInLineBreak(_ value: Node) -> Bool { lineBreaks.contains(value.location) }
+
+  /// Whether `.dockerconfigjson` or `.dockercfg` under `data` of a Secret is JSON that is cut off, or was
+  /// encoded twice.
+  public func isMalformed(_ value: Node) -> Bool { malformed.contains(value.location) }
+
+  private static func isMalformed(dockerConfiguration bytes: [UInt8]) -> Bool {
+    let text = bytes.filter { $0 > 0x20 }
+    // `{"` in Base64.
+    return text.starts(with: "eyJ".utf8)
+      || text.starts(with: "{\"".utf8) && text.last != UInt8(ascii: "}")
+  }
 
   /// Whether `tls.key` of a Secret is the key of the first certificate in `tls.crt`; nil if either
   /// is unreadable.
@@ -48,6 +60,9 @@ public struct SecretTraits: Sendable {
         for entry in data.entries {
           guard let bytes = Base64.decode((entry.value.text ?? "").utf8) else { continue }
           issuers[place(entry.value)] = IssuedToken.issuer(of: bytes)
+          if entry.key.hasPrefix(".docker"), Self.isMalformed(dockerConfiguration: bytes) {
+            malformed.insert(place(entry.value))
+          }
           guard bytes.last == 0x0A, (2..<768).contains(bytes.count),
             bytes.dropLast().allSatisfy({ (0x21...0x7E).contains($0) })
           else { continue }

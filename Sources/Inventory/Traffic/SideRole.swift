@@ -18,7 +18,7 @@ public enum SideRole: Sendable {
   /// As it reads after "because".
   public var reason: String {
     switch self {
-    case .background: "it seems to work in the background"
+    case .background: "it seems to be a background worker"
     case .accessory: "it seems to be an auxiliary service"
     case .tooling: "it builds, deploys or monitors applications"
     case .forStaff: "only internal routes lead to it"
@@ -139,7 +139,7 @@ extension Workload {
     {
       return .tooling
     }
-    return !keepsData && (Self.accessories.contains(noun) || Self.accessories.contains(image[...]))
+    return !keepsData && [noun, name[...], image[...]].contains(where: Self.accessories.contains)
       ? .accessory : nil
   }
 
@@ -151,7 +151,7 @@ extension Workload {
   private static let accessories: Set<Substring> = [
     "docs", "swagger", "storybook", "errors", "maintenance", "nginx-errors", "custom-error-pages",
     "error-pages", "speedtest", "librespeed", "it-tools", "cyberchef",
-    "mcp", "exporter", "flower",
+    "mcp", "exporter", "flower", "maintenance-sign", "pattern-library",
     "chrome", "chromium", "flaresolverr", "grafana-image-renderer", "longhorn-ui",
   ]
   private static let toolNamespaces: Set<String> = [

@@ -21,7 +21,10 @@ struct PlaceFinder {
     if let other = free.first(where: { $0.lowercased() == name.lowercased() }) {
       return .named(other)
     }
-    return above(name) ?? below(name, from: type, depth: 2).map { .below($0) }
+    let plural = free.first { $0 == name + "s" }
+    return above(name) ?? plural.map { .named($0) } ?? below(name, from: type, depth: 2).map {
+      .below($0)
+    }
       ?? nearest(to: name, among: free).map { .named($0) } ?? elsewhere(name)
   }
 

@@ -54,7 +54,8 @@ extension Layer {
       if try !apply(change, rules[.images]), expectsMatches, !change.name.text.isEmpty {
         yield.remarks.append(
           BuildRemark(
-            kind: .unusedImage, message: "sets the image \(change.name.text), which nothing uses",
+            kind: .unusedImage,
+            message: "overrides the image \(change.name.text), which no resource uses",
             place: change.name.place))
       }
     }

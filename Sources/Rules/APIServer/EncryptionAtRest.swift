@@ -27,7 +27,7 @@ extension APIServer {
         // roles/kubernetes/control-plane/templates/secrets_encryption.yaml.j2 has identity last.
         .kubespray: """
         Set kube_encrypt_secret_data: true in group_vars, and run ansible-playbook \
-        upgrade-cluster.yml with the present kube_version. Change no Secrets until it ends: an API \
+        upgrade-cluster.yml with the current kube_version. Change no Secrets until it ends: an API \
         server that is not yet changed cannot read new ones. Then rewrite the Secrets: kubectl get \
         secrets -A -o json | kubectl replace -f -. Keep a copy of the key, which is in the folder \
         credentials of the inventory.

@@ -9,9 +9,9 @@ extension APIServer {
     problem: "No event rate limit",
     severity: .info,
     why: """
-      A broken controller can write thousands of events per second. API priority and fairness \
-      already protects other clients, EventRateLimit is an alpha feature, and limits that are too \
-      low drop events that explain an outage.
+      A broken controller can write thousands of events per second. However, API Priority and \
+      Fairness already protects other clients. EventRateLimit is an alpha feature, and limits that \
+      are too low drop events that would explain an outage.
       """,
     fix: Fix(
       """

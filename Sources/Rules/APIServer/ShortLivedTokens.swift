@@ -14,8 +14,8 @@ extension APIServer {
     fix: Fix(
       """
       Set --service-account-extend-token-expiration=false when the metric \
-      serviceaccount_stale_tokens_total has not increased for a day. Until then, clients that do \
-      not reload their token would lose access.
+      serviceaccount_stale_tokens_total has not increased for a day. If you set it earlier, \
+      clients that do not reload their token lose access.
       """,
       .set("service-account-extend-token-expiration", to: "false")),
     aliases: ["CIS 1.2.30", "C-0290"],

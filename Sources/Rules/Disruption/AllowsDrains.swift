@@ -11,13 +11,13 @@ extension Disruption {
     severity: .high,
     why: """
       If a budget never allows an eviction, kubectl drain and node upgrades hang at its pods. They \
-      continue only after a timeout, or when an operator deletes the pod.
+      continue only after a timeout, or when someone deletes the pod.
       """,
     fix: """
       If only one instance may run, as with a scheduler, delete the budget. Otherwise run at least \
       two replicas, and set maxUnavailable: 1, or minAvailable lower than the smallest number of \
       replicas; percentages are rounded up. If the budget protects sessions or jobs on purpose, \
-      waive the finding: kready explain disruption/allows-drains shows how.
+      waive the finding (see kready explain disruption/allows-drains).
       """,
     aliases: [
       "pdb-max-unavailable", "pdb-min-available", "pdbDisruptionsIsZero", "pdb-maxunavailable",

@@ -5,7 +5,7 @@ import YAML
 extension Images {
   static let fixedTags = Rule(
     "images/fixed-tags",
-    title: "Image tags do not change their content",
+    title: "Image tags always refer to the same image",
     problem: "Mutable image tag",
     severity: .low,
     why: """

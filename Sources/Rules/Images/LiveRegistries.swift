@@ -9,8 +9,8 @@ extension Images {
     problem: "Image no longer exists in its registry",
     severity: .high,
     why: """
-      Where the image is gone, pods start only on nodes that still have it: the next new node, or the \
-      next eviction, is an outage.
+      If the registry no longer has the image, pods start only on nodes that have it cached. The \
+      next new node or eviction causes an outage.
       """,
     fix: """
       Use the registry where the project publishes the image today, and check that it has your version.

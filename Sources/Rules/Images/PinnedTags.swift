@@ -13,7 +13,7 @@ extension Images {
       Without a version tag, pods of one workload may run different code, a restart may install an \
       update, and a rollback may change nothing.
       """,
-    fix: "Set the tag of the version that runs today, or its digest.",
+    fix: "Pin the image to the tag or digest of the version that is currently running.",
     aliases: [
       "container-image-tag", "latest-tag", "tagNotSpecified", "C-0075", "KSV-0013", "CKV_K8S_14",
       "POP-100", "POP-101", "disallow-latest-tag", "POD007", "containers-image-tag",
@@ -130,7 +130,7 @@ extension Images {
   }
 
   private static let fixForAlways: Fix =
-    "Set the tag of the version that runs today, or its digest. Then remove imagePullPolicy: Always."
+    "Pin the image to the tag or digest of the version that is currently running. Then remove imagePullPolicy: Always."
 
   /// Tags that each build of a branch takes over.
   static let movingTags: Set<String> = [

@@ -10,9 +10,9 @@ extension Images {
     problem: "Image pull policy does not match the tag",
     severity: .medium,
     why: """
-      With Always, a container that ends can only restart while the registry answers, although \
-      its node has the image. With Never, pods start only on nodes that already have the image. \
-      With IfNotPresent and the tag latest, every node keeps the version that it pulled first.
+      With Always, a container cannot restart while the registry is down, even if its node has the \
+      image. With Never, pods start only on nodes that already have the image. With IfNotPresent \
+      and the tag latest, every node keeps the version that it pulled first.
       """,
     fix: """
       Remove imagePullPolicy if the image has a version tag, or set it to Always if the tag is \

@@ -6,15 +6,15 @@ extension Images {
   static let supportedBases = Rule(
     "images/supported-bases",
     title: "Official images contain supported releases",
-    problem: "Release in the image is end-of-life",
+    problem: "Image contains an end-of-life release",
     severity: .medium,
     why: """
       A release that has reached end of life gets no more security fixes, and its image is no \
       longer rebuilt. Known vulnerabilities stay open.
       """,
     fix: """
-      Upgrade to a supported release. Follow the upgrade guide of a database first, because a new \
-      major version may not start with the old data.
+      Upgrade to a supported release. For a database, follow its upgrade guide first, because a \
+      new major version may not start with the old data.
       """,
     aliases: ["SEC034"],
     needs: [.manifests],

@@ -8,8 +8,8 @@ extension Input {
     problem: "Kustomization cannot be built",
     severity: .medium,
     why: """
-      kustomize refuses the whole overlay because of this, so nothing of it can be deployed or \
-      updated.
+      This error makes the whole kustomize build fail, so nothing in the overlay can be deployed \
+      or updated.
       """,
     fix: "Correct the file at the place shown, and check it with kubectl kustomize.",
     examples: """

@@ -8,8 +8,8 @@ extension Input {
     problem: "GitOps cannot deploy a path",
     severity: .high,
     why: """
-      Flux and Argo CD apply nothing of a path that kustomize refuses. The cluster keeps its old \
-      state, and later changes, such as security updates, do not reach it.
+      If kustomize cannot build a path, Flux and Argo CD apply none of its objects. The cluster \
+      keeps its old state, and later changes, such as security updates, do not reach it.
       """,
     fix: """
       Correct the file at the place shown, and check the path with kubectl kustomize. Then look \

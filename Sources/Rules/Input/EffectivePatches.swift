@@ -4,12 +4,12 @@ import Text
 extension Input {
   static let effectivePatches = Rule(
     "input/effective-patches",
-    title: "Patches and images of kustomizations take effect",
+    title: "Patches and image overrides in kustomizations take effect",
     problem: "Part of a kustomization has no effect",
     severity: .medium,
     why: """
-      kustomize drops this without a warning. The object that is deployed lacks a port, variable, \
-      limit or image that the files seem to set.
+      kustomize ignores this part of the kustomization without a warning. The deployed object is \
+      missing a port, variable, limit or image that the files seem to set.
       """,
     fix: """
       Compare the output of kubectl kustomize with what you expect. A target or image name has to \

@@ -55,6 +55,11 @@ extension Input {
       kind: Thing
       metadata: {name: a, namespace: shop}
       spec: {size: 1}
+      # fails: it is requests, although claims have a field request
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        resources: {↓request: {cpu: 100m}}
       """,
     judging: \.objectFields
   ) { fields, _ in

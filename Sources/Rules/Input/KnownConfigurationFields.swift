@@ -15,7 +15,7 @@ extension Input {
       kube-proxy, kubeadm and the audit policy ignore it with a warning in the log; the scheduler \
       and the API server refuse to start.
       """,
-    fix: Fix(byMessage: "Use the name or place in the message, or remove the field."),
+    fix: Fix(byMessage: "Rename or move the field as the message suggests, or remove it."),
     examples: """
       # passes
       -- KubeletConfiguration --

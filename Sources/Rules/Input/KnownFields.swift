@@ -11,7 +11,7 @@ extension Input {
       An unknown field has no effect: kubectl and server-side apply reject it, and most other \
       clients drop it without a warning.
       """,
-    fix: Fix(byMessage: "Use the name or place in the message, or remove the field."),
+    fix: Fix(byMessage: "Rename or move the field as the message suggests, or remove it."),
     aliases: ["schema-validation", "kubeconform", "kubesec"],
     examples: """
       # passes

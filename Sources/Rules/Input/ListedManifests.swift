@@ -4,12 +4,12 @@ import Text
 extension Input {
   static let listedManifests = Rule(
     "input/listed-manifests",
-    title: "Kustomizations list the manifests beside them",
+    title: "Kustomizations list all manifests in their folder",
     problem: "Kustomization leaves out a manifest",
     severity: .low,
     why: """
-      Only what a kustomization lists is deployed. A policy, budget or quota that was forgotten there \
-      protects nothing.
+      Only what a kustomization lists is deployed. A policy, PodDisruptionBudget or quota that is \
+      missing from the list has no effect.
       """,
     fix: """
       If the objects are meant to run, list the file in resources, or in patches if it is a \

@@ -7,7 +7,7 @@ extension Input {
   static let secretTypes = Rule(
     "input/secret-types",
     title: "Secrets have the keys that their type requires",
-    problem: "Secret lacks a required key",
+    problem: "Secret does not match its type",
     severity: .high,
     why: """
       The API server rejects a Secret without the keys that its type requires. A deployment or a \
@@ -48,13 +48,43 @@ extension Input {
       metadata: {name: web}
       type: ↓kubernetes.io/basic-auth
       data: {}
+      # fails
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: web}
+      type: ↓kubernetes.io/dockerconfigjson
+      # fails: the JSON is cut off
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: web}
+      type: kubernetes.io/dockerconfigjson
+      data: {.dockerconfigjson: ↓eyJhdXRo}
+      # passes
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: web}
+      type: kubernetes.io/dockerconfigjson
+      data: {.dockerconfigjson: eyJhdXRocyI6e319}
       """,
     judging: \.typedSecrets
-  ) { secret, _ in
+  ) { secret, cluster in
     let type = secret.node["type"]
     let keys = ["data", "stringData"].flatMap { secret.node[$0].entries }.map(\.key)
-    // An operator adds the data later.
-    if keys.isEmpty, type?.text != "kubernetes.io/basic-auth" { return .notApplicable }
+    // Copies for an audit have no data, and a webhook or script may add it where an annotation asks.
+    let isPlain =
+      secret.metadata["uid"] == nil && secret.annotations.pairs.isEmpty && !cluster.isWhole
+      && type?.text?.hasPrefix("kubernetes.io/docker") == true
+    if keys.isEmpty, type?.text != "kubernetes.io/basic-auth", !isPlain { return .notApplicable }
+    for key in required[type?.text ?? ""]?.first ?? [] where secret.node["stringData"][key] == nil {
+      guard let value = secret.node["data"][key], cluster.inputs.secrets.isMalformed(value) else {
+        continue
+      }
+      return .fails(
+        "has a \(key) that does not decode to valid JSON", at: value.location,
+        fix:
+          "Create the Secret with kubectl create secret docker-registry, or encode the whole file once."
+      )
+    }
     guard let expected = required[type?.text ?? ""] else { return .passes }
     let missing = expected.filter { choice in !choice.contains(where: keys.contains) }
     guard let first = missing.first else { return .passes }

@@ -15,12 +15,12 @@ extension Network {
       """,
     fix: """
       If nobody outside the cluster needs this workload, make its Service a ClusterIP Service \
-      without nodePort, and remove it from Ingresses and routes. Limit a tool for administrators \
-      to known addresses, or require authentication at its Ingress; check its API clients first. \
-      In your own application, move the code that needs the privilege or the token to a workload \
-      that cannot be reached from outside, and then remove the privilege or the token from this \
-      one. If a privileged container has to share the pod, run the pod on dedicated, tainted \
-      nodes, and waive the finding: kready explain network/no-attack-paths shows how.
+      without nodePort, and remove it from Ingresses and routes. If it is an admin tool, restrict \
+      it to known addresses or require authentication at its Ingress, but check its API clients \
+      first. In your own application, move the code that needs the privilege or the token to a \
+      workload that cannot be reached from outside, and then remove the privilege or the token \
+      from this one. If a privileged container has to share the pod, run the pod on dedicated, \
+      tainted nodes, and waive the finding (see kready explain network/no-attack-paths).
       """,
     aliases: ["C-0256", "C-0266"],
     needs: [.manifests],
@@ -159,7 +159,7 @@ extension Network {
         fix: fixForToken(of: workload, held.power)
       ).mitigated(
         by: workload.runs(["notification-controller"]) && exposed.service.name == "webhook-receiver"
-          ? "Flux accepts only webhooks with a secret address there" : nil)
+          ? "the Flux receiver accepts webhooks only at a secret URL" : nil)
     }
     return .passes
   }
@@ -167,8 +167,8 @@ extension Network {
   private static func fixForToken(of workload: Workload, _ power: Power) -> Fix? {
     if workload.runs(["notification-controller"]) {
       return """
-        Flux receives webhooks here, so keep the route. Limit it to the addresses of your Git provider, or \
-        waive the finding: kready explain network/no-attack-paths shows how.
+        Flux receives webhooks here, so keep the route. Limit it to the addresses of your Git \
+        provider, or waive the finding (see kready explain network/no-attack-paths).
         """
     }
     if workload.runs(["argocd"]) {

@@ -16,8 +16,8 @@ extension Network {
       the token of its service account.
       """,
     fix: """
-      Replace snippets with annotations for the same purpose or with Gateway API filters. When no \
-      Ingress of the controller has one left, not even modsecurity-snippet, set \
+      Replace snippets with annotations for the same purpose or with Gateway API filters. When \
+      none of the controller's Ingresses has a snippet left (including modsecurity-snippet), set \
       allow-snippet-annotations: "false" in the controller's ConfigMap, or \
       controller.allowSnippetAnnotations: false in the values of its chart.
       """,
@@ -136,8 +136,8 @@ extension Network {
   }
 
   private static let fixForLogins: Fix = """
-    This snippet is part of the login, so do not just remove it. First move its checks and headers to \
-    the application, or to a service that auth-url and auth-response-headers name.
+    This snippet is part of the login, so do not just remove it. First move its checks and headers \
+    to the application, or to a service configured with auth-url and auth-response-headers.
     """
 
   private static func limitsAccess(_ snippet: Node) -> Bool {

@@ -13,8 +13,8 @@ extension Network {
       Clients that connect to one node lose the Service when this node fails.
       """,
     fix: """
-      Set type: ClusterIP, and expose the Service through an Ingress or Gateway first if clients \
-      outside the cluster use it. For tools without a login, use kubectl port-forward.
+      If clients outside the cluster use the Service, first expose it through an Ingress or \
+      Gateway. Then set type: ClusterIP. For tools without a login, use kubectl port-forward.
       """,
     aliases: [
       "service-type", "exposed-services", "POP-1104", "restrict-node-port", "NET002",

@@ -6,17 +6,17 @@ import YAML
 extension Network {
   static let outsideNames = Rule(
     "network/outside-names",
-    title: "Pods look up names outside of the cluster directly",
-    problem: "Several DNS queries for each outside name",
+    title: "Pods resolve external names without extra DNS queries",
+    problem: "Several DNS queries for each external name",
     severity: .info,
     why: """
       In pods, ndots is 5: a name with fewer dots is first looked up in each search domain of the \
-      cluster. One connection to an outside host then costs four or five times as many DNS queries, \
-      and a wrong answer to one of them ends the search.
+      cluster. A connection to an external host then needs four or five times as many DNS queries, \
+      and one wrong answer ends the lookup.
       """,
     fix: """
-      Set dnsConfig.options to ndots: 1 if the pod writes names of Services in full or without any \
-      dot, or end the outside names with a dot.
+      If the pod uses only Service names that are fully qualified or have no dot, set ndots to 1 \
+      in dnsConfig.options. Or add a trailing dot to external names.
       """,
     aliases: ["dnsconfig-options", "WRK020", "add-ndots"],
     needs: [.manifests],

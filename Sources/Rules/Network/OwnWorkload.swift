@@ -15,7 +15,7 @@ extension Network {
       """,
     fix: """
       Copy the labels of the intended pods into the selector. If the traffic was switched on \
-      purpose, waive the finding: kready explain network/own-workload shows how.
+      purpose, waive the finding (see kready explain network/own-workload).
       """,
     needs: [.manifests],
     examples: """

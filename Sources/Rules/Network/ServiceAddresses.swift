@@ -18,7 +18,7 @@ extension Network {
       Remove clusterIP from the manifest, or set it to an address in --service-cluster-ip-range or \
       a ServiceCIDR. An existing Service has to be deleted and created again.
       """,
-    needs: [.apiServer, .manifests],
+    needs: [.apiServer],
     examples: """
       cp-1$ kube-apiserver --service-cluster-ip-range=10.96.0.0/12
       -- Deployment --

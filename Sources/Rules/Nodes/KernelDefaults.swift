@@ -10,7 +10,7 @@ extension Nodes {
     why: """
       Without protectKernelDefaults, the kubelet changes the kernel settings for memory overcommit \
       and panics when it starts. With it, the kubelet does not start on a host that was not \
-      prepared, so you notice what else was forgotten. The CIS benchmark has dropped this check.
+      prepared, so you notice incomplete host setup. The CIS benchmark has dropped this check.
       """,
     fix: Fix(
       """

@@ -9,7 +9,7 @@ extension Objects {
     problem: "API server rejects the workload",
     severity: .high,
     why: """
-      The types of the fields are right, but the API server also checks what they say. It rejects \
+      The fields have the right types, but the API server also validates their values. It rejects \
       the object, so kubectl apply or the GitOps tool stops there, and the old version keeps \
       running or nothing runs.
       """,

@@ -63,6 +63,14 @@ extension Objects {
       - name: web
         args: [↓--config=/etc/app/app.conf]
         volumeMounts: [{name: app, mountPath: /etc/app, subPath: app.conf}]
+      # fails: the ConfigMap has the key, but the volume leaves it out
+      -- ConfigMap --
+      data: {web.yml: "a: 1", log.yml: "a: 1"}
+      -- Deployment --
+      spec.template.spec.volumes: [{name: conf, configMap: {name: web, items: [{key: web.yml, path: web.yml}]}}]
+      spec.template.spec.containers:
+      - name: web
+        volumeMounts: [{name: conf, mountPath: /log.yml, subPath: ↓log.yml}]
       """,
     judging: \.allContainers
   ) { subject, cluster in
@@ -80,8 +88,13 @@ extension Objects {
         }
         return !files.contains { $0.pieces("/").first { $0 != "." } == name }
       }
+      let isSelected = !volume.source["items"].items.isEmpty
+      let fix: Fix? =
+        isSelected
+        ? "If the key exists, add it to the items of the volume. Otherwise, correct the path." : nil
+      let holder = isSelected ? "the items of its volume select" : "\(volume.title) has"
       let content =
-        "\(volume.title) has only \(files.prefix(3).joined(separator: ", "))\(files.count > 3 ? " and others" : "")"
+        "\(holder) only \(files.prefix(3).joined(separator: ", "))\(files.count > 3 ? " and others" : "")"
       verdict = .passes
       if let node = mount["subPath"].given, let path = node.text, !path.isEmpty {
         if files.contains(path),
@@ -94,7 +107,7 @@ extension Objects {
         }
         guard lacks(path[...]) else { continue }
         let isPage = path.hasPrefix("README") || path.hasSuffix(".html") && path != "index.html"
-        let failure = Verdict.fails("mounts \(path), but \(content)", at: node.location)
+        let failure = Verdict.fails("mounts \(path), but \(content)", at: node.location, fix: fix)
         if !isPage { return failure }
         missingPage = missingPage ?? failure.mitigated(by: "only one document is missing")
         continue
@@ -123,7 +136,7 @@ extension Objects {
             $0["mountPath"]?.text?.isInside(String(setting.value)) == true
           })
         else { continue }
-        return .fails("uses \(setting.value), but \(content)", at: setting.node.location)
+        return .fails("uses \(setting.value), but \(content)", at: setting.node.location, fix: fix)
       }
     }
     return missingPage ?? verdict

@@ -6,12 +6,12 @@ import YAML
 extension Objects {
   static let resolvedReferences = Rule(
     "objects/resolved-references",
-    title: "References lead to the objects that they mean",
-    problem: "Reference leads nowhere",
+    title: "References point to existing objects",
+    problem: "Referenced object not found",
     severity: .high,
     why: """
-      Kubernetes accepts an object that names one that does not exist. The pod stays Pending, the \
-      route answers with an error, or the release waits forever.
+      Kubernetes accepts references to objects that do not exist. The pod stays Pending, the route \
+      answers with an error, or the release waits forever.
       """,
     fix: """
       Use the same name and namespace in both places. Correct the reference rather than rename an \

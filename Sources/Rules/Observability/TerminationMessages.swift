@@ -6,7 +6,7 @@ extension Observability {
   static let terminationMessages = Rule(
     "observability/termination-messages",
     title: "Containers use the log as a fallback termination message",
-    problem: "No termination message from the log",
+    problem: "Termination message does not fall back to the log",
     severity: .info,
     why: """
       Without a termination message, kubectl describe does not show why a container failed. With \

@@ -5,7 +5,7 @@ import YAML
 extension Quotas {
   static let cpuForRequests = Rule(
     "quotas/cpu-for-requests",
-    title: "CPU limits leave servers enough time for a request",
+    title: "CPU limits are high enough to serve requests without throttling",
     problem: "CPU limit throttles a server",
     severity: .low,
     why: """
@@ -14,8 +14,8 @@ extension Quotas {
       time out for the same reason.
       """,
     fix: """
-      Remove the CPU limit and keep the request, or raise the limit to at least 500m. A ResourceQuota \
-      for limits.cpu requires a limit.
+      Remove the CPU limit and keep the CPU request, or raise the limit to at least 500m. If a \
+      ResourceQuota covers limits.cpu, the container must have a limit.
       """,
     needs: [.manifests],
     examples: """

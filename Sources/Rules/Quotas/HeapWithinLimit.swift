@@ -6,13 +6,13 @@ import YAML
 extension Quotas {
   static let heapWithinLimit = Rule(
     "quotas/heap-within-limit",
-    title: "Programs may use less memory than the limit of their container",
+    title: "Heap and cache sizes fit within the container's memory limit",
     problem: "Program may use more memory than its limit",
     severity: .high,
     why: """
-      Java, Node.js and databases free memory only when they come near the size that they were given. \
-      If the memory limit of the container is lower, the kernel kills the program first, which \
-      happens under load.
+      Java, Node.js and databases free memory only when they approach their configured heap or \
+      cache size. If the memory limit of the container is lower, the kernel kills the program \
+      first, which happens under load.
       """,
     fix: """
       Raise the memory limit to about 130 % of this size, to leave room for overhead. Lower the \
@@ -106,8 +106,9 @@ extension Quotas {
 
   // Only for options that Java gets as they are: start scripts would add an -Xmx of their own.
   private static let fixForJava: Fix = """
-    If the program needs this heap, raise the limit to about 130 % of it, because Java needs memory \
-    besides. Otherwise, replace -Xmx with -XX:MaxRAMPercentage=75, which makes the heap smaller.
+    If the program needs this heap, raise the limit to about 130 % of it, because Java also needs \
+    memory outside the heap. Otherwise, replace -Xmx with -XX:MaxRAMPercentage=75, which makes the \
+    heap smaller.
     """
 
   /// What the configuration files of Redis say that the pod mounts.

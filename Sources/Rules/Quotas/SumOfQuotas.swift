@@ -14,8 +14,8 @@ extension Quotas {
       namespace is within its quota.
       """,
     fix: """
-      Lower the quotas or add nodes. If you overcommit the cluster on purpose, waive the finding: \
-      kready explain quotas/sum-of-quotas shows how.
+      Lower the quotas or add nodes. If you overcommit the cluster on purpose, waive the finding \
+      (see kready explain quotas/sum-of-quotas).
       """,
     needs: [.nodes],
     examples: """

@@ -13,8 +13,8 @@ extension RBAC {
       namespace of the account.
       """,
     fix: """
-      Use a service account of the same namespace, or reduce the role to read access to what the \
-      account needs.
+      Use a service account of the same namespace, or limit the role to reading the resources that \
+      the account needs.
       """,
     aliases: ["RBAC008", "pod-role-bindings"],
     needs: [.roles],

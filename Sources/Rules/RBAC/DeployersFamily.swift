@@ -9,17 +9,18 @@ extension RBAC {
       || name.hasPrefix("argocd-manager")
     {
       return """
-        Argo CD needs this to deploy every kind of object. Keep the role, and limit with AppProjects \
-        what each application may deploy, and where.
+        Argo CD needs this to deploy every kind of object. Keep the role, and use AppProjects to \
+        limit what each application may deploy, and where.
         """
     }
     if ["kustomize-controller", "helm-controller"].contains(name) {
       return """
         Flux needs this to deploy every kind of object. Keep the binding. In each namespace with a \
         Kustomization or HelmRelease, create a service account that may deploy its objects, and \
-        name it in serviceAccountName; for those in flux-system that install cluster-wide objects, \
-        name kustomize-controller or helm-controller. Only then start kustomize-controller and \
-        helm-controller with --default-service-account=default.
+        set it in serviceAccountName. For Kustomizations and HelmReleases in flux-system that \
+        install cluster-wide objects, use the kustomize-controller or helm-controller account. \
+        Only then start kustomize-controller and helm-controller with \
+        --default-service-account=default.
         """
     }
     if name.hasPrefix("velero") {

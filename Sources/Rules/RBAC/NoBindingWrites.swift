@@ -4,17 +4,17 @@ import Kubernetes
 extension RBAC {
   static let noBindingWrites = clusterWideGrant(
     "rbac/no-binding-writes", of: .bindings,
-    title: "Only those who need it change role bindings",
-    problem: "Role changes role bindings",
+    title: "Permission to change role bindings is limited to those who need it",
+    problem: "Role can change role bindings",
     severity: .low,
     why: """
       Anyone with this role can permanently grant all of its permissions to others, and can remove \
       other users' access. Together with bind or escalate, it gives full control of the cluster.
       """,
     fix: """
-      Move this rule to a role of its own, and grant it with RoleBindings in the namespaces that the \
-      program manages, or list the bindings in resourceNames. A controller for all namespaces needs \
-      the permission: let only administrators create pods in its namespace.
+      Move this rule to a separate role, and grant it with RoleBindings in the namespaces that the \
+      program manages, or list the bindings in resourceNames. A cluster-wide controller needs the \
+      permission. In that case, let only administrators create pods in its namespace.
       """,
     aliases: [
       "risky-create-rolebinding-*",

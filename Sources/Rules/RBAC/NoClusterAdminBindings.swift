@@ -9,16 +9,16 @@ extension RBAC {
     problem: "cluster-admin is bound too widely",
     severity: .high,
     why: """
-      cluster-admin can read every Secret and run any program on every node. One stolen laptop or \
-      token of a member of such a group, or one attacked pod with such a service account, is \
-      enough to lose the whole cluster.
+      cluster-admin can read every Secret and run any program on every node. An attacker needs \
+      only the laptop or token of one user with this role, or one compromised pod that has it, to \
+      take over the whole cluster.
       """,
     fix: """
-      Bind service accounts to a role that lists only the permissions they use, and people to \
-      edit or admin in their namespaces. Keep cluster-admin for one small group of \
-      administrators; if this is that group, waive the finding (kready explain \
-      rbac/no-cluster-admin-bindings shows how). A binding cannot change its roleRef: create the \
-      new binding, test it, and then delete the old one.
+      Bind service accounts to a role that lists only the permissions they use, and people to edit \
+      or admin in their namespaces. Keep cluster-admin for one small group of administrators; if \
+      this is that group, waive the finding (see kready explain rbac/no-cluster-admin-bindings). A \
+      binding cannot change its roleRef: create the new binding, test it, and then delete the old \
+      one.
       """,
     aliases: [
       "CIS 5.1.1", "cluster-admin-role-binding", "clusterrolebindingClusterAdmin", "C-0035",

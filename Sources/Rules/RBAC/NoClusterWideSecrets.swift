@@ -5,17 +5,17 @@ extension RBAC {
   static let noClusterWideSecrets = clusterWideGrant(
     "rbac/no-cluster-wide-secrets", of: .secrets,
     title: "No role reads the Secrets of all namespaces",
-    problem: "Role reads all Secrets",
+    problem: "Role can read all Secrets",
     severity: .medium,
     why: """
       Anyone with this role can read every password, key and token in the cluster, and can use the \
       tokens to get more permissions. The verbs list and watch return the content of Secrets, too.
       """,
     fix: """
-      Limit the program to its namespaces, and move this rule to a role of its own that \
-      RoleBindings grant there. A controller for all namespaces needs the permission: keep it, let \
-      only administrators create pods in its namespace, and waive the finding: kready explain \
-      rbac/no-cluster-wide-secrets shows how.
+      Limit the program to its namespaces, move this rule to a separate role, and bind that role \
+      in those namespaces with RoleBindings. A cluster-wide controller needs the permission. In \
+      that case, keep it, let only administrators create pods in its namespace, and waive the \
+      finding (see kready explain rbac/no-cluster-wide-secrets).
       """,
     aliases: [
       "CIS 5.1.2", "access-to-secrets", "C-0015", "C-0186", "KSV-0041", "KSV-0113",
@@ -73,12 +73,12 @@ extension RBAC {
 
   // kube-state-metrics, docs/developer/cli-arguments.md: the default of --resources has `secrets`.
   private static let fixForStateMetrics: Fix = """
-    Remove secrets from the role, and start kube-state-metrics with a list of --resources without \
-    secrets. You lose only the metrics kube_secret_*.
+    Remove secrets from the role, and start kube-state-metrics with a --resources list that omits \
+    secrets. You lose only the kube_secret_* metrics.
     """
 
   private static let fixForGet: Fix = """
-    List the Secrets that the program reads in resourceNames, or move this rule to a role of its own \
-    that RoleBindings grant in the namespaces of these Secrets.
+    Set resourceNames to the Secrets that the program reads. Or move this rule to a separate role, \
+    and bind it with RoleBindings in the namespaces of those Secrets.
     """
 }

@@ -5,7 +5,7 @@ extension RBAC {
   static let noEndpointWrites = clusterWideGrant(
     "rbac/no-endpoint-writes", of: .endpoints,
     title: "No role changes the endpoints of all Services",
-    problem: "Role changes Service endpoints",
+    problem: "Role can change Service endpoints",
     severity: .low,
     why: """
       Anyone who can write Endpoints or EndpointSlices can send the traffic of a Service to any \

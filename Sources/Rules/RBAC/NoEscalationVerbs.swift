@@ -13,10 +13,9 @@ extension RBAC {
       act as any other user.
       """,
     fix: """
-      Remove these verbs; if they come from "*", list the verbs that are used. Or restrict them \
-      with resourceNames to the roles, users or groups that are needed. A controller that makes \
-      roles with any permissions needs them, and so does an authenticating proxy: keep them, and \
-      let only administrators create pods in its namespace.
+      If the program creates arbitrary roles or is an authenticating proxy, keep these verbs, and \
+      let only administrators create pods in its namespace. Otherwise, remove them, or restrict \
+      them with resourceNames. If they come from "*", list the verbs that are used.
       """,
     aliases: [
       "CIS 5.1.8", "C-0065", "C-0191", "KSV-0043", "KSV-0050", "CKV_K8S_157", "CKV_K8S_158",

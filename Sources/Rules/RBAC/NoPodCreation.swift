@@ -4,17 +4,17 @@ import Kubernetes
 extension RBAC {
   static let noPodCreation = clusterWideGrant(
     "rbac/no-pod-creation", of: .podCreation,
-    title: "Only those who need it create pods",
-    problem: "Role creates pods",
+    title: "Permission to create pods is limited to those who need it",
+    problem: "Role can create pods",
     severity: .low,
     why: """
       Anyone who can create pods in a namespace can use all of its service accounts and Secrets. \
       In kube-system, this includes the service accounts of the controllers.
       """,
     fix: """
-      Move this rule to a role of its own, and grant it with RoleBindings where the program has to \
-      create workloads. A controller for all namespaces needs the permission: keep it, and let only \
-      administrators create pods in its namespace.
+      Move this rule to a separate role, and grant it with RoleBindings where the program has to \
+      create workloads. A cluster-wide controller needs the permission. In that case, keep it, and \
+      let only administrators create pods in its namespace.
       """,
     aliases: [
       "risky-create-*", "risky-update-*",

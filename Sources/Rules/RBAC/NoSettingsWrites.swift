@@ -5,7 +5,7 @@ extension RBAC {
   static let noSettingsWrites = clusterWideGrant(
     "rbac/no-settings-writes", of: .settings,
     title: "No role changes the ConfigMaps of all namespaces",
-    problem: "Role changes all ConfigMaps",
+    problem: "Role can change all ConfigMaps",
     severity: .low,
     why: """
       Anyone who can write ConfigMaps in kube-system can redirect cluster DNS and change the \
@@ -13,7 +13,7 @@ extension RBAC {
       (aws-auth).
       """,
     fix: """
-      Move this rule to a role of its own, and grant it with RoleBindings in the namespaces of the \
+      Move this rule to a separate role, and grant it with RoleBindings in the namespaces of the \
       program, or list the ConfigMaps in resourceNames. Use Leases for leader election.
       """,
     aliases: [

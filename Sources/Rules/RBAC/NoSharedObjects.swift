@@ -4,7 +4,7 @@ import Kubernetes
 extension RBAC {
   static let noSharedObjects = Rule(
     "rbac/no-shared-objects",
-    title: "No single object can be changed by all users or all service accounts as a group",
+    title: "No role lets all users or all service accounts change a specific object",
     problem: "All users or service accounts can change an object",
     severity: .low,
     why: """

@@ -5,7 +5,7 @@ extension RBAC {
   static let noStatusWrites = clusterWideGrant(
     "rbac/no-status-writes", of: .statuses,
     title: "Only the control plane changes the status of nodes, pods and Services",
-    problem: "Role changes the status of nodes, pods or Services",
+    problem: "Role can change the status of nodes, pods or Services",
     severity: .info,
     why: """
       A forged status can attract pods to a node, make broken pods ready, or claim an external IP \
@@ -13,8 +13,8 @@ extension RBAC {
       these objects.
       """,
     fix: """
-      Load balancer controllers, and programs that publish devices or readiness gates, need this \
-      permission, and so do controllers of jobs: keep it, and let only administrators create pods in \
+      Load balancer controllers, job controllers and programs that publish devices or readiness \
+      gates need this permission. For these, keep it, and let only administrators create pods in \
       their namespace. Remove the status subresources only if the program does not write them.
       """,
     aliases: [

@@ -10,14 +10,14 @@ extension RBAC {
     severity: .medium,
     why: """
       An attacker in one container can use the pod's service account token to control the whole \
-      cluster. The bindings of the account together allow it to act as any user or to run commands \
-      in any pod.
+      cluster. Together, the account's role bindings allow it to act as any user or to run \
+      commands in any pod.
       """,
     fix: """
       If the pod does not use the Kubernetes API, set automountServiceAccountToken: false. \
-      Otherwise, remove the permission from the role, or grant it with RoleBindings in single \
+      Otherwise, remove the permission from the role, or grant it with RoleBindings in individual \
       namespaces. If the program needs it everywhere, let only administrators create pods in its \
-      namespace, and waive the finding: kready explain rbac/no-takeover-accounts shows how.
+      namespace, and waive the finding (see kready explain rbac/no-takeover-accounts).
       """,
     aliases: ["C-0267", "C-0272", "RBAC010"],
     needs: [.manifests, .roles],
@@ -134,7 +134,7 @@ extension RBAC {
       return .notApplicable
     }
     return .fails(
-      "has \(Power.reaching(words)), through service account \(account) and ClusterRole "
+      "is granted \(Power.reaching(words)) through service account \(account) and ClusterRole "
         + held.binding.roleName, related: related,
       fix: held.power == .nodeProxy ? fixOfNodeProxy : nil)
   }

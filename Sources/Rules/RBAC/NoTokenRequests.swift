@@ -5,16 +5,16 @@ extension RBAC {
   static let noTokenRequests = clusterWideGrant(
     "rbac/no-token-requests", of: .tokens,
     title: "No role creates tokens for all service accounts",
-    problem: "Role creates tokens for any service account",
+    problem: "Role can create tokens for any service account",
     severity: .medium,
     why: """
       Anyone with this role can act as any service account, including those of the controllers \
       with all their permissions.
       """,
     fix: """
-      Remove the permission if nothing uses it. Otherwise grant it with RoleBindings in single \
-      namespaces, and list the service accounts in resourceNames. List none that has more \
-      permissions than the holder of the role.
+      Remove the permission if nothing uses it. Otherwise grant it with RoleBindings in individual \
+      namespaces, and list the service accounts in resourceNames. Do not list an account that has \
+      more permissions than the holder of the role.
       """,
     aliases: ["CIS 5.1.13", "C-0282", "token_request", "issue_token_secrets"],
     examples: """

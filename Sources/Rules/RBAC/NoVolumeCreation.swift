@@ -5,7 +5,7 @@ extension RBAC {
   static let noVolumeCreation = clusterWideGrant(
     "rbac/no-volume-creation", of: .volumes,
     title: "Only storage provisioners create PersistentVolumes",
-    problem: "Role creates PersistentVolumes",
+    problem: "Role can create PersistentVolumes",
     severity: .low,
     why: """
       A PersistentVolume of type hostPath gives a pod access to any file on a node. Pod Security \

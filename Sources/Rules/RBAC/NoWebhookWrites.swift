@@ -7,7 +7,7 @@ extension RBAC {
   static let noWebhookWrites = clusterWideGrant(
     "rbac/no-webhook-writes", of: .webhooks,
     title: "No role changes arbitrary admission webhooks or policies",
-    problem: "Role changes admission webhooks or policies",
+    problem: "Role can change admission webhooks or policies",
     severity: .high,
     why: """
       Anyone who can change a mutating webhook can read and modify every object that is stored, \
@@ -17,7 +17,7 @@ extension RBAC {
     fix: """
       Remove create, and limit update, patch and delete with the resourceNames of the \
       configurations that the program manages. If it creates them itself, as Kyverno does, it \
-      needs the permission: waive the finding (kready explain rbac/no-webhook-writes shows how). \
+      needs the permission: waive the finding (see kready explain rbac/no-webhook-writes). \
       Otherwise, create them when you install it.
       """,
     aliases: [

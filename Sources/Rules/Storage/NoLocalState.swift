@@ -14,9 +14,9 @@ extension Storage {
       for example during a drain.
       """,
     fix: """
-      Stop the clients that write, back up the data, mount a PersistentVolumeClaim of a class that \
-      is not local to a node, and restore the data. In a StatefulSet, add volumeClaimTemplates, \
-      which means recreating it. In a Deployment, also set strategy: {type: Recreate}.
+      Stop all writes and back up the data. Then mount a PersistentVolumeClaim whose StorageClass \
+      is not node-local, and restore the data. In a StatefulSet, add volumeClaimTemplates; this \
+      requires recreating the StatefulSet. In a Deployment, also set strategy: {type: Recreate}.
       """,
     aliases: ["SEC013"],
     needs: [.manifests],
@@ -156,16 +156,16 @@ extension Storage {
   private static let fixBesideClient: Fix = """
     If the data has to outlive the pod, back it up, move the database to a StatefulSet with \
     volumeClaimTemplates, a password and a Service, and restore the data. Then point the client at \
-    that Service instead of localhost. If the data is temporary, waive the finding: kready explain \
-    storage/no-local-state shows how.
+    that Service instead of localhost. If the data is temporary, waive the finding (see kready \
+    explain storage/no-local-state).
     """
 
   /// docker-library/postgres, `Dockerfile-debian.template`
   private static let fixForPostgres: Fix = """
     Stop the clients that write, back up the data, run the database as a StatefulSet with \
-    volumeClaimTemplates, and restore the data. A StatefulSet that exists has to be deleted and \
-    created again for it. Mount the volume at /var/lib/postgresql from PostgreSQL 18 on. Before \
-    18, mount it at /var/lib/postgresql/data and set PGDATA to a folder in it.
+    volumeClaimTemplates, and restore the data. An existing StatefulSet must be deleted and \
+    recreated for this change. Mount the volume at /var/lib/postgresql from PostgreSQL 18 on. \
+    Before 18, mount it at /var/lib/postgresql/data and set PGDATA to a folder in it.
     """
 
   /// The volume with the data, if a name tells which one this is.

@@ -207,7 +207,7 @@ extension Storage {
     if cluster.objects("Kustomization", group: "kustomize.toolkit.fluxcd.io").isEmpty {
       return Fix(
         "Set strategy: {type: Recreate, rollingUpdate: null}, which stops the old pod first. "
-          + "Server-side apply rejects this change; in that case, make it with kubectl patch first.",
+          + "Server-side apply rejects this change; if you use it, make the change with kubectl patch first.",
         .write("spec.strategy", as: "{type: Recreate, rollingUpdate: null}"))
     }
     let namespace = workload.namespace.map { " -n \($0)" } ?? ""

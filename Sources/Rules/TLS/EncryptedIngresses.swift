@@ -14,9 +14,10 @@ extension TLS {
       content. Browsers also warn the users.
       """,
     fix: """
-      First create a Secret with the certificate, for example with a Certificate of cert-manager. \
+      First create a Secret with the certificate, for example with a cert-manager Certificate. \
       Then add the host and the Secret to spec.tls. If a load balancer or CDN terminates TLS, \
-      switch it to HTTPS in the same change, or a redirect of the ingress controller can loop.
+      switch it to HTTPS in the same change; otherwise the ingress controller can cause a redirect \
+      loop.
       """,
     aliases: [
       "tlsSettingsMissing", "C-0263", "require-ingress-https", "ingress-host-match-tls", "NET003",

@@ -53,6 +53,13 @@ extension TLS {
       users:
       - name: admin
         user: {token: abc}
+      # passes: Tailscale writes this word, and authenticates by the connection
+      -- home/admin.conf --
+      apiVersion: v1
+      kind: Config
+      users:
+      - name: tailscale-auth
+        user: {token: unused}
       """,
     judging: \.kubeconfigs
   ) { kubeconfig, _ in

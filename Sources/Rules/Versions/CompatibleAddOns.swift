@@ -10,9 +10,9 @@ extension Versions {
     problem: "Add-on is too old for Kubernetes",
     severity: .high,
     why: """
-      Controllers use the Kubernetes API themselves. A release that needs an API version which the \
-      cluster no longer serves starts, but does nothing, or exits again and again. Its manifests \
-      can be correct all the same.
+      Controllers use the Kubernetes API themselves. If a release needs an API version that the \
+      cluster no longer serves, it starts but does nothing, or it crashes repeatedly. This can \
+      happen even if its manifests are valid.
       """,
     fix: "Upgrade the add-on before you upgrade the cluster.",
     examples: """

@@ -12,7 +12,7 @@ extension Versions {
     severity: .low,
     why: """
       Old names of fields and annotations have no effect after Kubernetes removes them, although \
-      the API server still accepts the object. Pods that select a removed label of nodes stay Pending.
+      the API server still accepts the object. Pods that select a removed node label stay Pending.
       """,
     fix: "Use the new name.",
     aliases: ["deprecated-service-account-field", "C-0294", "CFG008"],

@@ -11,13 +11,13 @@ extension Versions {
     problem: "Chart upgrades itself",
     severity: .medium,
     why: """
-      Without a fixed version, Flux and Argo CD install each new version of the chart as soon as it \
-      is published, even one with breaking changes. Nobody tested it, and no commit shows or reverts \
-      the change.
+      Without a fixed version, Flux and Argo CD install each new version of the chart as soon as \
+      it is published, even one with breaking changes. The upgrade is untested, and there is no \
+      commit to review or revert.
       """,
     fix: """
-      Set the version of the chart that runs today. With Flux, helm list -A shows it; with Argo CD, argocd \
-      app get NAME. A tool such as Renovate can propose the next one.
+      Pin the chart to the version that is currently deployed. With Flux, helm list -A shows it; \
+      with Argo CD, argocd app get NAME. A tool such as Renovate can propose the next one.
       """,
     examples: """
       # passes
@@ -86,7 +86,7 @@ extension Versions {
   ) { release, _ in
     guard let version = release.version?.text else {
       return release.choosesVersion
-        ? .fails("has no chart version, so each new one is installed", at: release.location)
+        ? .fails("has no chart version, so it installs every new version", at: release.location)
         : .notApplicable
     }
     if hasPlaceholder(version) { return .notApplicable }

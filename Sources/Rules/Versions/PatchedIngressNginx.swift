@@ -17,12 +17,12 @@ extension Versions {
     fix: """
       Upgrade to the latest release; the fix is in 1.11.5 and 1.12.1 (charts 4.11.5 and 4.12.1). \
       Without Helm, delete the two admission Jobs and apply the whole manifest of the release, \
-      because a new image alone lacks permissions. From 1.9 on, snippets are off by default; 1.12 \
-      also needs annotations-risk-level: Critical for them, validates paths more strictly, and has \
-      metrics off by default. If you cannot upgrade yet, turn the webhook off: set \
-      controller.admissionWebhooks.enabled to false in the values of the chart, or delete the \
-      ValidatingWebhookConfiguration, the admission Jobs with their roles, and then the argument \
-      --validating-webhook.
+      because the new image needs permissions that the old manifest does not grant. From 1.9 on, \
+      snippets are off by default; 1.12 also needs annotations-risk-level: Critical for them, \
+      validates paths more strictly, and has metrics off by default. If you cannot upgrade yet, \
+      turn the webhook off: set controller.admissionWebhooks.enabled to false in the values of the \
+      chart, or delete the ValidatingWebhookConfiguration, the admission Jobs with their roles, \
+      and then the argument --validating-webhook.
       """,
     examples: """
       # fails

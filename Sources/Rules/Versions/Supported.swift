@@ -11,8 +11,8 @@ extension Versions {
     problem: "Version is end-of-life",
     severity: .high,
     why: """
-      A minor version gets no more security fixes about fourteen months after its release. \
-      Upgrades cannot skip minor versions, so a long delay means several upgrades.
+      A minor version stops getting security fixes about 14 months after its release. Upgrades \
+      cannot skip minor versions, so a long delay means several upgrades.
       """,
     fix: "Upgrade one minor version at a time until you reach a supported one.",
     aliases: ["C-0273", "POP-405", "check_eks_version", "ocp-lifecycle"],

@@ -10,9 +10,9 @@ extension Versions {
     problem: "Add-on release is end-of-life",
     severity: .medium,
     why: """
-      These programs have broad access to the cluster or carry its traffic. A release that has reached \
-      end of life gets no security fixes, and is not tested with new versions of Kubernetes. The longer \
-      an upgrade waits, the more releases it has to pass.
+      These programs have broad access to the cluster or carry its traffic. A release that has \
+      reached end of life gets no security fixes, and is not tested with new versions of \
+      Kubernetes. The longer you wait, the more releases you have to upgrade through.
       """,
     fix: """
       Upgrade to a supported release. Read the upgrade notes of each minor version between, because \
@@ -64,7 +64,7 @@ extension Versions {
       at: use.container.imageLocation,
       fix: Fix(
         "Upgrade to a release after \(ended ?? version.release.description). Read the upgrade notes of each minor version "
-          + "between, because many add-ons must not skip one."))
+          + "in between, because many add-ons cannot skip versions."))
   }
 
   /// Some of them end a release every four months, and upgrades take time.

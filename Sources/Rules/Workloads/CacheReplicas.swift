@@ -12,8 +12,9 @@ extension Workloads {
       databases or services behind it. These may be too slow for the full load.
       """,
     fix: """
-      Run several replicas, but not behind one ClusterIP, where each request reaches another cache. Let the \
-      clients shard their keys over the pods of a headless Service, or use the replication of the program.
+      Run several replicas, but not behind one ClusterIP, where each request can reach a different \
+      cache. Have the clients shard their keys across the pods of a headless Service, or use the \
+      cache's own replication.
       """,
     needs: [.manifests, .controllers],
     examples: """

@@ -14,8 +14,8 @@ extension Workloads {
       """,
     fix: """
       Use RollingUpdate without a partition, and resume paused rollouts. This rolls out a pending \
-      version at once. If an operator deletes the pods in its own order, waive the finding: kready \
-      explain workloads/complete-rollout shows how.
+      version at once. If an operator deletes the pods in its own order, waive the finding (see \
+      kready explain workloads/complete-rollout).
       """,
     needs: [.manifests, .controllers],
     examples: """

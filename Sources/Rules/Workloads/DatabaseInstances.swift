@@ -6,12 +6,13 @@ import YAML
 extension Workloads {
   static let databaseInstances = Rule(
     "workloads/database-instances",
-    title: "PostgreSQL clusters of operators have a standby instance",
+    title: "Operator-managed PostgreSQL clusters have a standby instance",
     problem: "Database has no standby",
     severity: .high,
     why: """
-      Without a standby, the operator cannot fail over: the database is down while its node is. The \
-      PodDisruptionBudget that the operator creates by default also blocks the drain of that node.
+      Without a standby, the operator cannot fail over: the database is down as long as its node \
+      is down. The PodDisruptionBudget that the operator creates by default also blocks the drain \
+      of that node.
       """,
     fix: """
       Run at least two instances. The operator copies the data to the standby, which needs a volume of \

@@ -14,8 +14,8 @@ extension Workloads {
       from its Service. Its load moves to the other replicas, which then fail as well.
       """,
     fix: """
-      Make the liveness probe check less than the readiness probe, or fail later with a higher \
-      failureThreshold.
+      Give the liveness probe a simpler check than the readiness probe, or a higher \
+      failureThreshold so that it fails later.
       """,
     aliases: ["pod-probes-identical", "ensure-probes-different", "WRK025"],
     needs: [.manifests],

@@ -15,7 +15,7 @@ extension Workloads {
     fix: """
       Allow more zones in nodeSelector or nodeAffinity. First check that these zones have nodes, \
       and that they can reach what the pods need. If the pods have to stay in this zone, waive the \
-      finding: kready explain workloads/no-fixed-zone shows how.
+      finding (see kready explain workloads/no-fixed-zone).
       """,
     needs: [.manifests],
     traits: [.availability],

@@ -6,18 +6,18 @@ import YAML
 extension Workloads {
   static let preStopPause = Rule(
     "workloads/pre-stop-pause",
-    title: "Pods behind a load balancer serve until it stops sending requests",
+    title: "Pods keep serving until the load balancer stops sending requests",
     problem: "Pods stop while they still get requests",
     severity: .medium,
     why: """
       A pod gets SIGTERM at the same time as load balancers and ingress controllers learn that it \
-      ends. Most servers stop listening at once, so requests that still arrive in the next seconds \
-      fail: clients see errors 502 in every rollout.
+      is terminating. Most servers stop listening immediately, so requests that arrive in the next \
+      few seconds fail. Clients see 502 errors during every rollout.
       """,
     fix: """
       Add lifecycle.preStop.sleep with seconds: 10 to the container that serves requests (before \
-      Kubernetes 1.30, an exec of sleep 10). Keep terminationGracePeriodSeconds at least 20 \
-      seconds above it.
+      Kubernetes 1.30, use an exec hook that runs sleep 10). Keep terminationGracePeriodSeconds at \
+      least 20 seconds longer than the sleep.
       """,
     aliases: ["lifecycle-container-prestop"],
     needs: [.manifests],
@@ -70,7 +70,7 @@ extension Workloads {
     }
     if waits { return .passes }
     return .fails(
-      "has no preStop pause, but gets requests from \(balanced.source.kind) \(balanced.source.name)",
+      "has no preStop delay, but gets requests from \(balanced.source.kind) \(balanced.source.name)",
       related: [Related("the source of its requests", at: balanced.source.location)])
   }
 

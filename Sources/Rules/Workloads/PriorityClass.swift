@@ -9,12 +9,13 @@ extension Workloads {
     problem: "No PriorityClass",
     severity: .info,
     why: """
-      When capacity is short, the scheduler cannot tell an important service from a batch job \
-      without priority classes. With them, it preempts pods with a lower priority first.
+      Without priority classes, the scheduler cannot tell an important service from a batch job. \
+      With them, it preempts lower-priority pods first when capacity is short.
       """,
     fix: """
-      Define PriorityClasses and set priorityClassName. Give a globalDefault class the value 0, \
-      because running pods keep priority 0 and new pods would preempt them.
+      Define PriorityClasses and set priorityClassName. If a class is the globalDefault, give it \
+      the value 0. Running pods keep priority 0, so with a higher default, new pods would preempt \
+      them.
       """,
     aliases: [
       "priorityClassNotSet", "priority-class-name", "WRK021", "require-pod-priorityclassname",

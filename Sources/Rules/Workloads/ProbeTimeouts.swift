@@ -5,7 +5,7 @@ import YAML
 extension Workloads {
   static let probeTimeouts = Rule(
     "workloads/probe-timeouts",
-    title: "Probes time out within their period, and commands do not run too often",
+    title: "Probe timeouts fit within the period, and exec probes do not run too often",
     problem: "Bad probe timeout or period",
     severity: .low,
     why: """

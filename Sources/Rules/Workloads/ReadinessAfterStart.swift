@@ -4,12 +4,12 @@ import Kubernetes
 extension Workloads {
   static let readinessAfterStart = Rule(
     "workloads/readiness-after-start",
-    title: "Readiness is also checked after the start of a container",
-    problem: "No readiness probe after the start",
+    title: "Readiness is also checked after startup",
+    problem: "No readiness check after startup",
     severity: .medium,
     why: """
       A container that stops answering stays in its Service, so clients wait for their timeouts. A \
-      startup probe does not help, because it ends with its first success.
+      startup probe does not help, because it stops running after its first success.
       """,
     fix: "Add a readinessProbe that fails while the container cannot serve requests.",
     needs: [.manifests],

@@ -228,9 +228,9 @@ extension Workloads {
   }
 
   private static let fixForVolumes: Fix = """
-    First set the strategy to Recreate. With a probe, a rolling update can \
-    otherwise wait forever for a new pod that cannot use the volume of the old one. Then add a \
-    readinessProbe that fails while the container cannot serve requests.
+    First set the strategy to Recreate. Otherwise, once there is a probe, a rolling update can \
+    hang because the new pod cannot use the old pod's volume. Then add a readinessProbe that fails \
+    while the container cannot serve requests.
     """
 
   /// Pods that find each other through a headless Service would wait for each other to be ready.
@@ -244,6 +244,7 @@ extension Workloads {
     return Fix(
       "If the pods find each other through the Service \(service.name), first set "
         + "publishNotReadyAddresses: true in it. Then add a readinessProbe that fails while the container cannot "
-        + "serve requests. If it needs a quorum to pass, podManagementPolicy must be Parallel.")
+        + "serve requests. If the probe needs a quorum to pass, podManagementPolicy must be Parallel."
+    )
   }
 }

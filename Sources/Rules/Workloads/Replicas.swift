@@ -12,10 +12,10 @@ extension Workloads {
       After a node failure this takes about 6 minutes, because Kubernetes waits for the node to return.
       """,
     fix: """
-      If the program keeps no state in its memory or files and runs no schedules of its own, set \
-      replicas to 2 or more, or use a HorizontalPodAutoscaler with minReplicas of 2 or more. If it \
-      keeps state, first move that to a database or shared storage. If only one instance may run \
-      at a time, waive the finding: kready explain workloads/replicas shows how.
+      If the program is stateless and runs no scheduled tasks, set replicas (or minReplicas of a \
+      HorizontalPodAutoscaler) to 2 or more. If it keeps state in memory or files, first move the \
+      state to a database or shared storage. If only one instance may run at a time, waive the \
+      finding (see kready explain workloads/replicas).
       """,
     aliases: [
       "deployment-replicas", "minimum-three-replicas", "deploymentMissingReplicas", "K8S002",

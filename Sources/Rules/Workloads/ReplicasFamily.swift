@@ -36,7 +36,7 @@ extension Workloads {
     let webhook = cluster.traffic.requiredWebhook(of: workload)
     return .fails(
       webhook.map {
-        "\(count), and while it is down, requests that need webhook \($0.name) are rejected"
+        "\(count); while it is down, API requests that need webhook \($0.name) are rejected"
       }
         ?? count,
       at: written?.location,
@@ -49,7 +49,7 @@ extension Workloads {
     let hasOwnData =
       !workload.spec["volumeClaimTemplates"].items.isEmpty || cluster.usesSQLite(workload)
     return hasOwnData && !workload.keepsData
-      ? "a program with its own data may not support a second pod" : nil
+      ? "a stateful program may not support a second pod" : nil
   }
 
   /// Whether workloads/replicas judges the workload, and no rule for its kind of program.
@@ -74,7 +74,7 @@ extension Workloads {
     if cluster.isNumberedMember(workload) { return fixForMembers }
     if workload.leaderElectionFlag != true, cluster.traffic.isOperator(workload) {
       return
-        "Check that leader election is turned on, or both pods do the same work. Then set replicas: 2."
+        "Check that leader election is enabled; otherwise both pods do the same work. Then set replicas: 2."
     }
     if let fix = fixForData(of: workload) { return fix }
     if workload.runs(["eclipse-mosquitto", "nats", "emqx"]) { return fixForDatabases }
@@ -96,7 +96,8 @@ extension Workloads {
       ["cron", "scheduler", "beat", "bot", "master"].contains($0)
     }
     return isTimed
-      ? "First check that two pods do not run each task twice. Only then set replicas: 2." : nil
+      ? "First check that a second pod would not make each task run twice. Only then set replicas: 2."
+      : nil
   }
 
   private static let fixForKeycloakCaches: Fix = """
@@ -110,13 +111,13 @@ extension Workloads {
     """
 
   private static let fixForSidecars: Fix = """
-    Each pod would have its own database or cache. Move that to a workload of its own, and then set \
-    replicas: 2.
+    Each pod would have its own database or cache. Move the database or cache to a separate \
+    workload, and then set replicas: 2.
     """
 
   private static let fixForMembers: Fix = """
-    If the numbered workloads stand in for each other, keep one replica each. If each has users of its \
-    own, give each two replicas.
+    If the numbered workloads can replace each other, keep one replica each. If each serves \
+    different users, give each two replicas.
     """
 
   private static let fixForLeaders: Fix = """
@@ -134,17 +135,16 @@ extension Workloads {
     if workload.keepsData { return workload.carriesDatabase ? fixForSidecars : fixForDatabases }
     if !hasOwn, !isBound { return nil }
     return """
-      Do not just raise replicas, unless the volume is a cache or read-only: each pod would have its own \
-      data. Use the replication of the application. \
-      If it has none, keep one replica, and waive the finding: kready explain \
-      workloads/replicas shows how.
+      Do not just raise replicas, unless the volume is a cache or read-only: each pod would have \
+      its own data. Use the application's own replication. If it has none, keep one replica, and \
+      waive the finding.
       """
   }
 
   private static let fixForDatabases: Fix = """
-    Do not just raise replicas: each pod would have its own data. Set up replication with automatic failover, \
-    with an operator if the program has one. If the downtime is acceptable, waive the finding: kready explain \
-    workloads/replicas shows how.
+    Do not just raise replicas: each pod would have its own data. Set up replication with \
+    automatic failover; use an operator if the program has one. If the downtime is acceptable, \
+    waive the finding.
     """
 
   private static func isScratch(_ volume: Node, of workload: Workload) -> Bool {

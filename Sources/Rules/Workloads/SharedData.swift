@@ -9,9 +9,9 @@ extension Workloads {
     problem: "Volume limits the workload to one pod",
     severity: .low,
     why: """
-      Where only one pod can use the data, the service is down during each update. After a node \
-      failure, a ReadWriteOnce volume stays attached to this node until it returns or somebody \
-      confirms that it is off.
+      If only one pod can use the data, the service is down during each update. After a node \
+      failure, a ReadWriteOnce volume stays attached to the failed node until the node returns or \
+      someone confirms that it is shut down.
       """,
     fix: """
       Keep one replica if only one instance may run at a time, for example because it uses SQLite: \

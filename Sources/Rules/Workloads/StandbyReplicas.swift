@@ -12,8 +12,9 @@ extension Workloads {
       leader election, a second pod can take over at once.
       """,
     fix: """
-      Set replicas: 2 if the program has leader election or can share its work. If it must run only \
-      once, waive the finding: kready explain workloads/standby-replicas shows how.
+      Set replicas: 2 if the program has leader election or can share its work. If only one \
+      instance may run at a time, waive the finding (see kready explain \
+      workloads/standby-replicas).
       """,
     needs: [.manifests, .controllers],
     examples: """

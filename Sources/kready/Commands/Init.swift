@@ -10,7 +10,7 @@ extension Command {
     summary: "Print a template for a document of your own.",
     examples: [
       ("kready init config > .kready.yaml", "flags and severities for every run"),
-      ("kready init waivers > waivers.yaml", "accepted findings, with reason and end"),
+      ("kready init waivers > waivers.yaml", "accepted findings, with reason and expiry"),
       ("kready init evidence > evidence.yaml", "what no file of a cluster can show"),
       ("kready init evidence running-in-production", "the evidence for one checklist"),
       ("kready init topology > topology.yaml", "which hosts fail together"),

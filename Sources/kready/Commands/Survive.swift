@@ -6,7 +6,7 @@ import Text
 extension Command {
   static let survive = Command(
     name: .survive, aliases: [], synopsis: "PATH… [flags]",
-    summary: "Say what happens when nodes, hosts or zones fail, or are drained.",
+    summary: "Show what happens when nodes, hosts or zones fail, or are drained.",
     examples: [
       ("kready survive cluster/", "everything that can fail, the worst first"),
       (

@@ -109,7 +109,7 @@ extension HTMLWriter {
   mutating func colophon(_ audit: Audit) {
     element(.p) { html in
       html.write("Made by \(Product.name) \(Product.version) from files alone. ")
-      html.write("What no file can prove, such as restore tests, needs people: ")
+      html.write("Check manually what files cannot prove, such as restore tests: ")
       html.element(.code, "kready checklist production")
       html.write(". How the score is calculated: ")
       html.element(.code, "kready explain score")

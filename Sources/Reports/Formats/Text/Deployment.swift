@@ -11,7 +11,7 @@ extension Paper {
     let names = all.map { columns(visible($0.context.environment ?? "")) }
     // The other columns take 54.
     let longest = min(names.max() ?? 0, max(width - 54, 12))
-    line(ink(" CLUSTERS", .bold) + ink("    this report is about the first", .faint))
+    line(ink(" CLUSTERS", .bold) + ink("    this report covers the first one", .faint))
     for each in all {
       let name = ending(of: visible(each.context.environment ?? ""), longest)
       let score = each.shownScore.map { "\($0)/100" } ?? "n/a"
@@ -24,7 +24,7 @@ extension Paper {
       }
       line(row.trimmedEnd)
     }
-    line(ink("   --cluster NAME reports another one", .faint))
+    line(ink("   use --cluster NAME to select another one", .faint))
     line()
   }
 
@@ -70,7 +70,7 @@ extension DeploymentNotes {
     if let first = refused.first {
       let count = counted(Set(refused.map(\.subject)).count, "kustomization")
       texts.append(
-        "\(count) that cannot be built (see \(first.subject)): only what can be read of it is audited"
+        "\(count) that cannot be built (see \(first.subject)); readable files are audited without its changes"
       )
     }
     if let first = forgotten.first {

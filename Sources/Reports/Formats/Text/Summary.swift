@@ -57,7 +57,9 @@ extension Paper {
   /// What is wrong, what to do, and where, in a few lines.
   private mutating func problem(_ problem: Problem, number: Int, _ audit: Audit) {
     guard let first = problem.findings.first else { return }
-    let text = problem.sentence(below: style.root)
+    // Without colours, nothing else tells the critical problems from the high ones.
+    let text =
+      problem.sentence(below: style.root) + (problem.severity == .critical ? " (critical)" : "")
     let ink = problem.severity.ink
     paragraph(visible(text), indent: 4, lead: self.ink(fitted("\(number)", 2, .right), ink) + "  ")
     if let consequence = problem.consequence { paragraph(consequence, indent: 4) }
@@ -157,7 +159,7 @@ extension Paper {
     }
     if !audit.context.isOfApplications, audit.readiness != .notAudited {
       row(
-        "Needs people", "what no file can prove, such as restore tests",
+        "Manual check", "items that files cannot prove, such as restore tests",
         "kready checklist production")
     }
   }

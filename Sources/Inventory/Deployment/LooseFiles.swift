@@ -1,0 +1,55 @@
+import Text
+
+/// Gives the files that no overlay or GitOps object takes to the clusters that these have made known.
+struct LooseFiles {
+  private let tree: InputTree
+  /// For each cluster, the names of the folders that are about it.
+  private let marks: [Set<String>]
+  private let allMarks: Set<String>
+  private let ranks: [EnvironmentRank]
+  private var shared: [SourceFile] = []
+  /// By their folder, the configurations of installers that no cluster has the name of. Together they
+  /// would make one cluster with the hosts of all.
+  private(set) var others: [String: [SourceFile]] = [:]
+
+  init(_ files: [SourceFile], for clusters: [(name: String?, roots: [Root])], in tree: InputTree) {
+    self.tree = tree
+    ranks = clusters.map { EnvironmentRank($0.name ?? "") }
+    marks = clusters.map { cluster in
+      Set(([cluster.name] + cluster.roots.map(\.clusterFolder)).compactMap(\.self))
+    }
+    allMarks = clusters.count < 2 ? [] : Set(marks.joined())
+    let unmarked = files.filter { marks(in: $0.path).isEmpty }
+    let names = allMarks.isEmpty ? [] : ClusterFolders.names(of: unmarked)
+    for case (let file, let name?) in zip(unmarked, names) {
+      others[name, default: []].append(file)
+    }
+    let taken = Set(others.values.joined().map(\.path))
+    shared = files.filter { !taken.contains($0.path) }
+  }
+
+  /// The files for the cluster at a position: not those in a folder that has the name of another. A
+  /// folder `dev` or `preprod` is not for production if there is another cluster to take it.
+  func files(of cluster: Int) -> [SourceFile] {
+    let own = shared.filter { belongs($0.path, to: cluster) }
+    guard ranks[cluster] == .production, ranks.contains(where: { $0 > .unknown }) else {
+      return own
+    }
+    let others: Set<Substring> = ["dev", "staging", "stage", "preprod", "uat", "qa"]
+    return own.filter { file in
+      let folders = tree.folders(of: file)
+      return folders.contains { EnvironmentRank(String($0)) == .production }
+        || !folders.contains(where: others.contains) || !marks(in: file.path).isEmpty
+    }
+  }
+
+  func belongs(_ path: String, to cluster: Int) -> Bool {
+    let named = marks(in: path)
+    return named.isEmpty || named.contains(where: marks[cluster].contains)
+  }
+
+  private func marks(in path: String) -> [String] {
+    if allMarks.isEmpty { return [] }
+    return path.pieces("/").dropLast().map(String.init).filter(allMarks.contains)
+  }
+}
