@@ -3,10 +3,12 @@
 
 Usage: .ci/make-add-ons.py FILE...
 
-The files hold the CustomResourceDefinitions that Argo CD, cert-manager, Flux (flux install --export),
-Gateway API (experimental channel), Istio, MetalLB, the Prometheus operator and Velero publish. Needs
-PyYAML. The table has the form of FieldsTable.swift (see make-schemas.py). No field is required in it,
-because that changes between releases.
+The files hold the CustomResourceDefinitions that these projects publish: Argo CD, cert-manager,
+CloudNativePG with its Barman plugin, External Secrets, Flux (also the last releases with its beta
+versions), Gateway API (experimental channel), Istio, Karpenter, KEDA, Longhorn, MetalLB, OLM, OpenShift
+(Route), the Prometheus operator, Sealed Secrets, Traefik, Velero, VolSync and the Vertical Pod Autoscaler.
+Of several definitions of one version, the fields of all count. Needs PyYAML. The table has the form of
+FieldsTable.swift (see make-schemas.py).
 """
 import pathlib
 import sys
@@ -20,10 +22,34 @@ ImagePolicy ImageRepository ImageUpdateAutomation
 Gateway HTTPRoute GRPCRoute TLSRoute TCPRoute ReferenceGrant BackendTLSPolicy
 VirtualService DestinationRule AuthorizationPolicy PeerAuthentication ServiceEntry
 IPAddressPool L2Advertisement BGPAdvertisement PodMonitor ServiceMonitor PrometheusRule
-Schedule BackupStorageLocation
+Schedule BackupStorageLocation Probe HelmChart Bucket
+ExternalSecret ClusterExternalSecret PushSecret SealedSecret
+IngressRoute IngressRouteTCP IngressRouteUDP Middleware TLSOption TLSStore ServersTransport
+Cluster ScheduledBackup Pooler Database ObjectStore ScaledObject TriggerAuthentication
+VerticalPodAutoscaler ReplicationSource ReplicationDestination RecurringJob
+Route Subscription OperatorGroup NodePool
 """.split()
+# Patches for all objects of a kind often add these, and the input may not have the patches.
+PATCHED = {"interval", "prune"}
 LETTERS = {"string": "s", "integer": "l", "number": "n", "boolean": "b"}
 types = {}
+
+
+def is_needed(name, schema):
+    inner = schema["properties"][name]
+    return name in schema.get("required", []) and "default" not in inner and name not in PATCHED
+
+
+def merged(old, new):
+    """Accepts what either schema accepts."""
+    both = old | new
+    if "properties" in old and "properties" in new:
+        a, b = old["properties"], new["properties"]
+        both["properties"] = a | b | {name: merged(a[name], b[name]) for name in a.keys() & b.keys()}
+        both["required"] = set(old.get("required", [])) & set(new.get("required", []))
+    if "items" in old and "items" in new:
+        both["items"] = merged(old["items"], new["items"])
+    return both
 
 
 def code(schema):
@@ -32,7 +58,9 @@ def code(schema):
     if schema.get("type") == "array":
         return f"[{code(schema.get('items', {}))}]"
     if schema.get("properties"):
-        fields = tuple(f"{name} {code(inner)}" for name, inner in sorted(schema["properties"].items()))
+        fields = tuple(
+            f"{name}{'*' * is_needed(name, schema)} {code(inner)}" for name, inner in sorted(schema["properties"].items())
+        )
         return f"@{types.setdefault(fields, len(types))}"
     if isinstance(schema.get("additionalProperties"), dict):
         return f"{{{code(schema['additionalProperties'])}}}"
@@ -41,16 +69,17 @@ def code(schema):
 
 def main():
     # `=` is one of the values of an enum.
-    yaml.SafeLoader.add_constructor("tag:yaml.org,2002:value", lambda _, node: node.value)
+    yaml.CSafeLoader.add_constructor("tag:yaml.org,2002:value", lambda _, node: node.value)
     specs = {}
     for path in sys.argv[1:]:
-        for document in yaml.safe_load_all(pathlib.Path(path).read_text()):
+        for document in yaml.load_all(pathlib.Path(path).read_text(), yaml.CSafeLoader):
             if not document or document.get("kind") != "CustomResourceDefinition":
                 continue
             spec = document["spec"]
             for version in spec["versions"] if spec["names"]["kind"] in KINDS else []:
                 name = f"{spec['group']}/{version['name']} {spec['names']['kind']}"
-                specs[name] = version["schema"]["openAPIV3Schema"]["properties"]["spec"]
+                fields = version["schema"]["openAPIV3Schema"]["properties"]["spec"]
+                specs[name] = merged(specs.get(name, fields), fields)
     top = {name: {} for name in ("apiVersion", "kind", "metadata", "status", "operation")}
     lines = [f"={name}\t{code({'properties': top | {'spec': specs[name]}})[1:]}" for name in sorted(specs)]
     for fields in types:

@@ -183,6 +183,9 @@ items:
       - input/buildable-kustomizations
       - input/buildable-production
       - input/deployable-paths
+      - input/valid-applications
+      - input/substituted-variables
+      - input/decrypted-secrets
       - input/effective-patches
       - input/followed-names
       - input/listed-manifests
@@ -251,6 +254,7 @@ items:
       - objects/existing-priority-classes
       - objects/one-default-priority-class
       - objects/existing-namespaces
+      - objects/intended-namespaces
       - objects/available-apis
       - objects/finished-deletions
       - objects/owners-in-namespace

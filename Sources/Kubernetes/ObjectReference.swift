@@ -79,6 +79,9 @@ extension Object {
       [("spec.sourceRef", ""), ("spec.dependsOn", kind), ("spec.postBuild.substituteFrom", "")]
     case ("ImagePolicy", _): [("spec.imageRepositoryRef", "ImageRepository")]
     case ("Alert", "notification.toolkit.fluxcd.io"): [("spec.providerRef", "Provider")]
+    case ("Provider", "notification.toolkit.fluxcd.io"),
+      ("Receiver", "notification.toolkit.fluxcd.io"):
+      [("spec.secretRef", "Secret")]
     case ("ExternalSecret", _): [("spec.secretStoreRef", "SecretStore")]
     case ("HorizontalPodAutoscaler", _): [("spec.scaleTargetRef", "")]
     case ("ScaledObject", _): [("spec.triggers.authenticationRef", "TriggerAuthentication")]

@@ -11,7 +11,7 @@ public func nearest(to word: String, among candidates: some Sequence<String>) ->
 }
 
 /// Optimal string alignment distance: insertions, deletions, substitutions, swaps of neighbours.
-func editDistance(_ a: [UInt8], _ b: [UInt8]) -> Int {
+public func editDistance(_ a: [UInt8], _ b: [UInt8]) -> Int {
   if a.isEmpty || b.isEmpty { return max(a.count, b.count) }
   var before = [Int](repeating: 0, count: b.count + 1)
   var previous = Array(0...b.count)

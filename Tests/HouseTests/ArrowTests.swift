@@ -50,6 +50,8 @@ import Testing
       let isSystem =
         file.hasPrefix("Sources/Inventory/System/") || file == "Sources/kready/ProcessStart.swift"
       for module in try House.imports(file) where !Self.runtime.contains(module) {
+        // In a table of fields, one is called `import`.
+        if module.hasPrefix("@") { continue }
         if isSystem, Self.system.contains(module) { continue }
         #expect(Self.arrows[target]?.contains(module) == true, "\(file) imports \(module)")
       }

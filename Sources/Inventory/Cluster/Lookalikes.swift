@@ -33,6 +33,20 @@ enum Likeness {
       self = isTypo ? .typo : .otherWord
     }
   }
+
+  /// `shop-env-uat` and `shop-env-prod`.
+  static func differInEnvironment(_ a: String, _ b: String) -> Bool {
+    let words = Set(a.pieces("-")).symmetricDifference(b.pieces("-"))
+    return words.count == 2 && a.pieces("-").count == b.pieces("-").count
+      && words.allSatisfy { EnvironmentRank(String($0)) != .unknown }
+  }
+
+  /// Whether they share at least two words, and half of the words of each.
+  static func haveMostWords(_ a: String, _ b: String) -> Bool {
+    let (x, y) = (Set(a.pieces("-")), Set(b.pieces("-")))
+    let common = x.intersection(y).count
+    return common > 1 && common * 2 >= max(x.count, y.count)
+  }
 }
 
 extension Cluster {
@@ -72,10 +86,15 @@ extension Cluster {
       }
     if isEntry { return true }
     if reference.isWithinFlux || kind == "ObjectStore" { return false }
-    return maker(of: kind, name, for: source, in: reference.namespace) { !$0.onlyConfigures } != nil
-      || releases.contains { $0.mayMake(reference) }
+    return maker(of: kind, name, for: source, in: reference.namespace) {
+      !$0.onlyConfigures && ($0 !== source || source.kind != "HelmRelease")
+    } != nil
+      // No release makes its own values.
+      || source.kind != "HelmRelease" && releases.contains { $0.mayMake(reference) }
       || inputs.deployment.missing.contains { missing in
-        [.remote, .plugin, .chart].contains(missing.kind)
+        ([.remote, .plugin].contains(missing.kind)
+          || missing.kind == .chart && source.kind != "HelmRelease")
+
           && missing.place.outermost.path.folder == source.sourceFolder
           || missing.kind == .remote && missing.name.contains(String(name.prefix { $0 != "-" }))
       }
@@ -100,6 +119,16 @@ extension Cluster {
         !service.ports.contains(where: { $0["port"]?.text == port || $0["name"]?.text == port })
       {
         return false
+      }
+      if Likeness.differInEnvironment(other.name, reference.name) {
+        return object.file === reference.source.file
+      }
+      // Nothing else reads the ConfigMap or Secret beside an object of Flux.
+      if reference.source.group.hasSuffix(".fluxcd.io"), !reference.isWithinFlux,
+        object.sourceFolder == reference.source.sourceFolder,
+        Likeness.haveMostWords(other.name, reference.name)
+      {
+        return true
       }
       switch Likeness(other.name, reference.name) {
       case .typo?: return true

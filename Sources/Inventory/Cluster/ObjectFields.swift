@@ -48,13 +48,19 @@ extension ObjectFields {
         if let problems = FieldWalk.problems(in: object, minor: minor) {
           return ObjectFields(object: object, problems: problems, definition: nil)
         }
-        let found = custom.problems(in: object)
-        if found == nil, let all = FieldWalk.problems(inAddOn: object) {
-          return ObjectFields(
-            object: object, problems: all.filter { !$0.mayBeOfOtherRelease }, definition: nil,
-            doubts: all.filter(\.mayBeOfOtherRelease))
+        if let found = custom.problems(in: object) {
+          return ObjectFields(object: object, problems: found.all, definition: found.definition)
         }
-        return ObjectFields(object: object, problems: found?.all, definition: found?.definition)
+        let metadata = FieldWalk.problems(inMetadataOf: object)
+        guard let all = FieldWalk.problems(inAddOn: object) else {
+          return ObjectFields(
+            object: object, problems: metadata.isEmpty ? nil : metadata, definition: nil)
+        }
+        let own = all.filter { problem in !metadata.contains { $0.location == problem.location } }
+        return ObjectFields(
+          object: object, problems: metadata + own.filter { !$0.mayBeOfOtherRelease },
+          definition: nil,
+          doubts: own.filter(\.mayBeOfOtherRelease))
       }
     }
     return parts.flatMap { $0 }

@@ -102,7 +102,8 @@ extension Object {
   }
 
   private static let passiveKinds: Set<String> = [
-    "ServiceMonitor", "PodMonitor", "PrometheusRule", "Probe", "ScrapeConfig", "GrafanaDashboard",
+    "Kustomization", "ServiceMonitor", "PodMonitor", "PrometheusRule", "Probe", "ScrapeConfig",
+    "GrafanaDashboard",
     "Certificate", "Issuer", "ClusterIssuer", "ExternalSecret", "SecretStore",
     "ClusterSecretStore", "SealedSecret", "VirtualService", "DestinationRule", "Gateway",
     "ServiceEntry", "Sidecar", "EnvoyFilter", "PeerAuthentication", "RequestAuthentication",

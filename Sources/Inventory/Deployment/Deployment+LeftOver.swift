@@ -38,6 +38,43 @@ extension Deployment {
         && !Stream(reading: file).errors.isEmpty
   }
 
+  /// Whether a kustomization names a file, if only in a comment, or a generator such as KSOPS does.
+  private func isNamed(_ path: String, below folder: String) -> Bool {
+    let name = Array(TreePath.lastPart(path).utf8)
+    let lists = [tree.kustomization(in: folder)].compactMap(\.self)
+    return (lists + decrypters).contains { $0.bytes.firstRange(of: name) != nil }
+  }
+
+  /// The folder whose kustomization would list a file: its own, or the one above if that lists other
+  /// files of the folder.
+  private func lister(of path: String, among built: Set<String>) -> String? {
+    let folder = TreePath.parent(path)
+    if tree.kustomization(in: folder) != nil { return built.contains(folder) ? folder : nil }
+    let above = TreePath.parent(folder)
+    guard built.contains(above), let list = tree.kustomization(in: above) else { return nil }
+    return list.bytes.firstRange(of: Array("- \(TreePath.lastPart(folder))/".utf8)) == nil
+      ? nil : above
+  }
+
+  /// Notes the kustomizations that no GitOps object leads to, although the one above lists the folders
+  /// beside them.
+  mutating func noteUnlistedFolders(_ overlays: [String], _ built: Set<String>) {
+    for folder in overlays where !built.contains(folder) {
+      let (above, name) = (TreePath.parent(folder), TreePath.lastPart(folder))
+      guard built.contains(above), let list = tree.kustomization(in: above),
+        let own = tree.kustomization(in: folder),
+        list.bytes.firstRange(of: Array(name.utf8)) == nil,
+        notes.forgotten.contains(TreePath.parent(own.path)),
+        outline(of: above)?.folders.count(where: { TreePath.parent($0) == above }) ?? 0 > 1
+      else { continue }
+      notes.unlisted.append(
+        .init(
+          TreePath.parent(own.path),
+          "is not listed in the kustomization above it, so it is not applied",
+          at: Location(file: own, offset: 0, length: 0)))
+    }
+  }
+
   /// Decides on a file that no build has taken.
   mutating func sort(
     _ file: SourceFile, _ path: String, _ built: Set<String>, _ hasGitOps: Bool,
@@ -66,9 +103,9 @@ extension Deployment {
     }
     guard hasGitOps || built.contains(TreePath.parent(path)) else { return plain.append(file) }
     if hasGitOps { notes.undeployed.append(file.path) }
-    guard built.contains(TreePath.parent(path)),
-      tree.kustomization(in: TreePath.parent(path)) != nil,
-      !objects.contains(where: { Fragment.isOne($0, of: file) }), !isSwitchedOff(path)
+    guard let folder = lister(of: path, among: built), !isNamed(path, below: folder),
+
+      !objects.contains(where: { Fragment.isOne($0, of: file) })
     else { return }
     if objects.allSatisfy(SetAside.isForm) {
       if !hasGitOps { notes.setAside["sample", default: 0] += 1 }
@@ -79,11 +116,14 @@ extension Deployment {
       if !hasGitOps { plain.append(file) }
       return
     }
-    // Secrets are kept out of GitOps on purpose.
-    let names = objects.filter { $0.kind != "Secret" }.map { "\($0.kind)/\($0.name)" }
+    // Secrets are kept out of GitOps on purpose, unless they are encrypted for it.
+    let names = objects.filter { $0.kind != "Secret" || $0.node["sops"] != nil }.map {
+      "\($0.kind)/\($0.name)"
+    }
     if hasGitOps, names.allSatisfy(known.contains) { return }
-    for name in names { notes.unlistedObjects[name] = file.path.shownPath }
-    let message = "is not listed in the kustomization of its folder, so it is not applied"
+    let made = objects.flatMap(MadeSettings.secrets).map { "Secret/\($0)" }
+    for name in names + made { notes.unlistedObjects[name] = file.path.shownPath }
+    let message = "is not listed in its kustomization, so it is not applied"
     let fix = """
       If the file is a template, add .example to its name. Do not list it before you have checked \
       its values: it would overwrite the Secret in the cluster.

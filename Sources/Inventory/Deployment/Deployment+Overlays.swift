@@ -131,12 +131,6 @@ extension Deployment {
     return (rest, left)
   }
 
-  /// Whether the kustomization beside a file names it, if only in a comment: it is off.
-  func isSwitchedOff(_ path: String) -> Bool {
-    let name = Array(TreePath.lastPart(path).utf8)
-    return tree.kustomization(in: TreePath.parent(path))?.bytes.firstRange(of: name) != nil
-  }
-
   /// Whether the kustomization above its folder names a file that no build has read: in a list item that
   /// is commented out, or anywhere if the folder is one of patches.
   func isCommentedOutAbove(_ path: String) -> Bool {

@@ -10,6 +10,8 @@ struct Deployment {
   let tree: InputTree
   let builder: Builder
   let instructions: Instructions
+  /// The generators of KSOPS.
+  let decrypters: [SourceFile]
   var notes = DeploymentNotes()
   /// The kustomizations that could not be built.
   private var unbuilt: [String] = []
@@ -44,6 +46,7 @@ struct Deployment {
     // Scripts and Argo CD's settings say so: `kustomize build --load-restrictor LoadRestrictionsNone`.
     builder.allowsOutsideFiles = found.files.contains { $0.bytes.holds("LoadRestrictionsNone") }
     instructions = Instructions(found.files)
+    decrypters = found.files.filter { $0.bytes.holds("kind: ksops") }
     notes.showsOnlyExamples = found.deployment.showsOnlyExamples
   }
 
@@ -85,6 +88,7 @@ struct Deployment {
     }
     let built = Set(roots.flatMap { $0.folders })
     let known = Set(roots.flatMap { $0.root.objects.map { "\($0.kind)/\($0.name)" } })
+    if deployed != nil { noteUnlistedFolders(overlays, built) }
     let options = unbuilt.isEmpty ? [] : components(among: folders, unusedBy: unbuilt)
     var plain: [SourceFile] = []
     for (path, file) in files {
@@ -173,8 +177,11 @@ struct Deployment {
       if error.fix != nil, let build = try? builder.passingOverMistakes.build(folder),
         build.mistakes.allSatisfy({ $0.fix != nil })
       {
-        notes.refused += build.mistakes.map {
-          .init($0.place.path, $0.message, at: $0.place, fix: $0.fix)
+        for mistake in build.mistakes {
+          var note = DeploymentNotes.Note(
+            mistake.place.path, mistake.message, at: mistake.place, fix: mistake.fix)
+          note.doubt = Excuses.olderVersions
+          notes.refused.append(note)
         }
         return root(of: folder, build)
       }
@@ -197,10 +204,15 @@ struct Deployment {
         return nil
       }
       var note = DeploymentNotes.Note(error.place.path, error.message, at: error.place)
+      note.doubt = excuses.doubt(about: error, in: folder)
       note.stopsProduction =
-        excuses.isCertain(error) && EnvironmentRank(Self.nameOfOverlay(folder)) == .production
+        note.doubt == nil && EnvironmentRank(Self.nameOfOverlay(folder)) == .production
       // Of equal notes, the first is kept.
-      notes.refused.insert(note, at: note.stopsProduction ? 0 : notes.refused.count)
+      let before =
+        note.stopsProduction
+        ? 0
+        : note.doubt == nil ? notes.refused.count(where: \.stopsProduction) : notes.refused.count
+      notes.refused.insert(note, at: before)
       return nil
     }
   }

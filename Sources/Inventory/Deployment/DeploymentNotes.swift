@@ -12,6 +12,8 @@ public struct DeploymentNotes: Sendable {
     public let fix: String?
     /// Whether it keeps the overlay for production from being built, whatever a pipeline adds first.
     public internal(set) var stopsProduction = false
+    /// Why what kustomize refuses may stop no deployment, as it reads after "because".
+    public internal(set) var doubt: String?
 
     init(_ subject: String, _ message: String, at place: Location, fix: String? = nil) {
       self.fix = fix
@@ -80,6 +82,10 @@ public struct DeploymentNotes: Sendable {
   /// The paths of these, by the `Kind/name` of their objects.
   public var unlistedObjects: [String: String] = [:]
   public var missing: [Missing] = []
+  /// By the path of a file that is deployed as it is, the GitOps objects that take it.
+  public var sourcesOfFiles: [String: Set<String>] = [:]
+  /// By the name and path of a Flux Kustomization.
+  var fluxContents: [String: FluxContent] = [:]
   /// The names of the images whose tags a pipeline sets before it builds a kustomization.
   var replacedImages: Set<String> = []
   /// The folders of kustomizations that are variants of those that are judged.

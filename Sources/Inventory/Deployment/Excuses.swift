@@ -54,11 +54,48 @@ struct Excuses {
     }
   }
 
-  /// Whether no pipeline can avoid the error, by writing a file, replacing a variable or passing a flag.
-  func isCertain(_ error: BuildError) -> Bool {
-    error.missingFile == nil && !error.message.holds("outside its folder")
-      && !hasPlaceholder(error.message)
-      && !error.place.file.bytes.holds("${") && !error.place.file.bytes.holds("{{")
+  static let olderVersions = "older versions of kustomize accept it"
+
+  /// Why an error may stop no deployment; nil if no pipeline can avoid it by writing a file, replacing a
+  /// variable or passing a flag.
+  func doubt(about error: BuildError, in folder: String) -> String? {
+    if error.missingFile != nil, !isMistyped(error) { return "a pipeline may add the file" }
+    if error.message.holds("outside its folder") { return "a flag of kustomize allows it" }
+    if error.message.holds("kustomize 5") { return Self.olderVersions }
+    if hasPlaceholder(error.message) || ["${", "{{"].contains(where: error.place.file.bytes.holds) {
+      return "a pipeline may fill in its variables first"
+    }
+    if EnvironmentRank(Deployment.nameOfOverlay(folder)) == .development {
+      return "it is for development"
+    }
+    return folder.holds("/components/") ? "it may be an option that nothing uses" : nil
+  }
+
+  /// Whether the missing file or folder is there with a slightly different name, or on another level.
+  private func isMistyped(_ error: BuildError) -> Bool {
+    let namer = TreePath.parent(tree.path(of: error.place.outermost.file))
+    guard let name = error.missingFile, instructions?.mention(name) != true,
+      let path = TreePath.join(namer, name)
+    else { return false }
+    let plain = name.pieces("/").drop { $0 == ".." || $0 == "." }.joined(separator: "/")
+    if name.hasPrefix("../"),
+      TreePath.folders(above: namer).prefix(4).contains(where: {
+        tree.kustomization(in: "\($0)/\(plain)") != nil
+      })
+    {
+      return true
+    }
+    // The first part of the path that is not there.
+    guard let lost = ([path] + TreePath.folders(above: path)).last(where: { !tree.has($0) }) else {
+      return false
+    }
+    let wanted = TreePath.lastPart(lost).lowercased()
+    return tree.names(in: TreePath.parent(lost)).contains { other in
+      let other = other.lowercased()
+      return other == wanted + ".yaml"
+        || other.filter(\.isNumber) == wanted.filter(\.isNumber)
+          && editDistance(Array(other.utf8), Array(wanted.utf8)) < 2
+    }
   }
 
   /// What is missing where an error is accepted.

@@ -102,6 +102,19 @@ extension GitOps {
       // Without a build, not even its own file can be read.
       mistakes = build?.mistakes ?? [error]
     }
+    let others = unexcused(mistakes, in: folder)
+    step.mistakes += others
+    guard let build else { return gather(folder, finish, .all, &step) }
+    let text = SourceFile(path: file.path, bytes: build.text, origins: build.origins)
+    if isPlain { builds[folder] = (build, text, others) }
+    notes.add(build)
+    step.take(build, as: text)
+  }
+
+  /// The mistakes of the repository; what it is only missing is noted as such.
+  private mutating func unexcused(_ mistakes: [BuildError], in folder: String) -> [DeploymentNotes
+    .Note]
+  {
     let excuses = Excuses(tree: tree)
     let excused = mistakes.filter { excuses.accept($0, in: folder) }
     notes.missing += excused.map {
@@ -109,15 +122,9 @@ extension GitOps {
         kind: Excuses.kind(of: $0), name: $0.place.path, place: $0.place,
         rendering: DeploymentNotes.building(at: $0.place))
     }
-    let others = mistakes.filter { !excuses.accept($0, in: folder) }.map {
+    return mistakes.filter { !excuses.accept($0, in: folder) }.map {
       DeploymentNotes.Note($0.place.path, $0.message, at: $0.place, fix: $0.fix)
     }
-    step.mistakes += others
-    guard let build else { return gather(folder, finish, .all, &step) }
-    let text = SourceFile(path: file.path, bytes: build.text, origins: build.origins)
-    if isPlain { builds[folder] = (build, text, others) }
-    notes.add(build)
-    step.take(build, as: text)
   }
 
   /// Flux writes a kustomization of all manifests where there is none.
@@ -135,8 +142,11 @@ extension GitOps {
       }
     }
     guard let first = manifests.first,
-      let build = try? builder.build(folder, listing: resources, finish: object.finish)
+      let build = (try? builder.build(folder, listing: resources, finish: object.finish))
+        ?? (try? rescuer.build(folder, listing: resources, finish: object.finish))
     else { return false }
+    step.mistakes += unexcused(build.mistakes, in: folder)
+
     notes.add(build)
     step.take(
       build, as: SourceFile(path: first.file.path, bytes: build.text, origins: build.origins))

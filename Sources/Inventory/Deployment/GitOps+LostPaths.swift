@@ -14,6 +14,12 @@ extension GitOps {
     let node: Node
     let object: Object
     var isFile = false
+
+    /// Whether it ends as the folder of the object does, as after a folder above was renamed.
+    var meansOwnFolder: Bool {
+      let end = path.pieces("/").suffix(2)
+      return end.count == 2 && node.location.outermost.path.pieces("/").dropLast().suffix(2) == end
+    }
   }
 
   /// The mistakes, each with the key of the step that has the object.
@@ -34,7 +40,12 @@ extension GitOps {
       let own = sources[source] ?? []
       let paths = Set(own.map(\.path.path).filter { $0.contains(where: \.isLetter) })
       let top = tops.first { top in
-        paths.count { exists($0, below: top) } >= max(2, paths.count * 2 / 3)
+        let found = paths.count { exists($0, below: top) }
+        // A clone has the name of its repository.
+        let isNamed = source.holds("/") && source.lastPiece("/") == top.lastPiece("/")
+        return found >= max(2, paths.count * 2 / 3)
+          || isNamed
+            && (found * 2 >= max(1, paths.count) || own.contains(where: \.path.meansOwnFolder))
       }
       guard let top, tree.knows(top), !exists(".gitmodules", below: top) else { return [] }
       let lost = own.filter { !exists($0.path.path, below: top) }
@@ -42,7 +53,7 @@ extension GitOps {
       let isJoined =
         !lost.isEmpty
         && tree.files(below: top).contains {
-          $0.file.bytes.holds("kind: GitRepository") && $0.file.bytes.holds("include:")
+          Self.includesRepositories($0.file)
         }
       return (isJoined ? [] : lost).map { step, lost in
         let note = DeploymentNotes.Note(
@@ -54,6 +65,16 @@ extension GitOps {
         )
         return (step, note)
       }
+    }
+  }
+
+  /// The definitions in the files of `flux bootstrap` have the same words.
+  private static func includesRepositories(_ file: SourceFile) -> Bool {
+    guard file.bytes.holds("kind: GitRepository"), file.bytes.holds("include:") else {
+      return false
+    }
+    return Stream(reading: file).documents.contains {
+      $0["kind"]?.text == "GitRepository" && !$0["spec"]["include"].items.isEmpty
     }
   }
 }

@@ -144,6 +144,17 @@ struct GitOps {
     return trees(starts)
   }
 
+  /// Keeps what rules ask about the files that an object deploys.
+  private mutating func note(_ files: [SourceFile], of object: Object, as step: String) {
+    if object.kind == "Kustomization" {
+      notes.fluxContents[FluxContent.key(of: object)] = FluxContent(of: files)
+    }
+    // The templates of a chart have conditions.
+    for file in files where file.origins == nil && !file.path.holds("templates/") {
+      notes.sourcesOfFiles[file.path, default: []].insert(step)
+    }
+  }
+
   /// Finds what the objects of a step deploy, and goes on from there.
   private mutating func follow(_ key: String) {
     var pending = [key]
@@ -166,6 +177,7 @@ struct GitOps {
             if steps[next] == nil {
               steps[next] = deployed(folder, by: variables.filled(object))
               steps[next]?.destination = object.destination(of: path)
+              note(steps[next]?.files ?? [], of: object.object, as: next)
               pending.append(next)
             }
             if next != key { step.next.append(next) }

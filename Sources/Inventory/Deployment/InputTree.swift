@@ -83,6 +83,12 @@ final class InputTree: FileTree {
     return nil
   }
 
+  /// The names of the files and folders in a folder.
+  func names(in folder: String) -> [String] {
+    (files.keys.filter { TreePath.parent($0) == folder } + folders(in: folder)).map(
+      TreePath.lastPart)
+  }
+
   /// The folders that stand in a folder.
   func folders(in folder: String) -> [String] {
     folders.filter { $0 != "/" && TreePath.parent($0) == folder }.sorted()

@@ -47,7 +47,8 @@ struct DocumentReader {
     }
     if Self.isConfiguration(object) {
       draft.configurations.append(object)
-      return true
+      // That of Flux changes other objects as kustomize's does, and is one itself.
+      if object.group != "kustomize.toolkit.fluxcd.io" { return true }
     }
     // Skaffold sets the tags of images.
     if object.group == "skaffold" { draft.configurations.append(object) }

@@ -103,6 +103,9 @@ enum Fragment {
   /// kubebuilder writes for its definitions.
   static func isOne(_ object: Object) -> Bool {
     if object.kind == "CustomResourceDefinition", object.spec["group"] == nil { return true }
+    if object.kind == "Kustomization", object.spec["sourceRef"] == nil, object.spec["path"] == nil {
+      return true
+    }
     let template = object.template
     // A script adds the image of the running release, and creates one Job after the other.
     if object.metadata["generateName"] != nil,

@@ -51,7 +51,8 @@ public final class Builder {
   func kustomization(in folder: String, at place: Location?) throws(BuildError) -> Kustomization {
     if let known = kustomizations[folder] { return try known.get() }
     let result = Result { () throws(BuildError) in try load(folder, at: place) }
-    kustomizations[folder] = result
+    // An error is about the place that names the folder.
+    if place != nil || (try? result.get()) != nil { kustomizations[folder] = result }
     return try result.get()
   }
 

@@ -6,7 +6,7 @@ extension Input {
     "input/buildable-kustomizations",
     title: "Kustomizations can be built",
     problem: "Kustomization cannot be built",
-    severity: .medium,
+    severity: .high,
     why: """
       This error makes the whole kustomize build fail, so nothing in the overlay can be deployed \
       or updated.
@@ -20,10 +20,10 @@ extension Input {
       apiVersion: v1
       kind: Namespace
       metadata: {name: shop}
-      # fails: names missing.yaml, which does not exist
+      # fails, mitigated: a pipeline may add the file
       -- kustomization.yaml --
       resources: [↓missing.yaml]
-      # fails: kustomize 5.7 and later refuses a PodSecurityPolicy where images are set
+      # fails, mitigated: kustomize 5.7 and later refuses a PodSecurityPolicy where images are set
       -- kustomization.yaml --
       resources: [shop.yaml]
       images: [{name: web, newTag: "1.4"}]
@@ -45,7 +45,7 @@ extension Input {
       resources: [shop.yaml, ../secrets/db]
       -- app/shop.yaml --
       {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
-      # fails: the submodule is checked out, and does not have the file
+      # fails, mitigated: the submodule is checked out, and does not have the file
       -- .gitmodules --
       [submodule "secrets"]
         path = secrets
@@ -53,6 +53,11 @@ extension Input {
       Secrets
       -- app/kustomization.yaml --
       resources: [↓../secrets/db]
+      # fails: a file with nearly this name is there
+      -- kustomization.yaml --
+      resources: [↓shop.yml]
+      -- shop.yaml --
+      {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
       """,
     judging: \.builtKustomizations
   ) { kustomization, _ in kustomization.verdict }
@@ -65,12 +70,15 @@ struct DeploymentRemark: Subject {
   var message: String?
   /// What to do, where the place cannot be corrected.
   var fix: String?
+  /// Why it may be no mistake.
+  var doubt: String?
 
   init(_ note: DeploymentNotes.Note) {
     title = note.subject
     location = note.place
     message = note.message
     fix = note.fix
+    doubt = note.doubt
   }
 
   init(title: String, location: Location) {
@@ -80,7 +88,7 @@ struct DeploymentRemark: Subject {
 
   /// Fails with the message, if there is one.
   var verdict: Verdict {
-    message.map { .fails($0, fix: fix.map { Fix($0) }) } ?? .passes
+    message.map { .fails($0, fix: fix.map { Fix($0) }).mitigated(by: doubt) } ?? .passes
   }
 }
 

@@ -56,6 +56,22 @@ extension Input {
       kind: Kustomization
       metadata: {name: db}
       spec: {path: ↓./database}
+      # fails: the definition of GitRepository includes no other repository
+      -- flux/root.yaml --
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: root}
+      spec: {path: ./flux}
+      -- flux/db.yaml --
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: db}
+      spec: {path: ↓./database}
+      -- flux/gotk-components.yaml --
+      apiVersion: apiextensions.k8s.io/v1
+      kind: CustomResourceDefinition
+      metadata: {name: gitrepositories.source.toolkit.fluxcd.io}
+      spec: {names: {kind: GitRepository}, versions: [{schema: {include: {}}}]}
       """,
     judging: \.deployedKustomizations
   ) { kustomization, _ in kustomization.verdict }

@@ -1,6 +1,7 @@
 public import Inventory
 public import Kubernetes
 public import Text
+import YAML
 
 extension ObjectFields: Subject {
   public var title: String { object.title }
@@ -48,6 +49,21 @@ extension FieldProblem {
     return false
   }
 
+  /// Whether it is evident which field is meant, and the object goes without that one.
+  func losesSetting(of object: Object) -> Bool {
+    switch kind {
+    // Words with other meanings can be three letters apart, as runAsRoot and runAsGroup are.
+    case .unknown(.named(let meant)):
+      return editDistance(Array(name.lowercased().utf8), Array(meant.lowercased().utf8)) < 3
+    case .unknown(.below), .unknown(.above), .unknown(.elsewhere):
+      // A second field of the name is in the right place, or in that of another object.
+      return (KindNames.isBuiltIn(object.apiVersion) || type == "meta.v1.ObjectMeta")
+        && (["namespace", "labels", "annotations"].contains(name)
+          ? path.isEmpty || path == "spec" : object.count(ofKey: name) == 1)
+    default: return false
+    }
+  }
+
   /// Whether it should set the size or the access modes of a claim, which storage/claim-sizes
   /// reports.
   var isAboutSize: Bool {
@@ -78,4 +94,17 @@ extension FieldProblem {
     "networking.v1.NetworkPolicyEgressRule", "networking.v1.NetworkPolicyPeer",
     "policy.v1.PodDisruptionBudgetSpec", "core.v1.ResourceQuotaSpec", "core.v1.LimitRangeItem",
   ]
+}
+
+extension Object {
+  /// How often a key occurs at any depth, among the first 5,000 values.
+  fileprivate func count(ofKey name: String) -> Int {
+    var (pending, count) = ([node], 0)
+    for _ in 0..<5_000 {
+      guard let next = pending.popLast() else { break }
+      if next[name] != nil { count += 1 }
+      pending += next.items + next.entries.map(\.value)
+    }
+    return count
+  }
 }

@@ -10,6 +10,7 @@ enum Input: Area {
     objectSize, noTabs, buildableKustomizations, deployablePaths,
     effectivePatches, listedManifests,
     followedNames,
-    separatedDocuments, knownAddOnFields, buildableProduction,
+    separatedDocuments, knownAddOnFields, buildableProduction, decryptedSecrets,
+    substitutedVariables, validApplications,
   ]
 }

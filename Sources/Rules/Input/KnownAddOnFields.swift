@@ -8,9 +8,9 @@ extension Input {
     problem: "Field that the add-on may not know",
     severity: .low,
     why: """
-      The API server drops or refuses fields that a CustomResourceDefinition does not have. \
-      kready knows one recent release of Argo CD, cert-manager, Flux, Gateway API, Istio, \
-      MetalLB, the Prometheus operator and Velero.
+      The API server drops or refuses fields that a CustomResourceDefinition does not have. kready \
+      knows recent releases of 19 add-ons, such as Argo CD, cert-manager, Flux, Gateway API, Istio \
+      and Traefik.
       """,
     fix: """
       Look the field up with kubectl explain. If your release has it, add its \

@@ -6,7 +6,7 @@ extension Input {
     "input/known-fields",
     title: "Objects have no unknown fields",
     problem: "Unknown field",
-    severity: .medium,
+    severity: .high,
     why: """
       An unknown field has no effect: kubectl and server-side apply reject it, and most other \
       clients drop it without a warning.
@@ -17,7 +17,7 @@ extension Input {
       # passes
       -- Deployment --
       spec.strategy: {type: Recreate}
-      # fails
+      # fails, mitigated: the right field is there too
       -- Deployment --
       spec.replicas: 2
       ↓spec.replica: 3
@@ -145,12 +145,32 @@ extension Input {
         - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object}}}}}
       ---
       {apiVersion: example.com/v1, kind: Shop, metadata: {name: a}, spec: {}, sops: {version: 3.9.0}}
+      # fails: metadata is the same for all kinds
+      apiVersion: example.org/v1
+      kind: Thing
+      metadata: {name: a, ↓namesapce: shop}
+      # fails
+      apiVersion: example.org/v1
+      kind: Thing
+      metadata: {name: a}
+      ↓namespace: shop
+      spec: {size: 1}
+      # fails
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: a, namespace: flux-system}
+      spec: {path: ./a, ↓prnue: true}
       """,
     judging: \.objectFields
   ) { fields, cluster in
-    verdict(on: fields) {
-      $0.isUnknown && !$0.isSafeguard
-        && !($0.isAboutSize && !cluster.isKustomized(fields.object))
+    func isOwn(_ problem: FieldProblem) -> Bool {
+      problem.isUnknown && !problem.isSafeguard
+        && !(problem.isAboutSize && !cluster.isKustomized(fields.object))
     }
+    let isLost =
+      fields.problems?.contains { isOwn($0) && $0.losesSetting(of: fields.object) } == true
+    return verdict(on: fields, isOwn).mitigated(
+      by: isLost ? nil : "the field may only be left over")
+
   }
 }

@@ -23,13 +23,27 @@ extension Input {
       apiVersion: v1
       kind: Namespace
       metadata: {name: shop}
-      # fails: is not listed in the kustomization of its folder, so it is not applied
+      # fails
       -- kustomization.yaml --
       configMapGenerator: [{name: settings, literals: [level=info]}]
       -- quota.yaml --
       ↓apiVersion: v1
       kind: ResourceQuota
       metadata: {name: all, namespace: shop}
+      # fails: the other folders are listed
+      -- flux/apps.yaml --
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: apps, namespace: flux-system}
+      spec: {path: ./apps}
+      -- apps/kustomization.yaml --
+      resources: [a, b]
+      -- apps/a/kustomization.yaml --
+      configMapGenerator: [{name: a}]
+      -- apps/b/kustomization.yaml --
+      configMapGenerator: [{name: b}]
+      -- apps/shop/kustomization.yaml --
+      ↓configMapGenerator: [{name: shop}]
       """,
     judging: \.unlistedManifests
   ) { remark, _ in

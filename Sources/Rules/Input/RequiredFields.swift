@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 extension Input {
@@ -98,6 +99,11 @@ extension Input {
     // What only names an object is for its deletion.
     let keys = fields.object.node.entries.map(\.key)
     if keys.allSatisfy(["apiVersion", "kind", "metadata"].contains) { return .notApplicable }
+    // A custom resource without most of its spec is completed by a patch or a script.
+    let absent = fields.problems?.count { $0.kind == .missing && !$0.path.holds("[") } ?? 0
+    if absent > 2, !KindNames.isBuiltIn(fields.object.apiVersion) {
+      return .notAssessed(missing: .finalValues)
+    }
     if let value = strayValue(in: fields) {
       return .fails(
         "has a dash before value, which separates it from the name of its variable",

@@ -6,7 +6,7 @@ extension Input {
     "input/unique-keys",
     title: "Mappings have no duplicate keys",
     problem: "Duplicate key",
-    severity: .medium,
+    severity: .high,
     why: """
       If a key appears twice, the last value replaces the first one without a warning. A probe or \
       a limit in the first one has no effect.
@@ -29,12 +29,33 @@ extension Input {
       apiVersion: v1
       kind: Namespace
       metadata: {name: bank}
+      # fails, mitigated: nothing is lost
+      apiVersion: v1
+      kind: Namespace
+      metadata:
+        name: shop
+        ↓name: shop
       """,
     judging: \.uniqueKeyInputs
   ) { input, _ in
     guard let twin = input.duplicate else { return .passes }
     return .fails(
-      "has the key \(twin.key) twice", related: [Related("first occurrence", at: twin.first)])
+      "has the key \(twin.key) twice", related: [Related("first occurrence", at: twin.first)]
+    ).mitigated(
+      by: lines(at: twin.first) == lines(at: twin.second) ? "both have the same value" : nil)
+  }
+
+  /// The line of a key from there on, and the lines that are indented below it.
+  private static func lines(at key: Location) -> [ArraySlice<UInt8>] {
+    let bytes = key.file.bytes
+    let start = min(max(key.offset, 0), bytes.count)
+    let depth = start - (bytes[..<start].suffix(1_000).lastIndex(of: 0x0A).map { $0 + 1 } ?? 0)
+    let all = bytes[start...].prefix(10_000).split(separator: 0x0A)
+    let below = all.dropFirst().prefix { line in
+      let blanks = line.prefix { $0 == 0x20 }.count
+      return blanks > depth || blanks == depth && line.dropFirst(blanks).first == UInt8(ascii: "-")
+    }
+    return Array(all.prefix(1) + below)
   }
 }
 

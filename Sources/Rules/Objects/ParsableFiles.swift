@@ -6,7 +6,7 @@ import YAML
 extension Objects {
   static let parsableFiles = Rule(
     "objects/parsable-files",
-    title: "JSON and YAML files in ConfigMaps can be parsed",
+    title: "JSON and YAML files in ConfigMaps, and access policies, can be parsed",
     problem: "Syntax error in a configuration file",
     severity: .medium,
     why: """
@@ -25,10 +25,30 @@ extension Objects {
       -- ConfigMap --
       data:
         web.json: ↓'{"a": "b" "c": 2}'
+      # fails
+      -- ConfigMap --
+      data:
+        web.json: ↓'{"a": "b",}'
+      # passes: comments show that it is not read as JSON
+      -- ConfigMap --
+      data:
+        web.json: '{"a": "b", /* c */ }'
+      # fails
+      apiVersion: iam.services.k8s.aws/v1alpha1
+      kind: Policy
+      metadata: {name: web, namespace: shop}
+      spec: {policyDocument: ↓'{"Statement": [{"Effect": "Allow"},]}'}
       """,
     judging: \.mapsWithFiles
   ) { map, _ in
     var verdict = Verdict.notApplicable
+    for entry in documents(in: map) {
+      verdict = .passes
+      guard let (line, words) = JSONPunctuation.mistake(in: entry.value.text ?? "") else {
+        continue
+      }
+      return .fails("has \(words) in line \(line) of \(entry.key)", at: entry.value.location)
+    }
     for entry in map.node["data"].entries
     where [".json", ".yaml", ".yml"].contains(where: entry.key.hasSuffix) {
       // Templates, comments in JSON, escapes and tags of other parsers, and text whose credentials
@@ -47,8 +67,25 @@ extension Objects {
     }
     return verdict
   }
+
+  /// The files in JSON of a ConfigMap, or the IAM policies of an object for AWS.
+  private static func documents(in object: Object) -> [(key: String, value: Node)] {
+    guard object.kind != "ConfigMap" else {
+      // .NET allows the last comma.
+      return object.node["data"].entries.filter {
+        $0.key.hasSuffix(".json") && !$0.key.hasPrefix("appsettings")
+      }
+      .map { ($0.key, $0.value) }
+    }
+    let fields = object.spec.entries + object.spec.entries.flatMap(\.value.entries)
+    return fields.filter { $0.value.string?.holds("\"Statement\"") == true }.map {
+      ($0.key, $0.value)
+    }
+  }
 }
 
 extension Cluster {
-  fileprivate var mapsWithFiles: [Object] { objects("ConfigMap", group: "") }
+  fileprivate var mapsWithFiles: [Object] {
+    objects("ConfigMap", group: "") + objects.filter { $0.group.holds("aws") }
+  }
 }

@@ -69,6 +69,28 @@ extension Objects {
       kind: ExternalSecret
       metadata: {name: db, namespace: shop}
       spec: {secretStoreRef: {name: ↓vault}}
+      # fails
+      -- input.yaml --
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: database, namespace: flux-system}
+      spec: {path: ./db}
+      -- input.yaml --
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: web, namespace: flux-system}
+      spec: {path: ./web, dependsOn: [{name: ↓databse}]}
+      # fails
+      -- ConfigMap web-chart-values --
+      -- input.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: web, namespace: shop}
+      spec: {valuesFrom: [{kind: ConfigMap, name: ↓web-chart-overrides}]}
+      # fails
+      -- ClusterRole reader --
+      -- RoleBinding --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: ↓reader}
       """,
     judging: \.judgedReferences
   ) { reference, cluster in
@@ -78,14 +100,16 @@ extension Objects {
       missing: cluster.isWhole ? .objects(reference.kind) : .wholeCluster)
     if cluster.mayMakeTarget(of: reference) { return cluster.isWhole ? .notApplicable : unknown }
     let wanted = "refers to \(reference.kind) \(reference.name)"
-    if reference.kind == "SecretStore",
-      cluster.objects("SecretStore", named: reference.name).isEmpty,
-      let other = cluster.objects("ClusterSecretStore", named: reference.name).first
+    if ["SecretStore", "Role"].contains(reference.kind),
+      cluster.objects(reference.kind, named: reference.name).isEmpty,
+      let other = cluster.objects("Cluster" + reference.kind, named: reference.name).first
     {
       return .fails(
         "\(wanted), but that is a \(other.kind)",
         related: [Related("the \(other.kind)", at: other.location)],
-        fix: Fix("Set kind: \(other.kind) in secretStoreRef."))
+        fix: reference.kind == "Role"
+          ? "Set kind: ClusterRole in roleRef. roleRef cannot be changed, so delete the binding first."
+          : "Set kind: ClusterSecretStore in secretStoreRef.")
     }
     let elsewhere = cluster.objects(reference.kind, named: reference.name)
     if elsewhere.isEmpty,
@@ -104,6 +128,7 @@ extension Objects {
     }
     if let other = meant?.object
       ?? (reference.isWithinFlux && elsewhere.count == 1 ? elsewhere[0] : nil)
+      ?? unboundAccount(for: reference, among: elsewhere)
     {
       return .fails(
         "\(wanted) in \(reference.namespace ?? ""), but that is in \(other.namespace ?? "")",
@@ -114,11 +139,41 @@ extension Objects {
         fix: reference.kind == "Role"
           ? fixForRoles : cluster.isKustomized(other) ? fixForMovedObjects : nil)
     }
+    if !cluster.isWhole, elsewhere.isEmpty, isOnlyLostBackend(reference, in: cluster) {
+      return .fails("\(wanted), which is not in the input").mitigated(
+        by: "it may be created elsewhere")
+    }
     let isAll =
       cluster.isWhole
       || reference.isWithinFlux && cluster.showsAllOfFlux && reference.kind != "GitRepository"
     return isAll && !cluster.objects(reference.kind).isEmpty
       ? .fails("\(wanted), which does not exist") : unknown
+  }
+
+  /// Whether it is a backend of a route, whose other backends are built with it.
+  private static func isOnlyLostBackend(_ backend: ObjectReference, in cluster: Cluster) -> Bool {
+    let route = backend.source
+    guard backend.kind == "Service", route.file.origins != nil, !cluster.mayBeJoined(route),
+      backend.namespace == route.namespace
+    else { return false }
+    let others = route.references.filter { $0.kind == "Service" && $0.name != backend.name }
+    return !others.isEmpty && others.count < 50
+      && others.allSatisfy { cluster.targets(of: $0).contains { $0.file === route.file } }
+  }
+
+  /// The service account of the same name that is written beside a binding, if the binding leaves it out.
+  private static func unboundAccount(for subject: ObjectReference, among accounts: [Object])
+    -> Object?
+  {
+    guard subject.kind == "ServiceAccount", subject.source.kind.hasSuffix("Binding"),
+      accounts.count == 1,
+      let account = accounts.first, account.sourceFolder == subject.source.sourceFolder,
+      account.file === subject.source.file,
+      !subject.source.references.contains(where: {
+        $0.name == account.name && $0.namespace == account.namespace
+      })
+    else { return nil }
+    return account
   }
 
   private static let fixForRoles: Fix = """
@@ -182,8 +237,7 @@ extension Cluster {
   /// Whether the input has the object with which Flux begins, and all that this leads to.
   fileprivate var showsAllOfFlux: Bool {
     let notes = inputs.deployment
-    return notes.isGitOps && notes.undeployable.isEmpty && objects("ResourceSet").isEmpty
-      && !objects("Kustomization", named: "flux-system").isEmpty
+    return showsStartOfFlux && notes.undeployable.isEmpty && objects("ResourceSet").isEmpty
       && notes.missing.allSatisfy { ![.repository, .unbuilt, .plugin].contains($0.kind) }
   }
 }

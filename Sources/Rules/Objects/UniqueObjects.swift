@@ -44,15 +44,40 @@ extension Objects {
         ports: [{port: 80}]
       # not applicable: the API server generates the rest of the name
       {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {generateName: a-}}
+      # fails: Argo CD deploys both files
+      -- argo/apps.yaml --
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: apps}
+      spec: {source: {path: apps}}
+      -- apps/a.yaml --
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: shop}, data: {size: small}}
+      -- apps/b.yaml --
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: ↓a, namespace: shop}, data: {size: large}}
       """,
     judging: \.objects, where: concerns
   ) { object, cluster in
-    guard let first = cluster.firstTwin(of: object),
+    guard let first = cluster.firstTwin(of: object) ?? deployedTwin(of: object, in: cluster),
       Canonical.text(first.node) != Canonical.text(object.node)
     else { return .passes }
     return .fails(
-      "is defined a second time in this file",
+      first.file === object.file
+        ? "is defined a second time in this file"
+        : "is also defined in \(first.file.path.lastPiece("/")), and both files are deployed",
       related: [Related("first definition", at: first.location)])
+  }
+
+  /// The same object in another file of a folder that Flux or Argo CD deploys as it is.
+  private static func deployedTwin(of object: Object, in cluster: Cluster) -> Object? {
+    let sources = cluster.inputs.deployment.sourcesOfFiles
+    guard !sources.isEmpty, object.kind != "Namespace", !hasPlaceholder(object.name),
+      let own = sources[object.file.path]
+    else { return nil }
+    let first = cluster.objects(object.kind, named: object.name).first {
+      $0.group == object.group && $0.namespace == object.namespace
+        && sources[$0.file.path].map { !$0.isDisjoint(with: own) } == true
+    }
+    return first === object ? nil : first
   }
 
   private static func concerns(_ object: Object, in _: Cluster) -> Bool {

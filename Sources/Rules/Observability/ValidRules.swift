@@ -72,7 +72,8 @@ extension Observability {
       }
       if let note = rule["annotations"].entries.map(\.value).first(where: usesLabel) {
         return .fails(
-          "cannot be loaded: in \(name), the variable is $labels, not $label", at: note.location)
+          "cannot be loaded: in \(name), the variable of a template must be written $labels",
+          at: note.location)
       }
       guard let node = rule["for"].given, let text = node.text, text != "0", !text.isEmpty,
         !node.isUnknown
@@ -90,6 +91,7 @@ extension Observability {
 
   private static func usesLabel(_ template: Node) -> Bool {
     guard let text = template.text else { return false }
-    return (text.holds("{{ $label.") || text.holds("{{$label.")) && !text.holds(":=")
+    return ["{{ $label.", "{{$label.", "{{ labels.", "{{labels."].contains(where: text.holds)
+      && !text.holds("`") && !text.holds("{{ \"") && !text.holds(":=")
   }
 }

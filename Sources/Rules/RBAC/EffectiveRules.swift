@@ -30,6 +30,9 @@ extension RBAC {
       # fails
       -- Role --
       rules: [↓{apiGroups: [""], resources: [secret], verbs: [get]}]
+      # fails
+      -- Role --
+      rules: [↓{apiGroups: [""], resources: [pods, secret], verbs: [get]}]
       """,
     judging: \.access.ownRoles
   ) { role, _ in
@@ -49,9 +52,16 @@ extension RBAC {
         let name = plural + (part == "/logs" ? "/log" : part)
         return role.rules.contains { $0.covers(name, in: group) } ? nil : (name, group)
       }
-      guard meant.allSatisfy({ $0 != nil }), case let first?? = meant.first else { continue }
+      // Many rules list all groups and all resources that they need, and grant only some pairs.
+      let isVoid = meant.allSatisfy { $0 != nil }
+      guard
+        let (written, wanted) = zip(rule.resources, meant).first(where: {
+          $1 != nil && (isVoid || $1?.name != $0)
+        }),
+        let first = wanted
+      else { continue }
       return .fails(
-        "has a rule for \(rule.resources[0]) in \"\(rule.apiGroups[0])\", but the resource is \(first.name) in \"\(first.group)\"",
+        "has a rule for \(written) in \"\(rule.apiGroups[0])\", but the resource is \(first.name) in \"\(first.group)\"",
         at: rule.location)
     }
     return .passes

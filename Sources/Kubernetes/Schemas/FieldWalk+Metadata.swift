@@ -1,0 +1,28 @@
+import Text
+import YAML
+
+extension FieldWalk {
+  /// The fields of `metadata` that are misspelt or stand beside it. It is the same for all kinds, so this
+  /// needs no definition (apimachinery `pkg/apis/meta/v1/types.go`, `ObjectMeta`).
+  public static func problems(inMetadataOf object: Object) -> [FieldProblem] {
+    guard object.group.holds("."), !object.group.hasSuffix("backstage.io"),
+      let metadata = object.metadata,
+      metadata["name"] != nil
+    else { return [] }
+    let names = ["namespace", "labels", "annotations"]
+    func problem(_ key: String, in node: Node, path: String, _ place: FieldPlace) -> FieldProblem {
+      FieldProblem(
+        kind: .unknown(place: place), name: key, path: path, type: "meta.v1.ObjectMeta",
+        location: node.keyLocation(key) ?? node.location)
+    }
+    let misspelt = metadata.entries.compactMap { entry -> FieldProblem? in
+      if entry.key == "name" || names.contains(entry.key) { return nil }
+      return nearest(to: entry.key, among: names).map {
+        problem(entry.key, in: metadata, path: "metadata", .named($0))
+      }
+    }
+    // Kinds without a spec have fields of their own at the top.
+    let beside = object.spec == nil ? [] : names.filter { object.node[$0] != nil }
+    return misspelt + beside.map { problem($0, in: object.node, path: "", .below("metadata")) }
+  }
+}

@@ -1,0 +1,80 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Input {
+  static let substitutedVariables = Rule(
+    "input/substituted-variables",
+    title: "Flux has a value for each variable that it substitutes",
+    problem: "Flux variable has no value",
+    severity: .high,
+    why: """
+      With postBuild, Flux replaces an undefined ${variable} with an empty string. Without \
+      postBuild, it replaces nothing, and the API server rejects the host name.
+      """,
+    fix: """
+      Define the variable in spec.postBuild of the Kustomization. If it is meant for a shell or \
+      another program, write $${variable}.
+      """,
+    examples: """
+      -- flux/root.yaml --
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: flux-system, namespace: flux-system}
+      spec: {path: ./flux}
+      -- apps/web.yaml --
+      apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata: {name: web, namespace: shop}
+      spec: {rules: [{host: "shop.${domain}"}]}
+      # passes
+      -- flux/apps.yaml --
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: apps, namespace: flux-system}
+      spec: {path: ./apps, postBuild: {substitute: {domain: example.com}}}
+      # fails
+      -- flux/apps.yaml --
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: ↓apps, namespace: flux-system}
+      spec: {path: ./apps, postBuild: {substitute: {zone: example.com}}}
+      # fails
+      -- flux/apps.yaml --
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: ↓apps, namespace: flux-system}
+      spec: {path: ./apps}
+      # not assessed: a Secret may have the variable
+      -- flux/apps.yaml --
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: apps, namespace: flux-system}
+      spec: {path: ./apps, postBuild: {substituteFrom: [{kind: Secret, name: values}]}}
+      """,
+    judging: \.fluxKustomizations
+  ) { kustomization, cluster in
+    let after = kustomization.spec["postBuild"].given
+    guard let variables = cluster.content(ofFlux: kustomization)?.variables else {
+      return .notApplicable
+    }
+    let open = variables.first {
+      after["substitute"][$0.name] == nil && (after != nil || $0.isInHost)
+    }
+    guard let open else { return after == nil ? .notApplicable : .passes }
+    // One that serves many clusters may leave a variable empty in some of them.
+    let isForMany = kustomization.spec["path"]?.location.outermost.file.bytes.holds("${") == true
+    guard after["substituteFrom"].items.isEmpty, !cluster.mayPatchFlux(with: "postBuild"),
+      !isForMany
+    else {
+      return .notAssessed(missing: .finalValues)
+    }
+    return .fails(
+      after == nil
+        ? "deploys a host name with the variable \(open.name), but has no spec.postBuild"
+        : "does not define the variable \(open.name), so Flux replaces it with an empty string",
+      at: kustomization.metadata["name"]?.location,
+      related: [Related("where the variable is used", at: open.location)])
+  }
+}

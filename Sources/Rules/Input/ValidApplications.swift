@@ -1,0 +1,80 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Input {
+  static let validApplications = Rule(
+    "input/valid-applications",
+    title: "Argo CD accepts the sources of Applications",
+    problem: "Invalid source of an Application",
+    severity: .high,
+    why: """
+      The API server accepts the Application, but Argo CD cannot generate its manifests, so \
+      nothing of it is deployed or updated.
+      """,
+    fix: """
+      Correct the field as the message says.
+      """,
+    examples: """
+      # passes
+      -- app.yaml --
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: web}
+      spec: {source: {chart: web, helm: {releaseName: web, values: "a: 1"}}}
+      # fails
+      -- app.yaml --
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: web}
+      spec: {source: {path: ↓/apps/web}}
+      # fails
+      -- app.yaml --
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: web}
+      spec: {source: {chart: web, helm: {releaseName: ↓shop/web}}}
+      # fails
+      -- app.yaml --
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: web}
+      spec: {source: {chart: web, helm: {values: ↓"a: 1\\nb=2\\nc: 3"}}}
+      """,
+    judging: argoApplications
+  ) { application, _ in
+    let spec =
+      application.kind == "Application" ? application.spec : application.spec["template"]["spec"]
+    for source in [spec["source"]].compactMap(\.self) + spec["sources"].items {
+      // argo-cd `util/app/path/path.go`, `Path`.
+      if let path = source["path"], path.text?.hasPrefix("/") == true, source["chart"].given == nil
+      {
+        return .fails(
+          "has an absolute path, but it must be relative to the repository", at: path.location)
+      }
+      // helm `pkg/chartutil/validate_name.go`, `ValidateReleaseName`.
+      if let name = source["helm"]["releaseName"], let text = name.text,
+        text.utf8.count > 53 || text.contains(where: { $0.isUppercase || "/_ ".contains($0) }),
+        !hasPlaceholder(text)
+      {
+        return .fails(
+          "has a releaseName that is not a lowercase DNS name of at most 53 characters",
+          at: name.location)
+      }
+      if let values = source["helm"]["values"], let text = values.string, !text.holds("{{"),
+        !text.holds("xxx"),
+        let error = Stream(reading: SourceFile(path: "values.yaml", text: text)).errors.first
+      {
+        return .fails(
+          "has a syntax error in line \(error.location.position.line) of helm.values",
+          at: values.location)
+      }
+    }
+    return .passes
+  }
+
+  private static func argoApplications(_ cluster: Cluster) -> [Object] {
+    ["Application", "ApplicationSet"].flatMap { cluster.objects($0, group: "argoproj.io") }
+  }
+}

@@ -1,0 +1,118 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Objects {
+  static let intendedNamespaces = Rule(
+    "objects/intended-namespaces",
+    title: "Objects are in the namespace of the objects beside them",
+    problem: "Namespace is misspelt or missing",
+    severity: .high,
+    why: """
+      An object in another namespace is rejected if that does not exist, and is otherwise not \
+      found by the objects that need it. Flux rejects an object without a namespace.
+      """,
+    fix: """
+      Set metadata.namespace as in the other objects. If the object holds data and exists already, \
+      move the data first.
+      """,
+    examples: """
+      -- ConfigMap checkout/a --
+      -- ConfigMap checkout/b --
+      -- ConfigMap checkout/c --
+      # passes
+      -- ConfigMap payments/d --
+      # fails
+      -- input.yaml --
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: d, namespace: ↓chekcout}}
+      # passes: the other namespace exists
+      -- Namespace checkouts --
+      -- ConfigMap checkouts/d --
+      # fails: name and namespace are swapped
+      -- input.yaml --
+      {apiVersion: v1, kind: Service, metadata: {name: checkout, namespace: ↓a}}
+      # fails: Flux has no default namespace
+      -- flux/root.yaml --
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: flux-system, namespace: flux-system}
+      spec: {path: ./flux}
+      -- flux/apps.yaml --
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: apps, namespace: flux-system}
+      spec: {path: ./apps}
+      -- apps/all.yaml --
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: e, namespace: checkout}}
+      ---
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: f, namespace: checkout}}
+      ---
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: ↓g}}
+      """,
+    judging: \.neighbourhoods
+  ) { neighbours, _ in
+    guard let (object, usual) = neighbours.stray else { return .passes }
+    let place = object.metadata["namespace"] ?? object.metadata["name"]
+    let found = object.namespace.map { "is in namespace \($0)" } ?? "has no namespace"
+    return .fails("\(found), but the objects beside it are in \(usual)", at: place?.location)
+  }
+}
+
+/// The objects that are written in one folder, and the one that is in a wrong namespace.
+private struct Neighbourhood: ObjectSubject {
+  let object: Object
+  let stray: (object: Object, usual: String)?
+}
+
+extension Cluster {
+  fileprivate var neighbourhoods: [Neighbourhood] {
+    let written = objects.filter { !$0.isFromCluster }
+    var uses: [String: Int] = [:]
+    for name in written.compactMap(\.namespace) { uses[name, default: 0] += 1 }
+    // Of custom resources, only their other objects tell that they have a namespace.
+    // kustomize gives one to all kinds that it does not know.
+    let placed = Set(
+      written.filter {
+        $0.metadata["namespace"]?.location.outermost.file
+          === $0.metadata["name"]?.location.outermost.file
+      }.map { "\($0.group) \($0.kind)" })
+    let isOfFlux =
+      showsStartOfFlux && objects("Application").isEmpty && objects("ApplicationSet").isEmpty
+    let folders = Dictionary(grouping: written) {
+      "\($0.file.origins == nil ? "" : $0.file.path) \($0.sourceFolder)"
+    }
+    return folders.sorted { $0.key < $1.key }.compactMap { _, own in
+      let names = own.compactMap(\.namespace)
+      let counts = Dictionary(grouping: names, by: \.self).mapValues(\.count)
+      guard let usual = counts.first(where: { $0.value > 1 && $0.value * 2 > names.count })?.key
+      else { return nil }
+      let stray = own.first { object in
+        guard let name = object.namespace else {
+          return isOfFlux && counts.count == 1 && object.file.origins != nil
+            && placed.contains("\(object.group) \(object.kind)")
+            && !object.kind.hasPrefix("Cluster")
+            && object.metadata["namespace"] == nil
+        }
+        guard uses[name] == 1, objects("Namespace", named: name).isEmpty else { return false }
+        return Self.isSlip(name, for: usual)
+          || object.name == usual && own.contains { $0.name == name && $0.namespace == usual }
+      }
+      return (stray ?? own.first).map {
+        Neighbourhood(object: $0, stray: stray.map { ($0, usual) })
+      }
+    }
+  }
+
+  /// Numbers and short words tell namespaces apart, as in `shop-1` and `shop-eu`.
+  private static func isSlip(_ name: String, for usual: String) -> Bool {
+    let (own, other) = (Set(name.pieces("-")), Set(usual.pieces("-")))
+    let (wrong, right) = (own.subtracting(other), other.subtracting(own))
+    guard wrong.count == 1, right.count == 1, let one = wrong.first, let two = right.first,
+      two.count > 4,
+      !(one + two).contains(where: \.isNumber)
+    else { return false }
+    return Text.nearest(to: String(one), among: [String(two)]) != nil
+      && abs(one.count - two.count) < 2
+  }
+}
