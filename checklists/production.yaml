@@ -228,6 +228,7 @@ items:
     decided-by:
       - versions/next-apis
       - versions/current-custom-apis
+      - versions/served-custom-apis
       - versions/stored-versions
       - versions/current-configurations
       - versions/supported-volumes

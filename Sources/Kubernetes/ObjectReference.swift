@@ -12,6 +12,8 @@ public struct ObjectReference: Sendable {
   public let node: Node
   /// The port of a Service, by number or name.
   public let port: Node?
+  /// Whether only the name of the field says that it is a reference.
+  public var isByConvention = false
 
   public init(
     from source: Object, to kind: String, _ name: String, in namespace: String?, node: Node,
@@ -19,7 +21,8 @@ public struct ObjectReference: Sendable {
   ) {
     (self.source, self.kind, self.name, self.node, self.port) = (source, kind, name, node, port)
     self.namespace =
-      kind.hasPrefix("Cluster") && kind != "Cluster" || kind == "PersistentVolume" ? nil : namespace
+      kind.hasPrefix("Cluster") && kind != "Cluster"
+        || ["PersistentVolume", "AppProject"].contains(kind) ? nil : namespace
   }
 }
 
@@ -40,6 +43,10 @@ extension Object {
     guard let name = value.string, !name.isEmpty, !name.holds("@"), field["optional"]?.bool != true
     else { return nil }
     let kind = field["kind"].given?.text ?? usual
+    // Charts make the other objects whose health Flux checks.
+    if usual == "healthy", kind != "HelmRelease" || spec["wait"]?.bool == true {
+      return nil
+    }
     if kind == "Service" && name.holds(".") || ["User", "Group", ""].contains(kind) { return nil }
     let port = field["port"].given
     return ObjectReference(
@@ -76,12 +83,17 @@ extension Object {
         ("spec.valuesFrom", ""),
       ]
     case ("Kustomization", "kustomize.toolkit.fluxcd.io"):
-      [("spec.sourceRef", ""), ("spec.dependsOn", kind), ("spec.postBuild.substituteFrom", "")]
+      [
+        ("spec.sourceRef", ""), ("spec.dependsOn", kind), ("spec.postBuild.substituteFrom", ""),
+        ("spec.healthChecks", "healthy"),
+      ]
     case ("ImagePolicy", _): [("spec.imageRepositoryRef", "ImageRepository")]
     case ("Alert", "notification.toolkit.fluxcd.io"): [("spec.providerRef", "Provider")]
     case ("Provider", "notification.toolkit.fluxcd.io"),
       ("Receiver", "notification.toolkit.fluxcd.io"):
       [("spec.secretRef", "Secret")]
+
+    case ("Application", "argoproj.io"): [("spec.project", "AppProject")]
     case ("ExternalSecret", _): [("spec.secretStoreRef", "SecretStore")]
     case ("HorizontalPodAutoscaler", _): [("spec.scaleTargetRef", "")]
     case ("ScaledObject", _): [("spec.triggers.authenticationRef", "TriggerAuthentication")]

@@ -28,6 +28,8 @@ final class AnswerCache: Sendable {
   let calledServices = Once<Set<ObjectIdentifier>>()
   let missingAccounts = Once<Set<String>>()
   let unbound = Once<[String: Workload]>()
+  let showsStartOfFlux = Once<Bool>()
+  let sharedTargets = Once<[String: [String: Int]]>()
   let hasApplication = Once<Bool>()
   let callers = Once<[Substring: [Object]]>()
   let calls = Once<[ServiceCall]>()

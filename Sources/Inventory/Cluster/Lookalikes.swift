@@ -11,49 +11,11 @@ public struct Lookalike: Sendable {
   public let object: Object
 }
 
-/// How two names differ that are nearly the same.
-enum Likeness {
-  case typo, oneMoreWord, otherWord
-
-  init?(_ a: String, _ b: String) {
-    guard a.utf8.count < 254, b.utf8.count < 254 else { return nil }
-    let (x, y) = (Set(a.pieces(atAnyOf: "-.")), Set(b.pieces(atAnyOf: "-.")))
-    let (own, other) = (x.subtracting(y), y.subtracting(x))
-    if a.filter({ $0 != "-" }) == b.filter({ $0 != "-" }) {
-      self = .typo
-    } else if own.count + other.count <= 1 {
-      self = .oneMoreWord
-    } else {
-      // Numbers count members and versions.
-      guard own.count == 1, other.count == 1, let one = own.first, let two = other.first,
-        one.filter(\.isLetter) != two.filter(\.isLetter)
-      else { return nil }
-      let isTypo = one.count > 3 && nearest(to: String(one), among: [String(two)]) != nil
-      guard isTypo || x.count > 2 else { return nil }
-      self = isTypo ? .typo : .otherWord
-    }
-  }
-
-  /// `shop-env-uat` and `shop-env-prod`.
-  static func differInEnvironment(_ a: String, _ b: String) -> Bool {
-    let words = Set(a.pieces("-")).symmetricDifference(b.pieces("-"))
-    return words.count == 2 && a.pieces("-").count == b.pieces("-").count
-      && words.allSatisfy { EnvironmentRank(String($0)) != .unknown }
-  }
-
-  /// Whether they share at least two words, and half of the words of each.
-  static func haveMostWords(_ a: String, _ b: String) -> Bool {
-    let (x, y) = (Set(a.pieces("-")), Set(b.pieces("-")))
-    let common = x.intersection(y).count
-    return common > 1 && common * 2 >= max(x.count, y.count)
-  }
-}
-
 extension Cluster {
   /// The references of all objects and of their pods.
   public var references: [ObjectReference] {
     cache.references.value {
-      objects.flatMap(\.references)
+      objects.flatMap { $0.references + $0.conventionalReferences }
         + workloads.filter { $0.declaredReplicas != 0 }.flatMap(\.references)
     }
   }
@@ -86,6 +48,13 @@ extension Cluster {
       }
     if isEntry { return true }
     if reference.isWithinFlux || kind == "ObjectStore" { return false }
+    // A chart does not make what its values call existing, and operators do not make their own credentials.
+    if reference.isByConvention {
+      return maker(of: kind, name, for: source, in: reference.namespace) {
+        kind == "Secret" && MadeSettings.secrets(of: $0).contains(name)
+          || $0 !== source && !$0.onlyConfigures && !$0.isChartRelease
+      } != nil
+    }
     return maker(of: kind, name, for: source, in: reference.namespace) {
       !$0.onlyConfigures && ($0 !== source || source.kind != "HelmRelease")
     } != nil
@@ -120,25 +89,71 @@ extension Cluster {
       {
         return false
       }
+      let isInFolder = object.sourceFolder == reference.source.sourceFolder
+      if reference.isByConvention, !isInFolder, object.file !== reference.source.file {
+        return false
+      }
+      if isInFolder, isOnlyCandidate(other, for: reference) { return true }
       if Likeness.differInEnvironment(other.name, reference.name) {
         return object.file === reference.source.file
       }
-      // Nothing else reads the ConfigMap or Secret beside an object of Flux.
-      if reference.source.group.hasSuffix(".fluxcd.io"), !reference.isWithinFlux,
-        object.sourceFolder == reference.source.sourceFolder,
-        Likeness.haveMostWords(other.name, reference.name)
-      {
-        return true
-      }
+
       switch Likeness(other.name, reference.name) {
       case .typo?: return true
       // Programs read these by their labels, and have many with the same prefix.
       case .oneMoreWord? where ["Secret", "ConfigMap", "ClusterRole"].contains(kind):
-        return kind == "ConfigMap" && other.name.hasSuffix(reference.name)
+        return kind == "ConfigMap"
+          && (other.name.hasSuffix(reference.name)
+            || isInFolder
+              && ["cm", "config", "configmap"].contains { reference.name == "\(other.name)-\($0)" })
       case .oneMoreWord?: return true
       case .otherWord?: return kind.hasPrefix("PersistentVolume")
       case nil: return false
       }
+    }
+  }
+
+  /// Whether it is the only unused ConfigMap or Secret of its folder, has half the words of the name, and no
+  /// text of the objects beside it has its name.
+  private func isOnlyCandidate(_ other: Lookalike, for reference: ObjectReference) -> Bool {
+    let folder = reference.source.sourceFolder
+    guard ["Secret", "ConfigMap"].contains(reference.kind),
+      unused["\(reference.kind) \(folder)"]?.count == 1,
+      // Servers read certificates that no manifest names.
+      ["Secret", "ConfigMap", "ExternalSecret", "SealedSecret"].contains(other.object.kind),
+      !other.name.holds("tls"), !other.name.holds("cert"),
+      Likeness.haveHalfTheWords(other.name, reference.name),
+      other.object.labels.isEmpty || reference.kind == "Secret"
+    else { return false }
+    return !objects.contains {
+      $0 !== other.object && $0.sourceFolder == folder && $0.mentions(other.name)
+    }
+  }
+
+  /// The object that most references to the kind mean, if no other one names what this one does, such as
+  /// the one store of all ExternalSecrets. `isLike` says whether the names differ by a slip or a word.
+  public func usualTarget(for reference: ObjectReference) -> (object: Object, isLike: Bool)? {
+    let kinds = ["ClusterSecretStore", "AppProject", "GitRepository", "Gateway"]
+    guard kinds.contains(reference.kind) else { return nil }
+    let all = cache.sharedTargets.value {
+      var counts: [String: [String: Int]] = [:]
+      for one in references where kinds.contains(one.kind) {
+        counts[one.kind, default: [:]][one.name, default: 0] += 1
+      }
+      return counts
+    }
+    let counts = all[reference.kind] ?? [:]
+    guard counts[reference.name] ?? 0 < 3, objects(reference.kind, named: reference.name).isEmpty
+    else { return nil }
+    let defined = objects(reference.kind).filter { counts[$0.name] != nil }.prefix(200)
+    if let like = defined.first(where: {
+      [.typo, .oneMoreWord].contains(Likeness($0.name, reference.name))
+    }) {
+      return (like, true)
+    }
+    let total = counts.values.reduce(0, +)
+    return defined.first { counts[$0.name, default: 0] * 4 >= total * 3 && total > 7 }.map {
+      ($0, false)
     }
   }
 
@@ -195,6 +210,23 @@ extension ObjectReference {
 extension Object {
   /// The folder in which it is written, even if a kustomization elsewhere builds it.
   public var sourceFolder: Substring { (node["kind"]?.location ?? location).outermost.path.folder }
+
+  /// Whether a value outside `metadata` has the text.
+  fileprivate func mentions(_ text: String) -> Bool {
+    var pending =
+      node.entries.filter { $0.key != "metadata" }.map(\.value)
+      + [metadata["annotations"]].compactMap(\.self)
+    for _ in 0..<5_000 {
+      guard let next = pending.popLast() else { return false }
+      if next.text?.pieces(where: { !$0.isLetter && !$0.isNumber && $0 != "-" }).contains(text[...])
+        == true
+      {
+        return true
+      }
+      pending += next.items + next.entries.map(\.value)
+    }
+    return true
+  }
 
   /// Whether its controller makes nothing that is named after it.
   fileprivate var onlyConfigures: Bool {

@@ -50,10 +50,15 @@ extension Deployment {
   private func lister(of path: String, among built: Set<String>) -> String? {
     let folder = TreePath.parent(path)
     if tree.kustomization(in: folder) != nil { return built.contains(folder) ? folder : nil }
-    let above = TreePath.parent(folder)
-    guard built.contains(above), let list = tree.kustomization(in: above) else { return nil }
-    return list.bytes.firstRange(of: Array("- \(TreePath.lastPart(folder))/".utf8)) == nil
-      ? nil : above
+    guard
+      let above = TreePath.folders(above: folder).prefix(3).first(where: {
+        tree.kustomization(in: $0) != nil
+      }),
+      built.contains(above), let list = tree.kustomization(in: above)
+    else { return nil }
+    let name = folder.dropFirst(above.count + 1)
+    return ["- ", "- ./"].contains { list.bytes.firstRange(of: Array("\($0)\(name)/".utf8)) != nil }
+      ? above : nil
   }
 
   /// Notes the kustomizations that no GitOps object leads to, although the one above lists the folders

@@ -52,10 +52,12 @@ struct Deployment {
 
   static func isKustomization(_ file: SourceFile) -> Bool {
     // Flux has a kind of the same name, and people keep it in files of this name.
-    // An annotation of Flux may stand in both.
-    ManifestSigns.isKustomization(file.path)
-      && !file.bytes.holds("Version: kustomize.toolkit.fluxcd.io/")
-      && !file.bytes.holds("Version: \"kustomize.toolkit.fluxcd.io/")
+    // An annotation of Flux may stand in both, and so may a patch for that kind.
+    guard ManifestSigns.isKustomization(file.path) else { return false }
+    return !file.bytes.holds("kustomize.toolkit.fluxcd.io/")
+      || !Stream(reading: file).documents.contains {
+        $0["apiVersion"]?.text?.hasPrefix("kustomize.toolkit.fluxcd.io/") == true
+      }
   }
 
   private mutating func clusters() -> [ClusterInputs] {
@@ -130,6 +132,7 @@ struct Deployment {
     return environments.clusters.enumerated().map { index, cluster in
       inputs.files = loose.files(of: index) + cluster.roots.flatMap(\.files)
       var own = notes
+      own.hasOtherClusters = ranks.count > 1
       own.undeployable = cluster.roots.flatMap(\.mistakes)
       own.unfollowed = cluster.roots.flatMap(\.unfollowed)
       own.ineffective.removeAll { !loose.belongs($0.place.path, to: index) }

@@ -69,6 +69,8 @@ public struct DeploymentNotes: Sendable {
   public var builds: [String] = []
   /// The kustomizations that kustomize refuses.
   public var refused: [Note] = []
+  /// Whether the input has other clusters or environments.
+  public var hasOtherClusters = false
   /// Whether GitOps objects tell what is deployed.
   public var isGitOps = false
   /// What kustomize refuses in the folders that GitOps objects deploy.
@@ -84,6 +86,8 @@ public struct DeploymentNotes: Sendable {
   public var missing: [Missing] = []
   /// By the path of a file that is deployed as it is, the GitOps objects that take it.
   public var sourcesOfFiles: [String: Set<String>] = [:]
+  /// Of `decryption` and `postBuild`, those that patches give to Flux Kustomizations.
+  var patchedFluxFields: Set<String> = []
   /// By the name and path of a Flux Kustomization.
   var fluxContents: [String: FluxContent] = [:]
   /// The names of the images whose tags a pipeline sets before it builds a kustomization.

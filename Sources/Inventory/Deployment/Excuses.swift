@@ -65,7 +65,9 @@ struct Excuses {
     if hasPlaceholder(error.message) || ["${", "{{"].contains(where: error.place.file.bytes.holds) {
       return "a pipeline may fill in its variables first"
     }
-    if EnvironmentRank(Deployment.nameOfOverlay(folder)) == .development {
+    let ranks =
+      tree.kustomization(in: folder).map(tree.folders)?.map { EnvironmentRank(String($0)) } ?? []
+    if ranks.contains(.development), !ranks.contains(.production) {
       return "it is for development"
     }
     return folder.holds("/components/") ? "it may be an option that nothing uses" : nil

@@ -11,8 +11,8 @@ public struct FluxContent: Sendable {
   public struct Variable: Sendable {
     public let name: String
     public let location: Location
-    /// Whether it stands in a host name, where nothing else fills it in.
-    public let isInHost: Bool
+    /// Whether it stands in the name of a host or an object, where nothing else fills it in.
+    public let isInName: Bool
   }
 
   /// The first Secret that SOPS has encrypted.
@@ -36,7 +36,7 @@ public struct FluxContent: Sendable {
           continue
         }
         variables += Self.variables(in: document).filter {
-          names.insert("\($0.name) \($0.isInHost)").inserted
+          names.insert("\($0.name) \($0.isInName)").inserted
         }
       }
     }
@@ -56,15 +56,21 @@ public struct FluxContent: Sendable {
       for rest in text.pieces(around: "${").dropFirst() {
         let name = rest.prefix { $0.isLetter || $0.isNumber || $0 == "_" }
         guard !name.isEmpty, rest.dropFirst(name.count).first == "}" else { continue }
-        // Flux has already turned `$${name}` into this.
-        if node.location.outermost.file.bytes.firstRange(of: Array("$${\(name)}".utf8)) != nil {
+        // Flux has already turned `$${name}` into this, and fills in the patches of a Kustomization earlier.
+        let source = node.location.outermost.file.bytes
+        if source.firstRange(of: Array("$${\(name)}".utf8)) != nil
+          || source.holds("Version: kustomize.toolkit.fluxcd.io")
+        {
           continue
         }
         let isOfRoute = ["Ingress", "HTTPRoute", "Certificate"].contains(document["kind"]?.text)
         found.append(
           Variable(
             name: String(name), location: node.location,
-            isInHost: isOfRoute && ["host", "hosts", "hostnames", "dnsNames"].contains(key)))
+            isInName: isOfRoute && ["host", "hosts", "hostnames", "dnsNames"].contains(key)
+              || ["name", "namespace"].contains {
+                document["metadata"][$0]?.location == node.location
+              }))
       }
     }
     return found
@@ -79,22 +85,53 @@ extension Cluster {
 
   /// Whether a Flux Kustomization may have a field that it does not show: one above it, which may not be
   /// in the input, can patch all others.
-  public func mayPatchFlux(with field: StaticString) -> Bool {
-    !showsStartOfFlux
-      || objects("Kustomization").contains {
-        $0.spec["patches"].items.contains { $0["patch"]?.text?.holds(field) == true }
-      }
+  public func mayPatchFlux(with field: String) -> Bool {
+    !showsStartOfFlux || inputs.deployment.patchedFluxFields.contains(field)
   }
 
-  /// Whether the input has the object with which Flux begins.
+  /// Whether the input has the object with which Flux begins, which usually deploys itself.
   public var showsStartOfFlux: Bool {
     inputs.deployment.isGitOps
-      && (!objects("Kustomization", named: "flux-system").isEmpty
-        || !objects("FluxInstance").isEmpty)
+      && cache.showsStartOfFlux.value {
+        !objects("FluxInstance").isEmpty
+          || objects("Kustomization").contains { $0.name == "flux-system" || $0.deploysItself }
+      }
+  }
+}
+
+extension Object {
+  /// Whether the path of a Flux Kustomization leads to the folder in which it is written, or one above.
+  var deploysItself: Bool {
+    let path = (spec["path"]?.text ?? "").pieces("/").filter { $0 != "." }
+    return kind == "Kustomization" && !path.isEmpty
+      && "/\(sourceFolder)/".contains("/\(path.joined(separator: "/"))/")
   }
 }
 
 extension FluxContent {
+  /// The fields that a patch anywhere in the repository may give to Flux Kustomizations.
+  static func patchedFields(in files: [SourceFile]) -> Set<String> {
+    var found: Set<String> = []
+    for file in files where file.bytes.holds("fluxcd.") && file.bytes.holds("patch") {
+      for document in Stream(reading: file).documents
+      where document["kind"]?.text != "CustomResourceDefinition" {
+        let lists = [
+          document["patches"], document["spec"]["patches"],
+          document["spec"]["kustomize"]["patches"],
+          document["spec"]["values"]["instance"]["kustomize"]["patches"],
+        ]
+        for text in lists.flatMap(\.items).compactMap({ $0["patch"]?.text }) {
+          // With this flag, the controller has one key for all.
+          if text.holds("decryption") || text.holds("sops-age-secret") {
+            found.insert("decryption")
+          }
+          if text.holds("postBuild") { found.insert("postBuild") }
+        }
+      }
+    }
+    return found
+  }
+
   static func key(of kustomization: Object) -> String {
     "\(kustomization.name) \(kustomization.spec["path"]?.text ?? "")"
   }

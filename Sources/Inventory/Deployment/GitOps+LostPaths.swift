@@ -43,7 +43,10 @@ extension GitOps {
         let found = paths.count { exists($0, below: top) }
         // A clone has the name of its repository.
         let isNamed = source.holds("/") && source.lastPiece("/") == top.lastPiece("/")
-        return found >= max(2, paths.count * 2 / 3)
+        let isOwn = own.contains {
+          $0.path.object.deploysItself && exists($0.path.path, below: top)
+        }
+        return found >= max(2, paths.count * 2 / 3) || isOwn
           || isNamed
             && (found * 2 >= max(1, paths.count) || own.contains(where: \.path.meansOwnFolder))
       }

@@ -64,6 +64,7 @@ struct GitOps {
         $0.bytes.holds("kustomize.toolkit.fluxcd.io")
       }
     rescuer = builder.passingOverMistakes
+    notes.patchedFluxFields = FluxContent.patchedFields(in: found.files)
   }
 
   /// Where the repository may begin when it cannot be seen: paths in a folder of it name that too.

@@ -52,6 +52,16 @@ struct DocumentReader {
     }
     // Skaffold sets the tags of images.
     if object.group == "skaffold" { draft.configurations.append(object) }
+    if apiVersion.isEmpty, !object.name.isEmpty, !patches.contains(file.path),
+      let key = node.entries.first(where: { Self.isLikeAPIVersion($0.key) })?.key,
+      let place = node.keyLocation(key)
+    {
+      draft.inputs.unreadable.append(
+        .init(
+          message: "the object has no apiVersion; is \(key) a typo?", location: place,
+          excerpt: ExcerptMaker.excerpt(at: place)))
+      return true
+    }
     if apiVersion.isEmpty || Self.isOfAnotherTool(object) { return false }
     if hasPlaceholder(kind) || hasPlaceholder(apiVersion) {
       // SOPS may encrypt these too, which is not a template.
@@ -67,6 +77,11 @@ struct DocumentReader {
     draft.inputs.objects += 1
     CertificateReader.readEmbedded(in: object, host: host, into: &draft)
     return true
+  }
+
+  private static func isLikeAPIVersion(_ key: String) -> Bool {
+    key != "apiVersion" && key != "api_version" && nearest(to: key, among: ["apiVersion"]) != nil
+      && key.lowercased() != "version"
   }
 
   /// Documents that say by their keys what they are: etcd's configuration file.

@@ -21,6 +21,10 @@ struct PlaceFinder {
     if let other = free.first(where: { $0.lowercased() == name.lowercased() }) {
       return .named(other)
     }
+    // A volume has a name too, but that is not what is meant.
+    if name == "name", let other = free.first(where: ["secretName", "claimName"].contains) {
+      return .named(other)
+    }
     let plural = free.first { $0 == name + "s" }
     return above(name) ?? plural.map { .named($0) } ?? below(name, from: type, depth: 2).map {
       .below($0)

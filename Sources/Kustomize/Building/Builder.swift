@@ -81,7 +81,8 @@ public final class Builder {
     }
     guard let (file, path) = files.first else {
       let place = place ?? SourceFile(path: folder, bytes: []).location()
-      throw BuildError("names the folder \(folder), which has no kustomization.yaml", at: place)
+      throw BuildError(
+        "names the folder \(TreePath.lastPart(folder)), which has no kustomization.yaml", at: place)
     }
     if files.count > 1 {
       throw BuildError("stands beside another kustomization file", at: files[1].file.location())

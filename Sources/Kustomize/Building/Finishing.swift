@@ -75,7 +75,7 @@ extension Value {
     case .null: return
     case .scalar(var scalar):
       guard scalar.text.holds("${") else { return }
-      let isVariable = scalar.form != .quoted && scalar.text.hasPrefix("${")
+      let isVariable = scalar.text.hasPrefix("${")
       scalar.text = Self.substituted(scalar.text, variables)
       // Flux substitutes in the text of the object and reads it again, so `${A:='1'}` is quoted.
       if isVariable, scalar.text.count > 1, let quote = scalar.text.first,
@@ -83,6 +83,9 @@ extension Value {
       {
         scalar.text = String(scalar.text.dropFirst().dropLast())
         scalar.form = .quoted
+      } else if isVariable, Int(scalar.text) != nil || ["true", "false"].contains(scalar.text) {
+        // Flux writes that text without the quotes of the file.
+        scalar.form = .plain
       }
       content = .scalar(scalar)
     case .mapping(var fields):

@@ -54,7 +54,8 @@ extension FieldProblem {
     switch kind {
     // Words with other meanings can be three letters apart, as runAsRoot and runAsGroup are.
     case .unknown(.named(let meant)):
-      return editDistance(Array(name.lowercased().utf8), Array(meant.lowercased().utf8)) < 3
+      return name == "name"
+        || editDistance(Array(name.lowercased().utf8), Array(meant.lowercased().utf8)) < 3
     case .unknown(.below), .unknown(.above), .unknown(.elsewhere):
       // A second field of the name is in the right place, or in that of another object.
       return (KindNames.isBuiltIn(object.apiVersion) || type == "meta.v1.ObjectMeta")

@@ -160,6 +160,9 @@ extension Input {
       kind: Kustomization
       metadata: {name: a, namespace: flux-system}
       spec: {path: ./a, ↓prnue: true}
+      # fails
+      -- Deployment --
+      spec.template.spec.volumes: [{name: tls, secret: {↓name: tls}}]
       """,
     judging: \.objectFields
   ) { fields, cluster in

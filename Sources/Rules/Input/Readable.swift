@@ -33,6 +33,11 @@ extension Input {
       data:
         second:
         ...
+      # fails
+      -- web.yaml --
+      ↓dapiVersion: v1
+      kind: Service
+      metadata: {name: web}
       """,
     judging: \.readInputs
   ) { input, _ in

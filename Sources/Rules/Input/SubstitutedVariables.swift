@@ -11,7 +11,7 @@ extension Input {
     severity: .high,
     why: """
       With postBuild, Flux replaces an undefined ${variable} with an empty string. Without \
-      postBuild, it replaces nothing, and the API server rejects the host name.
+      postBuild, it replaces nothing, and the API server rejects a name that contains a variable.
       """,
     fix: """
       Define the variable in spec.postBuild of the Kustomization. If it is meant for a shell or \
@@ -60,7 +60,7 @@ extension Input {
       return .notApplicable
     }
     let open = variables.first {
-      after["substitute"][$0.name] == nil && (after != nil || $0.isInHost)
+      after["substitute"][$0.name] == nil && (after != nil || $0.isInName)
     }
     guard let open else { return after == nil ? .notApplicable : .passes }
     // One that serves many clusters may leave a variable empty in some of them.
@@ -72,7 +72,7 @@ extension Input {
     }
     return .fails(
       after == nil
-        ? "deploys a host name with the variable \(open.name), but has no spec.postBuild"
+        ? "deploys a name with the variable \(open.name), but has no spec.postBuild"
         : "does not define the variable \(open.name), so Flux replaces it with an empty string",
       at: kustomization.metadata["name"]?.location,
       related: [Related("where the variable is used", at: open.location)])

@@ -14,7 +14,7 @@ extension Objects {
       found by the objects that need it. Flux rejects an object without a namespace.
       """,
     fix: """
-      Set metadata.namespace as in the other objects. If the object holds data and exists already, \
+      Use the same namespace as the other objects. If the object holds data and exists already, \
       move the data first.
       """,
     examples: """
@@ -49,12 +49,16 @@ extension Objects {
       {apiVersion: v1, kind: ConfigMap, metadata: {name: f, namespace: checkout}}
       ---
       {apiVersion: v1, kind: ConfigMap, metadata: {name: ↓g}}
+      # fails
+      -- Namespace ↓chekcout --
       """,
     judging: \.neighbourhoods
   ) { neighbours, _ in
     guard let (object, usual) = neighbours.stray else { return .passes }
     let place = object.metadata["namespace"] ?? object.metadata["name"]
-    let found = object.namespace.map { "is in namespace \($0)" } ?? "has no namespace"
+    let found =
+      object.namespace.map { "is in namespace \($0)" }
+      ?? (object.kind == "Namespace" ? "is empty" : "has no namespace")
     return .fails("\(found), but the objects beside it are in \(usual)", at: place?.location)
   }
 }
@@ -88,6 +92,10 @@ extension Cluster {
       guard let usual = counts.first(where: { $0.value > 1 && $0.value * 2 > names.count })?.key
       else { return nil }
       let stray = own.first { object in
+        if object.kind == "Namespace" {
+          return uses[object.name] == nil && objects("Namespace", named: usual).isEmpty
+            && Self.isSlip(object.name, for: usual)
+        }
         guard let name = object.namespace else {
           return isOfFlux && counts.count == 1 && object.file.origins != nil
             && placed.contains("\(object.group) \(object.kind)")
@@ -109,7 +117,7 @@ extension Cluster {
     let (own, other) = (Set(name.pieces("-")), Set(usual.pieces("-")))
     let (wrong, right) = (own.subtracting(other), other.subtracting(own))
     guard wrong.count == 1, right.count == 1, let one = wrong.first, let two = right.first,
-      two.count > 4,
+      two.count > 4 || two.count == 4 && one.sorted() == two.sorted(),
       !(one + two).contains(where: \.isNumber)
     else { return false }
     return Text.nearest(to: String(one), among: [String(two)]) != nil

@@ -8,7 +8,7 @@ extension Objects {
     "objects/parsable-files",
     title: "JSON and YAML files in ConfigMaps, and access policies, can be parsed",
     problem: "Syntax error in a configuration file",
-    severity: .medium,
+    severity: .high,
     why: """
       To Kubernetes, the content of a ConfigMap is only text. The error shows when the program \
       next starts, which may be weeks later.
@@ -25,7 +25,7 @@ extension Objects {
       -- ConfigMap --
       data:
         web.json: ↓'{"a": "b" "c": 2}'
-      # fails
+      # fails, mitigated: some parsers accept it
       -- ConfigMap --
       data:
         web.json: ↓'{"a": "b",}'
@@ -48,6 +48,8 @@ extension Objects {
         continue
       }
       return .fails("has \(words) in line \(line) of \(entry.key)", at: entry.value.location)
+        .mitigated(
+          by: map.kind == "ConfigMap" && words.hasSuffix("many") ? "some parsers accept it" : nil)
     }
     for entry in map.node["data"].entries
     where [".json", ".yaml", ".yml"].contains(where: entry.key.hasSuffix) {

@@ -1,6 +1,6 @@
 import Inventory
-public import Kubernetes
-public import Text
+import Kubernetes
+import Text
 import YAML
 
 extension Objects {
@@ -91,6 +91,25 @@ extension Objects {
       -- ClusterRole reader --
       -- RoleBinding --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: ↓reader}
+      # fails: by its name, the value is a reference
+      -- input.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: web, namespace: shop}
+      spec: {values: {persistence: {existingClaim: ↓web-date}}}
+      # not applicable: nothing similar is beside it
+      -- input.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: web, namespace: shop}
+      spec: {values: {auth: {existingSecret: users}}}
+      # fails: the other Application uses the project
+      -- apps.yaml --
+      {apiVersion: argoproj.io/v1alpha1, kind: AppProject, metadata: {name: workshops}}
+      ---
+      {apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: a}, spec: {project: workshops}}
+      ---
+      {apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: b}, spec: {project: ↓worksohps}}
       """,
     judging: \.judgedReferences
   ) { reference, cluster in
@@ -99,6 +118,7 @@ extension Objects {
     let unknown = Verdict.notAssessed(
       missing: cluster.isWhole ? .objects(reference.kind) : .wholeCluster)
     if cluster.mayMakeTarget(of: reference) { return cluster.isWhole ? .notApplicable : unknown }
+    if reference.isByConvention, cluster.lookalike(for: reference) == nil { return .notApplicable }
     let wanted = "refers to \(reference.kind) \(reference.name)"
     if ["SecretStore", "Role"].contains(reference.kind),
       cluster.objects(reference.kind, named: reference.name).isEmpty,
@@ -138,6 +158,12 @@ extension Objects {
         ],
         fix: reference.kind == "Role"
           ? fixForRoles : cluster.isKustomized(other) ? fixForMovedObjects : nil)
+    }
+    if !cluster.isWhole, let (usual, isLike) = cluster.usualTarget(for: reference) {
+      return .fails(
+        "\(wanted), which is not in the input; did you mean \(usual.name)?",
+        related: [Related("other objects refer to this one", at: usual.location)]
+      ).mitigated(by: isLike ? nil : "it may be created elsewhere")
     }
     if !cluster.isWhole, elsewhere.isEmpty, isOnlyLostBackend(reference, in: cluster) {
       return .fails("\(wanted), which is not in the input").mitigated(
@@ -200,44 +226,5 @@ extension Objects {
       fix: Fix(
         "Use a port of the Service: \(service.ports.compactMap { $0["port"]?.text }.firstNames).")
     ).relying(on: ports)
-  }
-}
-
-extension ObjectReference: Subject {
-  public var title: String { source.title }
-  public var location: Location { node.location }
-  public var apiObject: Object? { source }
-
-  /// Whether another rule reports it where the input is the whole cluster.
-  fileprivate var hasOwnRule: Bool {
-    source.template != nil || source.group.hasSuffix(".k8s.io") || source.group == "autoscaling"
-      || kind == "ServiceAccount"
-  }
-}
-
-extension Cluster {
-  fileprivate var judgedReferences: [ObjectReference] {
-    // Many variables take their values from one Secret.
-    var seen: [ObjectReference] = []
-    return references.filter { one in
-      if seen.last?.source !== one.source || seen.count > 64 {
-        seen.removeAll(keepingCapacity: true)
-      }
-      if seen.contains(where: {
-        $0.name == one.name && $0.kind == one.kind && $0.port?.text == one.port?.text
-      }) {
-        return false
-      }
-      seen.append(one)
-      return !(isWhole && one.hasOwnRule) && one.port?.text != "use-annotation"
-        && one.source.spec["suspend"]?.bool != true
-    }
-  }
-
-  /// Whether the input has the object with which Flux begins, and all that this leads to.
-  fileprivate var showsAllOfFlux: Bool {
-    let notes = inputs.deployment
-    return showsStartOfFlux && notes.undeployable.isEmpty && objects("ResourceSet").isEmpty
-      && notes.missing.allSatisfy { ![.repository, .unbuilt, .plugin].contains($0.kind) }
   }
 }

@@ -75,6 +75,7 @@ extension Objects {
     else { return nil }
     let first = cluster.objects(object.kind, named: object.name).first {
       $0.group == object.group && $0.namespace == object.namespace
+        && $0.sourceFolder == object.sourceFolder
         && sources[$0.file.path].map { !$0.isDisjoint(with: own) } == true
     }
     return first === object ? nil : first

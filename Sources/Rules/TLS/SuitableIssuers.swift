@@ -75,6 +75,14 @@ extension TLS {
         return .fails(
           "uses the Issuer \(name), but that is a ClusterIssuer", at: use.issuer.location)
       }
+      if !cluster.isWhole, cluster.objects(use.kind, named: name).isEmpty,
+        let meant = cluster.objects(use.kind).prefix(200).first(where: {
+          Likeness($0.name, name) == .typo
+        })
+      {
+        return .fails(
+          "uses the \(use.kind) \(name); did you mean \(meant.name)?", at: use.issuer.location)
+      }
       guard cluster.isWhole,
         use.object.kind == "Certificate"
           || !(cluster.objects("ClusterIssuer") + cluster.objects("Issuer")).isEmpty

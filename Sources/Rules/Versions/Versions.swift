@@ -11,6 +11,6 @@ enum Versions: Area {
     supportedPatch, deprecatedApis, lastAppliedApis, prunedObjects, currentNames, currentFlags,
     lastingLabels, compatibleAddOns,
     noPreReleases, fixedCharts, supportedAddOns, patchedIngressNginx, flagsKeptByKubeadm,
-    filesMountedByKubeadm, loadableConfigurations, validKubeadmConfiguration,
+    filesMountedByKubeadm, loadableConfigurations, validKubeadmConfiguration, servedCustomApis,
   ]
 }

@@ -1,0 +1,40 @@
+import Text
+
+/// How two names differ that are nearly the same.
+public enum Likeness: Sendable {
+  case typo, oneMoreWord, otherWord
+
+  /// nil if they differ more.
+  public init?(_ a: String, _ b: String) {
+    guard a.utf8.count < 254, b.utf8.count < 254 else { return nil }
+    let (x, y) = (Set(a.pieces(atAnyOf: "-.")), Set(b.pieces(atAnyOf: "-.")))
+    let (own, other) = (x.subtracting(y), y.subtracting(x))
+    if a.filter({ $0 != "-" }) == b.filter({ $0 != "-" }) {
+      self = .typo
+    } else if own.count + other.count <= 1 {
+      self = .oneMoreWord
+    } else {
+      // Numbers count members and versions.
+      guard own.count == 1, other.count == 1, let one = own.first, let two = other.first,
+        one.filter(\.isLetter) != two.filter(\.isLetter)
+      else { return nil }
+      let isTypo = one.count > 3 && nearest(to: String(one), among: [String(two)]) != nil
+      guard isTypo || x.count > 2 else { return nil }
+      self = isTypo ? .typo : .otherWord
+    }
+  }
+
+  /// `shop-env-uat` and `shop-env-prod`.
+  static func differInEnvironment(_ a: String, _ b: String) -> Bool {
+    let words = Set(a.pieces("-")).symmetricDifference(b.pieces("-"))
+    return words.count == 2 && a.pieces("-").count == b.pieces("-").count
+      && words.allSatisfy { EnvironmentRank(String($0)) != .unknown }
+  }
+
+  /// Whether they share half of the words of each.
+  static func haveHalfTheWords(_ a: String, _ b: String) -> Bool {
+    let (x, y) = (Set(a.pieces("-")), Set(b.pieces("-")))
+    let common = x.intersection(y).count
+    return common * 2 >= max(x.count, y.count)
+  }
+}

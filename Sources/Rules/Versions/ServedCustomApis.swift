@@ -1,0 +1,75 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Versions {
+  static let servedCustomApis = Rule(
+    "versions/served-custom-apis",
+    title: "Custom resources use a version that their definition serves",
+    problem: "Definition does not serve the API version",
+    severity: .high,
+    why: """
+      The API server rejects a custom resource in a version that its CustomResourceDefinition does \
+      not serve. This often happens when manifests and an add-on are upgraded separately.
+      """,
+    fix: """
+      Use a version that the definition serves, and check the fields against it. Or upgrade the \
+      add-on and its definitions first.
+      """,
+    examples: """
+      -- CustomResourceDefinition --
+      spec.group: example.org
+      spec.names: {kind: Thing, plural: things}
+      spec.versions: [{name: v1beta1, served: true}, {name: v1alpha1, served: false}]
+      # passes, complete
+      -- a.yaml --
+      {apiVersion: example.org/v1beta1, kind: Thing, metadata: {name: a}}
+      # fails, complete
+      -- a.yaml --
+      {apiVersion: ↓example.org/v1, kind: Thing, metadata: {name: a}}
+      # not assessed: the cluster may have another definition
+      -- a.yaml --
+      {apiVersion: example.org/v1, kind: Thing, metadata: {name: a}}
+      """,
+    judging: \.definedObjects
+  ) { subject, cluster in
+    let object = subject.object
+    if subject.served.contains(String(object.apiVersion.lastPiece("/"))) { return .passes }
+    // versions/current-custom-apis names the replacement.
+    if CustomEnds.end(of: object) != nil { return .notApplicable }
+    guard cluster.isWhole || cluster.inputs.deployment.isGitOps else {
+      return .notAssessed(missing: .wholeCluster)
+    }
+    return .fails(
+      "uses \(object.apiVersion), but its definition serves only \(subject.served.sorted().firstNames)",
+      at: object.node["apiVersion"]?.location)
+  }
+}
+
+/// A custom resource with the versions that the definitions of its kind serve.
+private struct DefinedObject: ObjectSubject {
+  let object: Object
+  let served: Set<String>
+}
+
+extension Cluster {
+  fileprivate var definedObjects: [DefinedObject] {
+    var served: [String: Set<String>] = [:]
+    for definition in objects("CustomResourceDefinition", group: "apiextensions.k8s.io") {
+      let spec = definition.spec
+      let names =
+        spec["versions"].items.filter { $0["served"]?.bool != false }.map { $0["name"] } + [
+          spec["version"]
+        ]
+      served["\(spec["group"]?.text ?? "") \(spec["names"]["kind"]?.text ?? "")", default: []]
+        .formUnion(names.compactMap { $0?.text })
+    }
+    if served.isEmpty { return [] }
+    return objects.filter { $0.group.holds(".") }.compactMap { object in
+      served["\(object.group) \(object.kind)"].flatMap {
+        $0.isEmpty ? nil : DefinedObject(object: object, served: $0)
+      }
+    }
+  }
+}
