@@ -9,33 +9,23 @@ extension Object {
       !["PrometheusRule", "Application", "ApplicationSet", "Kustomization"].contains(kind)
     else { return [] }
     let known = references.map(\.node.location)
-    var found: [ObjectReference] = []
-    var pending = [(key: "", node: spec)]
-    // Aliases can repeat each other without end.
-    for _ in 0..<2_000 {
-      guard let (parent, node) = pending.popLast() else { break }
-      if node["enabled"]?.bool == false { continue }
-      pending += node.items.map { (parent, $0) }
-      for entry in node.entries {
-        guard let kind = Self.kind(meantBy: entry.key, below: parent) else {
-          if entry.value.isMapping || entry.value.isSequence {
-            pending.append((entry.key, entry.value))
-          }
-          continue
-        }
+    func isOff(_ node: Node) -> Bool { node["enabled"]?.bool == false }
+    return spec.descendants(limit: 2_000) { isOff($1) }.filter { !isOff($0.node) }.flatMap {
+      parent, node in
+      node.entries.compactMap { entry in
+        guard let kind = Self.kind(meantBy: entry.key, below: parent) else { return nil }
         let value = entry.value["name"] ?? entry.value
         guard let name = value.string, !name.isEmpty, !hasPlaceholder(name),
           entry.value["optional"]?.bool != true,
           !known.contains(value.location)
-        else { continue }
+        else { return nil }
+        let place = entry.value["namespace"] ?? spec["targetNamespace"]
         var reference = ObjectReference(
-          from: self, to: kind, name,
-          in: (entry.value["namespace"] ?? spec["targetNamespace"])?.text ?? namespace, node: value)
+          from: self, to: kind, name, in: place?.text ?? namespace, node: value)
         reference.isByConvention = true
-        found.append(reference)
+        return reference
       }
     }
-    return found
   }
 
   private static func kind(meantBy key: String, below parent: String) -> String? {

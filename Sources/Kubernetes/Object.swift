@@ -55,6 +55,9 @@ public final class Object: Sendable {
     template = PodTemplate(PodTemplate.node(ofGroup: group, kind: kind, in: node))
   }
 
+  /// Whether it is of a kind of Kubernetes itself that has no namespace.
+  public var isClusterScoped: Bool { Self.isClusterScoped(kind, of: group) }
+
   private static func isClusterScoped(_ kind: String, of group: String) -> Bool {
     clusterScoped.contains(kind)
       && (!group.utf8.contains(UInt8(ascii: ".")) || group.hasSuffix(".k8s.io"))

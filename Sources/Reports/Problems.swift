@@ -155,10 +155,14 @@ extension Problem {
     }
     var names = Names()
     for finding in findings { names.add(finding.shortName(below: root)) }
-    if names.list.count == 1 {
-      // The same name in several namespaces.
+    if Set(findings.map { $0.object?.namespace }).count > 1 {
+      // A name alone may be taken for that of an object in another namespace.
       var places = Names()
-      for finding in findings { places.add(finding.nameInNamespace) }
+      for finding in findings {
+        places.add(
+          finding.object?.namespace == nil
+            ? finding.shortName(below: root) : finding.nameInNamespace)
+      }
       if places.list.count > 1 { names = places }
     }
     return names.list.count == 1

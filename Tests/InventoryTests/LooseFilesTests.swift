@@ -7,33 +7,19 @@ import Text
 @Suite struct LooseFilesTests: ReadsRepository {
   private static let overlays = [
     ("base/kustomization.yaml", "resources: [a.yaml]"),
-    (
-      "base/a.yaml",
-      [map("a"), deployment("web", 2), deployment("api", 2)].joined(separator: "---\n")
-    ),
+    ("base/a.yaml", map("a")),
     ("overlays/prod/kustomization.yaml", "resources: [../../base]"),
     ("overlays/staging/kustomization.yaml", "resources: [../../base]"),
   ]
 
-  private static func tree(image: String) -> [(String, String)] {
-    ["web", "api"].map { name in
-      let parts = deployment(name, 1).pieces(around: "a:1")
-      return ("plain/\(name)/a.yaml", parts.joined(separator: image))
-    } + [("plain/common/b.yaml", map("b"))]
-  }
-
-  @Test func aTreeWithTheSameWorkloadsIsAVariant() {
-    let found = read(Self.overlays + Self.tree(image: "a:2"))
-    #expect(found.clusters["prod"] == ["a"] && found.notes.variants.count == 3)
-  }
-
-  @Test func anotherApplicationMayUseTheSameNames() {
-    #expect(read(Self.overlays + Self.tree(image: "other:2")).clusters["prod"] == ["a", "b"])
-  }
-
-  @Test func aFolderForDevelopersIsNoPartOfProduction() {
-    let found = read(Self.overlays + [("tools/dev/b.yaml", Self.map("b"))])
+  @Test func aFolderOfAnotherEnvironmentIsNoPartOfProduction() {
+    let found = read(Self.overlays + [("tools/preprod/b.yaml", Self.map("b"))])
     #expect(found.clusters == ["prod": ["a"], "staging": ["a", "b"]])
+  }
+
+  @Test func withoutSuchAnEnvironmentItMayBeTheNameOfATeam() {
+    #expect(
+      read(Self.overlays + [("teams/dev/b.yaml", Self.map("b"))]).clusters["prod"] == ["a", "b"])
   }
 
   @Test func anUnusedComponentDoesNotRunBecauseAnotherOverlayIsBroken() {

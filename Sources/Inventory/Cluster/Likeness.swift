@@ -31,10 +31,10 @@ public enum Likeness: Sendable {
       && words.allSatisfy { EnvironmentRank(String($0)) != .unknown }
   }
 
-  /// Whether they share half of the words of each.
-  static func haveHalfTheWords(_ a: String, _ b: String) -> Bool {
+  /// Whether they share at least two words, and half of the words of each.
+  static func haveMostWords(_ a: String, _ b: String) -> Bool {
     let (x, y) = (Set(a.pieces("-")), Set(b.pieces("-")))
     let common = x.intersection(y).count
-    return common * 2 >= max(x.count, y.count)
+    return common > 1 && common * 2 >= max(x.count, y.count)
   }
 }

@@ -48,11 +48,9 @@ extension Cluster {
       }
     if isEntry { return true }
     if reference.isWithinFlux || kind == "ObjectStore" { return false }
-    // A chart does not make what its values call existing, and operators do not make their own credentials.
     if reference.isByConvention {
       return maker(of: kind, name, for: source, in: reference.namespace) {
-        kind == "Secret" && MadeSettings.secrets(of: $0).contains(name)
-          || $0 !== source && !$0.onlyConfigures && !$0.isChartRelease
+        $0 !== source && !$0.onlyConfigures
       } != nil
     }
     return maker(of: kind, name, for: source, in: reference.namespace) {
@@ -63,7 +61,6 @@ extension Cluster {
       || inputs.deployment.missing.contains { missing in
         ([.remote, .plugin].contains(missing.kind)
           || missing.kind == .chart && source.kind != "HelmRelease")
-
           && missing.place.outermost.path.folder == source.sourceFolder
           || missing.kind == .remote && missing.name.contains(String(name.prefix { $0 != "-" }))
       }
@@ -90,10 +87,17 @@ extension Cluster {
         return false
       }
       let isInFolder = object.sourceFolder == reference.source.sourceFolder
-      if reference.isByConvention, !isInFolder, object.file !== reference.source.file {
-        return false
+      // The chart may make what is named, and use the other one under any key.
+      if reference.isByConvention {
+        return (isInFolder || object.file === reference.source.file)
+          && Likeness(other.name, reference.name) == .typo
       }
-      if isInFolder, isOnlyCandidate(other, for: reference) { return true }
+      // Nothing else reads the values that are written beside a release.
+      if isInFolder, reference.source.kind == "HelmRelease", object.kind == "ConfigMap",
+        Likeness.haveMostWords(other.name, reference.name)
+      {
+        return true
+      }
       if Likeness.differInEnvironment(other.name, reference.name) {
         return object.file === reference.source.file
       }
@@ -113,26 +117,9 @@ extension Cluster {
     }
   }
 
-  /// Whether it is the only unused ConfigMap or Secret of its folder, has half the words of the name, and no
-  /// text of the objects beside it has its name.
-  private func isOnlyCandidate(_ other: Lookalike, for reference: ObjectReference) -> Bool {
-    let folder = reference.source.sourceFolder
-    guard ["Secret", "ConfigMap"].contains(reference.kind),
-      unused["\(reference.kind) \(folder)"]?.count == 1,
-      // Servers read certificates that no manifest names.
-      ["Secret", "ConfigMap", "ExternalSecret", "SealedSecret"].contains(other.object.kind),
-      !other.name.holds("tls"), !other.name.holds("cert"),
-      Likeness.haveHalfTheWords(other.name, reference.name),
-      other.object.labels.isEmpty || reference.kind == "Secret"
-    else { return false }
-    return !objects.contains {
-      $0 !== other.object && $0.sourceFolder == folder && $0.mentions(other.name)
-    }
-  }
-
   /// The object that most references to the kind mean, if no other one names what this one does, such as
-  /// the one store of all ExternalSecrets. `isLike` says whether the names differ by a slip or a word.
-  public func usualTarget(for reference: ObjectReference) -> (object: Object, isLike: Bool)? {
+  /// the one store of all ExternalSecrets. `isTypo` says whether the names differ only by a slip.
+  public func usualTarget(for reference: ObjectReference) -> (object: Object, isTypo: Bool)? {
     let kinds = ["ClusterSecretStore", "AppProject", "GitRepository", "Gateway"]
     guard kinds.contains(reference.kind) else { return nil }
     let all = cache.sharedTargets.value {
@@ -149,7 +136,7 @@ extension Cluster {
     if let like = defined.first(where: {
       [.typo, .oneMoreWord].contains(Likeness($0.name, reference.name))
     }) {
-      return (like, true)
+      return (like, Likeness(like.name, reference.name) == .typo)
     }
     let total = counts.values.reduce(0, +)
     return defined.first { counts[$0.name, default: 0] * 4 >= total * 3 && total > 7 }.map {
@@ -210,23 +197,6 @@ extension ObjectReference {
 extension Object {
   /// The folder in which it is written, even if a kustomization elsewhere builds it.
   public var sourceFolder: Substring { (node["kind"]?.location ?? location).outermost.path.folder }
-
-  /// Whether a value outside `metadata` has the text.
-  fileprivate func mentions(_ text: String) -> Bool {
-    var pending =
-      node.entries.filter { $0.key != "metadata" }.map(\.value)
-      + [metadata["annotations"]].compactMap(\.self)
-    for _ in 0..<5_000 {
-      guard let next = pending.popLast() else { return false }
-      if next.text?.pieces(where: { !$0.isLetter && !$0.isNumber && $0 != "-" }).contains(text[...])
-        == true
-      {
-        return true
-      }
-      pending += next.items + next.entries.map(\.value)
-    }
-    return true
-  }
 
   /// Whether its controller makes nothing that is named after it.
   fileprivate var onlyConfigures: Bool {

@@ -104,9 +104,9 @@ struct Deployment {
       }
     }
     if !roots.isEmpty, deployed == nil {
-      let variants = RenderedFolders.variants(among: plain, of: roots, known: known, in: tree)
-      notes.variants += variants.sorted().map { plain[$0].path }
-      plain = plain.indices.filter { !variants.contains($0) }.map { plain[$0] }
+      let (kept, variants) = RenderedFolders.split(plain, known: known)
+      plain = kept
+      notes.variants += variants.map(\.path)
     }
     // Whatever its name, what something deploys is not left out.
     for (path, folder) in setAside

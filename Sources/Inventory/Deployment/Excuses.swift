@@ -65,12 +65,11 @@ struct Excuses {
     if hasPlaceholder(error.message) || ["${", "{{"].contains(where: error.place.file.bytes.holds) {
       return "a pipeline may fill in its variables first"
     }
-    let ranks =
-      tree.kustomization(in: folder).map(tree.folders)?.map { EnvironmentRank(String($0)) } ?? []
-    if ranks.contains(.development), !ranks.contains(.production) {
-      return "it is for development"
-    }
-    return folder.holds("/components/") ? "it may be an option that nothing uses" : nil
+    let folders = tree.kustomization(in: folder).map(tree.folders) ?? []
+    let ranks = folders.map { EnvironmentRank(String($0)) }
+    if ranks.contains(.production) { return nil }
+    if ranks.contains(.development) { return "it is for development" }
+    return folders.contains("components") ? "it may be an option that nothing uses" : nil
   }
 
   /// Whether the missing file or folder is there with a slightly different name, or on another level.
@@ -78,6 +77,11 @@ struct Excuses {
     let namer = TreePath.parent(tree.path(of: error.place.outermost.file))
     guard let name = error.missingFile, instructions?.mention(name) != true,
       let path = TreePath.join(namer, name)
+    else { return false }
+    // Pipelines write the files of generators, and Secrets.
+    let last = name.lastPiece("/")
+    guard !last.holds("secret"),
+      !last.holds(".") || last.hasSuffix(".yaml") || last.hasSuffix(".yml")
     else { return false }
     let plain = name.pieces("/").drop { $0 == ".." || $0 == "." }.joined(separator: "/")
     if name.hasPrefix("../"),

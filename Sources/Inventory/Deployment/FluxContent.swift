@@ -17,70 +17,65 @@ public struct FluxContent: Sendable {
 
   /// The first Secret that SOPS has encrypted.
   public private(set) var encrypted: Location?
-  /// Each name once. Those in ConfigMaps are left out: they are often meant for the program.
+  /// Each name once. Those in ConfigMaps are often meant for the program, and what looks like one in a
+  /// Secret may be a part of a password, so both are left out.
   public private(set) var variables: [Variable] = []
 
   init(of files: [SourceFile]) {
     var names: Set<String> = []
     for file in files where file.bytes.holds("sops:") || file.bytes.holds("${") {
       for document in Stream(reading: file).documents {
-        let (kind, metadata) = (document["kind"]?.text, document["metadata"])
-        if document["sops"]["mac"] != nil {
-          if kind == "Secret" { encrypted = encrypted ?? document["sops"]?.location }
-          continue
+        func isDisabled(_ step: String) -> Bool {
+          let (key, metadata) = ("kustomize.toolkit.fluxcd.io/" + step, document["metadata"])
+          return (metadata["annotations"][key] ?? metadata["labels"][key])?.text == "disabled"
         }
-        let key = "kustomize.toolkit.fluxcd.io/substitute"
-        if ["ConfigMap", "CustomResourceDefinition"].contains(kind)
-          || (metadata["annotations"][key] ?? metadata["labels"][key])?.text == "disabled"
+        let kind = document["kind"]?.text
+        if kind == "Secret", document["sops"]["mac"] != nil, !isDisabled("decrypt") {
+          encrypted = encrypted ?? document["sops"]?.location
+        }
+        if ["ConfigMap", "Secret", "CustomResourceDefinition"].contains(kind)
+          || isDisabled("substitute")
         {
           continue
         }
         variables += Self.variables(in: document).filter {
-          names.insert("\($0.name) \($0.isInName)").inserted
+          names.insert("\($0.name) \($0.isInName)").inserted && !Self.isFilledEarlier($0)
         }
       }
     }
   }
 
+  /// Flux has already turned `$${name}` into `${name}`, and the parent of a Kustomization fills in its patches.
+  private static func isFilledEarlier(_ variable: Variable) -> Bool {
+    let source = variable.location.outermost.file.bytes
+    return source.firstRange(of: Array("$${\(variable.name)}".utf8)) != nil
+      || source.holds("Version: kustomize.toolkit.fluxcd.io")
+  }
+
   private static func variables(in document: Node) -> [Variable] {
-    var found: [Variable] = []
-    var pending = [(key: "", node: document)]
-    // Aliases can repeat each other without end.
-    var steps = 0
-    while let (key, node) = pending.popLast(), steps < 20_000 {
-      steps += 1
-      pending += node.items.map { (key, $0) } + node.entries.map { ($0.key, $0.value) }
-      guard let text = node.string, text.holds("${"), !text.holds("\n"), !text.holds("$${") else {
-        continue
-      }
-      for rest in text.pieces(around: "${").dropFirst() {
+    let isOfRoute = ["Ingress", "HTTPRoute", "Certificate"].contains(document["kind"]?.text)
+    let names = ["name", "namespace"].map { document["metadata"][$0]?.location }
+    return document.descendants().flatMap { key, node -> [Variable] in
+      guard let text = node.string, text.holds("${"), !text.holds("\n") else { return [] }
+      let isInName =
+        names.contains(node.location)
+        || isOfRoute && ["host", "hosts", "hostnames", "dnsNames"].contains(key)
+      return text.pieces(around: "${").dropFirst().compactMap { rest in
         let name = rest.prefix { $0.isLetter || $0.isNumber || $0 == "_" }
-        guard !name.isEmpty, rest.dropFirst(name.count).first == "}" else { continue }
-        // Flux has already turned `$${name}` into this, and fills in the patches of a Kustomization earlier.
-        let source = node.location.outermost.file.bytes
-        if source.firstRange(of: Array("$${\(name)}".utf8)) != nil
-          || source.holds("Version: kustomize.toolkit.fluxcd.io")
-        {
-          continue
-        }
-        let isOfRoute = ["Ingress", "HTTPRoute", "Certificate"].contains(document["kind"]?.text)
-        found.append(
-          Variable(
-            name: String(name), location: node.location,
-            isInName: isOfRoute && ["host", "hosts", "hostnames", "dnsNames"].contains(key)
-              || ["name", "namespace"].contains {
-                document["metadata"][$0]?.location == node.location
-              }))
+        guard !name.isEmpty, rest.dropFirst(name.count).first == "}" else { return nil }
+        return Variable(name: String(name), location: node.location, isInName: isInName)
       }
     }
-    return found
   }
 }
 
 extension Cluster {
-  /// nil if the folder is not in the input, or has nothing that needs a setting.
+  /// nil if the folder is not in the input, or a patch removes objects from it: clusters that deploy one
+  /// folder under one name share its build.
   public func content(ofFlux kustomization: Object) -> FluxContent? {
-    inputs.deployment.fluxContents[FluxContent.key(of: kustomization)]
+    let patches = kustomization.spec["patches"].items.compactMap { $0["patch"]?.text }
+    if patches.contains(where: { $0.holds("$patch: delete") }) { return nil }
+    return inputs.deployment.fluxContents[FluxContent.key(of: kustomization)]
   }
 
   /// Whether a Flux Kustomization may have a field that it does not show: one above it, which may not be

@@ -1,6 +1,7 @@
 import Kubernetes
 import Kustomize
 import Text
+import YAML
 
 // What the folders bring that GitOps objects deploy.
 extension GitOps {
@@ -112,9 +113,9 @@ extension GitOps {
   }
 
   /// The mistakes of the repository; what it is only missing is noted as such.
-  private mutating func unexcused(_ mistakes: [BuildError], in folder: String) -> [DeploymentNotes
-    .Note]
-  {
+  private mutating func unexcused(
+    _ mistakes: [BuildError], in folder: String
+  ) -> [DeploymentNotes.Note] {
     let excuses = Excuses(tree: tree)
     let excused = mistakes.filter { excuses.accept($0, in: folder) }
     notes.missing += excused.map {
@@ -145,7 +146,14 @@ extension GitOps {
       let build = (try? builder.build(folder, listing: resources, finish: object.finish))
         ?? (try? rescuer.build(folder, listing: resources, finish: object.finish))
     else { return false }
-    step.mistakes += unexcused(build.mistakes, in: folder)
+    // The kustomization is on no disk.
+    step.mistakes += unexcused(build.mistakes, in: folder).map { note in
+      guard note.place.path == folder + "/kustomization.yaml" else { return note }
+      let owner = object.object
+      return .init(
+        owner.title, note.message + " in its path",
+        at: owner.spec["path"]?.location ?? owner.location)
+    }
 
     notes.add(build)
     step.take(

@@ -56,7 +56,7 @@ struct GitOps {
     let disk = DiskTree()
     let named = (found.named.isEmpty ? ["."] : found.named).map { disk.path(of: $0) }
     tops = [found.repository].compactMap(\.self) + named + Self.parents(of: named)
-    ignores = SourceIgnore(found.files, below: tops.first ?? "/")
+    ignores = SourceIgnore(found.files, below: tops.first ?? "/", in: tree)
     // Flux lets kustomizations read any file of the repository.
     builder.allowsOutsideFiles =
       builder.allowsOutsideFiles

@@ -29,17 +29,17 @@ struct LooseFiles {
   }
 
   /// The files for the cluster at a position: not those in a folder that has the name of another. A
-  /// folder `dev` or `preprod` is not for production if there is another cluster to take it.
+  /// folder `dev` or `preprod` is not for production if there is such an environment to take it.
   func files(of cluster: Int) -> [SourceFile] {
     let own = shared.filter { belongs($0.path, to: cluster) }
-    guard ranks[cluster] == .production, ranks.contains(where: { $0 > .unknown }) else {
-      return own
-    }
-    let others: Set<Substring> = ["dev", "staging", "stage", "preprod", "uat", "qa"]
+    guard ranks[cluster] == .production else { return own }
+    // `integration` and `demo` are also names of applications.
+    let plain: Set<Substring> = ["dev", "staging", "stage", "preprod", "uat", "qa"]
+    let others = plain.filter { ranks.contains(EnvironmentRank(String($0))) }
     return own.filter { file in
       let folders = tree.folders(of: file)
-      return folders.contains { EnvironmentRank(String($0)) == .production }
-        || !folders.contains(where: others.contains) || !marks(in: file.path).isEmpty
+      return !folders.contains(where: others.contains) || !marks(in: file.path).isEmpty
+        || folders.contains { EnvironmentRank(String($0)) == .production }
     }
   }
 

@@ -1,28 +1,29 @@
 import Kubernetes
+import Kustomize
 import Text
 import YAML
 
 /// What Flux leaves out of a repository before it deploys paths of it: `spec.ignore` of the
-/// GitRepository, in gitignore's syntax (fluxcd.io/flux/components/source/gitrepositories).
+/// GitRepository and the files `.sourceignore`, in gitignore's syntax
+/// (fluxcd.io/flux/components/source/gitrepositories).
 struct SourceIgnore {
-  private let root: String
-  private let rules: [IgnoreFile]
+  /// Each with the folder that it is about, which ends in a slash.
+  private var rules: [(root: String, file: IgnoreFile)] = []
 
   /// `root` is where the repository begins. Rules count only if there is one GitRepository: of several,
   /// most are of other repositories.
-  init(_ files: [SourceFile], below root: String) {
-    self.root = root == "/" ? root : root + "/"
+  init(_ files: [SourceFile], below root: String, in tree: InputTree) {
+    func folder(_ path: String) -> String { path == "/" ? path : path + "/" }
+    for file in files where file.path.lastPiece("/") == ".sourceignore" {
+      rules.append((folder(TreePath.parent(tree.path(of: file))), IgnoreFile(file.bytes)))
+    }
     let sources = files.filter { $0.bytes.holds("kind: GitRepository") }.flatMap {
       Stream(reading: $0).documents.filter { $0["kind"]?.text == "GitRepository" }
     }
-    let text = sources.count == 1 ? sources[0]["spec"]["ignore"]?.string : nil
-    if let name = sources.first?["metadata"]["name"]?.string, text != nil,
-      !Self.isMain(name, among: files)
-    {
-      rules = []
-      return
-    }
-    rules = text.map { [IgnoreFile(Array($0.utf8))] } ?? []
+    guard sources.count == 1, let text = sources[0]["spec"]["ignore"]?.string,
+      sources[0]["metadata"]["name"]?.string.map({ Self.isMain($0, among: files) }) ?? true
+    else { return }
+    rules.append((folder(root), IgnoreFile(Array(text.utf8))))
   }
 
   /// Whether most objects of Flux take their folders from the source of this name, so that it is the
@@ -38,12 +39,13 @@ struct SourceIgnore {
 
   /// Whether the file, or a folder above it, is left out.
   func leavesOut(_ path: String) -> Bool {
-    guard let rules = rules.first, path.hasPrefix(root) else { return false }
-    let parts = path.dropFirst(root.count).pieces("/")
-    for count in 1...max(1, parts.count) {
-      let part = parts.prefix(count).joined(separator: "/")
-      if rules.ignores(Array(part.utf8)[...], isFolder: count < parts.count) == true { return true }
+    rules.contains { root, file in
+      guard path.hasPrefix(root) else { return false }
+      let parts = path.dropFirst(root.count).pieces("/")
+      return (1...max(1, parts.count)).contains { count in
+        let part = parts.prefix(count).joined(separator: "/")
+        return file.ignores(Array(part.utf8)[...], isFolder: count < parts.count) == true
+      }
     }
-    return false
   }
 }

@@ -72,6 +72,28 @@ extension Input {
       kind: CustomResourceDefinition
       metadata: {name: gitrepositories.source.toolkit.fluxcd.io}
       spec: {names: {kind: GitRepository}, versions: [{schema: {include: {}}}]}
+      # fails: without a kustomization, Flux takes both files
+      -- flux/db.yaml --
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: db}
+      spec: {path: ↓./db}
+      -- db/a.yaml --
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: db}}
+      -- db/b.yaml --
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: db}}
+      # passes: Flux ignores one of them
+      -- flux/db.yaml --
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: db}
+      spec: {path: ./db}
+      -- db/a.yaml --
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: db}}
+      -- db/b.yaml --
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: db}}
+      -- .sourceignore --
+      b.yaml
       """,
     judging: \.deployedKustomizations
   ) { kustomization, _ in kustomization.verdict }

@@ -60,7 +60,8 @@ extension FieldProblem {
       // A second field of the name is in the right place, or in that of another object.
       return (KindNames.isBuiltIn(object.apiVersion) || type == "meta.v1.ObjectMeta")
         && (["namespace", "labels", "annotations"].contains(name)
-          ? path.isEmpty || path == "spec" : object.count(ofKey: name) == 1)
+          ? path.isEmpty || path == "spec"
+          : object.node.descendants().count { $0.node[name] != nil } == 1)
     default: return false
     }
   }
@@ -95,17 +96,4 @@ extension FieldProblem {
     "networking.v1.NetworkPolicyEgressRule", "networking.v1.NetworkPolicyPeer",
     "policy.v1.PodDisruptionBudgetSpec", "core.v1.ResourceQuotaSpec", "core.v1.LimitRangeItem",
   ]
-}
-
-extension Object {
-  /// How often a key occurs at any depth, among the first 5,000 values.
-  fileprivate func count(ofKey name: String) -> Int {
-    var (pending, count) = ([node], 0)
-    for _ in 0..<5_000 {
-      guard let next = pending.popLast() else { break }
-      if next[name] != nil { count += 1 }
-      pending += next.items + next.entries.map(\.value)
-    }
-    return count
-  }
 }

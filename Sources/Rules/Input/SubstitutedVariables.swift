@@ -14,8 +14,8 @@ extension Input {
       postBuild, it replaces nothing, and the API server rejects a name that contains a variable.
       """,
     fix: """
-      Define the variable in spec.postBuild of the Kustomization. If it is meant for a shell or \
-      another program, write $${variable}.
+      Define the variable in spec.postBuild of the Kustomization. If it may be empty, write \
+      ${variable:=}. If it is meant for a shell or another program, write $${variable}.
       """,
     examples: """
       -- flux/root.yaml --
@@ -55,7 +55,11 @@ extension Input {
       """,
     judging: \.fluxKustomizations
   ) { kustomization, cluster in
-    let after = kustomization.spec["postBuild"].given
+    // fluxcd/pkg `kustomize/kustomize_varsub.go` does nothing without variables.
+    let written = kustomization.spec["postBuild"]
+    let after =
+      written["substitute"].entries.isEmpty && written["substituteFrom"].items.isEmpty
+      ? nil : written
     guard let variables = cluster.content(ofFlux: kustomization)?.variables else {
       return .notApplicable
     }
@@ -72,7 +76,7 @@ extension Input {
     }
     return .fails(
       after == nil
-        ? "deploys a name with the variable \(open.name), but has no spec.postBuild"
+        ? "deploys a name with the variable \(open.name), but spec.postBuild defines no variables"
         : "does not define the variable \(open.name), so Flux replaces it with an empty string",
       at: kustomization.metadata["name"]?.location,
       related: [Related("where the variable is used", at: open.location)])

@@ -46,7 +46,7 @@ extension Input {
   }
 
   /// The line of a key from there on, and the lines that are indented below it.
-  private static func lines(at key: Location) -> [ArraySlice<UInt8>] {
+  private static func lines(at key: Location) -> [[UInt8]] {
     let bytes = key.file.bytes
     let start = min(max(key.offset, 0), bytes.count)
     let depth = start - (bytes[..<start].suffix(1_000).lastIndex(of: 0x0A).map { $0 + 1 } ?? 0)
@@ -55,7 +55,12 @@ extension Input {
       let blanks = line.prefix { $0 == 0x20 }.count
       return blanks > depth || blanks == depth && line.dropFirst(blanks).first == UInt8(ascii: "-")
     }
-    return Array(all.prefix(1) + below)
+    // Without comments and quotes, and in a flow mapping up to the next key.
+    let isInFlow = bytes[..<start].suffix(depth).contains(UInt8(ascii: "{"))
+    let ends = isInFlow ? "#,}" : "#"
+    return (all.prefix(1) + below).map { line in
+      line.prefix { !ends.utf8.contains($0) }.filter { !" \"'\r".utf8.contains($0) }
+    }
   }
 }
 

@@ -62,7 +62,8 @@ extension Input {
           "has a releaseName that is not a lowercase DNS name of at most 53 characters",
           at: name.location)
       }
-      if let values = source["helm"]["values"], let text = values.string, !text.holds("{{"),
+      if source["helm"]["valuesObject"].given == nil, let values = source["helm"]["values"],
+        let text = values.string, !text.holds("{{"),
         !text.holds("xxx"),
         let error = Stream(reading: SourceFile(path: "values.yaml", text: text)).errors.first
       {

@@ -27,8 +27,10 @@ extension Objects {
       -- input.yaml --
       {apiVersion: v1, kind: ConfigMap, metadata: {name: d, namespace: ↓chekcout}}
       # passes: the other namespace exists
-      -- Namespace checkouts --
-      -- ConfigMap checkouts/d --
+      -- Namespace checkot --
+      -- ConfigMap checkot/d --
+      # passes: another letter is no slip
+      -- ConfigMap checkoux/d --
       # fails: name and namespace are swapped
       -- input.yaml --
       {apiVersion: v1, kind: Service, metadata: {name: checkout, namespace: ↓a}}
@@ -74,13 +76,6 @@ extension Cluster {
     let written = objects.filter { !$0.isFromCluster }
     var uses: [String: Int] = [:]
     for name in written.compactMap(\.namespace) { uses[name, default: 0] += 1 }
-    // Of custom resources, only their other objects tell that they have a namespace.
-    // kustomize gives one to all kinds that it does not know.
-    let placed = Set(
-      written.filter {
-        $0.metadata["namespace"]?.location.outermost.file
-          === $0.metadata["name"]?.location.outermost.file
-      }.map { "\($0.group) \($0.kind)" })
     let isOfFlux =
       showsStartOfFlux && objects("Application").isEmpty && objects("ApplicationSet").isEmpty
     let folders = Dictionary(grouping: written) {
@@ -98,9 +93,7 @@ extension Cluster {
         }
         guard let name = object.namespace else {
           return isOfFlux && counts.count == 1 && object.file.origins != nil
-            && placed.contains("\(object.group) \(object.kind)")
-            && !object.kind.hasPrefix("Cluster")
-            && object.metadata["namespace"] == nil
+            && Self.needsNamespace(object)
         }
         guard uses[name] == 1, objects("Namespace", named: name).isEmpty else { return false }
         return Self.isSlip(name, for: usual)
@@ -112,15 +105,28 @@ extension Cluster {
     }
   }
 
-  /// Numbers and short words tell namespaces apart, as in `shop-1` and `shop-eu`.
+  private static func needsNamespace(_ object: Object) -> Bool {
+    if !object.group.holds(".") {
+      return KindNames.isKnown(object.apiVersion, object.kind) && !object.isClusterScoped
+    }
+    let kinds = [
+      "Ingress", "NetworkPolicy", "Role", "RoleBinding", "HTTPRoute", "Certificate",
+      "ExternalSecret",
+      "SealedSecret", "ScaledObject", "ServiceMonitor", "PodMonitor", "PrometheusRule",
+      "IngressRoute",
+    ]
+    return kinds.contains(object.kind) || object.group.hasSuffix(".toolkit.fluxcd.io")
+  }
+
+  /// Whether two letters are swapped, or one is left out or doubled. Another letter or number tells
+  /// namespaces apart, as in `tenanta` and `tenantb`.
   private static func isSlip(_ name: String, for usual: String) -> Bool {
     let (own, other) = (Set(name.pieces("-")), Set(usual.pieces("-")))
     let (wrong, right) = (own.subtracting(other), other.subtracting(own))
     guard wrong.count == 1, right.count == 1, let one = wrong.first, let two = right.first,
-      two.count > 4 || two.count == 4 && one.sorted() == two.sorted(),
-      !(one + two).contains(where: \.isNumber)
+      !(one + two).contains(where: \.isNumber), editDistance(Array(one.utf8), Array(two.utf8)) == 1
     else { return false }
-    return Text.nearest(to: String(one), among: [String(two)]) != nil
-      && abs(one.count - two.count) < 2
+    return two.count > 3 && one.sorted() == two.sorted()
+      || two.count > 5 && (one.count < two.count || Set(one) == Set(two))
   }
 }

@@ -118,11 +118,15 @@ extension Objects {
     let unknown = Verdict.notAssessed(
       missing: cluster.isWhole ? .objects(reference.kind) : .wholeCluster)
     if cluster.mayMakeTarget(of: reference) { return cluster.isWhole ? .notApplicable : unknown }
-    if reference.isByConvention, cluster.lookalike(for: reference) == nil { return .notApplicable }
+    let meant = cluster.lookalike(for: reference)
+    if reference.isByConvention, meant == nil { return .notApplicable }
     let wanted = "refers to \(reference.kind) \(reference.name)"
     if ["SecretStore", "Role"].contains(reference.kind),
       cluster.objects(reference.kind, named: reference.name).isEmpty,
-      let other = cluster.objects("Cluster" + reference.kind, named: reference.name).first
+      let other = cluster.objects("Cluster" + reference.kind, named: reference.name).first,
+      // Charts often make a Role and a ClusterRole of one name.
+      reference.kind != "Role" || cluster.isWhole
+        || other.sourceFolder == reference.source.sourceFolder
     {
       return .fails(
         "\(wanted), but that is a \(other.kind)",
@@ -140,7 +144,6 @@ extension Objects {
         "\(wanted), but no kustomization lists \(path)",
         fix: "Add the file to the resources of its kustomization.")
     }
-    let meant = cluster.lookalike(for: reference)
     if let meant, meant.name != reference.name {
       return .fails(
         "\(wanted), which is not in the input; did you mean \(meant.name)?",
@@ -159,11 +162,11 @@ extension Objects {
         fix: reference.kind == "Role"
           ? fixForRoles : cluster.isKustomized(other) ? fixForMovedObjects : nil)
     }
-    if !cluster.isWhole, let (usual, isLike) = cluster.usualTarget(for: reference) {
+    if !cluster.isWhole, let (usual, isTypo) = cluster.usualTarget(for: reference) {
       return .fails(
         "\(wanted), which is not in the input; did you mean \(usual.name)?",
         related: [Related("other objects refer to this one", at: usual.location)]
-      ).mitigated(by: isLike ? nil : "it may be created elsewhere")
+      ).mitigated(by: isTypo ? nil : "it may be created elsewhere")
     }
     if !cluster.isWhole, elsewhere.isEmpty, isOnlyLostBackend(reference, in: cluster) {
       return .fails("\(wanted), which is not in the input").mitigated(
@@ -172,8 +175,10 @@ extension Objects {
     let isAll =
       cluster.isWhole
       || reference.isWithinFlux && cluster.showsAllOfFlux && reference.kind != "GitRepository"
-    return isAll && !cluster.objects(reference.kind).isEmpty
-      ? .fails("\(wanted), which does not exist") : unknown
+    guard isAll, !cluster.objects(reference.kind).isEmpty else { return unknown }
+    let isHealthCheck = reference.kind == "HelmRelease" && reference.source.kind == "Kustomization"
+    return .fails("\(wanted), which does not exist").mitigated(
+      by: isHealthCheck ? "a chart may create it" : nil)
   }
 
   /// Whether it is a backend of a route, whose other backends are built with it.
