@@ -110,7 +110,8 @@ extension Cluster {
           && (other.name.hasSuffix(reference.name)
             || isInFolder
               && ["cm", "config", "configmap"].contains { reference.name == "\(other.name)-\($0)" })
-      case .oneMoreWord?: return true
+      // The Kustomization `apps` deploys `apps-shop`.
+      case .oneMoreWord?: return kind != "Kustomization" || isInFolder
       case .otherWord?: return kind.hasPrefix("PersistentVolume")
       case nil: return false
       }

@@ -86,6 +86,8 @@ public struct DeploymentNotes: Sendable {
   public var missing: [Missing] = []
   /// By the path of a file that is deployed as it is, the GitOps objects that take it.
   public var sourcesOfFiles: [String: Set<String>] = [:]
+  /// The `Kind/name` of the Flux Kustomizations and HelmReleases in all files, deployed or not.
+  public var fluxObjects: Set<String> = []
   /// Of `decryption` and `postBuild`, those that patches give to Flux Kustomizations.
   var patchedFluxFields: Set<String> = []
   /// By the name and path of a Flux Kustomization.

@@ -127,6 +127,16 @@ extension FluxContent {
     return found
   }
 
+  static func objects(in files: [SourceFile]) -> Set<String> {
+    let own = files.filter {
+      $0.bytes.holds("kustomize.toolkit.fluxcd.io/") || $0.bytes.holds("helm.toolkit.fluxcd.io/")
+    }
+    return Set(
+      own.flatMap { Stream(reading: $0).documents }.map {
+        "\($0["kind"]?.text ?? "")/\($0["metadata"]["name"]?.text ?? "")"
+      })
+  }
+
   static func key(of kustomization: Object) -> String {
     "\(kustomization.name) \(kustomization.spec["path"]?.text ?? "")"
   }

@@ -35,6 +35,15 @@ extension GitOps {
       default: return false
       }
     }
+    // `apps/shop/db` in a file below `apps/shop` is about this repository, if any path of its source is.
+    func isBeside(_ needed: NeededPath) -> Bool {
+      let above = needed.path.pieces("/").filter { $0 != "." }.dropLast()
+      guard above.count > 1, needed.object.kind == "Kustomization" else { return false }
+      let file = tree.path(of: needed.node.location.outermost.file)
+      return tops.contains {
+        file.isInside("\($0)/\(above.joined(separator: "/"))") && !exists(needed.path, below: $0)
+      }
+    }
     let sources = Dictionary(grouping: needed, by: \.path.source)
     return sources.keys.sorted().flatMap { source -> [(String, DeploymentNotes.Note)] in
       let own = sources[source] ?? []
@@ -50,12 +59,17 @@ extension GitOps {
           || isNamed
             && (found * 2 >= max(1, paths.count) || own.contains(where: \.path.meansOwnFolder))
       }
-      guard let top, tree.knows(top), !exists(".gitmodules", below: top) else { return [] }
-      let lost = own.filter { !exists($0.path.path, below: top) }
+      let hasAny =
+        source == "flux-system"
+        || paths.contains { path in tops.contains { exists(path, below: $0) } }
+      let known = top.flatMap { tree.knows($0) && !exists(".gitmodules", below: $0) ? $0 : nil }
+      let lost = own.filter { each in
+        known.map { !exists(each.path.path, below: $0) } ?? (hasAny && isBeside(each.path))
+      }
       // A GitRepository can include others.
       let isJoined =
         !lost.isEmpty
-        && tree.files(below: top).contains {
+        && tree.files(below: known ?? "/").contains {
           Self.includesRepositories($0.file)
         }
       return (isJoined ? [] : lost).map { step, lost in

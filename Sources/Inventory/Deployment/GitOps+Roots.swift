@@ -114,8 +114,13 @@ extension GitOps {
   private mutating func root(of steps: [Step], _ title: String) -> Deployment.BuiltRoot {
     var root = Deployment.BuiltRoot(root: Root(title: title), folders: [])
     var files: Set<ObjectIdentifier> = []
+    // A file that people apply once may then deploy itself.
+    let built = Set(steps.filter { !$0.objects.isEmpty }.flatMap(\.taken))
     for step in steps {
-      root.root.files += step.files.filter { files.insert(ObjectIdentifier($0)).inserted }
+      root.root.files += step.files.filter {
+        files.insert(ObjectIdentifier($0)).inserted
+          && ($0.origins != nil || !built.contains(tree.path(of: $0)))
+      }
       root.root.objects.formUnion(step.objects)
       root.root.unfollowed += step.unfollowed
       root.root.mistakes += step.mistakes

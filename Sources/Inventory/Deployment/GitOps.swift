@@ -64,6 +64,7 @@ struct GitOps {
         $0.bytes.holds("kustomize.toolkit.fluxcd.io")
       }
     rescuer = builder.passingOverMistakes
+    notes.fluxObjects = FluxContent.objects(in: found.files)
     notes.patchedFluxFields = FluxContent.patchedFields(in: found.files)
   }
 

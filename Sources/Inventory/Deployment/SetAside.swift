@@ -166,11 +166,13 @@ enum SetAside {
 
   /// `_deprecated` and `superseded--nginx`, but not `deprecated-api-exporter`.
   private static func isRetired(_ name: String) -> Bool {
-    name.hasPrefix("superseded") || retired.contains(name.drop { $0 == "_" || $0 == "." })
+    name.hasPrefix("superseded") || name.hasPrefix("old_")
+      || retired.contains(name.drop { $0 == "_" || $0 == "." })
   }
 
   private static let retired: Set<Substring> = [
     "deprecated", "obsolete", "retired", "unused", "graveyard", "decommissioned", "old", "legacy",
+    "archive",
   ]
 
   /// `kind-e2e` and `e2e-tests-nightly`, but not the namespace `payments-api-e2e`.

@@ -52,14 +52,9 @@ struct DocumentReader {
     }
     // Skaffold sets the tags of images.
     if object.group == "skaffold" { draft.configurations.append(object) }
-    if apiVersion.isEmpty, !object.name.isEmpty, !patches.contains(file.path),
-      let key = node.entries.first(where: { Self.isLikeAPIVersion($0.key) })?.key,
-      let place = node.keyLocation(key)
-    {
+    if apiVersion.isEmpty, let (message, place) = lostVersion(of: object) {
       draft.inputs.unreadable.append(
-        .init(
-          message: "the object has no apiVersion; is \(key) a typo?", location: place,
-          excerpt: ExcerptMaker.excerpt(at: place)))
+        .init(message: message, location: place, excerpt: ExcerptMaker.excerpt(at: place)))
       return true
     }
     if apiVersion.isEmpty || Self.isOfAnotherTool(object) { return false }
@@ -79,9 +74,21 @@ struct DocumentReader {
     return true
   }
 
-  private static func isLikeAPIVersion(_ key: String) -> Bool {
-    key != "apiVersion" && key != "api_version" && nearest(to: key, among: ["apiVersion"]) != nil
-      && key.lowercased() != "version"
+  /// What shows that a document without an apiVersion is meant to have one: a key that is nearly that, or a
+  /// kustomization that has built it.
+  private func lostVersion(of object: Object) -> (message: String, place: Location)? {
+    guard !object.name.isEmpty, !patches.contains(file.path), object.node["apiVersion"] == nil
+    else { return nil }
+    let key = object.node.entries.map(\.key).first { key in
+      key.hasSuffix("apiVersion")
+        || !["api_version", "version"].contains(key.lowercased())
+          && nearest(to: key, among: ["apiVersion"]) != nil
+    }
+    if let key, let place = object.node.keyLocation(key) {
+      return ("the object has no apiVersion; is \(key) a typo?", place)
+    }
+    let isBuilt = file.origins != nil && !KindNames.versions(of: object.kind).isEmpty
+    return isBuilt ? ("the \(object.kind) has no apiVersion", object.location) : nil
   }
 
   /// Documents that say by their keys what they are: etcd's configuration file.

@@ -60,6 +60,7 @@ enum Fragment {
     {
       return true
     }
+    if object.kind == "CronJob", object.spec["jobTemplate"] == nil { return true }
     let containers = object.template?.spec["containers"].items ?? []
     if containers.contains(where: { $0["image"] == nil }) { return true }
     if let template = object.template, object.kind != "Pod",

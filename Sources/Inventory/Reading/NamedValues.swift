@@ -19,7 +19,11 @@ enum NamedValues {
       if isSign, let name = name(before: at, in: bytes, from: range.lowerBound),
         let value = value(after: at, in: bytes, to: range.upperBound)
       {
-        if !isVariable(value, in: bytes, from: range.lowerBound) {
+        // `token = Vault.token.create` is program code.
+        let isMember =
+          !isQuote(bytes[value.lowerBound - 1])
+          && Array(bytes[value]).firstRange(of: Array(".\(name).".utf8)) != nil
+        if !isMember, !isVariable(value, in: bytes, from: range.lowerBound) {
           found.append(NamedValue(name: name, value: value))
         }
         at = value.upperBound

@@ -90,6 +90,12 @@ extension NetworkReach.Opening {
 extension TrafficFacts {
   /// The NetworkPolicies that select the workload's pods.
   public func networkReach(of workload: Workload) -> NetworkReach {
+    NetworkReach(
+      workload: workload,
+      policies: cluster.answer(for: workload, in: cluster.cache.policies, findPolicies))
+  }
+
+  private func findPolicies(of workload: Workload) -> [Object] {
     let labels = workload.template.labels
     let policies = cluster.index.policies.candidates(for: workload).map { cluster.objects[$0] }
       .filter { policy in
@@ -98,9 +104,7 @@ extension TrafficFacts {
         return selects && cluster.sharesNamespace(policy, workload.object)
       }
     let folder = workload.object.folder
-    return NetworkReach(
-      workload: workload,
-      policies: cluster.isWhole ? policies : policies.filter { $0.folder == folder })
+    return cluster.isWhole ? policies : policies.filter { $0.folder == folder }
   }
 
   /// Whether a peer of the policy means the pods of the workload; nil when labels are not known.

@@ -43,6 +43,7 @@ struct PolicyIndex: Sendable {
 
   /// Who asks still compares namespaces and selectors.
   func candidates(for workload: Workload) -> [Int] {
+    if byPlace.isEmpty { return [] }
     var found: Set<Int> = []
     let labels = [""] + workload.template.labels.pairs.map { "\($0.key)=\($0.value)" }
     let folder = "folder \(workload.object.folder)"

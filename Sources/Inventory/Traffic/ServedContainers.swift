@@ -8,6 +8,10 @@ extension TrafficFacts {
   /// A port that no container declares goes to the only container there is; with several
   /// it is not known. Ports that are only for metrics receive no requests.
   public var servedContainers: [WorkloadContainer] {
+    cluster.cache.servedContainers.value(findServedContainers)
+  }
+
+  private func findServedContainers() -> [WorkloadContainer] {
     cluster.longRunningWorkloads.filter {
       !$0.isExporter && !$0.runs(["prometheus-operator"]) && $0.declaredReplicas != 0
         && !onlyChangesWorkloads($0)

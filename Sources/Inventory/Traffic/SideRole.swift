@@ -151,7 +151,8 @@ extension Workload {
   private static let accessories: Set<Substring> = [
     "docs", "swagger", "storybook", "errors", "maintenance", "nginx-errors", "custom-error-pages",
     "error-pages", "speedtest", "librespeed", "it-tools", "cyberchef",
-    "mcp", "exporter", "flower", "maintenance-sign", "pattern-library",
+    "mcp", "exporter", "flower", "maintenance-sign", "pattern-library", "default-backend",
+    "default-nginx-backend",
     "chrome", "chromium", "flaresolverr", "grafana-image-renderer", "longhorn-ui",
   ]
   private static let toolNamespaces: Set<String> = [

@@ -84,6 +84,20 @@ extension Cluster {
 
   /// The Services that send traffic to the workload's pods.
   public func services(of workload: Workload) -> [Service] {
+    answer(for: workload, in: cache.services, findServices)
+  }
+
+  /// Works out a list for all workloads when the first one is asked about.
+  func answer<T>(
+    for workload: Workload, in known: Once<[ObjectIdentifier: [T]]>, _ find: (Workload) -> [T]
+  ) -> [T] {
+    let all = known.value {
+      Dictionary(workloads.map { (ObjectIdentifier($0), find($0)) }, uniquingKeysWith: { $1 })
+    }
+    return all[ObjectIdentifier(workload)] ?? find(workload)
+  }
+
+  private func findServices(of workload: Workload) -> [Service] {
     index.services(of: workload).map { services[$0] }.filter {
       sharesNamespace($0.object, workload.object) && $0.selects(workload.template.labels)
     }
@@ -97,11 +111,7 @@ extension Cluster {
 
   /// The budgets that cover the workload's pods, those of other files and folders included.
   public func everyBudget(of workload: Workload) -> [DisruptionBudget] {
-    let known = cache.budgets.value {
-      Dictionary(
-        workloads.map { (ObjectIdentifier($0), findBudgets(of: $0)) }, uniquingKeysWith: { $1 })
-    }
-    return known[ObjectIdentifier(workload)] ?? findBudgets(of: workload)
+    answer(for: workload, in: cache.budgets, findBudgets)
   }
 
   private func findBudgets(of workload: Workload) -> [DisruptionBudget] {

@@ -46,7 +46,7 @@ struct DevelopmentCopies: Sendable {
     }
     if isMostlyProduction, object.namespace?.holds("smoke-test") == true { return true }
     // Who audits a staging environment by itself wants it judged like production.
-    return isMostlyProduction && isMarked(object)
+    return (isMostlyProduction || namesProduction) && isMarked(object)
       || (places(of: object) + [object.name[...]]).contains(where: hasTwin)
       || Self.hasStage(object) && Self.image(of: object).map(images.contains) == true
       || Self.stem(of: object, before: ["staging", "uat", "preprod"]).map(stems.contains) == true

@@ -30,7 +30,7 @@ extension APIServer {
         upgrade-cluster.yml with the current kube_version. Change no Secrets until it ends: an API \
         server that is not yet changed cannot read new ones. Then rewrite the Secrets: kubectl get \
         secrets -A -o json | kubectl replace -f -. Keep a copy of the key, which is in the folder \
-        credentials of the inventory.
+        credentials of the inventory. Keep that folder out of Git.
         """
       ]),
     aliases: [

@@ -15,8 +15,8 @@ extension HA {
       """,
     fix: """
       In the values of the release, set the number of replicas to 2 or more, and spread the pods \
-      over nodes. With host ports, each pod needs a node of its own, and a rollout needs one \
-      more.
+      over nodes. With host ports, each pod needs a node of its own, a rollout needs one more, and \
+      a load balancer or floating address has to reach all these nodes.
       """,
     traits: [.availability],
     examples: """

@@ -12,9 +12,10 @@ extension Input {
       keeps its old state, and later changes, such as security updates, do not reach it.
       """,
     fix: """
-      Correct the file at the place shown, and check the path with kubectl kustomize. Then look \
-      at the status of the Flux Kustomization or Argo CD Application. Remove an entry only if its \
-      objects may be deleted from the cluster.
+      Correct the file at the place shown, and check the path with kubectl kustomize. The whole \
+      path is applied as soon as it builds, so first see what will change (flux diff \
+      kustomization, argocd app diff). Remove an entry only if its objects may be deleted from the \
+      cluster.
       """,
     examples: """
       -- flux/apps.yaml --

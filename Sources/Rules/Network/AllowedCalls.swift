@@ -13,8 +13,8 @@ extension Network {
       rule for the server. Without either, it times out.
       """,
     fix: """
-      Allow the connection in a NetworkPolicy, with the labels of the pods and the port of the \
-      container, not that of the Service.
+      If the workload makes this connection itself, allow it in a NetworkPolicy, with the labels \
+      of the pods and the port of the container, not that of the Service.
       """,
     needs: [.manifests],
     examples: """

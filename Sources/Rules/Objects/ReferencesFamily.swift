@@ -34,8 +34,37 @@ extension Cluster {
     }
   }
 
+  /// The verdict on a reference between objects of Flux that leads nowhere; nil if the input may lack
+  /// the target.
+  func verdict(onAbsentFlux reference: ObjectReference, _ wanted: String) -> Verdict? {
+    guard reference.isWithinFlux, reference.kind != "GitRepository", showsStartOfFlux else {
+      return nil
+    }
+    let others = objects(reference.kind).prefix(500)
+    if let meant = others.first(where: {
+      $0 !== reference.source && Likeness($0.name, reference.name) == .typo
+    }) {
+      return .fails("\(wanted), which is not in the input; did you mean \(meant.name)?")
+    }
+    let notes = inputs.deployment
+    if notes.fluxObjects.contains("\(reference.kind)/\(reference.name)") {
+      guard showsAllOfFlux else { return nil }
+      return .fails("\(wanted), which nothing deploys").mitigated(by: "it may be applied by hand")
+    }
+    let isDependency = reference.kind == reference.source.kind
+    guard showsAllOfFlux || isDependency && others.count > 9 && objects("ResourceSet").isEmpty
+    else { return nil }
+    let isHealthCheck = reference.kind == "HelmRelease" && !isDependency
+    let isAll =
+      showsAllOfFlux || !notes.missing.contains { [.repository, .plugin].contains($0.kind) }
+    return .fails("\(wanted), which is not in the repository")
+      .mitigated(
+        by: isHealthCheck
+          ? "a chart may create it" : isAll ? nil : "it may be in another repository")
+  }
+
   /// Whether the input has the object with which Flux begins, and all that this leads to.
-  var showsAllOfFlux: Bool {
+  private var showsAllOfFlux: Bool {
     let notes = inputs.deployment
     // What looks like another cluster may be a second start in the same one.
     let isOnlyStart =
@@ -43,5 +72,33 @@ extension Cluster {
     return showsStartOfFlux && isOnlyStart && notes.undeployable.isEmpty
       && objects("ResourceSet").isEmpty
       && notes.missing.allSatisfy { ![.repository, .unbuilt, .plugin].contains($0.kind) }
+  }
+}
+
+extension Objects {
+  /// Whether it is a backend of a route, whose other backends are built with it.
+  static func isOnlyLostBackend(_ backend: ObjectReference, in cluster: Cluster) -> Bool {
+    let route = backend.source
+    guard backend.kind == "Service", route.file.origins != nil, !cluster.mayBeJoined(route),
+      backend.namespace == route.namespace
+    else { return false }
+    let others = route.references.filter { $0.kind == "Service" && $0.name != backend.name }
+    return !others.isEmpty && others.count < 50
+      && others.allSatisfy { cluster.targets(of: $0).contains { $0.file === route.file } }
+  }
+
+  /// The service account of the same name that is written beside a binding, if the binding leaves it out.
+  static func unboundAccount(for subject: ObjectReference, among accounts: [Object])
+    -> Object?
+  {
+    guard subject.kind == "ServiceAccount", subject.source.kind.hasSuffix("Binding"),
+      accounts.count == 1,
+      let account = accounts.first, account.sourceFolder == subject.source.sourceFolder,
+      account.file === subject.source.file,
+      !subject.source.references.contains(where: {
+        $0.name == account.name && $0.namespace == account.namespace
+      })
+    else { return nil }
+    return account
   }
 }

@@ -110,6 +110,20 @@ extension Objects {
       {apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: a}, spec: {project: workshops}}
       ---
       {apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: b}, spec: {project: ↓worksohps}}
+      # fails: the route names the Gateway in a wrong namespace
+      -- input.yaml --
+      {apiVersion: gateway.networking.k8s.io/v1, kind: Gateway, metadata: {name: public, namespace: edge}}
+      ---
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: HTTPRoute
+      metadata: {name: web, namespace: shop}
+      spec: {parentRefs: [{name: ↓public, namespace: kube-system}]}
+      # fails: Flux begins here, and no file has the dependency
+      -- flux/all.yaml --
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: flux-system, namespace: flux-system}
+      spec: {path: ./flux, dependsOn: [{name: ↓database}]}
       """,
     judging: \.judgedReferences
   ) { reference, cluster in
@@ -138,6 +152,8 @@ extension Objects {
     let elsewhere = cluster.objects(reference.kind, named: reference.name)
     if elsewhere.isEmpty,
       let path = cluster.inputs.deployment.unlistedObjects["\(reference.kind)/\(reference.name)"],
+      // People apply the first GitRepository by hand.
+      reference.kind != "GitRepository",
       reference.isWithinFlux || path.folder == String(reference.source.sourceFolder).shownPath
     {
       return .fails(
@@ -150,7 +166,8 @@ extension Objects {
         related: [Related("nothing refers to this one", at: meant.object.location)])
     }
     if let other = meant?.object
-      ?? (reference.isWithinFlux && elsewhere.count == 1 ? elsewhere[0] : nil)
+      ?? ((reference.isWithinFlux || reference.kind == "Gateway") && elsewhere.count == 1
+        ? elsewhere[0] : nil)
       ?? unboundAccount(for: reference, among: elsewhere)
     {
       return .fails(
@@ -172,39 +189,9 @@ extension Objects {
       return .fails("\(wanted), which is not in the input").mitigated(
         by: "it may be created elsewhere")
     }
-    let isAll =
-      cluster.isWhole
-      || reference.isWithinFlux && cluster.showsAllOfFlux && reference.kind != "GitRepository"
-    guard isAll, !cluster.objects(reference.kind).isEmpty else { return unknown }
-    let isHealthCheck = reference.kind == "HelmRelease" && reference.source.kind == "Kustomization"
-    return .fails("\(wanted), which does not exist").mitigated(
-      by: isHealthCheck ? "a chart may create it" : nil)
-  }
-
-  /// Whether it is a backend of a route, whose other backends are built with it.
-  private static func isOnlyLostBackend(_ backend: ObjectReference, in cluster: Cluster) -> Bool {
-    let route = backend.source
-    guard backend.kind == "Service", route.file.origins != nil, !cluster.mayBeJoined(route),
-      backend.namespace == route.namespace
-    else { return false }
-    let others = route.references.filter { $0.kind == "Service" && $0.name != backend.name }
-    return !others.isEmpty && others.count < 50
-      && others.allSatisfy { cluster.targets(of: $0).contains { $0.file === route.file } }
-  }
-
-  /// The service account of the same name that is written beside a binding, if the binding leaves it out.
-  private static func unboundAccount(for subject: ObjectReference, among accounts: [Object])
-    -> Object?
-  {
-    guard subject.kind == "ServiceAccount", subject.source.kind.hasSuffix("Binding"),
-      accounts.count == 1,
-      let account = accounts.first, account.sourceFolder == subject.source.sourceFolder,
-      account.file === subject.source.file,
-      !subject.source.references.contains(where: {
-        $0.name == account.name && $0.namespace == account.namespace
-      })
-    else { return nil }
-    return account
+    if cluster.objects(reference.kind).isEmpty { return unknown }
+    if cluster.isWhole { return .fails("\(wanted), which does not exist") }
+    return (elsewhere.isEmpty ? cluster.verdict(onAbsentFlux: reference, wanted) : nil) ?? unknown
   }
 
   private static let fixForRoles: Fix = """

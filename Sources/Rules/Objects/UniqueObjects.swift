@@ -54,16 +54,28 @@ extension Objects {
       {apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: shop}, data: {size: small}}
       -- apps/b.yaml --
       {apiVersion: v1, kind: ConfigMap, metadata: {name: ↓a, namespace: shop}, data: {size: large}}
+      # fails: the folder was copied, and the name stayed
+      -- argo/apps.yaml --
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: apps}
+      spec: {source: {path: apps, directory: {recurse: true}}}
+      -- apps/mail/a.yaml --
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: mail, namespace: shop}, data: {size: small}}
+      -- apps/wiki/a.yaml --
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: ↓mail, namespace: shop}, data: {size: large}}
       """,
     judging: \.objects, where: concerns
   ) { object, cluster in
-    guard let first = cluster.firstTwin(of: object) ?? deployedTwin(of: object, in: cluster),
+    guard
+      let first = cluster.firstTwin(of: object) ?? deployedTwin(of: object, in: cluster)
+        ?? original(of: object, in: cluster),
       Canonical.text(first.node) != Canonical.text(object.node)
     else { return .passes }
     return .fails(
-      first.file === object.file
+      first.location.path == object.location.path
         ? "is defined a second time in this file"
-        : "is also defined in \(first.file.path.lastPiece("/")), and both files are deployed",
+        : "is also defined in \(first.location.path.shownPath), and both files are deployed",
       related: [Related("first definition", at: first.location)])
   }
 
@@ -79,6 +91,25 @@ extension Objects {
         && sources[$0.file.path].map { !$0.isDisjoint(with: own) } == true
     }
     return first === object ? nil : first
+  }
+
+  /// The object that this one was copied from without a new name: a folder of that one has the name, but
+  /// none of this one.
+  private static func original(of object: Object, in cluster: Cluster) -> Object? {
+    guard cluster.inputs.deployment.isGitOps, object.namespace != nil,
+      !object.kind.hasPrefix("Role"),
+      !object.kind.hasSuffix("Repository")
+    else { return nil }
+    let own = object.sourceFolder.pieces("/")
+    return cluster.objects(object.kind, named: object.name).prefix(20).first { other in
+      let folders = other.sourceFolder.pieces("/")
+      guard other.namespace == object.namespace, other.group == object.group,
+        folders.count == own.count
+      else { return false }
+      let different = zip(folders, own).filter { $0 != $1 }
+      guard different.count == 1, let (named, copy) = different.first else { return false }
+      return (object.name == named || object.name.hasPrefix(named + "-")) && !copy.contains(named)
+    }
   }
 
   private static func concerns(_ object: Object, in _: Cluster) -> Bool {

@@ -100,6 +100,12 @@ extension RBAC {
       -- RoleBinding shop/keys --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: keys}
       subjects: [{kind: Group, name: system:authenticated}]
+      # fails, mitigated: one namespace may read nodes
+      -- ClusterRole nodes --
+      rules: [{apiGroups: [""], resources: [nodes], verbs: [list]}]
+      -- ClusterRoleBinding nodes --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: nodes}
+      subjects: [{kind: Group, name: ↓"system:serviceaccounts:runners"}]
       """,
     judging: \.bindings
   ) { binding, cluster in
@@ -121,8 +127,14 @@ extension RBAC {
       broad.name == "system:authenticated"
       ? "every user and pod"
       : namespace.isEmpty ? "every pod" : "every pod of \(namespace)"
+    let isOfOneNamespace = broad.name.hasPrefix("system:serviceaccounts:")
+    let readsNodes =
+      role?.rules.allSatisfy {
+        $0.resources == ["nodes"] && $0.verbs.allSatisfy(["get", "list", "watch"].contains)
+      } ?? false
     let scope = binding.isClusterWide ? " in all namespaces" : ""
     return .fails("grants \(binding.roleName)\(scope) to \(all)", at: broad.location)
+      .mitigated(by: isOfOneNamespace && readsNodes ? "it only lets one namespace read nodes" : nil)
   }
 
   /// The group of all users or all service accounts to which the role is bound.

@@ -13,9 +13,10 @@ extension RBAC {
       act as any other user.
       """,
     fix: """
-      If the program creates arbitrary roles or is an authenticating proxy, keep these verbs, and \
-      let only administrators create pods in its namespace. Otherwise, remove them, or restrict \
-      them with resourceNames. If they come from "*", list the verbs that are used.
+      If the program creates arbitrary roles or is an authenticating proxy, keep these verbs, let \
+      only administrators create pods in its namespace, and waive the finding (see kready explain \
+      rbac/no-escalation-verbs). Otherwise, remove them, or restrict them with resourceNames. If \
+      they come from "*", list the verbs that are used.
       """,
     aliases: [
       "CIS 5.1.8", "C-0065", "C-0191", "KSV-0043", "KSV-0050", "CKV_K8S_157", "CKV_K8S_158",

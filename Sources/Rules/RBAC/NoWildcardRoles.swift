@@ -13,9 +13,11 @@ extension RBAC {
       create new roles.
       """,
     fix: """
-      Replace the wildcards with the API groups, resources and verbs that are used, with one rule \
-      for each API group. Take them from the documentation of the program or the audit log, \
-      because any request that you leave out is denied.
+      If this is the role of your administrators, keep it and waive the finding (see kready \
+      explain rbac/no-wildcard-roles). Otherwise, replace the wildcards with the API groups, \
+      resources and verbs that are used, with one rule for each API group. Take them from the \
+      documentation of the program or the audit log, because any request that you leave out is \
+      denied.
       """,
     aliases: [
       "CIS 5.1.3", "wildcard-in-rules", "C-0187", "KSV-0044", "KSV-0045", "KSV-0046",
