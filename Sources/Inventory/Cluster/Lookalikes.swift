@@ -94,6 +94,8 @@ extension Cluster {
       }
       // Nothing else reads the values that are written beside a release.
       if isInFolder, reference.source.kind == "HelmRelease", object.kind == "ConfigMap",
+        !object.labels.pairs.contains(where: { $0.key.hasPrefix("grafana") }),
+        object.node["data"].entries.allSatisfy({ $0.key.holds("values") }),
         Likeness.haveMostWords(other.name, reference.name)
       {
         return true

@@ -17,8 +17,7 @@ public struct FluxContent: Sendable {
 
   /// The first Secret that SOPS has encrypted.
   public private(set) var encrypted: Location?
-  /// Each name once. Those in ConfigMaps are often meant for the program, and what looks like one in a
-  /// Secret may be a part of a password, so both are left out.
+  /// Each name once. Those in ConfigMaps are often meant for the program, and are left out.
   public private(set) var variables: [Variable] = []
 
   init(of files: [SourceFile]) {
@@ -33,7 +32,7 @@ public struct FluxContent: Sendable {
         if kind == "Secret", document["sops"]["mac"] != nil, !isDisabled("decrypt") {
           encrypted = encrypted ?? document["sops"]?.location
         }
-        if ["ConfigMap", "Secret", "CustomResourceDefinition"].contains(kind)
+        if ["ConfigMap", "CustomResourceDefinition"].contains(kind)
           || isDisabled("substitute")
         {
           continue
@@ -55,8 +54,12 @@ public struct FluxContent: Sendable {
   private static func variables(in document: Node) -> [Variable] {
     let isOfRoute = ["Ingress", "HTTPRoute", "Certificate"].contains(document["kind"]?.text)
     let names = ["name", "namespace"].map { document["metadata"][$0]?.location }
-    return document.descendants().flatMap { key, node -> [Variable] in
+    return document.descendants(limit: 20_000).flatMap { key, node -> [Variable] in
       guard let text = node.string, text.holds("${"), !text.holds("\n") else { return [] }
+      // Anything else may be a part of a password.
+      if document["kind"]?.text == "Secret", !text.hasPrefix("${") || !text.hasSuffix("}") {
+        return []
+      }
       let isInName =
         names.contains(node.location)
         || isOfRoute && ["host", "hosts", "hostnames", "dnsNames"].contains(key)
@@ -70,11 +73,15 @@ public struct FluxContent: Sendable {
 }
 
 extension Cluster {
-  /// nil if the folder is not in the input, or a patch removes objects from it: clusters that deploy one
+  /// nil if the folder is not in the input, or a patch removes a Secret from it: clusters that deploy one
   /// folder under one name share its build.
   public func content(ofFlux kustomization: Object) -> FluxContent? {
-    let patches = kustomization.spec["patches"].items.compactMap { $0["patch"]?.text }
-    if patches.contains(where: { $0.holds("$patch: delete") }) { return nil }
+    let deletes = kustomization.spec["patches"].items.contains { item in
+      let text = item["patch"]?.text ?? ""
+      return text.holds("$patch: delete")
+        && (text.holds("kind: Secret") || item["target"]["kind"]?.text == "Secret")
+    }
+    if deletes { return nil }
     return inputs.deployment.fluxContents[FluxContent.key(of: kustomization)]
   }
 

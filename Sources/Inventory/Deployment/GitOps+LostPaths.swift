@@ -62,7 +62,8 @@ extension GitOps {
       let hasAny =
         source == "flux-system"
         || paths.contains { path in tops.contains { exists(path, below: $0) } }
-      let known = top.flatMap { tree.knows($0) && !exists(".gitmodules", below: $0) ? $0 : nil }
+      if exists(".gitmodules", below: top ?? tops.first ?? "/") { return [] }
+      let known = top.flatMap { tree.knows($0) ? $0 : nil }
       let lost = own.filter { each in
         known.map { !exists(each.path.path, below: $0) } ?? (hasAny && isBeside(each.path))
       }

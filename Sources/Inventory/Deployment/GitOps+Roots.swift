@@ -118,8 +118,8 @@ extension GitOps {
     let built = Set(steps.filter { !$0.objects.isEmpty }.flatMap(\.taken))
     for step in steps {
       root.root.files += step.files.filter {
-        files.insert(ObjectIdentifier($0)).inserted
-          && ($0.origins != nil || !built.contains(tree.path(of: $0)))
+        !(step.isByHand && built.contains(tree.path(of: $0)))
+          && files.insert(ObjectIdentifier($0)).inserted
       }
       root.root.objects.formUnion(step.objects)
       root.root.unfollowed += step.unfollowed

@@ -14,6 +14,8 @@ struct GitOps {
     var folders: Set<String> = []
     /// The files that are deployed as they are.
     var taken: Set<String> = []
+    /// Whether it is a file that people apply.
+    var isByHand = false
     var next: [String] = []
     /// What the Applications deploy, where it is a chart of them.
     var paths: [String] = []
@@ -108,6 +110,7 @@ struct GitOps {
       var step = Step()
       step.files = [file]
       step.taken = [path]
+      step.isByHand = true
       steps[path] = step
       starts.append((path, file.path))
     }

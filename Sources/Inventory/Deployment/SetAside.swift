@@ -134,7 +134,7 @@ enum SetAside {
         || !(parent.map(parents.contains) ?? false)
           && (texts.contains(name) || isDemo(name) || isRetired(name) || isOfKindOfTests(name))
         || endings.contains(where: name.hasSuffix) && name != "ab-testing"
-        || isOfEndToEndTests(name) || parent == nil && name == "playground"
+        || isOfEndToEndTests(name) || parent == nil && ["playground", "archive"].contains(name)
         || parent == "kind" && name.hasSuffix("-test")
     }
     if let folder { return String(folder.0) }
@@ -166,13 +166,12 @@ enum SetAside {
 
   /// `_deprecated` and `superseded--nginx`, but not `deprecated-api-exporter`.
   private static func isRetired(_ name: String) -> Bool {
-    name.hasPrefix("superseded") || name.hasPrefix("old_")
-      || retired.contains(name.drop { $0 == "_" || $0 == "." })
+    name.hasPrefix("superseded") || retired.contains(name.drop { $0 == "_" || $0 == "." })
   }
 
   private static let retired: Set<Substring> = [
     "deprecated", "obsolete", "retired", "unused", "graveyard", "decommissioned", "old", "legacy",
-    "archive",
+    "old_templates",
   ]
 
   /// `kind-e2e` and `e2e-tests-nightly`, but not the namespace `payments-api-e2e`.

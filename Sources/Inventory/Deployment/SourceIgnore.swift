@@ -17,6 +17,7 @@ struct SourceIgnore {
     for file in files where file.path.lastPiece("/") == ".sourceignore" {
       rules.append((folder(TreePath.parent(tree.path(of: file))), IgnoreFile(file.bytes)))
     }
+    rules.sort { $0.root.utf8.count < $1.root.utf8.count }
     let sources = files.filter { $0.bytes.holds("kind: GitRepository") }.flatMap {
       Stream(reading: $0).documents.filter { $0["kind"]?.text == "GitRepository" }
     }
@@ -37,15 +38,18 @@ struct SourceIgnore {
     return users.count { $0.bytes.firstRange(of: reference) != nil } * 2 > users.count
   }
 
-  /// Whether the file, or a folder above it, is left out.
+  /// Whether the file is left out. What is said last and nearest to it decides, also in a folder that is
+  /// left out.
   func leavesOut(_ path: String) -> Bool {
-    rules.contains { root, file in
-      guard path.hasPrefix(root) else { return false }
+    for (root, file) in rules.reversed() where path.hasPrefix(root) {
       let parts = path.dropFirst(root.count).pieces("/")
-      return (1...max(1, parts.count)).contains { count in
+      for count in (1...max(1, parts.count)).reversed() {
         let part = parts.prefix(count).joined(separator: "/")
-        return file.ignores(Array(part.utf8)[...], isFolder: count < parts.count) == true
+        if let ignores = file.ignores(Array(part.utf8)[...], isFolder: count < parts.count) {
+          return ignores
+        }
       }
     }
+    return false
   }
 }

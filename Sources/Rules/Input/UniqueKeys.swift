@@ -55,12 +55,13 @@ extension Input {
       let blanks = line.prefix { $0 == 0x20 }.count
       return blanks > depth || blanks == depth && line.dropFirst(blanks).first == UInt8(ascii: "-")
     }
-    // Without comments and quotes, and in a flow mapping up to the next key.
-    let isInFlow = bytes[..<start].suffix(depth).contains(UInt8(ascii: "{"))
-    let ends = isInFlow ? "#,}" : "#"
-    return (all.prefix(1) + below).map { line in
-      line.prefix { !ends.utf8.contains($0) }.filter { !" \"'\r".utf8.contains($0) }
+    // `name: "web"  # mine` is `name: web`.
+    let words = all.first?.split(separator: 0x20) ?? []
+    guard below.isEmpty, words.count == 2 || words.count > 2 && words[2].first == UInt8(ascii: "#")
+    else {
+      return (all.prefix(1) + below).map(Array.init)
     }
+    return [words[1].filter { !"\"'\r".utf8.contains($0) }]
   }
 }
 

@@ -42,7 +42,9 @@ extension Cluster {
     }
     let others = objects(reference.kind).prefix(500)
     if let meant = others.first(where: {
+      // Another last letter tells tenants apart.
       $0 !== reference.source && Likeness($0.name, reference.name) == .typo
+        && $0.name.dropLast() != reference.name.dropLast()
     }) {
       return .fails("\(wanted), which is not in the input; did you mean \(meant.name)?")
     }
@@ -54,12 +56,13 @@ extension Cluster {
     let isDependency = reference.kind == reference.source.kind
     guard showsAllOfFlux || isDependency && others.count > 9 && objects("ResourceSet").isEmpty
     else { return nil }
-    let isHealthCheck = reference.kind == "HelmRelease" && !isDependency
-    let isAll =
-      showsAllOfFlux || !notes.missing.contains { [.repository, .plugin].contains($0.kind) }
+    // A tenant's repository deploys itself too.
+    let isFirst =
+      !objects("FluxInstance").isEmpty || !objects("Kustomization", named: "flux-system").isEmpty
+    let isAll = isFirst && !notes.missing.contains { [.repository, .plugin].contains($0.kind) }
     return .fails("\(wanted), which is not in the repository")
       .mitigated(
-        by: isHealthCheck
+        by: reference.kind == "HelmRelease"
           ? "a chart may create it" : isAll ? nil : "it may be in another repository")
   }
 

@@ -177,7 +177,10 @@ extension Objects {
             "the \(reference.kind)", at: other.metadata["namespace"]?.location ?? other.location)
         ],
         fix: reference.kind == "Role"
-          ? fixForRoles : cluster.isKustomized(other) ? fixForMovedObjects : nil)
+          ? fixForRoles : cluster.isKustomized(other) ? fixForMovedObjects : nil
+      ).mitigated(
+        by: reference.kind == "Gateway" && meant == nil && !cluster.isWhole
+          ? "the platform may have one of this name" : nil)
     }
     if !cluster.isWhole, let (usual, isTypo) = cluster.usualTarget(for: reference) {
       return .fails(

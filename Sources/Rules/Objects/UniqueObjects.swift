@@ -101,7 +101,14 @@ extension Objects {
       !object.kind.hasSuffix("Repository")
     else { return nil }
     let own = object.sourceFolder.pieces("/")
-    return cluster.objects(object.kind, named: object.name).prefix(20).first { other in
+    let twins = cluster.objects(object.kind, named: object.name).prefix(20)
+    // Flux can merge objects, and deploy to other clusters.
+    if twins.count < 2
+      || twins.contains(where: { $0.annotations["kustomize.toolkit.fluxcd.io/ssa"] != nil })
+    {
+      return nil
+    }
+    let original = twins.first { other in
       let folders = other.sourceFolder.pieces("/")
       guard other.namespace == object.namespace, other.group == object.group,
         folders.count == own.count
@@ -109,6 +116,9 @@ extension Objects {
       let different = zip(folders, own).filter { $0 != $1 }
       guard different.count == 1, let (named, copy) = different.first else { return false }
       return (object.name == named || object.name.hasPrefix(named + "-")) && !copy.contains(named)
+    }
+    return original.flatMap {
+      cluster.objects("Kustomization").contains { $0.spec["kubeConfig"] != nil } ? nil : $0
     }
   }
 
