@@ -40,4 +40,13 @@ import YAML
     #expect(cluster.objects("ConfigMap").map(\.namespace) == ["shop"])
     #expect(cluster.inputs.deployment.undeployable.count == 1)
   }
+
+  @Test func theLastPatternOfAnIgnoreFileDecides() {
+    let files = [
+      Self.flux(to: "apps"), (".sourceignore", "a.yaml\nb.yaml\n"),
+      ("apps/.sourceignore", "!a.yaml\n"),
+      ("apps/a.yaml", Self.map("a")), ("apps/b.yaml", Self.map("b")),
+    ]
+    #expect(read(files).clusters == ["": ["a"]])
+  }
 }

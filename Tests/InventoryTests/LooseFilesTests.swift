@@ -70,4 +70,11 @@ import Text
     let found = read(Self.overlays + Self.kubeadm("sites/prod") + Self.kubeadm("sites/staging"))
     #expect(found.clusters == ["prod": ["a", "prod"], "staging": ["a", "staging"]])
   }
+
+  @Test func onlyAnArchiveAtTheTopIsLeftOut() {
+    let found = read([
+      ("archive/a.yaml", Self.map("a")), ("services/archive/b.yaml", Self.map("b")),
+    ])
+    #expect(found.clusters == ["": ["b"]])
+  }
 }

@@ -115,7 +115,8 @@ extension Objects {
       else { return false }
       let different = zip(folders, own).filter { $0 != $1 }
       guard different.count == 1, let (named, copy) = different.first else { return false }
-      return (object.name == named || object.name.hasPrefix(named + "-")) && !copy.contains(named)
+      return (object.name == named || object.name.hasPrefix(named + "-"))
+        && !copy.contains(String(named))
     }
     return original.flatMap {
       cluster.objects("Kustomization").contains { $0.spec["kubeConfig"] != nil } ? nil : $0
