@@ -49,4 +49,13 @@ import YAML
     ]
     #expect(read(files).clusters == ["": ["a"]])
   }
+
+  @Test func whatDeploysItselfIsJudgedOnceAndWithItsChanges() throws {
+    let files = [
+      Self.flux(to: "flux", ", targetNamespace: shop"), ("flux/a.yaml", Self.map("a")),
+      ("flux/kustomization.yaml", "resources: [a.yaml, flux.yaml]"),
+    ]
+    let cluster = try #require(clusters(files)[""])
+    #expect(cluster.objects("ConfigMap").map(\.namespace) == ["shop"])
+  }
 }

@@ -88,8 +88,8 @@ public struct DeploymentNotes: Sendable {
   public var sourcesOfFiles: [String: Set<String>] = [:]
   /// The `Kind/name` of the Flux Kustomizations and HelmReleases in all files, deployed or not.
   public var fluxObjects: Set<String> = []
-  /// Of `decryption` and `postBuild`, those that patches give to Flux Kustomizations.
-  var patchedFluxFields: Set<String> = []
+  /// The fields that patches give to objects of Flux, such as `decryption`.
+  public var patchedFluxFields: Set<String> = []
   /// By the name and path of a Flux Kustomization.
   var fluxContents: [String: FluxContent] = [:]
   /// The names of the images whose tags a pipeline sets before it builds a kustomization.

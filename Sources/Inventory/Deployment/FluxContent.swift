@@ -111,8 +111,9 @@ extension Object {
 }
 
 extension FluxContent {
-  /// The fields that a patch anywhere in the repository may give to Flux Kustomizations.
+  /// The fields that a patch anywhere in the repository may give to objects of Flux.
   static func patchedFields(in files: [SourceFile]) -> Set<String> {
+    let fields = ["decryption", "postBuild", "sourceRef", "chart", "interval", "prune"]
     var found: Set<String> = []
     for file in files where file.bytes.holds("fluxcd.") && file.bytes.holds("patch") {
       for document in Stream(reading: file).documents
@@ -124,10 +125,8 @@ extension FluxContent {
         ]
         for text in lists.flatMap(\.items).compactMap({ $0["patch"]?.text }) {
           // With this flag, the controller has one key for all.
-          if text.holds("decryption") || text.holds("sops-age-secret") {
-            found.insert("decryption")
-          }
-          if text.holds("postBuild") { found.insert("postBuild") }
+          if text.holds("sops-age-secret") { found.insert("decryption") }
+          found.formUnion(fields.filter(text.contains))
         }
       }
     }

@@ -114,12 +114,18 @@ extension GitOps {
   private mutating func root(of steps: [Step], _ title: String) -> Deployment.BuiltRoot {
     var root = Deployment.BuiltRoot(root: Root(title: title), folders: [])
     var files: Set<ObjectIdentifier> = []
-    // A file that people apply once may then deploy itself.
-    let built = Set(steps.filter { !$0.objects.isEmpty }.flatMap(\.taken))
+    // What people apply once may then deploy itself, with patches.
+    let built = steps.filter { !$0.objects.isEmpty && !$0.isByHand }
+    func isReplaced(_ step: Step) -> Bool {
+      step.isByHand
+        && built.contains {
+          step.taken.isSubset(of: $0.taken) && step.folders.isSubset(of: $0.folders)
+        }
+        && !(step.taken.isEmpty && step.folders.isEmpty)
+    }
     for step in steps {
-      root.root.files += step.files.filter {
-        !(step.isByHand && built.contains(tree.path(of: $0)))
-          && files.insert(ObjectIdentifier($0)).inserted
+      if !isReplaced(step) {
+        root.root.files += step.files.filter { files.insert(ObjectIdentifier($0)).inserted }
       }
       root.root.objects.formUnion(step.objects)
       root.root.unfollowed += step.unfollowed

@@ -14,7 +14,7 @@ struct GitOps {
     var folders: Set<String> = []
     /// The files that are deployed as they are.
     var taken: Set<String> = []
-    /// Whether it is a file that people apply.
+    /// Whether it is a file or a kustomization that people apply.
     var isByHand = false
     var next: [String] = []
     /// What the Applications deploy, where it is a chart of them.
@@ -95,6 +95,7 @@ struct GitOps {
       else { continue }
       var step = Step()
       build(folder, nil, &step)
+      step.isByHand = true
       let key = "\(folder)|"
       steps[key] = step
       starts.append(

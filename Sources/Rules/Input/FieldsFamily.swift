@@ -57,6 +57,9 @@ extension FieldProblem {
       return name == "name"
         || editDistance(Array(name.lowercased().utf8), Array(meant.lowercased().utf8)) < 3
     case .unknown(.below), .unknown(.above), .unknown(.elsewhere):
+      if path.isEmpty, let text = object.node[name]?.text, text == object.metadata[name]?.text {
+        return false
+      }
       // A second field of the name is in the right place, or in that of another object.
       return (KindNames.isBuiltIn(object.apiVersion) || type == "meta.v1.ObjectMeta")
         && (["namespace", "labels", "annotations"].contains(name)

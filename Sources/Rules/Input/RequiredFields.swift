@@ -115,9 +115,10 @@ extension Input {
     return verdict(on: fields, adding: misspelling(in: fields)) {
       if $0.kind != .missing { return false }
       // Patches for all objects of Flux add these, also where the input does not show how.
-      if ["interval", "prune"].contains($0.name), fields.object.group.hasSuffix(".fluxcd.io"),
-        fields.object.file.origins == nil
-      {
+      let isPatched =
+        cluster.inputs.deployment.patchedFluxFields.contains($0.name)
+        || ["interval", "prune"].contains($0.name) && fields.object.file.origins == nil
+      if isPatched, fields.object.group.hasSuffix(".fluxcd.io") {
         return false
       }
       // `commonLabels` and `labels` of a kustomization in any folder can add the selector.
