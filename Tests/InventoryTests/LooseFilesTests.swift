@@ -77,4 +77,10 @@ import Text
     ])
     #expect(found.clusters == ["": ["b"]])
   }
+
+  @Test func aPatchForAnAddOnIsNoObject() {
+    let part =
+      "apiVersion: cert-manager.io/v1\nkind: Certificate\nmetadata: {name: a}\nspec: {dnsNames: [a]}\n"
+    #expect(clusters([("names_patch.yaml", part)])[""]?.inputs.fragments.count == 1)
+  }
 }

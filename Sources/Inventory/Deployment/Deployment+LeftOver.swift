@@ -109,7 +109,6 @@ extension Deployment {
     guard hasGitOps || built.contains(TreePath.parent(path)) else { return plain.append(file) }
     if hasGitOps { notes.undeployed.append(file.path) }
     guard let folder = lister(of: path, among: built), !isNamed(path, below: folder),
-
       !objects.contains(where: { Fragment.isOne($0, of: file) })
     else { return }
     if objects.allSatisfy(SetAside.isForm) {

@@ -69,7 +69,8 @@ enum Fragment {
     {
       return true
     }
-    return FieldWalk.problems(in: object, minor: nil)?.contains { $0.kind == .missing } ?? false
+    let problems = FieldWalk.problems(in: object, minor: nil) ?? FieldWalk.problems(inAddOn: object)
+    return problems?.contains { $0.kind == .missing } ?? false
   }
 
   /// `patches/probe.yaml`, `add-probe-patch.yaml`
