@@ -48,19 +48,16 @@ extension Cluster {
       }
     if isEntry { return true }
     if reference.isWithinFlux || kind == "ObjectStore" { return false }
-    if reference.isByConvention {
-      return maker(of: kind, name, for: source, in: reference.namespace) {
-        $0 !== source && !$0.onlyConfigures
-      } != nil
+    // No release makes its own values, and no operator its own credentials.
+    let isRelease = source.kind == "HelmRelease"
+    let isInput = isRelease || reference.isByConvention
+    let made = maker(of: kind, name, for: source, in: reference.namespace) {
+      !$0.onlyConfigures && !(isInput && $0 === source)
     }
-    return maker(of: kind, name, for: source, in: reference.namespace) {
-      !$0.onlyConfigures && ($0 !== source || source.kind != "HelmRelease")
-    } != nil
-      // No release makes its own values.
-      || source.kind != "HelmRelease" && releases.contains { $0.mayMake(reference) }
+    if made != nil || reference.isByConvention { return made != nil }
+    return !isRelease && releases.contains { $0.mayMake(reference) }
       || inputs.deployment.missing.contains { missing in
-        ([.remote, .plugin].contains(missing.kind)
-          || missing.kind == .chart && source.kind != "HelmRelease")
+        ([.remote, .plugin].contains(missing.kind) || missing.kind == .chart && !isRelease)
           && missing.place.outermost.path.folder == source.sourceFolder
           || missing.kind == .remote && missing.name.contains(String(name.prefix { $0 != "-" }))
       }
