@@ -20,11 +20,12 @@ final class Sandbox: Sendable {
         at: folder.appending(path: name), withIntermediateDirectories: true)
     }
     // It answers a command with the file that its words name: `get pods …` with answers/get-pods.
-    // With answers/get-pods.fails, it fails afterwards.
+    // With answers/get-pods.fails, it fails afterwards. It prints answers/get-pods.error as an error.
     try write(
       """
       #!/bin/sh
       [ "$1" != get ] || [ "$2" != --raw ] || { cat "answers/raw"; exit; }
+      [ ! -e "answers/$1-$2.error" ] || cat "answers/$1-$2.error" >&2
       cat "answers/$1-$2" && [ ! -e "answers/$1-$2.fails" ]
       """, "bin/kubectl")
     try FileManager.default.setAttributes(

@@ -179,6 +179,41 @@ import Testing
     #expect(!text.contains("canary"))
   }
 
+  @Test(arguments: 0..<9) func aKeyInTwoLayersOfBase64IsRemoved(_ offsets: Int) throws {
+    func encoded(_ text: String, after blanks: Int) -> String {
+      Data((String(repeating: " ", count: blanks) + text).utf8).base64EncodedString()
+    }
+    let key = "-----BEGIN EC PRIVATE KEY-----\n" + String(repeating: "canary", count: 20)
+    let value = encoded(encoded(key, after: offsets / 3), after: offsets % 3)
+    #expect(try copied("a: \(value)") == "a: LS0tLS1CRUdJTiBQUklWQVRFIEtFWS0tLS0t\n")
+  }
+
+  /// kubectl 1.24 fails for each API that is down, and 1.34 for none.
+  @Test(
+    arguments: ["metrics.k8s.io", "external.metrics.k8s.io", "projectcalico.org"], [true, false])
+  func onlyAMetricsAPIMayBeDown(_ group: String, _ fails: Bool) throws {
+    let sandbox = try Sandbox()
+    var answers = [
+      "api-resources---verbs=list": "secrets\n", "get-secrets": Answers.secrets, "get-nodes": "",
+      "config-view": Answers.kubeconfig,
+    ]
+    if fails {
+      answers["api-resources---verbs=list.fails"] = ""
+      answers["api-resources-"] = ""
+      answers["api-resources-.error"] = """
+        error: unable to retrieve the complete list of server APIs: \(group)/v1beta1: the server is \
+        currently unable to handle the request
+        """
+    } else {
+      answers["get-apiservices"] = "v1beta1.\(group)   a/b   False (ServiceNotFound)   68s\n"
+    }
+    for (name, text) in answers { try sandbox.write(text, "answers/\(name)") }
+    let ended = try sandbox.run(try #require(Script.all.first), "out")
+    let isWhole = group.hasSuffix("metrics.k8s.io")
+    #expect(ended.error.hasSuffix("kready audit --complete out/\n") == isWhole)
+    #expect(try (sandbox.files(in: "out/objects")["not-read.txt"] == nil) == isWhole)
+  }
+
   /// After an error, kubectl prints what it has: an empty list, or the first pages.
   @Test func aKindThatKubectlFailsToListIsNamed() throws {
     let sandbox = try Sandbox()

@@ -83,11 +83,19 @@ is_down_only_metrics() {
   ! echo "$down" | grep -qv 'metrics\.k8s\.io/'
 }
 
+# Other releases do not fail for any API that is down; they leave its kinds out.
+is_down_other_api() {
+  kubectl get apiservices --no-headers 2> /dev/null |
+    awk '$3 == "False" && $1 !~ /metrics[.]k8s[.]io$/ { isDown = 1 } END { exit !isDown }'
+}
+
 collect_cluster() {
   command -v kubectl > /dev/null || { say "kubectl not found"; exit 1; }
   # An aggregated API that does not answer makes this fail, but the others are listed.
-  kinds=$(kubectl api-resources --verbs=list -o name) || is_down_only_metrics ||
+  if ! { kinds=$(kubectl api-resources --verbs=list -o name) || is_down_only_metrics; } ||
+    is_down_other_api; then
     missing "the kinds of an API that is down"
+  fi
   [ -n "$kinds" ] || { say "kubectl lists no kinds; check its context and your rights"; exit 1; }
   mkdir -p "$folder/objects"
   note_unread "all kinds, because it did not finish"

@@ -143,7 +143,19 @@ value_functions='
   }
 
   # Whether Base64 holds "PRIVATE KEY", at one of three offsets.
-  function isEncodedKey(text) { return text ~ /UFJJVkFURSBLRV|BSSVZBVEUgS0VZ|QUklWQVRFIEtFW/ }
+  function isEncodedKey(text) { return text ~ /UFJJVkFURSBLRV|BSSVZBVEUgS0VZ|QUklWQVRFIEtFW/ || startOfEncodedTwice(text) }
+
+  # Where Base64 holds one of those three, as that of a kubeconfig or a Secret does; 0 if it does not.
+  function startOfEncodedTwice(text) {
+    return length(text) < 60 ? 0 : match(text, /VUZKSlZrRlVSU0JMUl|VGSkpWa0ZVUlNCTFJW|VRkpKVmtGVVJTQkxSV|QlNTVlpCVkVVZ1MwVl|JTU1ZaQlZFVWdTMFZa|CU1NWWkJWRVVnUzBWW|UVVrbFdRVlJGSUV0Rl|FVa2xXUVZSRklFdEZX|RVWtsV1FWUkZJRXRGV/)
+  }
+
+  # The five dashes of PEM give LS0t at every offset.
+  function startOfEncoded(text,  once, twice) {
+    once = index(text, "LS0t")
+    twice = startOfEncodedTwice(once ? substr(text, 1, once + 60) : text)
+    return twice && (!once || twice < once) ? twice : once
+  }
 
   # Converts digits of one base to those of another, both powers of two. BusyBox may lack the operator ^.
   function recoded(text, from, base, to, newBase,  out, i, at, value, range) {
@@ -175,9 +187,9 @@ value_functions='
     return recoded(out, ascii, 256, digits, 64)
   }
 
-  # The five dashes of PEM give LS0t at every offset. In JSON, the Base64 may have many lines.
+  # In JSON, the Base64 may have many lines.
   function withoutEncodedKeys(text,  out, start, size, found, whole) {
-    while ((start = index(text, "LS0t")) > 0) {
+    while ((start = startOfEncoded(text)) > 0) {
       while (start > 1 && substr(text, start - 1, 1) ~ "[A-Za-z0-9+/]") start--
       if (start > 1 && substr(text, start - 1, 1) == "\\") start += substr(text, start, 1) == "u" ? 5 : 1
       out = out substr(text, 1, start - 1)
