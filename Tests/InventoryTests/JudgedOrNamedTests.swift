@@ -125,13 +125,54 @@ import Testing
     #expect(found.clusters == ["dev": ["chat-dev", "portal"], "prod": ["chat-prod", "portal"]])
   }
 
-  @Test func anOverlayBesideProductionThatIsNotJudgedIsNamed() {
+  @Test func anOverlayBesideProductionIsAnEnvironment() {
     let overlays = ["prod", "tt02"].map {
       ("overlays/\($0)/kustomization.yaml", "resources: [../../base]\n")
     }
     let base = [
       ("base/kustomization.yaml", "resources: [a.yaml]\n"), ("base/a.yaml", Self.map("a")),
     ]
-    #expect(read(overlays + base).notes.variants == ["overlays/tt02"])
+    let found = read(overlays + base)
+    #expect(found.clusters == ["prod": ["a"], "tt02": ["a"]] && found.decisive == ["prod"])
+    let elsewhere = ("tools/mysql/kustomization.yaml", "resources: [../../base]\n")
+    #expect(read([overlays[0], elsewhere] + base).notes.variants == ["tools/mysql"])
+  }
+
+  @Test func anOverlayOfJobsIsAPartOfItsEnvironment() {
+    let job = "apiVersion: batch/v1\nkind: Job\nmetadata: {name: fill}\n"
+    let found = read([
+      ("base/kustomization.yaml", "resources: [a.yaml]\n"), ("base/a.yaml", Self.map("a")),
+      ("overlays/prod/kustomization.yaml", "resources: [../../base]\n"),
+      ("overlays/dev/kustomization.yaml", "resources: [../../base]\n"),
+      ("overlays/init-prod/kustomization.yaml", "resources: [../../base, job.yaml]\n"),
+      ("overlays/init-prod/job.yaml", job),
+    ])
+    #expect(found.clusters.keys.sorted() == ["dev", "prod"])
+    #expect(found.notes.builds.contains("overlays/init-prod"))
+  }
+
+  @Test(arguments: [
+    ("# - c\n", "", false), ("", "", false), ("", "kustomize build apps/c", true),
+    ("# - c\n", "cd apps\nkubectl apply -k c", true),
+  ])
+  func aFolderThatIsTakenOutDoesNotRun(line: String, script: String, runs: Bool) {
+    let parts = ["a", "b", "c"].flatMap { name in
+      [
+        ("apps/\(name)/kustomization.yaml", "resources: [files/map.yaml]\n"),
+        ("apps/\(name)/files/map.yaml", Self.map(name)),
+      ]
+    }
+    let list = ("apps/kustomization.yaml", "resources:\n- a\n- b\n" + line)
+    let found = read(parts + [list, ("deploy.sh", script)])
+    #expect(found.clusters[""]?.contains("c") == runs)
+    #expect(found.notes.forgotten.isEmpty == runs)
+  }
+
+  @Test func templatesAreNoCluster() {
+    let found = read([
+      ("talos/talconfig.yaml", "clusterName: a\nendpoint: https://10.0.0.1:6443\n"),
+      ("templates/talconfig.yaml.j2", "clusterName: a\nendpoint: https://#{ address }#:6443\n"),
+    ])
+    #expect(found.clusters.count == 1)
   }
 }

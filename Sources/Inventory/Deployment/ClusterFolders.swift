@@ -46,8 +46,11 @@ enum ClusterFolders {
 
   /// For each file, the folder of its cluster; nil if it is in none, or the files tell of only one.
   static func names(of files: [SourceFile]) -> [String?] {
-    let signs = files.compactMap { file in
-      cluster(of: file).map { Sign(folders: folders(of: file), cluster: $0) }
+    let signs = files.compactMap { file -> Sign? in
+      guard let name = cluster(of: file) else { return nil }
+      // What a program renders the configuration from is no cluster of its own.
+      if folders(of: file).contains("templates"), case .foreign = InputKind(of: file) { return nil }
+      return Sign(folders: folders(of: file), cluster: name)
     }
     guard let level = level(at: signs) else { return files.map { _ in nil } }
     let names = Set(signs.map { $0.folders[level] })

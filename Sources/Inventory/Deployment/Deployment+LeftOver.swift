@@ -115,7 +115,7 @@ extension Deployment {
       ? above : nil
   }
 
-  /// Notes the kustomizations that no GitOps object leads to, although the one above lists the folders
+  /// Notes the kustomizations that nothing deploys, although the one above lists the folders
   /// beside them.
   mutating func noteUnlistedFolders(_ overlays: [String], _ built: Set<String>) {
     for folder in overlays where !built.contains(folder) {

@@ -21,6 +21,58 @@ extension Deployment {
       })
   }
 
+  /// Those of `overlays` that the kustomization above has commented out, or does not list although it
+  /// lists most folders beside them, and that nothing else points at.
+  func takenOut(of overlays: [String], among folders: [String]) -> Set<String> {
+    let children: [String: [String]] = Dictionary(grouping: folders) { TreePath.parent($0) }
+    let candidates = overlays.filter { isTakenOut($0, children) }
+    if candidates.isEmpty { return [] }
+    let applied = instructions.appliedFolders(in: tree)
+    let tools = found.files.filter {
+      GitOpsObject.mayStand(in: $0) || $0.bytes.holds("apiVersion: skaffold")
+    }
+    return Set(
+      candidates.filter { folder in
+        guard let file = tree.kustomization(in: folder), !applied.contains(folder) else {
+          return false
+        }
+        // `apps/shop`, or `apps/*` of an ApplicationSet or a loop.
+        let parts = tree.folders(of: file).suffix(2).map { String($0) }
+        let patterns: [String] = parts.dropLast().map { $0 + "/*" }
+        let paths: [String] = [parts.joined(separator: "/")] + patterns
+        return !paths.contains { path in
+          instructions.mention(path)
+            || tools.contains { $0.bytes.firstRange(of: Array(path.utf8)) != nil }
+        }
+      })
+  }
+
+  private func isTakenOut(_ folder: String, _ children: [String: [String]]) -> Bool {
+    let (parent, name) = (TreePath.parent(folder), TreePath.lastPart(folder))
+    let nearest = TreePath.folders(above: folder).prefix(3).first {
+      tree.kustomization(in: $0) != nil
+    }
+    guard let above = nearest, above != folder, let list = tree.kustomization(in: above),
+      let listed = outline(of: above), !listed.isComponent, !listed.folders.contains(folder)
+    else { return false }
+    let beside = listed.folders.filter { TreePath.parent($0) == parent }
+    // Environments are applied one by one, and so is what builds on the folders around it.
+    guard (beside + [folder]).allSatisfy({ EnvironmentRank(TreePath.lastPart($0)) == .unknown }),
+      reached(from: [folder]).isDisjoint(with: beside + [above])
+    else { return false }
+    let text = String(decoding: list.bytes, as: UTF8.self)
+    if !text.pieces(atAnyOf: " \t\r\n#\"'/[],").contains(where: { $0 == name[...] }) {
+      let all: Int = children[parent]?.count ?? 0
+      return above == parent && beside.count > max(1, all / 2)
+    }
+    for line in text.pieces("\n") where line.drop(while: \.isWhitespace).hasPrefix("#") {
+      let words = line.pieces(atAnyOf: " \t\r#\"'")
+      guard words.count > 1, words[0] == "-" else { continue }
+      if TreePath.join(above, String(words[1])) == folder { return true }
+    }
+    return false
+  }
+
   /// Removes the files of these kustomizations, and of those that only they build on.
   mutating func leaveOut(
     _ unused: Set<String>, from files: inout [(path: String, file: SourceFile)],
@@ -29,7 +81,13 @@ extension Deployment {
     if unused.isEmpty { return }
     let used = reached(from: overlays.filter { !unused.contains($0) })
     let left = reached(from: Array(unused)).subtracting(used)
-    files.removeAll { left.contains(TreePath.parent($0.path)) }
+    files.removeAll { each in
+      // A kustomization may keep its files in folders of its own.
+      let owner = TreePath.folders(above: each.path).first {
+        unused.contains($0) || used.contains($0)
+      }
+      return left.contains(TreePath.parent(each.path)) || unused.contains(owner ?? "")
+    }
     notes.forgotten += unused.sorted().compactMap {
       tree.kustomization(in: $0).map { TreePath.parent($0.path) }
     }

@@ -87,14 +87,17 @@ struct Deployment {
       }
     }
     if deployed == nil {
-      let unused = judgesAll ? [] : unusedBases(among: overlays, of: folders)
+      let unused: Set<String> =
+        judgesAll
+        ? []
+        : unusedBases(among: overlays, of: folders).union(takenOut(of: overlays, among: folders))
       leaveOut(unused, from: &files, besides: overlays)
       let all = overlays.filter { !unused.contains($0) }.flatMap { buildWholeOrParts($0) }
       roots = withoutBundles(judgesAll ? all : withoutTests(all))
     }
     let built = Set(roots.flatMap { $0.folders })
     let known = Set(roots.flatMap { $0.root.objects.map { "\($0.kind)/\($0.name)" } })
-    if deployed != nil { noteUnlistedFolders(overlays, built) }
+    noteUnlistedFolders(overlays, built)
     let options = unbuilt.isEmpty ? [] : components(among: folders, unusedBy: unbuilt)
     let environments = Environments(roots.map { $0.root }, areClusters: deployed != nil)
       .withoutEmptyClusters()

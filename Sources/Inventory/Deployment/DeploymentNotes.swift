@@ -99,7 +99,7 @@ public struct DeploymentNotes: Sendable {
   public var replacedSecrets: Set<String> = []
   /// The folders of kustomizations that are variants of those that are judged.
   public var variants: [String] = []
-  /// The folders of kustomizations that no GitOps object leads to.
+  /// The folders of kustomizations that nothing deploys.
   public var forgotten: [String] = []
   /// The paths of manifests that no GitOps object leads to.
   public var undeployed: [String] = []

@@ -57,8 +57,9 @@ struct Environments {
         (groups.count == 1 || areWhole) && group.count <= Self.mostClusters
         && Set(group.map { TreePath.parent(roots[$0].title) }).count == 1
       if isOfEnvironments || areClusters || areSites {
+        let joined = areClusters ? labels : Self.joiningJobs(labels, of: group.map { roots[$0] })
         environments.append(
-          Dictionary(zip(labels, group.map { [roots[$0]] }), uniquingKeysWith: +))
+          Dictionary(zip(joined, group.map { [roots[$0]] }), uniquingKeysWith: +))
       } else if let main = group.min(by: { roots[$0].rankOfVariant < roots[$1].rankOfVariant }) {
         shared.append(roots[main])
         variants += group.filter { $0 != main }.map { roots[$0].title }
@@ -71,6 +72,9 @@ struct Environments {
       return
     }
     let labels = Set(environments.flatMap(\.keys))
+    // Where there are too many, these must not take the place of staging.
+    let siblings: Set<String> =
+      labels.count > Self.mostClusters ? [] : Self.siblings(in: environments, besides: shared)
     // A folder that is not one of several belongs to its environment by its name.
     let isNamed = shared.contains { $0.title.pieces("/").contains { labels.contains(String($0)) } }
     if !areClusters, !isNamed { Self.joinSpellings(&environments) }
@@ -79,12 +83,14 @@ struct Environments {
     if !areClusters,
       names.contains(where: { [.production, .staging].contains(EnvironmentRank($0)) })
     {
-      // But `acme-infra` beside `acme-prod` is a cluster.
+      // But `acme-infra` beside `acme-prod` is a cluster, and so is `tt02` beside `prod`.
       func stem(_ name: String) -> Substring { name.dropLast(name.lastPiece("-").count) }
       let stems = Set(names.filter { EnvironmentRank($0) == .production }.map(stem)).subtracting([
         ""
       ])
-      names.removeAll { EnvironmentRank($0) == .unknown && !stems.contains(stem($0)) }
+      names.removeAll {
+        EnvironmentRank($0) == .unknown && !stems.contains(stem($0)) && !siblings.contains($0)
+      }
     }
     let ranks = Set(names.map { EnvironmentRank($0) })
     for name in names.prefix(Self.mostClusters) {

@@ -124,6 +124,7 @@ extension Inputs {
     }
     deployment.forgotten = node["notBuilt"].texts
     deployment.undeployed = node["notDeployedFiles"].items.compactMap(\.text)
+    deployment.variants = node["variants"].texts
     deployment.showsOnlyExamples = node["onlyExamples"]?.bool ?? false
     // The names of the folders are not kept.
     let aside = count("setAside")

@@ -26,7 +26,7 @@ extension Shape<Audit.Context> {
       .objects("notJudged", "what the inputs deploy from elsewhere", .missing) {
         $0.inputs.deployment.missing
       },
-      .texts("notBuilt", "the folders of kustomizations that no GitOps object leads to") {
+      .texts("notBuilt", "the folders of kustomizations that nothing deploys") {
         $0.inputs.deployment.forgotten.map(\.shownPath)
       },
       .number("notDeployed", "manifests that no GitOps object leads to") {
@@ -34,6 +34,9 @@ extension Shape<Audit.Context> {
       },
       .texts("notDeployedFiles", "the paths of these manifests") {
         $0.inputs.deployment.undeployed.map(\.shownPath)
+      },
+      .texts("variants", "folders and files left out, since others have the same objects") {
+        $0.inputs.deployment.variants.map(\.shownPath)
       },
       .flag("onlyExamples", "whether there is nothing but examples, which were judged therefore") {
         $0.inputs.deployment.showsOnlyExamples
