@@ -97,10 +97,12 @@ extension Subject {
   /// Comparing types is much faster than a cast that fails.
   fileprivate var component: Component? { Self.self == Component.self ? self as? Component : nil }
 
-  /// Whether it is a component whose flags all stand in a file that is not in the input.
+  /// Whether it is a component whose flags all stand in a file that is not in the input, or an
+  /// installer's, whose flags such a file can change.
   fileprivate var hasNoKnownFlags: Bool {
     guard let component else { return false }
-    return !component.options.argumentsAreRead && component.options.settings.isEmpty
+    return !component.options.argumentsAreRead
+      && (component.options.settings.isEmpty || component.source == .installer)
   }
 }
 

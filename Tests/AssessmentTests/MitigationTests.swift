@@ -95,7 +95,32 @@ import Text
     #expect(mitigated(audit(application("docs"), application("web", calling: "docs"))) == [])
   }
 
-  @Test(arguments: [("docs", "nginx"), ("wiki", "internal")])
+  @Test func aServiceForShortLinksIsMoreThanARedirect() {
+    let (web, links) = (
+      application("web", ingress: "nginx"),
+      application("redirect", ingress: "nginx", calling: "web")
+    )
+    #expect(mitigated(audit(links, web)) == [])
+    let plain = application("redirect", ingress: "nginx", calling: "www.example.com")
+    #expect(mitigated(audit(plain, web)) == ["redirect"])
+    #expect(mitigated(audit(plain)) == [])
+  }
+
+  @Test func aLeakedTokenComesFirst() {
+    let secret = """
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: ci, namespace: shop}
+      stringData: {token: hvs.Qm7vT2xK9aLp4ZrW8cKRSEC}
+      """
+    let rules = ["pods/no-issued-tokens", "workloads/replicas"]
+    let found = audit(application("web"), secret) { $0.selection = Selection(included: rules) }
+    #expect(found.problems.map(\.rule.id) == rules)
+  }
+
+  @Test(arguments: [
+    ("docs", "nginx"), ("wiki", "internal"), ("shop-mockup", "nginx"), ("sonarr", "nginx"),
+  ])
   func whatStandsAloneIsTheProduct(name: String, ingress: String) {
     let side = application(name, ingress: ingress)
     #expect(mitigated(audit(side)) == [])

@@ -73,6 +73,19 @@ import Text
     #expect(found == ["CA of in.yaml in.yaml:10:37"])
   }
 
+  @Test(arguments: [true, false]) func aCertificateBesideAKeyIsRead(_ isFirst: Bool) throws {
+    let key = "-----BEGIN EC PRIVATE KEY-----\nAAAA\n-----END EC PRIVATE KEY-----\n"
+    let certificate = try pem("p-256")
+    let both = isFirst ? certificate + key : key + certificate
+    let text = """
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: tls, namespace: shop}
+      data: {tls.crt: \(Data(both.utf8).base64EncodedString())}
+      """
+    #expect(try places(text) == ["tls.crt of shop/Secret/tls in.yaml:4:17"])
+  }
+
   /// What is read elsewhere is not read twice, and what was only asked for is not in use.
   @Test func recordsAreNotRead() throws {
     let encoded = Data(try pem("p-256").utf8).base64EncodedString()

@@ -115,6 +115,14 @@ import Testing
     #expect(found.isEmpty)
   }
 
+  @Test func valuesMayFillOneMebibyte() throws {
+    let start = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {a: "
+    let full = start + String(repeating: "x", count: 1_048_576)
+    #expect(try refusals(full + "}}") == [])
+    #expect(
+      try refusals(full + ", b: x}}") == ["sets data, but it may have at most 1024 KiB, not 1025"])
+  }
+
   @Test func whatAServerGaveOutWasAccepted() throws {
     let found = try refusals(
       "{apiVersion: v1, kind: Service, metadata: {name: a, uid: '1'}, spec: {type: Wrong}}")

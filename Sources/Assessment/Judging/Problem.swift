@@ -54,6 +54,8 @@ public struct Problem: Sendable {
 
 /// When a problem hurts.
 public enum Urgency: Int, Sendable, Comparable {
+  /// A credential is known that works from anywhere, even before anything is deployed.
+  case leaked
   /// Something does not start, now or after the next restart, or is rejected.
   case broken
   /// It breaks on a date that is known.
@@ -70,6 +72,7 @@ public enum Urgency: Int, Sendable, Comparable {
 extension Rule {
   /// By the area, but for single rules.
   var urgency: Urgency {
+    if id == "pods/no-issued-tokens" { return .leaked }
     if Self.broken.contains(id) { return .broken }
     if Self.dated.contains(id) { return .dated }
     switch area {

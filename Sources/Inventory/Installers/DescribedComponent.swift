@@ -27,6 +27,8 @@ struct DescribedComponent {
   /// Whether that file's fields are known.
   var configFileIsRead = true
   var patches: [KubeadmPatch] = []
+  /// Whether no file that is missing from the input can set further options.
+  var hasAllArguments = true
 
   /// The component on a host, with the fields that another document sets for it.
   func component(on host: String, fields others: [Setting] = []) -> Component {
@@ -67,7 +69,7 @@ struct DescribedComponent {
     let options = Options(
       program: program, version: version, settings: flags + kept + others,
       hasConfigFile: hasConfigFile || !others.isEmpty, location: location,
-      configFileIsRead: isRead, argumentsAreRead: words != nil)
+      configFileIsRead: isRead, argumentsAreRead: words != nil && hasAllArguments)
     // kubeadm passes these files on unchecked. A host may add flags of its own.
     let isPassedOn = installer == .kubeadm && (program == .kubelet || program == .kubeProxy)
     let refusals = isPassedOn ? options.refusals(isComplete: false) : []
@@ -101,6 +103,9 @@ struct InstallerArguments {
 
   /// Takes back what the installer sets of itself.
   mutating func remove(_ name: String) { own.removeAll { $0.name == name } }
+
+  /// Takes back all that no key of the user's sets.
+  mutating func removeDefaults() { own = own.filter { $0.word.location != location } }
 
   /// Adds an argument of the user, who overrules the installer; a name may come again.
   mutating func give(

@@ -29,6 +29,7 @@ enum InstallerDocuments {
     {
       return talhelper
     }
+    if isTalosPatch(node) { return talosPatch }
     if path.holds("talos"), node["machine"]?.isMapping ?? node["cluster"]?.isMapping ?? false {
       return talosPatch
     }
@@ -64,6 +65,21 @@ enum InstallerDocuments {
   /// Machine configurations have both keys; a patch that has one of them is none.
   private static func isTalos(_ node: Node) -> Bool {
     node["machine"]["type"] != nil && node["cluster"]?.isMapping == true
+  }
+
+  /// Whether it has the keys of a machine configuration and no others, wherever it lies.
+  static func isTalosPatch(_ node: Node) -> Bool {
+    guard node["machine"] != nil || node["cluster"] != nil else { return false }
+    let tops = ["machine", "cluster", "version", "debug", "persist"]
+    let signs = [
+      "machine.kubelet", "machine.install.disk", "machine.install.image", "machine.certSANs",
+      "machine.network.interfaces", "machine.ca.key", "cluster.apiServer.extraArgs",
+      "cluster.controllerManager.extraArgs", "cluster.scheduler.extraArgs",
+      "cluster.etcd.extraArgs", "cluster.network.podSubnets", "cluster.network.serviceSubnets",
+      "cluster.allowSchedulingOnControlPlanes", "cluster.secretboxEncryptionSecret",
+    ]
+    return node.entries.allSatisfy { tops.contains($0.key) }
+      && signs.contains { node.at($0) != nil }
   }
 
   private static func isRancher(_ path: String) -> Bool {

@@ -16,6 +16,9 @@ enum InstallerSigns {
       return object.file.path.holds("/rancher/rke2/")
         ? (.rke2, "a config.yaml of RKE2") : (.k3s, "a config.yaml of k3s")
     }
+    if object.kind == InstallerDocuments.talosPatch, InstallerDocuments.isTalosPatch(object.node) {
+      return (.talos, "a patch for a machine configuration of Talos")
+    }
     return documents.first { $0.mark.key == object.kind }.map { ($0.installer, $0.mark.value) }
   }
 

@@ -1,5 +1,6 @@
 import Flags
-import Text
+public import Kubernetes
+public import Text
 import YAML
 
 /// A patch that kubeadm applies to a static pod or to the kubelet's configuration
@@ -129,6 +130,19 @@ extension KubeadmPatch {
     return changes
   }
 
+  /// Why kubeadm stops at the patch, which is one of `all`.
+  fileprivate func fault(among all: [KubeadmPatch]) -> String? {
+    guard let document, isCertain else { return nil }
+    let isJSON = String(path.lastPiece("/").prefix { $0 != "." }).holds("+json")
+    if document.isSequence, !isJSON { return "is a JSON patch without +json in its name" }
+    if document.isMapping, isJSON { return "has +json in its name, but is not a JSON patch" }
+    guard changes.contains(where: { $0.path == ["args", "-"] }) else { return nil }
+    let hasArgs = all.contains { other in
+      other.program == program && other.changes.contains { $0.path.isEmpty || $0.path == ["args"] }
+    }
+    return hasArgs ? nil : "adds to args, but the pod has only command"
+  }
+
   /// The words of a static pod after its patches; nil if they cannot be told, because a patch
   /// names a word by its position.
   static func words(_ words: [Word], of program: Program, after patches: [KubeadmPatch]) -> [Word]?
@@ -186,5 +200,18 @@ extension KubeadmPatch {
       if patch.isCertain { fields += own }
     }
     return fields
+  }
+}
+
+extension Cluster {
+  /// The first patch at which kubeadm stops when it runs with this document.
+  public func refusedPatch(of document: Object) -> (message: String, location: Location)? {
+    guard document.node["patches"]["directory"] != nil else { return nil }
+    let all = KubeadmPatch.near(document.file, read)
+    for patch in all {
+      guard let fault = patch.fault(among: all), let node = patch.document else { continue }
+      return ("uses the patch \(patch.path.lastPiece("/")), which \(fault)", node.location)
+    }
+    return nil
   }
 }

@@ -17,6 +17,8 @@ enum KubeadmReader {
     let installer: Installer
     var version: Version?
     var patches: [KubeadmPatch] = []
+    /// Whether it names a directory of patches that is not in the input.
+    var lacksPatches = false
 
     /// The node's own part of either document.
     var registration: Node? { initial["nodeRegistration"] ?? join["nodeRegistration"] }
@@ -42,6 +44,7 @@ enum KubeadmReader {
       // The documents for a host may stand in files of their own.
       let runs = other("InitConfiguration") == nil ? draft.configurations : others
       let isPatched = runs.contains { $0.group == "kubeadm.k8s.io" && hasPatches($0.node) }
+      let patches = isPatched ? KubeadmPatch.near(cluster.file, draft) : []
       return Setup(
         cluster: cluster.node, initial: other("InitConfiguration")?.node,
         join: other("JoinConfiguration")?.node,
@@ -49,8 +52,7 @@ enum KubeadmReader {
         proxy: other("KubeProxyConfiguration"), host: HostPath.host(of: cluster.file.path),
         installer: .kubeadm,
         version: cluster.node["kubernetesVersion"]?.text.flatMap { Version($0) },
-        patches: isPatched ? KubeadmPatch.near(cluster.file, draft) : []
-      )
+        patches: patches, lacksPatches: isPatched && patches.isEmpty)
     }
   }
 
@@ -134,7 +136,8 @@ enum KubeadmReader {
     arguments.give(Kubeadm.options(of: program), in: setup.cluster.at)
     return DescribedComponent(
       program: program, place: place(setup, "control plane"), installer: setup.installer,
-      version: setup.version, arguments: arguments, patches: setup.patches)
+      version: setup.version, arguments: arguments, patches: setup.patches,
+      hasAllArguments: !setup.lacksPatches)
   }
 
   private static func place(_ setup: Setup, _ what: String) -> DescribedComponent.Place {

@@ -23,6 +23,8 @@ enum TalosReader {
     var endpoint: String?
     /// What all machines share, where the main document has only the part of a role.
     var common: Node?
+    /// Whether there are only patches, which may be for machines of any role.
+    var isPart = false
     /// The place that stands for what Talos sets of a program.
     func place(_ kind: String, _ key: String) -> Location {
       (documents[kind] ?? cluster[key] ?? cluster).location
@@ -50,8 +52,30 @@ enum TalosReader {
   }
 
   static func read(_ draft: Draft) -> [DescribedComponent] {
-    (setups(draft.configurations) + TalhelperReader.setups(draft.configurations))
-      .flatMap(components)
+    let all = setups(draft.configurations) + TalhelperReader.setups(draft.configurations)
+    return all.isEmpty ? ofPatches(draft.configurations) : all.flatMap(components)
+  }
+
+  /// What patches set, where no machine configuration is in the input. The rest is unknown.
+  private static func ofPatches(_ configurations: [Object]) -> [DescribedComponent] {
+    let kinds = [InstallerDocuments.talos, InstallerDocuments.talosPatch]
+    let patches = configurations.filter { kinds.contains($0.kind) }.map(\.node)
+      .filter(InstallerDocuments.isTalosPatch)
+    guard let first = patches.first,
+      !configurations.contains(where: { $0.kind == InstallerDocuments.talhelper })
+    else { return [] }
+    // The root of a patch has no key of either part, and only gives a place.
+    let setup = Setup(
+      machine: first, cluster: first, documents: [:], patches: patches, host: nil,
+      location: first.location, isPart: true)
+    var found: [DescribedComponent] = []
+    for var part in components(setup) {
+      part.arguments.removeDefaults()
+      part.fields.removeAll { $0.origin == .installer }
+      part.hasAllArguments = false
+      if !part.arguments.words.isEmpty || !part.fields.isEmpty { found.append(part) }
+    }
+    return found
   }
 
   private static func setups(_ configurations: [Object]) -> [Setup] {
@@ -81,6 +105,10 @@ enum TalosReader {
       let endpoint =
         cluster["controlPlane"]["endpoint"] ?? documents["KubeClusterConfig"]?["endpoint"]
         ?? common?.node["cluster"]["controlPlane"]["endpoint"]
+      // A patch may set the type too.
+      if endpoint == nil, object.node["version"] == nil, common?.node["version"] == nil {
+        return nil
+      }
       let hostname = machine["network"]["hostname"] ?? documents["HostnameConfig"]?["hostname"]
       return Setup(
         machine: machine, cluster: cluster, documents: documents,
@@ -122,14 +150,14 @@ enum TalosReader {
         fields += own
       }
     }
+    let role = setup.isControlPlane ? "control-plane hosts" : "workers"
     var found = [
       DescribedComponent(
-        program: .kubelet,
-        place: place(setup, setup.isControlPlane ? "control-plane hosts" : "workers"),
+        program: .kubelet, place: place(setup, setup.isPart ? "nodes" : role),
         installer: .talos, version: version(kubelet), arguments: arguments, fields: fields,
         hasConfigFile: true)
     ]
-    guard setup.isControlPlane else { return found }
+    guard setup.isControlPlane || setup.isPart else { return found }
     let parts: [(Program, key: String, kind: String, InstallerArguments)] = [
       (.kubeAPIServer, "apiServer", "KubeAPIServerConfig", Talos.apiServer(setup)),
       (

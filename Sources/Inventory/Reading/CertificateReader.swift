@@ -33,9 +33,19 @@ enum CertificateReader {
       for field in ["data", "stringData"] {
         for entry in object.node[field].entries
         where entry.key.hasSuffix(".crt") || Self.beginsCertificate(entry.value.text ?? "") {
-          readBundle(
-            entry.value, isEncoded: field == "data", as: .secret,
-            title: "\(entry.key) of \(object.title)", host: host, into: &draft)
+          let (title, place) = ("\(entry.key) of \(object.title)", entry.value.location)
+          let found = readBundle(
+            entry.value, isEncoded: field == "data", as: .secret, title: title, host: host,
+            into: &draft)
+          guard found.isEmpty, let takenOut = draft.inputs.secrets.certificates[place] else {
+            continue
+          }
+          for (order, certificate) in takenOut.enumerated() {
+            draft.certificates.append(
+              CertificateUse(
+                certificate: certificate, source: .secret, host: host, title: title,
+                location: place, order: order))
+          }
         }
       }
     case "MutatingWebhookConfiguration", "ValidatingWebhookConfiguration":

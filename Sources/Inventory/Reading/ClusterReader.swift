@@ -132,7 +132,8 @@ public enum ClusterReader {
         continue
       }
       let kind = memory.kind(of: file)
-      if kind.mayRepeat, let original = copies.original(of: file) {
+      // The name of a JSON patch of kubeadm tells which component it changes.
+      if kind.mayRepeat, !file.path.holds("+json"), let original = copies.original(of: file) {
         draft.inputs.unrecognised.append(
           .init(path: file.path, reason: "identical to \(original.path.shownPath)"))
         continue

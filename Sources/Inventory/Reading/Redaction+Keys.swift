@@ -48,6 +48,11 @@ extension Redaction {
         if word.map(kindKeys.mayHold) ?? true, shape == .scalar, values.keyText(key) == "kind" {
           isSecret = isSecret || values.node(value).string == "Secret"
         }
+        if shape == .scalar, word.map(imageKeys.mayHold) ?? true,
+          imageKeys.words.contains(values.keyText(key))
+        {
+          password(ofImage: values.node(value), &ranges)
+        }
         let mayBeWanted = word.flatMap { known?.mayHold($0) } ?? true
         // JoinConfiguration has a mapping under this key, whose token is the secret.
         if mayBeWanted, wanted(values.keyText(key)),
@@ -71,6 +76,18 @@ extension Redaction {
       if isSecret { secret(values.node(value), &ranges, &harmless) }
       if mayBeVariable, pairs.count > 1 { variable(values.node(value), &ranges, &harmless) }
     }
+  }
+
+  /// The password in `user:password@registry/name`. No slash follows the `@` of a digest.
+  private static func password(ofImage node: Node, _ ranges: inout [Range<Int>]) {
+    let text = node.location.file.bytes[content(of: node.location)]
+    guard let at = text.lastIndex(of: UInt8(ascii: "@")), text[at...].contains(UInt8(ascii: "/")),
+      let colon = text[..<at].firstIndex(of: UInt8(ascii: ":")),
+      // Not a URL, which is known in any text, and not a placeholder.
+      !Array(text).holds("://"), text.allSatisfy({ $0 > 0x20 }),
+      !"/${<".utf8.contains(text[colon + 1]), !text[..<colon].contains(where: "/${<".utf8.contains)
+    else { return }
+    ranges.append(colon + 1..<at)
   }
 
   /// kubeadm writes arguments in the form of variables: `use-service-account-credentials` is no
@@ -103,6 +120,7 @@ extension Redaction {
     if isOne { add(value, &ranges) } else { add(value, &harmless) }
   }
 
+  private static let imageKeys = KnownKeys(["image", "newName", "repository"])
   private static let kindKeys = KnownKeys(["kind"])
   private static let variableKeys = KnownKeys(["value"])
   private static let argumentKeys = KnownKeys(["args", "command"])

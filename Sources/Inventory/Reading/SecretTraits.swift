@@ -11,6 +11,8 @@ public struct SecretTraits: Sendable {
   private var digests: [Location: String] = [:]
   private var issuers: [Location: String] = [:]
   private var privateKeys: Set<Location> = []
+  /// The certificates in values that are taken out, because they hold a key or other text too.
+  private(set) var certificates: [Location: [Certificate]] = [:]
 
   /// Whether the value of a Secret is a private key without a passphrase. The key of a certificate that
   /// only its own clients trust, such as that of a webhook, does not count.
@@ -22,15 +24,21 @@ public struct SecretTraits: Sendable {
   /// Whether the value under `data` of a Secret is one line with a line break at its end.
   public func endsInLineBreak(_ value: Node) -> Bool { lineBreaks.contains(value.location) }
 
-  /// Whether `.dockerconfigjson` or `.dockercfg` under `data` of a Secret is JSON that is cut off, or was
-  /// encoded twice.
+  /// Whether `.dockerconfigjson` or `.dockercfg` of a Secret is not JSON, and does not stand for a
+  /// value that is filled in later.
   public func isMalformed(_ value: Node) -> Bool { malformed.contains(value.location) }
 
   private static func isMalformed(dockerConfiguration bytes: [UInt8]) -> Bool {
     let text = bytes.filter { $0 > 0x20 }
     // `{"` in Base64.
-    return text.starts(with: "eyJ".utf8)
-      || text.starts(with: "{\"".utf8) && text.last != UInt8(ascii: "}")
+    if text.starts(with: "eyJ".utf8) { return true }
+    let written = String(decoding: bytes, as: UTF8.self)
+    if text.starts(with: "{\"".utf8), !text.contains(UInt8(ascii: "}")) { return true }
+    if bytes.isJSONObject || hasPlaceholder(written) { return false }
+    if text.starts(with: "{\"".utf8) { return true }
+    // `user:password` and YAML, but no single word and no address in a store of secrets.
+    return written.holds(":") && (written.holds("auths") || !written.holds("/"))
+      && !LiteralCredential.isReference(written)
   }
 
   /// Whether `tls.key` of a Secret is the key of the first certificate in `tls.crt`; nil if either
@@ -60,10 +68,20 @@ public struct SecretTraits: Sendable {
         }
         var values: [(Node, [UInt8])] = entries.map { ($0.0.value, $0.1) }
         for entry in object.node["stringData"].entries {
-          values.append((entry.value, Array((entry.value.text ?? "").utf8)))
+          let bytes = Array((entry.value.text ?? "").utf8)
+          values.append((entry.value, bytes))
+          if entry.key.hasPrefix(".docker"), Self.isMalformed(dockerConfiguration: bytes) {
+            malformed.insert(place(entry.value))
+          }
         }
         privateKeys.formUnion(SecretKeys.privateKeys(among: values).map(place))
         for (value, bytes) in values { issuers[place(value)] = IssuedToken.issuer(of: bytes) }
+        for (value, bytes) in values
+        where bytes.holds("-----BEGIN CERTIFICATE-----")
+          && (bytes.holds("PRIVATE KEY") || !bytes.starts(with: "-----BEGIN CERTIFICATE-----".utf8))
+        {
+          certificates[place(value)] = CertificateFile(bytes).entries.map(\.certificate)
+        }
         for (entry, bytes) in entries {
           if entry.key.hasPrefix(".docker"), Self.isMalformed(dockerConfiguration: bytes) {
             malformed.insert(place(entry.value))

@@ -10,6 +10,8 @@ public enum SideRole: Sendable {
   case accessory
   /// It builds, deploys or watches the applications.
   case tooling
+  /// It is the database of a tool.
+  case dataOfTool
   /// Its name says that administrators use it.
   case administration
   /// Only staff can reach it.
@@ -25,6 +27,7 @@ public enum SideRole: Sendable {
     case .background: "it seems to be a background worker"
     case .accessory: "it seems to be an auxiliary service"
     case .tooling: "it builds, deploys or monitors applications"
+    case .dataOfTool: "it seems to be the database of an internal tool"
     case .administration: "it seems to be a tool for administrators"
     case .forStaff: "only internal routes lead to it"
     case .ownWebhooks: "its webhooks check only custom resources"
@@ -59,12 +62,30 @@ extension TrafficFacts {
     {
       return role
     }
+    if workload.keepsData, let role = sideRole(ofDatabase: workload.object) { return role }
+    if onlyRedirects(workload), hasApplication { return .accessory }
     if workload.keepsData || isNeeded { return isMinor(workload) ? .minor : nil }
     if workload.isNamedForAdministrators, hasApplication { return .administration }
     if entrances.isEmpty {
       return workload.isNamedAsWorker ? .background : isMinor(workload) ? .minor : nil
     }
     return entrances.allSatisfy(\.isForStaff) && hasOpenEntrance ? .forStaff : nil
+  }
+
+  /// nil unless the namespace or the name says that the database belongs to a tool. A console beside it
+  /// says nothing, because pgAdmin stands beside the databases of applications.
+  public func sideRole(ofDatabase object: Object) -> SideRole? {
+    let tools: [Substring?] = ["grafana", "unleash", "sonarqube", "librenms"]
+    let isOfTool =
+      tools.contains(object.namespace?[...]) || tools.contains(object.name.pieces("-").first)
+    return isOfTool && hasApplication ? .dataOfTool : nil
+  }
+
+  /// Whether it is named for redirects and looks nothing up, as a service for short links would.
+  private func onlyRedirects(_ workload: Workload) -> Bool {
+    ["redirect", "redirects"].contains(workload.noun) && !workload.keepsData
+      && !workload.hasPersistentVolumes && calls(of: workload).isEmpty
+      && !workload.references.contains { $0.kind == "Secret" }
   }
 
   /// The Ingresses and routes that lead to a Service, and itself if it has an external address.
@@ -112,6 +133,7 @@ extension TrafficFacts {
       !cluster.releases.isEmpty
         || cluster.longRunningWorkloads.contains {
           $0.roleByName == nil && !$0.isNamedForAdministrators && !$0.keepsData && isServed($0)
+            && !onlyRedirects($0)
         }
     }
   }
@@ -181,11 +203,12 @@ extension Workload {
     "mcp", "exporter", "flower", "maintenance-sign", "pattern-library", "default-backend",
     "default-nginx-backend",
     "chrome", "chromium", "flaresolverr", "grafana-image-renderer", "longhorn-ui",
-    "graphiql", "pushgateway",
+    "graphiql", "pushgateway", "mock", "mockup", "wiremock",
+    "sonarr", "radarr", "lidarr", "prowlarr", "bazarr", "qbittorrent", "sabnzbd",
   ]
   private static let tools: Set<String> = [
     "argocd", "argocli", "keel", "gcsweb", "boskos", "parca", "librenms", "backstage", "atlantis",
-    "prometheus", "alertmanager",
+    "prometheus", "alertmanager", "unleash-server",
   ]
   private static let toolNamespaces: Set<String> = [
     "monitoring", "observability", "perf-tests", "linkerd-viz", "argocd", "argo-cd",

@@ -24,6 +24,11 @@ struct Layer {
 
   /// Everything in kustomize's own order, whatever the order in the file.
   mutating func build() throws(BuildError) {
+    // kustomize reads the schemas of bases and components too.
+    if let path = fields.fields("openapi")?.text("path"), !isElsewhere(path.text) {
+      try attempt { (layer) throws(BuildError) in _ = try layer.builder.file(path, in: layer.folder)
+      }
+    }
     for path in fields.texts("resources") + fields.texts("bases") {
       try attempt(isGathering: true) { (layer) throws(BuildError) in try layer.gather(path) }
     }

@@ -5,12 +5,12 @@ import YAML
 extension Disruption {
   static let countablePods = Rule(
     "disruption/countable-pods",
-    title: "PodDisruptionBudgets of bare pods use an absolute minAvailable",
-    problem: "PodDisruptionBudget needs a controller",
+    title: "PodDisruptionBudgets of pods without replicas use an absolute minAvailable",
+    problem: "PodDisruptionBudget cannot count its pods",
     severity: .medium,
     why: """
-      For pods without a controller, a budget with maxUnavailable or a percentage never allows an \
-      eviction. Both are calculated from the replicas of the controller.
+      maxUnavailable and percentages are calculated from the replicas of the controller. Bare pods, \
+      Jobs and DaemonSets have none, so such a budget allows no eviction.
       """,
     fix: "Run the pods with a controller such as a Deployment, or set minAvailable to a number.",
     needs: [.manifests],
@@ -35,13 +35,40 @@ extension Disruption {
       -- Pod --
       -- PodDisruptionBudget --
       spec.maxUnavailable: 1
+      # fails, mitigated: the pods of a Job are there only for a time
+      -- no Pod --
+      -- Job --
+      spec.template.metadata.labels: {app: web}
+      -- PodDisruptionBudget --
+      spec.maxUnavailable: ↓1
+      # fails: the pods of the Deployment cannot be evicted either
+      -- no Pod --
+      -- Deployment --
+      -- DaemonSet --
+      -- PodDisruptionBudget --
+      spec.maxUnavailable: ↓1
+      # not applicable: a drain does not evict the pods of a DaemonSet
+      -- no Pod --
+      -- DaemonSet --
+      -- PodDisruptionBudget --
+      spec.maxUnavailable: 1
       """,
-    judging: \.coverages, where: concerns
+    judging: \.wholeCoverages, where: concerns
   ) { coverage, _ in
     let budget = coverage.budget
     switch (budget.maxUnavailable, budget.minAvailable) {
     case (nil, .count?), (nil, nil): return .passes
     default:
+      if let other = blocker(of: coverage) {
+        let isShared = !coverage.workloads.isEmpty
+        let fix: Fix =
+          "Change the selector or the labels so that the budget does not select these pods, or set minAvailable to a number."
+        return .fails(
+          "allows no eviction while it selects pods of \(other.title)", at: coverage.limitLocation,
+          related: [Related("a workload without replicas", at: other.location)], fix: fix
+        ).mitigated(
+          by: isShared && other.kind != "Job" ? nil : "these pods may be there only for a time")
+      }
       return .fails(
         "never allows an eviction, because Pod \(coverage.workloads[0].name) has no controller",
         at: coverage.limitLocation,
@@ -51,8 +78,17 @@ extension Disruption {
     }
   }
 
+  /// A workload whose pods stop the budget from working. A drain does not evict those of a DaemonSet.
+  private static func blocker(of coverage: Coverage) -> Workload? {
+    // disruption/allows-drains reports a budget that allows no eviction by its value.
+    if coverage.budget.allowedDisruptions(of: 1000) == 0 { return nil }
+    if coverage.workloads.isEmpty { return coverage.uncounted.first { !$0.isDaemon } }
+    return coverage.uncounted.first { $0.kind != "Job" } ?? coverage.uncounted.first
+  }
+
   private static func concerns(_ coverage: Coverage, in cluster: Cluster) -> Bool {
-    !coverage.workloads.isEmpty
+    if blocker(of: coverage) != nil { return true }
+    return !coverage.workloads.isEmpty
       && coverage.workloads.allSatisfy {
         $0.kind == "Pod" && !$0.isOwned
           && (cluster.isWhole || $0.object.folder == coverage.budget.object.folder)

@@ -8,6 +8,8 @@ struct Coverage: Subject {
   let budget: DisruptionBudget
   /// Without DaemonSets and Jobs, which do not block drains.
   let workloads: [Workload]
+  /// The DaemonSets, Jobs and CronJobs, whose pods the controller of budgets cannot count.
+  var uncounted: [Workload] = []
 
   var title: String { budget.object.title }
   var location: Location { budget.object.location }
@@ -27,6 +29,21 @@ extension Cluster {
     }
     return budgets.map {
       Coverage(budget: $0, workloads: covered[ObjectIdentifier($0.object)] ?? [])
+    }
+  }
+
+  /// The same, with the workloads that have no number of replicas.
+  var wholeCoverages: [Coverage] {
+    var covered: [ObjectIdentifier: [Workload]] = [:]
+    for workload in workloads where ["DaemonSet", "Job", "CronJob"].contains(workload.kind) {
+      for budget in budgets(of: workload) where isAppliedTogether(workload.object, budget.object) {
+        covered[ObjectIdentifier(budget.object), default: []].append(workload)
+      }
+    }
+    return coverages.map {
+      Coverage(
+        budget: $0.budget, workloads: $0.workloads,
+        uncounted: covered[ObjectIdentifier($0.budget.object)] ?? [])
     }
   }
 

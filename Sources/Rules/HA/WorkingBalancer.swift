@@ -65,6 +65,17 @@ extension HA {
       backend apiservers
         ↓option httpchk GET /readyz HTTP/1.1
         server cp-1 10.0.1.11:6443 check check-ssl verify none
+      # fails: HAProxy verifies certificates by default
+      -- lb/haproxy.cfg --
+      global
+      backend apiservers
+        server cp-1 ↓10.0.1.11:6443 check check-ssl
+      # passes
+      -- lb/haproxy.cfg --
+      global
+        ssl-server-verify none
+      backend apiservers
+        server cp-1 10.0.1.11:6443 check check-ssl
       """,
     judging: \.apiBalancers
   ) { balancer, cluster in
@@ -76,6 +87,15 @@ extension HA {
       return .fails(
         "sends plain HTTP to the API servers", at: mode.location,
         fix: "Set mode tcp in this backend and in its frontend.")
+    }
+    // Without the section global, another file may turn verification off.
+    let file = balancer.location.file.bytes
+    if file.holds("global"), !file.holds("ssl-server-verify"),
+      let backend = backends.first(where: lacksAuthority)
+    {
+      return .fails(
+        "uses TLS without ca-file or verify none, so HAProxy does not start", at: backend.location,
+        fix: "Add ca-file with the CA certificate of the cluster to the servers, or verify none.")
     }
     let proxied = backends.first {
       $0.options.last { $0.holds("send-proxy") }?.hasPrefix("send") == true
@@ -96,6 +116,14 @@ extension HA {
       )
     }
     return httpCheck(of: balancer, in: cluster)
+  }
+
+  private static func lacksAuthority(_ backend: Balancer.Backend) -> Bool {
+    let words = backend.options
+    let mode = words.lastIndex(of: "verify").flatMap { words.dropFirst($0 + 1).first }
+    return (words.contains("ssl") || words.contains("check-ssl"))
+      && (mode == nil || mode == "required")
+      && !words.contains { ["ca-file", "no-ssl", "no-check-ssl"].contains($0) || $0.holds("$") }
   }
 
   private static func httpCheck(of balancer: Balancer, in cluster: Cluster) -> Verdict {

@@ -73,6 +73,11 @@ extension Images {
       spec.template.spec.containers:
       - name: web
         image: ko://example.com/web
+      # fails: a password
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        image: ↓bob:Xk29qwLp7@registry.example/web:1.4
       """,
     judging: \.imageUses
   ) { use, cluster in
@@ -80,6 +85,11 @@ extension Images {
     let text = image.text
     if text.hasPrefix("http://") || text.hasPrefix("https://") {
       return .fails("uses a URL as its image", at: use.container.imageLocation)
+    }
+    if image.digest?.holds("/") == true, image.tag != nil, !hasPlaceholder(image.repository) {
+      return .fails(
+        "has a user and a password in its image reference", at: use.container.imageLocation,
+        fix: "Remove them, and use imagePullSecrets. Change the password.")
     }
     if text.utf8.allSatisfy({ $0 == UInt8(ascii: " ") }) {
       return .fails(

@@ -78,6 +78,14 @@ extension Input {
       resources: [↓shop.yml]
       -- shop.yaml --
       {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
+      # fails, mitigated: the schema of a base is missing
+      -- app/kustomization.yaml --
+      resources: [../base]
+      -- base/kustomization.yaml --
+      resources: [shop.yaml]
+      openapi: {path: ↓schema.json}
+      -- base/shop.yaml --
+      {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
       """,
     judging: \.builtKustomizations
   ) { kustomization, _ in kustomization.verdict }

@@ -1,7 +1,6 @@
 import Inventory
 import Kubernetes
-import Text
-import YAML
+import Validation
 
 extension Input {
   static let objectSize = Rule(
@@ -96,19 +95,11 @@ extension Input {
       """,
     judging: \.dataObjects
   ) { object, _ in
-    var bytes = 0
-    for field in ["data", "stringData", "binaryData"] {
-      let isEncoded = field == "binaryData" || (field == "data" && object.kind == "Secret")
-      for entry in object.node[field].entries {
-        let count = entry.value.text?.utf8.count ?? 0
-        bytes += entry.key.utf8.count + (isEncoded ? count / 4 * 3 : count)
-      }
-    }
-    // Report it from 900 KiB, because the API server rejects more than 1 MiB.
-    guard bytes > 921_600 else { return .passes }
-    let size = "contains \(bytes / 1024) KiB of data"
-    return .fails(
-      bytes > 1_048_576 ? "\(size), but the limit is 1024 KiB" : "\(size) of at most 1024 KiB")
+    let bytes = object.dataSize
+    // objects/accepted-settings reports what is above the limit.
+    if bytes > Object.dataLimit { return .notApplicable }
+    return bytes > 921_600
+      ? .fails("contains \(bytes / 1024) KiB of data of at most 1024 KiB") : .passes
   }
 }
 

@@ -65,6 +65,18 @@ extension Input {
       metadata: {name: web}
       type: kubernetes.io/dockerconfigjson
       data: {.dockerconfigjson: eyJhdXRocyI6e319}
+      # fails: user:password instead of JSON
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: web}
+      type: kubernetes.io/dockerconfigjson
+      data: {.dockerconfigjson: ↓Ym9iOlhrMjlxdw==}
+      # fails: a comma too many
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: web}
+      type: kubernetes.io/dockerconfigjson
+      stringData: {.dockerconfigjson: ↓'{"auths": {},}'}
       """,
     judging: \.typedSecrets
   ) { secret, cluster in
@@ -76,9 +88,14 @@ extension Input {
       && type?.text?.hasPrefix("kubernetes.io/docker") == true
     if keys.contains(where: hasPlaceholder) { return .notAssessed(missing: .finalValues) }
     if keys.isEmpty, type?.text != "kubernetes.io/basic-auth", !isPlain { return .notApplicable }
-    for key in required[type?.text ?? ""]?.first ?? [] where secret.node["stringData"][key] == nil {
-      guard let value = secret.node["data"][key], cluster.inputs.secrets.isMalformed(value) else {
-        continue
+    for key in required[type?.text ?? ""]?.first ?? [] {
+      let plain = secret.node["stringData"][key]
+      guard let value = plain ?? secret.node["data"][key], cluster.inputs.secrets.isMalformed(value)
+      else { continue }
+      if plain != nil {
+        return .fails(
+          "has a \(key) that is not valid JSON", at: value.location,
+          fix: "Under stringData, write the JSON file as it is, without Base64.")
       }
       return .fails(
         "has a \(key) that does not decode to valid JSON", at: value.location,

@@ -64,6 +64,37 @@ extension Network {
                 forward . 10.0.0.3
             }
         }
+      # fails: a plugin twice
+      -- ConfigMap kube-system/coredns --
+      data.Corefile: ↓|
+        .:53 {
+            hosts /etc/a
+            hosts /etc/b
+        }
+      # fails: a zone twice
+      -- ConfigMap kube-system/coredns --
+      data.Corefile: ↓|
+        .:53 {
+            errors
+        }
+        . {
+            forward . 10.0.0.3
+        }
+      # fails: no zone
+      -- ConfigMap kube-system/coredns --
+      data.Corefile: ↓|
+        .:53 {
+            forward 10.0.0.3
+        }
+      # passes: each server block has its own plugins
+      -- ConfigMap kube-system/coredns --
+      data.Corefile: |
+        .:53 {
+            cache 30
+        }
+        corp.example:53 {
+            cache 30
+        }
       """,
     judging: \.corefiles
   ) { map, cluster in
@@ -83,8 +114,28 @@ extension Network {
       }
     }
     var blocks: [Substring] = []
+    var plugins: Set<Substring> = []
+    var zones: Set<Substring> = []
+    // A template may choose between two lines. With bind or view, blocks can share a zone.
+    let isFinal = !text.holds("{{") && !text.holds("{%")
+    let mayShare = !isFinal || text.holds("bind") || text.holds("view")
     for line in text.pieces("\n") {
       let words = line.prefix { $0 != "#" }.pieces(atAnyOf: " \t\r")
+      if blocks.isEmpty {
+        plugins = []
+        for zone in words.dropLast() where words.last == "{" && !mayShare {
+          if zones.insert(zone.hasSuffix(":53") ? zone.dropLast(3) : zone).inserted { continue }
+          return .fails("has two server blocks for \(zone)", at: node.location)
+        }
+      }
+      if blocks.count == 1, isFinal, let name = words.first {
+        if singlePlugins.contains(name), !plugins.insert(name).inserted {
+          return .fails("uses the plugin \(name) twice in one server block", at: node.location)
+        }
+        if name == "forward", words.count == (words.last == "{" ? 3 : 2) {
+          return .fails("has forward without both a zone and a target", at: node.location)
+        }
+      }
       // The release notes of CoreDNS 1.5.0 and 1.7.0.
       if words.first == "proxy", blocks.count == 1, minor >= 5 {
         return .fails(
@@ -115,6 +166,11 @@ extension Network {
     let isClosed = blocks.isEmpty || text.last { !$0.isWhitespace } == "}"
     return isClosed ? .passes : .fails("has a brace that is not closed", at: node.location)
   }
+
+  /// The common plugins that return `plugin.ErrOnce`.
+  private static let singlePlugins: [Substring] = [
+    "cache", "errors", "hosts", "kubernetes", "loop", "prometheus", "ready",
+  ]
 
   private static func isNoAddress(_ word: Substring) -> Bool {
     word.holds(".") && (word.last?.isLetter == true || word.holds(","))

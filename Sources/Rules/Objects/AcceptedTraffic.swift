@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Validation
 import YAML
 
 extension Objects {
@@ -40,9 +41,32 @@ extension Objects {
       # fails
       -- NetworkPolicy a --
       spec: {podSelector: {}, policyTypes: [↓ingress]}
+      # fails, mitigated: the input does not show the flags of the API server
+      -- Service a --
+      spec.type: NodePort
+      spec.ports: [{port: 53, nodePort: ↓53}]
+      -- Service b --
+      spec.type: NodePort
+      spec.ports: [{port: 445, nodePort: ↓445}]
       """,
     judging: subjects
-  ) { reviewed, _ in reviewed.verdict }
+  ) { reviewed, cluster in
+    reviewed.verdict.mitigated(
+      by: mayHaveWiderRange(reviewed, cluster)
+        ? "several Services have such ports, so the range may be wider" : nil)
+  }
+
+  /// Whether a node port is only outside the default range, and one of another Service is too.
+  private static func mayHaveWiderRange(_ reviewed: ReviewedObject, _ cluster: Cluster) -> Bool {
+    guard reviewed.refusal?.reason.hasSuffix("says otherwise") == true else { return false }
+    return cluster.services.contains { service in
+      service.object !== reviewed.object
+        && service.ports.contains { port in
+          let number = port["nodePort"]?.int ?? 0
+          return number > 0 && number < 30000 || number > 32767
+        }
+    }
+  }
 
   private static func subjects(_ cluster: Cluster) -> [ReviewedObject] {
     reviewed(kinds, in: cluster)

@@ -10,8 +10,8 @@ extension Objects {
     severity: .high,
     why: """
       The fields have the right types, but the API server also validates their values. It rejects \
-      the object, so kubectl apply or the GitOps tool stops there, and the old version keeps \
-      running or nothing runs.
+      the object or its pods, so the deployment stops there, and the old version keeps running or \
+      nothing runs.
       """,
     fix: Fix(byMessage: "Correct the field as the message says."),
     examples: """
@@ -88,6 +88,12 @@ extension Objects {
       spec:
         selector: {}
         template: {spec: {restartPolicy: Never, containers: [{name: a, image: "a:1"}]}}
+      # fails: the name of a port
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        image: web:1.4
+        ports: [{name: ↓HTTP_PORT, containerPort: 8080}]
       """,
     judging: subjects
   ) { reviewed, _ in reviewed.verdict }

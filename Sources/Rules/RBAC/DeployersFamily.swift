@@ -15,14 +15,16 @@ extension RBAC {
     }
     if ["kustomize-controller", "helm-controller"].contains(name) {
       return """
-        Flux needs this to deploy every kind of object. Keep the binding. In each namespace with a \
-        Kustomization or HelmRelease, create a service account that may deploy its objects, and \
-        set it in serviceAccountName. For Kustomizations and HelmReleases in flux-system that \
-        install cluster-wide objects, use the kustomize-controller or helm-controller account. \
-        In other namespaces, such an account needs a ClusterRole that lists what it installs, \
-        including the permissions of the roles that it installs; other RBAC rules then report it, \
-        so waive those findings. \
-        When all of them name an account, including those in other repositories, start kustomize-controller and helm-controller with \
+        Flux needs this to deploy every kind of object. Keep the binding, and let only \
+        administrators write to flux-system. Set serviceAccountName in each Kustomization and \
+        HelmRelease. If it deploys only to its own namespace, and that is not kube-system, name an \
+        account that has cluster-admin through a RoleBinding there. The others belong in \
+        flux-system, with the account kustomize-controller or helm-controller. Before you move \
+        one, apply suspend: true to the old object, or Flux deletes what it has installed. Copy \
+        the Secrets and ConfigMaps that it reads, and correct the namespaces in sourceRef and \
+        dependsOn. In a HelmRelease, set releaseName, targetNamespace and storageNamespace to the \
+        values that were in effect. When all name an account, including those in other \
+        repositories, start kustomize-controller and helm-controller with \
         --default-service-account=default.
         """
     }

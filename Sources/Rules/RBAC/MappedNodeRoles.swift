@@ -55,6 +55,14 @@ extension RBAC {
       apiVersion: v1
       kind: ConfigMap
       metadata: {name: other, namespace: kube-system}
+      # fails, mitigated: a node has joined all the same
+      -- ConfigMap kube-system/aws-auth --
+      data.mapRoles: "[]"
+      -- node.yaml --
+      apiVersion: v1
+      kind: Node
+      metadata: {name: a, labels: {karpenter.k8s.aws/ec2nodeclass: default}}
+      status: {conditions: [{type: Ready, status: "True"}]}
       """,
     judging: \.nodeClasses
   ) { object, cluster in
@@ -80,7 +88,10 @@ extension RBAC {
     guard let own else {
       return .fails(
         "gives its nodes the IAM role \(role), which aws-auth does not map", at: written.location,
-        related: related)
+        related: related
+      ).mitigated(
+        by: cluster.hasReadyNode(of: object)
+          ? "a node of this class is ready, so an access entry may exist" : nil)
     }
     // AWS documentation, "Add IAM principals to your Amazon EKS cluster": an ARN with a path is
     // never found.
@@ -105,6 +116,15 @@ extension RBAC {
 
 extension Cluster {
   fileprivate var nodeClasses: [Object] { objects("EC2NodeClass", group: "karpenter.k8s.aws") }
+
+  fileprivate func hasReadyNode(of nodeClass: Object) -> Bool {
+    objects("Node", group: "").contains { machine in
+      machine.labels["karpenter.k8s.aws/ec2nodeclass"] == nodeClass.name
+        && machine.node["status"]["conditions"].items.contains {
+          $0["type"]?.text == "Ready" && $0["status"]?.text == "True"
+        }
+    }
+  }
 
   /// Whether something in the input makes EKS access entries, which replace aws-auth.
   fileprivate var hasAccessEntries: Bool {

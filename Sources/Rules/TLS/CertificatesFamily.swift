@@ -28,6 +28,11 @@ struct DistinctCertificate: Subject {
       fix: fix)
   }
 
+  /// Why no connection fails when it expires.
+  var smallHarm: String? {
+    certificate.isForSealing ? "existing SealedSecrets can still be decrypted" : nil
+  }
+
   /// The number of days until the certificate expires, rounded down.
   func daysLeft(at now: Timestamp) -> Int { certificate.notAfter.days(since: now) }
 
@@ -61,6 +66,15 @@ extension DistinctCertificate {
     else { return }
     (use, copies[index]) = (copies[index], use)
     isOneOfSeveral = false
+  }
+}
+
+extension Certificate {
+  /// Whether Sealed Secrets made it, or somebody who followed its `bring-your-own-certificates.md`.
+  /// Only kubeseal checks its dates (sealed-secrets#818).
+  fileprivate var isForSealing: Bool {
+    keyUsage == [.encipherOnly]
+      || subject.commonName == "sealed-secret" && subjectAlternativeNames.isEmpty
   }
 }
 
@@ -161,6 +175,12 @@ extension CertificateRole.Part {
 extension TLS {
   /// How to renew the certificate, by the place where it is; nil if that is not known.
   static func renewal(_ use: CertificateUse) -> Fix? {
+    if use.certificate.isForSealing {
+      return """
+        Give the controller a new key and certificate, because kubeseal rejects an expired one. Keep \
+        the old key: the existing SealedSecrets need it.
+        """
+    }
     switch use.source {
     case .bundle:
       return """

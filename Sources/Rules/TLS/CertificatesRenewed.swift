@@ -33,5 +33,6 @@ extension TLS {
   ) { subject, cluster in
     guard subject.isDue(within: 30, at: cluster.now) else { return .passes }
     return subject.fails(subject.expiry(at: cluster.now), fix: renewal(subject.use))
+      .mitigated(by: subject.smallHarm)
   }
 }

@@ -38,6 +38,9 @@ extension TLS {
       kind: Config
       clusters: [{name: a, cluster: {server: "https://api.example.com"}}]
       users: [{name: admin, user: {client-certificate-data: ↓<expired.crt>}}]
+      # fails, mitigated: the controller of Sealed Secrets ignores the dates
+      -- sealing.crt --
+      ↓<sealing.crt>
       """,
     judging: \.distinctCertificates, where: { !$0.isInBundle && !$0.isUnused(in: $1) },
     currentlyValid)
@@ -64,7 +67,8 @@ extension TLS {
         ).mitigated(by: "the file is among manifests, not on a host")
       }
       return subject.fails(
-        "expired \(ago), on \(certificate.notAfter.date)", fix: renewal(subject.use))
+        "expired \(ago), on \(certificate.notAfter.date)", fix: renewal(subject.use)
+      ).mitigated(by: subject.smallHarm)
     }
     if certificate.isNotYetValid(at: cluster.now) {
       return subject.fails("is not valid before \(certificate.notBefore)")

@@ -58,6 +58,13 @@ extension Versions {
       apiVersion: apiextensions.k8s.io/v1beta1
       kind: CustomResourceDefinition
       metadata: {name: things.example.org, annotations: {cert-manager.io/inject-ca-from: a/b}}
+      # fails, mitigated: it is output of helm template on standard input
+      -- <stdin> --
+      ---
+      # Source: shop/templates/budget.yaml
+      apiVersion: ↓policy/v1beta1
+      kind: PodDisruptionBudget
+      metadata: {name: web}
       """,
     judging: \.objects, where: Object.isOfKubernetes
   ) { object, cluster in
@@ -70,7 +77,15 @@ extension Versions {
       "uses \(object.apiVersion) \(object.kind), which was removed in Kubernetes 1.\(life.removed)"
         + instead(life),
       at: object.node["apiVersion"]?.location,
-      fix: change(object, life, isVersionKnown: cluster.version != nil))
+      fix: change(object, life, isVersionKnown: cluster.version != nil)
+    ).mitigated(
+      by: mayBeFallback(object) ? "the chart may choose a newer version in a cluster" : nil)
+  }
+
+  /// Whether it comes straight from `helm template`, and is of a kind for which charts ask
+  /// `.Capabilities.APIVersions`. A rendered file may be applied as it is.
+  private static func mayBeFallback(_ object: Object) -> Bool {
+    Pods.isFromHelm(object) && ["PodDisruptionBudget", "APIService"].contains(object.kind)
   }
 
   /// Whether another file has the same object in a version that is served.

@@ -28,9 +28,25 @@ extension Versions {
       kind: ClusterConfiguration
       kubernetesVersion: v1.34.3
       networking: {serviceSubnet: ↓10.0.0.0/8}
+      # fails: the name does not say that it is a JSON patch
+      -- kubeadm.yaml --
+      apiVersion: kubeadm.k8s.io/v1beta4
+      kind: InitConfiguration
+      patches: {directory: /etc/kubernetes/patches}
+      -- patches/kube-apiserver.yaml --
+      ↓[{op: add, path: /spec/containers/0/command/-, value: --profiling=false}]
       """,
     judging: subjects
-  ) { reviewed, _ in reviewed.verdict }
+  ) { reviewed, cluster in
+    guard reviewed.refusal == nil, let patch = cluster.refusedPatch(of: reviewed.object) else {
+      return reviewed.verdict
+    }
+    return .fails(
+      patch.message, at: patch.location,
+      fix:
+        "Name JSON patches like kube-apiserver+json.yaml, and others without +json. Add flags at /spec/containers/0/command/-."
+    )
+  }
 
   private static func subjects(_ cluster: Cluster) -> [ReviewedObject] {
     reviewed(cluster.configurations.filter { $0.group == "kubeadm.k8s.io" }, in: cluster)

@@ -56,6 +56,15 @@ extension Workloads {
       {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db-staging}, spec: {instances: 1}}
       -- Deployment a --
       -- Deployment b --
+      # fails, mitigated: the applications work without Grafana
+      -- Deployment --
+      -- Service --
+      spec.ports: [{port: 80}]
+      -- db.yaml --
+      apiVersion: postgresql.cnpg.io/v1
+      kind: Cluster
+      metadata: {name: db, namespace: grafana}
+      spec: {instances: ↓1}
       """,
     judging: \.postgresClusters
   ) { database, cluster in
@@ -68,5 +77,6 @@ extension Workloads {
     if count > 1 { return .passes }
     if isMeantToBeAlone(instances) || cluster.isForDevelopment(database) { return .notApplicable }
     return .fails("has only one PostgreSQL instance", at: instances.location)
+      .mitigated(by: cluster.traffic.sideRole(ofDatabase: database)?.reason)
   }
 }

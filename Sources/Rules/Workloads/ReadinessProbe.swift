@@ -180,6 +180,12 @@ extension Workloads {
       spec.ports: [{port: 80}]
       -- Deployment --
       spec.template.spec.containers: [↓{name: a, image: "ghcr.io/kyverno/cleanup-controller:v1.16.0"}]
+      # fails, mitigated: no other pod could take the requests
+      -- Service --
+      spec.ports: [{port: 80}]
+      -- Pod --
+      metadata.labels: {app: web}
+      spec.containers: [↓{name: a, image: "registry.example/web:1.0"}]
       """,
     judging: probedContainers, where: concerns
   ) { subject, cluster in
@@ -217,6 +223,11 @@ extension Workloads {
   private static func smallHarm(_ subject: WorkloadContainer, _ cluster: Cluster) -> String? {
     let workload = subject.workload
     if let role = cluster.traffic.sideRole(of: workload) { return role.reason }
+    if workload.kind == "Pod", workload.object.controller == nil,
+      cluster.services(of: workload).allSatisfy({ cluster.workloads(of: $0).count == 1 })
+    {
+      return "it is a single Pod, which has no rollouts"
+    }
     if workload.metricsAPI != nil { return "only metrics are missing while it starts" }
     let waitsForOthers = workload.template.running.contains {
       $0 !== subject.container && ($0.readinessProbe != nil || $0.startupProbe != nil)

@@ -1,12 +1,36 @@
-import Kubernetes
+public import Kubernetes
 import Text
 import YAML
 
+extension Object {
+  /// The most bytes that the values of a ConfigMap or Secret may have: `core.MaxSecretSize`.
+  public static let dataLimit = 1_048_576
+
+  /// The bytes of the values of a ConfigMap or Secret, after Base64 is decoded. Keys do not count.
+  public var dataSize: Int {
+    var bytes = 0
+    for field in ["data", "stringData", "binaryData"] {
+      let isEncoded = field == "binaryData" || (field == "data" && kind == "Secret")
+      for entry in node[field].entries {
+        let text = entry.value.text?.utf8 ?? "".utf8
+        bytes += isEncoded ? text.count { $0 > 0x20 && $0 != 0x3D } * 3 / 4 : text.count
+      }
+    }
+    return bytes
+  }
+}
+
 extension Review {
-  /// kubernetes `pkg/apis/core/validation`, `ValidateConfigMap` and `ValidateSecret`; other rules tell
-  /// of the size and of the keys that types of Secrets need.
+  /// kubernetes `pkg/apis/core/validation`, `ValidateConfigMap` and `ValidateSecret`; another rule
+  /// tells of the keys that types of Secrets need.
   mutating func settings() {
     let plain = object.node["data"]
+    if object.dataSize > Object.dataLimit, object.node["sops"] == nil,
+      let data = plain ?? object.node["binaryData"] ?? object.node["stringData"]
+    {
+      let size = (object.dataSize + 1023) / 1024
+      refuse(data, "may have at most 1024 KiB, not \(size)", isSecret: true)
+    }
     for key in ["data", "binaryData", "stringData"] {
       guard let data = object.node[key] else { continue }
       for entry in data.entries {

@@ -198,6 +198,17 @@ struct JSONParser: ~Copyable {
   }
 }
 
+extension [UInt8] {
+  /// Whether the bytes are one JSON object, and nothing else.
+  public var isJSONObject: Bool {
+    guard first(where: { $0 > 0x20 }) == UInt8(ascii: "{") else { return false }
+    var parser = JSONParser(bytes: self, position: 0, records: Records(capacity: count))
+    do { try parser.parse() } catch { return false }
+    let end = parser.end
+    return dropFirst(end).allSatisfy { $0 <= 0x20 }
+  }
+}
+
 extension ScalarReader {
   /// The text of a JSON string with escapes; a lone surrogate becomes U+FFFD, as Go has it.
   func decodeJSON(_ range: Range<Int>) -> [UInt8] {

@@ -218,6 +218,19 @@ import Text
     #expect(cluster.apiServers.first?["profiling"].isUnknown == true)
   }
 
+  @Test func patchesCountForEachTargetAndMayBeMissing() {
+    let start = "apiVersion: kubeadm.k8s.io/v1beta3\nkind: InitConfiguration\n"
+    let text = start + "patches: {directory: /etc/patches}\n---\n" + old
+    let patch = "- {op: add, path: /spec/containers/0/command/-, value: --profiling=false}"
+    let cluster = Installers.cluster([
+      "kubeadm.yaml": text, "patches/kube-apiserver+json.yaml": patch,
+      "patches/kube-scheduler+json.yaml": patch,
+    ])
+    #expect(cluster.schedulers.first?["profiling"].bool == false)
+    let alone = Installers.cluster(["kubeadm.yaml": text])
+    #expect(alone.apiServers.first?["profiling"].isUnknown == true)
+  }
+
   @Test func clusterAPIHasPatchesAmongItsFiles() throws {
     let text = """
       apiVersion: controlplane.cluster.x-k8s.io/v1beta1

@@ -35,6 +35,20 @@ import Text
     return try #require(cluster.host(named: "cp-1")?.component(program))
   }
 
+  @Test func patchesAloneTellOnlyWhatTheySet() throws {
+    let cluster = Installers.cluster([
+      "patches/a.yaml":
+        "machine: {type: controlplane, kubelet: {extraConfig: {maxPods: 200}}}\ncluster: {}\n",
+      "patches/b.yaml":
+        "cluster: {apiServer: {extraArgs: {enable-admission-plugins: AlwaysPullImages}}}\n",
+    ])
+    let server = try #require(cluster.apiServers.first)
+    #expect(server["enable-admission-plugins"].list.contains("NodeRestriction"))
+    #expect(server["profiling"].isUnknown && server["encryption-provider-config"].isUnknown)
+    #expect(cluster.kubelets.first?["maxPods"].int == 200)
+    #expect(cluster.installer == .talos && cluster.hosts.isEmpty && cluster.schedulers.isEmpty)
+  }
+
   @Test func theFileOfARoleIsReadOverTheCommonOne() throws {
     let cluster = Installers.cluster([
       "talos/common.yaml": text.replacing("  type: controlplane\n", with: ""),
