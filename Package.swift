@@ -158,7 +158,9 @@ for target in package.targets {
     target.swiftSettings?.append(
       .unsafeFlags(["-Xfrontend", "-disable-implicit-string-processing-module-import"]))
     // SwiftPM itself asks for debug information, but the frontend hears the last word.
-    let release = ["-Xfrontend", "-gnone"] + optimisation(of: target.name)
+    var release = ["-Xfrontend", "-gnone"] + optimisation(of: target.name)
+    // With one object for each file, each would have its own copies of the compiler's helpers.
+    release += ["-Xfrontend", "-enable-single-module-llvm-emission"]
     target.swiftSettings?.append(.unsafeFlags(release, .when(configuration: .release)))
     // So that the linker can leave out single functions.
     target.swiftSettings?.append(
