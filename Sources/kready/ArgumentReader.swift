@@ -11,6 +11,11 @@ struct ArgumentReader {
   static func read(_ words: [String], for command: Command) throws(UsageError) -> Request {
     var reader = ArgumentReader(command, words)
     try reader.readAll()
+    let hasFile = reader.request.targets.contains { $0.file != nil }
+    if hasFile, command.name == .rules || command.name == .version {
+      throw UsageError(
+        "kready \(command.name.rawValue) writes only to standard output", hint: "use > FILE")
+    }
     return reader.request
   }
 
@@ -51,6 +56,10 @@ struct ArgumentReader {
 
   /// `-q`, `-qv`, `-o json` or `-ojson`.
   private mutating func readShort(_ word: String) throws(UsageError) {
+    let long = "-" + String(word.prefix { $0 != "=" })
+    if isFlag(long) {
+      throw UsageError("unknown flag \(visible(word))", hint: "did you mean \(long)?")
+    }
     var letters = word.dropFirst()
     while let letter = letters.popFirst() {
       let name = "-\(letter)"
@@ -69,7 +78,8 @@ struct ArgumentReader {
       try take(flag, "")
       return
     }
-    guard let text = rest.popFirst() else {
+    // A variable of the shell may have been empty.
+    guard let text = rest.popFirst(), !text.hasPrefix("--"), !isFlag(text) else {
       throw UsageError("\(name) needs a value (\(placeholder))")
     }
     if name == "-f", Format.named(text) != nil {
@@ -77,6 +87,8 @@ struct ArgumentReader {
     }
     try take(flag, text)
   }
+
+  private func isFlag(_ word: String) -> Bool { flags.contains { $0.names.contains(word) } }
 
   private mutating func take(_ flag: Flag, _ text: String) throws(UsageError) {
     request.given.insert(flag.id)

@@ -146,6 +146,9 @@ struct Flag: Sendable {
       var file = parts.count > 1 ? String(parts[1]) : nil
       if file?.isEmpty == true { throw UsageError("-o \(visible(text)) has no file name") }
       if file == "-" || file == "/dev/stdout" { file = nil }
+      if let file, file != "/dev/null", request.targets.contains(where: { $0.file == file }) {
+        throw UsageError("only one report can go to \(visible(file))")
+      }
       request.targets.append(.init(format: String(parts.first ?? ""), file: file))
     },
     Flag(

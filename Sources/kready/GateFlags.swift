@@ -33,7 +33,7 @@ extension Flag {
     },
     Flag(
       names: ["--write-baseline"], value: "FILE", help: "write the current findings to this file",
-      group: .gate, commands: auditing
+      group: .gate, commands: [.audit, .checklist]
     ) { request, text throws(UsageError) in
       request.newBaseline = text
     },

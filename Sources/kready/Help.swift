@@ -36,6 +36,9 @@ enum Help {
       if flags.isEmpty { continue }
       page += "\n\(group.rawValue):\n" + table(flags.map { ($0.spelling, $0.help) })
     }
+    if let formats = command.pageFormats {
+      page += "\nFormats: \(formats.joined(separator: ", "))\n"
+    }
     if command.name == .survive {
       page += """
 

@@ -34,7 +34,7 @@ struct PageOutput<Format: RawRepresentable<String> & CaseIterable> {
       do {
         try FileSystem.write(text(format, style), to: file)
       } catch {
-        throw UsageError("\(visible(file)) could not be written: \(error.reason)")
+        throw BrokenProgram(description: "\(visible(file)) could not be written: \(error.reason)")
       }
     }
   }

@@ -57,6 +57,12 @@ struct Request {
   var isASCII = false
   var wantsHelp = false
 
+  /// Fails if there are more arguments than the command reads.
+  func checkWords(atMost count: Int, hint: String) throws(UsageError) {
+    guard let word = words.dropFirst(count).first else { return }
+    throw UsageError("unexpected argument \(visible(word))", hint: hint)
+  }
+
   /// The folder or file that was named, if it was one and not the current folder.
   var root: String? {
     guard paths.count == 1, let path = paths.first, path != ".", path != "-" else { return nil }

@@ -37,7 +37,15 @@ extension Flag {
 
   /// The words between commas, each of which stands for rules.
   static func rules(_ text: String) throws(UsageError) -> [String] {
-    let words = text.pieces { $0 == "," || $0.isWhitespace }.map(String.init)
+    var words: [String] = []
+    for word in text.pieces(where: { $0 == "," || $0.isWhitespace }) {
+      // `CIS 5.2.2` is one id.
+      if words.last?.lowercased() == "cis" {
+        words[words.count - 1] += " \(word)"
+      } else {
+        words.append(String(word))
+      }
+    }
     if words.isEmpty { throw UsageError("no rule is named", hint: "see kready rules") }
     if let (word, nearest) = Selection(included: words).unknown(among: Catalog.rules).first {
       throw UsageError(

@@ -1,7 +1,9 @@
-import Assessment
+import Inventory
 import Rules
 import Testing
 import Text
+
+@testable import Assessment
 
 @Suite struct BaselineTests {
   private func rule(_ things: [Thing], _ message: String = "is bad") -> Rule {
@@ -43,6 +45,88 @@ import Text
     let audits = lists.map { Made.audit([rule([Thing("x", host: "a")], "runs \($0) as root")]) }
     let baseline = Baseline(of: [audits[1]])
     #expect(audits.flatMap { states($0.since(baseline)) } == [.baseline, .baseline, .open])
+  }
+
+  /// The audit of a pod with one container for each security context.
+  private func pod(_ contexts: [String], _ spec: String = "", mounts: String = "") -> Audit {
+    let containers = contexts.indices.map {
+      "{name: c\($0), image: a, securityContext: {\(contexts[$0])}, volumeMounts: [\(mounts)]}"
+    }
+    let text = """
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: web, namespace: shop}
+      spec: {\(spec)containers: [\(containers.joined(separator: ", "))]}
+      """
+    var options = AuditOptions()
+    options.selection = Selection(included: ["pods"])
+    let cluster = Made.cluster([SourceFile(path: "pod.yaml", text: text)])
+    return Auditor.audit(cluster, in: Catalog.areas, options)
+  }
+
+  /// Each audit is new after the one before it, and known after the one behind it.
+  private func expectGrowth(of rule: String, _ audits: [Audit]) {
+    func found(_ audit: Audit, after old: Audit) -> [Finding.State] {
+      audit.since(Baseline(of: [old])).findings.filter { $0.rule.id == rule }.map(\.state)
+    }
+    for (less, more) in zip(audits, audits.dropFirst()) {
+      #expect(found(more, after: less) == [.open], "\(rule)")
+      #expect(found(less, after: more) == [.baseline], "\(rule)")
+    }
+  }
+
+  @Test func containersAreCountedAsRulesNameThem() {
+    let audits = (1...5).map { pod(Array(repeating: "privileged: true", count: $0)) }
+    expectGrowth(of: "pods/no-privileged", audits)
+  }
+
+  @Test func moreAccessToTheNodeIsNew() {
+    let added = ["SYS_TIME", "SYS_TIME, SYS_ADMIN", "ALL"]
+    expectGrowth(
+      of: "pods/no-dangerous-capabilities", added.map { pod(["capabilities: {add: [\($0)]}"]) })
+    let shared = ["hostNetwork: true, ", "hostNetwork: true, hostPID: true, "]
+    expectGrowth(of: "pods/no-host-namespaces", shared.map { pod([""], $0) })
+    func mounting(_ paths: [String], readOnly: Bool = true) -> Audit {
+      let volumes = paths.indices.map { "{name: v\($0), hostPath: {path: \(paths[$0])}}" }
+      let mounts = paths.indices.map { "{name: v\($0), mountPath: /m\($0), readOnly: \(readOnly)}" }
+      return pod(
+        [""], "volumes: [\(volumes.joined(separator: ", "))], ",
+        mounts: mounts.joined(separator: ", "))
+    }
+    let three = ["/proc", "/sys", "/boot"]
+    expectGrowth(
+      of: "pods/no-sensitive-host-paths",
+      [
+        mounting(three), mounting(three + ["/etc/ssh"]), mounting(three + ["/etc"]),
+        mounting(three + ["/etc"], readOnly: false),
+      ])
+    expectGrowth(
+      of: "pods/no-host-paths",
+      [mounting(["/a", "/b", "/c"]), mounting(["/a", "/b", "/c", "/d"])])
+  }
+
+  @Test func anEntryWithoutAMessageStaysValid() throws {
+    let audit = pod([""], "hostNetwork: true, ")
+    let entries = audit.findings.map { "{id: '\($0.id)', rule: \($0.rule.id)}" }
+    let text = "kind: Baseline\nfindings: [\(entries.joined(separator: ", "))]"
+    let baseline = try Baseline(reading: SourceFile(path: "b.yaml", text: text))
+    #expect(Set(states(audit.since(baseline))) == [.baseline])
+  }
+
+  @Test func whatAWorseFindingHidesIsNotFixed() {
+    let (plain, privileged) = (pod([""]), pod(["privileged: true"]))
+    let rule = "pods/restricted-context"
+    let worse = Comparison(from: plain, to: privileged, gate: Gate())
+    #expect(worse.fixed.isEmpty && worse.incomparable.map(\.finding.rule.id) == [rule])
+    #expect(privileged.since(Baseline(of: [plain])).fixed?.isEmpty == true)
+    let beside = Comparison(from: pod(["privileged: true", ""]), to: privileged, gate: Gate())
+    #expect(beside.fixed.map(\.rule.id) == [rule], "the other container was privileged before")
+  }
+
+  @Test func theTablesNameRules() {
+    let table = HiddenFindings.table
+    let named = Grants.rules.union(table.keys).union(table.values.joined())
+    #expect(named.subtracting(Catalog.rules.map(\.id)).isEmpty)
   }
 
   @Test func whatWasNotCheckedIsNotFixed() {

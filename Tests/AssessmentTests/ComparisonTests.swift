@@ -20,6 +20,23 @@ import Text
     #expect(Comparison(from: new, to: new, gate: Gate()).gateFailures.isEmpty)
   }
 
+  @Test func anotherClusterThatFailsTheGateIsNamed() {
+    func both(_ prod: Verdict, _ staging: Verdict) -> Audit {
+      func one(_ name: String, _ verdict: Verdict) -> Audit {
+        Made.audit([Made.rule("one/a", .high, [(Thing(name, host: "h"), verdict)])]) {
+          $0.environment = name
+        }
+      }
+      var audit = one("prod", prod)
+      audit.others = [one("staging", staging)]
+      return audit
+    }
+    let (old, bad) = (both(.passes, .passes), Verdict.fails("is bad"))
+    #expect(
+      Comparison(from: old, to: both(.passes, bad), gate: Gate()).failingOthers == ["staging"])
+    #expect(Comparison(from: old, to: both(bad, bad), gate: Gate()).failingOthers.isEmpty)
+  }
+
   @Test func whatCouldNotBeCheckedIsNotFixed() {
     let bad = audit(["x": .fails("is bad")])
     let unknown = audit(["x": .notAssessed(missing: .nodes)])

@@ -44,6 +44,7 @@ import Text
 
   @Test(arguments: [
     "Date: 2026-11-01\nResult: passed\nFollow-up, opened 2026-11-02\nStatus: open\n",
+    "Date: 2026-11-01\nResult: passed\nFollow-up, opened 2026-11-02\nStatus: in progress\n",
     "result: passed\ndate: 2026-11-01\n\nresult: failed\ndate: 2026-10-01\n",
   ])
   func otherResultsDoNotSpoilAGoodRestore(_ text: String) {

@@ -59,5 +59,6 @@ import Testing
     let strict = audit(half) { $0.minCoverage = 51 }
     #expect(strict.readiness == .incomplete)
     #expect(strict.gateFailures == ["--min-coverage 51"])
+    #expect(strict.headlines.first?.text.hasSuffix("That fails --min-coverage 51.") == true)
   }
 }

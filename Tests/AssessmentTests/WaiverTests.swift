@@ -131,6 +131,20 @@ import Text
     }
   }
 
+  @Test(arguments: [(", until: 2027-01-01", 2), ("", 1)])
+  func anotherToolsIDStandsForAllItsRules(_ end: String, _ count: Int) throws {
+    let rules = [("one/a", Severity.medium), ("one/b", Severity.high)].map { id, severity in
+      Rule(
+        id, title: "T", problem: "P", severity: severity, why: "So.", fix: "Do it.",
+        aliases: ["CIS 1.2"], examples: "", judging: { _ in [Thing("x")] },
+        { _, _ in .fails("is bad") })
+    }
+    let text = "kind: Waivers\nwaivers: [{rule: cis-1.2, reason: so\(end)}]"
+    let waivers = try WaiversReader.read(SourceFile(path: "w.yaml", text: text), rules: rules)
+    let audit = Made.audit(rules) { $0.waivers = waivers }
+    #expect(waived(audit).count == count && audit.waivers.first?.problem == nil)
+  }
+
   private func file(matching match: String) -> SourceFile {
     let waiver = "{rule: one/a, match: \(match), reason: so, until: 2027-01-01}"
     return SourceFile(path: "waivers.yaml", text: "kind: Waivers\nwaivers:\n- \(waiver)\n")

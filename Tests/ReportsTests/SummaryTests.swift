@@ -53,6 +53,19 @@ import Text
     #expect(words([one, one, other]).contains("a.yaml:1:1 and 1 more place "))
   }
 
+  @Test func anIncompleteAuditSaysWhatIsMissing() {
+    let whole = MadeAudit.audit([])
+    var context = whole.context
+    context.gap = "The input contains no workload."
+    let audit = Audit(
+      context: context, gate: Gate(), areas: [], outcomes: whole.outcomes, findings: [],
+      checklists: [])
+    let text = Format.text.report(audit, Style())
+    #expect(text.contains("INCOMPLETE  no verdict, because an essential part"))
+    #expect(!text.contains("checks could run"))
+    #expect(Format.markdown.report(audit, Style()).contains("The input contains no workload"))
+  }
+
   @Test func aRiskThatDoesNotBlockShowsItsSeverity() {
     #expect(words([finding("web", fix: "Mend it.", .medium)]).contains("is wrong (medium)"))
   }

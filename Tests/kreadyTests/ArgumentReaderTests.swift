@@ -39,6 +39,10 @@ import Text
     #expect(try read("-q -- -v --all").words == ["-v", "--all"])
   }
 
+  @Test func anIDCanHaveABlank() throws {
+    #expect(try Flag.rules("etcd tls,CIS 5.2.2") == ["etcd", "tls", "CIS 5.2.2"])
+  }
+
   @Test func noneTurnsTheGateOff() throws {
     #expect(try read("x").gate.failOn == .high)
     #expect(try read("x --fail-on none").gate.failOn == nil)
@@ -77,6 +81,11 @@ import Text
     ),
     ("--all=yes", "--all does not take a value"),
     ("--include", "--include needs a value (RULE)"),
+    ("--write-baseline --all", "--write-baseline needs a value (FILE)"),
+    ("--cluster-name -q", "--cluster-name needs a value (NAME)"),
+    ("-fail-on high", "unknown flag -fail-on | did you mean --fail-on?"),
+    ("-o json=r -o sarif=r", "only one report can go to r"),
+    ("--exclude AVD-KSV-0017,cis-5.2.2", "none"),
     ("-f json", "-f needs an input file | did you mean -o json?"),
     ("-o json=", "-o json= has no file name"),
   ])

@@ -85,7 +85,7 @@ import Testing
     #expect(broken.out.contains(" 0 fixed"))
   }
 
-  @Test func whatNoLongerBuildsIsNotFixed() throws {
+  @Test(arguments: [false, true]) func whatNoLongerBuildsIsNotFixed(_ hasFlux: Bool) throws {
     let pod = try String(contentsOf: folder.appending(path: "manifest.yaml"), encoding: .utf8)
     for (top, name) in [("before", "web"), ("after", "renamed")] {
       for part in ["base", "prod"] {
@@ -95,9 +95,23 @@ import Testing
       try write(pod, "\(top)/base/\(name).yaml")
       try write("resources: [web.yaml]\n", "\(top)/base/kustomization.yaml")
       try write("namespace: shop\nresources: [../base]\n", "\(top)/prod/kustomization.yaml")
+      let flux = """
+        {apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: flux-system},
+          spec: {path: ./prod, sourceRef: {kind: GitRepository, name: flux-system}}}
+        """
+      if hasFlux { try write(flux, "\(top)/flux.yaml") }
     }
     let ended = try run("diff", "before", "after")
     #expect(ended.code == 1 && ended.out.contains(" 0 fixed"))
+  }
+
+  @Test func noArgumentIsIgnored() throws {
+    #expect(try run("init", "config", "config.yaml").code == 2)
+    #expect(try run("collect", "cluster", "out").code == 2)
+    #expect(try run("render", "a.json", "b.html").error.contains("unexpected argument b.html"))
+    #expect(try run("rules", "-o", "json=rules.json").code == 2)
+    #expect(try run("diff", ".", ".", "--write-baseline", "known.yaml").code == 2)
+    #expect(try run("diff", ".", ".", "-o", "json=absent/diff.json").code == 4)
   }
 
   @Test func aChecklistJoinsOnlyKnownItems() throws {

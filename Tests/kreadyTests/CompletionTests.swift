@@ -21,6 +21,8 @@ import Testing
     ("audit --include backu", ["backup"]), ("checklist out", ["outages"]),
     ("init ev", ["evidence"]), ("init evidence out", ["outages"]), ("init evidence outages o", []),
     ("collect no", ["node"]), ("completion z", ["zsh"]), ("help ma", ["man"]),
+    ("diff -o ht", []), ("fleet -o c", ["csv"]),
+    ("audit --include tls,etcd/odd", ["tls,etcd/odd-members"]),
     ("audit -- --fail", []), ("audit --cluster-name ", []), ("unknown ", []),
   ])
   func wordsAreThoseThatFit(_ line: String, _ expected: [String]) throws {
@@ -32,7 +34,7 @@ import Testing
   @Test(arguments: [
     ("audit ", true), ("audit a b", true), ("audit --evidence ", true), ("audit -o json=", true),
     ("audit -o json = re", true), ("audit --output=json=re", true), ("audit --fail-on=", false),
-    ("checklist production ", true),
+    ("checklist production ", true), ("survive --lose zone=", false),
     ("audit --fail-on ", false), ("audit -o js", false), ("explain ", false), ("au", false),
   ])
   func filesFitWhereTheHelpSaysSo(_ line: String, _ areFiles: Bool) throws {

@@ -58,7 +58,8 @@ struct EvidenceFile {
 
   /// The states of a follow-up task, which are no results of a restore.
   private static let ofTasks: Set<String> = [
-    "open", "closed", "done", "pending", "planned", "scheduled",
+    "open", "closed", "done", "pending", "planned", "scheduled", "in", "in-progress", "todo",
+    "resolved", "fixed",
   ]
 
   private static let good: Set<String> = [

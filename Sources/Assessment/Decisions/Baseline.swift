@@ -13,7 +13,7 @@ public struct Baseline: Sendable {
     public let cluster: String?
     public let subject: String
     /// What a finding about a file says, by which it is known when the file has a new name. Also
-    /// what a finding about several containers says, so that one more container is new.
+    /// what a finding about several containers or about access to the node says, so that more is new.
     public let message: String?
     /// Whether it was less severe than its rule. When that ends, the finding is new.
     public let isMitigated: Bool
@@ -25,7 +25,8 @@ public struct Baseline: Sendable {
       subject = finding.subject
       isMitigated = finding.rule.isMitigated
       let isOfFile = finding.object == nil && finding.host == nil
-      message = isOfFile || Baseline.containers(in: finding.message) > 1 ? finding.message : nil
+      let lists = Grants.rules.contains(rule) || Baseline.containers(in: finding.message) > 1
+      message = isOfFile || lists ? finding.message : nil
     }
 
     init(
@@ -101,7 +102,8 @@ public struct Baseline: Sendable {
       let hasSpread =
         finding.severity >= .high
         && Self.containers(in: finding.message) > Self.containers(in: entry?.message ?? "")
-      return isKnown && !hasSpread && finding.state == .open ? finding.with(.baseline) : finding
+      if hasSpread || Grants.haveGrown(in: finding, since: entry?.message) { return finding }
+      return isKnown && finding.state == .open ? finding.with(.baseline) : finding
     }
     // A file may have got a new name: then its findings say the same.
     var renamed: [Said: [Entry]] = [:]
@@ -139,7 +141,8 @@ extension Audit {
     var audit = marked(by: baseline)
     // What was not checked is not fixed.
     let ran = Set(outcomes.filter { $0.status != .notAssessed }.map(\.rule.id))
-    audit.fixed?.removeAll { !ran.contains($0.rule) }
+    let hidden = HiddenFindings(by: audit.findings)
+    audit.fixed?.removeAll { !ran.contains($0.rule) || hidden.contains($0.rule, of: $0.subject) }
     return audit
   }
 

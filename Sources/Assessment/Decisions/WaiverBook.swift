@@ -16,20 +16,26 @@ struct WaiverBook {
     self.now = now
     var valid: [String: [Waiver]] = [:]
     var lapsed: [String: [Waiver]] = [:]
+    var byName: [String: [Rule]] = [:]
     self.waivers = waivers.map { waiver in
-      let rule = rules.first { $0.isNamed(waiver.rule) }
-      let problem = Self.problem(waiver, rule, now)
-      if let rule, problem == nil { valid[rule.id, default: []].append(waiver) }
-      if let rule, problem != nil { lapsed[rule.id, default: []].append(waiver) }
-      return (waiver, problem)
+      // Another tool's id can stand for several rules, each with its own severity.
+      let named = byName[waiver.rule] ?? rules.filter { $0.isNamed(waiver.rule) }
+      byName[waiver.rule] = named
+      var first: String? = named.isEmpty ? "unknown rule" : nil
+      for rule in named {
+        let problem = Self.problem(waiver, rule, now)
+        if problem == nil { valid[rule.id, default: []].append(waiver) }
+        if problem != nil { lapsed[rule.id, default: []].append(waiver) }
+        first = first ?? problem
+      }
+      return (waiver, first)
     }
     self.valid = valid
     self.lapsed = lapsed
   }
 
-  /// Why a waiver accepts nothing; nil if it holds.
-  private static func problem(_ waiver: Waiver, _ rule: Rule?, _ now: Timestamp) -> String? {
-    guard let rule else { return "unknown rule" }
+  /// Why a waiver accepts nothing of a rule; nil if it holds.
+  private static func problem(_ waiver: Waiver, _ rule: Rule, _ now: Timestamp) -> String? {
     if waiver.reason.isEmpty { return "no reason" }
     if waiver.isInline, rule.severity == .critical {
       return "critical findings can be waived only in a file named with --waivers"
@@ -61,8 +67,9 @@ struct WaiverBook {
       if let waiver = finding.waiver { counts[waiver.location, default: 0] += 1 }
     }
     return waivers.map { waiver, problem in
-      WaiverUse(
-        waiver: waiver, problem: problem, findings: counts[waiver.location] ?? 0,
+      let count = counts[waiver.location] ?? 0
+      return WaiverUse(
+        waiver: waiver, problem: count > 0 ? nil : problem, findings: count,
         daysLeft: waiver.until?.daysLeft(at: now))
     }
   }

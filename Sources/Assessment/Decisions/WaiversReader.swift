@@ -39,7 +39,8 @@ public struct WaiversReader {
       return nil
     }
     let place = node["rule"]?.location ?? node.location
-    guard let rule = keys.rule(id, among: rules, at: place) else { return nil }
+    let named = keys.rules(id, among: rules, at: place)
+    guard let rule = named.first else { return nil }
     var until: Timestamp?
     if let date = node["until"] {
       until = date.text.flatMap { Timestamp($0) }
@@ -49,7 +50,8 @@ public struct WaiversReader {
         "until is missing: findings of \(rule.id) can be \(rule.severity.rawValue)", at: place)
     }
     return Waiver(
-      rule: rule.id, reason: reason, until: until, owner: keys.text(node, "owner"),
+      rule: named.count > 1 ? id : rule.id, reason: reason, until: until,
+      owner: keys.text(node, "owner"),
       location: place, scope: .matching(node["match"].map { match($0) } ?? Waiver.Match()))
   }
 

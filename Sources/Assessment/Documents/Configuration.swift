@@ -83,16 +83,16 @@ public struct Configuration: Sendable {
       return []
     }
     let severities = Severity.allCases.map(\.rawValue) + ["off"]
-    return rules.entries.compactMap { entry in
-      let rule = reader.rule(entry.key, among: known, at: entry.keyLocation)
+    return rules.entries.flatMap { entry -> [RuleChange] in
+      let named = reader.rules(entry.key, among: known, at: entry.keyLocation)
       let word = entry.value.written?.lowercased() ?? ""
       guard severities.contains(word) else {
         reader.problem(
           "the severity must be one of \(severities.joined(separator: ", "))",
           at: entry.value.location)
-        return nil
+        return []
       }
-      return rule.map { RuleChange($0, to: Severity(rawValue: word)) }
+      return named.map { RuleChange($0, to: Severity(rawValue: word)) }
     }
   }
 }

@@ -79,13 +79,14 @@ struct KeyReader {
     return texts
   }
 
-  /// The rule with this id, or that of the same check in another tool.
-  mutating func rule(_ name: String, among rules: [Rule], at place: Location) -> Rule? {
-    if let rule = rules.first(where: { $0.isNamed(name) }) { return rule }
+  /// The rule with this id, or all that make the check with this id in another tool.
+  mutating func rules(_ name: String, among rules: [Rule], at place: Location) -> [Rule] {
+    let named = rules.filter { $0.isNamed(name) }
+    if !named.isEmpty { return named }
     let near = nearest(to: name, among: rules.map(\.id))
     problem(
       "unknown rule \(visible(name))\(near.map { "; did you mean \($0)?" } ?? "")", at: place)
-    return nil
+    return []
   }
 
   /// A value from a fixed list.
@@ -103,6 +104,10 @@ extension Rule {
   /// Whether `name` is its id or that of the same check in another tool.
   func isNamed(_ name: String) -> Bool {
     let name = name.lowercased()
-    return id == name || aliases.contains { $0.lowercased() == name }
+    if id == name || aliases.contains(where: { $0.lowercased() == name }) { return true }
+    // Numbered checks have several spellings, such as `cis-5.2.2` and `AVD-KSV-0017`.
+    guard let last = name.utf8.last, last >= 0x30, last <= 0x39 else { return false }
+    let peer = PeerID(name)
+    return aliases.contains { PeerID($0) == peer }
   }
 }

@@ -231,13 +231,13 @@ public enum Auditor {
     if !cluster.showsOnlyApplications, !hasOnlyCharts {
       let isManaged = cluster.installer?.isManaged == true
       if cluster.apiServers.isEmpty, !isManaged {
-        return "The API servers of the cluster are not in the input."
+        return "The API servers of the cluster are not in the input (kready collect control-plane)."
       }
       if absent.isEmpty { return nil }
     }
     if cluster.workloads.isEmpty {
       return absent.isEmpty
-        ? "The input contains no workload."
+        ? "The input contains no workload. Add the manifests of the applications."
         : "No workload is in the input: they come from charts or other repositories."
     }
     // Of a chart in the input, the names of its templates tell how much it makes.
@@ -249,6 +249,6 @@ public enum Auditor {
       return "Most workloads are not in the input: they come from charts or other repositories."
     }
     return cluster.workloads.allSatisfy { $0.kind == "Pod" }
-      ? "The input contains only single pods." : nil
+      ? "The input contains only single pods. Add the workloads that create them." : nil
   }
 }

@@ -49,9 +49,11 @@ public struct Headline: Sendable {
       return "All critical and high findings are known or waived."
     }
     if audit.readiness == .incomplete {
+      let gate = audit.gateFailures.first { $0.hasPrefix("--min-coverage") }
+      let least = gate.map { "That fails \($0)" } ?? "A verdict needs \(Readiness.leastCoverage)"
       return
         "There are no critical or high findings, but only \(audit.score.coverage) percent of the"
-        + " checks could run."
+        + " checks could run. \(least)."
     }
     if audit.findings.isEmpty { return "All checks that could run have passed." }
     guard let worst = audit.findings.filter({ $0.state == .open }).map(\.severity).max() else {

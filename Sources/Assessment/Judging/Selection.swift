@@ -24,7 +24,7 @@ public struct Selection: Sendable {
   static func names(_ word: String, _ rule: Rule) -> Bool {
     let wanted = Array(word.lowercased().utf8)
     let candidates = [rule.id, rule.area] + rule.aliases.map { $0.lowercased() }
-    return candidates.contains { matches(Array($0.utf8), wanted) }
+    return candidates.contains { matches(Array($0.utf8), wanted) } || rule.isNamed(word)
   }
 
   /// The words that match no rule, each with the most similar name that does.

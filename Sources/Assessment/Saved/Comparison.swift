@@ -3,7 +3,8 @@ import Inventory
 
 /// What changed between two audits of a cluster.
 public struct Comparison: Sendable {
-  /// A finding that only one of the audits could make, since the other could not run its check.
+  /// A finding that only one of the audits could make, since the other could not run its check or
+  /// has a worse finding in its place.
   public struct Incomparable: Sendable {
     public let finding: Finding
     /// Whether the old audit made it.
@@ -19,6 +20,8 @@ public struct Comparison: Sendable {
   public let incomparable: [Incomparable]
   /// How many findings are in both.
   public let same: Int
+  /// The other clusters with new findings that fail the gate, if the reported cluster has none.
+  public let failingOthers: [String]
   private let gate: Gate
 
   /// `gate` is for what is new.
@@ -43,8 +46,10 @@ public struct Comparison: Sendable {
     // Where less was read, only what is still seen can be fixed.
     let readLess = new.readLess(than: old)
     let seen = Set(now.flatMap(\.findings).map(\.subject))
+    let hidden = HiddenFindings(by: now.flatMap(\.findings))
     func isFixed(_ finding: Finding) -> Bool {
-      readLess
+      if hidden.contains(finding.rule.id, of: finding.subject) { return false }
+      return readLess
         ? after.judged.contains(finding.rule.id) && seen.contains(finding.subject)
         : after.ran(finding.rule)
     }
@@ -54,6 +59,17 @@ public struct Comparison: Sendable {
       open.filter { !isNew($0) }.map { Incomparable(finding: $0, isOld: false) }
       + missed.filter { !isFixed($0) }.map { Incomparable(finding: $0, isOld: true) }
     same = now.reduce(0) { $0 + $1.count(.baseline) }
+    var failing: [String] = []
+    for (index, audit) in now.enumerated() {
+      var counts: [Severity: Int] = [:]
+      for finding in audit.findings where finding.state == .open && isNew(finding) {
+        counts[finding.severity, default: 0] += 1
+      }
+      if gate.failures(score: new.score, counts: counts).isEmpty { continue }
+      if index == 0 { break }
+      failing.append(audit.context.environment ?? "")
+    }
+    failingOthers = failing
   }
 
   /// The findings of several clusters, without what an earlier one has from the same place.
@@ -77,7 +93,9 @@ public struct Comparison: Sendable {
 extension Audit {
   /// How many kustomizations cannot be built, in all clusters.
   private var unbuilt: Int {
-    ([self] + others).flatMap(\.findings).count { $0.rule.id.hasPrefix("input/buildable-") }
+    ([self] + others).flatMap(\.findings).count {
+      $0.rule.id.hasPrefix("input/buildable-") || $0.rule.id == "input/deployable-paths"
+    }
   }
 
   /// Whether files or hosts that the old audit read may be unread in this one.

@@ -34,6 +34,9 @@ extension MarkdownWriter {
       )
       words.append("\(audit.score.coverage) % of the checks could run")
     }
+    if audit.readiness == .incomplete {
+      for headline in audit.headlines { paragraph(plain(headline.text)) }
+    }
     if !words.isEmpty { paragraph(words.joined(separator: ", ") + ".") }
     clusters(audit)
     let problems = audit.problems.filter { $0.severity >= style.minSeverity }

@@ -35,6 +35,16 @@ extension Comparison {
     return "\(verdict), score \(scores)"
   }
 
+  /// Why the gate fails here, although `kready audit` may pass.
+  fileprivate var noteOnClusters: String? {
+    if failingOthers.isEmpty { return nil }
+    return """
+      The gate fails for \(failingOthers.joined(separator: ", ")). kready diff counts new findings \
+      in all clusters. In kready audit, only production decides the exit code. To compare one \
+      cluster of two folders, add --cluster NAME.
+      """
+  }
+
   fileprivate var counts: String {
     "\(appeared.count) new, \(fixed.count) fixed, \(same) the same, \(incomparable.count) not comparable"
   }
@@ -56,7 +66,7 @@ extension Paper {
     group("FIXED", comparison.fixed, old, .green)
     if !comparison.incomparable.isEmpty {
       line(ink(" NOT COMPARABLE (\(comparison.incomparable.count))", .bold))
-      line("   only one of the audits had the inputs or the rules to find these")
+      line("   one audit lacks their inputs or rules, or has a worse finding in their place")
       for each in style.showsAll ? comparison.incomparable[...] : comparison.incomparable.prefix(10)
       {
         finding(
@@ -64,6 +74,10 @@ extension Paper {
           note: each.isOld ? "only in the old one" : "only in the new one")
       }
       if !style.showsAll, comparison.incomparable.count > 10 { line("   … (--all)") }
+      line()
+    }
+    if let note = comparison.noteOnClusters {
+      paragraph(visible(note), indent: 1)
       line()
     }
     let gate = comparison.gateFailures
@@ -96,6 +110,7 @@ extension MarkdownWriter {
   fileprivate mutating func comparison(_ comparison: Comparison, _ style: Style) {
     heading(2, "\(Product.name): \(comparison.verdicts)")
     paragraph("\(comparison.counts).")
+    if let note = comparison.noteOnClusters { paragraph(plain(note)) }
     for (title, findings, audit) in [
       ("New", comparison.appeared, comparison.new), ("Fixed", comparison.fixed, comparison.old),
     ] where !findings.isEmpty {

@@ -30,8 +30,8 @@ public enum ScorePage {
     paper.line()
     paper.paragraph(
       """
-      Coverage is the percentage of the applicable checks, by weight, that could run. Missing input \
-      lowers the coverage and never raises the score. An area in which no check could run has no \
+      Coverage is the percentage of the applicable checks, by weight, that could run. A check \
+      without its input lowers the coverage, and does not count for the score. An area in which no check could run has no \
       score (n/a). With a coverage below \(Readiness.leastCoverage) percent, or without what matters \
       for the kind of input, such as the API servers of a cluster, the verdict is INCOMPLETE at best. \
       Copies of a file count once.

@@ -21,6 +21,7 @@ extension Command {
       ),
     ]
   ) { request in
+    try request.checkWords(atMost: 1, hint: "give the folder to the script: | sh -s -- FOLDER")
     let names = Script.all.map(\.name)
     guard let word = request.words.first else {
       throw UsageError(

@@ -31,6 +31,10 @@ extension Command {
   /// A saved report, or the audit of a folder or file.
   private static func audit(_ path: String, _ request: Request) throws -> Audit {
     if path.hasSuffix(".json"), let saved = try SavedReports.audit(in: SavedReports.file(path)) {
+      for flag in ["--include", "--exclude", "--waivers", "--baseline"]
+      where request.given.contains(flag) {
+        Output.complain("\(flag) has no effect on the saved report \(visible(path))")
+      }
       return saved
     }
     var request = request

@@ -18,6 +18,8 @@ extension Command {
     ]
   ) { request in
     let names = ["config", "waivers", "evidence", "topology", "checklist"]
+    try request.checkWords(
+      atMost: request.words.first == "evidence" ? 2 : 1, hint: "to write a file: > FILE")
     let today = (request.now ?? Clock.now).date
     switch request.words.first {
     case "config": try Output.print(Request.template)

@@ -14,6 +14,7 @@ extension Command {
       ("kready render report.json --all", "print all findings"),
     ]
   ) { request in
+    try request.checkWords(atMost: 1, hint: "to write a file: -o FORMAT=FILE")
     let output = try ReportOutput(request)
     guard let path = (request.words + request.paths).first else {
       throw UsageError("no report", hint: "write one with kready audit PATH -o json=report.json")

@@ -1,3 +1,4 @@
+import Reports
 import Text
 
 /// What can stand where the user presses the tab key.
@@ -33,8 +34,13 @@ struct Completer {
       words = try command.words(behind: earlier.count)
     }
     if let flag, values == 1 { words = try command.words(of: flag) }
-    if flag != nil, values > 1 { words = Placeholder.Words(areFiles: true) }
-    keep(startingWith: parts.last ?? "")
+    if let flag, values > 1 { words = Placeholder.Words(areFiles: flag.id == "--output") }
+    let start = parts.last ?? ""
+    if flag?.value == "RULE", let comma = start.lastIndex(of: ",") {
+      let before = String(start[...comma])
+      words.list = words.list.map { (word: before + $0.word, summary: $0.summary) }
+    }
+    keep(startingWith: start)
   }
 
   private mutating func keep(startingWith start: String) {
@@ -95,6 +101,16 @@ struct Completer {
 extension Command {
   var flags: [Flag] { Flag.all.filter { $0.commands.contains(name) } }
 
+  /// The formats of a command that writes no report of an audit.
+  var pageFormats: [String]? {
+    switch name {
+    case .diff: ComparisonFormat.allCases.map(\.rawValue)
+    case .fleet: FleetFormat.allCases.map(\.rawValue)
+    case .survive: SurvivalFormat.allCases.map(\.rawValue)
+    default: nil
+    }
+  }
+
   /// The arguments of the synopsis, without flags: `["CHECKLIST|FILE", "PATH…"]`.
   var arguments: [String] {
     let words = synopsis.pieces(" ").map { $0.trimming(["[", "]"]) }
@@ -112,6 +128,9 @@ extension Command {
 
   /// The values of a flag; the synopsis tells the formats of commands that have their own.
   fileprivate func words(of flag: Flag) throws -> Placeholder.Words {
+    if flag.names.contains("-o"), let formats = pageFormats {
+      return Placeholder.Words(list: formats.map { ($0, "") })
+    }
     if flag.names.contains("-o"), let start = synopsis.firstRange(of: "[-o ") {
       return try Placeholder.words(String(synopsis[start.upperBound...]).trimming(["]"]))
         ?? Placeholder.Words()

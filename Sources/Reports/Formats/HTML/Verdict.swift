@@ -38,7 +38,7 @@ extension HTMLWriter {
       html.element(.dt, audit.shownScore.map { "\($0)" } ?? "–")
       html.element(.dd) { html in
         let score = audit.shownScore
-        html.write(score == nil ? "no score: too little could be checked" : "score, of 100")
+        html.write(score == nil ? "no score: the input shows too little" : "score, of 100")
         html.bar(
           score.map { "The score is \($0) of 100." } ?? "There is no score.",
           [.init(.passed, score ?? 0)], of: 100)

@@ -52,7 +52,10 @@ extension Paper {
           audit.readiness.ink
         ))
     }
-    if audit.readiness != .notAudited {
+    if audit.readiness == .incomplete, audit.context.gap != nil {
+      // The coverage can be high: it leaves out checks that have nothing to judge.
+      pieces.append(("no verdict, because an essential part of the input is missing", nil))
+    } else if audit.readiness != .notAudited {
       pieces.append(("\(audit.score.coverage) % of the checks could run", nil))
     }
     flow(pieces, indent: 0)
