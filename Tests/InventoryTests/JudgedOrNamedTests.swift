@@ -1,4 +1,5 @@
 import Testing
+import Text
 
 @testable import Inventory
 
@@ -138,6 +139,27 @@ import Testing
     #expect(read([overlays[0], elsewhere] + base).notes.variants == ["tools/mysql"])
   }
 
+  @Test func anOverlayBesideStagingAloneDoesNotDecide() {
+    let overlays = ["staging", "tt02"].map {
+      ("overlays/\($0)/kustomization.yaml", "resources: [../../base]\n")
+    }
+    let base = [
+      ("base/kustomization.yaml", "resources: [a.yaml]\n"), ("base/a.yaml", Self.map("a")),
+    ]
+    #expect(read(overlays + base).notes.variants == ["overlays/tt02"])
+  }
+
+  @Test(arguments: ["", "# A comment\n"]) func kyamlIsReadFromStandardInput(comment: String) {
+    let map = "{\n  kind: \"ConfigMap\",\n  apiVersion: \"v1\",\n  metadata: {name: \"a\",},\n}\n"
+    #expect(read([("<stdin>", "---\n" + comment + map)]).clusters == ["": ["a"]])
+  }
+
+  @Test(arguments: ["kind: ksops", "kind:  'ksops'", "{\"kind\":\"ksops\"}"])
+  func aKindIsFoundInEverySpelling(text: String) {
+    #expect(SourceFile(path: "a.yaml", text: "# ksops\n" + text).names(kind: "ksops"))
+    #expect(!SourceFile(path: "a.yaml", text: "kind: a\nname: ksops").names(kind: "ksops"))
+  }
+
   @Test func anOverlayOfJobsIsAPartOfItsEnvironment() {
     let job = "apiVersion: batch/v1\nkind: Job\nmetadata: {name: fill}\n"
     let found = read([
@@ -154,6 +176,8 @@ import Testing
   @Test(arguments: [
     ("# - c\n", "", false), ("", "", false), ("", "kustomize build apps/c", true),
     ("# - c\n", "cd apps\nkubectl apply -k c", true),
+    ("", "cd apps; kustomize build c | kubectl apply -f -", true),
+    ("", "for n in $ALL; do oc diff -k apps/$n; done", true),
   ])
   func aFolderThatIsTakenOutDoesNotRun(line: String, script: String, runs: Bool) {
     let parts = ["a", "b", "c"].flatMap { name in

@@ -20,7 +20,7 @@ struct Artifacts {
   init() {}
 
   init(_ files: [SourceFile], in tree: InputTree) {
-    for file in files where file.bytes.holds("kind: ArtifactGenerator") {
+    for file in files where file.names(kind: "ArtifactGenerator") {
       for document in Stream(reading: file).documents
       where document["kind"]?.text == "ArtifactGenerator" {
         add(document["spec"], at: tree.path(of: file), in: tree)

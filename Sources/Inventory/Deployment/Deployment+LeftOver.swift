@@ -82,7 +82,7 @@ extension Deployment {
     let taken = Set(built.map { tree.origin(of: $0) })
     var paths: Set<String> = []
     for folder in folders where !taken.contains(folder) {
-      guard let list = tree.kustomization(in: folder), list.bytes.holds("kind: Component") else {
+      guard let list = tree.kustomization(in: folder), list.names(kind: "Component") else {
         continue
       }
       paths.formUnion(

@@ -29,20 +29,26 @@ extension Deployment {
     if candidates.isEmpty { return [] }
     let applied = instructions.appliedFolders(in: tree)
     let tools = found.files.filter {
-      GitOpsObject.mayStand(in: $0) || $0.bytes.holds("apiVersion: skaffold")
+      GitOpsObject.mayStand(in: $0) || $0.bytes.holds("skaffold/v")
+    }
+    // A pipeline can put the path together in any way, so the name of the folder is enough.
+    let pipelines = found.files.filter {
+      $0.bytes.holds("kustomize build") || $0.bytes.holds("kubectl kustomize")
+        || $0.bytes.holds(" -k ") || $0.bytes.holds("--kustomize")
     }
     return Set(
       candidates.filter { folder in
         guard let file = tree.kustomization(in: folder), !applied.contains(folder) else {
           return false
         }
-        // `apps/shop`, or `apps/*` of an ApplicationSet or a loop.
+        // `apps/shop`, or `apps/*` of an ApplicationSet, or `apps/$name` in a loop.
         let parts = tree.folders(of: file).suffix(2).map { String($0) }
-        let patterns: [String] = parts.dropLast().map { $0 + "/*" }
-        let paths: [String] = [parts.joined(separator: "/")] + patterns
-        return !paths.contains { path in
+        let patterns: [String] = parts.dropLast().flatMap { [$0 + "/*", $0 + "/$"] }
+        let name = Array(TreePath.lastPart(folder).utf8)
+        if pipelines.contains(where: { $0.bytes.firstRange(of: name) != nil }) { return false }
+        return !([parts.joined(separator: "/")] + patterns).contains { path in
           instructions.mention(path)
-            || tools.contains { $0.bytes.firstRange(of: Array(path.utf8)) != nil }
+            || (tools + pipelines).contains { $0.bytes.firstRange(of: Array(path.utf8)) != nil }
         }
       })
   }

@@ -48,7 +48,7 @@ struct Deployment {
     // Scripts and Argo CD's settings say so: `kustomize build --load-restrictor LoadRestrictionsNone`.
     builder.allowsOutsideFiles = found.files.contains { $0.bytes.holds("LoadRestrictionsNone") }
     instructions = Instructions(found.files)
-    decrypters = found.files.filter { $0.bytes.holds("kind: ksops") }
+    decrypters = found.files.filter { $0.names(kind: "ksops") }
     notes.showsOnlyExamples = found.deployment.showsOnlyExamples
   }
 

@@ -34,7 +34,7 @@ enum EnvironmentRank: Int, Comparable {
   private static let ofDevelopment: Set<Substring> = [
     "dev", "develop", "development", "test", "testing", "local", "kind", "minikube", "microshift",
     "sandbox", "sbox", "tst", "ci", "e2e", "demo", "example", "preview", "review", "devnet",
-    "vagrant", "dummy",
+    "vagrant", "dummy", "gha",
   ]
 
   static func < (one: EnvironmentRank, other: EnvironmentRank) -> Bool {

@@ -3,14 +3,14 @@ import Text
 
 // What the labels of overlays say.
 extension Environments {
-  /// The labels whose overlay stands beside one for production or staging, as `overlays/tt02` beside
+  /// The labels whose overlay stands beside one for production, as `overlays/tt02` beside
   /// `overlays/prod`: they are environments too.
   static func siblings(in groups: [[String: [Root]]], besides shared: [Root]) -> Set<String> {
     let others = shared.map { $0.title.pieces("/") }
     var found: Set<String> = []
     for group in groups {
       var known: Set<[Substring]> = []
-      for (label, roots) in group where [.production, .staging].contains(EnvironmentRank(label)) {
+      for (label, roots) in group where EnvironmentRank(label) == .production {
         for root in roots { known.insert(root.title.pieces("/").filter { $0 != label[...] }) }
       }
       for (label, roots) in group where !["base", "bases", "common"].contains(label) {

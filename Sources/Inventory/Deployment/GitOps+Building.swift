@@ -97,7 +97,7 @@ extension GitOps {
   func paths(ofApplicationsIn chart: String) -> [String] {
     guard tree.hasFile(chart + "/Chart.yaml") else { return [] }
     let files = tree.files(below: chart)
-    let templates = files.filter { $0.file.bytes.holds("kind: Application") }
+    let templates = files.filter { $0.file.names(kind: "Application") }
     if templates.isEmpty { return [] }
     // Of the values for several environments, those nearest to production count.
     let values = files.filter { $0.path.dropFirst(chart.count).hasPrefix("/values") }

@@ -98,7 +98,7 @@ extension GitOps {
 
   /// The definitions in the files of `flux bootstrap` have the same words.
   private static func includesRepositories(_ file: SourceFile) -> Bool {
-    guard file.bytes.holds("kind: GitRepository"), file.bytes.holds("include:") else {
+    guard file.names(kind: "GitRepository"), file.bytes.holds("include:") else {
       return false
     }
     return Stream(reading: file).documents.contains {

@@ -42,7 +42,7 @@ extension GitOps {
 
   /// The names of the GitRepository objects.
   private static func repositories(in files: [SourceFile]) -> Set<String> {
-    let documents = files.filter { $0.bytes.holds("kind: GitRepository") }
+    let documents = files.filter { $0.names(kind: "GitRepository") }
       .flatMap { Stream(reading: $0).documents }
     return Set(
       documents.filter { $0["kind"]?.text == "GitRepository" }

@@ -124,7 +124,7 @@ struct GitOps {
     // Not every ResourceSet can be followed, so these alone do not show what is deployed.
     let leading = starts.filter { start in
       (steps[start.key]?.files ?? []).contains {
-        !$0.bytes.holds("kind: ResourceSet") || GitOpsObject.holdsSync($0)
+        !$0.names(kind: "ResourceSet") || GitOpsObject.holdsSync($0)
       }
     }
     for start in leading { follow(start.key) }

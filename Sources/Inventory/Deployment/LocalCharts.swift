@@ -55,7 +55,7 @@ enum LocalCharts {
   /// Whether `oc process` makes workloads of the file.
   private static func isTemplateOfPods(_ file: SourceFile) -> Bool {
     file.path.hasSuffix("ml") && file.bytes.holds("\nobjects:")
-      && file.bytes.holds("kind: Template")
+      && file.names(kind: "Template")
       && file.bytes.holds("containers:")
   }
 

@@ -16,7 +16,7 @@ enum Manifests {
       "helm.toolkit.fluxcd.io", "helm.cattle.io", "kustomize.toolkit.fluxcd.io", "argoproj.io",
     ]
     return deploys.contains { file.bytes.holds($0) }
-      || file.bytes.holds("containers:") && onlyObjects(in: file).contains { $0.template != nil }
+      || file.bytes.holds("containers") && onlyObjects(in: file).contains { $0.template != nil }
   }
 
   /// The objects of a file that holds nothing but API objects; none for component
@@ -35,5 +35,18 @@ enum Manifests {
         && GitOpsObject(object) == nil && object.group != "k0sctl.k0sproject.io"
     }
     return isPlain ? objects : []
+  }
+}
+
+extension SourceFile {
+  /// Whether a field `kind` begins with the word, with or without quotes. It spares parsing the file.
+  func names(kind word: StaticString) -> Bool {
+    var start = 0
+    while let at = bytes.firstPlace(of: word, in: start..<bytes.count) {
+      let before = bytes[..<at].suffix(16).filter { !" \"'".utf8.contains($0) }
+      if before.suffix(5).elementsEqual("kind:".utf8) { return true }
+      start = at + 1
+    }
+    return false
   }
 }

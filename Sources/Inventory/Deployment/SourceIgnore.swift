@@ -18,7 +18,7 @@ struct SourceIgnore {
       rules.append((folder(TreePath.parent(tree.path(of: file))), IgnoreFile(file.bytes)))
     }
     rules.sort { $0.root.utf8.count < $1.root.utf8.count }
-    let sources = files.filter { $0.bytes.holds("kind: GitRepository") }.flatMap {
+    let sources = files.filter { $0.names(kind: "GitRepository") }.flatMap {
       Stream(reading: $0).documents.filter { $0["kind"]?.text == "GitRepository" }
     }
     guard sources.count == 1, let text = sources[0]["spec"]["ignore"]?.string,
@@ -32,7 +32,7 @@ struct SourceIgnore {
   private static func isMain(_ name: String, among files: [SourceFile]) -> Bool {
     if name == "flux-system" { return true }
     let users = files.filter {
-      $0.bytes.holds("sourceRef:") && $0.bytes.holds("kind: Kustomization")
+      $0.bytes.holds("sourceRef") && $0.names(kind: "Kustomization")
     }
     let reference = Array("name: \(name)".utf8)
     return users.count { $0.bytes.firstRange(of: reference) != nil } * 2 > users.count

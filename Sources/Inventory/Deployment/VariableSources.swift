@@ -9,7 +9,7 @@ struct VariableSources {
 
   init(_ files: [SourceFile]) {
     guard files.contains(where: { $0.bytes.holds("substituteFrom") }) else { return }
-    for file in files where file.bytes.holds("kind: ConfigMap") {
+    for file in files where file.names(kind: "ConfigMap") {
       for each in Stream(reading: file).documents.flatMap({ ListedObject.read($0).objects })
       where each.kind == "ConfigMap" {
         let object = Object(each.node, apiVersion: each.apiVersion, kind: each.kind, in: file)

@@ -240,6 +240,10 @@ enum InputKind: Equatable {
     }
     if starts(head, with: "{\"level\":"), ProcessList.looksLike(bytes) { return .processes }
     if starts(head, with: "{") || starts(head, with: "[{") { return .documents }
+    // KYAML, which `kubectl get -o kyaml` prints: `---`, then a mapping in braces.
+    if lines.has("---"), lines.has("{"), firstContent(head)?.first == UInt8(ascii: "{") {
+      return .documents
+    }
     if lines.has("apiVersion:") || lines.has("kind:") || lines.has("listen-client-urls:"),
       beginsWithKey(head)
     {
@@ -251,15 +255,18 @@ enum InputKind: Equatable {
     return .unrecognised("unknown format")
   }
 
-  /// Whether the first line that is no comment has a key, a list item or a template's action, as
-  /// documents do, and not a command that writes one.
-  private static func beginsWithKey(_ head: ArraySlice<UInt8>) -> Bool {
-    let lines = head.split(separator: UInt8(ascii: "\n")).lazy.map { $0.drop(while: isBlank) }
-    let first = lines.first { line in
+  /// The first line that is no comment, directive or start of a document.
+  private static func firstContent(_ head: ArraySlice<UInt8>) -> ArraySlice<UInt8>? {
+    head.split(separator: UInt8(ascii: "\n")).lazy.map { $0.drop(while: isBlank) }.first { line in
       line.first.map { $0 != UInt8(ascii: "#") && $0 != UInt8(ascii: "%") } ?? false
         && !line.starts(with: "---".utf8)
     }
-    guard let first else { return false }
+  }
+
+  /// Whether that line has a key, a list item or a template's action, as documents do, and not a
+  /// command that writes one.
+  private static func beginsWithKey(_ head: ArraySlice<UInt8>) -> Bool {
+    guard let first = firstContent(head) else { return false }
     if first.starts(with: "- ".utf8) || first.starts(with: "{{".utf8) { return true }
     let key = first.prefix { $0 > 0x20 && $0 != UInt8(ascii: ":") }
     return !key.isEmpty && first.dropFirst(key.count).first == UInt8(ascii: ":")
