@@ -31,6 +31,12 @@ import Text
     }
   }
 
+  @Test func theIDOfARuleOverrulesAnAlias() throws {
+    let rule = "network/narrow-load-balancers"
+    let (_, changes) = try read("rules: {\(rule): critical, exposed-services: off}\n")
+    #expect(changes.count > 1 && changes.filter { $0.rule == rule }.map(\.severity) == [.critical])
+  }
+
   @Test func wordsAreTakenAsTheyAreWritten() throws {
     let (set, changes) = try read(
       "exclude: [a, b]\nkubernetes-version: 1.30\ncomplete: yes\nrules: {images/pinned-tags: off}\n"

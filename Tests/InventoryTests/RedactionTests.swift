@@ -25,7 +25,7 @@ import Text
     "apiVersion: v1\nkind: SecretList\nitems: [\(bare)]\n",
     "apiVersion: v1\nmetadata: {}\nitems:\n- \(secret)\n",
     "apiVersion: template.openshift.io/v1\nkind: Template\nmetadata: {name: a}\nobjects: [\(secret)]\n",
-    "apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {containers: [{name: a, image: 'bob:\(canary)@r.example/a:1'}]}\n",
+    "apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {containers: [{name: a, image: 'robot$1:$9\(canary)@r.example/a:1'}]}\n",
     "[\(secret)]", "- \(secret)\n",
     "{\"apiVersion\": \"v1\", \"kind\": \"SecretList\", \"items\": [{\"data\": {\"b\": \"\(canary)\"}}]}",
   ])

@@ -17,7 +17,7 @@ enum Grants {
     let before = named(in: message)
     return named(in: finding.message).contains { grant in
       !before.contains { old in
-        old == grant || old == "ALL" || grant.hasPrefix(old.hasSuffix("/") ? old : old + "/")
+        old == "ALL" || (grant + "/").hasPrefix(old.hasSuffix("/") ? old : old + "/")
       }
     }
   }

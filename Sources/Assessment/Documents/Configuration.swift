@@ -92,7 +92,10 @@ public struct Configuration: Sendable {
           at: entry.value.location)
         return []
       }
-      return named.map { RuleChange($0, to: Severity(rawValue: word)) }
+      // An entry with the id of a rule overrules one with an alias.
+      return named.filter { $0.id == entry.key || rules[$0.id] == nil }.map {
+        RuleChange($0, to: Severity(rawValue: word))
+      }
     }
   }
 }

@@ -52,7 +52,7 @@ enum KubeadmReader {
         proxy: other("KubeProxyConfiguration"), host: HostPath.host(of: cluster.file.path),
         installer: .kubeadm,
         version: cluster.node["kubernetesVersion"]?.text.flatMap { Version($0) },
-        patches: patches, lacksPatches: isPatched && patches.isEmpty)
+        patches: patches, lacksPatches: isPatched && patches.isEmpty && !hasOtherPatches(draft))
     }
   }
 
@@ -138,6 +138,14 @@ enum KubeadmReader {
       program: program, place: place(setup, "control plane"), installer: setup.installer,
       version: setup.version, arguments: arguments, patches: setup.patches,
       hasAllArguments: !setup.lacksPatches)
+  }
+
+  /// Whether the input has patches that change no flags, such as those for annotations or CoreDNS.
+  private static func hasOtherPatches(_ draft: Draft) -> Bool {
+    draft.inputs.unrecognised.map(\.path).contains { path in
+      path.folder.lastPiece("/").holds("patch")
+        && (KubeadmPatch.program(of: path) != nil || path.holds("/corednsdeployment"))
+    }
   }
 
   private static func place(_ setup: Setup, _ what: String) -> DescribedComponent.Place {

@@ -85,7 +85,8 @@ extension Redaction {
       let colon = text[..<at].firstIndex(of: UInt8(ascii: ":")),
       // Not a URL, which is known in any text, and not a placeholder.
       !Array(text).holds("://"), text.allSatisfy({ $0 > 0x20 }),
-      !"/${<".utf8.contains(text[colon + 1]), !text[..<colon].contains(where: "/${<".utf8.contains)
+      !text[..<colon].contains(UInt8(ascii: "/")), !Array(text).holds("/@"),
+      !Array(text).holds("@/"), !hasPlaceholder(String(decoding: text[colon..<at], as: UTF8.self))
     else { return }
     ranges.append(colon + 1..<at)
   }

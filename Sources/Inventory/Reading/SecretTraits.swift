@@ -37,8 +37,8 @@ public struct SecretTraits: Sendable {
     if bytes.isJSONObject || hasPlaceholder(written) { return false }
     if text.starts(with: "{\"".utf8) { return true }
     // `user:password` and YAML, but no single word and no address in a store of secrets.
-    return written.holds(":") && (written.holds("auths") || !written.holds("/"))
-      && !LiteralCredential.isReference(written)
+    let isLogin = written.pieces(":").count == 2 && !written.contains { "/[{!".contains($0) }
+    return (isLogin || written.holds("auths:")) && !LiteralCredential.isReference(written)
   }
 
   /// Whether `tls.key` of a Secret is the key of the first certificate in `tls.crt`; nil if either

@@ -86,6 +86,11 @@ extension TrafficFacts {
     ["redirect", "redirects"].contains(workload.noun) && !workload.keepsData
       && !workload.hasPersistentVolumes && calls(of: workload).isEmpty
       && !workload.references.contains { $0.kind == "Secret" }
+      && !workload.template.containers.contains { container in
+        cluster.variables(of: container, in: workload).all.contains { variable in
+          ["DATABASE", "DB_", "REDIS", "MONGO", "SQL"].contains(where: variable.name.holds)
+        }
+      }
   }
 
   /// The Ingresses and routes that lead to a Service, and itself if it has an external address.
@@ -203,12 +208,12 @@ extension Workload {
     "mcp", "exporter", "flower", "maintenance-sign", "pattern-library", "default-backend",
     "default-nginx-backend",
     "chrome", "chromium", "flaresolverr", "grafana-image-renderer", "longhorn-ui",
-    "graphiql", "pushgateway", "mock", "mockup", "wiremock",
+    "graphiql", "pushgateway", "mock", "mockup", "wiremock", "unleash-server",
     "sonarr", "radarr", "lidarr", "prowlarr", "bazarr", "qbittorrent", "sabnzbd",
   ]
   private static let tools: Set<String> = [
     "argocd", "argocli", "keel", "gcsweb", "boskos", "parca", "librenms", "backstage", "atlantis",
-    "prometheus", "alertmanager", "unleash-server",
+    "prometheus", "alertmanager",
   ]
   private static let toolNamespaces: Set<String> = [
     "monitoring", "observability", "perf-tests", "linkerd-viz", "argocd", "argo-cd",

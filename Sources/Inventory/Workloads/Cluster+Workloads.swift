@@ -1,3 +1,4 @@
+import Flags
 public import Kubernetes
 import Text
 import YAML
@@ -19,9 +20,8 @@ extension Cluster {
   /// Whether the inputs are the manifests of applications, and the user does not claim that they are
   /// the whole cluster. What they hold of hosts and nodes is judged, but the rest is not missed.
   public var showsOnlyApplications: Bool {
-    if isWhole || objects.isEmpty || !hostedComponents.isEmpty || !etcdClusters.isEmpty {
-      return false
-    }
+    if isWhole || objects.isEmpty || !hostedComponents.isEmpty { return false }
+    if !etcdClusters.isEmpty, !hasOnlyTalosPatches { return false }
     guard kubeconfigs.allSatisfy({ $0.host == nil }),
       certificates.allSatisfy({ $0.host == nil && !($0.source == .file && isOfCluster($0)) })
     else { return false }
@@ -30,7 +30,16 @@ extension Cluster {
       && configurations.allSatisfy {
         // An audit policy in a ConfigMap is that of an aggregated API.
         ["Kustomization", "Component"].contains($0.kind) || $0.group == "skaffold"
+          || $0.kind == InstallerDocuments.talosPatch
           || $0.kind == "Policy" && $0.file.enclosing != nil
+      }
+  }
+
+  /// Whether all that is known of the components is from patches for Talos, which set a few options.
+  private var hasOnlyTalosPatches: Bool {
+    installer == .talos && read.etcdOutputs.isEmpty
+      && componentsByProgram.values.joined().allSatisfy {
+        $0.source == .installer && !$0.options.argumentsAreRead
       }
   }
 
@@ -38,7 +47,8 @@ extension Cluster {
   /// running cluster. A kubelet configuration or the labels of a node do not make such a repository one.
   private var isRepositoryWithoutControlPlane: Bool {
     let places = configurations.map(\.file.path) + hosts.map(\.location.path)
-    return (inputs.deployment.isGitOps || !inputs.deployment.builds.isEmpty) && apiServers.isEmpty
+    return (inputs.deployment.isGitOps || !inputs.deployment.builds.isEmpty)
+      && (apiServers.isEmpty || hasOnlyTalosPatches)
       && !nodes.contains { $0.object.isFromCluster }
       && !places.contains { $0.holds("etc/kubernetes/") || HostPath.host(of: $0) != nil }
   }

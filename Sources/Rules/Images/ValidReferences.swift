@@ -73,6 +73,11 @@ extension Images {
       spec.template.spec.containers:
       - name: web
         image: ko://example.com/web
+      # fails: a password of a robot account
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        image: ↓robot$1:$9Xk29qwLp7@registry.example/web:1.4
       # fails: a password
       -- Deployment --
       spec.template.spec.containers:
@@ -86,7 +91,9 @@ extension Images {
     if text.hasPrefix("http://") || text.hasPrefix("https://") {
       return .fails("uses a URL as its image", at: use.container.imageLocation)
     }
-    if image.digest?.holds("/") == true, image.tag != nil, !hasPlaceholder(image.repository) {
+    if image.digest?.holds("/") == true, image.tag != nil, !hasPlaceholder(image.repository),
+      !text.holds("@/"), !text.holds("/@")
+    {
       return .fails(
         "has a user and a password in its image reference", at: use.container.imageLocation,
         fix: "Remove them, and use imagePullSecrets. Change the password.")

@@ -86,6 +86,12 @@ extension Network {
         .:53 {
             forward 10.0.0.3
         }
+      # passes: the variable can hold several words
+      -- ConfigMap kube-system/coredns --
+      data.Corefile: |
+        .:53 {
+            forward ${FORWARD_ARGS}
+        }
       # passes: each server block has its own plugins
       -- ConfigMap kube-system/coredns --
       data.Corefile: |
@@ -132,7 +138,7 @@ extension Network {
         if singlePlugins.contains(name), !plugins.insert(name).inserted {
           return .fails("uses the plugin \(name) twice in one server block", at: node.location)
         }
-        if name == "forward", words.count == (words.last == "{" ? 3 : 2) {
+        if name == "forward", words.count == (words.last == "{" ? 3 : 2), !hasPlaceholder(line) {
           return .fails("has forward without both a zone and a target", at: node.location)
         }
       }

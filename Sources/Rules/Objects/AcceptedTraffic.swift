@@ -41,6 +41,13 @@ extension Objects {
       # fails
       -- NetworkPolicy a --
       spec: {podSelector: {}, policyTypes: [↓ingress]}
+      # fails: no range includes these
+      -- Service a --
+      spec.type: NodePort
+      spec.ports: [{port: 80, nodePort: ↓300080}]
+      -- Service b --
+      spec.type: NodePort
+      spec.ports: [{port: 81, nodePort: ↓300081}]
       # fails, mitigated: the input does not show the flags of the API server
       -- Service a --
       spec.type: NodePort
@@ -58,12 +65,14 @@ extension Objects {
 
   /// Whether a node port is only outside the default range, and one of another Service is too.
   private static func mayHaveWiderRange(_ reviewed: ReviewedObject, _ cluster: Cluster) -> Bool {
-    guard reviewed.refusal?.reason.hasSuffix("says otherwise") == true else { return false }
+    guard reviewed.refusal?.reason.hasSuffix("says otherwise") == true,
+      reviewed.object.spec["ports"].items.allSatisfy({ $0["nodePort"]?.int ?? 0 <= 65535 })
+    else { return false }
     return cluster.services.contains { service in
-      service.object !== reviewed.object
+      service.object.name != reviewed.object.name
         && service.ports.contains { port in
           let number = port["nodePort"]?.int ?? 0
-          return number > 0 && number < 30000 || number > 32767
+          return (1..<30000).contains(number) || (32768...65535).contains(number)
         }
     }
   }

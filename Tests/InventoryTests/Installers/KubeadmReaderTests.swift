@@ -229,6 +229,10 @@ import Text
     #expect(cluster.schedulers.first?["profiling"].bool == false)
     let alone = Installers.cluster(["kubeadm.yaml": text])
     #expect(alone.apiServers.first?["profiling"].isUnknown == true)
+    let other = Installers.cluster([
+      "kubeadm.yaml": text, "patches/kube-apiserver+merge.yaml": "metadata: {labels: {a: b}}",
+    ])
+    #expect(other.apiServers.first?["profiling"].bool == true)
   }
 
   @Test func clusterAPIHasPatchesAmongItsFiles() throws {

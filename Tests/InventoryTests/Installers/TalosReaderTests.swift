@@ -49,6 +49,15 @@ import Text
     #expect(cluster.installer == .talos && cluster.hosts.isEmpty && cluster.schedulers.isEmpty)
   }
 
+  @Test func patchesBesideManifestsDoNotAskForHosts() {
+    let cluster = Installers.cluster([
+      "talos/a.yaml":
+        "cluster: {apiServer: {extraArgs: {v: '2'}}, etcd: {extraArgs: {log-level: warn}}}\n",
+      "apps/a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n",
+    ])
+    #expect(cluster.apiServers.count == 1 && cluster.showsOnlyApplications)
+  }
+
   @Test func theFileOfARoleIsReadOverTheCommonOne() throws {
     let cluster = Installers.cluster([
       "talos/common.yaml": text.replacing("  type: controlplane\n", with: ""),
