@@ -20,8 +20,8 @@ extension Cluster {
   /// Whether the inputs are the manifests of applications, and the user does not claim that they are
   /// the whole cluster. What they hold of hosts and nodes is judged, but the rest is not missed.
   public var showsOnlyApplications: Bool {
-    if isWhole || objects.isEmpty || !hostedComponents.isEmpty { return false }
-    if !etcdClusters.isEmpty, !hasOnlyTalosPatches { return false }
+    if isWhole || objects.isEmpty { return false }
+    if !hostedComponents.isEmpty || !etcdClusters.isEmpty, !hasOnlyTalosPatches { return false }
     guard kubeconfigs.allSatisfy({ $0.host == nil }),
       certificates.allSatisfy({ $0.host == nil && !($0.source == .file && isOfCluster($0)) })
     else { return false }
