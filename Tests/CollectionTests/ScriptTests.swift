@@ -188,6 +188,16 @@ import Testing
     #expect(try copied("a: \(value)") == "a: LS0tLS1CRUdJTiBQUklWQVRFIEtFWS0tLS0t\n")
   }
 
+  @Test(arguments: [0, 20, 25, 30, 35]) func aKeyInWrappedBase64IsRemoved(_ blanks: Int) throws {
+    let key = "-----BEGIN EC PRIVATE KEY-----\n" + String(repeating: "canary", count: 20)
+    let file = String(repeating: " ", count: blanks) + Data(key.utf8).base64EncodedString()
+    let value = Data(file.utf8)
+      .base64EncodedString(options: [.lineLength76Characters, .endLineWithLineFeed])
+      .replacingOccurrences(of: "\n", with: "\\n")
+    let text = try copied("{\n  \"a\": \"\(value)\"\n}")
+    #expect(text == "{\n  \"a\": \"LS0tLS1CRUdJTiBQUklWQVRFIEtFWS0tLS0t\"\n}\n")
+  }
+
   /// kubectl 1.24 fails for each API that is down, and 1.34 for none.
   @Test(
     arguments: ["metrics.k8s.io", "external.metrics.k8s.io", "projectcalico.org"], [true, false])

@@ -267,7 +267,7 @@ redact() {
       isRemote = wasRemote
       wasRemote = remoteEnd != "" && $0 == remoteEnd
       if (wasRemote) remoteEnd = ""
-      if (before == "" && !isBelow && !startOfEncodedTwice($0) && lower !~ /pass|pw|token|secret|key|auth|credential|bearer|eyj|ls0t|akia|gh[opsur]_|github_pat|glpat|xox[abeprs]-|:\/\/|last-applied|k14s|salt|cookie|bgp_|h4si|u3\+7q|"m(i[ig]|hcc|c4c)|yxbpvm|@|-[tu][ =]|user|redis-cli|mysql|mariadb|identified|remoteref/) {
+      if (before == "" && !isBelow && !startOfEncodedTwice($0) && !isWrappedTwice($0) && lower !~ /pass|pw|token|secret|key|auth|credential|bearer|eyj|ls0t|akia|gh[opsur]_|github_pat|glpat|xox[abeprs]-|:\/\/|last-applied|k14s|salt|cookie|bgp_|h4si|u3\+7q|"m(i[ig]|hcc|c4c)|yxbpvm|@|-[tu][ =]|user|redis-cli|mysql|mariadb|identified|remoteref/) {
         print
         next
       }

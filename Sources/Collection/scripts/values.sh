@@ -150,8 +150,21 @@ value_functions='
     return length(text) < 60 ? 0 : match(text, /VUZKSlZrRlVSU0JMUl|VGSkpWa0ZVUlNCTFJW|VRkpKVmtGVVJTQkxSV|QlNTVlpCVkVVZ1MwVl|JTU1ZaQlZFVWdTMFZa|CU1NWWkJWRVVnUzBWW|UVVrbFdRVlJGSUV0Rl|FVa2xXUVZSRklFdEZX|RVWtsV1FWUkZJRXRGV/)
   }
 
+  # The same for a string of JSON, where a line of the Base64 may end within those letters.
+  function isWrappedTwice(text) {
+    if (!index(text, "\\n")) return 0
+    gsub(/(\\r)?\\n */, "", text)
+    return startOfEncodedTwice(text) > 0
+  }
+
   # The five dashes of PEM give LS0t at every offset.
-  function startOfEncoded(text,  once, twice) {
+  function startOfEncoded(text, isWrapped,  once, twice, long) {
+    if (isWrapped) {
+      # Any 32 letters of Base64. mawk has no {32}.
+      long = sprintf("%32s", "")
+      gsub(/ /, "[A-Za-z0-9+/]", long)
+      return match(text, long)
+    }
     once = index(text, "LS0t")
     twice = startOfEncodedTwice(once ? substr(text, 1, once + 60) : text)
     return twice && (!once || twice < once) ? twice : once
@@ -188,8 +201,9 @@ value_functions='
   }
 
   # In JSON, the Base64 may have many lines.
-  function withoutEncodedKeys(text,  out, start, size, found, whole) {
-    while ((start = startOfEncoded(text)) > 0) {
+  function withoutEncodedKeys(text,  out, start, size, found, whole, isWrapped) {
+    isWrapped = isWrappedTwice(text)
+    while ((start = startOfEncoded(text, isWrapped)) > 0) {
       while (start > 1 && substr(text, start - 1, 1) ~ "[A-Za-z0-9+/]") start--
       if (start > 1 && substr(text, start - 1, 1) == "\\") start += substr(text, start, 1) == "u" ? 5 : 1
       out = out substr(text, 1, start - 1)
