@@ -52,6 +52,17 @@ import Text
   }
 
   @Test(arguments: [
+    "Follow-up, opened 2026-11-02\nStatus: open\n", "Last updated: 2026-11-02\n",
+    "## Follow-ups\n- 2026-11-02: wrote the runbook\n",
+  ])
+  func otherDatesDoNotRenewARestore(_ rest: String) {
+    let file = SourceFile(path: "f", text: "Date: 2025-11-20\nResult: passed\n" + rest)
+    #expect(
+      EvidenceFile(file).problem(.restore, now: Made.now, maxAge: 90)
+        == "reports a restore 365 days ago, but the maximum is 90")
+  }
+
+  @Test(arguments: [
     "name,type,value\napi.example.com,A,192.0.2.1\n", "10.0.0.1 cp-1\n10.0.0.0/24 nodes\n",
     "# plan\n\nfd00::1  api ; comment\n", "- api.example.com: 192.0.2.1\n- *.example.com\n",
   ])

@@ -30,7 +30,8 @@ struct EvidenceFile {
   }
 
   private func restoreProblem(_ now: Timestamp, _ maxAge: Int?) -> String? {
-    let dates = lines.flatMap { Self.words($0).compactMap { Timestamp($0) } }
+    let ofRestores = datesOfRestores
+    let dates = ofRestores.isEmpty ? lines.flatMap(Self.dates) : ofRestores
     guard let latest = dates.filter({ $0 <= now }).max() else {
       return dates.isEmpty
         ? "contains no date such as 2026-11-20" : "contains only dates in the future"
@@ -44,8 +45,8 @@ struct EvidenceFile {
     }
     // A file can list several restores, each with its date before its result.
     let isDateFirst = lines.prefix { Self.result($0) == nil }
-      .contains { Self.words($0).contains { Timestamp($0) != nil } }
-    let newest = lines.drop { line in !Self.words(line).contains { Timestamp($0) == latest } }
+      .contains { !Self.dates($0).isEmpty }
+    let newest = lines.drop { !Self.dates($0).contains(latest) }
     if isDateFirst, let last = newest.lazy.compactMap(Self.result).first,
       !Self.good.contains(last), !Self.ofTasks.contains(last)
     {
@@ -54,6 +55,28 @@ struct EvidenceFile {
     let age = now.days(since: latest)
     guard let maxAge, age > maxAge else { return nil }
     return "reports a restore \(age) days ago, but the maximum is \(maxAge)"
+  }
+
+  /// The dates without those of follow-up tasks and of changes to the file, which would make an old
+  /// restore look new.
+  private var datesOfRestores: [Timestamp] {
+    var isBelowTasks = false
+    return lines.flatMap { line -> [Timestamp] in
+      // What follows the date is a remark, as in `2026-11-01: restored, no follow-up`.
+      let label = Self.words(line).prefix { Timestamp($0) == nil }
+      let isOther = label.contains { Self.otherLabels.contains($0.lowercased()) }
+      if line.first == UInt8(ascii: "#") { isBelowTasks = isOther && Self.dates(line).isEmpty }
+      return isOther || isBelowTasks ? [] : Self.dates(line)
+    }
+  }
+
+  private static let otherLabels: Set<String> = [
+    "follow-up", "follow-ups", "followup", "updated", "edited", "modified", "reviewed", "due",
+    "next",
+  ]
+
+  private static func dates(_ line: ArraySlice<UInt8>) -> [Timestamp] {
+    words(line).compactMap { Timestamp($0) }
   }
 
   /// The states of a follow-up task, which are no results of a restore.
