@@ -14,8 +14,8 @@ public final class Object: Sendable {
   public let spec: Node?
   /// The name; `generateName` when there is none, and empty when there is neither.
   public let name: String
-  /// The namespace in the manifest; nil if it has none or if the kind is cluster-scoped, for which
-  /// the API server ignores the field.
+  /// The namespace in the manifest, or else the one to which its file is deployed; nil if there is
+  /// neither or if the kind is cluster-scoped, for which the API server ignores the field.
   public let namespace: String?
   /// The file the object stands in.
   public let file: SourceFile
@@ -49,7 +49,13 @@ public final class Object: Sendable {
       apiVersion.utf8.firstIndex(of: UInt8(ascii: "/")).map { String(apiVersion[..<$0]) } ?? ""
     location = metadata["name"]?.location ?? node.location
     name = metadata["name"]?.text ?? metadata["generateName"]?.text ?? ""
-    let namespace = metadata["namespace"]?.text
+    var namespace = metadata["namespace"]?.text
+    // Of custom kinds, only the name tells the scope.
+    if namespace?.isEmpty ?? true, file.namespace != nil, !name.isEmpty,
+      kind == "Cluster" || !kind.holds("Cluster")
+    {
+      namespace = file.namespace
+    }
     self.namespace =
       namespace?.isEmpty == true || Self.isClusterScoped(kind, of: group) ? nil : namespace
     template = PodTemplate(PodTemplate.node(ofGroup: group, kind: kind, in: node))

@@ -14,24 +14,34 @@ public final class SourceFile: Sendable {
   public let enclosing: Location?
   /// Where its parts were written, when it was put together from other files.
   public let origins: Origins?
+  /// The namespace for its objects that name none, where a tool deploys the file to one.
+  public let namespace: String?
   /// The only positions that are known of a file that is not there: those of its first two bytes.
   private let remembered: Range<Position>?
   private let lines = Mutex<LineIndex?>(nil)
 
   public init(
     path: String, bytes: [UInt8], enclosing: Location? = nil, origins: Origins? = nil,
-    remembered: Range<Position>? = nil
+    namespace: String? = nil, remembered: Range<Position>? = nil
   ) {
     self.path = path
     self.bytes = bytes
     self.enclosing = enclosing
     self.origins = origins
+    self.namespace = namespace
     self.remembered = remembered
   }
 
   /// The same file with other bytes, such as one without its secrets.
   public func holding(_ bytes: [UInt8]) -> SourceFile {
-    SourceFile(path: path, bytes: bytes, enclosing: enclosing, origins: origins)
+    SourceFile(
+      path: path, bytes: bytes, enclosing: enclosing, origins: origins, namespace: namespace)
+  }
+
+  /// The same file, as `kubectl apply --namespace` reads it.
+  public func applied(to namespace: String) -> SourceFile {
+    SourceFile(
+      path: path, bytes: bytes, enclosing: enclosing, origins: origins, namespace: namespace)
   }
 
   public convenience init(path: String, text: String) {

@@ -32,6 +32,39 @@ import YAML
       ])
   }
 
+  @Test func argoGivesObjectsTheNamespaceOfItsDestination() {
+    let applications = [("a", "one"), ("b", "two"), ("c", "one"), ("c", "two"), ("d", "'${X}'")]
+      .map {
+        Self.application("\($0)\($1)".filter(\.isLetter), "path: \($0)", to: "x, namespace: \($1)")
+      }
+    let own = "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: own, namespace: three}\n"
+    let issuer = "---\napiVersion: cert-manager.io/v1\nkind: ClusterIssuer\nmetadata: {name: i}\n"
+    let found = clusters([
+      ("apps.yaml", applications.joined()), ("a/a.yaml", Self.map("a") + own + issuer),
+      ("b/b.yaml", Self.map("b")), ("b/kustomization.yaml", "resources: [b.yaml]\n"),
+      ("c/c.yaml", Self.map("c")), ("d/d.yaml", Self.map("d")),
+    ])
+    #expect(
+      found.values.flatMap(\.objects).filter { $0.kind != "Application" }.map(\.title).sorted() == [
+        "ClusterIssuer/i", "ConfigMap/c", "ConfigMap/d", "one/ConfigMap/a", "three/ConfigMap/own",
+        "two/ConfigMap/b",
+      ])
+  }
+
+  @Test func anApplicationSetNamesNamespacesAfterFolders() {
+    let set = """
+      apiVersion: argoproj.io/v1alpha1
+      kind: ApplicationSet
+      metadata: {name: all}
+      spec:
+        generators: [{git: {directories: [{path: apps/*}]}}]
+        template:
+          spec: {source: {path: '{{.path.path}}'}, destination: {namespace: '{{ .path.basename }}'}}
+      """
+    let cluster = clusters([("set.yaml", set), ("apps/shop/a.yaml", Self.map("a"))])[""]
+    #expect(cluster?.objects.filter { $0.kind == "ConfigMap" }.map(\.title) == ["shop/ConfigMap/a"])
+  }
+
   @Test func fleetInstallsTheChartOfProduction() throws {
     let bundle = """
       helm:

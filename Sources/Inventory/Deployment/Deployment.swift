@@ -150,7 +150,7 @@ struct Deployment {
       return ClusterInputs(name: name, isDecisive: EnvironmentRank(name) <= .unknown, found: inputs)
     }
     return environments.clusters.enumerated().map { index, cluster in
-      inputs.files = loose.files(of: index) + cluster.roots.flatMap(\.files)
+      inputs.files = loose.files(of: index) + Root.files(of: cluster.roots)
       var own = notes
       own.hasOtherClusters = ranks.count > 1
       own.undeployable = cluster.roots.flatMap(\.mistakes)

@@ -147,6 +147,9 @@ extension GitOps {
       if !isReplaced(step) {
         root.root.files += step.files.filter { files.insert(ObjectIdentifier($0)).inserted }
       }
+      for file in step.files where !step.isByHand {
+        root.root.namespaces[ObjectIdentifier(file), default: []].insert(step.namespace)
+      }
       root.root.objects.formUnion(step.objects)
       root.root.unfollowed += step.unfollowed
       root.root.mistakes += step.mistakes

@@ -24,6 +24,8 @@ struct GitOps {
     var unfollowed: [DeploymentNotes.Note] = []
     /// The cluster that its objects go to, where an object of Argo CD names one.
     var destination: String?
+    /// The namespace of its objects that name none, where an object of Argo CD gives one.
+    var namespace: String?
     /// The folder and the object, for which each cluster may have a step with other changes.
     var subject: String?
     /// The subjects of the last steps that first led to it, and its own.
@@ -192,6 +194,7 @@ struct GitOps {
       variants[subject, default: []].append(changes)
       var step = deployed(folder, by: object)
       (step.subject, step.destination) = (subject, object.destination(of: path))
+      step.namespace = object.namespace(of: folder)
       step.lineage = lineage.suffix(16) + [subject]
       if object.object.kind == "Kustomization" { step.content = FluxContent(of: step.files) }
       // The templates of a chart have conditions.

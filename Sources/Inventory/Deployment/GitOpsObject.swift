@@ -44,6 +44,22 @@ struct GitOpsObject {
     destinations[path].map(Self.cluster) ?? destination
   }
 
+  /// The namespace in which Argo CD puts the objects of a folder that name none; nil if it
+  /// is unknown. https://argo-cd.readthedocs.io/en/stable/user-guide/application-specification/
+  func namespace(of folder: String) -> String? {
+    let spec = isTemplate ? object.spec["template"]["spec"] : object.spec
+    guard let written = spec["destination"]["namespace"]?.string, !written.isEmpty else {
+      return nil
+    }
+    func bare(_ template: String?) -> String? { template?.filter { !"{ }".contains($0) } }
+    if ["path.basename", ".path.basename"].contains(bare(written)),
+      ["path", ".path.path"].contains(bare(pathOfTemplate))
+    {
+      return TreePath.lastPart(folder)
+    }
+    return hasPlaceholder(written) || written.holds("{") ? nil : written
+  }
+
   private static func cluster(_ name: String) -> String {
     if name == "https://kubernetes.default.svc" { return Self.ownCluster }
     return hasPlaceholder(name) ? "" : name

@@ -13,6 +13,9 @@ struct Root {
   /// The cluster that it goes to, where GitOps objects tell; empty if it goes to all.
   var cluster: String?
 
+  /// By the file, the namespaces to which Argo CD deploys it; nil for each that is unknown.
+  var namespaces: [ObjectIdentifier: Set<String?>] = [:]
+
   /// What tells apart objects of one cluster; none for those that many overlays bring alike, or whose
   /// names are filled in later.
   var keys: Set<String> {
@@ -28,6 +31,22 @@ struct Root {
 }
 
 extension Root {
+  /// The files of a cluster, each with its namespace if it is deployed to exactly one.
+  static func files(of roots: [Root]) -> [SourceFile] {
+    var namespaces: [ObjectIdentifier: Set<String?>] = [:]
+    for root in roots { namespaces.merge(root.namespaces) { $0.union($1) } }
+    var applied: [ObjectIdentifier: SourceFile] = [:]
+    return roots.flatMap(\.files).map { file in
+      let key = ObjectIdentifier(file)
+      guard let all = namespaces[key], all.count == 1, case let namespace?? = all.first else {
+        return file
+      }
+      let copy = applied[key] ?? file.applied(to: namespace)
+      applied[key] = copy
+      return copy
+    }
+  }
+
   /// Of several variants, the one for production counts, `release-ha` before `release` and both before
   /// `dev-tilt`, else the largest.
   var rankOfVariant: (EnvironmentRank, Int, Int, String) {
