@@ -48,6 +48,8 @@ public struct Stream: Sendable {
   public let duplicateKeys: [DuplicateKey]
   /// The first byte that is not valid UTF-8. Kubernetes replaces such bytes with U+FFFD.
   public let brokenText: Location?
+  /// Where text that is no JSON follows a JSON value, so that only the first value was read.
+  public let textAfterJSON: Location?
 
   /// Reads YAML or JSON, whichever the bytes are.
   ///
@@ -76,6 +78,7 @@ public struct Stream: Sendable {
     }
     let source = text.file
     brokenText = broken.map { source.location(at: $0) }
+    textAfterJSON = readings.first?.textAfterJSON.map { source.location(at: $0) }
     documents = readings.flatMap { part in part.roots.map { Node(part.tree, $0) } }
     errors = readings.flatMap(\.faults).map {
       SyntaxError($0.message, at: source.location(at: $0.offset))

@@ -1,5 +1,6 @@
 import Foundation
 import Inventory
+import Kubernetes
 import Testing
 import Text
 
@@ -20,6 +21,58 @@ import Text
   private func read(_ path: String, excluding patterns: [String] = []) -> (FoundInputs, [String]) {
     let found = InputFinder.find(paths: [path], excluding: patterns)
     return (found, found.files.map { String($0.path.dropFirst(path.count + 1)) })
+  }
+
+  private func cluster(of bytes: [UInt8]) throws -> Cluster {
+    let file = FileManager.default.temporaryDirectory.appending(path: "kready-\(UUID())")
+    defer { try? FileManager.default.removeItem(at: file) }
+    try Data(bytes).write(to: file)
+    return ClusterReader.read(
+      InputFinder.find(paths: [file.path]),
+      options: ReadingOptions(now: Timestamp(seconds: 1_795_000_000)))
+  }
+
+  @Test(arguments: [
+    "Warning: old\nJSON(a)Warning: old\nJSON(b)",
+    "JSON(a)==== START logs for a ====\n{\nend==== END logs for a ====\nJSON(b)",
+    "Pulled: example.com/a:1\nDigest: sha256:0\n---\nYAML(a)---\nYAML(b)",
+    "install.go:214: [debug] chart\n\n---\nYAML(a)---\nYAML(b)",
+    "Release \"a\" is new\nNAME: a\nHOOKS:\n---\nYAML(a)MANIFEST:\n---\nYAML(b)NOTES:\nRun it\n",
+    "\u{FEFF}---\nYAML(a)---\nYAML(b)",
+  ])
+  func outputOfCommandsIsReadWhole(_ output: String) throws {
+    var text = output
+    for name in ["a", "b"] {
+      let json = #"{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "\#(name)"}}"#
+      let yaml = "apiVersion: v1\nkind: Namespace\nmetadata: {name: \(name)}\n"
+      text = text.replacingOccurrences(of: "JSON(\(name))", with: json + "\n")
+      text = text.replacingOccurrences(of: "YAML(\(name))", with: yaml)
+    }
+    let found = try cluster(of: Array(text.utf8))
+    #expect(found.objects.map(\.name).sorted() == ["a", "b"])
+    #expect(found.inputs.unreadable.isEmpty && found.inputs.unrecognised.isEmpty)
+  }
+
+  @Test func secretsInUTF16AreRemoved() throws {
+    let text = "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\ndata: {password: aHVudGVyMg==}\n"
+    let units = text.utf8.flatMap { byte -> [UInt8] in [byte, 0] }
+    let object = try #require(try cluster(of: [0xFF, 0xFE] + units).objects.first)
+    #expect(object.name == "a" && !object.file.bytes.holds("aHVudGVyMg"))
+  }
+
+  @Test(arguments: [
+    (#"[{"apiVersion": "v1", "kind": "Namespace"}]"#, "an array;"),
+    (#"{"kubeletconfig": {}}"#, "the configz"), ("\u{1B}[1m{}", "has color codes;"),
+    ("apiVersion: v1\nitems: []\nkind: List\n", "an empty list;"),
+  ])
+  func otherOutputGetsAdvice(text: String, advice: String) throws {
+    let found = try cluster(of: Array(text.utf8))
+    #expect(found.inputs.unrecognised.first?.reason.hasPrefix(advice) == true)
+  }
+
+  @Test func aTalosConfigurationNeedsNoName() throws {
+    let text = "version: v1alpha1\nmachine: {type: worker}\ncluster: {clusterName: a}\n"
+    #expect(try cluster(of: Array(text.utf8)).inputs.unrecognised.isEmpty)
   }
 
   @Test func gitignoreHoldsInRepositories() throws {

@@ -46,6 +46,9 @@ enum DocumentsReader {
       let embedded = EmbeddedCertificates(file: file, host: HostPath.host(of: file.path))
       for document in stream.documents { embedded.read(document, into: &draft) }
     }
+    if isManifest || stream.documents.first?["apiVersion"] != nil {
+      reportGap(in: stream, of: file, into: &draft)
+    }
     if isManifest { report(stream.errors, into: &draft) }
     if let tool = stream.documents.lazy.compactMap(Encryption.tool(of:)).first {
       draft.inputs.encrypted.append(.init(path: file.path, reason: tool))
@@ -72,6 +75,17 @@ enum DocumentsReader {
         .init(
           message: error.message, location: error.location,
           excerpt: ExcerptMaker.excerpt(at: error.location)))
+    }
+  }
+
+  /// Objects that are missing, although the documents before can be read.
+  private static func reportGap(in stream: Stream, of file: SourceFile, into draft: inout Draft) {
+    if let offset = CommandOutput.error(in: file.bytes) {
+      draft.inputs.unreadable.append(
+        .init(message: CommandOutput.failed, location: file.location(at: offset)))
+    } else if let place = stream.textAfterJSON {
+      let message = "only the first JSON value was read, because this is not JSON; remove it"
+      draft.inputs.unreadable.append(.init(message: message, location: place))
     }
   }
 

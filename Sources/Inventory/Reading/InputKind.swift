@@ -230,6 +230,7 @@ enum InputKind: Equatable {
   private static func text(_ head: ArraySlice<UInt8>, name: String, _ bytes: [UInt8])
     -> InputKind
   {
+    let head = head.dropFirst(head.starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0)
     if starts(head, with: "-----BEGIN ") { return .pem }
     if isDocumentName(name) { return .documents }
     // A saved report quotes flags, but is not an input.
@@ -244,7 +245,9 @@ enum InputKind: Equatable {
     if lines.has("---"), lines.has("{"), firstContent(head)?.first == UInt8(ascii: "{") {
       return .documents
     }
-    if lines.has("apiVersion:") || lines.has("kind:") || lines.has("listen-client-urls:"),
+    let isTalos = lines.has("machine:") && lines.has("version: v1alpha1")
+    if lines.has("apiVersion:") || lines.has("kind:") || lines.has("listen-client-urls:")
+      || isTalos,
       beginsWithKey(head)
     {
       return .documents

@@ -1,4 +1,5 @@
 public import Text
+import YAML
 
 /// The files in the paths that the user gave.
 public struct FoundInputs: Sendable {
@@ -66,6 +67,8 @@ public enum InputFinder {
         }
       }
     }
+    // Secrets are found and removed by their places in UTF-8.
+    found.files = found.files.map { $0.asUTF8 }
     return found
   }
 
@@ -76,7 +79,8 @@ public enum InputFinder {
     do {
       let bytes = try read()
       if isNamed, ArchiveInputs.open(bytes, at: path, into: &found) { return }
-      found.files.append(SourceFile(path: path, bytes: bytes))
+      let file = SourceFile(path: path, bytes: bytes)
+      found.files.append(isNamed ? CommandOutput.objects(in: file.asUTF8) : file)
     } catch {
       found.unreadable.append(error)
     }

@@ -38,6 +38,18 @@ extension Input {
       ↓dapiVersion: v1
       kind: Service
       metadata: {name: web}
+      # fails: the objects after the message would be lost
+      -- all.json --
+      {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}}
+      ↓Warning: v1 Endpoints is deprecated
+      {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "bank"}}
+      # fails: kubectl could not list everything
+      -- all.yaml --
+      apiVersion: v1
+      items:
+      - {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
+      kind: List
+      ↓Error from server (NotFound): namespaces "bank" not found
       """,
     judging: \.readInputs
   ) { input, _ in

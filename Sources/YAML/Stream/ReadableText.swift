@@ -1,4 +1,4 @@
-import Text
+public import Text
 
 /// The text of a file as it is read: UTF-8, ending with a line break.
 ///
@@ -10,7 +10,7 @@ struct ReadableText {
   /// Where the text begins, behind a byte order mark.
   let start: Int
 
-  init(_ file: SourceFile) { self.init(decoded: file.isUTF16 ? file.decodedUTF16() : file) }
+  init(_ file: SourceFile) { self.init(decoded: file.asUTF8) }
 
   private init(decoded file: SourceFile) {
     self.file = file
@@ -43,6 +43,9 @@ struct ReadableText {
 let byteOrderMark: [UInt8] = [0xEF, 0xBB, 0xBF]
 
 extension SourceFile {
+  /// The file itself, or its text in UTF-8 if it is in UTF-16, as Windows PowerShell writes it.
+  public var asUTF8: SourceFile { isUTF16 ? decodedUTF16() : self }
+
   fileprivate var isUTF16: Bool {
     bytes.starts(with: [0xFF, 0xFE]) || bytes.starts(with: [0xFE, 0xFF])
   }

@@ -10,6 +10,8 @@ struct Reading: Sendable {
   var openList: OpenList?
   /// What it read of a list that another reader began.
   var restOfList: RestOfList?
+  /// Where text that is no JSON follows a JSON value, so that only the first value was read.
+  var textAfterJSON: Int?
 }
 
 extension Reading {

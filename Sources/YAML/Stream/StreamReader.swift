@@ -19,6 +19,7 @@ struct StreamReader: ~Copyable {
   private var cut = Int.max
   private var openList: OpenList?
   private var restOfList: RestOfList?
+  private var textAfterJSON: Int?
 
   init(
     _ text: ReadableText, _ range: Range<Int>? = nil, isExact: Bool, records: consuming Records
@@ -34,9 +35,10 @@ struct StreamReader: ~Copyable {
   consuming func reading() -> Reading {
     let (roots, faults, duplicates) = (roots, faults, duplicates)
     let (broken, openList, restOfList) = (broken, openList, restOfList)
+    let after = textAfterJSON
     return Reading(
       tree: Tree(text, records: records), roots: roots, faults: faults, duplicates: duplicates,
-      broken: broken, openList: openList, restOfList: restOfList)
+      broken: broken, openList: openList, restOfList: restOfList, textAfterJSON: after)
   }
 
   private var bytes: [UInt8] { text.bytes }
@@ -51,10 +53,14 @@ struct StreamReader: ~Copyable {
     guard range.lowerBound == text.start, text.looksLikeJSON else { return readYAML() }
     readJSON()
     guard let mistake = faults.first else { return }
+    let values = roots.count
     records.removeAll(from: 0)
     (roots, faults, duplicates) = ([], [], [])
     readYAML()
     if !faults.isEmpty, text.isQuotedJSON { faults = [mistake] }
+    // YAML ignores what follows the first value, up to the next separator.
+    let isYAML = bytes.dropFirst(mistake.offset).first.map { "-#.:".utf8.contains($0) } ?? false
+    if faults.isEmpty, values > (isYAML ? 1 : 0) { textAfterJSON = mistake.offset }
   }
 
   /// Surveys the text up to `end`, with the separator there, and makes room; false where it is no
