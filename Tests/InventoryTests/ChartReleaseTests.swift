@@ -75,6 +75,16 @@ import Text
     #expect(cluster.imageUses.first?.container.imageLocation.description == "web/values.yaml:1:37")
   }
 
+  @Test func onlyAChartInAnotherIsASubchart() {
+    func chart(_ name: String) -> String {
+      "name: \(name)\ndependencies: [{name: \(name), version: 1.0.0, repository: https://a.example}]"
+    }
+    let cluster = read(
+      ("k8s/charts/web/Chart.yaml", chart("web")),
+      ("k8s/charts/web/charts/db/Chart.yaml", chart("db")))
+    #expect(cluster.releases.map(\.object.name) == ["web"])
+  }
+
   @Test func commandsCanBeFollowed() {
     let spec =
       "{chart: {spec: {chart: b, version: 1.0.0, sourceRef: {kind: HelmRepository, name: a}}}"

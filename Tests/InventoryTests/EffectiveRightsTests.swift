@@ -46,16 +46,19 @@ import Text
     #expect((held?.power == .everything) == isReached)
   }
 
-  @Test func aggregatedRulesAreThoseOfTheSelectedRoles() throws {
+  @Test(arguments: [
+    "matchLabels: {robots: all}", "matchExpressions: [{key: robots, operator: Exists}]",
+  ])
+  func aggregatedRulesAreThoseOfTheSelectedRoles(selector: String) throws {
     let roles = """
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
       metadata: {name: robots}
-      aggregationRule: {clusterRoleSelectors: [{matchLabels: {robots: "true"}}]}
+      aggregationRule: {clusterRoleSelectors: [{\(selector)}]}
       ---
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
-      metadata: {name: shell, labels: {robots: "true"}}
+      metadata: {name: shell, labels: {robots: all}}
       rules: [{apiGroups: [""], resources: [pods/exec], verbs: [create]}]
       ---
 

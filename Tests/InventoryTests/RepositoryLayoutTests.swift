@@ -60,6 +60,31 @@ import Text
     #expect(ClusterReader.clusters(in: found, options: options).count == 1)
   }
 
+  @Test func aFolderAboveTheRepositoryIsNoEnvironment() throws {
+    var found = FoundInputs()
+    found.named = ["/home/dev/shop"]
+    found.files = [
+      ("base/kustomization.yaml", "resources: [a.yaml]"), ("base/a.yaml", Self.map("a")),
+      ("overlays/prod/kustomization.yaml", "resources: [../../base]"),
+      ("overlays/dev/kustomization.yaml", "resources: [../../base]"),
+      ("tools/b.yaml", Self.pod("b")),
+    ].map { SourceFile(path: "/home/dev/shop/" + $0.0, text: $0.1) }
+    let options = ReadingOptions(now: Timestamp(seconds: 0))
+    let first = try #require(ClusterReader.clusters(in: found, options: options).first)
+    #expect(first.found.deployment.builds == ["/home/dev/shop/overlays/prod"])
+    #expect(first.found.files.contains { $0.path.hasSuffix("/b.yaml") })
+  }
+
+  @Test func pathsOfFluxStartInTheNamedFolder() {
+    var found = FoundInputs()
+    (found.named, found.repository) = (["/home/shop"], "/home")
+    let flux = Self.flux(to: "web", ", sourceRef: {kind: GitRepository, name: shop}")
+    found.files = [flux, ("flux/b.yaml", Self.pod("b")), ("web/a.yaml", Self.map("a"))]
+      .map { SourceFile(path: "/home/shop/" + $0.0, text: $0.1) }
+    let all = ClusterReader.clusters(in: found, options: .init(now: Timestamp(seconds: 0)))
+    #expect(all.first?.found.deployment.undeployed == [])
+  }
+
   @Test func theDrySourceOfTheHydratorIsDeployed() {
     let shop = Self.application("a", "a").replacing(
       "source: {path: a}", with: "sourceHydrator: {drySource: {path: a}}")

@@ -12,17 +12,22 @@ public struct RoleGrant: Sendable {
 struct Aggregation {
   /// Names of the roles that select a label, by `key=value`.
   private(set) var aggregators: [String: [String]] = [:]
-  private var rolesByLabel: [String: [Role]] = [:]
+  private var rolesByKey: [String: [Role]] = [:]
 
   init(_ roles: [Role]) {
     for role in roles where role.isClusterRole {
+      for pair in role.object.labels.pairs { rolesByKey[pair.key, default: []].append(role) }
+    }
+    for role in roles where role.isClusterRole {
       for selector in Self.selectors(of: role) {
         // In practice there is one label; others would only narrow the selection.
-        guard let pair = Labels(selector["matchLabels"]).pairs.first else { continue }
-        aggregators["\(pair.key)=\(pair.value)", default: []].append(role.object.name)
-      }
-      for pair in role.object.labels.pairs where pair.value == "true" {
-        rolesByLabel["\(pair.key)=\(pair.value)", default: []].append(role)
+        guard let key = Self.key(of: selector) else { continue }
+        let values: [String] =
+          Labels(selector["matchLabels"])[key].map { [$0] }
+          ?? selected(by: selector).compactMap { $0.object.labels[key] }
+        for value in Set(values) {
+          aggregators["\(key)=\(value)", default: []].append(role.object.name)
+        }
       }
     }
     // The API server's own, which manifests do not repeat.
@@ -40,16 +45,20 @@ struct Aggregation {
   func rules(of role: Role) -> [PolicyRule] {
     let selectors = role.isClusterRole ? Self.selectors(of: role) : []
     if selectors.isEmpty || !role.rules.isEmpty { return role.rules }
-    var rules: [PolicyRule] = []
-    for node in selectors {
-      guard let selector = LabelSelector(node),
-        let pair = Labels(node["matchLabels"]).pairs.first
-      else { continue }
-      for other in rolesByLabel["\(pair.key)=\(pair.value)"] ?? []
-      where selector.matches(other.object.labels) {
-        rules += other.rules
-      }
+    return selectors.flatMap { selected(by: $0) }.flatMap(\.rules)
+  }
+
+  /// A label that every selected role has.
+  private static func key(of selector: Node) -> String? {
+    if let pair = Labels(selector["matchLabels"]).pairs.first { return pair.key }
+    let required = selector["matchExpressions"].items.first {
+      ["In", "Exists"].contains($0["operator"]?.text ?? "")
     }
-    return rules
+    return required?["key"]?.text
+  }
+
+  private func selected(by node: Node) -> [Role] {
+    guard let selector = LabelSelector(node), let key = Self.key(of: node) else { return [] }
+    return (rolesByKey[key] ?? []).filter { selector.matches($0.object.labels) }
   }
 }

@@ -7,9 +7,14 @@ extension ChartRelease {
   /// What a chart in the inputs only brings along, as GitOps repositories do to set its values:
   /// the `dependencies` of `Chart.yaml`, with what `values.yaml` beside it says of each.
   static func dependencies(in files: [SourceFile]) -> [ChartRelease] {
-    let charts = files.filter {
-      $0.path.hasSuffix("Chart.yaml") && $0.bytes.holds("dependencies:")
-        && !$0.path.holds("/charts/")
+    let all = files.filter { $0.path.hasSuffix("Chart.yaml") }
+    let paths = Set(all.map { $0.path.pieces("/") })
+    let charts = all.filter { file in
+      // The chart that a subchart belongs to brings it: shop/charts/db/Chart.yaml.
+      let parts = file.path.pieces("/")
+      let parent: [Substring] = Array(parts.dropLast(3)) + ["Chart.yaml"]
+      return file.bytes.holds("dependencies:")
+        && !(parts.dropLast(2).last == "charts" && paths.contains(parent))
     }
     if charts.isEmpty { return [] }
     var values: [String: SourceFile] = [:]

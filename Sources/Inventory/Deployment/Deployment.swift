@@ -99,8 +99,10 @@ struct Deployment {
     let known = Set(roots.flatMap { $0.root.objects.map { "\($0.kind)/\($0.name)" } })
     noteUnlistedFolders(overlays, built)
     let options = unbuilt.isEmpty ? [] : components(among: folders, unusedBy: unbuilt)
-    let environments = Environments(roots.map { $0.root }, areClusters: deployed != nil)
-      .withoutEmptyClusters()
+    let environments = Environments(
+      roots.map { [tree] in $0.root.shortened(in: tree) }, areClusters: deployed != nil
+    )
+    .withoutEmptyClusters()
     let judged = Set(environments.clusters.flatMap(\.roots).compactMap(\.clusterFolder))
     let optional = workloads(ofComponentsAmong: folders, besides: built)
     var plain: [SourceFile] = []
@@ -118,7 +120,8 @@ struct Deployment {
         // The files of a cluster that is not judged must not go to the others.
         let isPresumed =
           presumed.contains(path)
-          && (Root(title: file.path).clusterFolder.map { judged.contains($0) } ?? true)
+          && (Root(title: tree.ownPart(of: file.path)).clusterFolder.map { judged.contains($0) }
+            ?? true)
         sort(file, path, built, deployed != nil && !isPresumed, known, &plain)
       }
     }
@@ -157,7 +160,7 @@ struct Deployment {
       own.unfollowed = cluster.roots.flatMap(\.unfollowed)
       own.ineffective.removeAll { !loose.belongs($0.place.path, to: index) }
       own = own.withoutRepetitions
-      own.builds = cluster.roots.map(\.title)
+      own.builds = cluster.roots.map(\.path)
       inputs.deployment = own
       inputs.destinations = ChartDestinations(for: cluster.name, among: environments.clusters)
       // Argo CD has the credentials of all other clusters in its own.

@@ -38,7 +38,7 @@ struct Environments {
       let parts = group.filter { index in
         areClusters && group.contains { roots[index].isApplication(in: roots[$0]) }
       }
-      variants += parts.map { roots[$0].title }
+      variants += parts.map { roots[$0].path }
       return group.filter { !parts.contains($0) }
     }
     var shared = groups.filter { $0.count == 1 }.flatMap { $0.map { roots[$0] } }
@@ -62,7 +62,7 @@ struct Environments {
           Dictionary(zip(joined, group.map { [roots[$0]] }), uniquingKeysWith: +))
       } else if let main = group.min(by: { roots[$0].rankOfVariant < roots[$1].rankOfVariant }) {
         shared.append(roots[main])
-        variants += group.filter { $0 != main }.map { roots[$0].title }
+        variants += group.filter { $0 != main }.map { roots[$0].path }
       }
     }
     if environments.isEmpty {
@@ -113,8 +113,8 @@ struct Environments {
       }
       clusters.append((name, own))
     }
-    let judged = Set(clusters.flatMap(\.roots).map(\.title))
-    let all = (shared + environments.flatMap { $0.values.joined() }).map(\.title)
+    let judged = Set(clusters.flatMap(\.roots).map(\.path))
+    let all = (shared + environments.flatMap { $0.values.joined() }).map(\.path)
     variants += Set(all).subtracting(judged).sorted()
   }
 
@@ -166,7 +166,7 @@ struct Environments {
       let all = parts.reduce(into: Set<String>()) { $0.formUnion(keys[$1]) }
       // Clusters that run less than another one have much in common.
       if parts.count > 1, all.count == parts.reduce(0, { $0 + keys[$1].count }) {
-        variants += parts.map { roots[$0] }.filter { $0.place != roots[whole].place }.map(\.title)
+        variants += parts.map { roots[$0] }.filter { $0.place != roots[whole].place }.map(\.path)
         return roots.indices.filter { !parts.contains($0) }.map { roots[$0] }
       }
     }

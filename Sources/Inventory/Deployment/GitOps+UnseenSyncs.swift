@@ -19,7 +19,7 @@ extension GitOps {
       if TreePath.parent(folder).hasSuffix("/clusters") {
         if !syncs.contains(where: { $0.hasPrefix(folder + "/") }) { homes.insert(folder) }
       } else if syncs.isEmpty, Self.hasSource(file, besides: sources),
-        let top = tops.first(where: { folder.hasPrefix($0 + "/") }),
+        let top = base(of: file, in: folder),
         let name = folder.dropFirst(top.count).pieces("/").first,
         // A folder that holds the target too would apply it twice.
         !step.next.contains(where: { $0.hasPrefix("\(top)/\(name)/") })
@@ -38,6 +38,15 @@ extension GitOps {
       paths.insert(path)
     }
     return paths
+  }
+
+  /// The folder above a file from which the paths of its objects start. Without `.git`, the first of
+  /// the tops is only the working directory.
+  private func base(of file: SourceFile, in folder: String) -> String? {
+    let above = tops.filter { folder.hasPrefix($0 + "/") }
+    let paths = GitOpsObject.read(file).flatMap(\.paths)
+    let start = above.first { top in paths.contains { !folders($0, below: [top]).isEmpty } }
+    return start ?? above.first
   }
 
   /// The names of the GitRepository objects.

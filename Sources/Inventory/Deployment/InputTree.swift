@@ -10,6 +10,8 @@ final class InputTree: FileTree {
   private let outside: String?
   /// The folders and files that the user named.
   private let named: [String]
+  /// The repository, or else the only named folder, as the paths of the inputs begin.
+  private let home: String
   /// The files that builds have read.
   private(set) var used: Set<String> = []
   /// Whether builds only look which folders there are.
@@ -23,6 +25,11 @@ final class InputTree: FileTree {
     disk = DiskTree(below: outside)
     self.outside = outside
     self.named = named.map(disk.path)
+    let (written, whole) = (named.count == 1 ? named[0] : "", self.named.first ?? "")
+    let depth = max(0, whole.pieces("/").count - (outside ?? whole).pieces("/").count)
+    home =
+      (written.hasPrefix("/") ? "/" : "")
+      + written.pieces("/").dropLast(depth).joined(separator: "/")
     for file in inputs {
       let path = path(of: file)
       files[path] = file
@@ -40,6 +47,12 @@ final class InputTree: FileTree {
     let path = path(of: file)
     let top = named.filter { path.hasPrefix($0 + "/") }.map(\.utf8.count).max() ?? 0
     return Substring(path.utf8.dropFirst(top)).pieces("/").dropLast()
+  }
+
+  /// The path of an input without the folders above its repository: `~/dev` is no environment.
+  func ownPart(of path: String) -> String {
+    guard path == home || path.hasPrefix(home + "/") else { return path }
+    return String(path.dropFirst(home.count - home.lastPiece("/").count))
   }
 
   func knows(_ path: String) -> Bool {

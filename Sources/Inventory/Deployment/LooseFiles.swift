@@ -50,6 +50,6 @@ struct LooseFiles {
 
   private func marks(in path: String) -> [String] {
     if allMarks.isEmpty { return [] }
-    return path.pieces("/").dropLast().map(String.init).filter(allMarks.contains)
+    return tree.ownPart(of: path).pieces("/").dropLast().map(String.init).filter(allMarks.contains)
   }
 }

@@ -4,7 +4,9 @@ import Text
 /// What one overlay, or one GitOps object that nobody else deploys, brings to a cluster.
 struct Root {
   /// The path of the folder as the user would write it.
-  let title: String
+  var title: String
+  /// The start of the path that was taken off the title, because it says nothing.
+  var above = ""
   var files: [SourceFile] = []
   var objects: Set<BuiltObject> = []
   /// What kustomize refuses of it, although GitOps objects deploy it.
@@ -45,6 +47,17 @@ extension Root {
       applied[key] = copy
       return copy
     }
+  }
+
+  /// The whole path, also where the title is shortened.
+  var path: String { above + title }
+
+  /// The same with a title that begins at the repository.
+  func shortened(in tree: InputTree) -> Root {
+    var root = self
+    root.title = tree.ownPart(of: title)
+    root.above = String(title.dropLast(root.title.count))
+    return root
   }
 
   /// Of several variants, the one for production counts, `release-ha` before `release` and both before

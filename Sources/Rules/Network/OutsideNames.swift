@@ -32,6 +32,9 @@ extension Network {
       spec.template.spec.containers:
       - name: web
         args: [↓--smtp-host=smtp.example.net:587]
+      # fails: the same in two words
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, args: [--smtp-host, ↓smtp.example.net]}]
       # passes
       -- Deployment --
       spec.template.spec.dnsConfig.options: [{name: ndots, value: "1"}]
@@ -90,11 +93,15 @@ extension Network {
     let variables = container.environment.compactMap { entry in
       entry["value"].map { (name: entry["name"]?.text ?? "", value: $0) }
     }
+    var flag: String?
     let arguments = container.arguments.compactMap { node -> (name: String, value: Node)? in
-      guard let text = node.text, text.hasPrefix("-"), let sign = text.firstIndex(of: "=") else {
-        return nil
-      }
-      return (String(text[..<sign]), node)
+      let before = flag
+      flag = nil
+      guard let text = node.text, text.hasPrefix("-") else { return before.map { ($0, node) } }
+      if let sign = text.firstIndex(of: "=") { return (String(text[..<sign]), node) }
+      // After `-c` comes a script, and after `--` a command.
+      if text.utf8.count > 4 { flag = String(text.drop { $0 == "-" }) }
+      return nil
     }
     return variables + arguments
   }

@@ -47,6 +47,9 @@ extension Observability {
       - name: web
         image: grafana/loki:3.5.0
         args: [-target=distributor]
+      # not applicable: the same in two words
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: "grafana/loki:3.5.0", args: [--target, read]}]
       # passes: Loki writes to a bucket
       -- StatefulSet loki --
       spec.template.spec.containers:
@@ -134,10 +137,10 @@ extension Cluster {
 extension Workload {
   /// Whether it is a component of Loki that only passes on logs or queries.
   var isStatelessPart: Bool {
-    template.running.flatMap(\.arguments).contains { argument in
-      ["distributor", "querier", "query-frontend", "query-scheduler", "read"].contains {
-        argument.text == "-target=" + $0
-      }
+    template.running.flatMap(\.settings).contains {
+      $0.name == "target"
+        && ["distributor", "querier", "query-frontend", "query-scheduler", "read"].contains(
+          $0.value)
     }
   }
 }
