@@ -44,7 +44,9 @@ extension Location {
       !bytes[(end + 1)...].starts(with: firstField)
     else { return nil }
     var text: [UInt8] = []
-    for _ in 0..<mostLines {
+    // What the nearest lines say, from the start of a sentence if one is near.
+    var whole: [UInt8] = []
+    for count in 1...mostLines * 2 {
       guard end > 0 else { break }
       guard let before = lineFeed(before: end, in: bytes) else { break }
       let start = before == 0 && bytes[0] != lineFeed ? 0 : before + 1
@@ -52,8 +54,11 @@ extension Location {
       guard line.first == sign else { break }
       text = Array(line.drop { $0 == sign }) + text
       end = max(0, start - 1)
+      let isStart = text.first { $0 > 0x20 }.map { (0x41...0x5A).contains($0) } ?? false
+      if count <= mostLines || isStart { whole = text }
+      if count >= mostLines, isStart { break }
     }
-    return text.isEmpty ? nil : checked(text[...])
+    return whole.isEmpty ? nil : checked(whole[...])
   }
 
   /// The end of the line before, or the start of the file; nil if it is too far away for a remark.

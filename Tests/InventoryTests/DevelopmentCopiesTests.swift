@@ -9,6 +9,7 @@ import Text
     (["shop", "link-preview", "dev-portal"], []), (["shop-dev", "cart-dev"], []),
     (["staging/shop", "proxy"], []), (["shop/shop-staging", "proxy"], []),
     (["mainnet/relay", "hoodi/relay", "home"], ["hoodi/relay"]),
+    (["a/mainnet", "a/testnet", "b/testnet"], ["a/testnet", "b/testnet"]),
     (["shop-prod-blue", "shop-prod-green", "shop-test"], ["shop-test"]),
     (["prod/data-staging", "a", "b"], []),
     (["home/dev/shop", "home/dev/pay", "home/dev/cart-staging"], ["home/dev/cart-staging"]),

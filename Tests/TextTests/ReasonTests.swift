@@ -18,6 +18,11 @@ import Text
     #expect(try reason(text, of: "1") == "Only one may run, because it locks the disk.")
   }
 
+  @Test func aLongCommentBeginsWithItsSentence() throws {
+    let text = "a:\n# Only one\n# may run,\n# because\n# it locks\n# the disk.\nreplicas: 1\n"
+    #expect(try reason(text, of: "1") == "Only one may run, because it locks the disk.")
+  }
+
   @Test func commentAboveTheSecurityContext() throws {
     let text =
       "name: a\n# It needs root to reboot.\nsecurityContext:\n  runAsUser: 0\nreplicas: 1\n"

@@ -36,7 +36,7 @@ public struct Advice: Sendable {
     // No program may act against a reason.
     steps = reason == nil ? fix.steps : []
     let first = reason.map {
-      "A comment in the file says: “\($0.hasSuffix(".") ? $0.dropLast() : $0[...])”. If this reason still applies, keep the setting and waive the finding. Otherwise: "
+      "A comment in the file says: “\($0.hasSuffix(".") ? $0.dropLast() : $0[...])”. If this reason still applies, keep the setting and waive the finding. If not: "
     }
     let installer = cluster?.installer
     if let own = installer.flatMap({ fix.installers[$0] }) {

@@ -141,11 +141,14 @@ extension DeploymentNotes {
     return "kustomize build \(options)\(shown)"
   }
 
-  /// The commands that give kready what is missing, each once.
+  /// The commands that give kready what is missing, each once, for what is nearest to production.
   public var commands: [String] {
     var commands: [String] = []
     for kind in Missing.Kind.allCases {
-      guard let command = missing.first(where: { $0.kind == kind })?.command,
+      let ranked = missing.filter { $0.kind == kind }.map {
+        (rank: EnvironmentRank($0.rendering ?? ""), command: $0.command)
+      }
+      guard let command = ranked.min(by: { $0.rank < $1.rank })?.command,
         !commands.contains(command)
       else { continue }
       commands.append(command)

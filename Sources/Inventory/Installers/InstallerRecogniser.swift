@@ -21,7 +21,10 @@ struct InstallerRecogniser {
     if recogniser.found.count > 1 { recogniser.found[.systemd] = nil }
     // In the repository of a project, the configuration of kind is for its tests.
     let notes = draft.inputs.deployment
-    if draft.hosts.isEmpty, !notes.builds.isEmpty || !notes.setAside.isEmpty {
+    if recogniser.found[.kind] != nil, draft.hosts.isEmpty,
+      !notes.builds.isEmpty || !notes.setAside.isEmpty
+        || draft.objects.contains(where: { EnvironmentRank($0.namespace ?? "") == .production })
+    {
       recogniser.found[.kind] = nil
     }
     return recogniser.found.values.sorted { $0.installer < $1.installer }

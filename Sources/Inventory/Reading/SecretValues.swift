@@ -54,7 +54,7 @@ extension Redaction {
   static func plainTextsInData(_ objects: [ListedObject]) -> [Range<Int>] {
     objects.filter { $0.kind == "Secret" }.flatMap { object in
       object.node["data"].entries.map(\.value).filter { value in
-        guard let text = value.string, !value.isUnknown else { return false }
+        guard let text = value.string, !value.isUnknown, !isLabel(text) else { return false }
         return !Base64.isPadded(text.utf8)
       }.map { content(of: $0.location) }
     }
@@ -62,7 +62,7 @@ extension Redaction {
 
   private static func isReference(_ value: Node, field: String) -> Bool {
     guard let text = value.text else { return false }
-    if LiteralCredential.isReference(text) || isVariable(text) { return true }
+    if LiteralCredential.isReference(text) || isVariable(text) || isLabel(text) { return true }
     // Helm fills in the parts that are secret.
     if text.holds("{{ .Values."), !text.holds("\n") { return true }
     let bytes = field == "data" ? Base64.decode(text.utf8) : Array(text.utf8)
@@ -82,6 +82,18 @@ extension Redaction {
     return words.count > 1 && (["insert", "replace"].contains(words[0]) || words.last == "here")
       && words.allSatisfy { $0.count < 12 && $0.allSatisfy(\.isLetter) }
   }
+
+  /// `TOKEN (BASE64)` and `YOUR_PASSWORD` say in capitals what belongs there.
+  private static func isLabel(_ text: String) -> Bool {
+    guard text.utf8.count < 50 else { return false }
+    let words = text.pieces(atAnyOf: "-_ ()")
+    return !words.isEmpty && words.allSatisfy(labels.contains)
+  }
+
+  private static let labels: Set<Substring> = [
+    "PASSWORD", "TOKEN", "SECRET", "KEY", "API", "ACCESS", "USER", "USERNAME", "VALUE", "BASE64",
+    "ENCODED", "IN", "YOUR",
+  ]
 
   /// `$HMAC_TOKEN`, which envsubst replaces.
   private static func isVariable(_ text: String) -> Bool {

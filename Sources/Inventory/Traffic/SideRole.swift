@@ -14,6 +14,8 @@ public enum SideRole: Sendable {
   case dataOfTool
   /// Its name says that administrators use it.
   case administration
+  /// It is a remote desktop or editor, which one person uses.
+  case personal
   /// Only staff can reach it.
   case forStaff
   /// Its webhooks check only custom resources.
@@ -29,6 +31,7 @@ public enum SideRole: Sendable {
     case .tooling: "it builds, deploys or monitors applications"
     case .dataOfTool: "it seems to be the database of an internal tool"
     case .administration: "it seems to be a tool for administrators"
+    case .personal: "it seems to be the desktop or editor of one person"
     case .forStaff: "only internal routes lead to it"
     case .ownWebhooks: "its webhooks check only custom resources"
     case .minor: "no route leads to it, and no replicated workload is known to call it"
@@ -50,6 +53,11 @@ extension TrafficFacts {
         ? .ownWebhooks : nil
     }
     if entrances.isEmpty, workload.isPartOfTool { return .tooling }
+    if ["webtop", "code-server", "openvscode-server"].contains(where: {
+      workload.program?.baseName.hasPrefix($0) == true
+    }) {
+      return .personal
+    }
     // It deletes objects on a schedule.
     if workload.program?.repository.hasSuffix("kyverno/cleanup-controller") == true {
       return .background
@@ -202,7 +210,8 @@ extension Workload {
     "scraper", "sync", "syncer", "updater", "sidekiq", "celery", "beat", "jobs", "bot",
   ]
   private static let accessories: Set<Substring> = [
-    "docs", "maint", "404", "404-page", "event-display", "swagger", "storybook", "errors",
+    "docs", "maint", "unavailable", "azurite", "403", "404", "404-page", "event-display", "swagger",
+    "storybook", "errors",
     "maintenance", "nginx-errors", "custom-error-pages",
     "error-pages", "speedtest", "librespeed", "it-tools", "cyberchef",
     "mcp", "exporter", "flower", "maintenance-sign", "pattern-library", "default-backend",
@@ -213,7 +222,7 @@ extension Workload {
   ]
   private static let tools: Set<String> = [
     "argocd", "argocli", "keel", "gcsweb", "boskos", "parca", "librenms", "backstage", "atlantis",
-    "prometheus", "alertmanager",
+    "prometheus", "alertmanager", "triage-party",
   ]
   private static let toolNamespaces: Set<String> = [
     "monitoring", "observability", "perf-tests", "linkerd-viz", "argocd", "argo-cd",

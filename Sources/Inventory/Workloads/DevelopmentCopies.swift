@@ -100,7 +100,7 @@ struct DevelopmentCopies: Sendable {
   }
 
   private static func isProduction(_ name: Substring) -> Bool {
-    ["prod", "production"].contains(name.lastPiece("-"))
+    ["prod", "production", "mainnet"].contains(name.lastPiece("-"))
   }
 
   private func isMarked(_ object: Object) -> Bool {
@@ -116,11 +116,13 @@ struct DevelopmentCopies: Sendable {
       && !places.contains(where: Self.isProduction)
   }
 
-  /// `environment: staging`. Examples have `env: dev` and `env: test`, and people copy them.
+  /// `environment: staging`. Examples have `env: dev` and `env: test`, and people copy them, so
+  /// these count only in a namespace that is called so too.
   private static func isLabelled(_ object: Object) -> Bool {
     object.labels.pairs.contains {
       ["env", "environment"].contains($0.key.lastPiece("/"))
-        && ["staging", "uat", "preprod", "lab", "sandbox"].contains($0.value)
+        && (["staging", "uat", "preprod", "lab", "sandbox"].contains($0.value)
+          || $0.value == "test" && object.namespace?.hasSuffix("-test") == true)
     }
   }
 

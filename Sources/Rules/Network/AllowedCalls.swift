@@ -39,6 +39,10 @@ extension Network {
       -- NetworkPolicy --
       spec.policyTypes: [Egress]
       spec.egress: [{ports: [{port: 53, protocol: UDP}]}]
+      # not assessed: the policy that allows DNS is not in the input either
+      -- NetworkPolicy --
+      spec.policyTypes: [Egress]
+      spec.egress: [{to: [{ipBlock: {cidr: 0.0.0.0/0}}], ports: [{port: 443}]}]
       # not assessed: the platform may allow traffic within the namespace
       -- NetworkPolicy --
       spec.ingress: [{from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}]}]
@@ -63,13 +67,19 @@ extension Network {
       let openings = reach.openings(direction)
       if openings.contains(where: \.isForMesh) { return .notApplicable }
       // Policies that only open something else, such as metrics, add to those of a platform.
+      // Without DNS no name can be called, so other policies must exist.
+      let resolves = openings.contains { opening in
+        opening.ports.isEmpty
+          || opening.ports.contains { ["53", "5353", "dns"].contains($0["port"]?.text) }
+      }
       let isMeant =
         reach.limits(direction).contains {
           LabelSelector($0.spec["podSelector"])?.isEmpty != false
             && $0.spec[direction.rawValue].items.isEmpty
         }
-        || direction == .egress
-        || openings.contains { $0.peers.contains { $0["namespaceSelector"].given == nil } }
+        || (direction == .egress
+          ? resolves || openings.isEmpty
+          : openings.contains { $0.peers.contains { $0["namespaceSelector"].given == nil } })
       guard cluster.isWhole || isMeant else { return .notAssessed(missing: .wholeCluster) }
       let target = cluster.traffic.target(of: port, in: server).shown
       let rule = direction == .egress ? "its egress to" : "ingress from it to"

@@ -103,6 +103,7 @@ extension TLS {
     if covered.contains(where: \.isEmpty) { return .passes }
     let names = Set(covered.joined())
     var (isJudged, isUnsure) = (false, false)
+    var plain: [Node] = []
     for rule in rules {
       let host = rule["host"]?.text ?? ""
       if host == "localhost" || host.hasSuffix(".localhost") || host.hasSuffix(".local") {
@@ -114,14 +115,20 @@ extension TLS {
         isUnsure = true
         continue
       }
+      plain.append(rule)
+    }
+    if let first = plain.first {
       if hasDefaultCertificate(ingress, in: cluster) {
         return .notAssessed(
           missing: .other(
             "a manual review of the entry points of Traefik, which has a default certificate"))
       }
-      let what = host.isEmpty ? "all hosts" : host
+      let host = first["host"]?.text ?? ""
+      let others = Set(plain.compactMap { $0["host"]?.text }).subtracting([host, ""]).count
+      let what = host + (others == 0 ? "" : " and \(counted(others, "more host"))")
       return .fails(
-        "has no TLS configuration for \(what)", at: rule["host"]?.location ?? ingress.location
+        "has no TLS configuration for \(host.isEmpty ? "all hosts" : what)",
+        at: first["host"]?.location ?? ingress.location
       ).relying(on: ingress.spec["tls"].items.map { $0["hosts"] })
     }
     if isUnsure { return .notAssessed(missing: .wholeCluster) }

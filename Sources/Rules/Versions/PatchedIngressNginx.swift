@@ -89,7 +89,8 @@ extension Versions {
   }
 
   private static let fixForCharts: Fix = """
-    Upgrade to the latest chart; the fix is in 4.11.5 and 4.12.1. Until then, set \
+    Upgrade to the latest chart; the fix is in charts 4.11.5 and 4.12.1, which have the releases \
+    1.11.5 and 1.12.1. Until then, set \
     controller.admissionWebhooks.enabled to false. From chart 4.8 on, snippets are off by default; 4.12 \
     also needs annotations-risk-level: Critical for them, validates paths more strictly, and has metrics \
     off by default.

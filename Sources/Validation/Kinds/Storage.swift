@@ -27,7 +27,7 @@ extension Review {
     }
     if kind == "csi" {
       driverName("driver", in: source)
-      require("volumeHandle", in: source)
+      require("volumeHandle", in: source, "is required; it is the ID of the existing disk")
     } else {
       sharedSource(kind, source)
     }
