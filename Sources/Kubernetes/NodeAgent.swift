@@ -108,9 +108,8 @@ public enum NodeAgent: Sendable {
     let template = workload.template
     return template.volumes.contains { $0["hostPath"]["path"]?.text?.holds("etcd") == true }
       && !template.containers.contains(where: \.isPrivileged)
-      && template.containers.flatMap(\.arguments).contains {
-        $0.text?.holds("snapshot save") == true
-      }
+      && template.containers.flatMap(\.arguments).compactMap(\.text).joined(separator: " ")
+        .holds("snapshot save")
   }
 
   /// Whether it mounts volumes where the kubelet expects them, as only privileged containers can.

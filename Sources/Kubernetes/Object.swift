@@ -50,10 +50,7 @@ public final class Object: Sendable {
     location = metadata["name"]?.location ?? node.location
     name = metadata["name"]?.text ?? metadata["generateName"]?.text ?? ""
     var namespace = metadata["namespace"]?.text
-    // Of custom kinds, only the name tells the scope.
-    if namespace?.isEmpty ?? true, file.namespace != nil, !name.isEmpty,
-      kind == "Cluster" || !kind.holds("Cluster")
-    {
+    if namespace?.isEmpty ?? true, file.namespace != nil, !name.isEmpty, !Self.seemsGlobal(kind) {
       namespace = file.namespace
     }
     self.namespace =
@@ -63,6 +60,15 @@ public final class Object: Sendable {
 
   /// Whether it is of a kind of Kubernetes itself that has no namespace.
   public var isClusterScoped: Bool { Self.isClusterScoped(kind, of: group) }
+
+  /// Whether it is the same object in whichever namespace its file is applied.
+  public var namesItsPlace: Bool { namespace != nil || isClusterScoped || Self.seemsGlobal(kind) }
+
+  /// Of a custom kind, only the name tells that it has no namespace.
+  private static func seemsGlobal(_ kind: String) -> Bool {
+    kind != "Cluster" && kind.holds("Cluster") || kind.hasPrefix("Global")
+      || kind.hasSuffix("AdminNetworkPolicy") || kind.hasSuffix("Class") || kind == "NodePool"
+  }
 
   private static func isClusterScoped(_ kind: String, of group: String) -> Bool {
     clusterScoped.contains(kind)

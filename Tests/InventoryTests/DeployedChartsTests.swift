@@ -46,8 +46,9 @@ import YAML
     ])
     #expect(
       found.values.flatMap(\.objects).filter { $0.kind != "Application" }.map(\.title).sorted() == [
-        "ClusterIssuer/i", "ConfigMap/c", "ConfigMap/d", "one/ConfigMap/a", "three/ConfigMap/own",
-        "two/ConfigMap/b",
+        "ClusterIssuer/i", "ConfigMap/d", "one/ConfigMap/a", "one/ConfigMap/c",
+        "three/ConfigMap/own",
+        "two/ConfigMap/b", "two/ConfigMap/c",
       ])
   }
 

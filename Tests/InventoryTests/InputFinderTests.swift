@@ -38,6 +38,7 @@ import Text
     "Pulled: example.com/a:1\nDigest: sha256:0\n---\nYAML(a)---\nYAML(b)",
     "install.go:214: [debug] chart\n\n---\nYAML(a)---\nYAML(b)",
     "Release \"a\" is new\nNAME: a\nHOOKS:\n---\nYAML(a)MANIFEST:\n---\nYAML(b)NOTES:\nRun it\n",
+    "NAME: a\nMANIFEST:\n---\nYAML(a)NOTES:\nRun it\n---\nYAML(b)",
     "\u{FEFF}---\nYAML(a)---\nYAML(b)",
   ])
   func outputOfCommandsIsReadWhole(_ output: String) throws {

@@ -99,18 +99,23 @@ extension AccessFacts {
   /// Whether admission may set what a manifest leaves out, as OpenShift and mutating policies do.
   public var fillsInPods: Bool { cluster.index.podSecurity.fillsIn }
 
-  /// What pods of the namespace must meet; nil when its Namespace object is not in the input,
+  /// What pods of the namespace must meet; nil when its labels are not in the input,
   /// it is exempt, or the API servers do not check pods.
   public func podSecurityPolicy(ofNamespace name: String, from object: Object)
     -> PodSecurity.Policy?
   {
     guard !cluster.index.podSecurity.isOff,
-      !cluster.index.podSecurity.exemptNamespaces.contains(name),
-      let namespace = cluster.referenced("Namespace", name, from: object, clusterScoped: true),
-      namespace.group.isEmpty
+      !cluster.index.podSecurity.exemptNamespaces.contains(name)
     else { return nil }
-    return PodSecurity.Policy(
-      labels: namespace.labels, defaults: cluster.index.podSecurity.defaults)
+    let defaults = cluster.index.podSecurity.defaults
+    if let namespace = cluster.referenced("Namespace", name, from: object, clusterScoped: true) {
+      return namespace.group.isEmpty
+        ? PodSecurity.Policy(labels: namespace.labels, defaults: defaults) : nil
+    }
+    guard let labels = cluster.inputs.deployment.createdNamespaces[name],
+      labels[PodSecurity.label(.enforce)] != nil
+    else { return nil }
+    return PodSecurity.Policy(labels: labels, defaults: defaults)
   }
 
   /// As above, for the pods of a workload.

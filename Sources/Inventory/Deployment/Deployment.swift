@@ -158,9 +158,14 @@ struct Deployment {
       own.hasOtherClusters = ranks.count > 1
       own.undeployable = cluster.roots.flatMap(\.mistakes)
       own.unfollowed = cluster.roots.flatMap(\.unfollowed)
+      own.createdNamespaces = Dictionary(
+        cluster.roots.flatMap(\.createdNamespaces), uniquingKeysWith: { $0.isEmpty ? $1 : $0 })
       own.ineffective.removeAll { !loose.belongs($0.place.path, to: index) }
       own = own.withoutRepetitions
       own.builds = cluster.roots.map(\.path)
+      own.buildsProduction = cluster.roots.contains {
+        $0.title.holds("prod") && EnvironmentRank($0.title) == .production
+      }
       inputs.deployment = own
       inputs.destinations = ChartDestinations(for: cluster.name, among: environments.clusters)
       // Argo CD has the credentials of all other clusters in its own.

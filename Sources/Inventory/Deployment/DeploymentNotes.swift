@@ -1,3 +1,4 @@
+import Kubernetes
 import Kustomize
 public import Text
 
@@ -70,6 +71,8 @@ public struct DeploymentNotes: Sendable {
 
   /// The kustomizations that were built and judged, by the path of their folder.
   public var builds: [String] = []
+  /// Whether one of them is for production, by its path in the repository.
+  public var buildsProduction = false
   /// The kustomizations that kustomize refuses.
   public var refused: [Note] = []
   /// Whether the input has other clusters or environments.
@@ -89,6 +92,8 @@ public struct DeploymentNotes: Sendable {
   public var missing: [Missing] = []
   /// By the path of a file that is deployed as it is, the GitOps objects that take it.
   public var sourcesOfFiles: [String: Set<String>] = [:]
+  /// The namespaces that Argo CD creates for the folders that it deploys, with their labels.
+  var createdNamespaces: [String: Labels] = [:]
   /// What the whole repository says about the objects of Flux.
   public var flux = FluxIndex()
   /// By `FluxContent.key(of:)`.

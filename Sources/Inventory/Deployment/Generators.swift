@@ -7,7 +7,7 @@ import YAML
 /// https://argo-cd.readthedocs.io/en/stable/operator-manual/applicationset/Generators/
 enum Generators {
   /// One set of parameters for each Application; what only the cluster knows is missing in it.
-  private typealias Parameters = [String: String]
+  typealias Parameters = [String: String]
 
   /// Finds the files of a pattern, each with its path in the repository.
   typealias Files = (Glob) -> [(path: String, file: SourceFile)]
@@ -41,6 +41,22 @@ enum Generators {
     let ranks = Set(names.values.joined()).map(EnvironmentRank.init)
     guard Set(ranks).count == ranks.count, !ranks.contains(.unknown) else { return [:] }
     return names.compactMapValues { $0.count == 1 ? $0.first : nil }.filter { !$0.value.holds("*") }
+  }
+
+  /// The parameters of the Applications, by the path that each deploys.
+  static func byPath(_ template: String, _ generators: [Node], _ files: Files) -> [String:
+    [Parameters]]
+  {
+    Dictionary(grouping: parameters(of: generators, files)) { filled(template, $0) }
+  }
+
+  /// What a template is for all of the sets; nil if they differ. `folder` is what a git generator found.
+  static func text(of template: String, _ sets: [Parameters], folder: String?) -> String? {
+    let found: Parameters = folder.map { path($0) } ?? [:]
+    let texts: [String] = sets.map { own in
+      filled(template, own["path.path"] == nil ? own : own.merging(found) { $1 })
+    }
+    return Set(texts).count == 1 ? texts.first : nil
   }
 
   /// Where the files make too many Applications, their patterns stand for them.
@@ -132,7 +148,14 @@ enum Generators {
 
   private static func path(_ path: String) -> Parameters {
     let name = path.pieces("/").last.map(String.init) ?? "*"
-    return ["path": path, "path.path": path, "path.basename": name]
+    var found: Parameters = ["path": path, "path.path": path, "path.basename": name]
+    found["path.basenameNormalized"] = name.lowercased().replacing("_", with: "-")
+    for (index, part) in path.pieces("/").prefix(while: { $0 != "**" }).enumerated() {
+      found["path[\(index)]"] = String(part)
+      // `index .path.segments 1`, without its blanks.
+      found["index.path.segments\(index)"] = String(part)
+    }
+    return found
   }
 
   /// The template with the parameters in the place of `{{name}}` and `{{ .name }}`.

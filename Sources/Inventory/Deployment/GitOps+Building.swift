@@ -80,7 +80,7 @@ extension GitOps {
     // The manifests of a chart lie in its subfolders.
     let filter = tree.hasFile(folder + "/Chart.yaml") ? .all : object?.filter ?? .all
     if let file = tree.kustomization(in: folder), filter.takes(file.path.lastPiece("/")) {
-      build(folder, object?.finish, &step)
+      build(folder, object?.overriddenFinish(in: folder, of: tree), &step)
       // The patches of an ApplicationSet are templates too.
       if let object, object.isTemplate {
         step.mistakes.removeAll { $0.place.path == object.object.location.path }

@@ -150,6 +150,9 @@ extension GitOps {
       for file in step.files where !step.isByHand {
         root.root.namespaces[ObjectIdentifier(file), default: []].insert(step.namespace)
       }
+      if let name = step.namespace, let labels = step.labelsOfNamespace {
+        root.root.createdNamespaces.append((name, labels))
+      }
       root.root.objects.formUnion(step.objects)
       root.root.unfollowed += step.unfollowed
       root.root.mistakes += step.mistakes

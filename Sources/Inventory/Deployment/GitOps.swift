@@ -26,6 +26,8 @@ struct GitOps {
     var destination: String?
     /// The namespace of its objects that name none, where an object of Argo CD gives one.
     var namespace: String?
+    /// The labels of that namespace, if Argo CD creates it.
+    var labelsOfNamespace: Labels?
     /// The folder and the object, for which each cluster may have a step with other changes.
     var subject: String?
     /// The subjects of the last steps that first led to it, and its own.
@@ -183,7 +185,8 @@ struct GitOps {
   ) -> (key: String, isNew: Bool) {
     let object = variables.filled(written)
     // The same folder may be deployed twice, to two namespaces.
-    let (subject, changes) = ("\(folder)|\(object.key)", object.changes)
+    let (subject, namespace) = ("\(folder)|\(object.key)", object.namespace(of: folder, at: path))
+    let changes = object.changes + (namespace ?? "").utf8
     let known = variants[subject, default: []]
     // An object that patches itself could change without end.
     let hasRoom = known.count < Self.mostVariants && lineage.count { $0 == subject } < 2
@@ -194,7 +197,8 @@ struct GitOps {
       variants[subject, default: []].append(changes)
       var step = deployed(folder, by: object)
       (step.subject, step.destination) = (subject, object.destination(of: path))
-      step.namespace = object.namespace(of: folder)
+      step.namespace = namespace
+      step.labelsOfNamespace = object.labelsOfCreatedNamespace
       step.lineage = lineage.suffix(16) + [subject]
       if object.object.kind == "Kustomization" { step.content = FluxContent(of: step.files) }
       // The templates of a chart have conditions.

@@ -34,6 +34,11 @@ struct GitOpsObject {
   private var pathOfTemplate: String?
   /// The clusters of the paths that an ApplicationSet makes for one cluster each.
   private var destinations: [String: String] = [:]
+  /// The parameters for each of the `paths`, where the namespace is made of them.
+  private var parameters: [String: [Generators.Parameters]] = [:]
+
+  /// The `spec` of the Application, or of those that an ApplicationSet makes.
+  var application: Node? { isTemplate ? object.spec["template"]["spec"] : object.spec }
 
   /// The cluster that Argo CD deploys to, as the object names it; empty where a template fills in
   /// one after the other, nil for Flux.
@@ -46,16 +51,22 @@ struct GitOpsObject {
 
   /// The namespace in which Argo CD puts the objects of a folder that name none; nil if it
   /// is unknown. https://argo-cd.readthedocs.io/en/stable/user-guide/application-specification/
-  func namespace(of folder: String) -> String? {
-    let spec = isTemplate ? object.spec["template"]["spec"] : object.spec
-    guard let written = spec["destination"]["namespace"]?.string, !written.isEmpty else {
+  func namespace(of folder: String, at path: String) -> String? {
+    guard let written = application["destination"]["namespace"]?.string, !written.isEmpty else {
       return nil
     }
     func bare(_ template: String?) -> String? { template?.filter { !"{ }".contains($0) } }
-    if ["path.basename", ".path.basename"].contains(bare(written)),
-      ["path", ".path.path"].contains(bare(pathOfTemplate))
-    {
+    let isFound = ["path", ".path.path"].contains(bare(pathOfTemplate))
+    if ["path.basename", ".path.basename"].contains(bare(written)), isFound {
       return TreePath.lastPart(folder)
+    }
+    if let sets = parameters[path], object.spec["templatePatch"]?.text?.holds("namespace") != true {
+      let own = folder.pieces("/").suffix(path.pieces("/").count).joined(separator: "/")
+      let isExact = isFound && !path.holds("**") && !path.hasPrefix(".")
+      guard let name = Generators.text(of: written, sets, folder: isExact ? own : nil),
+        !name.isEmpty
+      else { return nil }
+      return name.allSatisfy { $0.isLowercase || $0.isNumber || $0 == "-" } ? name : nil
     }
     return hasPlaceholder(written) || written.holds("{") ? nil : written
   }
@@ -66,8 +77,7 @@ struct GitOpsObject {
   }
 
   private var writtenDestination: String? {
-    let spec = isTemplate ? object.spec["template"]["spec"] : object.spec
-    return spec["destination"].map { $0["name"]?.string ?? $0["server"]?.string ?? "" }
+    application["destination"].map { $0["name"]?.string ?? $0["server"]?.string ?? "" }
   }
 
   /// Whether a file has nothing but objects of Argo CD.
@@ -257,13 +267,17 @@ struct GitOpsObject {
     if let cluster = writtenDestination, cluster.holds("{{") {
       destinations = Generators.destinations(of: path, to: cluster, generators, files)
     }
+    if application["destination"]["namespace"]?.string?.holds("{{") == true {
+      parameters = Generators.byPath(path, generators, files)
+    }
   }
 
   /// https://argo-cd.readthedocs.io/en/stable/user-guide/application-specification/
   private static func sources(of object: Object) -> [Node] {
     let spec = object.kind == "ApplicationSet" ? object.spec["template"]["spec"] : object.spec
     let single: Node? = spec["sourceHydrator"]["drySource"] ?? spec["source"]
-    let sources = [single].compactMap(\.self) + spec["sources"].items
+    // With `sources`, Argo CD ignores `source`.
+    let sources: [Node] = spec["sources"].given?.items ?? [single].compactMap(\.self)
     return sources.filter { $0["path"] != nil && $0["chart"] == nil }
   }
 

@@ -25,7 +25,9 @@ final class InputTree: FileTree {
     disk = DiskTree(below: outside)
     self.outside = outside
     self.named = named.map(disk.path)
-    let (written, whole) = (named.count == 1 ? named[0] : "", self.named.first ?? "")
+    let (written, whole) = (
+      named.count == 1 || outside != nil ? named.first ?? "" : "", self.named.first ?? ""
+    )
     let depth = max(0, whole.pieces("/").count - (outside ?? whole).pieces("/").count)
     home =
       (written.hasPrefix("/") ? "/" : "")

@@ -76,6 +76,6 @@ enum LocalCharts {
   }
 
   private static func folder(of path: String, up count: Int) -> String {
-    path.pieces("/").dropLast(count).joined(separator: "/")
+    path.pieces("/", keepingEmpty: true).dropLast(count).joined(separator: "/")
   }
 }

@@ -1,3 +1,4 @@
+import Kubernetes
 import Kustomize
 import Text
 
@@ -17,6 +18,8 @@ struct Root {
 
   /// By the file, the namespaces to which Argo CD deploys it; nil for each that is unknown.
   var namespaces: [ObjectIdentifier: Set<String?>] = [:]
+  /// The namespaces that Argo CD creates for it.
+  var createdNamespaces: [(String, Labels)] = []
 
   /// What tells apart objects of one cluster; none for those that many overlays bring alike, or whose
   /// names are filled in later.
@@ -33,19 +36,20 @@ struct Root {
 }
 
 extension Root {
-  /// The files of a cluster, each with its namespace if it is deployed to exactly one.
+  /// The files of a cluster, each once for every namespace to which it is deployed, if all are known.
   static func files(of roots: [Root]) -> [SourceFile] {
     var namespaces: [ObjectIdentifier: Set<String?>] = [:]
     for root in roots { namespaces.merge(root.namespaces) { $0.union($1) } }
-    var applied: [ObjectIdentifier: SourceFile] = [:]
-    return roots.flatMap(\.files).map { file in
-      let key = ObjectIdentifier(file)
-      guard let all = namespaces[key], all.count == 1, case let namespace?? = all.first else {
-        return file
+    var seen: Set<ObjectIdentifier> = []
+    return roots.flatMap(\.files).flatMap { file -> [SourceFile] in
+      guard let all = namespaces[ObjectIdentifier(file)], !all.contains(nil) else { return [file] }
+      guard seen.insert(ObjectIdentifier(file)).inserted else { return [] }
+      // An object that names its namespace is there only once.
+      if all.count > 1 {
+        let objects = Manifests.onlyObjects(in: file)
+        if objects.isEmpty || objects.contains(where: \.namesItsPlace) { return [file] }
       }
-      let copy = applied[key] ?? file.applied(to: namespace)
-      applied[key] = copy
-      return copy
+      return all.compactMap(\.self).sorted().map(file.applied)
     }
   }
 

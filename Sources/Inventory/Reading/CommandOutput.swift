@@ -15,6 +15,7 @@ enum CommandOutput {
     let isRelease = bytes.holds("\nMANIFEST:")
     var kept: [UInt8] = []
     var part = Part.lead
+    var isAfterSeparator = false
     for line in text.split(separator: 0x0A, omittingEmptySubsequences: false) {
       if part == .lead, !isMessage(line), line.contains(where: { $0 > 0x20 }) {
         guard begins(line, ["apiVersion:", "kind:", "{", "---", "# Source: ", "NAME: "]) else {
@@ -35,10 +36,15 @@ enum CommandOutput {
         // The output of another command follows the notes.
         kept += "---".utf8
         part = .objects
+      } else if part == .prose, isAfterSeparator, begins(line, ["apiVersion:", "kind:"]) {
+        kept.insert(contentsOf: "---".utf8, at: kept.count - 1)
+        kept += line
+        part = .objects
       } else if part == .objects, !isMessage(line) {
         kept += line
       }
       kept.append(0x0A)
+      isAfterSeparator = begins(line, ["---"])
     }
     return part == .lead ? file : file.holding(Array(kept.dropLast()))
   }
@@ -48,7 +54,7 @@ enum CommandOutput {
   private static func isMessage(_ line: ArraySlice<UInt8>) -> Bool {
     guard let first = line.first, (0x41...0x7A).contains(first) else { return false }
     // `install.go:214: [debug]` of Helm 3, and the lines of klog.
-    return Array(line.prefix(60)).holds(".go:")
+    return Array(line.prefix(60).prefix { $0 != UInt8(ascii: "#") }).holds(".go:")
       || begins(
         line,
         [

@@ -104,7 +104,7 @@ enum DocumentsReader {
   /// Whether the file is a template of a Helm chart, which may read as YAML by chance.
   private static func isOfChart(_ file: SourceFile) -> Bool {
     guard file.path.holds("templates/"), file.bytes.holds("{{") else { return false }
-    let signs: [StaticString] = [".Values", ".Release", ".Chart", "include "]
+    let signs: [StaticString] = [".Values", ".Release", ".Chart", "include \"", "include ("]
     return signs.contains { file.bytes.holds($0) }
   }
 

@@ -9,13 +9,14 @@ struct FolderCopies {
   private struct Key: Hashable {
     let folder: Substring
     let size: Int
+    let namespace: String?
   }
 
   /// The file that came earlier and is the same; nil for the first of its kind.
   mutating func original(of file: SourceFile) -> SourceFile? {
     // The kubelet runs the copy of a static pod too.
     if file.path.holds("etc/kubernetes/manifests/") { return nil }
-    let key = Key(folder: file.path.folder, size: file.bytes.count)
+    let key = Key(folder: file.path.folder, size: file.bytes.count, namespace: file.namespace)
     if let same = seen[key]?.first(where: { $0.bytes == file.bytes }) { return same }
     seen[key, default: []].append(file)
     return nil

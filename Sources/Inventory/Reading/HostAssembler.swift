@@ -56,7 +56,8 @@ struct HostAssembler {
     for (assignments, file) in ofEtcd {
       // `ETCD_IMAGE` and `ETCD_ENDPOINTS` are settings of other programs.
       let isOfMember =
-        HostPath.host(of: file.path) != nil || file.path.holds("etcd")
+        HostPath.host(of: file.path) != nil
+        || file.path.pieces("/").suffix(2).contains { $0.holds("etcd") }
         || assignments.contains { each in
           ["ETCD_LISTEN_", "ETCD_INITIAL_", "ETCD_ADVERTISE_", "ETCD_DATA_DIR"].contains(
             where: each.name.hasPrefix)

@@ -34,14 +34,21 @@ public struct BuiltObject: Sendable, Hashable {
 public struct Finish: Sendable {
   /// `images`, `patches` and other fields as a kustomization has them.
   public var fields: Node?
+  /// More of these, each of which replaces the fields of the same name before it.
+  public var overrides: [Node] = []
   public var namespace: Node?
   /// Whether it changes nothing.
-  public var isEmpty: Bool { fields == nil && namespace == nil && variables == nil }
+  public var isEmpty: Bool { allFields == nil && namespace == nil && variables == nil }
 
   /// Texts for `${NAME}`; without one for a name, it stays, or has its default. nil replaces none.
   public var variables: [String: String]?
 
   public init() {}
+
+  var allFields: Fields? {
+    let nodes: [Node] = (fields.map { [$0] } ?? []) + overrides
+    return nodes.last.map { Fields($0, over: Array(nodes.dropLast())) }
+  }
 }
 
 extension Builder {
@@ -61,7 +68,7 @@ extension Builder {
     of folder: String, _ kustomization: Kustomization, _ finish: Finish? = nil
   ) throws(BuildError) -> Yield {
     schema = try MergeSchema.builtIn.replaced(by: kustomization, self, folder)
-    let components = finish?.fields.map { Fields($0).texts("components") } ?? []
+    let components = finish?.allFields?.texts("components") ?? []
     if components.isEmpty { return try yield(of: folder, at: nil) }
     return try target(folder, onto: Yield(), at: nil, with: components)
   }

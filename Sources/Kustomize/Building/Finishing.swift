@@ -6,12 +6,13 @@ extension Builder {
   func finished(
     _ yield: Yield, _ folder: String, _ kustomization: Kustomization, _ finish: Finish
   ) throws(BuildError) -> Yield {
-    guard finish.fields != nil || finish.namespace != nil else { return yield }
-    let fields = finish.fields.map { Fields($0) } ?? kustomization.fields
+    let own = finish.allFields
+    guard own != nil || finish.namespace != nil else { return yield }
+    let fields = own ?? kustomization.fields
     var layer = Layer(
       builder: self, folder: folder, kustomization: Kustomization(kustomization, fields: fields),
       yield: yield, isFinish: true)
-    if finish.fields != nil {
+    if own != nil {
       // Its components were written into the kustomization, whose patches may change them.
       try layer.patch()
     }
@@ -19,14 +20,31 @@ extension Builder {
       try layer.setNamespace(
         PlacedText(text: text, place: namespace.location), Layer.NamespaceOptions())
     }
-    if finish.fields != nil {
+    if own != nil {
       if let prefix = fields.text("namePrefix") {
         try layer.add(prefix, isPrefix: true, FieldRules.builtIn[.namePrefix])
       }
       if let suffix = fields.text("nameSuffix") {
         try layer.add(suffix, isPrefix: false, FieldRules.builtIn[.nameSuffix])
       }
+      if !fields.flag("labelWithoutSelector") { try layer.label() }
+      // Argo CD takes the count as a text too, and that of an ApplicationSet may be a parameter.
+      for entry in fields.list("replicas") where !entry.word("name").holds("{{") {
+        guard let node = entry["count"], let number = node.int ?? Int(node.text ?? "") else {
+          continue
+        }
+        let count = Value(.scalar(Scalar(text: String(number), form: .plain)), at: node.location)
+        let specs = layer.rules[.replicas]
+        try layer.attempt { (layer) throws(BuildError) in
+          try layer.setReplicas(of: entry.word("name"), to: count, specs, at: entry.place)
+        }
+      }
       try layer.retag()
+      for image in fields.texts("images") where !image.text.isEmpty {
+        let change = ImageChange(argument: image, replacing: kustomization.fields.list("images"))
+        let specs = layer.rules[.images]
+        _ = try layer.apply(change, specs)
+      }
     }
     return layer.yield
   }

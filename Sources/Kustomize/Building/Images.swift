@@ -12,9 +12,31 @@ struct ImageChange {
     newTag = fields.text("newTag")
     digest = fields.text("digest")
     tagSuffix = fields.text("tagSuffix")
-    // The name is a regular expression to kustomize, dots and all.
-    pattern = Pattern(
-      "^\(name.text)(:[a-zA-Z0-9_.{}-]*)?(@sha256:[a-zA-Z0-9_.{}-]*)?$")
+    pattern = Self.makePattern(name.text)
+  }
+
+  /// `[old=]name[:tag][@digest]`, which Argo CD passes to `kustomize edit set image`. It takes the place
+  /// of the entry with that name, which has already been applied.
+  init(argument: PlacedText, replacing entries: [Fields]) {
+    let sides = argument.text.pieces("=").map(String.init)
+    let new = Self.split(sides.last ?? "")
+    let old = sides.count > 1 ? sides[0] : new.name
+    let entry = entries.last { $0.word("name") == old }
+    let current = entry?.text("newName")?.text ?? old
+    func placed(_ text: String) -> PlacedText? {
+      text.isEmpty || text == "*" ? nil : PlacedText(text: text, place: argument.place)
+    }
+    name = PlacedText(text: current, place: argument.place)
+    newName = placed(new.name)
+    newTag = placed(new.tag)
+    digest = placed(new.digest)
+    tagSuffix = nil
+    pattern = Self.makePattern(current)
+  }
+
+  /// The name is a regular expression to kustomize, dots and all.
+  private static func makePattern(_ name: String) -> Pattern? {
+    Pattern("^\(name)(:[a-zA-Z0-9_.{}-]*)?(@sha256:[a-zA-Z0-9_.{}-]*)?$")
   }
 
   /// The image with what the entry sets, and the place of that; nil where it is for another one.

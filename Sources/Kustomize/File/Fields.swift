@@ -18,6 +18,11 @@ struct Fields: Sendable {
     entries = other.entries + node.entries
   }
 
+  init(_ node: Node, over others: [Node]) {
+    place = node.location
+    entries = others.flatMap(\.entries) + node.entries
+  }
+
   subscript(name: String) -> Node? {
     let value = entries.last { FieldShape.isSame($0.key, name) }?.value
     return value?.isNull == true ? nil : value

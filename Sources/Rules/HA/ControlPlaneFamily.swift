@@ -33,7 +33,8 @@ extension Cluster {
       component.source == .staticPod && !component.isHiddenByManager
         && component.pod?.containers.count == 1
         // Bootstrap pods are gone after the first reboot.
-        && !component.location.path.contains("bootstrap")
+        && !component.location.path.pieces("/").suffix(2).contains { $0.holds("bootstrap") }
+        && !component.host.holds("bootstrap")
     }
   }
 }

@@ -50,6 +50,15 @@ extension HA {
         containers:
         - command: [kube-scheduler]
           image: ↓registry.k8s.io/kube-controller-manager:v1.34.1
+      # fails: a folder above the hosts does not make it a bootstrap pod
+      -- k8s-bootstrap/hosts/cp-1/etc/kubernetes/manifests/kube-scheduler.yaml --
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: kube-scheduler}
+      spec:
+        hostNetwork: true
+        restartPolicy: ↓Never
+        containers: [{command: [kube-scheduler], image: "registry.k8s.io/kube-scheduler:v1.34.1"}]
       # fails, mitigated: a scheduler or controller manager has no hostNetwork, and may work while the pod network does
       -- hosts/cp-1/etc/kubernetes/manifests/kube-scheduler.yaml --
       apiVersion: v1

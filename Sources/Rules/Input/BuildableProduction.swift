@@ -37,8 +37,7 @@ extension Input {
 extension Cluster {
   fileprivate var productionBuilds: [DeploymentRemark] {
     let refused = inputs.deployment.refused
-    let isBuilt = inputs.deployment.builds.contains { $0.holds("prod") }
-    return refused.isEmpty && isBuilt
+    return refused.isEmpty && inputs.deployment.buildsProduction
       ? builds : refused.filter(\.stopsProduction).map(DeploymentRemark.init)
   }
 }

@@ -62,6 +62,12 @@ extension Network {
       -- Deployment --
       spec.template.spec.containers:
       - {name: a, image: "quay.io/argoproj/argocli:v3.7.2", args: [server, --auth-mode=server]}
+      # fails: a shell starts it
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: a
+        image: quay.io/prometheus/prometheus:v3.5.0
+        command: [sh, -c, ↓"exec prometheus --web.enable-admin-api"]
       # fails, mitigated: no data is lost
       -- Deployment --
       spec.template.spec.containers:
@@ -162,13 +168,16 @@ extension Network {
         ? Opening("obeys without a login, which is the default before 3.0", container.imageLocation)
         : nil
     case "prometheus":
+      func flag(_ name: Substring) -> Node? {
+        words.first { ($0.text ?? "").pieces(atAnyOf: " \n").contains(name) }
+      }
       // That file can ask for a password or a certificate.
-      if words.contains(where: { $0.text?.hasPrefix("--web.config.file") == true }) { return nil }
-      return words.first { $0.text == "--web.enable-admin-api" }.map {
+      if words.contains(where: { $0.text?.holds("--web.config.file") == true }) { return nil }
+      return flag("--web.enable-admin-api").map {
         Opening("lets everyone delete its data", $0.location)
       }
         // prometheus.io/docs/prometheus/latest/management_api
-        ?? words.first { $0.text == "--web.enable-lifecycle" }.map {
+        ?? flag("--web.enable-lifecycle").map {
           Opening(
             "lets everyone stop it with /-/quit", $0.location,
             mitigation: "the kubelet starts it again")

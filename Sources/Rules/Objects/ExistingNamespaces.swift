@@ -26,6 +26,19 @@ extension Objects {
       # passes, complete
       -- Namespace --
       -- ConfigMap kube-system/a --
+      # passes, complete: Argo CD creates the namespace
+      -- argo/apps.yaml --
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: mail}
+      spec:
+        source: {path: mail}
+        destination: {namespace: mail}
+        syncPolicy: {syncOptions: [CreateNamespace=true]}
+      -- mail/a.yaml --
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: a}}
+      -- mail/shop.yaml --
+      {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
       # not assessed
       -- Service --
       spec.ports: [{port: 80}]
@@ -51,7 +64,7 @@ struct NamespacePlace: ObjectSubject {
 
 extension Cluster {
   fileprivate var namespacePlaces: [NamespacePlace] {
-    let names = Set(objects("Namespace", group: "").map(\.name))
+    let names = Set(objects("Namespace", group: "").map(\.name)).union(namespacesCreatedByArgo)
     var seen: Set<String> = []
     return objects.compactMap { object in
       guard let name = object.namespace, seen.insert(name).inserted else { return nil }

@@ -1,0 +1,53 @@
+import Kubernetes
+import Kustomize
+import Text
+import YAML
+
+// What Argo CD does beside applying the objects of a folder.
+extension GitOpsObject {
+  /// The labels of the namespace that Argo CD creates for the Application; nil if it creates none.
+  ///
+  /// https://argo-cd.readthedocs.io/en/stable/user-guide/sync-options/#create-namespace
+  var labelsOfCreatedNamespace: Labels? {
+    let policy = application["syncPolicy"]
+    guard policy["syncOptions"].items.contains(where: { $0.text == "CreateNamespace=true" })
+    else { return nil }
+    let labels = Labels(policy["managedNamespaceMetadata"]["labels"])
+    let level = labels[PodSecurity.label(.enforce)] ?? ""
+    return level.holds("{{") || hasPlaceholder(level) ? Labels(nil) : labels
+  }
+
+  /// `finish` with the overrides that are kept in the folder, as Argo CD Image Updater writes them.
+  ///
+  /// https://argo-cd.readthedocs.io/en/stable/user-guide/parameters/#store-overrides-in-git
+  func overriddenFinish(in folder: String, of tree: InputTree) -> Finish? {
+    guard object.group == "argoproj.io", var changed = finish else { return finish }
+    let name = isTemplate ? object.spec["template"]["metadata"]["name"]?.text ?? "" : object.name
+    let own = Glob("-\(Generators.filled(name, from: nil)).yaml".utf8)
+    let start = folder + "/.argocd-source"
+    let files = tree.files(below: folder).filter { $0.path.hasPrefix(start) }
+    let general = files.filter { $0.path == start + ".yaml" }
+    let named = files.filter { own.matches(Array($0.path.utf8.dropFirst(start.utf8.count))[...]) }
+    for (_, file) in general + Array(named.prefix(1)) {
+      let document: Node? = Stream(reading: file).documents.first
+      guard let fields = document["kustomize"] else { continue }
+      changed.overrides.append(fields)
+      if let namespace = fields["namespace"] { changed.namespace = namespace }
+    }
+    return changed
+  }
+}
+
+extension Cluster {
+  /// The namespaces that Argo CD creates for the folders and charts that it deploys here.
+  public var namespacesCreatedByArgo: Set<String> {
+    var names = Set(inputs.deployment.createdNamespaces.keys)
+    for release in releases {
+      guard let owner = GitOpsObject(release.object), owner.labelsOfCreatedNamespace != nil,
+        let name = owner.application["destination"]["namespace"]?.string
+      else { continue }
+      names.insert(name)
+    }
+    return names
+  }
+}
