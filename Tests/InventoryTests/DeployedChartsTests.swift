@@ -52,6 +52,18 @@ import YAML
       ])
   }
 
+  @Test func applicationsOfOneNameKeepTheirNamespaces() {
+    let files = ["dev", "prod"].map {
+      (
+        "argocd/\($0)/shop.yaml",
+        Self.application("shop", "path: a", to: "x, namespace: shop-\($0)")
+      )
+    }
+    let objects = clusters(files + [("a/a.yaml", Self.map("a"))]).values.flatMap(\.objects)
+    #expect(
+      Set(objects.filter { $0.kind == "ConfigMap" }.map(\.namespace)) == ["shop-dev", "shop-prod"])
+  }
+
   @Test func anApplicationSetNamesNamespacesAfterFolders() {
     let set = """
       apiVersion: argoproj.io/v1alpha1
