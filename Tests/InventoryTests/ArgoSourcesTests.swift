@@ -50,6 +50,19 @@ import YAML
     #expect(found.clusters[""] == ["b"])
   }
 
+  @Test func pathsMayHaveAPrefix() {
+    let set = """
+      apiVersion: argoproj.io/v1alpha1
+      kind: ApplicationSet
+      metadata: {name: all}
+      spec:
+        generators: [{git: {pathParamPrefix: app, directories: [{path: apps/*}]}}]
+        template: {spec: {source: {path: '{{ app.path }}'}}}
+      """
+    let files = [("apps/a/a.yaml", Self.map("a")), ("other/b.yaml", Self.map("b"))]
+    #expect(read(files + [("set.yaml", set)]).clusters[""] == ["a"])
+  }
+
   @Test func aCreatedNamespaceHasItsLabels() throws {
     let policy =
       "syncPolicy: {syncOptions: [CreateNamespace=true], managedNamespaceMetadata: "

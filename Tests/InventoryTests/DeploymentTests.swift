@@ -43,6 +43,7 @@ import Text
 
   @Test func whatGoesFromOneEnvironmentToAnotherIsNone() {
     #expect(EnvironmentRank("prod-to-stage") == .unknown)
+    #expect(EnvironmentRank("live/local") == .development)
     #expect(EnvironmentRank("non-prod") == .staging && EnvironmentRank("prod-eu") == .production)
   }
 

@@ -5,7 +5,13 @@ enum EnvironmentRank: Int, Comparable {
   case production, unknown, staging, development
 
   init(_ name: String) {
-    let words = name.lowercased().pieces { !$0.isLetter }
+    var words = name.lowercased().pieces { !$0.isLetter }
+    // A folder `live` may hold all environments, as in `live/local` and `live/staging`.
+    if name.holds("live/"), let index = words.firstIndex(of: "live"), index + 1 < words.count,
+      Self.ofStaging.contains(words[index + 1]) || Self.ofDevelopment.contains(words[index + 1])
+    {
+      words.remove(at: index)
+    }
     func holds(_ names: Set<Substring>) -> Bool { words.contains(where: names.contains) }
     if holds(Self.ofProduction), !holds(Self.ofOthers) {
       // `prod-to-stage` moves data between two.

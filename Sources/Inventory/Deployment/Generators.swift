@@ -22,7 +22,9 @@ enum Generators {
       let path = filled(template, parameters)
       // A path of which nothing is known would be every folder.
       let isKnown = path.contains { $0 != "*" && $0 != "/" } || !template.hasPrefix("{{")
-      let result = isKnown || parameters["path"] != nil ? path : template
+      let isFound =
+        parameters["path"] != nil && template.drop { "{ .".contains($0) }.hasPrefix("path")
+      let result = isKnown || isFound ? path : template
       if !paths.contains(result) { paths.append(result) }
     }
     // Beside the paths that files name, a generator that finds no file does not mean every folder.
@@ -100,6 +102,13 @@ enum Generators {
       if let path = directory["path"]?.string { sets.append(Self.path(path)) }
     }
     sets += parameters(ofFiles: generator["git"]["files"].items, files)
+    // Two git generators of a matrix tell their paths apart by a prefix.
+    if let prefix = generator["git"]["pathParamPrefix"]?.string, !prefix.isEmpty {
+      sets = sets.map { set in
+        let pairs = set.map { ($0.hasPrefix("path") ? "\(prefix).\($0)" : $0, $1) }
+        return Dictionary(pairs, uniquingKeysWith: max)
+      }
+    }
     let inner = generator["matrix"]["generators"].items
     if !inner.isEmpty {
       sets += inner.reduce([[:]]) { all, next in

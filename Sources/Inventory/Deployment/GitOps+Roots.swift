@@ -195,6 +195,7 @@ extension GitOps {
     // Two clusters may deploy the same folder.
     if title.holds("clusters/"), !folder.holds("/clusters/"),
       step.files.allSatisfy(GitOpsObject.areOfFlux)
+        || EnvironmentRank(Root(title: title).clusterFolder ?? "") != .unknown
     {
       return TreePath.parent(title)
     }

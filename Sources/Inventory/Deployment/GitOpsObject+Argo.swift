@@ -28,7 +28,14 @@ extension GitOpsObject {
     let files = tree.files(below: folder).filter { $0.path.hasPrefix(start) }
     let general = files.filter { $0.path == start + ".yaml" }
     let named = files.filter { own.matches(Array($0.path.utf8.dropFirst(start.utf8.count))[...]) }
-    for (_, file) in general + Array(named.prefix(1)) {
+    // Of the Applications that a template makes, the one nearest to production counts.
+    func rank(_ path: String) -> EnvironmentRank {
+      EnvironmentRank(String(path.dropFirst(start.count)))
+    }
+    let farthest = max(.unknown, EnvironmentRank(TreePath.lastPart(folder)))
+    let nearest = named.filter { !name.holds("{{") || rank($0.path) <= farthest }
+      .min { rank($0.path) < rank($1.path) }
+    for (_, file) in general + [nearest].compactMap(\.self) {
       let document: Node? = Stream(reading: file).documents.first
       guard let fields = document["kustomize"] else { continue }
       changed.overrides.append(fields)

@@ -19,10 +19,14 @@ struct GitOpsObject {
 
   /// The same for all objects that make the same changes to what they deploy.
   var changes: [UInt8] {
-    let names = ["patches", "images", "components", "namePrefix", "nameSuffix"]
+    let names = [
+      "patches", "images", "components", "namePrefix", "nameSuffix", "replicas", "commonLabels",
+      "commonAnnotations",
+    ]
+    let level = labelsOfCreatedNamespace?[PodSecurity.label(.enforce)] ?? ""
     let fields = names.compactMap { finish?.fields[$0] } + [finish?.namespace].compactMap(\.self)
     let variables = finish?.variables?.map { "\($0)=\($1)" }.sorted() ?? []
-    return Canonical.text(fields) + variables.joined(separator: "\n").utf8
+    return Canonical.text(fields) + (variables + [level]).joined(separator: "\n").utf8
   }
 
   /// Whether its controller builds a kustomization even where none is written.

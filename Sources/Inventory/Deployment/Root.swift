@@ -40,15 +40,21 @@ extension Root {
   static func files(of roots: [Root]) -> [SourceFile] {
     var namespaces: [ObjectIdentifier: Set<String?>] = [:]
     for root in roots { namespaces.merge(root.namespaces) { $0.union($1) } }
-    var seen: Set<ObjectIdentifier> = []
-    return roots.flatMap(\.files).flatMap { file -> [SourceFile] in
-      guard let all = namespaces[ObjectIdentifier(file)], !all.contains(nil) else { return [file] }
-      guard seen.insert(ObjectIdentifier(file)).inserted else { return [] }
-      // An object that names its namespace is there only once.
-      if all.count > 1 {
+    let files = roots.flatMap(\.files)
+    func isShared(_ file: SourceFile) -> Bool { namespaces[ObjectIdentifier(file)]?.count ?? 0 > 1 }
+    // An object that names its namespace is there only once, and so is what lies beside it.
+    let single = Set(
+      files.filter { file in
+        guard isShared(file) else { return false }
         let objects = Manifests.onlyObjects(in: file)
-        if objects.isEmpty || objects.contains(where: \.namesItsPlace) { return [file] }
-      }
+        return objects.isEmpty || objects.contains(where: \.namesItsPlace)
+      }.map(\.path.folder))
+    var seen: Set<ObjectIdentifier> = []
+    return files.flatMap { file -> [SourceFile] in
+      guard let all = namespaces[ObjectIdentifier(file)], !all.contains(nil),
+        !(isShared(file) && single.contains(file.path.folder))
+      else { return [file] }
+      guard seen.insert(ObjectIdentifier(file)).inserted else { return [] }
       return all.compactMap(\.self).sorted().map(file.applied)
     }
   }

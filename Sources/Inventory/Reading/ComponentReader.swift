@@ -150,7 +150,8 @@ enum ComponentReader {
   /// The command line in an arguments file of a snap: `/var/snap/NAME/current/args`.
   static func readArguments(_ file: SourceFile, into draft: inout Draft) -> Bool {
     // A `.rspec` somewhere below a folder `etcd` has options too.
-    let names = file.path.pieces("/").suffix(file.path.lastPiece("/").holds("args") ? 3 : 1)
+    let name = file.path.lastPiece("/")
+    let names = file.path.pieces("/").suffix(name.holds("args") || name.holds("flags") ? 3 : 1)
     guard ArgumentsFile.looksLike(file.bytes),
       let program = names.compactMap({ Program(rawValue: String($0)) }).last
     else { return false }

@@ -39,7 +39,9 @@ extension Paper {
     while parts.count > 1, columns("…/" + parts.joined(separator: "/")) > width {
       parts.removeFirst()
     }
-    return "…/" + parts.joined(separator: "/")
+    let folders = "…/" + parts.joined(separator: "/")
+    // The addresses of clusters differ at their ends.
+    return columns(folders) <= width ? folders : "…" + path.suffix(max(1, width - 1))
   }
 
   /// What the inputs deploy from elsewhere, with the commands that bring it.
@@ -72,7 +74,7 @@ extension DeploymentNotes {
   /// What was left out, because nothing deploys it.
   var textsOnLeftOut: [String] {
     func naming(_ first: String, of all: [String]) -> String {
-      (all.count == 1 ? ": " : ", such as ") + first.shownPath
+      (all.count == 1 ? ": " : ", such as ") + (first.isEmpty ? "." : first.shownPath)
     }
     var texts: [String] = []
     if let first = refused.first {
