@@ -49,6 +49,8 @@ public enum LiteralCredential {
     // Everybody may log in to a demonstration.
     case .password: return words.first != "demo"
     case .key:
+      // Mapbox and Stripe issue these for browsers.
+      if ["pk.eyJ", "pk_live_", "pk_test_"].contains(where: value.hasPrefix) { return false }
       // Those of PagerDuty; the `routing_key` of RabbitMQ is no secret.
       if ["service", "routing"].contains(words.dropLast().last), words.last == "key" {
         return value.utf8.count == 32 && value.utf8.allSatisfy { isNameByte($0) }

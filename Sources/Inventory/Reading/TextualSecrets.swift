@@ -115,6 +115,8 @@ private func userInformation(_ bytes: [UInt8], from start: Int) -> Range<Int>? {
     case UInt8(ascii: "@"):
       // `rtsp://user:pass@camera-ip` is an example; `user:password@db` may be in use.
       if bytes[start..<at].elementsEqual("user:pass".utf8) { return nil }
+      // `[^:]+:([^@]+)@` is a regular expression.
+      if Array(bytes[start..<at]).holds("[^") { return nil }
       return password.map { $0 < at && !isReference(bytes[$0..<at]) } ?? false ? start..<at : nil
     case UInt8(ascii: ":"): password = password ?? at + 1
     case UInt8(ascii: "/"), UInt8(ascii: "?"), UInt8(ascii: "#"), UInt8(ascii: "\""),

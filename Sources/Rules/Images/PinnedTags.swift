@@ -130,8 +130,10 @@ extension Images {
       : .passes
   }
 
-  private static let fixForAlways: Fix =
-    "Pin the image to the tag or digest of the version that is currently running. Then remove imagePullPolicy: Always."
+  private static let fixForAlways: Fix = """
+    Pin the image to the tag or digest of the version that is currently running. If releases arrive by \
+    moving the tag, make your pipeline set the new one. Then remove imagePullPolicy: Always.
+    """
 
   /// actions/actions-runner-controller, issue 4242.
   private static let fixForRunners: Fix = """

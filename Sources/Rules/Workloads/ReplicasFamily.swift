@@ -108,7 +108,7 @@ extension Workloads {
     let isTimed = workload.name.pieces("-").contains {
       ["cron", "scheduler", "beat", "bot", "master"].contains($0)
     }
-    return isTimed
+    return isTimed && !["web", "ui", "pwa", "frontend"].contains(workload.name.lastPiece("-"))
       ? "First check that a second pod would not make each task run twice. Only then set replicas: 2."
       : nil
   }
