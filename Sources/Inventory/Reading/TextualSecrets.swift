@@ -28,7 +28,9 @@ func textualSecrets(_ bytes: [UInt8]) -> [Range<Int>] {
       let isSecret =
         bytes[at..<end].contains(UInt8(ascii: ".")) || matches(bytes, at, "eyJhdXRocyI6")
         || matches(bytes, at, "eyJhIjoi")
-      if end - at >= 40, isSecret { ranges.append(at..<end) }
+      // Mapbox issues `pk.eyJ…` for browsers.
+      let isPublic = at >= 3 && matches(bytes, at - 3, "pk.")
+      if end - at >= 40, isSecret, !isPublic { ranges.append(at..<end) }
       at = max(at, end - 1)
     case UInt8(ascii: "L") where matches(bytes, at, "LS0tLS1CRUdJTi"):
       let end = wordEnd(bytes, from: at)
