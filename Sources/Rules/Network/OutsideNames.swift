@@ -56,6 +56,9 @@ extension Network {
       spec.template.spec.containers:
       - name: web
         env: [{name: PUBLIC_URL, value: "https://shop.example.com"}]
+      # passes: it names an image
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, args: [--nop-image, "ko://github.com/a/nop"]}]
       # passes: the pod uses the DNS settings of its node
       -- Deployment --
       spec.template.spec.dnsPolicy: Default
@@ -130,8 +133,8 @@ private enum OutsideHost {
   static func find(named name: String, in text: String) -> Substring? {
     let words = name.lowercased().pieces { !$0.isLetter }.map(String.init)
     if text.utf8.count > 300 || words.contains(where: own.contains) || hasPlaceholder(text)
-      // A scope of OAuth only looks like an address.
-      || words.contains("scope") || text.hasSuffix("/.default")
+      // A scope of OAuth and an image that ko builds only look like addresses.
+      || words.contains("scope") || text.hasPrefix("ko://") || text.hasSuffix("/.default")
     {
       return nil
     }
