@@ -120,7 +120,7 @@ extension GitOpsObject {
           source: source, path: String(path.drop { $0 == "/" }), node: node, object: object,
           isFile: isFile))
     }
-    let spec = isTemplate ? object.spec["template"]["spec"] : object.spec
+    let spec = application
     if object.kind == "Kustomization", !isElsewhere, spec["suspend"]?.bool != true {
       add(spec["path"]?.string, spec["path"], from: spec["sourceRef"]["name"]?.text ?? "")
     }

@@ -43,7 +43,7 @@ extension Root {
     let files = roots.flatMap(\.files)
     func isShared(_ file: SourceFile) -> Bool { namespaces[ObjectIdentifier(file)]?.count ?? 0 > 1 }
     // An object that names its namespace is there only once, and so is what lies beside it.
-    let single = Set(
+    let foldersKeptOnce = Set(
       files.filter { file in
         guard isShared(file) else { return false }
         let objects = Manifests.onlyObjects(in: file)
@@ -52,7 +52,7 @@ extension Root {
     var seen: Set<ObjectIdentifier> = []
     return files.flatMap { file -> [SourceFile] in
       guard let all = namespaces[ObjectIdentifier(file)], !all.contains(nil),
-        !(isShared(file) && single.contains(file.path.folder))
+        !(isShared(file) && foldersKeptOnce.contains(file.path.folder))
       else { return [file] }
       guard seen.insert(ObjectIdentifier(file)).inserted else { return [] }
       return all.compactMap(\.self).sorted().map(file.applied)

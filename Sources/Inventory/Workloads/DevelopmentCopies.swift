@@ -117,7 +117,7 @@ struct DevelopmentCopies: Sendable {
   }
 
   /// `environment: staging`. Examples have `env: dev` and `env: test`, and people copy them, so
-  /// these count only in a namespace that is called so too.
+  /// `test` counts only in a namespace that ends in `-test`.
   private static func isLabelled(_ object: Object) -> Bool {
     object.labels.pairs.contains {
       ["env", "environment"].contains($0.key.lastPiece("/"))
