@@ -51,7 +51,9 @@ public struct DeploymentNotes: Sendable {
         case .localChart: "helm template NAME CHART -f values.yaml | kready audit -"
         case .helmfile: "helmfile template | kready audit -"
         case .template: "oc process --local -f FILE -p NAME=VALUE | kready audit -"
-        case .remote, .unbuilt, .plugin: "kustomize build DIR | kready audit -"
+        case .remote, .unbuilt: "kustomize build DIR | kready audit -"
+        // Without both flags, kustomize refuses plugins such as KSOPS.
+        case .plugin: "kustomize build --enable-alpha-plugins --enable-exec DIR | kready audit -"
         case .repository: nil
         }
       }
