@@ -54,8 +54,18 @@ public struct ChartRelease: Sendable {
   /// https://fluxcd.io/flux/components/helm/helmreleases/
   private static func flux(_ object: Object, _ sources: ChartSources) -> ChartRelease {
     let spec = object.spec["chart"]["spec"]
-    let values = [object.spec["values"]].compactMap(\.self)
-    let others = object.spec["valuesFrom"].items
+    var values = [object.spec["values"]].compactMap(\.self)
+    var others: [Node] = []
+    // A source that is not known may replace what the earlier ones set.
+    for source in object.spec["valuesFrom"].items.reversed() {
+      if others.allSatisfy({ $0["targetPath"] != nil }), source["targetPath"] == nil,
+        let text = sources.values(in: source, beside: object)
+      {
+        values = texts(text) + values
+      } else {
+        others.append(source)
+      }
+    }
     // `valuesFiles` are in the chart, and take the place of its defaults.
     let hasOthers = !others.isEmpty || !spec["valuesFiles"].items.isEmpty
     // With a path, a source sets this one value.
@@ -132,17 +142,33 @@ public struct ChartRelease: Sendable {
   }
 }
 
-/// The objects in which Flux keeps where charts come from.
+/// The objects in which Flux keeps where charts come from, and their values.
 private struct ChartSources {
   private var objects: [String: Object] = [:]
 
+  /// By namespace and name; several where the input has alternatives.
+  private var maps: [String: [Object]] = [:]
+
   init(_ all: [Object]) {
+    for object in all where object.kind == "ConfigMap" {
+      maps["\(object.namespace ?? "")/\(object.name)", default: []].append(object)
+    }
     for object in all where object.group == "source.toolkit.fluxcd.io" {
       objects["\(object.kind)/\(object.namespace ?? "")/\(object.name)"] = object
       // Kustomizations of Flux often set the namespace.
       let short = "\(object.kind)/\(object.name)"
       if objects[short] == nil { objects[short] = object }
     }
+  }
+
+  /// The text of an entry of `valuesFrom`; nil unless one ConfigMap of the input has it in clear.
+  func values(in reference: Node, beside release: Object) -> Node? {
+    let name = reference["name"]?.text ?? ""
+    guard reference["kind"]?.text == "ConfigMap",
+      let found = maps["\(release.namespace ?? "")/\(name)"], found.count == 1,
+      let text = found.first?.node["data"][reference["valuesKey"]?.text ?? "values.yaml"]
+    else { return nil }
+    return text.string?.holds("ENC[") == false ? text : nil
   }
 
   subscript(_ reference: Node, beside release: Object) -> Object? {

@@ -1,13 +1,13 @@
 public import Kubernetes
 public import Text
-import YAML
+public import YAML
 
 /// What in the folder of a Flux Kustomization needs a setting of that Kustomization.
 ///
 /// fluxcd.io/flux/components/kustomize/kustomizations, "Decryption" and "Post build variable
 /// substitution".
 public struct FluxContent: Sendable {
-  /// `${name}` without a default, in a value of one line.
+  /// `${name}` without a default.
   public struct Variable: Sendable {
     public let name: String
     public let location: Location
@@ -15,11 +15,13 @@ public struct FluxContent: Sendable {
     public let isInName: Bool
     /// Whether it is the whole value of a field that has a default, which an empty value selects.
     public let hasDefault: Bool
+    /// Whether it stands in a ConfigMap or a text of several lines, so that it may be meant for a program.
+    public let isInText: Bool
   }
 
   /// The first Secret that SOPS has encrypted.
   public private(set) var encrypted: Location?
-  /// Each name once. Those in ConfigMaps are often meant for the program, and are left out.
+  /// Each name once for each kind of place.
   public private(set) var variables: [Variable] = []
 
   init(of files: [SourceFile]) {
@@ -34,13 +36,9 @@ public struct FluxContent: Sendable {
         if kind == "Secret", document["sops"]["mac"] != nil, !isDisabled("decrypt") {
           encrypted = encrypted ?? document["sops"]?.location
         }
-        if ["ConfigMap", "CustomResourceDefinition"].contains(kind)
-          || isDisabled("substitute")
-        {
-          continue
-        }
+        if kind == "CustomResourceDefinition" || isDisabled("substitute") { continue }
         variables += Self.variables(in: document).filter {
-          names.insert("\($0.name) \($0.isInName) \($0.hasDefault)").inserted
+          names.insert("\($0.name) \($0.isInName) \($0.hasDefault) \($0.isInText)").inserted
             && !Self.isFilledEarlier($0)
         }
       }
@@ -58,7 +56,8 @@ public struct FluxContent: Sendable {
     let isOfRoute = ["Ingress", "HTTPRoute", "Certificate"].contains(document["kind"]?.text)
     let names = ["name", "namespace"].map { document["metadata"][$0]?.location }
     return document.descendants(limit: 20_000).flatMap { key, node -> [Variable] in
-      guard let text = node.string, text.holds("${"), !text.holds("\n") else { return [] }
+      guard let text = node.string, text.holds("${") else { return [] }
+      let isInText = text.holds("\n") || document["kind"]?.text == "ConfigMap"
       // Anything else may be a part of a password.
       if document["kind"]?.text == "Secret", !text.hasPrefix("${") || !text.hasSuffix("}") {
         return []
@@ -70,8 +69,8 @@ public struct FluxContent: Sendable {
         let name = rest.prefix { $0.isLetter || $0.isNumber || $0 == "_" }
         guard !name.isEmpty, rest.dropFirst(name.count).first == "}" else { return nil }
         return Variable(
-          name: String(name), location: node.location, isInName: isInName,
-          hasDefault: text == "${\(name)}" && defaulted.contains(key))
+          name: String(name), location: node.location, isInName: isInName && !isInText,
+          hasDefault: text == "${\(name)}" && defaulted.contains(key), isInText: isInText)
       }
     }
   }
@@ -104,6 +103,14 @@ extension Cluster {
 }
 
 extension Object {
+  /// The `postBuild` of a Flux Kustomization, unless Flux skips it because it has no variables
+  /// (fluxcd/pkg `kustomize/kustomize_varsub.go`).
+  public var activePostBuild: Node? {
+    let written = spec["postBuild"]
+    let isEmpty = written["substitute"].entries.isEmpty && written["substituteFrom"].items.isEmpty
+    return isEmpty && written["substituteStrategy"]?.text != "Always" ? nil : written
+  }
+
   /// Whether the path of a Flux Kustomization leads to the folder in which it is written, or one above.
   var deploysItself: Bool {
     let path = (spec["path"]?.text ?? "").pieces("/").filter { $0 != "." }

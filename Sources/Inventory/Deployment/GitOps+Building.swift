@@ -165,15 +165,23 @@ extension GitOps {
   ) -> Bool {
     var resources: [String] = []
     var manifests: [(path: String, file: SourceFile)] = []
+    var first: SourceFile?
+    // Flux stops at YAML that is no manifest, unless its source ignores the file.
+    let listsAll = ignores.areAllKnown(for: object.object)
     for (path, file) in tree.files(below: folder) where !ignores.leavesOut(path) {
       if let top = topmost(from: TreePath.parent(path), below: folder) {
         if resources.last != top { resources.append(top) }
-      } else if Manifests.mayStand(in: file) {
+        first = first ?? tree.kustomization(in: top)
+      } else if path.hasSuffix(".yaml") || path.hasSuffix(".yml") {
+        if Manifests.mayStand(in: file) {
+          manifests.append((path, file))
+        } else if !listsAll || SourceIgnore.isLeftOutByDefault(path) {
+          continue
+        }
         resources.append(path)
-        manifests.append((path, file))
       }
     }
-    guard let first = manifests.first,
+    guard let first = manifests.first?.file ?? first,
       let build = (try? builder.build(folder, listing: resources, finish: object.finish))
         ?? (try? rescuer.build(folder, listing: resources, finish: object.finish))
     else { return false }
@@ -188,7 +196,7 @@ extension GitOps {
 
     notes.add(build)
     step.take(
-      build, as: SourceFile(path: first.file.path, bytes: build.text, origins: build.origins))
+      build, as: SourceFile(path: first.path, bytes: build.text, origins: build.origins))
     step.taken.formUnion(manifests.map(\.path))
     return true
   }

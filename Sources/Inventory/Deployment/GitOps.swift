@@ -181,9 +181,8 @@ struct GitOps {
 
   /// The key of the step in which an object deploys a folder, and whether that step is new.
   private mutating func step(
-    for folder: String, of path: String, by written: GitOpsObject, after lineage: [String]
+    for folder: String, of path: String, by object: GitOpsObject, after lineage: [String]
   ) -> (key: String, isNew: Bool) {
-    let object = variables.filled(written)
     // The same folder may be deployed twice, to two namespaces.
     let (subject, namespace) = ("\(folder)|\(object.key)", object.namespace(of: folder, at: path))
     let changes = object.changes + (namespace ?? "").utf8
@@ -221,8 +220,9 @@ struct GitOps {
     var pending = [key]
     while let key = pending.popLast() {
       guard var step = steps[key], step.next.isEmpty else { continue }
+      let built = VariableSources(step.files)
       for written in step.files.filter(GitOpsObject.mayStand).flatMap(GitOpsObject.read) {
-        let object = generated(written)
+        let object = variables.filled(generated(written), beside: built)
         needed += object.neededPaths.map { (key, $0) }
         let found = object.paths.map { folders($0, of: object) }
         let hasAny = found.contains { !$0.isEmpty }

@@ -14,14 +14,14 @@ struct GitOpsObject {
   var finish: Finish?
   /// Which manifests of a folder without a kustomization are taken.
   private(set) var filter = DirectoryFilter.all
-  /// The ConfigMaps with more variables; later ones win, and the object's own over them.
+  /// The `Kind/name` of the sources of more variables; later ones win, and the object's own over them.
   private(set) var variableSources: [String] = []
 
   /// The same for all objects that make the same changes to what they deploy.
   var changes: [UInt8] {
     let names = [
       "patches", "images", "components", "namePrefix", "nameSuffix", "replicas", "commonLabels",
-      "commonAnnotations",
+      "commonAnnotations", "commonMetadata",
     ]
     let level = labelsOfCreatedNamespace?[PodSecurity.label(.enforce)] ?? ""
     let fields = names.compactMap { finish?.fields[$0] } + [finish?.namespace].compactMap(\.self)
@@ -236,15 +236,16 @@ struct GitOpsObject {
       var finish = Finish()
       finish.fields = object.spec
       finish.namespace = object.spec["targetNamespace"]
-      if let after = object.spec["postBuild"] {
+      finish.isOfFlux = true
+      if let after = object.activePostBuild {
         finish.variables = Dictionary(
           after["substitute"].entries.map { ($0.key, $0.value.text ?? "") },
           uniquingKeysWith: { $1 })
+        variableSources = after["substituteFrom"].items.map {
+          "\($0["kind"]?.text ?? "")/\($0["name"]?.text ?? "")"
+        }
       }
       self.finish = finish
-      variableSources = object.spec["postBuild"]["substituteFrom"].items.compactMap {
-        $0["kind"]?.string == "ConfigMap" ? $0["name"]?.string : nil
-      }
     // https://fluxoperator.dev/docs/crd/fluxinstance/, and its chart with the same fields.
     case ("fluxcd.controlplane.io", "FluxInstance"), ("helm.toolkit.fluxcd.io", "HelmRelease"):
       guard let sync = object.spec["sync"] ?? object.spec["values"]["instance"]["sync"],

@@ -9,9 +9,11 @@ import YAML
 struct SourceIgnore {
   /// Each with the folder that it is about, which ends in a slash.
   private var rules: [(root: String, file: IgnoreFile)] = []
+  /// The name of the GitRepository that is the repository itself, if all its rules are among these.
+  private var knownSource: String?
 
-  /// `root` is where the repository begins. Rules count only if there is one GitRepository: of several,
-  /// most are of other repositories.
+  /// `root` is where the repository begins. The rules of a GitRepository count only if it is the only
+  /// one, or the one of `flux bootstrap` beside those of other repositories.
   init(_ files: [SourceFile], below root: String, in tree: InputTree) {
     func folder(_ path: String) -> String { path == "/" ? path : path + "/" }
     for file in files where file.path.lastPiece("/") == ".sourceignore" {
@@ -21,10 +23,39 @@ struct SourceIgnore {
     let sources = files.filter { $0.names(kind: "GitRepository") }.flatMap {
       Stream(reading: $0).documents.filter { $0["kind"]?.text == "GitRepository" }
     }
-    guard sources.count == 1, let text = sources[0]["spec"]["ignore"]?.string,
-      sources[0]["metadata"]["name"]?.string.map({ Self.isMain($0, among: files) }) ?? true
+    func repository(_ source: Node) -> Substring? {
+      source["spec"]["url"]?.text?.lastPiece("/").pieces(".").first
+    }
+    let main =
+      sources.count == 1
+      ? sources.first : sources.first { $0["metadata"]["name"]?.text == "flux-system" }
+    guard let main, let name = main["metadata"]["name"]?.string, Self.isMain(name, among: files)
     else { return }
-    rules.append((folder(root), IgnoreFile(Array(text.utf8))))
+    let own = sources.filter {
+      repository($0) == repository(main) || $0["metadata"]["name"]?.text == name
+    }
+    let text = main["spec"]["ignore"]?.string
+    guard own.allSatisfy({ $0["spec"]["ignore"]?.string == text }) else { return }
+    if let text { rules.append((folder(root), IgnoreFile(Array(text.utf8)))) }
+    // A patch may give it more rules.
+    let isPatched = files.contains { $0.bytes.holds("/spec/ignore") }
+    if !isPatched, text != nil || !files.contains(where: Self.mayPatchSource) { knownSource = name }
+  }
+
+  private static func mayPatchSource(_ file: SourceFile) -> Bool {
+    file.bytes.holds("patches") && file.bytes.holds("GitRepository") && file.bytes.holds(" ignore:")
+  }
+
+  /// Whether the input shows all that the source of a Kustomization leaves out.
+  func areAllKnown(for kustomization: Object) -> Bool {
+    knownSource != nil && kustomization.spec["sourceRef"]["name"]?.text == knownSource
+  }
+
+  /// fluxcd/pkg `sourceignore/sourceignore.go`. Of names with a dot at the start, it lists only some.
+  static func isLeftOutByDefault(_ path: String) -> Bool {
+    let name = path.lastPiece("/")
+    return name.hasPrefix(".") || name.hasPrefix("codeship-") || path.holds("/.github/")
+      || path.holds("/.circleci/") || name == "appveyor.yml" || name == "cloudbuild.yaml"
   }
 
   /// Whether most objects of Flux take their folders from the source of this name, so that it is the

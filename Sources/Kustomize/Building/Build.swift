@@ -37,6 +37,9 @@ public struct Finish: Sendable {
   /// More of these, each of which replaces the fields of the same name before it.
   public var overrides: [Node] = []
   public var namespace: Node?
+  /// Whether the fields are written into the kustomization before it is built, as Flux does it
+  /// (fluxcd/pkg `kustomize/kustomize_generator.go`).
+  public var isOfFlux = false
   /// Whether it changes nothing.
   public var isEmpty: Bool { allFields == nil && namespace == nil && variables == nil }
 
@@ -68,9 +71,22 @@ extension Builder {
     of folder: String, _ kustomization: Kustomization, _ finish: Finish? = nil
   ) throws(BuildError) -> Yield {
     schema = try MergeSchema.builtIn.replaced(by: kustomization, self, folder)
-    let components = finish?.allFields?.texts("components") ?? []
-    if components.isEmpty { return try yield(of: folder, at: nil) }
-    return try target(folder, onto: Yield(), at: nil, with: components)
+    var added = Layer.Addition()
+    if let finish, let fields = finish.allFields {
+      added.components = fields.texts("components").filter { path in
+        !fields.flag("ignoreMissingComponents")
+          || TreePath.join(folder, path.text).flatMap { tree.item(at: $0) } != nil
+      }
+      let names = ["patches", "images", "namePrefix", "nameSuffix"]
+      if finish.isOfFlux, finish.namespace != nil || names.contains(where: { fields[$0] != nil }) {
+        added.fields = fields
+        if let node = finish.namespace, let text = node.string, !text.isEmpty {
+          added.namespace = PlacedText(text: text, place: node.location)
+        }
+      }
+    }
+    if added.components.isEmpty, added.fields == nil { return try yield(of: folder, at: nil) }
+    return try target(folder, onto: Yield(), at: nil, with: added)
   }
 
   /// Builds the kustomization of a folder.
@@ -120,11 +136,12 @@ extension Builder {
     }
     resources = try ObjectOrder(kustomization.fields).sorted(resources)
     var writer = Writer(sortsKeys: isForPeople)
+    let variables = (finish?.variables).map(FluxSubstitution.init)
+    let common = finish?.allFields?.fields("commonMetadata")
     for resource in resources {
       var object = metadata.finished(resource)
-      if let variables = finish?.variables, !resource.keepsVariables {
-        object.substitute(variables)
-      }
+      if let variables, !resource.keepsVariables { object.substitute(variables) }
+      if let common { object.setMetadata(common) }
       writer.write(isForPeople ? object.withoutSecrets : object)
     }
     return Build(

@@ -120,10 +120,10 @@ public final class Builder {
     BuildError("names \(folder.isEmpty ? "its own folder" : folder), which is a cycle", at: place)
   }
 
-  /// Builds a folder, with components that a GitOps object adds to it. Components work on what was
+  /// Builds a folder, with what a GitOps object adds to it. Components work on what was
   /// gathered before them.
   func target(
-    _ folder: String, onto yield: Yield, at place: Location?, with components: [PlacedText] = []
+    _ folder: String, onto yield: Yield, at place: Location?, with added: Layer.Addition = .init()
   ) throws(BuildError) -> Yield {
     if isOnTheWay(folder) {
       throw cycle(folder, at: place ?? SourceFile(path: folder, bytes: []).location())
@@ -132,7 +132,7 @@ public final class Builder {
     path.append(folder)
     defer { path.removeLast() }
     var layer = Layer(
-      builder: self, folder: folder, kustomization: kustomization, added: components, yield: yield)
+      builder: self, folder: folder, kustomization: kustomization, added: added, yield: yield)
     layer.yield.folders.insert(folder)
     try layer.build()
     guard layer.yield.resources.count <= Self.mostObjects else {

@@ -2,12 +2,12 @@ import Text
 import YAML
 
 extension Builder {
-  /// Applies the fields of a GitOps object on top, as its controller does.
+  /// Applies the fields of an Application of Argo CD on top.
   func finished(
     _ yield: Yield, _ folder: String, _ kustomization: Kustomization, _ finish: Finish
   ) throws(BuildError) -> Yield {
     let own = finish.allFields
-    guard own != nil || finish.namespace != nil else { return yield }
+    guard !finish.isOfFlux, own != nil || finish.namespace != nil else { return yield }
     let fields = own ?? kustomization.fields
     var layer = Layer(
       builder: self, folder: folder, kustomization: Kustomization(kustomization, fields: fields),
@@ -77,95 +77,18 @@ public struct Outline: Sendable {
   public let onlyLists: Bool
 }
 
-extension Resource {
-  /// Whether Flux leaves `${NAME}` in the object alone.
-  var keepsVariables: Bool {
-    let name = "kustomize.toolkit.fluxcd.io/substitute"
-    return annotation(name) == "disabled"
-      || object["metadata"]?["labels"]?[name]?.text == "disabled"
-  }
-}
-
 extension Value {
-  /// Writes texts in the place of `${NAME}` and `${NAME:=default}`, in keys of no object.
-  mutating func substitute(_ variables: [String: String]) {
-    switch content {
-    case .null: return
-    case .scalar(var scalar):
-      guard scalar.text.holds("${") else { return }
-      let isVariable = scalar.text.hasPrefix("${")
-      let isWord = scalar.text.allSatisfy { Self.isOfWord($0) || "${}:=".contains($0) }
-      scalar.text = Self.substituted(scalar.text, variables)
-      // Flux substitutes in the text of the object and reads it again, so `${A:='1'}` is quoted.
-      if isVariable, scalar.text.count > 1, let quote = scalar.text.first,
-        quote == "'" || quote == "\"", scalar.text.last == quote
-      {
-        scalar.text = String(scalar.text.dropFirst().dropLast())
-        scalar.form = .quoted
-      } else if isWord, scalar.text.allSatisfy(Self.isOfWord),
-        Double(scalar.text) != nil || ["true", "false"].contains(scalar.text)
-      {
-        // Flux writes that text without the quotes of the file.
-        scalar.form = .plain
-      }
-      content = .scalar(scalar)
-    case .mapping(var fields):
-      content = .null(isWritten: true)
-      for index in fields.indices { fields[index].value.substitute(variables) }
-      content = .mapping(fields)
-    case .list(var items):
-      content = .null(isWritten: true)
-      for index in items.indices { items[index].substitute(variables) }
-      content = .list(items)
-    }
-  }
-
-  private static func isOfWord(_ character: Character) -> Bool {
-    character.isLetter || character.isNumber || "._-".contains(character)
-  }
-
-  private static func substituted(
-    _ text: String, _ variables: [String: String], depth: Int = 0
-  ) -> String {
-    var out = ""
-    var rest = text[...]
-    // Variables that hold variables can multiply; no object of Kubernetes is larger than this.
-    while out.utf8.count < 1 << 21, let dollar = rest.firstIndex(of: "$") {
-      out += rest[..<dollar]
-      rest = rest[dollar...]
-      guard rest.hasPrefix("${"), let end = Self.end(of: rest) else {
-        // `$$` is a dollar sign.
-        out += rest.prefix(1)
-        rest = rest.dropFirst(rest.hasPrefix("$${") ? 2 : 1)
-        continue
-      }
-      let inner = rest[rest.index(rest.startIndex, offsetBy: 2)..<end]
-      let name = inner.prefix { $0.isLetter || $0.isNumber || $0 == "_" }
-      let tail = inner[name.endIndex...]
-      if let known = variables[String(name)] {
-        out += known
-      } else if tail.hasPrefix(":=") || tail.hasPrefix(":-") {
-        // A default may hold variables in turn.
-        let other = String(tail.dropFirst(2))
-        out += depth < 10 ? substituted(other, variables, depth: depth + 1) : other
-      } else {
-        out += rest[...end]
-      }
-      rest = rest[rest.index(after: end)...]
-    }
-    return out + rest
-  }
-
-  /// The brace that closes the one at the start.
-  private static func end(of text: Substring) -> Substring.Index? {
-    var depth = 0
-    for index in text.indices {
-      if text[index] == "{" { depth += 1 }
-      if text[index] == "}" {
-        depth -= 1
-        if depth == 0 { return index }
+  /// Sets the labels and annotations of Flux's `commonMetadata`, which reach no pod template.
+  mutating func setMetadata(_ common: Fields) {
+    change("metadata") { metadata in
+      for part in ["labels", "annotations"] {
+        for (key, value) in common.pairs(part) {
+          metadata?.change(part) { pairs in
+            if pairs?.isMapping != true { pairs = Value(.mapping([]), at: value.place) }
+            pairs?.change(key) { $0 = Value(text: value.text, at: value.place) }
+          }
+        }
       }
     }
-    return nil
   }
 }

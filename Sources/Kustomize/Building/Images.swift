@@ -3,7 +3,7 @@ import Text
 /// An entry of `images`.
 struct ImageChange {
   let name: PlacedText
-  let newName, newTag, digest, tagSuffix: PlacedText?
+  private var newName, newTag, digest, tagSuffix: PlacedText?
   private let pattern: Pattern?
 
   init(_ fields: Fields) {
@@ -32,6 +32,14 @@ struct ImageChange {
     digest = placed(new.digest)
     tagSuffix = nil
     pattern = Self.makePattern(current)
+  }
+
+  /// Takes what an entry of Flux sets for the same name.
+  mutating func merge(_ other: ImageChange) {
+    newName = other.newName ?? newName
+    if other.newTag != nil || other.digest != nil {
+      (newTag, digest) = (other.newTag, other.digest)
+    }
   }
 
   /// The name is a regular expression to kustomize, dots and all.
@@ -71,8 +79,16 @@ struct ImageChange {
 
 extension Layer {
   mutating func retag() throws(BuildError) {
-    for entry in fields.list("images") + fields.list("imageTags") {
+    var changes = (fields.list("images") + fields.list("imageTags")).map { ImageChange($0) }
+    for entry in added.fields?.list("images") ?? [] {
       let change = ImageChange(entry)
+      if let index = changes.firstIndex(where: { $0.name.text == change.name.text }) {
+        changes[index].merge(change)
+      } else {
+        changes.append(change)
+      }
+    }
+    for change in changes {
       if try !apply(change, rules[.images]), expectsMatches, !change.name.text.isEmpty {
         yield.remarks.append(
           BuildRemark(

@@ -3,13 +3,21 @@ import YAML
 
 /// One kustomization at work on what its resources yield.
 struct Layer {
+  /// What a GitOps object writes into the kustomization.
+  struct Addition {
+    var components: [PlacedText] = []
+    /// Its patches follow those of the file, its images are merged by name, and its prefix and suffix
+    /// replace the file's.
+    var fields: Fields?
+    var namespace: PlacedText?
+  }
+
   let builder: Builder
   let folder: String
   let kustomization: Kustomization
-  /// Components that a GitOps object names beside those of the kustomization.
-  var added: [PlacedText] = []
+  var added = Addition()
   var yield: Yield
-  /// Whether its fields are those of a GitOps object, which hands down defaults for what may be there.
+  /// Whether the patches at work are those of a GitOps object, which hands down defaults for what may be there.
   var isFinish = false
 
   var fields: Fields { kustomization.fields }
@@ -34,10 +42,15 @@ struct Layer {
     }
     try attempt { (layer) throws(BuildError) in try layer.readConfigurations() }
     try attempt { (layer) throws(BuildError) in try layer.generate() }
-    for path in fields.texts("components") + added {
+    for path in fields.texts("components") + added.components {
       try attempt(isGathering: true) { (layer) throws(BuildError) in try layer.component(path) }
     }
     try attempt { (layer) throws(BuildError) in try layer.patch() }
+    for entry in added.fields?.list("patches") ?? [] {
+      isFinish = true
+      defer { isFinish = false }
+      try attempt { (layer) throws(BuildError) in try layer.patch(entry) }
+    }
     try attempt { (layer) throws(BuildError) in try layer.rename() }
     try attempt { (layer) throws(BuildError) in try layer.label() }
     try attempt { (layer) throws(BuildError) in try layer.patchJSON() }

@@ -4,13 +4,13 @@ import YAML
 extension Layer {
   /// Namespace, prefix and suffix.
   mutating func rename() throws(BuildError) {
-    if let namespace = fields.text("namespace") {
+    if let namespace = added.namespace ?? fields.text("namespace") {
       try setNamespace(namespace, NamespaceOptions())
     }
-    if let prefix = fields.text("namePrefix") {
+    if let prefix = added.fields?.text("namePrefix") ?? fields.text("namePrefix") {
       try add(prefix, isPrefix: true, rules[.namePrefix])
     }
-    if let suffix = fields.text("nameSuffix") {
+    if let suffix = added.fields?.text("nameSuffix") ?? fields.text("nameSuffix") {
       try add(suffix, isPrefix: false, rules[.nameSuffix])
     }
   }

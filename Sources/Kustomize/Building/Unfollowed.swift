@@ -83,6 +83,12 @@ extension Build {
         found("Secret", text, value.place)
       }
     case .mapping(let fields):
+      // Flux and the Gateway API name the kind beside the name.
+      if ["valuesFrom", "substituteFrom", "certificateRefs"].contains(key),
+        let kind = value["kind"]?.text, let name = value["name"], let text = name.text
+      {
+        found(kind, text, name.place)
+      }
       for field in fields { names(in: field.value, key: field.key, below: key, found) }
     case .list(let items): for item in items { names(in: item, key: key, below: parent, found) }
     }

@@ -52,6 +52,18 @@ extension Input {
       kind: Kustomization
       metadata: {name: apps, namespace: flux-system}
       spec: {path: ./apps, postBuild: {substituteFrom: [{kind: Secret, name: values}]}}
+      # fails, mitigated: the variable is meant for the shell
+      -- apps/web.yaml --
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: {name: web, namespace: shop}
+      data:
+        clean.sh: rm -r ${folder}/*
+      -- flux/apps.yaml --
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: ↓apps, namespace: flux-system}
+      spec: {path: ./apps, postBuild: {substitute: {zone: example.com}}}
       # fails, mitigated: an empty volumeMode means Filesystem
       -- apps/web.yaml --
       apiVersion: v1
@@ -67,18 +79,15 @@ extension Input {
       """,
     judging: \.fluxKustomizations
   ) { kustomization, cluster in
-    // fluxcd/pkg `kustomize/kustomize_varsub.go` does nothing without variables.
-    let written = kustomization.spec["postBuild"]
-    let after =
-      written["substitute"].entries.isEmpty && written["substituteFrom"].items.isEmpty
-      ? nil : written
+    let after = kustomization.activePostBuild
     guard let variables = cluster.content(ofFlux: kustomization)?.variables else {
       return .notApplicable
     }
     let undefined = variables.filter {
       after["substitute"][$0.name] == nil && (after != nil || $0.isInName)
     }
-    guard let open = undefined.first(where: { !$0.hasDefault }) ?? undefined.first else {
+    let worst = undefined.first { !$0.hasDefault && !$0.isInText }
+    guard let open = worst ?? undefined.first else {
       return after == nil ? .notApplicable : .passes
     }
     // One that serves many clusters may leave a variable empty in some of them.
@@ -95,5 +104,6 @@ extension Input {
       at: kustomization.metadata["name"]?.location,
       related: [Related("where the variable is used", at: open.location)]
     ).mitigated(by: open.hasDefault ? "the field then gets its default" : nil)
+      .mitigated(by: open.isInText ? "the script or configuration file may work without it" : nil)
   }
 }
