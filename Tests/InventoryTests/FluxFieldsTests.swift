@@ -46,6 +46,12 @@ import YAML
     #expect(value("${A}", #"substitute: {A: "3\n"}"#)?.int == 3)
   }
 
+  @Test(arguments: [("my-size", 1), ("my_size", 0)])
+  func someNamesAreRefused(_ name: String, _ mistakes: Int) {
+    let flux = Self.flux(to: "web", ", postBuild: {substitute: {\(name): a}}")
+    #expect(read([flux, ("web/a.yaml", Self.map("a"))]).notes.undeployable.count == mistakes)
+  }
+
   @Test func nothingIsSubstitutedWithoutVariables() {
     #expect(value("${A:=a}", "")?.text == "${A:=a}")
   }

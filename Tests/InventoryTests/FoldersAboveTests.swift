@@ -35,4 +35,13 @@ import Text
     let chart = SourceFile(path: "/srv/shop/chart/Chart.yaml", text: "name: shop\n")
     #expect(LocalCharts.missing(in: [chart]).map(\.name) == ["/srv/shop/chart"])
   }
+
+  @Test(arguments: [("/srv/patches/shop", "a.yaml", 0), ("/srv/shop", "patches/a.yaml", 1)])
+  func onlyItsOwnFoldersMakeAPatch(_ folder: String, _ path: String, _ fragments: Int) {
+    var found = FoundInputs()
+    found.named = [folder]
+    found.files = [SourceFile(path: "\(folder)/\(path)", text: Self.pod("a"))]
+    let cluster = ClusterReader.read(found, options: ReadingOptions(now: Timestamp(seconds: 0)))
+    #expect(cluster.inputs.fragments.count == fragments)
+  }
 }

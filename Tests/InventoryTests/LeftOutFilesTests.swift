@@ -211,7 +211,7 @@ import YAML
       let file = SourceFile(path: "deploy/" + path, text: text)
       return Stream(reading: file).documents.compactMap { Object($0, in: file) }
     }
-    let others = Alternatives.remove(from: &objects)
+    let others = Alternatives.remove(from: &objects).map(\.path)
     #expect(others.count == 1 && others != ["deploy/\(chosen).yaml"])
     // What only one of them has stays.
     let maps = files.keys.count { !$0.hasPrefix("pre-") }

@@ -47,6 +47,17 @@ import YAML
     #expect(again.exitCode == audit.exitCode)
   }
 
+  @Test func theReportOfOneNamedClusterKeepsItsFindings() throws {
+    var how = AuditOptions()
+    how.environment = "prod"
+    let pod = "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {hostPID: true}}"
+    let cluster = ClusterReader.read(
+      [SourceFile(path: "a.yaml", text: pod)], options: ReadingOptions(now: Timestamp(seconds: 0)))
+    let audit = Auditor.audit(cluster, in: Catalog.areas, how)
+    #expect(!audit.findings.isEmpty)
+    #expect(try saved(audit).findings.count == audit.findings.count)
+  }
+
   @Test func everyStateIsKept() throws {
     let audit = MadeAudit.audit()
     let again = try saved(audit)

@@ -29,6 +29,11 @@ struct Mitigations {
     {
       return "it is not in production"
     }
+    if rule.traits.contains(.availability), cluster.inputs.deployment.isTemplate,
+      judgement.object != nil
+    {
+      return "it is only an example"
+    }
     // Lost data hurts at home too.
     if rule.traits.contains(.availability), rule.area != "storage", cluster.inputs.isHomeLab {
       return "the README describes a home lab"

@@ -57,7 +57,7 @@ public struct SavedReport {
       context: context, gate: gate,
       areas: node["areas"].items.map { ($0["id"]?.text ?? "", $0["title"]?.text ?? "") },
       outcomes: node["rules"].items.compactMap(outcome),
-      findings: findings.filter { $0.cluster == name }.map(\.finding),
+      findings: findings.filter { names.isEmpty || $0.cluster == name }.map(\.finding),
       checklists: node["checklists"].items.map { checklist($0, statements) },
       statements: statements)
     audit.restore(node)

@@ -7,8 +7,8 @@ import YAML
 /// and `zookeeper-3-nodes.yaml`: people apply one of them.
 enum Alternatives {
   /// Removes the objects of all but the one that is nearest to production, and returns the paths of the
-  /// others.
-  static func remove(from objects: inout [Object]) -> [String] {
+  /// others, each with that of the one that counts.
+  static func remove(from objects: inout [Object]) -> [(path: String, judged: String)] {
     struct Key: Hashable {
       let folder: Substring
       let workloads: Set<String>
@@ -39,12 +39,12 @@ enum Alternatives {
     }
     // By the file that is left out, the one that counts instead.
     var chosen: [ObjectIdentifier: ObjectIdentifier] = [:]
-    var others: [String] = []
+    var others: [(path: String, judged: String)] = []
     for files in groups.values where files.count > 1 {
       let sorted = files.sorted { rank($0) < rank($1) }
       for file in sorted.dropFirst() {
         chosen[ObjectIdentifier(file)] = ObjectIdentifier(sorted[0])
-        others.append(file.path)
+        others.append((file.path, sorted[0].path))
       }
     }
     if others.isEmpty { return [] }
@@ -61,7 +61,7 @@ enum Alternatives {
       guard let other = chosen[ObjectIdentifier(object.file)] else { return false }
       return isSuperseded(object.file) || names[other]?.contains(name(object)) == true
     }
-    return others.sorted()
+    return others.sorted { $0.path < $1.path }
   }
 
   /// Whether its folder, such as `pre-k8s-1.16`, holds copies of the files above it for older clusters.

@@ -134,6 +134,19 @@ extension Deployment {
     }
   }
 
+  /// Whether a controller needs the object before it can deploy anything, so that people apply it.
+  private static func isOfBootstrap(_ object: Object) -> Bool {
+    object.group == "source.toolkit.fluxcd.io"
+      || object.group == "argoproj.io" && object.kind == "AppProject"
+  }
+
+  /// Whether a file has only objects that no build has. Secrets are filled in before they are applied.
+  func addsObjects(_ file: SourceFile, to known: Set<String>) -> Bool {
+    let objects = Manifests.onlyObjects(in: file)
+    return !objects.isEmpty
+      && objects.allSatisfy { $0.kind != "Secret" && !known.contains("\($0.kind)/\($0.name)") }
+  }
+
   /// Decides on a file that no build has taken.
   mutating func sort(
     _ file: SourceFile, _ path: String, _ built: Set<String>, _ hasGitOps: Bool,
@@ -162,8 +175,8 @@ extension Deployment {
     }
     guard hasGitOps || built.contains(TreePath.parent(path)) else { return plain.append(file) }
     if object.kind == "ArtifactGenerator" { return }
-    if hasGitOps { notes.undeployed.append(file.path) }
-    if objects.contains(where: { Fragment.isOne($0, of: file) }) { return }
+    if hasGitOps, !objects.allSatisfy(Self.isOfBootstrap) { notes.undeployed.append(file.path) }
+    if objects.contains(where: { Fragment.isOne($0, of: file, named: found.named) }) { return }
     guard let folder = lister(of: path, among: built), !isNamed(path, below: folder) else {
       if hasGitOps || workloads.isEmpty { return }
       return judgesAll ? plain.append(file) : notes.undeployed.append(file.path)

@@ -55,11 +55,31 @@ extension Deployment {
       && !kept.contains { GitOpsObject.holdsSync($0.file) }
     if !examples.isEmpty, isEmpty || hasOnlyCluster || run(examples) && !run(kept) {
       notes.showsOnlyExamples = true
+      notes.isTemplate =
+        (isEmpty || hasOnlyCluster) && isTemplate(examples.map(\.file), beside: kept.map(\.file))
       return kept + examples
     }
     let (whole, bases) = withoutBases(kept, of: aside)
     setAside = aside + bases
     return whole
+  }
+
+  /// Whether the examples are called just that, and nothing in the input tells of production. `recipes`,
+  /// `samples` and `demo` are also names of applications.
+  private func isTemplate(_ examples: [SourceFile], beside others: [SourceFile]) -> Bool {
+    for file in examples where Manifests.mayRun(file) {
+      let folders = tree.folders(of: file)
+      let isCalledSo = folders.contains {
+        ["example", "examples", "example-manifests"].contains($0)
+      }
+      if !isCalledSo { return false }
+    }
+    for file in examples + others where Manifests.mayStand(in: file) {
+      let path: String =
+        tree.folders(of: file).joined(separator: "/") + "/" + TreePath.lastPart(file.path)
+      if EnvironmentRank(path) == .production || file.bytes.holds("\n  uid: ") { return false }
+    }
+    return !others.contains { Manifests.mayStand(in: $0) && $0.names(kind: "Application") }
   }
 
   /// Whether a kustomization puts together many parts of the repository: even as an example, it says

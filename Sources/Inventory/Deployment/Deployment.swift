@@ -79,9 +79,10 @@ struct Deployment {
         roots = found
         deployed = gitOps.taken
         presumed = gitOps.pathsOfUnseenSyncs(among: loose)
-        let isOfExamples = notes.showsOnlyExamples
+        let (isOfExamples, isTemplate) = (notes.showsOnlyExamples, notes.isTemplate)
         notes = gitOps.notes
         notes.showsOnlyExamples = isOfExamples
+        notes.isTemplate = isTemplate
         notes.isGitOps = true
         roots += appliedByHand()
       }
@@ -105,6 +106,7 @@ struct Deployment {
     .withoutEmptyClusters()
     let judged = Set(environments.clusters.flatMap(\.roots).compactMap(\.clusterFolder))
     let optional = workloads(ofComponentsAmong: folders, besides: built)
+    let byHand: Set<String> = deployed == nil ? [] : instructions.appliedFiles(in: tree)
     var plain: [SourceFile] = []
     for (path, file) in files {
       if Self.isKustomization(file), built.contains(TreePath.parent(path)) { continue }
@@ -114,7 +116,7 @@ struct Deployment {
         continue
       }
       if deployed?.contains(path) == true { continue }
-      if roots.isEmpty {
+      if roots.isEmpty || byHand.contains(path) && addsObjects(file, to: known) {
         plain.append(file)
       } else {
         // The files of a cluster that is not judged must not go to the others.
@@ -141,6 +143,9 @@ struct Deployment {
     // A controller deploys what is committed.
     if deployed == nil { notes.replacedImages = instructions.replacedImages }
     notes.variants += environments.variants
+    noteKindsSetAside()
+    noteJudgedVariant(among: roots.map(\.root), environments)
+    noteFoldersOfPlugins()
     return inputs(of: environments, LooseFiles(plain, for: environments.clusters, in: tree))
   }
 
@@ -246,16 +251,7 @@ struct Deployment {
         notes.missing.append(.init(excused: error))
         return nil
       }
-      var note = DeploymentNotes.Note(error.place.path, error.message, at: error.place)
-      note.doubt = excuses.doubt(about: error, in: folder)
-      note.stopsProduction =
-        note.doubt == nil && EnvironmentRank(Self.nameOfOverlay(folder)) == .production
-      // Of equal notes, the first is kept.
-      let before =
-        note.stopsProduction
-        ? 0
-        : note.doubt == nil ? notes.refused.count(where: \.stopsProduction) : notes.refused.count
-      notes.refused.insert(note, at: before)
+      noteRefusal(error, of: folder, excuses)
       return nil
     }
   }

@@ -52,8 +52,7 @@ public struct DeploymentNotes: Sendable {
         case .helmfile: "helmfile template | kready audit -"
         case .template: "oc process --local -f FILE -p NAME=VALUE | kready audit -"
         case .remote, .unbuilt: "kustomize build DIR | kready audit -"
-        // Without both flags, kustomize refuses plugins such as KSOPS.
-        case .plugin: "kustomize build --enable-alpha-plugins --enable-exec DIR | kready audit -"
+        case .plugin: "kustomize build \(DeploymentNotes.pluginOptions)DIR | kready audit -"
         case .repository: nil
         }
       }
@@ -106,14 +105,21 @@ public struct DeploymentNotes: Sendable {
   public var replacedSecrets: Set<String> = []
   /// The folders of kustomizations that are variants of those that are judged.
   public var variants: [String] = []
+  /// By the path of a variant, what is judged in its place; not known for all.
+  public var judgedInstead: [String: String] = [:]
   /// The folders of kustomizations that nothing deploys.
   public var forgotten: [String] = []
   /// The paths of manifests that no GitOps object leads to.
   public var undeployed: [String] = []
   /// Files in folders that by convention hold nothing that runs, by the name of the folder.
   public var setAside: [String: Int] = [:]
+  /// Those of these names that stand for a kind of file and not for a folder, as `sample` does for
+  /// `app.yaml.sample`.
+  public var kindsSetAside: Set<String> = []
   /// Whether there is nothing but examples, which are judged for that reason.
   public var showsOnlyExamples = false
+  /// Whether these are plainly there to be copied, and nothing else in the input can be production.
+  public var isTemplate = false
   /// Whether it is an environment for developers, beside one that is nearer to production.
   public var isForDevelopment = false
 
@@ -139,11 +145,16 @@ public struct DeploymentNotes: Sendable {
 }
 
 extension DeploymentNotes {
+  /// Without both flags, kustomize refuses plugins such as KSOPS.
+  static let pluginOptions = "--enable-alpha-plugins --enable-exec "
+
   /// The command that builds the kustomization at a place.
-  static func building(at place: Location, hasCharts: Bool = false) -> String {
+  static func building(at place: Location, hasCharts: Bool = false, hasPlugins: Bool = false)
+    -> String
+  {
     let folder = place.path.shownPath.pieces("/", keepingEmpty: true).dropLast()
       .joined(separator: "/")
-    let options = hasCharts ? "--enable-helm " : ""
+    let options = hasCharts ? "--enable-helm " : hasPlugins ? pluginOptions : ""
     let shown = folder.isEmpty ? "." : folder.isPlainWord ? folder : "DIR"
     return "kustomize build \(options)\(shown)"
   }

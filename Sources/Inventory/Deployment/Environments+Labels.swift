@@ -4,19 +4,27 @@ import Text
 // What the labels of overlays say.
 extension Environments {
   /// The labels whose overlay stands beside one for production, as `overlays/tt02` beside
-  /// `overlays/prod`: they are environments too.
+  /// `overlays/prod`: they are environments too. Beside staging alone, that takes workloads of their own.
   static func siblings(in groups: [[String: [Root]]], besides shared: [Root]) -> Set<String> {
     let others = shared.map { $0.title.pieces("/") }
     var found: Set<String> = []
     for group in groups {
       var known: Set<[Substring]> = []
-      for (label, roots) in group where EnvironmentRank(label) == .production {
+      let hasProduction = group.keys.contains { EnvironmentRank($0) == .production }
+      let nearest: EnvironmentRank = hasProduction ? .production : .staging
+      var sources: Set<String> = []
+      for (label, roots) in group where EnvironmentRank(label) == nearest {
+        sources.formUnion(roots.flatMap(\.filesOfWorkloads))
         for root in roots { known.insert(root.title.pieces("/").filter { $0 != label[...] }) }
       }
       for (label, roots) in group where !["base", "bases", "common"].contains(label) {
         let name = label[...]
         let parts: [Substring] = roots.first?.title.pieces("/") ?? []
         guard known.contains(parts.filter { $0 != name }) else { continue }
+        if !hasProduction {
+          let own: [String] = roots.flatMap(\.filesOfWorkloads)
+          if own.isEmpty || !sources.isDisjoint(with: own) { continue }
+        }
         // A cluster `monitoring` would take the folder `infra/monitoring` away from production.
         let above: Substring? = parts.prefix { $0 != name }.last
         let isTaken = others.contains { other in
@@ -28,13 +36,14 @@ extension Environments {
     return found
   }
 
-  /// `init-db-prod` is a part of `prod` if it runs only Jobs, and `prod` runs none.
+  /// `init-db-prod` is a part of `prod` if it runs only Jobs or Pods, and `prod` runs none.
   static func joiningJobs(_ labels: [String], of roots: [Root]) -> [String] {
     let kinds: [Set<String>] = roots.map { Set($0.objects.map(\.kind)) }
     let lasting: Set<String> = ["Deployment", "StatefulSet", "DaemonSet", "CronJob", "Rollout"]
-    let wholes: [String] = zip(labels, kinds).filter { !$0.1.contains("Job") }.map { $0.0 }
     return zip(labels, kinds).map { (label: String, own: Set<String>) -> String in
-      guard own.contains("Job"), own.isDisjoint(with: lasting) else { return label }
+      let once: Set<String> = own.intersection(["Job", "Pod"])
+      guard !once.isEmpty, own.isDisjoint(with: lasting) else { return label }
+      let wholes: [String] = zip(labels, kinds).filter { $0.1.isDisjoint(with: once) }.map { $0.0 }
       let named = wholes.filter { label.hasSuffix("-" + $0) || label.hasPrefix($0 + "-") }
       return named.max { $0.count < $1.count } ?? label
     }

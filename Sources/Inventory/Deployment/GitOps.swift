@@ -196,6 +196,7 @@ struct GitOps {
       variants[subject, default: []].append(changes)
       var step = deployed(folder, by: object)
       (step.subject, step.destination) = (subject, object.destination(of: path))
+      step.mistakes += object.refusedVariables
       step.namespace = namespace
       step.labelsOfNamespace = object.labelsOfCreatedNamespace
       step.lineage = lineage.suffix(16) + [subject]

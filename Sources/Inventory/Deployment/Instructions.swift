@@ -53,6 +53,34 @@ struct Instructions {
     return applied
   }
 
+  /// The files that scripts give to `kubectl apply -f`, seen from their own folder; none that are for
+  /// tests or other environments than production.
+  func appliedFiles(in tree: InputTree) -> Set<String> {
+    var applied: Set<String> = []
+    for file in texts where file.path.hasSuffix(".sh") && file.bytes.holds("kubectl") {
+      let own = TreePath.parent(tree.path(of: file))
+      let script: String =
+        tree.folders(of: file).joined(separator: "/") + "/" + TreePath.lastPart(file.path)
+      guard EnvironmentRank(script) <= .unknown, SetAside.folder(in: script[...]) == nil else {
+        continue
+      }
+      let text = String(decoding: file.bytes, as: UTF8.self)
+      let joined: String = text.pieces(around: "\\\n").joined(separator: " ")
+      for line in joined.pieces("\n") where line.holds("kubectl") && !line.holds("--dry-run") {
+        let words: [Substring] = line.pieces(atAnyOf: " \t\r;\"'")
+        guard words.contains("apply"), !line.holds("#"), !line.holds("echo ") else { continue }
+        for (flag, word) in zip(words, words.dropFirst()) where flag == "-f" {
+          let name = String(word)
+          guard EnvironmentRank(name) <= .unknown, let path = TreePath.join(own, name) else {
+            continue
+          }
+          applied.insert(path)
+        }
+      }
+    }
+    return applied
+  }
+
   /// Whether one of them names the path in a command with `-f`.
   func apply(_ path: String) -> Bool {
     let path = Array(path.utf8)

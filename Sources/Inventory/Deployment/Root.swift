@@ -59,6 +59,12 @@ extension Root {
     }
   }
 
+  /// The paths of the files in which its workloads are written.
+  var filesOfWorkloads: [String] {
+    objects.filter { ["Deployment", "StatefulSet", "DaemonSet"].contains($0.kind) }.map(
+      \.place.path)
+  }
+
   /// The whole path, also where the title is shortened.
   var path: String { above + title }
 

@@ -55,3 +55,21 @@ struct VariableSources {
     }.count
   }
 }
+
+extension GitOpsObject {
+  /// Flux applies nothing while one name is not allowed (fluxcd/pkg `kustomize/kustomize_varsub.go`).
+  var refusedVariables: [DeploymentNotes.Note] {
+    let refused = (finish?.variables ?? [:]).keys.filter { name in
+      name.first?.isNumber == true || name.contains { $0 == "-" || $0 == "." }
+    }
+    guard let name = refused.filter({ !hasPlaceholder($0) }).min() else { return [] }
+    let after = object.spec["postBuild"]
+    let place = after["substitute"]?.keyLocation(name) ?? after["substituteFrom"]?.location
+    return [
+      .init(
+        object.title, "has the variable \(name), whose name Flux refuses",
+        at: place ?? object.location,
+        fix: "Use only letters, digits and _ in the names of variables, and no digit at the start.")
+    ]
+  }
+}

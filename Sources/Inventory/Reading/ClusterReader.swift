@@ -41,6 +41,7 @@ public enum ClusterReader {
   /// Reads the files of one cluster, and records what was skipped.
   public static func readOne(_ found: FoundInputs, _ options: ReadingOptions) -> Cluster {
     var draft = Draft(now: options.now)
+    draft.named = found.named
     draft.inputs.files = (found.count ?? found.files.count) + found.unreadable.count
     draft.inputs.deployment = found.deployment
     draft.inputs.unrecognised = found.skipped
@@ -62,7 +63,10 @@ public enum ClusterReader {
       leaveOutChartTests(&draft)
       draft.inputs.deployment.variants += BundledCopies.remove(from: &draft.objects)
       draft.inputs.templates += UnfinishedManifests.remove(from: &draft.objects)
-      draft.inputs.deployment.variants += Alternatives.remove(from: &draft.objects)
+      for (path, judged) in Alternatives.remove(from: &draft.objects) {
+        draft.inputs.deployment.variants.append(path)
+        draft.inputs.deployment.judgedInstead[path] = judged
+      }
       draft.inputs.deployment.variants += KubeadmAlternatives.remove(from: &draft.configurations)
     }
     readCharts(found, into: &draft)

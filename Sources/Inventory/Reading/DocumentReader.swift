@@ -67,7 +67,7 @@ struct DocumentReader {
       if draft.inputs.templates.last != file.path { draft.inputs.templates.append(file.path) }
       return true
     }
-    if patches.contains(file.path) || Fragment.isOne(object, of: file) {
+    if patches.contains(file.path) || Fragment.isOne(object, of: file, named: draft.named) {
       draft.inputs.fragments.append(object.location)
       return true
     }

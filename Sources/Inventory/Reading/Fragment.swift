@@ -48,9 +48,10 @@ struct KustomizedFiles {
 /// Distinguishes patches, which are parts of objects, from whole objects.
 enum Fragment {
   /// Whether an object is marked as a patch, and lacks what its kind requires.
-  static func isOne(_ object: Object, of file: SourceFile) -> Bool {
+  static func isOne(_ object: Object, of file: SourceFile, named: [String]) -> Bool {
     if isOne(object) { return true }
-    guard isCalledPatch(file.path) || isAppliedInPart(object) && !opensHost(object) else {
+    guard isCalledPatch(file.path, named: named) || isAppliedInPart(object) && !opensHost(object)
+    else {
       return false
     }
     let metadata = object.node["metadata"]
@@ -73,11 +74,15 @@ enum Fragment {
     return problems?.contains { $0.kind == .missing } ?? false
   }
 
-  /// `patches/probe.yaml`, `add-probe-patch.yaml`
-  private static func isCalledPatch(_ path: String) -> Bool {
+  /// `patches/probe.yaml`, `add-probe-patch.yaml`. The folders above the named one say nothing.
+  private static func isCalledPatch(_ path: String, named: [String]) -> Bool {
     let path = path.lowercased()
     guard path.holds("patch") else { return false }
-    let parts = path.pieces("/")
+    let whole: [Substring] = path.pieces("/")
+    let tops: [[Substring]] = named.map { $0.lowercased().pieces("/") }
+    let depth: Int = tops.filter { whole.starts(with: $0) }.map(\.count).max() ?? 0
+    // Of a file that is named itself, its folder counts.
+    let parts = whole.dropFirst(max(0, min(depth, whole.count - 1) - 1))
     let words = parts.last?.pieces { !$0.isLetter } ?? []
     return words.contains("patch") || words.contains("patches")
       || parts.dropLast().contains { $0 == "patches" || $0.hasSuffix("-patches") }

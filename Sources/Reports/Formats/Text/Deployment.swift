@@ -56,7 +56,7 @@ extension Paper {
     line(" \(ink("NOT JUDGED", .bold))  \(words.joined(separator: ", "))")
     for command in notes.commands { line("             $ \(visible(command))") }
     // No command brings these.
-    for name in Set(grouped[.repository, default: []].map(\.name)).sorted().prefix(5) {
+    for name in Set(grouped[.repository, default: []].map(\.shownName)).sorted().prefix(5) {
       line("             \(visible(name))")
     }
     line()
@@ -70,6 +70,14 @@ extension Paper {
   }
 }
 
+extension DeploymentNotes.Missing {
+  /// The path `.` says nothing without the object that names it.
+  fileprivate var shownName: String {
+    guard ["", ".", "./", "/"].contains(name) else { return name }
+    return "the top folder of the source named in \(place.path.shownPath)"
+  }
+}
+
 extension DeploymentNotes {
   /// What was left out, because nothing deploys it.
   var textsOnLeftOut: [String] {
@@ -78,9 +86,10 @@ extension DeploymentNotes {
     }
     var texts: [String] = []
     if let first = refused.first {
-      let count = counted(Set(refused.map(\.subject)).count, "kustomization")
+      let number = Set(refused.map(\.subject)).count
+      let (count, whose) = (counted(number, "kustomization"), number == 1 ? "its" : "their")
       texts.append(
-        "\(count) that cannot be built (see \(first.subject)); readable files are audited without its changes"
+        "\(count) that cannot be built (see \(first.subject)); readable files are audited without \(whose) changes"
       )
     }
     if let first = forgotten.first {
@@ -94,13 +103,18 @@ extension DeploymentNotes {
     }
     if let first = variants.first {
       let count = counted(variants.count, "variant")
-      texts.append(
-        "\(count) with the same objects\(naming(first, of: variants)) (audit it alone)")
+      var text = "\(count) with the same objects\(naming(first, of: variants)) (audit it alone)"
+      if let judged = judgedInstead[first] {
+        text += "; judged instead: \(judged.isEmpty ? "." : judged.shownPath)"
+      }
+      texts.append(text)
     }
     if !setAside.isEmpty {
       let count = counted(setAside.values.reduce(0, +), "manifest")
-      let folders = setAside.keys.sorted().map { $0 + "/" }.joined(separator: ", ")
-      texts.append("\(count) in \(folders) (--all-files)")
+      let folders = setAside.keys.sorted().map {
+        kindsSetAside.contains($0) ? "\($0) files" : "\($0)/"
+      }
+      texts.append("\(count) in \(folders.joined(separator: ", ")) (--all-files)")
     }
     return texts
   }

@@ -1,0 +1,83 @@
+import Kubernetes
+import Kustomize
+import Text
+
+// What the report says about what is not judged.
+extension Deployment {
+  /// Notes why a kustomization cannot be built. A file that a pipeline may add does not hide the others
+  /// that are missing.
+  mutating func noteRefusal(_ error: BuildError, of folder: String, _ excuses: Excuses) {
+    var errors = [error]
+    if error.missingFile != nil, excuses.doubt(about: error, in: folder) != nil,
+      let build = try? builder.passingOverMistakes.build(folder)
+    {
+      for other in build.mistakes {
+        guard let name = other.missingFile, name != error.missingFile,
+          !excuses.accept(other, in: folder), !excuses.isKeptOutside(other)
+        else { continue }
+        errors.append(other)
+      }
+    }
+    for each in errors {
+      var note = DeploymentNotes.Note(
+        each.place.path, each.message, at: each.place,
+        fix: each.missingFile == nil ? nil : Self.fixForMissingFile)
+      note.doubt = excuses.doubt(about: each, in: folder)
+      note.stopsProduction =
+        note.doubt == nil && EnvironmentRank(Self.nameOfOverlay(folder)) == .production
+      // Of equal notes, the first is kept.
+      let before =
+        note.stopsProduction
+        ? 0
+        : note.doubt == nil ? notes.refused.count(where: \.stopsProduction) : notes.refused.count
+      notes.refused.insert(note, at: before)
+    }
+  }
+
+  private static let fixForMissingFile = """
+    Add the file, or correct its name. If your pipeline creates it, run kready after that step. Remove \
+    the entry only if nothing needs its objects.
+    """
+
+  /// Notes the reasons for leaving files out that no folder has as its name.
+  mutating func noteKindsSetAside() {
+    let names: [String] = notes.setAside.keys.filter { !$0.holds("/") }
+    if names.isEmpty { return }
+    var folders: Set<Substring> = []
+    for file in found.files { folders.formUnion(tree.folders(of: file)) }
+    notes.kindsSetAside = Set(names.filter { !folders.contains($0[...]) })
+  }
+
+  /// Notes the judged kustomization that has most objects of the variant that the report names.
+  mutating func noteJudgedVariant(among roots: [Root], _ environments: Environments) {
+    guard let variant = notes.variants.first else { return }
+    var names: Set<String> = []
+    if let root = roots.first(where: { $0.path == variant }) {
+      names = Set(root.objects.map { "\($0.kind)/\($0.name)" })
+    } else if let file = found.files.first(where: { $0.path == variant }) {
+      names = Set(Manifests.onlyObjects(in: file).map { "\($0.kind)/\($0.name)" })
+    }
+    var most = 0
+    for root in environments.clusters.flatMap(\.roots) {
+      let count = names.intersection(root.objects.map { "\($0.kind)/\($0.name)" }).count
+      guard count > most else { continue }
+      most = count
+      notes.judgedInstead[variant] = root.path
+    }
+  }
+
+  /// Gives each plugin the command that builds the nearest kustomization that can run it.
+  mutating func noteFoldersOfPlugins() {
+    for index in notes.missing.indices where notes.missing[index].kind == .plugin {
+      let path = tree.path(of: notes.missing[index].place.outermost.file)
+      for folder in TreePath.folders(above: path) {
+        guard let list = tree.kustomization(in: folder),
+          list.bytes.holds("generators:") || list.bytes.holds("transformers:")
+        else { continue }
+        notes.missing[index].rendering = DeploymentNotes.building(
+          at: Location(file: list, offset: 0, length: 0), hasPlugins: true)
+        break
+      }
+    }
+  }
+}

@@ -1,0 +1,78 @@
+import Testing
+import Text
+
+@testable import Inventory
+
+/// What is judged of a repository, and what is said about the rest.
+@Suite struct DeploymentNotesTests: ReadsRepository {
+  private static func folder(_ name: String, _ text: String) -> [(String, String)] {
+    [("\(name)/kustomization.yaml", "resources: [a.yaml]\n"), ("\(name)/a.yaml", text)]
+  }
+
+  @Test func workloadsOfItsOwnMakeAnEnvironmentBesideStaging() {
+    let text = Self.deployment("web", 1)
+    let found = read(Self.folder("internal", text) + Self.folder("staging", text))
+    #expect(found.clusters.keys.sorted() == ["internal", "staging"])
+    #expect(found.notes.variants.isEmpty)
+  }
+
+  @Test func aVariantNamesWhatIsJudgedInstead() {
+    let overlays = ["overlays/prod", "tools/mysql"].map {
+      ("\($0)/kustomization.yaml", "resources: [../../base]\n")
+    }
+    let notes = read(overlays + Self.folder("base", Self.map("a"))).notes
+    #expect(notes.judgedInstead == ["tools/mysql": "overlays/prod"])
+  }
+
+  @Test func anOverlayOfPodsIsAPartOfItsEnvironment() {
+    let web = Self.deployment("web", 1)
+    var files = Self.folder("prod", web) + Self.folder("staging", web)
+    files += Self.folder("prod-migrate", Self.pod("migrate"))
+    for index in files.indices where files[index].0.hasSuffix("/a.yaml") {
+      files[index].1 += "---\n" + Self.map("settings")
+    }
+    #expect(read(files).clusters.keys.sorted() == ["prod", "staging"])
+  }
+
+  @Test func theEndingOfAFileIsNoFolder() {
+    let map = Self.map("a")
+    let notes = read([("a.yaml", map), ("b.example.yaml", map), ("tests/c.yaml", map)]).notes
+    #expect(notes.kindsSetAside == ["sample"])
+  }
+
+  @Test(arguments: [("examples", true), ("examples/prod", false), ("recipes", false)])
+  func onlyPlainExamplesAreATemplate(_ folder: String, _ isTemplate: Bool) {
+    #expect(read([("\(folder)/a.yaml", Self.deployment("web", 1))]).notes.isTemplate == isTemplate)
+  }
+
+  @Test func examplesBesideOtherObjectsAreNoTemplate() {
+    let files = [("examples/a.yaml", Self.deployment("web", 1)), ("b.yaml", Self.map("b"))]
+    #expect(!read(files).notes.isTemplate)
+  }
+
+  @Test func aMissingSecretHidesNoOtherMissingFile() {
+    let list = ("web/kustomization.yaml", "resources: [a.yaml, secret.yaml, db.yaml]\n")
+    #expect(read([list, ("web/a.yaml", Self.map("a"))]).notes.refused.count == 2)
+  }
+
+  @Test func whatPeopleApplyBesideGitOpsIsNotForgotten() {
+    let project = "apiVersion: argoproj.io/v1alpha1\nkind: AppProject\nmetadata: {name: shop}\n"
+    let found = read([
+      ("argocd/web.yaml", Self.application("web", "web")), ("web/a.yaml", Self.map("a")),
+      ("setup/project.yaml", project), ("setup/b.yaml", Self.map("b")),
+      ("setup/c.yaml", Self.map("c")), ("apply.sh", "kubectl apply \\\n  -f ./setup/b.yaml;\n"),
+    ])
+    #expect(found.clusters == ["": ["a", "b"]])
+    #expect(found.notes.undeployed == ["setup/c.yaml"])
+  }
+
+  @Test func theCommandForAPluginNamesItsFolder() {
+    let notes = read([
+      ("web/kustomization.yaml", "resources: [a.yaml]\ngenerators: [secrets/g.yaml]\n"),
+      ("web/a.yaml", Self.map("a")),
+      ("web/secrets/g.yaml", "apiVersion: viaduct.ai/v1\nkind: ksops\nmetadata: {name: g}\n"),
+    ]).notes
+    let command = "kustomize build --enable-alpha-plugins --enable-exec web | kready audit -"
+    #expect(notes.commands == [command])
+  }
+}
