@@ -52,6 +52,12 @@ public struct Fix: Sendable, Equatable, ExpressibleByStringInterpolation {
 
   public init(stringLiteral text: String) { self.init(text) }
 
+  /// The same fix with a further sentence for people; unchanged without one.
+  public func adding(_ sentence: String?) -> Fix {
+    guard let sentence else { return self }
+    return Fix("\(text) \(sentence)", steps, with: installers)
+  }
+
   /// A fix that is one command.
   public static func run(_ command: String) -> Fix { Fix(command, .run(command)) }
 

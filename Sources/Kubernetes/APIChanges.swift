@@ -63,8 +63,8 @@ public enum APIChanges {
   /// Earlier, the default was OnDelete.
   private static let updates = "; the update strategy now defaults to RollingUpdate"
   private static let ingresses =
-    "write each backend as service: {name: …, port: {number: …}}, with port: {name: …} for a named "
-    + "port; set pathType for each path (ImplementationSpecific changes nothing); rename spec.backend to spec.defaultBackend"
+    "move serviceName to service.name, and servicePort to service.port.number or service.port.name; "
+    + "give paths without a pathType the type ImplementationSpecific; rename spec.backend to spec.defaultBackend"
   private static let arguments =
     "extraArgs are now lists of {name, value}; kubeadm config migrate converts the file"
 }

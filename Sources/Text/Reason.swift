@@ -8,8 +8,22 @@ extension Location {
     guard place.offset >= 0, place.offset <= end, end <= bytes.count,
       !bytes[place.offset..<end].contains(Self.lineFeed)
     else { return nil }
-    return Self.beside(end, in: bytes) ?? Self.above(place.offset, in: bytes)
+    let comment =
+      Self.beside(end, in: bytes) ?? Self.above(place.offset, in: bytes)
       ?? Self.aboveContext(of: place.offset, in: bytes)
+    guard let comment, !Self.asksForMore(comment, than: bytes[place.offset..<end]) else {
+      return nil
+    }
+    return Self.shortened(comment)
+  }
+
+  /// `Should be at least 2 in production` speaks against the value 1, not for it.
+  private static func asksForMore(_ comment: String, than value: ArraySlice<UInt8>) -> Bool {
+    guard let number = Int(String(decoding: value, as: UTF8.self)) else { return false }
+    return comment.lowercased().pieces(around: "be at least ").dropFirst().contains { rest in
+      let least = Int(rest.prefix(while: \.isNumber)) ?? number
+      return least > number
+    }
   }
 
   /// People explain root and privileges above the securityContext that has them.
@@ -77,7 +91,10 @@ extension Location {
       // helm-docs takes such a comment for the description of a value.
       !text.hasPrefix("-- ")
     else { return nil }
-    let line = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    return text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+  }
+
+  private static func shortened(_ line: String) -> String {
     if line.count <= longest { return line }
     let start = line.prefix(longest)
     return "\(start[..<(start.lastIndex(of: " ") ?? start.endIndex)]) …"

@@ -213,6 +213,25 @@ import Text
     #expect(fix.hasPrefix(words))
   }
 
+  @Test func anOldIngressGetsOneSentenceForEachStep() throws {
+    let text = "{apiVersion: extensions/v1beta1, kind: Ingress, metadata: {name: a}}"
+    #expect(
+      try fix("versions/served-apis", text).contains("networking.k8s.io/v1. Move serviceName"))
+  }
+
+  @Test func messagesNameWhatTheFileNames() throws {
+    let version =
+      "{apiVersion: config.openshift.io/v1, kind: ClusterVersion, metadata: {name: version}, "
+      + "spec: {desiredUpdate: {version: 4.9.21}}}"
+    let old = try #require(failures("versions/supported", version).first)
+    #expect(old.message.contains("OpenShift 4.9"))
+    let pod =
+      "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: "
+      + "[{name: a, image: a, args: ['--ice-server=turn://shop:Zu7kkq9Lm@turn.example']}]}}"
+    let leak = try #require(failures("pods/no-literal-credentials", pod).first)
+    #expect(leak.message.hasSuffix("--ice-server"))
+  }
+
   @Test func whatNothingReplacesIsRemoved() throws {
     let text =
       "{apiVersion: admissionregistration.k8s.io/v1alpha1, kind: InitializerConfiguration, "

@@ -30,6 +30,12 @@ import Text
     #expect(try reason(text, of: "1") == nil)
   }
 
+  @Test func aCommentThatAsksForMore() throws {
+    let comment = "# Must be at least 2 in production.\n"
+    #expect(try reason("a:\n" + comment + "replicas: 1\n", of: "1") == nil)
+    #expect(try reason("a:\n" + comment + "replicas: 3\n", of: "3") != nil)
+  }
+
   @Test func commentAboveTheObject() throws {
     let text = "# This patch requires Kubernetes 1.13\napiVersion: v1\nkind: Pod\n"
     #expect(try reason("---\n" + text, of: "v1") == nil)

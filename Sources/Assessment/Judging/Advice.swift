@@ -47,8 +47,23 @@ public struct Advice: Sendable {
       let documents = cluster.map { $0.configurations + $0.objects("KubeadmControlPlane") } ?? []
       let own = program.flatMap { installer?.setting(fix.changes, of: $0, in: documents) }
       let cautions = Self.cautions(about: fix, with: installer)
-      setting = own.map { ([$0] + cautions).joined(separator: " ") }
+      setting =
+        own.map { ([$0] + cautions).joined(separator: " ") }
+        ?? (program == .etcd ? Self.variables(for: fix, in: cluster) : nil)
     }
+  }
+
+  /// A flag has no effect in the file with the environment of etcd.
+  private static func variables(for fix: Fix, in cluster: Cluster?) -> String? {
+    let processes = cluster?.etcdProcesses ?? []
+    guard !processes.isEmpty, processes.allSatisfy({ $0.source == .environment }) else {
+      return nil
+    }
+    let lines = fix.steps.compactMap { step -> String? in
+      guard case .set(let name, let value) = step else { return nil }
+      return Options.etcdVariable(forFlag: name) + (value.map { "=\($0)" } ?? "")
+    }
+    return lines.isEmpty ? nil : "In the environment file of etcd: " + lines.joined(separator: ", ")
   }
 
   /// kubeadm mounts only its own folders into the pod of the API server, and extraArgs replace its own

@@ -147,7 +147,9 @@ public enum Auditor {
         && judgement.object?.namespace != nil
       let count = isBuilt ? Set(same.map { failed[$0].subject }).count : same.count
       let more = count > 1 ? " (and \(counted(count - 1, "copy", plural: "copies")))" : ""
-      let note = reasons[shown].map { " (\(lower.severity.rawValue), because \($0))" } ?? ""
+      let change = lower.severity < rule.severity ? "lowered to " : ""
+      let note =
+        reasons[shown].map { " (\(change)\(lower.severity.rawValue), because \($0))" } ?? ""
       let waiver = waivers[shown]
       return Finding(
         id: ids.value { Fingerprint.ids(rule, failed, below: root) }[index],

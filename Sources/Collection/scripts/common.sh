@@ -202,6 +202,7 @@ redact() {
         "eyJSRU1PVkVEIjoiYnkga3JlYWR5In0.REMOVEDBYKREADY.REMOVEDBYKREADY", text)
       gsub(/AKIA[A-Z0-9][A-Z0-9][A-Z0-9][A-Z0-9][A-Z0-9][A-Z0-9][A-Z0-9][A-Z0-9]+/,
         "AKIAREMOVEDBYKREADY0", text)
+      gsub(/xprv9[A-Za-z0-9]+/, "xprvREMOVEDBYKREADY", text)
       # GitHub, GitLab and Slack.
       if (index(text, "gh") || index(text, "pat") || index(text, "xox")) {
         gsub(/(gh[opsur]_|github_pat_|glpat-|xox[abeprs]-)[A-Za-z0-9_-]+/, "REMOVED_BY_KREADY", text)

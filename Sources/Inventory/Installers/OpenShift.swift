@@ -64,8 +64,11 @@ extension OpenShift {
   ///
   /// access.redhat.com/support/policy/updates/openshift
   static func endOfLife(of kubernetes: Version) -> Timestamp? {
-    ends[kubernetes.minor - 13].flatMap { Timestamp($0) }
+    ends[minor(with: kubernetes)].flatMap { Timestamp($0) }
   }
+
+  /// The minor version of OpenShift 4 that contains a version of Kubernetes.
+  static func minor(with kubernetes: Version) -> Int { kubernetes.minor - 13 }
 
   private static let ends = [
     3: "2020-10-27", 4: "2021-02-24", 5: "2021-07-27", 6: "2022-10-27", 7: "2022-08-24",
@@ -79,6 +82,11 @@ extension Cluster {
   /// Whether the cluster is OpenShift, which may also host the control planes of others.
   public var isOpenShift: Bool {
     installers.first { $0.installer != .hyperShift }?.installer == .openShift
+  }
+
+  /// `OpenShift 4.9` for Kubernetes 1.22; nil if the cluster is not OpenShift.
+  public func openShiftRelease(with version: Version) -> String? {
+    isOpenShift ? "OpenShift 4.\(OpenShift.minor(with: version))" : nil
   }
 
   /// The last day on which the minor version of Kubernetes gets security fixes; nil if it is not known.

@@ -68,7 +68,7 @@ extension Redaction {
     let bytes = field == "data" ? Base64.decode(text.utf8) : Array(text.utf8)
     guard let bytes else { return false }
     let decoded = String(decoding: bytes, as: UTF8.self)
-    return LiteralCredential.isReference(decoded) || isGap(decoded)
+    return LiteralCredential.isReference(decoded) || isGap(decoded) || isInstruction(bytes)
       || isConfigurationWithoutSecrets(bytes) || isOwnClusterOfArgo(bytes)
   }
 
@@ -81,6 +81,12 @@ extension Redaction {
     // `your-secret-key` from a tutorial works as it is, and is often deployed.
     return words.count > 1 && (["insert", "replace"].contains(words[0]) || words.last == "here")
       && words.allSatisfy { $0.count < 12 && $0.allSatisfy(\.isLetter) }
+  }
+
+  /// Whether the text says what belongs in its place, and has no key in it.
+  private static func isInstruction(_ bytes: [UInt8]) -> Bool {
+    let starts = ["This file should contain ", "This file must contain "]
+    return starts.contains { bytes.starts(with: $0.utf8) } && textualSecrets(bytes).isEmpty
   }
 
   /// `TOKEN (BASE64)` and `YOUR_PASSWORD` say in capitals what belongs there.

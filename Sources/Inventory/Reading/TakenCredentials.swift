@@ -46,7 +46,7 @@ extension LiteralCredential {
     var found: [TakenCredential] = []
     for (index, argument) in arguments.enumerated() {
       found += taken(from: argument).map {
-        TakenCredential(name: $0.name, location: argument.location)
+        TakenCredential(name: $0.name ?? ownOption(of: argument), location: argument.location)
       }
       guard let name = option(argument.text), index + 1 < arguments.count,
         let value = arguments[index + 1].text, isTaken(Array(value.utf8)[...])
@@ -54,6 +54,14 @@ extension LiteralCredential {
       found.append(TakenCredential(name: name, location: arguments[index + 1].location))
     }
     return found
+  }
+
+  /// The option of an argument in the form `--option=value`.
+  private static func ownOption(of argument: Node) -> String? {
+    guard let text = argument.text, text.hasPrefix("--"), !text.contains(where: \.isWhitespace)
+    else { return nil }
+    let name = text.prefix { $0.isLetter || $0.isNumber || "-_.".contains($0) }
+    return text.dropFirst(name.count).hasPrefix("=") ? String(name) : nil
   }
 
   private static func isTaken(_ value: ArraySlice<UInt8>) -> Bool {

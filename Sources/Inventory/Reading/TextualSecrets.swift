@@ -6,7 +6,7 @@ func textualSecrets(_ bytes: [UInt8]) -> [Range<Int>] {
   var ranges: [Range<Int>] = []
   var at = 0
   // The first two bytes of each case.
-  while let next = bytes.firstPlace(ofPairs: "--:/eyLSAK", from: at) {
+  while let next = bytes.firstPlace(ofPairs: "--:/eyLSAKxp", from: at) {
     at = next
     switch bytes[at] {
     case UInt8(ascii: "-"):
@@ -40,6 +40,13 @@ func textualSecrets(_ bytes: [UInt8]) -> [Range<Int>] {
       let end = wordEnd(bytes, from: at)
       if end - at == 20 { ranges.append(at..<end) }
       at = max(at, end - 1)
+    case UInt8(ascii: "x") where matches(bytes, at, "xprv"):
+      // An extended private key of a wallet has 111 characters (BIP 32).
+      let key = bytes[at...].prefix(112).prefix(while: Redaction.isBase64)
+      if key.count == 111, Set(key).count > 20 {
+        ranges.append(key.indices)
+        at = key.endIndex - 1
+      }
     default: break
     }
     at += 1

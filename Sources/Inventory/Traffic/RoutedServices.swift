@@ -14,7 +14,7 @@ extension TrafficFacts {
       }
       found.append((service, source))
     }
-    for ingress in ingresses {
+    for ingress in ingresses where !ingress.onlyRedirects {
       for backend in ingress.ingressBackends {
         if let name = (backend["service"]["name"] ?? backend["serviceName"])?.text {
           add(name, from: ingress)
@@ -77,6 +77,21 @@ extension Object {
   /// The class of an Ingress as written; empty for the default class.
   public var ingressClass: String {
     spec["ingressClassName"]?.text ?? annotations["kubernetes.io/ingress.class"] ?? ""
+  }
+
+  /// Whether the class of an Ingress is not that of another well-known controller.
+  public var mayBeForIngressNginx: Bool {
+    let others = [
+      "alb", "gce", "traefik", "haproxy", "kong", "contour", "istio", "cilium",
+      "azure-application-gateway",
+    ]
+    return !others.contains(ingressClass)
+  }
+
+  /// Whether ingress-nginx answers the requests of an Ingress itself, so that none reaches a backend.
+  public var onlyRedirects: Bool {
+    let keys = ["permanent", "temporal"].map { "nginx.ingress.kubernetes.io/\($0)-redirect" }
+    return keys.contains { annotations[$0] != nil } && mayBeForIngressNginx
   }
 }
 

@@ -16,7 +16,8 @@ extension APIServer {
     fix: Fix(
       """
       Write an audit policy. If the API server runs as a pod, mount the policy and the log directory \
-      into it first (with kubeadm: apiServer.extraVolumes), or it does not start. Then set \
+      into it first (with kubeadm: apiServer.extraVolumes), or it does not start. If it does not run as \
+      root, make its user the owner of that directory. Then set \
       --audit-policy-file, --audit-log-path, --audit-log-maxage=30, --audit-log-maxbackup=10 and \
       --audit-log-maxsize=100.
       """,
@@ -29,7 +30,8 @@ extension APIServer {
         .kops: """
         Add an audit policy to spec.fileAssets of the Cluster, without roles and with path: \
         /srv/kubernetes/kube-apiserver/audit/policy-config.yaml. In spec.kubeAPIServer, \
-        set auditPolicyFile to that path and auditLogPath to /var/log/kube-apiserver-audit.log. To \
+        set auditPolicyFile to that path, auditLogPath to /var/log/kube-apiserver-audit.log, \
+        auditLogMaxAge: 30, auditLogMaxBackups: 10 and auditLogMaxSize: 100. To \
         use a webhook instead of a log file, set auditWebhookConfigFile to a file in the directory \
         of the policy. Then run kops update cluster --yes and kops rolling-update cluster --yes. \
         nodeup mounts both directories.

@@ -12,13 +12,11 @@ extension Etcd {
       get different answers. etcd can compare the data whenever a member starts, and also while it \
       runs.
       """,
-    fix: Fix(
-      """
-      Set --feature-gates=InitialCorruptCheck=true,CompactHashCheck=true, or \
-      --experimental-initial-corrupt-check=true for etcd 3.4 and 3.5. Restart one member at a \
-      time.
+    fix: """
+      Check the version first, because etcd does not start with a flag that it does not know. With \
+      3.4 and 3.5, set --experimental-initial-corrupt-check=true. From 3.6 on, set \
+      --feature-gates=InitialCorruptCheck=true,CompactHashCheck=true. Restart one member at a time.
       """,
-      .set("feature-gates", to: "InitialCorruptCheck=true,CompactHashCheck=true")),
     needs: [.etcd],
     examples: """
       # passes

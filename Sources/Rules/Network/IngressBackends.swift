@@ -87,13 +87,7 @@ extension Network {
       """,
     judging: \.traffic.ingresses
   ) { ingress, cluster in
-    // ingress-nginx answers these itself.
-    let redirects = ["permanent", "temporal"].map { "nginx.ingress.kubernetes.io/\($0)-redirect" }
-    if redirects.contains(where: { ingress.annotations[$0] != nil }),
-      !otherClasses.contains(ingress.ingressClass)
-    {
-      return .notApplicable
-    }
+    if ingress.onlyRedirects { return .notApplicable }
     var unknown = false
     for backend in backends(of: ingress) {
       let services = cluster.candidates("Service", backend.name, from: ingress).compactMap(
@@ -145,16 +139,10 @@ extension Network {
     }
   }
 
-  /// The classes of other controllers than ingress-nginx.
-  private static let otherClasses: [String?] = [
-    "alb", "gce", "traefik", "haproxy", "kong", "contour", "istio", "cilium",
-    "azure-application-gateway",
-  ]
-
   private static func has(_ service: Service, _ port: String, for ingress: Object) -> Bool {
     // ingress-nginx also takes the target port (`serviceEndpoints` in its `controller.go`).
     let isForNginx =
-      !otherClasses.contains(ingress.ingressClass)
+      ingress.mayBeForIngressNginx
       && ingress.annotations.pairs.contains {
         $0.key.hasPrefix("nginx.ingress.kubernetes.io/")
       }

@@ -82,6 +82,16 @@ extension Network {
       -- Deployment --
       spec.template.spec.containers:
       - {name: a, image: "elasticsearch:8.19.4", env: [{name: xpack.security.enabled, value: ↓"false"}]}
+      # fails, mitigated: a custom image may ask for a login
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: a, image: ↓"shop/elasticsearch-s3:7.13.2", env: [{name: discovery.type, value: single-node}]}
+      # not applicable: the Ingress only redirects
+      -- Ingress --
+      metadata.annotations: {nginx.ingress.kubernetes.io/permanent-redirect: "https://shop.example"}
+      spec.defaultBackend.service: {name: web, port: {number: 2746}}
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: "elasticsearch:7.17.28"}]
       """,
     judging: openedServers
   ) { exposed, _ in
@@ -125,7 +135,7 @@ extension Network {
   private static func openedServers(_ cluster: Cluster) -> [ExposedWorkload] {
     var seen: Set<Location> = []
     return cluster.exposures.filter { exposed in
-      guard let name = server(of: exposed)?.image?.baseName else { return false }
+      guard let name = server(of: exposed).flatMap(serverName(of:)) else { return false }
       // Other rules report the load balancers of databases.
       if name.hasSuffix("search"), exposed.entry.kind == "Service",
         exposed.service.type == "LoadBalancer"
@@ -140,7 +150,7 @@ extension Network {
   private static func server(of exposed: ExposedWorkload) -> Container? {
     let running = exposed.workload.template.running
     return running.first { container in
-      ["argocli", "prometheus", "elasticsearch", "opensearch"].contains(container.image?.baseName)
+      ["argocli", "prometheus", "elasticsearch", "opensearch"].contains(serverName(of: container))
         && exposed.service.ports.allSatisfy { port in
           let target = (port["targetPort"] ?? port["port"])?.text
           return running.count == 1 || target.map(container.declares) ?? false
@@ -148,9 +158,25 @@ extension Network {
     }
   }
 
+  private static func serverName(of container: Container) -> String? {
+    isOwnElasticsearch(container) ? "elasticsearch" : container.image?.baseName
+  }
+
+  /// Whether the image has a name of its own, but the version and the variables of an old Elasticsearch.
+  private static func isOwnElasticsearch(_ container: Container) -> Bool {
+    guard let name = container.image?.baseName, name != "elasticsearch", name.holds("elasticsearch")
+    else { return false }
+    return isBeforeEight(container)
+      && container.environment.contains { $0["name"]?.text == "discovery.type" }
+  }
+
+  private static func isBeforeEight(_ container: Container) -> Bool {
+    ["6.", "7."].contains { container.image?.tag?.hasPrefix($0) == true }
+  }
+
   private static func opening(of container: Container) -> Opening? {
     let words = container.arguments
-    switch container.image?.baseName {
+    switch serverName(of: container) {
     case "argocli":
       guard words.contains(where: { $0.text == "server" }) else { return nil }
       for (index, word) in words.enumerated() {
@@ -194,27 +220,29 @@ extension Network {
       container.environment.last { $0["name"]?.text == name }?["value"]
     }
     let message = "lets everyone read and delete its indices"
+    let doubt: String? =
+      isOwnElasticsearch(container) ? "its custom image may ask for a login" : nil
     let switches = ["DISABLE_SECURITY_PLUGIN", "plugins.security.disabled"].compactMap(value)
     if let off = switches.first(where: { $0.text == "true" }) {
-      return Opening(message, off.location)
+      return Opening(message, off.location, mitigation: doubt)
     }
     if let on = value("xpack.security.enabled") {
-      return on.text == "false" ? Opening(message, on.location) : nil
+      return on.text == "false" ? Opening(message, on.location, mitigation: doubt) : nil
     }
     // A file, another variable or an argument may enable it.
     let isConfigured =
       container.node["envFrom"].given != nil || !container.arguments.isEmpty
       || container.volumeMounts.contains { $0["mountPath"]?.text?.holds("config") == true }
       || container.environment.contains { $0["name"]?.text?.lowercased().holds("security") == true }
-    let isOld = ["6.", "7."].contains { container.image?.tag?.hasPrefix($0) == true }
     let repository = "/" + (container.image?.repository ?? "")
     let isOfficial =
       repository == "/elasticsearch"
       || ["/library/elasticsearch", "/elasticsearch/elasticsearch"].contains(
         where: repository.hasSuffix)
-    guard isOfficial, isOld, !isConfigured else { return nil }
+    guard isOfficial || doubt != nil, isBeforeEight(container), !isConfigured else { return nil }
     return Opening(
-      "\(message), which is the default of the free license before 8.0", container.imageLocation
+      "\(message), which is the default of the free license before 8.0", container.imageLocation,
+      mitigation: doubt
     )
   }
 }

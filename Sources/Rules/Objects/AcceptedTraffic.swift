@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 import Validation
 import YAML
 
@@ -55,26 +56,37 @@ extension Objects {
       -- Service b --
       spec.type: NodePort
       spec.ports: [{port: 445, nodePort: ↓445}]
+      # fails, mitigated: a comment mentions the port range
+      apiVersion: v1
+      kind: Service
+      metadata: {name: a}
+      spec:
+        type: NodePort
+        ports:
+        - port: 53
+          nodePort: ↓53 # needs the wider port range of our API server
       """,
     judging: subjects
   ) { reviewed, cluster in
-    reviewed.verdict.mitigated(
-      by: mayHaveWiderRange(reviewed, cluster)
-        ? "several Services have such ports, so the range may be wider" : nil)
+    reviewed.verdict.mitigated(by: signOfWiderRange(reviewed, cluster))
   }
 
-  /// Whether a node port is only outside the default range, and one of another Service is too.
-  private static func mayHaveWiderRange(_ reviewed: ReviewedObject, _ cluster: Cluster) -> Bool {
-    guard reviewed.refusal?.reason.hasSuffix("says otherwise") == true,
+  /// Why a node port that is only outside the default range may be accepted.
+  private static func signOfWiderRange(_ reviewed: ReviewedObject, _ cluster: Cluster) -> String? {
+    guard let refusal = reviewed.refusal, refusal.reason.hasSuffix("says otherwise"),
       reviewed.object.spec["ports"].items.allSatisfy({ $0["nodePort"]?.int ?? 0 <= 65535 })
-    else { return false }
-    return cluster.services.contains { service in
+    else { return nil }
+    if refusal.location.reason?.lowercased().holds("range") == true {
+      return "a comment mentions the port range, so it may be wider"
+    }
+    let hasOthers = cluster.services.contains { service in
       service.object.name != reviewed.object.name
         && service.ports.contains { port in
           let number = port["nodePort"]?.int ?? 0
           return (1..<30000).contains(number) || (32768...65535).contains(number)
         }
     }
+    return hasOthers ? "several Services have such ports, so the range may be wider" : nil
   }
 
   private static func subjects(_ cluster: Cluster) -> [ReviewedObject] {

@@ -12,6 +12,7 @@ struct AnonymousLimit {
   private let usesKubeadm: Bool
   /// The feature gate AnonymousAuthConfigurableEndpoints is enabled by default since 1.32.
   private let hasConditions: Bool
+  private let isVersionKnown: Bool
   /// That of an AuthenticationConfiguration: v1 exists since Kubernetes 1.34.
   private let apiVersion: String
 
@@ -22,6 +23,7 @@ struct AnonymousLimit {
       cluster.installers.contains { makers.contains($0.installer) }
       || cluster.host(named: server.host)?.runsKubeadmControlPlane == true
     let version = server.version ?? cluster.version
+    isVersionKnown = version != nil
     hasConditions = version.map { $0 >= Version(major: 1, minor: 32) } ?? true
     apiVersion = "apiserver.config.k8s.io/" + (version?.minor ?? 0 >= 34 ? "v1" : "v1beta1")
   }
@@ -41,11 +43,16 @@ struct AnonymousLimit {
         Set --authentication-config to a file with apiVersion: \(apiVersion), kind: \
         AuthenticationConfiguration and anonymous: \(anonymous). Remove \
         --anonymous-auth: the two cannot be used together.
-        """, .set("authentication-config"))
+        """, .set("authentication-config")
+      ).adding(
+        isVersionKnown
+          ? nil
+          : "Before Kubernetes 1.32, the API server does not start with this; pass --kubernetes-version to get the fix for your version."
+      )
     case (false, true):
       return """
-        Upgrade to Kubernetes 1.32, where --authentication-config can limit anonymous requests \
-        to certain paths. Until then, keep them enabled: kubeadm needs them for joining hosts and \
+        Upgrade to Kubernetes 1.32 or later, and then limit anonymous requests to certain paths with \
+        --authentication-config. Until then, keep them enabled: kubeadm needs them for joining hosts and \
         for the probes of its static pods. Bind no roles to system:anonymous and \
         system:unauthenticated except those that Kubernetes binds by default.
         """

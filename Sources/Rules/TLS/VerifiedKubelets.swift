@@ -16,8 +16,8 @@ extension TLS {
       Run an approver such as kubelet-csr-approver, because every new node and every renewal \
       requests a serving certificate. By default, it denies nodes whose names are not in DNS. Set \
       serverTLSBootstrap: true on one node, check that kubectl logs works there, and continue with \
-      all others. Only then set --kubelet-certificate-authority; otherwise kubectl logs and kubectl \
-      exec fail.
+      all others. Only then set --kubelet-certificate-authority to the CA that signs these \
+      certificates, usually ca.crt of the cluster; otherwise kubectl logs and kubectl exec fail.
       """,
       .set("kubelet-certificate-authority")),
     aliases: [

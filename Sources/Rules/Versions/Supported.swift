@@ -14,7 +14,10 @@ extension Versions {
       A minor version stops getting security fixes about 14 months after its release. Upgrades \
       cannot skip minor versions, so a long delay means several upgrades.
       """,
-    fix: "Upgrade one minor version at a time until you reach a supported one.",
+    fix: """
+      Upgrade one minor version at a time until you reach a supported one. Before each step, fix the \
+      findings of versions/next-apis and versions/starts-after-upgrade.
+      """,
     aliases: ["C-0273", "POP-405", "check_eks_version", "ocp-lifecycle"],
     examples: """
       # fails: the plan that upgrades k3s tells the version
@@ -72,9 +75,10 @@ extension Versions {
     if cluster.now > end {
       // Dates after that of the data are plans.
       let verb = end > Releases.dataDate ? "was due to reach" : "reached"
-      let product = cluster.isOpenShift ? " in OpenShift" : ""
+      let release = cluster.openShiftRelease(with: running.version)
+      let product = release.map { "is part of \($0), which " } ?? ""
       return .fails(
-        "\(verb) end of life\(product) on \(end.date)",
+        "\(product)\(verb) end of life on \(end.date)",
         fix: cluster.installer == .talos ? withTalos : nil)
     }
     if Releases.isOutdated(at: cluster.now) {

@@ -1,0 +1,122 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Workloads {
+  /// What to do about one replica, with all that a second one needs; nil for the fix of the rule.
+  static func fixForOneReplica(of workload: Workload, in cluster: Cluster) -> Fix? {
+    let hasBudget = !cluster.budgets(of: workload).isEmpty
+    guard let fix = fixForProgram(of: workload, in: cluster) else {
+      return hasBudget ? fixBesideBudget : nil
+    }
+    guard fix.text.holds("replicas: 2") else { return fix }
+    return fix.adding(
+      hasBudget
+        ? "Spread the pods over nodes."
+        : """
+        Spread the pods over nodes, and add a PodDisruptionBudget with maxUnavailable: 1 and \
+        unhealthyPodEvictionPolicy: AlwaysAllow.
+        """)
+  }
+
+  /// The API server evicts no pod that two PodDisruptionBudgets select.
+  private static let fixBesideBudget: Fix = """
+    If it is stateless and runs no scheduled tasks, set replicas (or minReplicas) to 2 or more, and \
+    spread the pods. It already has a PodDisruptionBudget. Otherwise, first move its state to a \
+    database or shared storage, or waive the finding.
+    """
+
+  /// What to do where raising the number is not enough, or does harm.
+  private static func fixForProgram(of workload: Workload, in cluster: Cluster) -> Fix? {
+    if cluster.isNumberedMember(workload) { return fixForMembers }
+    if workload.leaderElectionFlag != true, cluster.traffic.isOperator(workload) {
+      return
+        "Check that leader election is enabled; otherwise both pods do the same work. Then set replicas: 2."
+    }
+    if workload.template.running.contains(where: runsCeleryBeat) {
+      return """
+        Each pod would run Celery beat, which then schedules every task twice. Move it, and any \
+        database or cache in the pod, to separate workloads. Then set replicas: 2 for the rest.
+        """
+    }
+    if let fix = fixForData(of: workload) { return fix }
+    if workload.runs(["eclipse-mosquitto", "nats", "emqx"]) { return fixForDatabases }
+    if cluster.usesSQLite(workload) {
+      return "First move the data from SQLite to a database server. Then set replicas: 2."
+    }
+    if let name = ["dex", "anubis"].first(where: { workload.runs([$0]) }) {
+      return Fix(
+        "If \(name) keeps its state in memory, first configure a store that all pods share, or logins fail. Then set replicas: 2."
+      )
+    }
+    if workload.runs(["keycloak"]) { return fixForKeycloakCaches }
+    let spec = workload.template.spec
+    if spec["nodeName"].given != nil || spec["nodeSelector"]["kubernetes.io/hostname"] != nil {
+      return fixForOneNode
+    }
+    if workload.leaderElectionFlag == true { return fixForLeaders }
+    let isTimed = workload.name.pieces("-").contains {
+      ["cron", "scheduler", "beat", "bot", "master"].contains($0)
+    }
+    return isTimed && !["web", "ui", "pwa", "frontend"].contains(workload.name.lastPiece("-"))
+      ? "First check that a second pod would not make each task run twice. Only then set replicas: 2."
+      : nil
+  }
+
+  private static func runsCeleryBeat(_ container: Container) -> Bool {
+    let words = container.arguments.flatMap { ($0.text ?? "").pieces(atAnyOf: " \n/") }
+    return words.contains("celery")
+      && words.contains { $0 == "beat" || $0 == "--beat" || $0 == "-B" }
+  }
+
+  private static let fixForKeycloakCaches: Fix = """
+    First check that Keycloak uses an external database, and that its pods can find each other \
+    (keycloak.org/server/caching), or logins fail. Then set replicas: 2.
+    """
+
+  private static let fixForOneNode: Fix = """
+    The pod is pinned to one node. Move the files and sessions that it keeps to a shared store, let it \
+    run on other nodes, and then set replicas: 2.
+    """
+
+  private static func fixForSidecars(of workload: Workload) -> Fix {
+    let names = workload.template.running.filter { container in
+      container.servesDatabase || container.image.map { $0.isDatabase || $0.isCache } == true
+    }.map(\.name).joined(separator: ", ")
+    return Fix(
+      "Each pod would have its own database or cache (container \(names)). Move it to a separate workload, and then set replicas: 2."
+    )
+  }
+
+  private static let fixForMembers: Fix = """
+    If the numbered workloads can replace each other, keep one replica each. If each serves \
+    different users, give each two replicas.
+    """
+
+  private static let fixForLeaders: Fix = """
+    The program has leader election, so only one of its pods works at a time, and the other takes \
+    over. Set replicas: 2.
+    """
+
+  /// What to do if a second pod would have other data than the first; nil if it would not.
+  private static func fixForData(of workload: Workload) -> Fix? {
+    let isBound = workload.template.volumes.contains { Self.isBound($0, of: workload) }
+    let hasOwn = !workload.spec["volumeClaimTemplates"].items.isEmpty
+    if workload.keepsData {
+      return workload.carriesDatabase ? fixForSidecars(of: workload) : fixForDatabases
+    }
+    if !hasOwn, !isBound { return nil }
+    return """
+      Do not just raise replicas, unless the volume is a cache or read-only: each pod would have \
+      its own data. Use the application's own replication. If it has none, keep one replica, and \
+      waive the finding.
+      """
+  }
+
+  private static let fixForDatabases: Fix = """
+    Do not just raise replicas: each pod would have its own data. Set up replication with \
+    automatic failover; use an operator if the program has one. If the downtime is acceptable, \
+    waive the finding.
+    """
+}

@@ -1,0 +1,55 @@
+import Inventory
+import Rules
+import Testing
+import Text
+
+/// What a fix has to say so that it does no harm when it is followed to the letter.
+@Suite struct FollowedFixTests {
+  private func fix(_ id: String, pod: String, more: String = "") throws -> String {
+    let text = """
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web, namespace: shop}
+      spec: {replicas: 1, template: {metadata: {labels: {app: web}}, spec: {\(pod)}}}
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata: {name: web, namespace: shop}
+      spec: {selector: {app: web}, ports: [{port: 80}]}
+      ---
+      \(more)
+      """
+    let rule = try #require(Catalog.rules.first { $0.id == id })
+    let options = ReadingOptions(now: ExampleTests.now)
+    let cluster = ClusterReader.read([SourceFile(path: "a.yaml", text: text)], options: options)
+    let failure = try #require(rule.judge(cluster).judgements.compactMap(\.failure).first)
+    return (failure.fix ?? rule.fix).text
+  }
+
+  @Test(arguments: ["web:1", "keycloak:26"])
+  func aSecondReplicaGetsExactlyOneBudget(_ image: String) throws {
+    let pod = "containers: [{name: a, image: '\(image)'}]"
+    let budget = """
+      {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web, namespace: shop},
+       spec: {maxUnavailable: 1, selector: {matchLabels: {app: web}}}}
+      """
+    #expect(try fix("workloads/replicas", pod: pod).contains("add a PodDisruptionBudget"))
+    #expect(try !fix("workloads/replicas", pod: pod, more: budget).contains("add a Pod"))
+  }
+
+  @Test func privilegedContainersStayAsTheyAre() throws {
+    let pod = "containers: [{name: a}, {name: b, securityContext: {privileged: true}}]"
+    #expect(try fix("pods/restricted-context", pod: pod).contains("Leave privileged containers"))
+  }
+
+  @Test(arguments: [("0700", true), ("0744", true), ("0644", false), ("0555", false)])
+  func filesOfRootNeedAnotherMode(_ mode: String, _ warns: Bool) throws {
+    let pod = "containers: [{name: a}], volumes: [{name: a, configMap: {defaultMode: \(mode)}}]"
+    #expect(try fix("pods/restricted-context", pod: pod).contains("defaultMode") == warns)
+  }
+
+  @Test func everyHostNamespaceIsNamed() throws {
+    let pod = "hostNetwork: true, hostPID: true, hostIPC: true, containers: [{name: a}]"
+    #expect(try fix("pods/no-host-namespaces", pod: pod).contains("remove hostPID and hostIPC"))
+  }
+}
