@@ -185,6 +185,7 @@ items:
       - input/deployable-paths
       - input/valid-applications
       - input/substituted-variables
+      - input/acyclic-dependencies
       - input/decrypted-secrets
       - input/effective-patches
       - input/followed-names

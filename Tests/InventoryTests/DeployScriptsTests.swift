@@ -68,7 +68,7 @@ import Text
     let cluster = try #require(clusters(Self.web + files)[""])
     #expect(cluster.workloads.map(\.declaredReplicas) == [5])
     #expect(cluster.objects("ConfigMap").map(\.name).sorted() == ["a", "b"])
-    #expect(cluster.inputs.deployment.refused.count == 2)
+    #expect(cluster.inputs.deployment.refused.count == 1)
   }
 
   @Test func anApplicationThatTheListLeavesOutIsOff() {

@@ -52,7 +52,11 @@ import Text
 
   @Test func aMissingSecretHidesNoOtherMissingFile() {
     let list = ("web/kustomization.yaml", "resources: [a.yaml, secret.yaml, db.yaml]\n")
-    #expect(read([list, ("web/a.yaml", Self.map("a"))]).notes.refused.count == 2)
+    let refused = read([list, ("web/a.yaml", Self.map("a"))]).notes.refused
+    #expect(
+      refused.map(\.message) == [
+        "names secret.yaml, which does not exist, and 1 other missing file"
+      ])
   }
 
   @Test func whatPeopleApplyBesideGitOpsIsNotForgotten() {

@@ -42,6 +42,7 @@ import YAML
 
   @Test func theResultIsReadAsYAML() {
     #expect(value("${A}", "substitute: {A: '[a, b]'}").items.map(\.text) == ["a", "b"])
+    #expect(value("${B:={a: b}}", "substitute: {A: a}")?.text == "{a: b}")
     #expect(value("${A}", "substitute: {A: 'on'}")?.bool == true)
     #expect(value("${A}", #"substitute: {A: "3\n"}"#)?.int == 3)
   }
@@ -60,6 +61,12 @@ import YAML
     let secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\nstringData: {A: b}\n"
     let from = "substituteFrom: [{kind: Secret, name: s}]"
     #expect(value("${A:=a}-${B:=c}", from, [("flux/s.yaml", secret)])?.text == "${A}-c")
+  }
+
+  @Test func theSecretOfAnotherClusterDoesNotCount() {
+    let secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\nstringData: {A: b}\n"
+    let from = "substituteFrom: [{kind: Secret, name: s, optional: true}]"
+    #expect(value("${A:=a}", from, [("clusters/staging/s.yaml", secret)])?.text == "a")
   }
 
   @Test func variablesComeFromTheSameBuild() {
@@ -94,7 +101,9 @@ import YAML
     let lists = ["a", "b"].map { ("web/\($0)/kustomization.yaml", "resources: [x.yaml]") }
     let files = [Self.flux(to: "web"), ("web/a/x.yaml", Self.map("a"))] + lists
     #expect(read(files + [("web/b/x.yaml", Self.map("b"))]).notes.undeployable.isEmpty)
-    #expect(read(files + [("web/b/x.yaml", Self.map("a"))]).notes.undeployable.count == 1)
+    let twice = read(files + [("web/b/x.yaml", Self.map("a") + "---\n" + Self.map("b"))])
+    #expect(twice.notes.undeployable.count == 1)
+    #expect(twice.clusters[""]?.contains("b") == true)
   }
 
   @Test(arguments: [("values.yaml", "", 1), (".sops.yaml", "", 0), ("values.yaml", "values.*", 0)])

@@ -57,12 +57,14 @@ public struct ChartRelease: Sendable {
     var values = [object.spec["values"]].compactMap(\.self)
     var others: [Node] = []
     // A source that is not known may replace what the earlier ones set.
+    var isKnown = true
     for source in object.spec["valuesFrom"].items.reversed() {
-      if others.allSatisfy({ $0["targetPath"] != nil }), source["targetPath"] == nil,
-        let text = sources.values(in: source, beside: object)
+      if isKnown, source["targetPath"] == nil, values.count < mostValueSources,
+        let documents = sources.values(in: source, beside: object)
       {
-        values = texts(text) + values
+        values = documents + values
       } else {
+        isKnown = isKnown && source["targetPath"] != nil
         others.append(source)
       }
     }
@@ -93,6 +95,8 @@ public struct ChartRelease: Sendable {
       choosesVersion: isOfRepository && chart != nil, documents: values, hasOtherValues: hasOthers,
       hasUnknownValues: hasUnknown, location: chart?.location ?? object.location)
   }
+
+  private static let mostValueSources = 8
 
   /// The Helm Operator of Flux 1.
   private static func helmOperator(_ object: Object) -> ChartRelease {
@@ -143,11 +147,13 @@ public struct ChartRelease: Sendable {
 }
 
 /// The objects in which Flux keeps where charts come from, and their values.
-private struct ChartSources {
+private final class ChartSources {
   private var objects: [String: Object] = [:]
 
   /// By namespace and name; several where the input has alternatives.
   private var maps: [String: [Object]] = [:]
+  /// By namespace, name and key: many releases may share their values.
+  private var documents: [[String]: [Node]] = [:]
 
   init(_ all: [Object]) {
     for object in all where object.kind == "ConfigMap" {
@@ -161,14 +167,17 @@ private struct ChartSources {
     }
   }
 
-  /// The text of an entry of `valuesFrom`; nil unless one ConfigMap of the input has it in clear.
-  func values(in reference: Node, beside release: Object) -> Node? {
-    let name = reference["name"]?.text ?? ""
-    guard reference["kind"]?.text == "ConfigMap",
-      let found = maps["\(release.namespace ?? "")/\(name)"], found.count == 1,
-      let text = found.first?.node["data"][reference["valuesKey"]?.text ?? "values.yaml"]
+  /// The documents of an entry of `valuesFrom`; nil unless one ConfigMap of the input has them in clear.
+  func values(in reference: Node, beside release: Object) -> [Node]? {
+    guard reference["kind"]?.text == "ConfigMap" else { return nil }
+    let name = "\(release.namespace ?? "")/\(reference["name"]?.text ?? "")"
+    let key = reference["valuesKey"]?.text ?? "values.yaml"
+    if let known = documents[[name, key]] { return known }
+    guard let found = maps[name], found.count == 1, let text = found.first?.node["data"][key],
+      text.string?.holds("ENC[") == false
     else { return nil }
-    return text.string?.holds("ENC[") == false ? text : nil
+    documents[[name, key]] = ChartRelease.texts(text)
+    return documents[[name, key]]
   }
 
   subscript(_ reference: Node, beside release: Object) -> Object? {

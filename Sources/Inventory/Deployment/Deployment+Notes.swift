@@ -7,20 +7,23 @@ extension Deployment {
   /// Notes why a kustomization cannot be built. A file that a pipeline may add does not hide the others
   /// that are missing.
   mutating func noteRefusal(_ error: BuildError, of folder: String, _ excuses: Excuses) {
-    var errors = [error]
+    var others: [BuildError] = []
     if error.missingFile != nil, excuses.doubt(about: error, in: folder) != nil,
       let build = try? builder.passingOverMistakes.build(folder)
     {
-      for other in build.mistakes {
-        guard let name = other.missingFile, name != error.missingFile,
-          !excuses.accept(other, in: folder), !excuses.isKeptOutside(other)
-        else { continue }
-        errors.append(other)
+      others = build.mistakes.filter {
+        $0.missingFile != nil && $0.missingFile != error.missingFile
+          && !excuses.accept($0, in: folder) && !excuses.isKeptOutside($0)
       }
     }
-    for each in errors {
+    // Those with the same excuse are only counted.
+    let certain = others.first { excuses.doubt(about: $0, in: folder) == nil }
+    let count = others.count { $0.place.path == error.place.path }
+    let more = count == 0 ? "" : ", and \(counted(count, "other missing file"))"
+    let errors = [(error, more)] + (certain.map { [($0, "")] } ?? [])
+    for (each, more) in errors {
       var note = DeploymentNotes.Note(
-        each.place.path, each.message, at: each.place,
+        each.place.path, each.message + more, at: each.place,
         fix: each.missingFile == nil ? nil : Self.fixForMissingFile)
       note.doubt = excuses.doubt(about: each, in: folder)
       note.stopsProduction =

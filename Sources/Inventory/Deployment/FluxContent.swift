@@ -67,12 +67,20 @@ public struct FluxContent: Sendable {
         || isOfRoute && ["host", "hosts", "hostnames", "dnsNames"].contains(key)
       return text.pieces(around: "${").dropFirst().compactMap { rest in
         let name = rest.prefix { $0.isLetter || $0.isNumber || $0 == "_" }
-        guard !name.isEmpty, rest.dropFirst(name.count).first == "}" else { return nil }
+        guard !name.isEmpty, rest.dropFirst(name.count).first == "}", !mayBeOfPassword(name) else {
+          return nil
+        }
         return Variable(
           name: String(name), location: node.location, isInName: isInName && !isInText,
           hasDefault: text == "${\(name)}" && defaulted.contains(key), isInText: isInText)
       }
     }
+  }
+
+  /// A generated password can contain `${…}`, and the name would be printed.
+  private static func mayBeOfPassword(_ name: Substring) -> Bool {
+    name.contains(where: \.isNumber) && name.contains(where: \.isUppercase)
+      && name.contains(where: \.isLowercase) && !name.contains("_")
   }
 
   private static let defaulted: Set<String> = [

@@ -167,7 +167,7 @@ extension GitOps {
     var manifests: [(path: String, file: SourceFile)] = []
     var first: SourceFile?
     // Flux stops at YAML that is no manifest, unless its source ignores the file.
-    let listsAll = ignores.areAllKnown(for: object.object)
+    let listsAll = ignores.areAllKnown(for: object.object, in: folder)
     for (path, file) in tree.files(below: folder) where !ignores.leavesOut(path) {
       if let top = topmost(from: TreePath.parent(path), below: folder) {
         if resources.last != top { resources.append(top) }
@@ -181,19 +181,24 @@ extension GitOps {
         resources.append(path)
       }
     }
+    if manifests.isEmpty, ignores.isForeign(object.object) { return false }
     guard let first = manifests.first?.file ?? first,
       let build = (try? builder.build(folder, listing: resources, finish: object.finish))
         ?? (try? rescuer.build(folder, listing: resources, finish: object.finish))
     else { return false }
     // The kustomization is on no disk.
-    step.mistakes += unexcused(build.mistakes, in: folder, isByHand: false).map { note in
-      guard note.place.path == folder + "/kustomization.yaml" else { return note }
+    let list = folder + "/kustomization.yaml"
+    // Of two subfolders with the same object, the build has only one; alone, both are judged.
+    let clashes = manifests.isEmpty ? build.mistakes.filter { $0.place.path == list } : []
+    let mistakes = clashes.isEmpty ? build.mistakes : clashes
+    step.mistakes += unexcused(mistakes, in: folder, isByHand: false).map { note in
+      guard note.place.path == list else { return note }
       let owner = object.object
       return .init(
         owner.title, note.message + " in its path",
         at: owner.spec["path"]?.location ?? owner.location)
     }
-
+    if !clashes.isEmpty { return false }
     notes.add(build)
     step.take(
       build, as: SourceFile(path: first.path, bytes: build.text, origins: build.origins))

@@ -16,6 +16,8 @@ struct GitOpsObject {
   private(set) var filter = DirectoryFilter.all
   /// The `Kind/name` of the sources of more variables; later ones win, and the object's own over them.
   private(set) var variableSources: [String] = []
+  /// The names of the variables in those sources that are certainly meant.
+  var namesInSources: [String] = []
 
   /// The same for all objects that make the same changes to what they deploy.
   var changes: [UInt8] {

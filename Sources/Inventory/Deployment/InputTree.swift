@@ -57,6 +57,9 @@ final class InputTree: FileTree {
     return String(path.dropFirst(home.count - home.lastPiece("/").count))
   }
 
+  /// Whether the user named the folder, so that all files in it are inputs.
+  func isNamed(_ folder: String) -> Bool { named.contains(folder) }
+
   func knows(_ path: String) -> Bool {
     named.isEmpty || outside != nil
       || named.contains { path == $0 || $0 == "/" || path.hasPrefix($0 + "/") }

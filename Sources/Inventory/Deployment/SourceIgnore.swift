@@ -11,10 +11,14 @@ struct SourceIgnore {
   private var rules: [(root: String, file: IgnoreFile)] = []
   /// The name of the GitRepository that is the repository itself, if all its rules are among these.
   private var knownSource: String?
+  /// The names of the GitRepositories of other repositories.
+  private var foreignSources: Set<String?> = []
+  private let root: String
 
   /// `root` is where the repository begins. The rules of a GitRepository count only if it is the only
   /// one, or the one of `flux bootstrap` beside those of other repositories.
   init(_ files: [SourceFile], below root: String, in tree: InputTree) {
+    self.root = root
     func folder(_ path: String) -> String { path == "/" ? path : path + "/" }
     for file in files where file.path.lastPiece("/") == ".sourceignore" {
       rules.append((folder(TreePath.parent(tree.path(of: file))), IgnoreFile(file.bytes)))
@@ -34,21 +38,32 @@ struct SourceIgnore {
     let own = sources.filter {
       repository($0) == repository(main) || $0["metadata"]["name"]?.text == name
     }
+    foreignSources = Set(sources.map { $0["metadata"]["name"]?.text })
+      .subtracting(own.map { $0["metadata"]["name"]?.text })
     let text = main["spec"]["ignore"]?.string
     guard own.allSatisfy({ $0["spec"]["ignore"]?.string == text }) else { return }
     if let text { rules.append((folder(root), IgnoreFile(Array(text.utf8)))) }
     // A patch may give it more rules.
-    let isPatched = files.contains { $0.bytes.holds("/spec/ignore") }
-    if !isPatched, text != nil || !files.contains(where: Self.mayPatchSource) { knownSource = name }
+    let mayHaveMore =
+      own.contains { $0["spec"]["sparseCheckout"] != nil }
+      || files.contains {
+        $0.names(kind: "GitRepository") && $0.bytes.holds("patches:")
+          && !$0.names(kind: "CustomResourceDefinition")
+      }
+    if !mayHaveMore, tree.isNamed(root) { knownSource = name }
   }
 
-  private static func mayPatchSource(_ file: SourceFile) -> Bool {
-    file.bytes.holds("patches") && file.bytes.holds("GitRepository") && file.bytes.holds(" ignore:")
+  /// Whether the input shows all that the source of a Kustomization leaves out of its folder.
+  func areAllKnown(for kustomization: Object, in folder: String) -> Bool {
+    let source = kustomization.spec["sourceRef"]
+    return knownSource != nil && source["name"]?.text == knownSource
+      && source["kind"]?.text == "GitRepository"
+      && TreePath.join(root, kustomization.spec["path"]?.text ?? ".") == folder
   }
 
-  /// Whether the input shows all that the source of a Kustomization leaves out.
-  func areAllKnown(for kustomization: Object) -> Bool {
-    knownSource != nil && kustomization.spec["sourceRef"]["name"]?.text == knownSource
+  /// Whether the path of a Kustomization seems to be in another repository.
+  func isForeign(_ kustomization: Object) -> Bool {
+    foreignSources.contains(kustomization.spec["sourceRef"]["name"]?.text)
   }
 
   /// fluxcd/pkg `sourceignore/sourceignore.go`. Of names with a dot at the start, it lists only some.

@@ -27,25 +27,36 @@ struct VariableSources {
   func filled(_ object: GitOpsObject, beside built: VariableSources) -> GitOpsObject {
     guard var finish = object.finish, !object.variableSources.isEmpty else { return object }
     var variables: [String: String] = [:]
+    var filled = object
     for name in object.variableSources {
-      guard let source = built.nearest(name, to: object.object) ?? nearest(name, to: object.object)
+      let certain = built.nearest(name, to: object.object)
+      guard let source = certain ?? nearest(name, to: object.object) ?? guess(name, object.object)
       else { continue }
       for entry in source.node["data"].entries + source.node["stringData"].entries {
+        if certain != nil { filled.namesInSources.append(entry.key) }
         let isKnown = source.kind == "ConfigMap" && entry.value.text?.hasPrefix("ENC[") != true
         variables[entry.key] = isKnown ? entry.value.text : "${\(entry.key)}"
       }
     }
     finish.variables = variables.merging(finish.variables ?? [:]) { $1 }
-    var filled = object
     filled.finish = finish
     return filled
   }
 
-  /// A file may name another namespace than the one that it is deployed to.
   private func nearest(_ name: String, to reader: Object) -> Object? {
-    let all = sources[name, default: []]
-    let own = all.filter { $0.namespace == reader.namespace || $0.namespace == nil }
-    return (own.isEmpty ? all : own).max { Self.nearness($0, reader) < Self.nearness($1, reader) }
+    let cluster = Root(title: reader.file.path).clusterFolder
+    return sources[name, default: []].filter { source in
+      (source.namespace == reader.namespace || source.namespace == nil)
+        // Secrets are often made by hand, so that the only one here may be that of another cluster.
+        && (source.kind != "Secret"
+          || [nil, cluster].contains(Root(title: source.file.path).clusterFolder))
+    }.max { Self.nearness($0, reader) < Self.nearness($1, reader) }
+  }
+
+  /// A file may name another namespace than the one that it is deployed to.
+  private func guess(_ name: String, _ reader: Object) -> Object? {
+    guard name.hasPrefix("ConfigMap/") else { return nil }
+    return sources[name]?.max { Self.nearness($0, reader) < Self.nearness($1, reader) }
   }
 
   /// How many folders two files share.
@@ -59,11 +70,11 @@ struct VariableSources {
 extension GitOpsObject {
   /// Flux applies nothing while one name is not allowed (fluxcd/pkg `kustomize/kustomize_varsub.go`).
   var refusedVariables: [DeploymentNotes.Note] {
-    let refused = (finish?.variables ?? [:]).keys.filter { name in
+    let after = object.spec["postBuild"]
+    let refused = (after["substitute"].entries.map(\.key) + namesInSources).filter { name in
       name.first?.isNumber == true || name.contains { $0 == "-" || $0 == "." }
     }
     guard let name = refused.filter({ !hasPlaceholder($0) }).min() else { return [] }
-    let after = object.spec["postBuild"]
     let place = after["substitute"]?.keyLocation(name) ?? after["substituteFrom"]?.location
     return [
       .init(

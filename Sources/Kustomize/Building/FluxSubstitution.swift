@@ -34,6 +34,7 @@ extension Value {
     var scalar = old
     scalar.text = text
     let isVariable = old.text.hasPrefix("${")
+    let isPlain = !old.text.holds(": ") && !old.text.holds(" #") && !old.text.holds("\n")
     let isWord = old.text.allSatisfy { Self.isOfWord($0) || "${}:=#".contains($0) }
     if isVariable, text.count > 1, let quote = text.first, quote == "'" || quote == "\"",
       text.last == quote
@@ -44,7 +45,7 @@ extension Value {
       scalar.form = .plain
     } else if isWord, let truth = Self.truths[text] {
       (scalar.text, scalar.form) = (truth, .plain)
-    } else if isVariable, old.text.hasSuffix("}"), let collection = collection(in: text) {
+    } else if isVariable, old.text.hasSuffix("}"), isPlain, let collection = collection(in: text) {
       content = collection.content
       return
     }
@@ -117,8 +118,8 @@ struct FluxSubstitution {
       return depth < 10 ? apply(to: other, depth: depth + 1) : other
     }
     // The limits keep the work of the operators small.
-    guard let value, !value.holds("${"), !tail.holds("${"), value.utf8.count <= 1024,
-      tail.utf8.count <= 128
+    guard let value, !value.holds("${"), !tail.holds("${"), value.utf8.count <= 256,
+      tail.utf8.count <= 64
     else { return nil }
     return Self.operate(on: value, tail)
   }
@@ -160,12 +161,21 @@ struct FluxSubstitution {
     }
   }
 
+  /// nil for patterns with other wildcards than one `*`, which matches no slash.
   private static func trimmed(
     _ value: String, _ pattern: Substring, atStart: Bool, isLongest: Bool
-  ) -> String {
-    let (glob, bytes) = (Glob(pattern.utf8), Array(value.utf8))
-    let lengths = (0...bytes.count).filter {
-      $0 > 0 && glob.matches(Array(atStart ? bytes.prefix($0) : bytes.suffix($0))[...])
+  ) -> String? {
+    let parts = pattern.pieces("*", keepingEmpty: true).map { Array($0.utf8) }
+    guard parts.count <= 2, let head = parts.first,
+      !pattern.contains(where: { "?[\\".contains($0) })
+    else { return nil }
+    let (bytes, tail) = (Array(value.utf8), parts.count == 2 ? parts[1] : [])
+    let lengths = (0...bytes.count).filter { length in
+      let part = atStart ? bytes.prefix(length) : bytes.suffix(length)
+      let gap = length - head.count - tail.count
+      return length > 0 && (gap == 0 || gap > 0 && parts.count == 2) && part.starts(with: head)
+        && part.suffix(tail.count).elementsEqual(tail)
+        && !part.dropFirst(head.count).prefix(gap).contains(UInt8(ascii: "/"))
     }
     let length = (isLongest ? lengths.last : lengths.first) ?? 0
     return String(

@@ -11,6 +11,6 @@ enum Input: Area {
     effectivePatches, listedManifests,
     followedNames,
     separatedDocuments, knownAddOnFields, buildableProduction, decryptedSecrets,
-    substitutedVariables, validApplications,
+    substitutedVariables, validApplications, acyclicDependencies,
   ]
 }

@@ -1,0 +1,120 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Input {
+  static let acyclicDependencies = Rule(
+    "input/acyclic-dependencies",
+    title: "The dependencies of Flux objects have no cycle",
+    problem: "Circular dependsOn",
+    severity: .high,
+    why: """
+      Flux applies a Kustomization or HelmRelease only when everything in its dependsOn is ready. \
+      Objects in a cycle wait for each other forever, at the latest when the cluster is rebuilt.
+      """,
+    fix: """
+      Remove one entry of the cycle from dependsOn. If both sides need a part of each other, such as \
+      CustomResourceDefinitions, move that part to a third object on which both depend.
+      """,
+    examples: """
+      -- db.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: db, namespace: shop}
+      spec: {dependsOn: [{name: web}]}
+      # fails
+      -- web.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: web, namespace: shop}
+      spec: {dependsOn: [{name: ↓db}]}
+      # passes: it means the release in another namespace
+      -- web.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: web, namespace: shop}
+      spec: {dependsOn: [{name: db, namespace: data}]}
+      # fails: it depends on itself
+      -- web.yaml --
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: web, namespace: shop}
+      spec: {path: ./web, dependsOn: [{name: ↓web}]}
+      """,
+    judging: \.fluxDependents
+  ) { dependent, _ in
+    guard let (names, place) = dependent.cycle else { return .passes }
+    return .fails(
+      names.isEmpty ? "depends on itself" : "depends on itself through \(names.firstNames)",
+      at: place)
+  }
+}
+
+/// An object of Flux with `dependsOn`.
+struct FluxDependent: ObjectSubject {
+  let object: Object
+  /// The other objects of the cycle that one of its entries closes, and the place of that entry.
+  var cycle: (names: [String], place: Location)?
+}
+
+extension Cluster {
+  /// Each cycle is noted once.
+  fileprivate var fluxDependents: [FluxDependent] {
+    let all =
+      objects("Kustomization", group: "kustomize.toolkit.fluxcd.io")
+      + objects("HelmRelease", group: "helm.toolkit.fluxcd.io")
+    var dependents = all.filter { !$0.spec["dependsOn"].items.isEmpty }.map {
+      FluxDependent(object: $0)
+    }
+    let edges = Self.edges(of: dependents.map(\.object), among: all)
+    // A depth-first search without recursion, since a chain may be long.
+    var isSeen = dependents.map { _ in false }
+    var depths: [Int: Int] = [:]
+    for start in dependents.indices where !isSeen[start] {
+      var path = [(index: start, next: 0)]
+      (isSeen[start], depths[start]) = (true, 0)
+      while let (index, next) = path.last {
+        guard next < edges[index].count else {
+          depths[index] = nil
+          path.removeLast()
+          continue
+        }
+        path[path.count - 1].next += 1
+        let (target, place) = edges[index][next]
+        if let depth = depths[target], dependents[index].cycle == nil {
+          let names = path[depth...].dropLast().prefix(100).map { dependents[$0.index].object.name }
+          dependents[index].cycle = (names, place)
+        } else if !isSeen[target] {
+          (isSeen[target], depths[target]) = (true, path.count)
+          path.append((target, 0))
+        }
+      }
+    }
+    return dependents
+  }
+
+  /// For each dependent, those that it names. Objects with the same name are alternatives, of which
+  /// the input does not say which one is meant.
+  private static func edges(of dependents: [Object], among all: [Object]) -> [[(Int, Location)]] {
+    func key(_ object: Object) -> String {
+      "\(object.kind)/\(object.namespace ?? "")/\(object.name)"
+    }
+    var counts: [String: Int] = [:]
+    for object in all { counts[key(object), default: 0] += 1 }
+    var indices: [String: Int] = [:]
+    for (index, object) in dependents.enumerated()
+    where counts[key(object)] == 1 && !hasPlaceholder(key(object)) {
+      indices[key(object)] = index
+    }
+    return dependents.map { object in
+      object.spec["dependsOn"].items.compactMap { entry -> (Int, Location)? in
+        let namespace = entry["namespace"]?.text ?? object.namespace ?? ""
+        guard let name = entry["name"],
+          let index = indices["\(object.kind)/\(namespace)/\(name.text ?? "")"]
+        else { return nil }
+        return (index, name.location)
+      }
+    }
+  }
+}
