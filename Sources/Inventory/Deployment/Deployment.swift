@@ -157,6 +157,11 @@ struct Deployment {
       inputs.files = files
       return ClusterInputs(name: name, isDecisive: EnvironmentRank(name) <= .unknown, found: inputs)
     }
+    // Beside `clusters/berlin`, an overlay called `prod` that has no such folder may run nowhere.
+    let haveFolders = environments.clusters.map { cluster in
+      notes.isGitOps && cluster.roots.contains { $0.clusterFolder == cluster.name ?? "" }
+    }
+    let isFirstInFolder = ranks.indices.contains { ranks[$0] == ranks.min() && haveFolders[$0] }
     return environments.clusters.enumerated().map { index, cluster in
       inputs.files = loose.files(of: index) + Root.files(of: cluster.roots)
       var own = notes
@@ -174,7 +179,9 @@ struct Deployment {
       inputs.deployment = own
       inputs.destinations = ChartDestinations(for: cluster.name, among: environments.clusters)
       // Argo CD has the credentials of all other clusters in its own.
-      let isDecisive = ranks[index] == ranks.min() || cluster.name == GitOpsObject.ownCluster
+      let isDecisive =
+        ranks[index] == ranks.min() || cluster.name == GitOpsObject.ownCluster
+        || !isFirstInFolder && haveFolders[index] && ranks[index] == .unknown
       return ClusterInputs(name: cluster.name, isDecisive: isDecisive, found: inputs)
     } + others
   }

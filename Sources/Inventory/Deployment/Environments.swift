@@ -216,6 +216,9 @@ struct Environments {
         group.join(pair.first, pair.second)
       }
     }
+    // `flux bootstrap` makes this object once for each cluster, however little else they share.
+    let synced = byKey["Kustomization/flux-system/flux-system", default: []]
+    for (one, other) in zip(synced, synced.dropFirst()) { group.join(one, other) }
     joinEnvironments(roots, &group)
     return Dictionary(grouping: roots.indices) { group.leader(of: $0) }.values.map { $0.sorted() }
       .sorted {

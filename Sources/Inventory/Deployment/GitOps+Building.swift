@@ -140,7 +140,10 @@ extension GitOps {
     }
     let others = unexcused(mistakes, in: folder, isByHand: finish == nil)
     step.mistakes += others
-    guard let build else { return gather(folder, finish, .all, &step) }
+    guard let build else {
+      step.folders.insert(folder)
+      return gather(folder, finish, .all, &step)
+    }
     let text = SourceFile(path: file.path, bytes: build.text, origins: build.origins)
     if isPlain { builds[folder] = (build, text, others) }
     notes.add(build)

@@ -1,0 +1,44 @@
+import Testing
+import Text
+
+@testable import Inventory
+
+/// Which folders of a repository for Flux are clusters, and which of them decide.
+@Suite struct FluxClustersTests: ReadsRepository {
+  private static func sync(_ name: String, _ path: String) -> String {
+    """
+    apiVersion: kustomize.toolkit.fluxcd.io/v1
+    kind: Kustomization
+    metadata: {name: \(name), namespace: flux-system}
+    spec: {path: ./\(path)}
+
+    """
+  }
+
+  @Test func eachBootstrapIsACluster() {
+    let files = ["north", "south"].flatMap { name in
+      [
+        ("\(name)/gotk-sync.yaml", Self.sync("flux-system", name)),
+        ("\(name)/a.yaml", (1...9).map { Self.map("\(name)\($0)") }.joined(separator: "---\n")),
+      ]
+    }
+    #expect(read(files).clusters.mapValues(\.count) == ["north": 9, "south": 9])
+  }
+
+  @Test func anOverlayCalledProdDoesNotOutrankRealClusters() {
+    var files = [("web/a.yaml", Self.map("a") + "---\n" + Self.map("b"))]
+    for folder in ["clusters/north", "clusters/south", "tenants/prod"] {
+      files.append(("\(folder)/kustomization.yaml", "resources: [web.yaml]\n"))
+      files.append(("\(folder)/web.yaml", Self.sync("web", "web")))
+    }
+    #expect(read(files).decisive.sorted() == ["north", "prod", "south"])
+  }
+
+  @Test func whatCannotBeBuiltIsStillDeployed() {
+    let notes = read([
+      Self.flux(to: "web"), ("web/kustomization.yaml", "resources: [a.yaml]\npatch: []\n"),
+      ("web/a.yaml", Self.map("a")),
+    ]).notes
+    #expect(notes.undeployable.count == 1 && notes.forgotten.isEmpty)
+  }
+}
