@@ -87,8 +87,8 @@ public final class Rule: Sendable {
       return Docket(rule: self, reason: reason)
     }
     if unmet.isEmpty { return Docket(rule: self, subjects: subjects(cluster)) }
-    // What charts tell of their images is enough for some rules, without any workload.
-    if unmet == [.manifests], !cluster.chartPods.isEmpty {
+    // What charts tell of their pods is enough for some rules, without any workload.
+    if unmet == [.manifests], !cluster.chartPods.isEmpty || !cluster.privilegedReleases.isEmpty {
       let told = subjects(cluster)
       if told.count > 0 { return Docket(rule: self, subjects: told) }
     }

@@ -59,18 +59,8 @@ public enum NodeAgent: Sendable {
     // The OSDs of Rook own disks of their node.
     if workload.template.labels["app"]?.hasPrefix("rook-ceph-osd") == true { return .storage }
     let images = workload.template.containers.compactMap(\.image)
-    let used = images.map(\.upstream)
     let last = Set(images.map(\.baseName))
-    func uses(_ names: [String]) -> Bool {
-      names.contains { name in
-        used.contains { $0.hasSuffix(name) && ($0 == name || $0.hasSuffix("/" + name)) }
-          // Mirrors with one folder for all: `datadog-agent` of `datadog/agent`.
-          || last.contains {
-            $0.utf8.count == name.utf8.count && name.holds("/")
-              && $0 == name.replacing("/", with: "-")
-          }
-      }
-    }
+    func uses(_ names: [String]) -> Bool { isAny(of: images, among: names) }
     let isDaemon = workload.isDaemon || workload.object.controller["kind"]?.text == "DaemonSet"
     // Calico's own etcd has to run before there is a network for pods.
     if isDaemon, workload.name == "calico-etcd" { return .network }
@@ -90,6 +80,38 @@ public enum NodeAgent: Sendable {
     guard isCloud || uses(bootstraps) || startsBeforeNetwork(workload) else { return nil }
     return mountsForPods(workload) ? .storage : .bootstrap
   }
+
+  private static func isAny(of images: [ImageReference], among names: [String]) -> Bool {
+    images.contains { image in
+      let used = image.upstream
+      let last = image.baseName
+      return names.contains { name in
+        if used.hasSuffix(name), used == name || used.hasSuffix("/" + name) { return true }
+        // Mirrors with one folder for all: `datadog-agent` of `datadog/agent`.
+        return last.utf8.count == name.utf8.count && name.holds("/")
+          && last == name.replacing("/", with: "-")
+      }
+    }
+  }
+
+  /// Whether the names or the images of a chart are those of an agent that may be privileged.
+  public static func needsPrivilege(names: [String], images: [ImageReference]) -> Bool {
+    let known: [String] = daemons.filter { $0.agent.mayBePrivileged }.flatMap { $0.names }
+    if isAny(of: images, among: known) { return true }
+    // A chart has the name of the project: `datadog` of `datadog/agent`.
+    let projects: [String] = known.map { String($0.prefix { $0 != "/" }) }
+    let words: [String] = (projects + wordsOfCharts).map { "-\($0)-" }
+    return names.contains { name in
+      let whole = "-\(name.lowercased())-"
+      return words.contains { whole.contains($0) }
+    }
+  }
+
+  /// What the charts of other such agents have in their names.
+  private static let wordsOfCharts = [
+    "cni", "csi", "device-plugin", "device-plugins", "resource-driver", "dra-driver",
+    "gpu-operator", "tigera-operator", "antrea", "longhorn", "openebs", "ceph", "topolvm",
+  ]
 
   /// Whether the cluster needs it on nodes that are not ready, as they are until the pod network works.
   private static func startsBeforeNetwork(_ workload: Workload) -> Bool {
@@ -221,7 +243,8 @@ public enum NodeAgent: Sendable {
       [
         "k8s-device-plugin", "nvidia-gpu-device-plugin", "node-feature-discovery",
         "dcgm-exporter", "gpu-feature-discovery", "kured", "flatcar-linux-update-operator",
-        "self-node-remediation-operator", "smartctl-exporter",
+        "self-node-remediation-operator", "smartctl-exporter", "intel-gpu-exporter",
+        "analogj/scrutiny", "generic-device-plugin", "irqbalance",
       ]
     ),
   ]

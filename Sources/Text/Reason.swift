@@ -17,6 +17,16 @@ extension Location {
     return Self.shortened(comment)
   }
 
+  /// The comment at the end of the line of the place, whatever it says.
+  public var commentBeside: String? {
+    let place = outermost
+    let end = place.offset + place.length
+    guard place.offset >= 0, place.offset <= end, end <= place.file.bytes.count,
+      !place.hasSeveralLines, let comment = Self.comment(after: end, in: place.file.bytes)
+    else { return nil }
+    return String(decoding: comment, as: UTF8.self)
+  }
+
   /// `Should be at least 2 in production` speaks against the value 1, not for it.
   private static func asksForMore(_ comment: String, than value: ArraySlice<UInt8>) -> Bool {
     guard let number = Int(String(decoding: value, as: UTF8.self)) else { return false }
@@ -46,11 +56,15 @@ extension Location {
   private static let longest = 160
 
   private static func beside(_ end: Int, in bytes: [UInt8]) -> String? {
+    comment(after: end, in: bytes).flatMap { checked($0) }
+  }
+
+  private static func comment(after end: Int, in bytes: [UInt8]) -> ArraySlice<UInt8>? {
     let line = bytes[end...].prefix(longest * 2).prefix { $0 != lineFeed }
     let start = line.indices.first { index in
       bytes[index] == sign && index > end && bytes[index - 1] <= 0x20
     }
-    return start.flatMap { checked(line[$0...]) }
+    return start.map { line[$0...] }
   }
 
   private static func above(_ offset: Int, in bytes: [UInt8]) -> String? {

@@ -161,6 +161,14 @@ func cluster(_ files: [(String, String)], whole: Bool = false) throws -> Cluster
     #expect(cluster.inputs.templates == ["t.yaml"] && cluster.inputs.unreadable.isEmpty)
   }
 
+  @Test(arguments: ["%{ if on ~}", "%{~ for name in names }"])
+  func templatesOfTerraformAreToldApart(_ directive: String) throws {
+    let cluster = try cluster([
+      ("t.yaml", "\(directive)\n---\napiVersion: v1\nkind: Namespace\nmetadata:\n  name: a\n")
+    ])
+    #expect(cluster.inputs.templates == ["t.yaml"] && cluster.inputs.unreadable.isEmpty)
+  }
+
   @Test func evidenceNamesFiles() throws {
     let cluster = try cluster([
       (

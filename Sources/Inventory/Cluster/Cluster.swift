@@ -40,6 +40,8 @@ public final class Cluster: Sendable {
   public var releases: [ChartRelease] { read.releases }
   /// What is known of the pods of these charts: an image each.
   public let chartPods: [Workload]
+  /// The releases whose values ask for privileged mode.
+  public let privilegedReleases: [PrivilegedRelease]
   /// The containers of `podSpecs` that name an image, and those of `chartPods`.
   public let imageUses: [WorkloadContainer]
   public let services: [Service]
@@ -114,7 +116,9 @@ public final class Cluster: Sendable {
     runningContainers = workloads.flatMap(\.ownContainers).filter(\.container.runsAlong)
     // A dump of a cluster has the pods themselves.
     let isDump = workloads.contains(where: \.object.isFromCluster)
-    chartPods = ChartPods.find(for: draft.releases.filter { !isDump || !$0.object.isFromCluster })
+    let unrendered = draft.releases.filter { !isDump || !$0.object.isFromCluster }
+    chartPods = ChartPods.find(for: unrendered)
+    privilegedReleases = unrendered.compactMap { PrivilegedRelease($0) }
     let images = allContainers.filter {
       $0.container.image?.text.isEmpty == false && !$0.workload.hasImageTrigger(for: $0.container)
     }

@@ -183,10 +183,9 @@ extension Cluster {
 
 extension ChartRelease {
   fileprivate func mayMake(_ reference: ObjectReference) -> Bool {
-    let spec = object.spec["template"]["spec"] ?? object.spec
-    let own =
-      (spec["targetNamespace"] ?? spec["destination"]["namespace"])?.text ?? object.namespace
-    if let own, let wanted = reference.namespace, !hasPlaceholder(own) { return own == wanted }
+    if let own = targetNamespace, let wanted = reference.namespace, !hasPlaceholder(own) {
+      return own == wanted
+    }
     return reference.name.contains(object.name) || chart.map(reference.name.contains) == true
       || object.sourceFolder == reference.source.sourceFolder
   }

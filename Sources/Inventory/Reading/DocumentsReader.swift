@@ -137,6 +137,7 @@ enum DocumentsReader {
     let near = line.clamped(to: max(0, place.offset - 300)..<max(0, place.offset) + 300)
     // envsubst puts whole lines in the place of a variable.
     if bytes[near].drop(while: { $0 <= 0x20 }).starts(with: "${".utf8) { return true }
+    if holdsDirective(String(decoding: bytes[near], as: UTF8.self)) { return true }
     let brace = UInt8(ascii: "{")
     // `%NAME%` and `@NAME@` cannot begin a value, unless a program replaces them before.
     let value = bytes[near].dropFirst(place.offset - near.lowerBound).prefix { $0 > 0x20 }
@@ -147,6 +148,16 @@ enum DocumentsReader {
     }
     return zip(near, near.dropFirst()).contains {
       bytes[$0] == brace && (bytes[$1] == brace || bytes[$1] == UInt8(ascii: "%"))
+    }
+  }
+
+  /// Whether the line has a directive of Terraform's templates: `%{ if … ~}`, `%{~ endfor }`.
+  private static func holdsDirective(_ line: String) -> Bool {
+    let keywords: Set<Substring> = ["if", "else", "endif", "for", "endfor"]
+    return line.indices.contains { index in
+      guard line[index...].hasPrefix("%{") else { return false }
+      let word = line[index...].dropFirst(2).pieces(atAnyOf: "~ (}").first
+      return keywords.contains(word ?? "")
     }
   }
 }

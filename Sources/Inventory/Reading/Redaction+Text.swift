@@ -20,12 +20,21 @@ extension Redaction {
       return
     }
     let bytes = value.location.file.bytes
+    let isTranslation = namesTranslations(name)
     for assignment in NamedValues.found(in: bytes, content(of: value.location)) {
       let text = String(decoding: bytes[assignment.value], as: UTF8.self)
+      if isTranslation, text.allSatisfy({ $0.isLetter || $0 == " " }) { continue }
       if LiteralCredential.isWritten(name: assignment.name, value: text) {
         ranges.append(assignment.value)
       }
     }
+  }
+
+  /// Whether it is the name of a file with the texts of a program: `messages_de.properties`, `i18n.json`.
+  private static func namesTranslations(_ name: String) -> Bool {
+    if name.hasPrefix("i18n.") || name.hasPrefix("i18n_") { return true }
+    return name == "messages.properties"
+      || name.hasPrefix("messages_") && name.hasSuffix(".properties")
   }
 
   /// The credentials in the arguments of a program, which may stand beside the names of options.

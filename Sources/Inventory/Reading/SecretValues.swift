@@ -69,7 +69,14 @@ extension Redaction {
     guard let bytes else { return false }
     let decoded = String(decoding: bytes, as: UTF8.self)
     return LiteralCredential.isReference(decoded) || isGap(decoded) || isInstruction(bytes)
-      || isConfigurationWithoutSecrets(bytes) || isOwnClusterOfArgo(bytes)
+      || isConfigurationWithoutSecrets(bytes) || isOwnClusterOfArgo(bytes) || opensNothing(bytes)
+  }
+
+  /// A switch, or a configuration of Docker without any login.
+  private static func opensNothing(_ bytes: [UInt8]) -> Bool {
+    guard bytes.count < 100 else { return false }
+    let text = String(decoding: bytes.filter { $0 > 0x20 }, as: UTF8.self)
+    return ["true", "false", #"{"auths":{}}"#].contains(text)
   }
 
   /// `XXXX` and `insert-your-token-here`, which people replace in their own copy.

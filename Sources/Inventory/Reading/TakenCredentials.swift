@@ -13,6 +13,38 @@ public struct TakenCredential: Sendable {
     self.name = name
     self.location = location
   }
+
+  /// Whether it stands in one of these parts of its file.
+  public func lies(in ranges: [Range<Int>]) -> Bool {
+    ranges.contains { $0.contains(location.offset) }
+  }
+}
+
+extension Node {
+  /// Where the values stand that `enabled: false` switches off, if this is a block of YAML text.
+  public var switchedOffValues: [Range<Int>] {
+    guard text?.holds("enabled:") == true else { return [] }
+    // Only what is read where it stands has the offsets of this file.
+    let documents = EmbeddedDocument.read(self).filter { $0.file.enclosing == nil }.map(\.node)
+    var pending: [(part: ChartValues, isOff: Bool)] = documents.map {
+      (part: ChartValues(documents: [$0]), isOff: false)
+    }
+    var off: Set<Range<Int>> = []
+    var used: Set<Range<Int>> = []
+    var steps = 0
+    while let (part, isOff) = pending.popLast() {
+      steps += 1
+      if steps + pending.count > ChartValues.mostSteps { return [] }
+      if part.text != nil, let place = part.node?.location {
+        let range = place.offset..<(place.offset + place.length)
+        if isOff { off.insert(range) } else { used.insert(range) }
+      }
+      let inner: [ChartValues] = part.items + part.entries.map(\.value)
+      for each in inner { pending.append((part: each, isOff: isOff || each.isOff)) }
+    }
+    // An alias may use the value elsewhere.
+    return Array(off.subtracting(used))
+  }
 }
 
 extension LiteralCredential {

@@ -6,10 +6,6 @@ extension Object {
   /// Whether a LoadBalancer Service, an Ingress or a route lets in only listed addresses, the members of a
   /// VPN, or clients that have logged in.
   public var admitsOnlyKnownClients: Bool {
-    func areNarrow(_ ranges: [Substring]) -> Bool {
-      !ranges.isEmpty && !ranges.contains { $0.hasSuffix("/0") || $0.hasSuffix("/1") }
-    }
-    func limits(_ list: String?) -> Bool { areNarrow((list ?? "").pieces(atAnyOf: ", \n")) }
     if kind == "Service" {
       guard spec["type"]?.text == "LoadBalancer" else { return false }
       let ranges = spec["loadBalancerSourceRanges"].items.compactMap { $0.text?[...] }
@@ -31,17 +27,7 @@ extension Object {
     if ingressClass == "tailscale" {
       return annotations["tailscale.com/funnel"] != "true"
     }
-    let lists = [
-      "/whitelist-source-range", "/allowlist-source-range", "/inbound-cidrs", "/ip_whitelist",
-      "/ip_allowlist",
-    ]
-    return annotations.pairs.contains { key, value in
-      lists.contains(where: key.hasSuffix) && limits(value)
-        || ["/auth-url", "/auth-type", "/auth-tls-secret"].contains(where: key.hasSuffix)
-          && !value.isEmpty && value != "none"
-        // What a middleware of Traefik does stands in its name, or nowhere here.
-        || key.holds("middleware") && value.holds("auth")
-    }
+    return annotations.admitOnlyKnownClients
   }
 
   /// Whether a rule of Traefik matches only the pages for the login itself, which are open.
@@ -50,6 +36,29 @@ extension Object {
       && ["PathPrefix(`/outpost.goauthentik.io", "PathPrefix(`/oauth2"].contains(where: rule.holds)
   }
 }
+
+extension Labels {
+  /// Whether these annotations make an Ingress ask for a login, or let in only listed addresses.
+  public var admitOnlyKnownClients: Bool {
+    let lists = [
+      "/whitelist-source-range", "/allowlist-source-range", "/inbound-cidrs", "/ip_whitelist",
+      "/ip_allowlist",
+    ]
+    return pairs.contains { key, value in
+      lists.contains(where: key.hasSuffix) && limits(value)
+        || ["/auth-url", "/auth-type", "/auth-tls-secret"].contains(where: key.hasSuffix)
+          && !value.isEmpty && value != "none"
+        // What a middleware of Traefik does stands in its name, or nowhere here.
+        || key.holds("middleware") && value.holds("auth")
+    }
+  }
+}
+
+private func areNarrow(_ ranges: [Substring]) -> Bool {
+  !ranges.isEmpty && !ranges.contains { $0.hasSuffix("/0") || $0.hasSuffix("/1") }
+}
+
+private func limits(_ list: String?) -> Bool { areNarrow((list ?? "").pieces(atAnyOf: ", \n")) }
 
 extension TrafficFacts {
   /// Whether a LoadBalancer Service gets an address that the internet cannot reach.

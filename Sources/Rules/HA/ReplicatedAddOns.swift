@@ -75,6 +75,18 @@ extension HA {
       spec.replicas: 1
       spec.template.spec:
         containers: [{name: front, image: "registry.k8s.io/metrics-server/metrics-server:v1.12.1"}]
+      # not applicable: Gatekeeper's audit serves no webhook
+      -- Deployment front --
+      spec.replicas: 1
+      spec.template.spec.containers:
+      - {name: a, image: "openpolicyagent/gatekeeper:v3.20.0", args: [--operation=audit]}
+      # fails: it also serves the webhook
+      -- Deployment front --
+      spec.replicas: ↓1
+      spec.template.spec.containers:
+      - name: a
+        image: openpolicyagent/gatekeeper:v3.20.0
+        args: [--operation=audit, --operation=webhook]
       """,
     judging: \.workloads, where: concerns
   ) { workload, cluster in
@@ -107,7 +119,7 @@ extension Workload {
     }
     if isGatewayProvisioner || runs(["trident"]) { return nil }
     for container in template.running {
-      guard let image = container.image else { continue }
+      guard let image = container.image, !Self.onlyAudits(container) else { continue }
       let folder = image.upstream.pieces("/").suffix(2).joined(separator: "/")
       if let part = Self.partsByFolder[folder] ?? Self.partsByName[image.baseName] { return part }
       if !isDaemon, image.baseName == "csi-provisioner" || image.baseName == "csi-attacher" {
@@ -120,6 +132,14 @@ extension Workload {
   /// Whether it is an add-on without which running pods keep serving, and most new ones start.
   var onlyDelaysChanges: Bool {
     [Self.storage, Self.cloud, Self.certificates].contains(criticalAddOn)
+  }
+
+  /// Whether it is a Gatekeeper that serves no webhook. Without `--operation`, it does everything.
+  private static func onlyAudits(_ container: Container) -> Bool {
+    guard container.image?.baseName == "gatekeeper" else { return false }
+    let words = container.arguments.compactMap(\.text).flatMap { $0.pieces("=") }
+    return words.contains("--operation") && words.contains("audit")
+      && !words.contains("webhook") && !words.contains("mutation-webhook")
   }
 
   private static let storage = "a storage controller"

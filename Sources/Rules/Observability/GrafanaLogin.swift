@@ -81,11 +81,35 @@ extension Observability {
       spec:
         values:
           grafana: {enabled: false, grafana.ini: {auth.anonymous: {enabled: true, org_role: Admin}}}
+      # fails, mitigated: the Ingress asks for a login
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: monitoring}
+      spec:
+        values:
+          grafana:
+            grafana.ini: {auth.anonymous: {enabled: true, org_role: ↓Admin}}
+            ingress:
+              enabled: true
+              annotations: {nginx.ingress.kubernetes.io/auth-url: "https://login.example.com"}
+      # fails: the Ingress is that of another program
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: monitoring}
+      spec:
+        values:
+          grafana:
+            grafana.ini: {auth.anonymous: {enabled: true, org_role: ↓Admin}}
+          prometheus:
+            ingress:
+              enabled: true
+              annotations: {nginx.ingress.kubernetes.io/auth-url: "https://login.example.com"}
       """,
     judging: \.anonymousGrafanas
   ) { grafana, _ in
-    grafana.isOpen
-      ? .fails("gives everybody the role Admin without a login", at: grafana.place) : .passes
+    guard grafana.isOpen else { return .passes }
+    return .fails("gives everybody the role Admin without a login", at: grafana.place)
+      .mitigated(by: grafana.isGuarded ? "its Ingress admits only known clients" : nil)
   }
 }
 
@@ -94,6 +118,8 @@ private struct AnonymousGrafana: ObjectSubject {
   let object: Object
   let place: Location
   let isOpen: Bool
+  /// Whether clients outside the cluster have to pass a check at the Ingress.
+  var isGuarded = false
 
   init?(_ object: Object, enabled: String?, role: String?, at place: Location) {
     guard let enabled else { return nil }
@@ -150,7 +176,9 @@ extension Cluster {
 
   /// The settings in the values of a chart, or in an object of Grafana's operator.
   private func inValues(of object: Object, _ values: ChartValues) -> [AnonymousGrafana] {
-    values.activeParts.flatMap { part in
+    let parts = values.activeParts
+    let guarded: [Location] = parts.filter(Self.hasGuardedIngress).flatMap(Self.placesOfRole)
+    let found: [AnonymousGrafana] = parts.flatMap { part in
       [
         (part["auth.anonymous"]["enabled"], part["auth.anonymous"]["org_role"]),
         (part["GF_AUTH_ANONYMOUS_ENABLED"], part["GF_AUTH_ANONYMOUS_ORG_ROLE"]),
@@ -160,5 +188,23 @@ extension Cluster {
         }
       }
     }
+    return found.map { each in
+      var grafana = each
+      grafana.isGuarded = guarded.contains(each.place)
+      return grafana
+    }
+  }
+
+  /// Whether the only entrance in the values of Grafana's chart admits only known clients.
+  private static func hasGuardedIngress(_ chart: ChartValues) -> Bool {
+    let type = chart["service"]["type"].text ?? "ClusterIP"
+    return type == "ClusterIP" && chart["ingress"]["enabled"].node?.bool == true
+      && Labels(chart["ingress"]["annotations"].node).admitOnlyKnownClients
+  }
+
+  private static func placesOfRole(_ chart: ChartValues) -> [Location] {
+    let inFile = chart["grafana.ini"]["auth.anonymous"]["org_role"]
+    let inVariable = chart["env"]["GF_AUTH_ANONYMOUS_ORG_ROLE"]
+    return [inFile, inVariable].compactMap { $0.node?.location }
   }
 }

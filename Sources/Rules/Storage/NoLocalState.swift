@@ -7,11 +7,11 @@ extension Storage {
   static let noLocalState = Rule(
     "storage/no-local-state",
     title: "Databases store their data on persistent volumes",
-    problem: "Database without a persistent volume",
+    problem: "Database without durable storage",
     severity: .high,
     why: """
-      A database without a persistent volume loses its data when the pod moves to another node, \
-      for example during a drain.
+      A database that stores its data in its pod or on its node starts without it when the pod \
+      moves to another node, for example during a drain.
       """,
     fix: """
       Stop all writes and back up the data. Then mount a PersistentVolumeClaim whose StorageClass \
@@ -140,7 +140,7 @@ extension Storage {
     }
     let storage =
       local == nil
-      ? "without a persistent volume" : "on a hostPath volume, which is lost with its node"
+      ? "without a persistent volume" : "on a hostPath volume, which ties its data to one node"
     if let image = running.compactMap(\.image).first(where: \.isDatabase) {
       return .fails(
         "runs \(image.baseName) \(storage)", at: placeOfData(workload),

@@ -35,6 +35,12 @@ extension Workloads {
         cluster-autoscaler.kubernetes.io/safe-to-evict: "true"
       # not applicable
       -- CronJob --
+      # not applicable: Cluster Autoscaler must not evict itself
+      -- Deployment --
+      spec.template.metadata.annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict: "false"
+      spec.template.spec.containers:
+      - {name: a, image: "registry.k8s.io/autoscaling/cluster-autoscaler:v1.34.0"}
       """,
     judging: \.longRunningWorkloads, where: concerns
   ) { workload, _ in
@@ -48,7 +54,8 @@ extension Workloads {
   }
 
   private static func concerns(_ workload: Workload, in _: Cluster) -> Bool {
-    !workload.isDaemon && workload.kind != "Pod"
+    // The annotation keeps Cluster Autoscaler from removing its own node.
+    !workload.isDaemon && workload.kind != "Pod" && !workload.runs(["cluster-autoscaler"])
   }
 
   private static let forbidding = [

@@ -46,8 +46,10 @@ extension Workloads {
 
   /// Why the program may be made for one pod, as those are that workloads/shared-data reports.
   static func doubtAboutReplicas(_ workload: Workload, _ cluster: Cluster) -> String? {
+    let running = workload.template.running
+    if !running.isEmpty, running.allSatisfy(\.rests) { return "it only sleeps" }
     if workload.keepsData { return nil }
-    let written = workload.template.running.flatMap(\.volumeMounts).filter { mount in
+    let written = running.flatMap(\.volumeMounts).filter { mount in
       mount["readOnly"]?.bool != true
         && !(mount["mountPath"]?.text ?? "").pieces("/").contains { $0 == "log" || $0 == "logs" }
     }.compactMap { $0["name"]?.text }

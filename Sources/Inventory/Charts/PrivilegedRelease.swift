@@ -1,0 +1,109 @@
+public import Kubernetes
+public import Text
+import YAML
+
+/// A release with `privileged: true` in values that are not switched off.
+public struct PrivilegedRelease: Sendable {
+  /// A security context of the values that makes a container privileged.
+  public struct Context: Sendable {
+    /// `controllers.web.containers.app.securityContext`
+    public let path: String
+    /// The place of `true`.
+    public let location: Location
+    /// The values around it, which most charts write like a container.
+    public let container: Container
+    /// Whether it is known that the chart copies it to a container.
+    public let isCertain: Bool
+    /// Whether the values say that its pods are those of a DaemonSet.
+    public let isDaemon: Bool
+  }
+
+  public let release: ChartRelease
+  /// Without those of node agents that need privileged mode. It is empty too where only a switch of
+  /// the chart's own has the name `privileged`.
+  public let contexts: [Context]
+
+  /// nil if the values have no such setting.
+  init?(_ release: ChartRelease) {
+    let parts = Self.privilegedParts(of: release.values)
+    if parts.isEmpty { return nil }
+    self.release = release
+    contexts = parts.compactMap { Self.context($0, of: release) }
+  }
+
+  private struct Part {
+    let values: ChartValues
+    let parent: ChartValues
+    let keys: [String]
+  }
+
+  /// No real values have so many privileged containers.
+  private static let mostParts = 100
+
+  private static func privilegedParts(of values: ChartValues) -> [Part] {
+    var found: [Part] = []
+    var steps = 0
+    var pending = [Part(values: values, parent: values, keys: [])]
+    while let part = pending.popLast(), steps < ChartValues.mostSteps, found.count < mostParts {
+      steps += 1
+      if part.values.isOff { continue }
+      if part.values["privileged"].node?.bool == true { found.append(part) }
+      for item in part.values.items.reversed() where item.text == nil {
+        pending.append(Part(values: item, parent: part.values, keys: part.keys))
+      }
+      for entry in part.values.entries.reversed() where entry.value.text == nil {
+        let keys = part.keys + [entry.key]
+        pending.append(Part(values: entry.value, parent: part.values, keys: keys))
+      }
+    }
+    return found
+  }
+
+  private static func context(_ part: Part, of release: ChartRelease) -> Context? {
+    guard isOfContainer(part.keys), let value = part.values["privileged"].node,
+      let container = part.parent.node
+    else { return nil }
+    // Version 1 of app-template has one controller, and its main container is at the top.
+    let values = release.values
+    let hasOne = values["controllers"].node == nil
+    let isInController = part.keys.count > 2 && part.keys.first == "controllers"
+    let pod: ChartValues = isInController ? values["controllers"][part.keys[1]] : values
+    let controller: ChartValues = isInController ? pod : values["controller"]
+    let isDaemon = controller["type"].text?.lowercased() == "daemonset"
+    let isCertain = release.isAppTemplate && (isInController || hasOne)
+    // Other charts do not tell what kind of workload they make.
+    if isDaemon || !isCertain {
+      var images = isInController ? [] : ValueImage.find(in: part.parent)
+      if images.isEmpty { images = ValueImage.find(in: pod) }
+      let names: [String] = [release.chart ?? "", release.object.name] + part.keys
+      let references = images.map { ImageReference($0.text) }
+      if NodeAgent.needsPrivilege(names: names, images: references) { return nil }
+    }
+    return Context(
+      path: part.keys.joined(separator: "."), location: value.location,
+      container: Container(container, role: .main), isCertain: isCertain, isDaemon: isDaemon)
+  }
+
+  /// Whether the keys lead to the security context of a container. That of a pod has no such field.
+  private static func isOfContainer(_ keys: [String]) -> Bool {
+    guard let last = keys.last?.lowercased(), last.hasSuffix("securitycontext") else {
+      return false
+    }
+    let owner = keys.dropLast().last ?? ""
+    return !last.hasSuffix("podsecuritycontext") && owner != "pod" && owner != "defaultPodOptions"
+  }
+}
+
+extension ChartRelease {
+  /// The namespace in which the chart is installed, if the object tells it.
+  public var targetNamespace: String? {
+    let spec = object.spec["template"]["spec"] ?? object.spec
+    return (spec["targetNamespace"] ?? spec["destination"]["namespace"])?.text ?? object.namespace
+  }
+
+  /// Whether the chart is app-template of bjw-s, whose values describe the pods field by field.
+  fileprivate var isAppTemplate: Bool {
+    let name = chart ?? object.spec["chartRef"]["name"]?.text
+    return name == "app-template" && repository?.holds("bjw-s") != false
+  }
+}
