@@ -88,7 +88,10 @@ public final class Rule: Sendable {
     }
     if unmet.isEmpty { return Docket(rule: self, subjects: subjects(cluster)) }
     // What charts tell of their pods is enough for some rules, without any workload.
-    if unmet == [.manifests], !cluster.chartPods.isEmpty || !cluster.privilegedReleases.isEmpty {
+    if unmet == [.manifests],
+      !cluster.chartPods.isEmpty
+        || cluster.privilegedReleases.contains(where: { !$0.contexts.isEmpty })
+    {
       let told = subjects(cluster)
       if told.count > 0 { return Docket(rule: self, subjects: told) }
     }

@@ -14,6 +14,7 @@ import Text
     let found = read(Self.folder("internal", text) + Self.folder("staging", text))
     #expect(found.clusters.keys.sorted() == ["internal", "staging"])
     #expect(found.notes.variants.isEmpty)
+    #expect(found.decisive.sorted() == ["internal", "staging"])
   }
 
   @Test func aVariantNamesWhatIsJudgedInstead() {
@@ -65,6 +66,7 @@ import Text
       ("argocd/web.yaml", Self.application("web", "web")), ("web/a.yaml", Self.map("a")),
       ("setup/project.yaml", project), ("setup/b.yaml", Self.map("b")),
       ("setup/c.yaml", Self.map("c")), ("apply.sh", "kubectl apply \\\n  -f ./setup/b.yaml;\n"),
+      ("debug.sh", "kubectl apply -f setup/c.yaml\nkubectl delete -f setup/c.yaml\n"),
     ])
     #expect(found.clusters == ["": ["a", "b"]])
     #expect(found.notes.undeployed == ["setup/c.yaml"])

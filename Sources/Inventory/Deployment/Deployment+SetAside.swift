@@ -77,7 +77,11 @@ extension Deployment {
     for file in examples + others where Manifests.mayStand(in: file) {
       let path: String =
         tree.folders(of: file).joined(separator: "/") + "/" + TreePath.lastPart(file.path)
-      if EnvironmentRank(path) == .production || file.bytes.holds("\n  uid: ") { return false }
+      if EnvironmentRank(path) == .production || file.bytes.holds("namespace: prod")
+        || file.bytes.holds("\n  uid: ")
+      {
+        return false
+      }
     }
     return !others.contains { Manifests.mayStand(in: $0) && $0.names(kind: "Application") }
   }

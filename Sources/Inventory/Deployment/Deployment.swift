@@ -182,6 +182,8 @@ struct Deployment {
       let isDecisive =
         ranks[index] == ranks.min() || cluster.name == GitOpsObject.ownCluster
         || !isFirstInFolder && haveFolders[index] && ranks[index] == .unknown
+        // Without production, an overlay with a name of its own may be that of one person.
+        || !notes.isGitOps && ranks.min() == .unknown && ranks[index] == .staging
       return ClusterInputs(name: cluster.name, isDecisive: isDecisive, found: inputs)
     } + others
   }

@@ -67,7 +67,9 @@ public struct FluxContent: Sendable {
         || isOfRoute && ["host", "hosts", "hostnames", "dnsNames"].contains(key)
       return text.pieces(around: "${").dropFirst().compactMap { rest in
         let name = rest.prefix { $0.isLetter || $0.isNumber || $0 == "_" }
-        guard !name.isEmpty, rest.dropFirst(name.count).first == "}", !mayBeOfPassword(name) else {
+        guard !name.isEmpty, rest.dropFirst(name.count).first == "}",
+          !mayBeOfPassword(name, isInText: isInText)
+        else {
           return nil
         }
         return Variable(
@@ -78,8 +80,8 @@ public struct FluxContent: Sendable {
   }
 
   /// A generated password can contain `${…}`, and the name would be printed.
-  private static func mayBeOfPassword(_ name: Substring) -> Bool {
-    name.contains(where: \.isNumber) && name.contains(where: \.isUppercase)
+  private static func mayBeOfPassword(_ name: Substring, isInText: Bool) -> Bool {
+    (isInText || name.contains(where: \.isNumber)) && name.contains(where: \.isUppercase)
       && name.contains(where: \.isLowercase) && !name.contains("_")
   }
 

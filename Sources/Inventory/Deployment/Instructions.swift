@@ -66,10 +66,15 @@ struct Instructions {
       }
       let text = String(decoding: file.bytes, as: UTF8.self)
       let joined: String = text.pieces(around: "\\\n").joined(separator: " ")
-      for line in joined.pieces("\n") where line.holds("kubectl") && !line.holds("--dry-run") {
+      let lines = joined.pieces("\n").filter { $0.holds("kubectl") && !$0.holds("--dry-run") }
+      let deleted = Set(
+        lines.filter { $0.holds(" delete ") }.flatMap { $0.pieces(atAnyOf: " \t\r;\"'") })
+      // With a context, it may be for another cluster.
+      for line in lines where !line.holds("--context") && !line.holds("--kubeconfig") {
         let words: [Substring] = line.pieces(atAnyOf: " \t\r;\"'")
         guard words.contains("apply"), !line.holds("#"), !line.holds("echo ") else { continue }
-        for (flag, word) in zip(words, words.dropFirst()) where flag == "-f" {
+        for (flag, word) in zip(words, words.dropFirst())
+        where flag == "-f" && !deleted.contains(word) {
           let name = String(word)
           guard EnvironmentRank(name) <= .unknown, let path = TreePath.join(own, name) else {
             continue

@@ -34,7 +34,10 @@ enum DocumentsReader {
         draft.inputs.encrypted.append(.init(path: file.path, reason: "an unknown tool"))
         return
       }
-      if isManifest, stream.errors.contains(where: { isTemplateAction(at: $0.location) }) {
+      if isManifest,
+        isTerraformTemplate(file.bytes)
+          || stream.errors.contains(where: { isTemplateAction(at: $0.location) })
+      {
         draft.inputs.templates.append(file.path)
         return
       }
@@ -137,7 +140,6 @@ enum DocumentsReader {
     let near = line.clamped(to: max(0, place.offset - 300)..<max(0, place.offset) + 300)
     // envsubst puts whole lines in the place of a variable.
     if bytes[near].drop(while: { $0 <= 0x20 }).starts(with: "${".utf8) { return true }
-    if holdsDirective(String(decoding: bytes[near], as: UTF8.self)) { return true }
     let brace = UInt8(ascii: "{")
     // `%NAME%` and `@NAME@` cannot begin a value, unless a program replaces them before.
     let value = bytes[near].dropFirst(place.offset - near.lowerBound).prefix { $0 > 0x20 }
@@ -151,13 +153,13 @@ enum DocumentsReader {
     }
   }
 
-  /// Whether the line has a directive of Terraform's templates: `%{ if … ~}`, `%{~ endfor }`.
-  private static func holdsDirective(_ line: String) -> Bool {
-    let keywords: Set<Substring> = ["if", "else", "endif", "for", "endfor"]
-    return line.indices.contains { index in
-      guard line[index...].hasPrefix("%{") else { return false }
-      let word = line[index...].dropFirst(2).pieces(atAnyOf: "~ (}").first
-      return keywords.contains(word ?? "")
+  /// Whether a directive of Terraform opens a block at the start of a line. One that is indented may be
+  /// in the text of a ConfigMap.
+  private static func isTerraformTemplate(_ bytes: [UInt8]) -> Bool {
+    bytes.split(separator: UInt8(ascii: "\n")).contains { line in
+      line.starts(with: "%{".utf8)
+        && ["if", "for"].contains(
+          String(decoding: line.prefix(20), as: UTF8.self).pieces(atAnyOf: "%{~ (").first)
     }
   }
 }

@@ -23,11 +23,15 @@ extension Redaction {
     let isTranslation = namesTranslations(name)
     for assignment in NamedValues.found(in: bytes, content(of: value.location)) {
       let text = String(decoding: bytes[assignment.value], as: UTF8.self)
-      if isTranslation, text.allSatisfy({ $0.isLetter || $0 == " " }) { continue }
+      if isTranslation, text.pieces(" ").allSatisfy(isWord) { continue }
       if LiteralCredential.isWritten(name: assignment.name, value: text) {
         ranges.append(assignment.value)
       }
     }
+  }
+
+  private static func isWord(_ text: Substring) -> Bool {
+    text.allSatisfy(\.isLetter) && !text.dropFirst().contains(where: \.isUppercase)
   }
 
   /// Whether it is the name of a file with the texts of a program: `messages_de.properties`, `i18n.json`.

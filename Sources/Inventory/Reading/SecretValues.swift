@@ -93,7 +93,8 @@ extension Redaction {
   /// Whether the text says what belongs in its place, and has no key in it.
   private static func isInstruction(_ bytes: [UInt8]) -> Bool {
     let starts = ["This file should contain ", "This file must contain "]
-    return starts.contains { bytes.starts(with: $0.utf8) } && textualSecrets(bytes).isEmpty
+    return starts.contains { bytes.starts(with: $0.utf8) } && !bytes.contains(UInt8(ascii: "="))
+      && textualSecrets(bytes).isEmpty
   }
 
   /// `TOKEN (BASE64)` and `YOUR_PASSWORD` say in capitals what belongs there.

@@ -86,12 +86,13 @@ extension Object {
       "azure-application-gateway",
     ]
     return !others.contains(ingressClass)
+      && (ingressClass.holds("nginx") || !others.contains { ingressClass.hasPrefix($0 + "-") })
   }
 
   /// Whether ingress-nginx answers the requests of an Ingress itself, so that none reaches a backend.
   public var onlyRedirects: Bool {
     let keys = ["permanent", "temporal"].map { "nginx.ingress.kubernetes.io/\($0)-redirect" }
-    return keys.contains { annotations[$0] != nil } && mayBeForIngressNginx
+    return keys.contains { annotations[$0]?.isEmpty == false } && mayBeForIngressNginx
   }
 }
 

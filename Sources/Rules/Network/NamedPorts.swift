@@ -67,14 +67,6 @@ extension Network {
       - name: web
         ports: [{containerPort: 8080}]
         readinessProbe: {tcpSocket: {port: 8080}}
-      # fails, mitigated: another port works, and no known client uses this one
-      -- Service --
-      spec.ports: [{name: a, port: 80, targetPort: http}, {name: b, port: 81, targetPort: ↓plain}]
-      # fails: an Ingress uses the port
-      -- Service --
-      spec.ports: [{name: a, port: 80, targetPort: http}, {name: b, port: 81, targetPort: ↓plain}]
-      -- Ingress --
-      spec.defaultBackend.service: {name: web, port: {number: 81}}
       """,
     judging: \.services
   ) { service, cluster in
@@ -86,7 +78,6 @@ extension Network {
       && (cluster.isWhole || selected.allSatisfy { $0.object.folder == folder })
     // kubernetes `pkg/api/v1/pod/util.go`, `FindPort`: name and protocol, of running containers.
     let declared = selected.flatMap { $0.template.running }.flatMap(\.ports)
-    var lesser: Verdict?
     for port in service.ports.filter({ !isForMetrics($0) }) + service.ports.filter(isForMetrics) {
       guard let target = port["targetPort"], let name = target.string, !name.isEmpty,
         Int(name) == nil
@@ -96,69 +87,22 @@ extension Network {
       if named.contains(where: { $0["protocol"].given?.text ?? "TCP" == transport }) { continue }
       // An overlay or an operator may add a container with this port.
       guard isSure else { return .notAssessed(missing: .wholeCluster) }
-      if isForMetrics(port), let worse = lesser ?? wrongNumber(of: service, selected, in: cluster) {
+      if isForMetrics(port), let worse = wrongNumber(of: service, selected, in: cluster) {
         return worse
       }
       let related = selected.prefix(1).map { Related("the selected pods", at: $0.location) }
       let missing = named.isEmpty ? "with this name" : "with this name for \(transport)"
-      let verdict = Verdict.fails(
+      return .fails(
         "has targetPort \(name), but its pods have no port \(missing)", at: target.location,
         related: related
       ).relying(on: declared.map { $0["name"] } + (named + [port]).map { $0["protocol"] })
-      if isForMetrics(port) { return verdict.mitigated(by: "only metrics are lost") }
-      guard follows(port, workingPortOf: service, declared), !isUsed(port, of: service, in: cluster)
-      else { return verdict }
-      lesser =
-        lesser ?? verdict.mitigated(by: "another port works, and no known client uses this one")
+        .mitigated(by: isForMetrics(port) ? "only metrics are lost" : nil)
     }
-    if let lesser { return lesser }
     return isSure ? wrongNumber(of: service, selected, in: cluster) ?? .passes : .passes
   }
 
   private static func isForMetrics(_ port: Node) -> Bool {
     port["targetPort"]?.text?.holds("metrics") == true
-  }
-
-  /// Whether an earlier port with another number reaches the pods. The main port usually comes first.
-  private static func follows(_ port: Node, workingPortOf service: Service, _ declared: [Node])
-    -> Bool
-  {
-    let number = port["port"]?.text
-    let earlier = service.ports.prefix(while: { $0["port"]?.text != number })
-    return earlier.contains { other in
-      guard !isForMetrics(other), other["name"]?.text?.holds("metrics") != true,
-        let target = (other["targetPort"].given ?? other["port"])?.text
-      else { return false }
-      return declared.contains { $0["name"]?.text == target || $0["containerPort"]?.text == target }
-    }
-  }
-
-  /// Whether the port is open to the outside, or a route, a workload or a ConfigMap may mean it.
-  private static func isUsed(_ port: Node, of service: Service, in cluster: Cluster) -> Bool {
-    guard service.type == "ClusterIP", service.object.spec["externalIPs"].items.isEmpty,
-      let number = port["port"]?.int
-    else { return true }
-    let names: [String] = ["port", "name", "targetPort"].compactMap { (key: String) in
-      port[key]?.text
-    }
-    // The port of a route in another format is not known.
-    for route in cluster.traffic.entrances(of: service) {
-      let isKnown = route.references.contains { $0.kind == "Service" && $0.name == service.name }
-      if !isKnown { return true }
-    }
-    for reference in cluster.references
-    where reference.kind == "Service" && reference.name == service.name {
-      guard let used = reference.port?.text, !names.contains(used) else { return true }
-    }
-    for call in cluster.traffic.calls where call.reference.name == service.name {
-      if call.port == nil || call.port == number { return true }
-    }
-    return cluster.objects("ConfigMap", group: "").contains { map in
-      map.node["data"].entries.contains { entry in
-        let text = entry.value.text ?? ""
-        return text.contains(service.name) && text.contains(String(number))
-      }
-    }
   }
 
   /// Declared ports are only documentation, unless a probe proves that the program listens there.

@@ -127,7 +127,10 @@ extension Network {
     if dependsOnPlugin {
       return .notAssessed(missing: .other("a connection test from the ingress controller"))
     }
-    return routed.backends.isEmpty ? .notApplicable : .passes
+    if routed.backends.isEmpty { return .notApplicable }
+    let hasPods = routed.backends.contains { !cluster.workloads(of: $0.0).isEmpty }
+    return hasPods
+      ? .passes : cluster.isWhole ? .notApplicable : .notAssessed(missing: .wholeCluster)
   }
 
   /// The failure if no controller may connect to a port, wherever that is.
