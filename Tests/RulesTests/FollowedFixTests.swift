@@ -48,6 +48,18 @@ import Text
     #expect(try fix("pods/restricted-context", pod: pod).contains("defaultMode") == warns)
   }
 
+  @Test func aContainerOfAPatchIsShownThere() throws {
+    let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: {containers: [{name: "
+    let files = [
+      ("kustomization.yaml", "resources: [web.yaml]\npatches: [{path: proxy.yaml}]\n"),
+      ("web.yaml", pod + "a, image: a}]}\n"), ("proxy.yaml", pod + "b, image: b}]}\n"),
+    ].map { SourceFile(path: $0, text: $1) }
+    let rule = try #require(Catalog.rules.first { $0.id == "quotas/requests" })
+    let cluster = ClusterReader.read(files, options: ReadingOptions(now: ExampleTests.now))
+    let related = rule.judge(cluster).judgements.compactMap(\.failure).flatMap(\.related)
+    #expect(related.map(\.location.path) == ["proxy.yaml"])
+  }
+
   @Test func everyHostNamespaceIsNamed() throws {
     let pod = "hostNetwork: true, hostPID: true, hostIPC: true, containers: [{name: a}]"
     #expect(try fix("pods/no-host-namespaces", pod: pod).contains("remove hostPID and hostIPC"))

@@ -56,9 +56,8 @@ public struct Advice: Sendable {
   /// A flag has no effect in the file with the environment of etcd.
   private static func variables(for fix: Fix, in cluster: Cluster?) -> String? {
     let processes = cluster?.etcdProcesses ?? []
-    guard !processes.isEmpty, processes.allSatisfy({ $0.source == .environment }) else {
-      return nil
-    }
+    let areInFiles = processes.allSatisfy { $0["name"].location.file.bytes.holds("ETCD_NAME=") }
+    if processes.isEmpty || !areInFiles { return nil }
     let lines = fix.steps.compactMap { step -> String? in
       guard case .set(let name, let value) = step else { return nil }
       return Options.etcdVariable(forFlag: name) + (value.map { "=\($0)" } ?? "")

@@ -42,7 +42,9 @@ func textualSecrets(_ bytes: [UInt8]) -> [Range<Int>] {
       at = max(at, end - 1)
     case UInt8(ascii: "x") where matches(bytes, at, "xprv"):
       // An extended private key of a wallet has 111 characters (BIP 32).
-      let key = bytes[at...].prefix(112).prefix(while: Redaction.isBase64)
+      let key = bytes[at...].prefix(112).prefix {
+        Redaction.isBase64($0) && $0 != UInt8(ascii: "/")
+      }
       if key.count == 111, Set(key).count > 20 {
         ranges.append(key.indices)
         at = key.endIndex - 1

@@ -8,6 +8,12 @@ extension [Container] {
     first.flatMap { $0.node.location.file === workload.object.file ? nil : $0.node.location }
   }
 
+  /// The places of those that a patch adds, where a change of the workload's own file does not reach them.
+  func added(to workload: Workload) -> [Related] {
+    filter { $0.node["name"].map { $0.location.path != workload.location.path } ?? false }
+      .map { Related("container \($0.name) is added here", at: $0.node.location) }
+  }
+
   /// For a message: `container web`, `init container migrate`, `containers web and logs`.
   var named: String {
     // Knative gives the only container of a Service its name.

@@ -48,6 +48,8 @@ extension Quotas {
     let bare = containersWithout("limits", "memory", in: workload, cluster)
     return bare.isEmpty
       ? .passes
-      : .fails("has no memory limit in \(bare.named)", at: bare.place(outside: workload))
+      : .fails(
+        "has no memory limit in \(bare.named)", at: bare.place(outside: workload),
+        related: bare.added(to: workload))
   }
 }

@@ -64,7 +64,8 @@ extension Quotas {
     let memory = containersWithout("requests", "memory", in: workload, cluster)
     if cpu.isEmpty && memory.isEmpty { return .passes }
     if cpu.map(\.name) == memory.map(\.name) {
-      return .fails("has no CPU or memory request in \(cpu.named)")
+      return .fails(
+        "has no CPU or memory request in \(cpu.named)", related: cpu.added(to: workload))
     }
     let parts = [("CPU", cpu), ("memory", memory)].filter { !$0.1.isEmpty }
       .map { "no \($0.0) request in \($0.1.named)" }
