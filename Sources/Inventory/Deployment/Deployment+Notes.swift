@@ -9,7 +9,7 @@ extension Deployment {
   mutating func noteRefusal(_ error: BuildError, of folder: String, _ excuses: Excuses) {
     var others: [BuildError] = []
     if error.missingFile != nil, excuses.doubt(about: error, in: folder) != nil,
-      let build = try? builder.passingOverMistakes.build(folder)
+      let build = try? rescuer.build(folder)
     {
       others = build.mistakes.filter {
         $0.missingFile != nil && $0.missingFile != error.missingFile

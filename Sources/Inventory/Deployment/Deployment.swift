@@ -9,6 +9,8 @@ struct Deployment {
   let judgesAll: Bool
   let tree: InputTree
   let builder: Builder
+  /// Goes on where kustomize stops. It is made late, because Flux changes the settings of `builder`.
+  lazy var rescuer = builder.passingOverMistakes
   let instructions: Instructions
   /// The generators of KSOPS.
   let decrypters: [SourceFile]
@@ -204,7 +206,7 @@ struct Deployment {
       outline(of: $0)?.isComponent == false
     }
     // Without the patches of the overlay, its bases lack replicas and volumes that it gives them.
-    guard let build = try? builder.passingOverMistakes.build(folder),
+    guard let build = try? rescuer.build(folder),
       build.hasAllObjects || !parts.isEmpty && parts.allSatisfy(build.folders.contains)
     else { return buildAlone(parts, isMistakeKnown: isCertain) }
     if !build.hasAllObjects {
@@ -235,7 +237,7 @@ struct Deployment {
       return root(of: folder, try builder.build(folder))
     } catch {
       // The rest is deployed as it is once what has to be deleted is gone.
-      if error.fix != nil, let build = try? builder.passingOverMistakes.build(folder),
+      if error.fix != nil, let build = try? rescuer.build(folder),
         build.mistakes.allSatisfy({ $0.fix != nil })
       {
         for mistake in build.mistakes {
@@ -248,7 +250,7 @@ struct Deployment {
       // Secrets that are kept out of the repository do not change the rest of the overlay.
       let excuses = Excuses(tree: tree, instructions: instructions)
       if excuses.isKeptOutside(error),
-        let build = try? builder.passingOverMistakes.build(folder),
+        let build = try? rescuer.build(folder),
         build.mistakes.allSatisfy(excuses.isKeptOutside)
       {
         notes.missing.append(
