@@ -197,7 +197,9 @@ public enum LiteralCredential {
     if SecretReference.begins(Array(value.utf8)[...]) || value.hasSuffix("@azurekeyvault") {
       return true
     }
-    for gap in ["replace", "placeholder", "your-", "your_", "insert", "dummy", "change_me_"]
+    for gap in [
+      "replace", "placeholder", "your-", "your_", "insert", "dummy", "bogus", "change_me_",
+    ]
     where lower.hasPrefix(gap) { return true }
     // An init container of Bitnami's chart for Kafka replaces `controller-password-placeholder`.
     if lower.holds("password-placeholder") { return true }
