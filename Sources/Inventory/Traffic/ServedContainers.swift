@@ -122,7 +122,7 @@ extension TrafficFacts {
   }
 
   /// Whether the name says so, as `controller-manager-metrics-service` of kubebuilder does.
-  private static func isForMetrics(_ service: Service) -> Bool {
+  public static func isForMetrics(_ service: Service) -> Bool {
     ["-metrics", "-metrics-service", "-metrics-svc"].contains(where: service.name.hasSuffix)
   }
 

@@ -83,6 +83,10 @@ extension Network {
       spec.ports: [{name: http, port: 80, targetPort: http}, {name: jmx, port: 32000, targetPort: ↓jmx}]
       -- Deployment --
       spec.template.spec.containers: [{name: web, ports: [{name: http, containerPort: 8080}]}]
+      # fails: autoscalers need this Service
+      -- no Service --
+      -- Service metrics-server --
+      spec: {selector: {app: web}, ports: [{port: 443, targetPort: ↓https}]}
       """,
     judging: \.services
   ) { service, cluster in
@@ -91,7 +95,7 @@ extension Network {
     let folder = service.object.folder
     // What is built together is final, unless a webhook adds a container.
     let isFinal =
-      !cluster.mayBeKustomizedLater(service.object) && cluster.isBuiltOrDeployed(service.object)
+      cluster.isBuiltOrDeployed(service.object) && !cluster.hasRemoteComponents
       && !cluster.mayMakePods(labelled: service.selector)
       && !selected.contains { $0.template.annotations.pairs.contains { $0.key.holds("inject") } }
     let isSure =
@@ -118,7 +122,8 @@ extension Network {
         related: related
       ).relying(on: declared.map { $0["name"] } + (named + [port]).map { $0["protocol"] })
         .mitigated(
-          by: isForMetrics(port) || service.name.holds("metrics") ? "only metrics are lost" : nil
+          by: isForMetrics(port) || TrafficFacts.isForMetrics(service)
+            ? "only metrics are lost" : nil
         )
         .mitigated(
           by: named.isEmpty && isSpare(port, of: service, declared, in: cluster)
