@@ -55,6 +55,24 @@ extension Disruption {
       spec.maxUnavailable: 1
       -- StatefulSet db --
       metadata.ownerReferences: [{apiVersion: db.example/v1, kind: Db, name: db, uid: "1"}]
+      # fails: a database of another namespace makes no pods here
+      -- kustomization.yaml --
+      resources: [all.yaml]
+      -- all.yaml --
+      {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: ↓agent, namespace: tools}, spec: {maxUnavailable: 1, selector: {matchLabels: {app: agent}}}}
+      ---
+      {apiVersion: v1, kind: Pod, metadata: {name: web, namespace: shop}, spec: {containers: [{name: web}]}}
+      ---
+      {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db, namespace: shop}}
+      # not assessed: the remote base may have the pods
+      -- kustomization.yaml --
+      resources: [all.yaml, "https://example.com/agent.yaml"]
+      -- all.yaml --
+      {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: agent, namespace: tools}, spec: {maxUnavailable: 1, selector: {matchLabels: {app: agent}}}}
+      ---
+      {apiVersion: v1, kind: Pod, metadata: {name: web, namespace: shop}, spec: {containers: [{name: web}]}}
+      ---
+      {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db, namespace: shop}}
       """,
     judging: \.budgets
   ) { budget, cluster in

@@ -23,7 +23,6 @@ extension Input {
       kind: HelmRelease
       metadata: {name: web, namespace: shop}
       spec:
-        chart: {spec: {chart: web, version: 1.0.0, sourceRef: {kind: HelmRepository, name: charts}}}
         values: {podAnnotations: {team: shop}, podSecurityContext: {fsGroup: 1000}}
       # fails
       -- web.yaml --
@@ -31,7 +30,6 @@ extension Input {
       kind: HelmRelease
       metadata: {name: web, namespace: shop}
       spec:
-        chart: {spec: {chart: web, version: 1.0.0, sourceRef: {kind: HelmRepository, name: charts}}}
         values: {podAnnotations: {↓podSecurityContext: {fsGroup: 1000}}}
       # fails
       -- web.yaml --
@@ -39,7 +37,6 @@ extension Input {
       kind: HelmRelease
       metadata: {name: web, namespace: shop}
       spec:
-        chart: {spec: {chart: web, version: 1.0.0, sourceRef: {kind: HelmRepository, name: charts}}}
         values: {db: {image: {tag: "8.0", ↓auth: {database: shop}}}}
       # fails
       -- web.yaml --
@@ -47,7 +44,6 @@ extension Input {
       kind: HelmRelease
       metadata: {name: web, namespace: shop}
       spec:
-        chart: {spec: {chart: web, version: 1.0.0, sourceRef: {kind: HelmRepository, name: charts}}}
         values: {resources: {requests: {cpu: 1, ↓limits: {memory: 1Gi}}}}
       # passes: some charts have annotations for each kind of object
       -- web.yaml --
@@ -55,7 +51,6 @@ extension Input {
       kind: HelmRelease
       metadata: {name: web, namespace: shop}
       spec:
-        chart: {spec: {chart: web, version: 1.0.0, sourceRef: {kind: HelmRepository, name: charts}}}
         values: {annotations: {service: {team: shop}, ingress: {team: shop}}}
       # passes
       -- web.yaml --
@@ -63,7 +58,6 @@ extension Input {
       kind: HelmRelease
       metadata: {name: web, namespace: shop}
       spec:
-        chart: {spec: {chart: web, version: 1.0.0, sourceRef: {kind: HelmRepository, name: charts}}}
         values: {image: {auth: {tag: v2.1.0}}}
       """,
     judging: \.chartsWithValues

@@ -101,6 +101,20 @@ extension Input {
         ↓template:
           metadata: {labels: {app: web}}
           spec: {containers: [{name: web, image: "registry.example/web:1.4"}]}
+      # fails, mitigated: it adds to the Deployment of a chart
+      -- web.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: web, namespace: shop}
+      spec: {interval: 1h, chartRef: {kind: OCIRepository, name: web}}
+      ---
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web-api, namespace: shop}
+      spec:
+        selector: {matchLabels: {app: web}}
+        template:
+          spec: ↓{nodeSelector: {pool: web}}
       """,
     judging: \.objectFields
   ) { fields, cluster in

@@ -7,12 +7,12 @@ import YAML
 extension Input {
   static let validDurations = Rule(
     "input/valid-durations",
-    title: "Durations for Flux and External Secrets have a unit of at most hours",
+    title: "Durations for Flux and External Secrets are in seconds, minutes or hours",
     problem: "Invalid duration",
     severity: .high,
     why: """
-      These fields are durations of Go, which need a unit and know no days. The API server rejects the \
-      object.
+      These durations need a unit, and the largest one is h. With days or without a unit, the API \
+      server rejects the object.
       """,
     fix: """
       Write a number with the unit s, m or h, such as 24h.

@@ -28,7 +28,6 @@ extension Network {
       kind: HelmRelease
       metadata: {name: web, namespace: shop}
       spec:
-        chart: {spec: {chart: web, version: 1.0.0, sourceRef: {kind: HelmRepository, name: charts}}}
         values: {host: orders-db-rw.shop.svc.cluster.local}
       # fails
       -- web.yaml --
@@ -36,7 +35,6 @@ extension Network {
       kind: HelmRelease
       metadata: {name: web, namespace: shop}
       spec:
-        chart: {spec: {chart: web, version: 1.0.0, sourceRef: {kind: HelmRepository, name: charts}}}
         values: {host: ↓orders-db-prod-rw.shop.svc.cluster.local}
       # fails
       -- Deployment --
@@ -47,7 +45,6 @@ extension Network {
       kind: HelmRelease
       metadata: {name: web, namespace: shop}
       spec:
-        chart: {spec: {chart: web, version: 1.0.0, sourceRef: {kind: HelmRepository, name: charts}}}
         values: {host: accounts-rw.bank.svc}
       """,
     judging: databaseAddresses

@@ -126,25 +126,26 @@ extension Objects {
         lesser = lesser ?? failure.mitigated(by: "only one document is missing")
         continue
       }
-      let paths = container.settings.filter {
-        $0.value.hasPrefix("/") && $0.value.lastPiece("/").holds(".")
-      }
       let last = String(folder.lastPiece("/"))
       let isEntered = container.settings.contains { $0.value.contains(folder + "/") }
       if files.contains(last), last.dropFirst().holds("."), !last.hasSuffix(".d"), !isEntered {
         let failure = Verdict.fails(
           "mounts \(volume.title) at \(folder) as a directory, not as the file of that name",
           at: mount["mountPath"]?.location, fix: Fix("Set subPath: \(last) in the mount."))
-        if paths.contains(where: { $0.value == folder }) { return failure }
+        if container.settings.contains(where: { $0.value == folder }) { return failure }
         lesser = lesser ?? failure.mitigated(by: "the program may look inside the directory")
       }
       // Only the slashes differ, or one letter.
-      let near = paths.first { setting in
-        let (path, name) = (String(setting.value), setting.value.lastPiece("/"))
+      let near = container.settings.first { setting in
+        let name = String(setting.value.lastPiece("/"))
+        guard setting.value.hasPrefix("/"), name.holds("."), files.contains(name), !isEntered else {
+          return false
+        }
+        let path = String(setting.value)
         let (own, mounted) = (
           path.folder.filter { !"/-_".contains($0) }, folder.filter { !"/-_".contains($0) }
         )
-        return !isEntered && files.contains(String(name)) && container.mount(of: path) == nil
+        return container.mount(of: path) == nil
           && (own == mounted || own.count > 7 && areOneEditApart(own[...], mounted[...]))
       }
       if let near {

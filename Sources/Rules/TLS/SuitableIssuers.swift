@@ -135,7 +135,6 @@ extension TLS {
       kind: HelmRelease
       metadata: {name: web, namespace: shop}
       spec:
-        chart: {spec: {chart: web, version: 1.0.0, sourceRef: {kind: HelmRepository, name: charts}}}
         values: {ingress: {annotations: {cert-manager.io/cluster-issuer: ↓pubilc-names}}}
       """,
     judging: \.issuerUses
