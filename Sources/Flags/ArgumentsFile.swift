@@ -9,7 +9,7 @@ public enum ArgumentsFile {
   /// Whether every line that says something is a flag.
   public static func looksLike(_ bytes: [UInt8]) -> Bool {
     let text = PlacedText(SourceFile(path: "", bytes: bytes))
-    let lines = text.lines.compactMap { text.words(in: $0).first?.text }
+    let lines = text.lines.lazy.compactMap { text.words(in: $0).first?.text }
       .filter { !$0.hasPrefix("#") }
     return !lines.isEmpty
       && lines.allSatisfy { line in

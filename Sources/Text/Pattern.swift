@@ -29,6 +29,8 @@ public struct Pattern: Sendable {
       // It may begin at each position.
       if add(0, at: position, scalars, to: &current) { return true }
       guard position < scalars.count else { return false }
+      // After `^`, it cannot begin again.
+      if position > 0, current.members.count == 1, case .start? = steps.first { return false }
       next.removeAll()
       for step in current.members {
         guard case .one(let set) = steps[step], set.contains(scalars[position]) else { continue }

@@ -2,6 +2,7 @@ import Kubernetes
 import Survival
 import Synchronization
 import Text
+import YAML
 
 /// What several rules ask of a cluster, each worked out when the first one asks.
 final class AnswerCache: Sendable {
@@ -31,6 +32,7 @@ final class AnswerCache: Sendable {
   let servedContainers = Once<[WorkloadContainer]>()
   let monitors = Once<[MonitorReach]>()
   let scrapedPorts = Once<[ObjectIdentifier: Set<String>]>()
+  let ruleGroups = Once<[(object: Object, groups: Node)]>()
   let routes = Once<[ObjectIdentifier: [Object]]>()
   let ingressesByHost = Once<[String?: [Object]]>()
   let hasOpenEntrance = Once<Bool>()

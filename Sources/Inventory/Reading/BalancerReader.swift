@@ -8,6 +8,7 @@ import Text
 /// Names that a resolver or a template fills in later are left out.
 enum BalancerReader {
   static func read(_ file: SourceFile, into draft: inout Draft) -> Bool {
+    guard file.bytes.holds("server") else { return false }
     let lines = lines(of: file)
     let found = haproxy(lines, file) + nginx(lines, file)
     draft.balancers += found
@@ -24,9 +25,9 @@ enum BalancerReader {
     var start = 0
     for row in file.bytes.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false) {
       start = row.startIndex
-      var words: [(Substring, Int)] = []
+      var words: [(text: Substring, offset: Int)] = []
       var word: Int?
-      func close(at end: Int, _ words: inout [(Substring, Int)]) {
+      func close(at end: Int, _ words: inout [(text: Substring, offset: Int)]) {
         guard let first = word else { return }
         words.append((Substring(decoding: file.bytes[first..<end], as: UTF8.self), first))
       }

@@ -103,7 +103,8 @@ enum InputKind: Equatable {
     let file = name.lastPiece("/")
     let ending = (file.lastPiece(".")).lowercased()
     if ending == "md" { return "a Markdown file" }
-    return sources.contains(ending) ? "a source file" : nil
+    let isSource = sources.contains(ending) || ending == "map" && bytes.holds("\"mappings\"")
+    return isSource ? "a source file" : nil
   }
 
   /// The endings of programs, templates of programs, and texts, and whole names without an ending.
@@ -115,6 +116,7 @@ enum InputKind: Equatable {
     "nix", "patch", "diff", "php", "pl", "proto", "ps1", "py", "r", "rb", "rego", "rs", "rst",
     "sass", "scala", "scss", "sh", "sql", "star", "sum", "svg", "swift", "tf", "tfvars", "tiltfile",
     "toml", "ts", "tsx", "vagrantfile", "vue", "xml", "zig", "zsh", "puml", "mmd", "dot",
+    "cjs", "cts", "mts", "flow",
   ]
 
   private static func binary(_ bytes: [UInt8]) -> InputKind {

@@ -22,6 +22,10 @@ extension Cluster {
   }
 
   private var ruleGroups: [(object: Object, groups: Node)] {
+    cache.ruleGroups.value { findRuleGroups() }
+  }
+
+  private func findRuleGroups() -> [(object: Object, groups: Node)] {
     let objects = (objects("PrometheusRule") + objects("VMRule")).compactMap { object in
       object.spec["groups"].map { (object, $0) }
     }

@@ -2,20 +2,36 @@ import Text
 
 /// Which objects a patch or a replacement is for.
 struct Selector {
-  private let group, version, kind, name, namespace: Pattern?
+  private enum Wanted {
+    /// An expression without a special character, as nearly all are.
+    case word(String)
+    case pattern(Pattern)
+
+    func matches(_ text: String) -> Bool {
+      switch self {
+      case .word(let word): word == text
+      case .pattern(let pattern): pattern.matches(text)
+      }
+    }
+  }
+
+  private let group, version, kind, name, namespace: Wanted?
   private let labels: LabelExpression?
   private let annotations: LabelExpression?
 
   /// Group, version, kind, name and namespace are regular expressions that have to fit as a whole.
   init(_ fields: Fields, onlyMetadata: Bool = false) throws(BuildError) {
-    func pattern(_ field: String) throws(BuildError) -> Pattern? {
+    func pattern(_ field: String) throws(BuildError) -> Wanted? {
       guard !onlyMetadata, let text = fields.text(field) else { return nil }
+      if text.text.utf8.allSatisfy({ $0 < 0x80 && !#"\.+*?()|[]{}^$"#.utf8.contains($0) }) {
+        return .word(text.text)
+      }
       guard let pattern = Pattern("^(?:\(text.text))$") else {
         throw BuildError(
           "has the target \(field) \(text.text), which is no valid regular expression",
           at: text.place)
       }
-      return pattern
+      return .pattern(pattern)
     }
     group = try pattern("group")
     version = try pattern("version")
@@ -29,8 +45,9 @@ struct Selector {
   /// Name and namespace may be the first or the present ones.
   func matches(_ resource: Resource) -> Bool {
     let (present, first) = (resource.identity, resource.original)
-    func fits(_ pattern: Pattern?, _ texts: String...) -> Bool {
-      pattern.map { pattern in texts.contains { pattern.matches($0) } } ?? true
+    func fits(_ wanted: Wanted?, _ text: String, _ other: String? = nil) -> Bool {
+      guard let wanted else { return true }
+      return wanted.matches(text) || other.map(wanted.matches) == true
     }
     return fits(kind, present.type.kind) && fits(group, present.type.group)
       && fits(version, present.type.version) && fits(name, first.name, present.name)

@@ -57,16 +57,31 @@ extension Scanner {
       } else {
         let first = position
         advance()
+        skipOrdinary(until: quote ?? 0, or: UInt8(ascii: "\\"))
+        // Spaces before a line break are dropped.
+        while position > first + 1, self[position - 1] == 0x20 { position -= 1 }
         out.append(contentsOf: bytes[first..<position])
       }
     }
     return false
   }
 
+  /// Moves over printable ASCII, up to one of two signs.
+  @inline(__always)
+  private mutating func skipOrdinary(until one: UInt8, or other: UInt8) {
+    var (at, byte) = (position, self[position])
+    while byte >= 0x20, byte < 0x80, byte != one, byte != other {
+      at &+= 1
+      byte = self[at]
+    }
+    position = at
+  }
+
   private mutating func decodeEscape(into out: inout [UInt8]) {
     let letter = self[position + 1]
     position += 2
     if let scalar = simpleEscape(letter) {
+      if scalar.isASCII { return out.append(UInt8(ascii: scalar)) }
       out.append(contentsOf: UTF8.encode(scalar) ?? UTF8.encodedReplacementCharacter)
       return
     }
@@ -145,7 +160,10 @@ extension Scanner {
       emptyLines.removeAll(keepingCapacity: true)
       wasIndented = isIndented
       let first = position
-      while !isBreakOrEnd(position) { advance() }
+      while !isBreakOrEnd(position) {
+        advance()
+        skipOrdinary(until: 0, or: 0)
+      }
       out.append(contentsOf: bytes[first..<position])
       appendBreak(to: &lineBreak)
       skipEmptyLines(indent, into: &emptyLines)
