@@ -31,6 +31,18 @@ import Text
     #expect(cluster.objects.filter(cluster.isForDevelopment).map(\.name) == ["web1"])
   }
 
+  @Test func aCopyInDevelopmentMayBeHalfOfAllWorkloads() {
+    let files = ["default", "dev"].map { namespace in
+      SourceFile(
+        path: "\(namespace).yaml",
+        text: """
+          {apiVersion: v1, kind: Pod, metadata: {name: web, namespace: \(namespace)}, spec: {containers: [{name: a}]}}
+          """)
+    }
+    let cluster = ClusterReader.read(files, options: ReadingOptions(now: Timestamp(seconds: 0)))
+    #expect(cluster.objects.filter(cluster.isForDevelopment).map(\.namespace) == ["dev"])
+  }
+
   @Test func aStagingPartNeedsNoCounterpartInProduction() {
     let files = ["shop-production-web", "shop-staging-cache", "data-staging-loader"].map {
       SourceFile(path: "\($0).yaml", text: Self.deployment($0, 1))

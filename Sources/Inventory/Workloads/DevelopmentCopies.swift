@@ -5,6 +5,12 @@ import Text
 struct DevelopmentCopies: Sendable {
   /// How many folders all objects have in common: where the input lies says nothing.
   private var common = 0
+  /// The rest of the path of each folder.
+  private var folders: [Substring: [Substring]] = [:]
+  /// What `contains` says of the objects that it was made from.
+  private var answers: [ObjectIdentifier: Bool] = [:]
+  /// The kinds and names of the unmarked workloads.
+  private var originals: Set<String> = []
   /// The words of the names, namespaces and folders of the unmarked workloads, without `prod`.
   private var known: Set<[Substring]> = []
   /// The images of the workloads that nothing marks.
@@ -29,10 +35,11 @@ struct DevelopmentCopies: Sendable {
 
   init(_ objects: [Object], atStageHosts: Set<ObjectIdentifier>) {
     self.atStageHosts = atStageHosts
-    let folders = Set(objects.map(\.folder)).map { disk.path(of: String($0)).pieces("/") }
-    if let first = folders.first {
-      common = folders.map { zip($0, first).prefix { $0 == $1 }.count }.min() ?? 0
+    for folder in Set(objects.map(\.folder)) { folders[folder] = parts(of: folder) }
+    if let first = folders.values.first {
+      common = folders.values.map { zip($0, first).prefix { $0 == $1 }.count }.min() ?? 0
     }
+    folders = folders.mapValues { [common] in Array($0.dropFirst(common)) }
     namesProduction = objects.contains { places(of: $0).contains(where: Self.isProduction) }
     let unmarked = objects.filter { !isMarked($0) }
     known = Set(
@@ -43,9 +50,12 @@ struct DevelopmentCopies: Sendable {
     stems = Set(objects.compactMap { Self.stem(of: $0, before: ["prod", "production"]) })
     fileStems = Set(objects.compactMap { Self.fileStem(of: $0, before: ["prod", "production"]) })
     isMostlyProduction = unmarked.count * 2 > objects.count
+    originals = Set(unmarked.map(Self.source))
+    for object in objects { answers[ObjectIdentifier(object)] = contains(object) }
   }
 
   func contains(_ object: Object) -> Bool {
+    if let answer = answers[ObjectIdentifier(object)] { return answer }
     if Self.isOfPullRequest(object.name) || Self.isOfPullRequest(object.namespace ?? "") {
       return true
     }
@@ -55,12 +65,16 @@ struct DevelopmentCopies: Sendable {
     if atStageHosts.contains(ObjectIdentifier(object)) { return true }
     if isMostlyProduction, object.namespace?.holds("smoke-test") == true { return true }
     // Who audits a staging environment by itself wants it judged like production.
-    return (isMostlyProduction || namesProduction) && isMarked(object)
+    return (isMostlyProduction || namesProduction || originals.contains(Self.source(of: object)))
+      && isMarked(object)
       || (places(of: object) + [object.name[...]]).contains(where: hasTwin)
       || Self.hasStage(object) && Self.image(of: object).map(images.contains) == true
       || Self.stem(of: object, before: ["staging", "uat", "preprod"]).map(stems.contains) == true
       || Self.fileStem(of: object, before: ["staging", "dev"]).map(fileStems.contains) == true
   }
+
+  /// What the copies of an object in several namespaces have in common.
+  private static func source(of object: Object) -> String { "\(object.kind)/\(object.name)" }
 
   /// Whether the pull request generator of Argo CD fills its number into the name.
   private static func isOfPullRequest(_ name: String) -> Bool {
@@ -107,8 +121,12 @@ struct DevelopmentCopies: Sendable {
 
   /// The namespace and the folders.
   private func places(of object: Object) -> [Substring] {
-    let folders = disk.path(of: String(object.folder)).pieces("/").dropFirst(common)
-    return [object.namespace?[...]].compactMap(\.self) + folders
+    let own = folders[object.folder] ?? parts(of: object.folder)
+    return object.namespace.map { [$0[...]] + own } ?? own
+  }
+
+  private func parts(of folder: Substring) -> [Substring] {
+    Array(disk.path(of: String(folder)).pieces("/").dropFirst(common))
   }
 
   private static func isProduction(_ name: Substring) -> Bool {
