@@ -10,15 +10,18 @@ enum EmbeddedDocument {
   /// that every place is exact; any other string is read on its own, and its places are told as
   /// the place of the string.
   static func read(_ node: Node) -> [(node: Node, file: SourceFile)] {
-    guard let text = node.string else { return [] }
-    let file =
-      inPlace(node)
-      ?? SourceFile(
-        path: node.location.path, bytes: Array(text.utf8), enclosing: node.location)
+    guard let file = file(of: node) else { return [] }
     let stream = Stream(reading: file)
     let clean = Redaction.cleaned(file, documents: stream.documents)
     let documents = clean === file ? stream.documents : Stream(reading: clean).documents
     return documents.map { ($0, clean) }
+  }
+
+  /// The string as a file, with its secrets; nil for any other node.
+  static func file(of node: Node) -> SourceFile? {
+    guard let text = node.string else { return nil }
+    return inPlace(node)
+      ?? SourceFile(path: node.location.path, bytes: Array(text.utf8), enclosing: node.location)
   }
 
   /// The file in which all but a block scalar is blank; nil for any other string.
@@ -30,13 +33,17 @@ enum EmbeddedDocument {
       location.offset < end, bytes[location.offset] == UInt8(ascii: "|"),
       let header = bytes[location.offset..<end].firstIndex(of: 0x0A)
     else { return nil }
-    let body = (header + 1)..<end
-    var masked = bytes
+    return only((header + 1)..<end, of: location.file)
+  }
+
+  /// The file in which all but some lines is blank.
+  static func only(_ body: Range<Int>, of file: SourceFile) -> SourceFile {
+    var masked = file.bytes
     for index in masked.indices where !body.contains(index) && masked[index] > 0x20 {
       masked[index] = 0x20
     }
     separate(&masked, in: body)
-    return location.file.holding(masked)
+    return file.holding(masked)
   }
 
   /// Moves each `---` of the string to the first column, where it separates documents.

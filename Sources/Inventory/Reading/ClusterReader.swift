@@ -193,7 +193,10 @@ public enum ClusterReader {
     of file: SourceFile, _ memory: ReadMemory, into draft: inout Draft
   ) -> (stream: Stream, file: SourceFile) {
     if let known = memory[file] { return (known, file) }
-    let stream = Stream(reading: file, threads: Usage.processors)
+    var (file, stream) = (file, Stream(reading: file, threads: Usage.processors))
+    if let inner = TalosResource.configuration(in: stream) {
+      (file, stream) = (inner, Stream(reading: inner))
+    }
     let clean = Redaction.cleaned(file, documents: stream.documents)
     if clean === file {
       memory[file] = stream
@@ -273,36 +276,6 @@ public enum ClusterReader {
     }
     EtcdAssembler.assemble(&draft)
     draft.installers = InstallerRecogniser.recognise(draft)
-  }
-
-  /// The version from the images of API servers or from kubeadm's configuration.
-  private static func configuredVersion(_ draft: Draft) -> Version? {
-    var images: [Version] = []
-    for object in draft.objects {
-      for container in object.template?.containers ?? [] {
-        guard let image = container.image, image.baseName == "kube-apiserver",
-          let version = image.tag.flatMap({ Version($0) })
-        else { continue }
-        if version.major == 1 { images.append(version) }
-      }
-    }
-    if let oldest = images.min() { return oldest }
-    let configured = draft.configurations.compactMap { object in
-      object.node["kubernetesVersion"]?.text.flatMap { Version($0) }
-    }
-    return configured.min() ?? draft.objects.compactMap { $0.plannedVersion?.version }.min()
-      ?? draft.objects.compactMap { OpenShift.kubernetes(in: $0)?.version }.min()
-  }
-
-  private static func oldestKubelet(_ draft: Draft) -> Version? {
-    draft.objects.compactMap(ClusterNode.init).compactMap { node in
-      node.nodeInfo["kubeletVersion"]?.text.flatMap { Version($0) }
-    }.filter { $0.major == 1 }.min()
-  }
-
-  private static func oldestAPIServer(_ draft: Draft) -> Version? {
-    draft.hosts.flatMap(\.components).filter { $0.program == .kubeAPIServer }
-      .compactMap(\.version).min()
   }
 
   /// Whether the input has nodes, workloads and the control plane of at least one host. Only the

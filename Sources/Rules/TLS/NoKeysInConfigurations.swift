@@ -44,6 +44,22 @@ extension TLS {
       version: v1alpha1
       machine: {type: controlplane, token: 2z19nz.e8oeemr4l3caw64b}
       cluster: {controlPlane: {endpoint: "https://10.0.0.1:6443"}}
+      # fails: the output of talosctl get machineconfig
+      -- current.yaml --
+      node: 10.0.0.1
+      metadata: {type: MachineConfigs.config.talos.dev, id: v1alpha1}
+      spec: |
+        version: v1alpha1
+        machine: {type: controlplane, token: ↓2z19nz.e8oeemr4l3caw64b}
+        cluster: {controlPlane: {endpoint: "https://10.0.0.1:6443"}}
+      # fails: older releases print a mapping
+      -- current.yaml --
+      node: 10.0.0.1
+      metadata: {type: MachineConfigs.config.talos.dev, id: v1alpha1}
+      spec:
+        version: v1alpha1
+        machine: {type: controlplane, token: ↓2z19nz.e8oeemr4l3caw64b}
+        cluster: {controlPlane: {endpoint: "https://10.0.0.1:6443"}}
       """,
     judging: \.installerFiles
   ) { file, _ in
