@@ -7,18 +7,8 @@ extension ChartRelease {
   /// What a chart in the inputs only brings along, as GitOps repositories do to set its values:
   /// the `dependencies` of `Chart.yaml`, with what `values.yaml` beside it says of each.
   static func dependencies(in files: [SourceFile]) -> [ChartRelease] {
-    let all = files.filter { $0.path.hasSuffix("Chart.yaml") }
-    let paths = Set(all.map { $0.path.pieces("/") })
-    let charts = all.filter { file in
-      // The chart that a subchart belongs to brings it: shop/charts/db/Chart.yaml.
-      let parts = file.path.pieces("/")
-      let parent: [Substring] = Array(parts.dropLast(3)) + ["Chart.yaml"]
-      return file.bytes.holds("dependencies:")
-        && !(parts.dropLast(2).last == "charts" && paths.contains(parent))
-    }
+    let charts = topCharts(in: files).filter { $0.chart.bytes.holds("dependencies:") }
     if charts.isEmpty { return [] }
-    var values: [String: SourceFile] = [:]
-    for file in files where file.path.hasSuffix("values.yaml") { values[file.path] = file }
     // Files such as `values-prod.yaml` may replace the images.
     let replaced = Set(
       files.filter { file in
@@ -26,10 +16,41 @@ extension ChartRelease {
         return name != "values.yaml" && name.holds("values")
           && ["repository:", "egistry:"].contains(where: file.bytes.holds)
       }.map { TreePath.parent($0.path) })
-    return charts.flatMap { file in
+    return charts.flatMap { file, values in
       dependencies(
-        of: file, values: values[file.path.dropLast(10) + "values.yaml"],
-        isReplaced: replaced.contains(TreePath.parent(file.path)))
+        of: file, values: values, isReplaced: replaced.contains(TreePath.parent(file.path)))
+    }
+  }
+
+  /// The charts in the inputs with their `values.yaml`, unless one of the releases has read that file.
+  static func defaults(in files: [SourceFile], besides releases: [ChartRelease]) -> [ChartRelease] {
+    let read = Set(releases.flatMap(\.documents).map(\.location.path))
+    return topCharts(in: files).compactMap { file, values in
+      guard let values, !read.contains(values.path),
+        let name = Stream(reading: file).documents.first?["name"], let text = name.text,
+        let object = standIn("Chart", of: "helm.sh/v2", named: text, at: name.location)
+      else { return nil }
+      return ChartRelease(
+        object: object, chart: text, repository: nil, version: nil, choosesVersion: false,
+        documents: Redaction.cleanedValues(values).documents, hasOtherValues: true,
+        hasUnknownValues: true, location: name.location)
+    }
+  }
+
+  /// Each `Chart.yaml` with its `values.yaml`, but for subcharts such as `shop/charts/db`.
+  private static func topCharts(in files: [SourceFile]) -> [(
+    chart: SourceFile, values: SourceFile?
+  )] {
+    let all = files.filter { $0.path.hasSuffix("Chart.yaml") }
+    if all.isEmpty { return [] }
+    let paths = Set(all.map { $0.path.pieces("/") })
+    var values: [String: SourceFile] = [:]
+    for file in files where file.path.hasSuffix("values.yaml") { values[file.path] = file }
+    return all.compactMap { file in
+      let parts = file.path.pieces("/")
+      let parent: [Substring] = Array(parts.dropLast(3)) + ["Chart.yaml"]
+      if parts.dropLast(2).last == "charts", paths.contains(parent) { return nil }
+      return (file, values[file.path.dropLast(10) + "values.yaml"])
     }
   }
 

@@ -55,9 +55,8 @@ final class ValueFiles {
 }
 
 extension ChartRelease {
-  /// What is set for this installation. The values beside a `Chart.yaml` are only its defaults.
+  /// What is set for this installation.
   public var settings: [Node] {
-    if isDependency { return [] }
     guard let spec = object.spec else { return documents }
     return [spec]
       + documents.filter {

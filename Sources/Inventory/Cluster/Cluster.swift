@@ -41,6 +41,8 @@ public final class Cluster: Sendable {
   /// These and the `helmCharts` of kustomize. Patches may change all that the latter render, so they only
   /// tell what is written in their values.
   public var chartsWithValues: [ChartRelease] { read.releases + read.kustomizedCharts }
+  /// The other charts in the input, with the values that they have unless a release replaces them.
+  public var chartDefaults: [ChartRelease] { read.chartDefaults }
   /// What is known of the pods of these charts: an image each.
   public let chartPods: [Workload]
   /// The releases whose values ask for privileged mode.

@@ -17,6 +17,7 @@ struct Draft {
   /// The charts that Flux, Argo CD or k3s install, and those that a `Chart.yaml` depends on.
   var releases: [ChartRelease] = []
   var kustomizedCharts: [ChartRelease] = []
+  var chartDefaults: [ChartRelease] = []
   /// Positions in `objects` of the pods that a kubelet runs from files.
   var staticPods: Set<Int> = []
   var configurations: [Object] = []

@@ -47,5 +47,6 @@ enum IssuedToken {
     ("xoxp-", "Slack"), ("sk_live_", "Stripe"), ("rk_live_", "Stripe"), ("sk-ant-", "Anthropic"),
     ("sk-proj-", "OpenAI"), ("SG.", "SendGrid"), ("dop_v1_", "DigitalOcean"), ("hvs.", "Vault"),
     ("tskey-", "Tailscale"), ("GOCSPX-", "Google"), ("glc_", "Grafana Cloud"), ("px-dep-", "Pixie"),
+    ("eyJhIjoi", "Cloudflare Tunnel"), ("ops_eyJ", "1Password"), ("sk-or-v1-", "OpenRouter"),
   ]
 }

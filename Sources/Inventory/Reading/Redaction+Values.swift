@@ -64,5 +64,6 @@ extension LiteralCredential {
     let key = key.lowercased()
     return key.hasSuffix("keys") || key.hasSuffix("keyref") || key.hasSuffix("secretrefkey")
       || key.hasPrefix("existingsecret")
+      || ["secretids", "secretrefs", "secretnames", "secretpaths"].contains(where: key.hasSuffix)
   }
 }
