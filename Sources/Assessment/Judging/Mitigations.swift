@@ -57,7 +57,7 @@ struct Mitigations {
   /// What is broken or wide open in staging counts in full; that it could go down does not, and neither do
   /// lesser risks, unless production shares the cluster with them.
   private func countsLessInStaging(_ rule: Rule, isSeparate: Bool) -> Bool {
-    rule.traits.contains(.availability)
+    rule.traits.contains(.availability) || isSeparate && rule.area == "disruption"
       || rule.severity == .medium && (isSeparate || Self.ofOperation.contains(rule.area))
   }
 }

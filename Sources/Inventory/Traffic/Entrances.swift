@@ -44,10 +44,11 @@ extension Labels {
       "/whitelist-source-range", "/allowlist-source-range", "/inbound-cidrs", "/ip_whitelist",
       "/ip_allowlist",
     ]
+    // The last two are those of F5's controller for NGINX.
+    let logins = ["/auth-url", "/auth-type", "/auth-tls-secret", "/basic-auth-secret", "/jwt-key"]
     return pairs.contains { key, value in
       lists.contains(where: key.hasSuffix) && limits(value)
-        || ["/auth-url", "/auth-type", "/auth-tls-secret"].contains(where: key.hasSuffix)
-          && !value.isEmpty && value != "none"
+        || logins.contains(where: key.hasSuffix) && !value.isEmpty && value != "none"
         // What a middleware of Traefik does stands in its name, or nowhere here.
         || key.holds("middleware") && value.holds("auth")
     }
@@ -72,6 +73,12 @@ extension TrafficFacts {
     "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "fc00::/7",
   ].compactMap { CIDR($0) }
 
+  /// Whether the text is an IP address that the internet does not route.
+  public static func isPrivate(address text: String) -> Bool {
+    guard let address = IPAddress(text) else { return false }
+    return privateNetworks.contains { $0.contains(address) }
+  }
+
   /// Whether MetalLB has addresses to give, and all of them are private.
   private var hasOnlyPrivatePools: Bool {
     let ranges = cluster.objects("IPAddressPool", group: "metallb.io").flatMap {
@@ -79,10 +86,7 @@ extension TrafficFacts {
     }
     return !ranges.isEmpty
       && ranges.allSatisfy { range in
-        let first = range.text?.pieces(atAnyOf: "/- ").first.flatMap { IPAddress(String($0)) }
-        return Self.privateNetworks.contains { network in
-          first.map { network.contains($0) } ?? false
-        }
+        Self.isPrivate(address: String(range.text?.pieces(atAnyOf: "/- ").first ?? ""))
       }
   }
 

@@ -74,6 +74,13 @@ extension Backup {
       kind: Cluster
       metadata: {name: ↓db}
       spec: {plugins: [{name: cnpg-i-scale-to-zero.xata.io}]}
+      # fails: the job dumps another database
+      -- db.yaml --
+      {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: ↓orders}, spec: {instances: 3}}
+      ---
+      {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: wiki}, spec: {instances: 3}}
+      -- CronJob --
+      spec.jobTemplate.spec.template.spec.containers: [{name: a, command: [pg_dump, -h, wiki-rw]}]
       """,
     judging: \.savedDatabases
   ) { saved, cluster in
@@ -147,17 +154,28 @@ extension Cluster {
         schedules[ObjectIdentifier(database), default: []].append(schedule)
       }
     }
+    let names = Set(databases.map { $0.name[...] })
+    let dumped = workloads.filter(\.isScheduled).compactMap { dumpedNames(by: $0, among: names) }
+    // A job that names none of them may dump any.
     let hasOthers =
-      BackupCoverage(self).hasPlans
+      BackupCoverage(self).hasPlans || dumped.contains(where: \.isEmpty)
       || releases.contains { ["velero", "k8up", "k10"].contains($0.chart) }
-      || workloads.contains { job in
-        job.isScheduled
-          && job.template.containers.contains { $0.settings.contains { $0.value.holds("pg_dump") } }
-      }
+    let saved = Set(dumped.joined())
     return databases.map {
       SavedDatabase(
-        object: $0, schedules: schedules[ObjectIdentifier($0)] ?? [], mayBeSavedOtherwise: hasOthers
-      )
+        object: $0, schedules: schedules[ObjectIdentifier($0)] ?? [],
+        mayBeSavedOtherwise: hasOthers || saved.contains($0.name[...]))
     }
+  }
+
+  /// The databases whose Services or Secrets a job names; nil if it does not run pg_dump.
+  private func dumpedNames(by job: Workload, among names: Set<Substring>) -> [Substring]? {
+    var texts = job.template.containers.flatMap(\.settings).map { String($0.value) }
+    guard texts.contains(where: { $0.holds("pg_dump") }) else { return nil }
+    texts += job.template.containers.flatMap(\.environment).compactMap { $0["value"]?.text }
+    texts += job.references.map(\.name)
+    let words = texts.flatMap { $0.pieces { !$0.isLetter && !$0.isNumber && $0 != "-" } }
+    // A script may go through a list of names, and add the endings itself.
+    return words.flatMap { [$0, $0.dropLast($0.lastPiece("-").count + 1)] }.filter(names.contains)
   }
 }

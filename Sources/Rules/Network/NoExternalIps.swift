@@ -32,6 +32,10 @@ extension Network {
       -- Service --
       spec.externalIPs: []
       spec.ports: [{port: 80}]
+      # fails, mitigated
+      -- Service --
+      spec.externalIPs: [↓192.168.1.7]
+      spec.ports: [{port: 80}]
       """,
     judging: \.services
   ) { service, _ in
@@ -40,7 +44,10 @@ extension Network {
     let listed = addresses.compactMap(\.text).joined(separator: ", ")
     return .fails(
       "sets externalIPs: \(listed)", at: first.location,
-      fix: service.type == "LoadBalancer" ? ofBalancer : nil)
+      fix: service.type == "LoadBalancer" ? ofBalancer : nil
+    ).mitigated(
+      by: addresses.allSatisfy { TrafficFacts.isPrivate(address: $0.text ?? "") }
+        ? "the address is in a private network" : nil)
   }
 
   private static let ofBalancer: Fix = """

@@ -93,6 +93,13 @@ extension Network {
       spec.defaultBackend.service: {name: web, port: {number: 2746}}
       -- Deployment --
       spec.template.spec.containers: [{name: a, image: "elasticsearch:7.17.28"}]
+      # not applicable: the controller of F5 asks for a login
+      -- Ingress --
+      metadata.annotations: {nginx.org/basic-auth-secret: logins}
+      spec.defaultBackend.service: {name: web, port: {number: 2746}}
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: a, image: "quay.io/argoproj/argocli:v3.7.2", args: [server, --auth-mode=server]}
       """,
     judging: openedServers
   ) { exposed, _ in
