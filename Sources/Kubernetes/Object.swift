@@ -116,8 +116,10 @@ public final class Object: Sendable {
   /// `shop/Deployment/web`, `Node/cp-1` without a namespace, the kind alone without a name.
   public var title: String {
     if name.isEmpty { return kind }
-    guard let namespace else { return "\(kind)/\(name)" }
-    return "\(namespace)/\(kind)/\(name)"
+    let title = namespace.map { "\($0)/\(kind)/\(name)" } ?? "\(kind)/\(name)"
+    // To be read as YAML, `{{ name }}` of a template was changed into `${ name }}`.
+    return title.holds("}}")
+      ? title.replacing("${ ", with: "{{ ").replacing("${.", with: "{{.") : title
   }
 }
 

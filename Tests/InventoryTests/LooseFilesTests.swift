@@ -71,6 +71,57 @@ import Text
     #expect(read(parts + examples.prefix(1)).notes.setAside.isEmpty)
   }
 
+  @Test func aScaffoldAndASavedCopyAreNotDeployed() {
+    let saved = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: old, uid: a}\n"
+    let found = read([
+      Self.flux(to: "apps"), ("apps/a.yaml", Self.map("a")), ("web-backup.yaml", saved),
+      ("_template/b.yaml", Self.map("b")),
+    ])
+    #expect(found.clusters == ["": ["a"]])
+  }
+
+  @Test func filesThatDifferInTheirEnvironmentBelongToIt() {
+    let found = read(
+      ["prod", "dev"].flatMap {
+        [("files/\($0)/web.yaml", Self.deployment("web", 2)), ("a/b-\($0).yaml", Self.map($0))]
+      })
+    #expect(found.clusters == ["prod": ["prod"], "dev": ["dev"]])
+  }
+
+  @Test func aVariableInBracesWaitsForEnvsubst() {
+    let file = ("a.yaml", "apiVersion: v1\nkind: Namespace\nmetadata: {name: ${NAME}}\n")
+    #expect(clusters([file])[""]?.inputs.templates == ["a.yaml"])
+    // Flux parses the file first.
+    let synced = clusters([Self.flux(to: "apps"), ("apps/a.yaml", file.1)])
+    #expect(synced[""]?.inputs.templates == [])
+  }
+
+  @Test func terraformMayInstallDefinitions() {
+    let files = [Self.flux(to: "apps"), ("apps/a.yaml", Self.map("a"))]
+    #expect(!read(files).notes.installsByScript)
+    #expect(
+      read(files + [("main.tf", "resource \"helm_release\" \"a\" {}")]).notes.installsByScript)
+  }
+
+  @Test(arguments: [true, false])
+  func aPolicyInAnotherFolderCountsIfBothAreSynced(_ isSynced: Bool) throws {
+    let files = [
+      ("apps/a/web.yaml", Self.pod("web, namespace: shop")),
+      (
+        "apps/b/deny.yaml",
+        """
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata: {name: deny, namespace: shop}
+        spec: {podSelector: {}}
+        """
+      ),
+    ]
+    let cluster = try #require(clusters(files + (isSynced ? [Self.flux(to: "apps")] : []))[""])
+    let pod = try #require(cluster.workloads.first)
+    #expect(cluster.traffic.networkReach(of: pod).policies.count == (isSynced ? 1 : 0))
+  }
+
   private static func kubeadm(_ folder: String) -> [(String, String)] {
     let text = """
       apiVersion: kubeadm.k8s.io/v1beta4
@@ -151,6 +202,7 @@ import Text
   @Test(arguments: [
     ("README.md", "# Homelab\n", true),
     ("README.md", "# Cluster\nManifests for my home lab.\n", true),
+    ("README.md", "# Cluster\nWelcome to my home Kubernetes setup!\n", true),
     ("README.md", "# A wiki for homelabs\n", false),
     ("README.md", "# Wiki\nGreat in a homelab.\n", false),
     ("README.md", "# Homelab\nNow in production.\n", false),

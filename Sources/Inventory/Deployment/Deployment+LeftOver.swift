@@ -28,10 +28,11 @@ extension Deployment {
       HostPath.host(of: file.path) == nil, !file.path.holds("etc/kubernetes/")
     else { return false }
     let folder = TreePath.parent(path)
-    if ["backup", "backups"].contains(folder.lastPiece("/")), file.bytes.holds(" uid: ") {
-      return true
-    }
     let (name, above) = (path.lastPiece("/"), TreePath.parent(folder))
+    let isBackup =
+      ["backup", "backups"].contains(folder.lastPiece("/"))
+      || name.pieces(atAnyOf: "-_.").dropLast().last == "backup"
+    if isBackup, file.bytes.holds(" uid: ") { return true }
     // The templates of a chart are deployed without a list.
     let isBelowList =
       built.contains(folder) || built.contains(above) && !tree.hasFile(above + "/Chart.yaml")

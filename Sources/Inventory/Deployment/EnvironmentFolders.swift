@@ -69,6 +69,7 @@ enum EnvironmentFolders {
         environments.flatMap(\.files).count * 10 < files.count(where: Manifests.mayStand)
       if inputs.found.deployment.isGitOps, isSmall { continue }
       if areSyncedTogether(Array(environments), in: inputs.found) { continue }
+      let paths = Set(files.map(\.path))
       return environments.map { own in
         let rest = environments.filter { $0.name != own.name }
         // `autoscalers-prod.yaml` beside the folders is for one of them.
@@ -79,8 +80,13 @@ enum EnvironmentFolders {
           if words.dropLast().contains(where: [own.name, "to", "from", "non"].contains) {
             return false
           }
+          guard let mark = words.last, rest.contains(where: { $0.name == mark }) else {
+            return false
+          }
+          // Elsewhere, a file of the same name for this environment has to stand beside it.
+          let twin = path.replacing("-\(mark).", with: "-\(own.name).")
           return path.dropLast(path.lastPiece("/").count) == parent
-            && rest.contains { $0.name == words.last }
+            || twin != path && paths.contains(twin)
         }
         let twins = twins(of: own.name, in: rest.map(\.name), among: inner)
         let others = named.union(twins.subtracting(own.files)).union(rest.flatMap(\.files))

@@ -21,7 +21,9 @@ enum HomeLab {
       $0.hasPrefix("#") || $0.holds("<h1")
     }
     return lines.contains { line in
-      let isOwn = line.holds(" for my ") || line == title && !line.holds(" for ")
+      let isOwn =
+        line.holds(" for my ") || line.holds("welcome to my ")
+        || line == title && !line.holds(" for ")
       return isOwn && names.contains(where: line.holds)
     }
   }

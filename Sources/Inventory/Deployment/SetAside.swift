@@ -135,7 +135,8 @@ enum SetAside {
         || !(parent.map(parents.contains) ?? false)
           && (texts.contains(name) || isDemo(name) || isRetired(name) || isOfKindOfTests(name))
         || endings.contains(where: name.hasSuffix) && name != "ab-testing"
-        || isOfEndToEndTests(name) || parent == nil && ["playground", "archive"].contains(name)
+        || isScaffold(name) || isOfEndToEndTests(name)
+        || parent == nil && ["playground", "archive"].contains(name)
         || parent == "kind" && name.hasSuffix("-test") || parent == "config" && name == "kind"
     }
     if let folder { return String(folder.0) }
@@ -165,6 +166,12 @@ enum SetAside {
       "smoke", "load", "stress", "perf", "performance", "scale", "acceptance", "functional",
       "integration", "regression", "system", "unit", "upgrade", "manual", "chaos", "kind",
     ].contains(start.filter(\.isLetter))
+  }
+
+  /// `_template` and `0_template`, which people copy for a new application.
+  private static func isScaffold(_ name: String) -> Bool {
+    name.hasSuffix("template") && name != "template"
+      && name.dropLast("template".count).allSatisfy { "0_.-".contains($0) }
   }
 
   /// `_deprecated` and `superseded--nginx`, but not `deprecated-api-exporter`.

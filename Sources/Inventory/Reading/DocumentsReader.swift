@@ -27,9 +27,10 @@ enum DocumentsReader {
     var isManifest = false
     if !stream.errors.isEmpty {
       let path = Fragment.joined("", file.path)
-      isManifest =
-        listed.resources.contains(path) || listed.patches.contains(path)
-        || ManifestSigns.areIn(stream, of: file)
+      let isListed = listed.resources.contains(path) || listed.patches.contains(path)
+      isManifest = isListed || ManifestSigns.areIn(stream, of: file)
+      // Flux substitutes variables only after it has parsed the file.
+      let mayBeFilledIn = !isListed && draft.inputs.deployment.sourcesOfFiles[file.path] == nil
       if Encryption.isLikely(in: file.bytes) {
         draft.inputs.encrypted.append(.init(path: file.path, reason: "an unknown tool"))
         return
@@ -37,6 +38,7 @@ enum DocumentsReader {
       if isManifest,
         isTerraformTemplate(file.bytes)
           || stream.errors.contains(where: { isTemplateAction(at: $0.location) })
+          || mayBeFilledIn && stream.errors.allSatisfy({ isVariable(at: $0.location) })
       {
         draft.inputs.templates.append(file.path)
         return
@@ -151,6 +153,11 @@ enum DocumentsReader {
     return zip(near, near.dropFirst()).contains {
       bytes[$0] == brace && (bytes[$1] == brace || bytes[$1] == UInt8(ascii: "%"))
     }
+  }
+
+  /// Whether a mistake is the brace of `{app: ${NAME}}`, which envsubst removes.
+  private static func isVariable(at place: Location) -> Bool {
+    place.file.bytes.dropFirst(max(0, place.offset - 1)).starts(with: "${".utf8)
   }
 
   /// Whether a directive of Terraform opens a block at the start of a line. One that is indented may be

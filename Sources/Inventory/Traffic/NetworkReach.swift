@@ -123,7 +123,14 @@ extension TrafficFacts {
         return selects && cluster.sharesNamespace(policy, workload.object)
       }
     let folder = workload.object.folder
-    return cluster.isWhole ? policies : policies.filter { $0.folder == folder }
+    if cluster.isWhole { return policies }
+    return policies.filter { $0.folder == folder || isSynced($0) && isSynced(workload.object) }
+  }
+
+  /// Whether Flux or Argo CD puts the object into a known namespace of the one cluster of the input.
+  private func isSynced(_ object: Object) -> Bool {
+    cluster.inputs.deployment.isGitOps && cluster.isOneCluster && object.namespace != nil
+      && cluster.isBuiltOrDeployed(object)
   }
 
   /// Whether a peer of the policy means the pods of the workload; nil when labels are not known.
