@@ -65,6 +65,13 @@ extension Objects {
         ports:
         - port: 53
           nodePort: ↓53 # needs the wider port range of our API server
+      # fails, mitigated: a comment further up names the flag
+      apiVersion: v1
+      kind: Service
+      metadata: {name: login} # the API server has --service-node-port-range=443-32767
+      spec:
+        type: NodePort
+        ports: [{port: 443, nodePort: ↓443}]
       # fails, mitigated: a placeholder
       -- Ingress --
       spec.rules: [{host: ↓your_host}]
@@ -79,7 +86,9 @@ extension Objects {
     guard let refusal = reviewed.refusal, refusal.reason.hasSuffix("says otherwise"),
       reviewed.object.spec["ports"].items.allSatisfy({ $0["nodePort"]?.int ?? 0 <= 65535 })
     else { return nil }
-    if refusal.location.reason?.lowercased().holds("range") == true {
+    if refusal.location.reason?.lowercased().holds("range") == true
+      || refusal.location.file.bytes.holds("service-node-port-range")
+    {
       return "a comment mentions the port range, so it may be wider"
     }
     let hasOthers = cluster.services.contains { service in
