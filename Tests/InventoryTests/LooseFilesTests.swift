@@ -206,11 +206,25 @@ import Text
     ("README.md", "# A wiki for homelabs\n", false),
     ("README.md", "# Wiki\nGreat in a homelab.\n", false),
     ("README.md", "# Homelab\nNow in production.\n", false),
+    ("README.md", "# Homelab\nTest changes before pushing to production.\n", true),
     ("README.md", "# Shop\nFirst tried in my homelab.\n", false),
     ("tools/README.md", "# Homelab\n", false),
   ])
   func onlyTheReadmeAtTheTopDescribesAHomeLab(path: String, text: String, isHomeLab: Bool) {
     #expect(clusters([(path, text), ("a.yaml", Self.map("a"))])[""]?.inputs.isHomeLab == isHomeLab)
+  }
+
+  @Test(arguments: [
+    ("It runs on a **single-node** k3s cluster.", true), ("1. Set up a VPS.", true),
+    ("kubeadm init\nkubectl taint nodes --all node-role.kubernetes.io/control-plane-", true),
+    ("kubeadm init\nkubectl taint nodes --all a-\nkubeadm join", false),
+    ("Try it on a single-node cluster such as minikube.", false),
+    ("It has a single-node Redis cluster.", false),
+    ("A single-node k3s cluster. Production is on EKS.", false),
+  ])
+  func theReadmeMayDescribeOneNode(text: String, isOne: Bool) {
+    let cluster = clusters([("README.md", text), ("a.yaml", Self.map("a"))])[""]
+    #expect((cluster?.limitOfOneNode != nil) == isOne)
   }
 
   @Test func aPatchForAnAddOnIsNoObject() {

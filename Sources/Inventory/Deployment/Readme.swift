@@ -1,30 +1,79 @@
 import Text
 
-/// Tells the repository of a cluster at home, whose owner can wait for a pod to start again.
-enum HomeLab {
-  private static let names: [StaticString] = [
+/// What the README in the folder that was named says about the cluster.
+struct Readme {
+  private static let homeLabs: [StaticString] = [
     "homelab", "home lab", "home-lab", "home-ops", "home cluster", "home kubernetes",
   ]
+  private static let distributions: Set<Substring> = [
+    "k3s", "k0s", "rke2", "talos", "microk8s", "kubeadm", "kubernetes", "k8s", "cluster",
+  ]
 
-  /// Whether the README in the folder that was named says so in its title, or begins with "for my home
-  /// lab". One that recommends a program for home labs does neither, and none counts that speaks of
-  /// production or customers there.
-  static func isDescribed(in found: FoundInputs) -> Bool {
-    guard found.named.count == 1, let top = found.named.first else { return false }
+  /// Both are in lower case.
+  private let head: String
+  private let text: String
+
+  init?(in found: FoundInputs) {
+    guard found.named.count == 1, let top = found.named.first else { return nil }
     let path = (top.hasSuffix("/") ? top : top + "/") + "README.md"
-    guard let readme = found.files.first(where: { $0.path == path || "./" + $0.path == path })
-    else { return false }
-    let head = String(decoding: readme.bytes.prefix(1_500), as: UTF8.self).lowercased()
-    if head.holds("production") || head.holds("customer") { return false }
+    guard let file = found.files.first(where: { $0.path == path || "./" + $0.path == path })
+    else { return nil }
+    func start(_ count: Int) -> String {
+      let bytes = file.bytes.prefix(count).map { (65...90).contains($0) ? $0 | 0x20 : $0 }
+      return String(decoding: bytes, as: UTF8.self)
+    }
+    (head, text) = (start(1_500), start(30_000))
+  }
+
+  /// Whether it says in its title that the cluster is at home, or begins with "for my home lab". One
+  /// that recommends a program for home labs does neither, and none counts that speaks of customers.
+  var describesHomeLab: Bool {
+    if head.holds("customer") { return false }
     let lines = head.pieces("\n")
     let title = lines.prefix(8).prefix { !$0.hasPrefix("```") }.first {
       $0.hasPrefix("#") || $0.holds("<h1")
     }
-    return lines.contains { line in
-      let isOwn =
-        line.holds(" for my ") || line.holds("welcome to my ")
-        || line == title && !line.holds(" for ")
-      return isOwn && names.contains(where: line.holds)
+    // Below such a title, "production" is only the name of an environment.
+    if let title, Self.homeLabs.contains(where: title.holds), !title.holds(" for ") {
+      return !title.holds("production") && !head.holds("in production")
     }
+    return !head.holds("production")
+      && lines.contains { line in
+        (line.holds(" for my ") || line.holds("welcome to my "))
+          && Self.homeLabs.contains(where: line.holds)
+      }
+  }
+
+  /// Whether it describes a cluster of one machine, and nowhere more nodes or a managed cluster.
+  var describesOneNode: Bool {
+    let hasOneMachine =
+      text.holds("kubeadm init") && text.holds("taint nodes --all")
+      || head.pieces("\n").contains(where: Self.namesOneMachine)
+    guard hasOneMachine else { return false }
+    let more: [StaticString] = [
+      "multi-node", "multi node", "multinode", "worker node", "agent node", "kubeadm join",
+      "more nodes",
+    ]
+    return !more.contains(where: text.holds)
+      && !Self.words(of: text[...]).contains { $0 == "eks" || $0 == "gke" || $0 == "aks" }
+  }
+
+  /// "A single-node k3s cluster" or "on a VPS", unless that is a place to try things.
+  private static func namesOneMachine(_ line: Substring) -> Bool {
+    let words = words(of: line)
+    let trials: Set<Substring> = [
+      "minikube", "kind", "k3d", "desktop", "local", "locally", "dev", "development", "staging",
+      "test", "testing", "not", "from", "also", "can",
+    ]
+    guard trials.isDisjoint(with: words) else { return false }
+    return zip(words, words.indices.dropFirst()).contains { word, next in
+      words[next] == "vps" && ["a", "one", "single"].contains(word)
+        || words[next] == "node" && ["one", "single"].contains(word)
+          && words.dropFirst(next + 1).first.map(distributions.contains) == true
+    }
+  }
+
+  private static func words(of text: Substring) -> [Substring] {
+    text.pieces(atAnyOf: " \t\r\n-*_`.,;:()[]/|")
   }
 }

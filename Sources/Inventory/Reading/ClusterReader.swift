@@ -57,7 +57,10 @@ public enum ClusterReader {
     attachFiles(found, to: &draft)
     CommandOutput.advise(on: found, &draft)
     draft.findCommittedSecrets(in: found)
-    draft.inputs.isHomeLab = HomeLab.isDescribed(in: found)
+    if let readme = Readme(in: found) {
+      draft.inputs.isHomeLab = readme.describesHomeLab
+      draft.inputs.isOneMachine = readme.describesOneNode
+    }
     draft.inputs.unusedCertificates = ForgottenCertificates.places(in: draft, among: found.files)
     if !options.judgesAllFiles {
       leaveOutChartTests(&draft)
