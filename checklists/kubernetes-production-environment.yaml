@@ -47,7 +47,7 @@ items:
     decided-by: [nodes/health-checks, nodes/ready]
   - id: P-15
     says: All users authenticate with strong credentials, and anonymous requests can reach health checks only
-    decided-by: [rbac/anonymous-auth, rbac/no-static-tokens, rbac/no-anonymous-bindings, apiserver/no-insecure-port, tls/client-ca, tls/no-embedded-passwords, tls/no-committed-keys]
+    decided-by: [rbac/anonymous-auth, rbac/no-static-tokens, rbac/no-anonymous-bindings, apiserver/no-insecure-port, tls/client-ca, tls/no-embedded-passwords, tls/no-committed-keys, tls/no-committed-key-files]
   - id: P-16
     says: RBAC and the Node authorizer authorize requests
     decided-by: [rbac/authorization-mode, rbac/rbac-enabled, rbac/node-authorizer]

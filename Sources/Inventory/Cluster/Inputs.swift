@@ -41,7 +41,7 @@ public struct Inputs: Sendable {
   var excludedPaths: Set<String> = []
   /// How many files and folders `.gitignore` left out.
   public var ignoredByGit = 0
-  /// The files with exported Secrets, or kubeconfigs with keys, that are in a repository.
+  /// The files with exported Secrets or private keys that are in a repository.
   var committedPaths: Set<String> = []
   /// Patches and other fragments of objects, which are counted but not checked.
   public var fragments: [Location] = []

@@ -35,11 +35,12 @@ extension FoundInputs {
 }
 
 extension Draft {
-  /// Notes which of the kubeconfigs with keys, and of the Secrets from a cluster, are in a repository.
+  /// Notes which of the kubeconfigs with keys, key files and Secrets from a cluster are in a repository.
   mutating func findCommittedSecrets(in found: FoundInputs) {
     let keyed = kubeconfigs.indices.filter { kubeconfigs[$0].users.contains { $0.key != nil } }
     let exported = objects.filter { $0.kind == "Secret" && $0.isExported }
-    let places = keyed.map { kubeconfigs[$0].location } + exported.map(\.location)
+    var places = keyed.map { kubeconfigs[$0].location } + exported.map(\.location)
+    places += keys.filter(\.isPrivate).map(\.location)
     inputs.committedPaths = found.committed(among: Set(places.map(\.outermost.file.path)))
     for index in keyed {
       let path = kubeconfigs[index].location.outermost.file.path
@@ -49,6 +50,11 @@ extension Draft {
 }
 
 extension Cluster {
+  /// Whether the file of a private key is in a repository.
+  public func isCommitted(_ key: KeyUse) -> Bool {
+    inputs.committedPaths.contains(key.location.outermost.file.path)
+  }
+
   /// Whether the Secret is in a repository: it is a manifest, or it was read from a cluster and committed.
   public func isInRepository(_ secret: Object) -> Bool {
     !secret.isExported || inputs.committedPaths.contains(secret.location.outermost.file.path)

@@ -15,6 +15,6 @@ enum TLS: Area {
     frontProxyNames, rootCAFile, signingDuration, readableBundles, readableSecrets,
     renewableCertificates,
     noKeysInConfigurations, suitableIssuers, matchingSecretKeys, verifiedNodeMetrics, trustedSigner,
-    noCommittedKeys, pairedKeys, allowedPeers, issuerSecrets,
+    noCommittedKeys, noCommittedKeyFiles, pairedKeys, allowedPeers, issuerSecrets,
   ]
 }
