@@ -10,6 +10,8 @@ public struct QuotaDemand: Sendable {
     /// What a rollout needs in addition if no old pod may stop first.
     public let surge: Quantity
     public let location: Location
+    /// What it needs at the minimum of its autoscaler; nil without one.
+    public var least: Quantity?
   }
 
   public let users: [User]
@@ -27,7 +29,8 @@ public struct QuotaDemand: Sendable {
           title: group.workload.title, amount: one * pods,
           surge: one * (isStuck && pods > 0 ? 1 : 0),
           location: cluster.autoscaler(of: group.workload)?.spec["maxReplicas"]?.location
-            ?? group.workload.location)
+            ?? group.workload.location,
+          least: group.least.flatMap { !group.workload.isDaemon && $0 < pods ? one * $0 : nil })
       }
     } else if let quota, let found = Self.objects(key, beside: quota, groups, cluster) {
       users = found

@@ -31,7 +31,7 @@ extension Quotas {
         resources: {requests: {cpu: 1}}
       -- ResourceQuota all --
       spec.hard: {requests.cpu: ↓2500m}
-      # fails
+      # fails, mitigated
       -- Deployment --
       spec.template.spec.containers:
       - name: web
@@ -165,7 +165,9 @@ extension Quotas {
         let excess = demand.excess(over: hard)
       else { return nil }
       let text = "sets \(entry.key) to \(entry.value.text ?? ""), but \(excess)"
-      return Exceeded(key: entry.key, text: text, place: entry.value.location, users: demand.users)
+      return Exceeded(
+        key: entry.key, text: text, place: entry.value.location, users: demand.users,
+        onlyLimitsScaling: demand.onlyLimitsScaling(hard))
     }
     guard let first = exceeded.first else { return .passes }
     let users = first.users.sorted { ($1.amount, $0.title) < ($0.amount, $1.title) }
@@ -174,7 +176,8 @@ extension Quotas {
       related: users.prefix(9).map {
         Related("\($0.title) needs \($0.amount) of \(first.key)", at: $0.location)
       },
-      fix: fix(for: exceeded.map(\.key)))
+      fix: fix(for: exceeded.map(\.key))
+    ).mitigated(by: exceeded.allSatisfy(\.onlyLimitsScaling) ? "they fit at minReplicas" : nil)
   }
 
   /// An entry of a quota that is too small.
@@ -183,6 +186,7 @@ extension Quotas {
     let text: String
     let place: Location
     let users: [QuotaDemand.User]
+    let onlyLimitsScaling: Bool
   }
 
   private static func fix(for keys: [String]) -> Fix {
@@ -206,10 +210,17 @@ extension Quotas {
 }
 
 extension QuotaDemand {
+  /// Whether everything fits, with a rollout, until an autoscaler adds pods.
+  fileprivate func onlyLimitsScaling(_ hard: Quantity) -> Bool {
+    let least = users.map { $0.least ?? $0.amount }.reduce(.zero, +)
+    return users.contains { $0.least != nil } && users.allSatisfy { least + $0.surge < hard }
+  }
+
   /// How the users exceed the quota; nil if they do not.
   fileprivate func excess(over hard: Quantity) -> String? {
     let sum = users.map(\.amount).reduce(.zero, +)
-    if sum > hard { return "the workloads can need \(sum)" }
+    let when = users.contains { $0.least != nil } ? " at maxReplicas" : ""
+    if sum > hard { return "the workloads can need \(sum)\(when)" }
     guard let last = users.first(where: { sum + $0.surge > hard }) else { return nil }
     return "a rollout of \(last.title) needs \(sum + last.surge) in total"
   }

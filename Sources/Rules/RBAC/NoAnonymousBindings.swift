@@ -90,6 +90,12 @@ extension RBAC {
       -- RoleBinding kube-public/info --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: info}
       subjects: [{kind: User, name: "system:anonymous"}]
+      # fails, mitigated: only metrics
+      -- ClusterRole metrics --
+      rules: [{nonResourceURLs: [/metrics], verbs: [get]}]
+      -- ClusterRoleBinding metrics --
+      roleRef: {kind: ClusterRole, name: metrics}
+      subjects: [{kind: User, name: ↓"system:anonymous"}]
       """,
     judging: \.bindings
   ) { binding, cluster in
@@ -102,7 +108,18 @@ extension RBAC {
       at: anonymous.location
     ).mitigated(
       by: cluster.access.role(of: binding).map(onlyReadsCustomResources) == true
-        ? "the role only reads custom resources" : nil)
+        ? "the role only reads custom resources" : nil
+    ).mitigated(
+      by: cluster.access.role(of: binding).map(onlyReadsMetrics) == true
+        ? "the role only reads metrics" : nil)
+  }
+
+  private static func onlyReadsMetrics(_ role: Role) -> Bool {
+    !role.rules.isEmpty
+      && role.rules.allSatisfy { rule in
+        rule.resources.isEmpty && rule.verbs == ["get"]
+          && rule.nonResourceURLs.allSatisfy { $0.hasPrefix("/metrics") || isPublicPath($0) }
+      }
   }
 
   private static func onlyReadsCustomResources(_ role: Role) -> Bool {
