@@ -160,9 +160,11 @@ public enum ClusterReader {
         }
       case .documents where templates.hold(file): draft.inputs.templates.append(file.path)
       case .documents:
-        let clean = cleanStream(of: file, memory, into: &draft)
-        read.append(clean.file)
-        documents.append(clean)
+        for part in TalosResource.configurations(in: file) ?? [file] {
+          let clean = cleanStream(of: part, memory, into: &draft)
+          read.append(clean.file)
+          documents.append(clean)
+        }
       default:
         let clean = Redaction.swept(file)
         read.append(clean)
@@ -196,10 +198,7 @@ public enum ClusterReader {
     of file: SourceFile, _ memory: ReadMemory, into draft: inout Draft
   ) -> (stream: Stream, file: SourceFile) {
     if let known = memory[file] { return (known, file) }
-    var (file, stream) = (file, Stream(reading: file, threads: Usage.processors))
-    if let inner = TalosResource.configuration(in: stream) {
-      (file, stream) = (inner, Stream(reading: inner))
-    }
+    let stream = Stream(reading: file, threads: Usage.processors)
     let clean = Redaction.cleaned(file, documents: stream.documents)
     if clean === file {
       memory[file] = stream

@@ -52,8 +52,15 @@ extension TLS {
         version: v1alpha1
         machine: {type: controlplane, token: ↓2z19nz.e8oeemr4l3caw64b}
         cluster: {controlPlane: {endpoint: "https://10.0.0.1:6443"}}
-      # fails: older releases print a mapping
+      # fails: older releases print a mapping, and there is one for each node
       -- current.yaml --
+      node: 10.0.0.2
+      metadata: {type: MachineConfigs.config.talos.dev, id: v1alpha1}
+      spec:
+        version: v1alpha1
+        machine: {type: worker, token: ↓2z19nz.e8oeemr4l3caw64b}
+        cluster: {controlPlane: {endpoint: "https://10.0.0.1:6443"}}
+      ---
       node: 10.0.0.1
       metadata: {type: MachineConfigs.config.talos.dev, id: v1alpha1}
       spec:
