@@ -91,16 +91,11 @@ import Text
   @Test func aVariableInBracesWaitsForEnvsubst() {
     let file = ("a.yaml", "apiVersion: v1\nkind: Namespace\nmetadata: {name: ${NAME}}\n")
     #expect(clusters([file])[""]?.inputs.templates == ["a.yaml"])
+    let beside = clusters([("a.yaml", Self.map("a") + "---\n" + file.1)])
+    #expect(beside[""]?.objects.map(\.name) == ["a"])
     // Flux parses the file first.
     let synced = clusters([Self.flux(to: "apps"), ("apps/a.yaml", file.1)])
     #expect(synced[""]?.inputs.templates == [])
-  }
-
-  @Test func terraformMayInstallDefinitions() {
-    let files = [Self.flux(to: "apps"), ("apps/a.yaml", Self.map("a"))]
-    #expect(!read(files).notes.installsByScript)
-    #expect(
-      read(files + [("main.tf", "resource \"helm_release\" \"a\" {}")]).notes.installsByScript)
   }
 
   @Test(arguments: [true, false])
@@ -219,7 +214,8 @@ import Text
     ("kubeadm init\nkubectl taint nodes --all node-role.kubernetes.io/control-plane-", true),
     ("kubeadm init\nkubectl taint nodes --all a-\nkubeadm join", false),
     ("Try it on a single-node cluster such as minikube.", false),
-    ("It has a single-node Redis cluster.", false),
+    ("It has a single-node Redis cluster.", false), ("Never use a single-node cluster.", false),
+    ("It runs on 12 servers.\nMail is on a VPS.", false),
     ("A single-node k3s cluster. Production is on EKS.", false),
   ])
   func theReadmeMayDescribeOneNode(text: String, isOne: Bool) {

@@ -160,10 +160,10 @@ struct Deployment {
       notes.setAside[folder, default: 0] += 1
     }
     notes.replacedSecrets = replacedSecrets
-    notes.installsByScript = instructions.installsDefinitions
     // A controller deploys what is committed.
     if deployed == nil {
       notes.replacedImages = instructions.replacedImages
+      notes.installsByScript = instructions.installsDefinitions
       notes.replacedContainers = instructions.replacedContainers
     }
     notes.variants += environments.variants

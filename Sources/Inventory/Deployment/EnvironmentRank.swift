@@ -59,7 +59,7 @@ enum EnvironmentRank: Int, Comparable {
     "staging", "stage", "stg", "preprod", "preproduction", "nonprod", "nonproduction", "non", "pre",
     "uat", "qa", "acceptance",
     "canary", "integration", "load", "performance", "perftest", "nonlive", "sit", "aat", "acpt",
-    "ithc", "testnet", "previewnet",
+    "ithc", "recette", "homolog", "homologacao", "testnet", "previewnet",
   ]
   private static let ofDevelopment: Set<Substring> = [
     "dev", "develop", "development", "test", "testing", "local", "kind", "minikube", "microshift",

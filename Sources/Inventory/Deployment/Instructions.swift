@@ -5,7 +5,6 @@ import Text
 struct Instructions {
   private let texts: [SourceFile]
   private let readme: SourceFile?
-  private let terraform: [SourceFile]
 
   init(_ files: [SourceFile]) {
     let endings = [
@@ -15,7 +14,6 @@ struct Instructions {
       let path = file.path.lowercased()
       return endings.contains(where: path.hasSuffix) || path.contains(".github/workflows/")
     }
-    terraform = files.filter { $0.path.hasSuffix(".tf") }
     readme = texts.filter { $0.path.hasSuffix("README.md") }.min {
       $0.path.utf8.count < $1.path.utf8.count
     }
@@ -167,8 +165,8 @@ struct Instructions {
 
   /// Whether a script installs a chart or names CRDs; those that validate manifests fetch their schemas.
   var installsDefinitions: Bool {
-    let signs: [StaticString] = ["helm install", "helm upgrade", "crds", "\"helm_release\""]
-    return (texts + terraform).contains { file in
+    let signs: [StaticString] = ["helm install", "helm upgrade", "crds"]
+    return texts.contains { file in
       !file.path.hasSuffix(".md") && !file.path.holds("validate")
         && signs.contains(where: file.bytes.holds)
     }

@@ -36,6 +36,7 @@ struct Readme {
     // Below such a title, "production" is only the name of an environment.
     if let title, Self.homeLabs.contains(where: title.holds), !title.holds(" for ") {
       return !title.holds("production") && !head.holds("in production")
+        && !lines.contains { $0.hasPrefix("production") }
     }
     return !head.holds("production")
       && lines.contains { line in
@@ -50,12 +51,16 @@ struct Readme {
       text.holds("kubeadm init") && text.holds("taint nodes --all")
       || head.pieces("\n").contains(where: Self.namesOneMachine)
     guard hasOneMachine else { return false }
-    let more: [StaticString] = [
-      "multi-node", "multi node", "multinode", "worker node", "agent node", "kubeadm join",
-      "more nodes",
+    let phrases: [StaticString] = [
+      "multi-node", "multi node", "worker node", "agent node", "kubeadm join", "control planes",
     ]
-    return !more.contains(where: text.holds)
-      && !Self.words(of: text[...]).contains { $0 == "eks" || $0 == "gke" || $0 == "aks" }
+    let more: Set<Substring> = ["eks", "gke", "aks", "multinode", "masters", "workers", "ha"]
+    let words = Self.words(of: text[...])
+    let hasCount = zip(words, words.dropFirst()).contains { count, noun in
+      (Int(count) ?? 0 > 1 || ["two", "three", "four", "five", "six", "more"].contains(count))
+        && ["node", "nodes", "servers", "machines", "bare"].contains(noun)
+    }
+    return !hasCount && more.isDisjoint(with: words) && !phrases.contains(where: text.holds)
   }
 
   /// "A single-node k3s cluster" or "on a VPS", unless that is a place to try things.
@@ -63,7 +68,8 @@ struct Readme {
     let words = words(of: line)
     let trials: Set<Substring> = [
       "minikube", "kind", "k3d", "desktop", "local", "locally", "dev", "development", "staging",
-      "test", "testing", "not", "from", "also", "can",
+      "test", "testing", "not", "never", "from", "replaced", "each", "also", "can", "gateway",
+      "proxy", "tunnel",
     ]
     guard trials.isDisjoint(with: words) else { return false }
     return zip(words, words.indices.dropFirst()).contains { word, next in

@@ -24,13 +24,15 @@ enum DocumentsReader {
       }
     }
     draft.inputs.documents += stream.documents.count + stream.errors.count
-    var isManifest = false
+    var (isManifest, waitsForValues) = (false, false)
     if !stream.errors.isEmpty {
       let path = Fragment.joined("", file.path)
       let isListed = listed.resources.contains(path) || listed.patches.contains(path)
       isManifest = isListed || ManifestSigns.areIn(stream, of: file)
       // Flux substitutes variables only after it has parsed the file.
-      let mayBeFilledIn = !isListed && draft.inputs.deployment.sourcesOfFiles[file.path] == nil
+      waitsForValues =
+        !isListed && draft.inputs.deployment.sourcesOfFiles[file.path] == nil
+        && stream.errors.allSatisfy { isVariable(at: $0.location) }
       if Encryption.isLikely(in: file.bytes) {
         draft.inputs.encrypted.append(.init(path: file.path, reason: "an unknown tool"))
         return
@@ -38,7 +40,6 @@ enum DocumentsReader {
       if isManifest,
         isTerraformTemplate(file.bytes)
           || stream.errors.contains(where: { isTemplateAction(at: $0.location) })
-          || mayBeFilledIn && stream.errors.allSatisfy({ isVariable(at: $0.location) })
       {
         draft.inputs.templates.append(file.path)
         return
@@ -54,7 +55,11 @@ enum DocumentsReader {
     if isManifest || stream.documents.first?["apiVersion"] != nil {
       reportGap(in: stream, of: file, into: &draft)
     }
-    if isManifest { report(stream.errors, into: &draft) }
+    if isManifest, waitsForValues {
+      draft.inputs.templates.append(file.path)
+    } else if isManifest {
+      report(stream.errors, into: &draft)
+    }
     if let tool = stream.documents.lazy.compactMap(Encryption.tool(of:)).first {
       draft.inputs.encrypted.append(.init(path: file.path, reason: tool))
       if unknown.count == stream.documents.count { return }

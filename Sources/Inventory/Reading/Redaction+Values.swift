@@ -19,13 +19,19 @@ extension Redaction {
       for entry in node.entries {
         let (key, value) = (entry.key, entry.value)
         if value.isMapping || value.isSequence {
-          if LiteralCredential.namesKeys(key) { continue }
+          if LiteralCredential.namesKeys(key) || areIdentifiers(key, value) { continue }
           pending.append(value)
         } else {
           credential(value, named: key, &ranges)
         }
       }
     }
+  }
+
+  /// Whether it maps names to the UUIDs by which a store such as Bitwarden knows their values.
+  private static func areIdentifiers(_ key: String, _ value: Node) -> Bool {
+    key.hasSuffix("Ids") && value.isMapping
+      && value.entries.allSatisfy { $0.value.text?.pieces("-").map(\.count) == [8, 4, 4, 4, 12] }
   }
 
   /// Merged mappings can repeat each other without end.
@@ -64,6 +70,5 @@ extension LiteralCredential {
     let key = key.lowercased()
     return key.hasSuffix("keys") || key.hasSuffix("keyref") || key.hasSuffix("secretrefkey")
       || key.hasPrefix("existingsecret")
-      || ["secretids", "secretrefs", "secretnames", "secretpaths"].contains(where: key.hasSuffix)
   }
 }

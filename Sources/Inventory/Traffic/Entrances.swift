@@ -45,7 +45,10 @@ extension Labels {
       "/ip_allowlist",
     ]
     // The last two are those of F5's controller for NGINX.
-    let logins = ["/auth-url", "/auth-type", "/auth-tls-secret", "/basic-auth-secret", "/jwt-key"]
+    let logins = [
+      "/auth-url", "/auth-type", "/auth-tls-secret", "nginx.org/basic-auth-secret",
+      "nginx.com/jwt-key",
+    ]
     return pairs.contains { key, value in
       lists.contains(where: key.hasSuffix) && limits(value)
         || logins.contains(where: key.hasSuffix) && !value.isEmpty && value != "none"

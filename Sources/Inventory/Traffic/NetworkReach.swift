@@ -129,8 +129,8 @@ extension TrafficFacts {
 
   /// Whether Flux or Argo CD puts the object into a known namespace of the one cluster of the input.
   private func isSynced(_ object: Object) -> Bool {
-    cluster.inputs.deployment.isGitOps && cluster.isOneCluster && object.namespace != nil
-      && cluster.isBuiltOrDeployed(object)
+    cluster.isOneCluster && object.namespace != nil
+      && cluster.goesToOnlyDestination(object)
   }
 
   /// Whether a peer of the policy means the pods of the workload; nil when labels are not known.

@@ -176,6 +176,9 @@ extension Cluster {
     texts += job.references.map(\.name)
     let words = texts.flatMap { $0.pieces { !$0.isLetter && !$0.isNumber && $0 != "-" } }
     // A script may go through a list of names, and add the endings itself.
-    return words.flatMap { [$0, $0.dropLast($0.lastPiece("-").count + 1)] }.filter(names.contains)
+    // `postgres` alone is the user.
+    return words.filter { $0 != "postgres" }.flatMap {
+      [$0, $0.dropLast($0.lastPiece("-").count + 1)]
+    }.filter(names.contains)
   }
 }

@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 extension Network {
@@ -36,6 +37,10 @@ extension Network {
       -- Service --
       spec.externalIPs: [↓192.168.1.7]
       spec.ports: [{port: 80}]
+      # fails: the address of the cluster DNS
+      -- Service --
+      spec.externalIPs: [↓10.96.0.10]
+      spec.ports: [{port: 53}]
       """,
     judging: \.services
   ) { service, _ in
@@ -46,8 +51,15 @@ extension Network {
       "sets externalIPs: \(listed)", at: first.location,
       fix: service.type == "LoadBalancer" ? ofBalancer : nil
     ).mitigated(
-      by: addresses.allSatisfy { TrafficFacts.isPrivate(address: $0.text ?? "") }
+      by: addresses.allSatisfy { isOfLAN($0.text ?? "") }
         ? "the address is in a private network" : nil)
+  }
+
+  /// Whether it is private, and outside the ranges of Services and pods that kubeadm, k3s and Flannel set.
+  private static func isOfLAN(_ address: String) -> Bool {
+    let ofCluster = ["10.96.0.0/12", "10.42.0.0/15", "10.244.0.0/16"].compactMap { CIDR($0) }
+    return TrafficFacts.isPrivate(address: address)
+      && !ofCluster.contains { IPAddress(address).map($0.contains) ?? false }
   }
 
   private static let ofBalancer: Fix = """

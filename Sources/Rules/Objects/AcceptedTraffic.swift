@@ -87,7 +87,7 @@ extension Objects {
       reviewed.object.spec["ports"].items.allSatisfy({ $0["nodePort"]?.int ?? 0 <= 65535 })
     else { return nil }
     if refusal.location.reason?.lowercased().holds("range") == true
-      || refusal.location.file.bytes.holds("service-node-port-range")
+      || namesWiderRange(refusal.location.file.bytes)
     {
       return "a comment mentions the port range, so it may be wider"
     }
@@ -99,6 +99,11 @@ extension Objects {
         }
     }
     return hasOthers ? "several Services have such ports, so the range may be wider" : nil
+  }
+
+  /// Whether a comment gives the flag of the API server with another value than its default.
+  private static func namesWiderRange(_ bytes: [UInt8]) -> Bool {
+    bytes.holds("service-node-port-range=") && !bytes.holds("service-node-port-range=30000-32767")
   }
 
   private static func subjects(_ cluster: Cluster) -> [ReviewedObject] {
