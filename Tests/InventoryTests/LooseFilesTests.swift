@@ -117,6 +117,37 @@ import Text
     #expect(cluster.traffic.networkReach(of: pod).policies.count == (isSynced ? 1 : 0))
   }
 
+  /// A Deployment that is no patch.
+  private static func whole(_ name: String, _ replicas: Int) -> String {
+    deployment(name, replicas).replacing("spec: {replicas", with: "spec: {selector: {}, replicas")
+  }
+
+  @Test(arguments: [true, false])
+  func whatAPipelineHasBuiltReplacesTheBase(_ isWhole: Bool) {
+    let found = clusters([
+      ("web/base/kustomization.yaml", "resources: [a.yaml]"),
+      ("web/base/a.yaml", Self.whole("web", 1)),
+      ("web/prod/all.yaml", isWhole ? Self.whole("web", 3) : Self.deployment("web", 3)),
+    ])
+    #expect(found[""]?.workloads.map(\.declaredReplicas) == (isWhole ? [3] : [1, 3]))
+  }
+
+  @Test func aFolderWithoutKustomizationMayBeOneMoreCluster() {
+    let both = Self.whole("web", 1) + "---\n" + Self.whole("db", 1)
+    let overlays = ["shop-preview", "shop-staging"].flatMap {
+      [("\($0)/kustomization.yaml", "resources: [a.yaml]"), ("\($0)/a.yaml", both)]
+    }
+    let found = read(
+      overlays + [
+        ("shop-main/a.yaml", both), ("shop-main/b.yaml", Self.map("main")),
+        ("shop-tools/c.yaml", Self.map("tools")),
+      ])
+    #expect(
+      found.clusters == [
+        "shop-main": ["main"], "shop-preview": ["tools"], "shop-staging": ["tools"],
+      ])
+  }
+
   private static func kubeadm(_ folder: String) -> [(String, String)] {
     let text = """
       apiVersion: kubeadm.k8s.io/v1beta4

@@ -1,5 +1,7 @@
+import Kubernetes
 import Kustomize
 import Text
+import YAML
 
 // A folder `base` with many kustomizations is a library: what no overlay takes from it does not run.
 extension Deployment {
@@ -18,6 +20,28 @@ extension Deployment {
         let taken = parts.count(where: used.contains)
         return library != nil && taken > 2 && taken * 2 > parts.count
           ? parts.filter(unnamed.contains) : []
+      })
+  }
+
+  /// Those of `overlays` that are called `base`, while a folder `prod` beside them has their workloads
+  /// as plain manifests: a pipeline has built these with overlays from elsewhere.
+  func renderedBases(among overlays: [String]) -> Set<String> {
+    let bases = overlays.filter { TreePath.lastPart($0) == "base" && !applied.contains($0) }
+    if bases.isEmpty { return [] }
+    let byFolder = Dictionary(grouping: found.files) { TreePath.parent(tree.path(of: $0)) }
+    func workloads(in folder: String) -> [Object] {
+      byFolder[folder, default: []].flatMap(Manifests.onlyObjects).filter { $0.template != nil }
+    }
+    return Set(
+      bases.filter { base in
+        ["/prod", "/production"].contains { name in
+          let folder = TreePath.parent(base) + name
+          guard byFolder[folder] != nil, tree.kustomization(in: folder) == nil else { return false }
+          // A patch has no selector.
+          let whole = workloads(in: folder).filter { $0.spec["selector"] != nil }
+          let own = Set(workloads(in: base).map(\.name))
+          return !own.isEmpty && own.isSubset(of: whole.map(\.name))
+        }
       })
   }
 

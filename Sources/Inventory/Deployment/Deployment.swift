@@ -104,6 +104,7 @@ struct Deployment {
         judgesAll
         ? []
         : unusedBases(among: overlays, of: folders).union(takenOut(of: overlays, among: folders))
+          .union(renderedBases(among: overlays))
       leaveOut(unused, from: &files, besides: overlays)
       let all = overlays.filter { !unused.contains($0) }.flatMap { buildWholeOrParts($0) }
       roots = withoutBundles(judgesAll ? all : withoutTests(all))

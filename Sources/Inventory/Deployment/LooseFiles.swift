@@ -1,4 +1,7 @@
+import Kubernetes
+import Kustomize
 import Text
+import YAML
 
 /// Gives the files that no overlay or GitOps object takes to the clusters that these have made known.
 struct LooseFiles {
@@ -10,8 +13,8 @@ struct LooseFiles {
   /// For each cluster, the account that tells it from another of its name.
   private let accounts: [String?]
   private var shared: [SourceFile] = []
-  /// By their folder, the configurations of installers that no cluster has the name of. Together they
-  /// would make one cluster with the hosts of all.
+  /// By their folder, the configurations of installers and the manifests of further clusters. Together
+  /// they would make one cluster with the hosts of all.
   private(set) var others: [String: [SourceFile]] = [:]
 
   init(_ files: [SourceFile], for clusters: [(name: String?, roots: [Root])], in tree: InputTree) {
@@ -27,8 +30,33 @@ struct LooseFiles {
     for case (let file, let name?) in zip(unmarked, names) {
       others[name, default: []].append(file)
     }
+    if others.isEmpty, clusters.count > 1 {
+      others = Self.siblings(of: clusters, among: unmarked, in: tree)
+    }
     let taken = Set(others.values.joined().map(\.path))
     shared = files.filter { !taken.contains($0.path) }
+  }
+
+  /// The files of `shop-main` beside the clusters `shop-internal` and `shop-preview`, if it has several
+  /// of their workloads once more.
+  private static func siblings(
+    of clusters: [(name: String?, roots: [Root])], among files: [SourceFile], in tree: InputTree
+  ) -> [String: [SourceFile]] {
+    let names = clusters.compactMap(\.name)
+    guard let first = names.first, let dash = first.firstIndex(of: "-"),
+      names.allSatisfy({ $0.hasPrefix(first[...dash]) })
+    else { return [:] }
+    let byFolder = Dictionary(grouping: files) {
+      String(tree.folders(of: $0).first { $0.hasPrefix(first[...dash]) } ?? "")
+    }
+    let built = Set(clusters.flatMap(\.roots).flatMap(\.objects).map { "\($0.kind)/\($0.name)" })
+    return byFolder.filter { folder, files in
+      !folder.isEmpty
+        && files.flatMap(Manifests.onlyObjects).count {
+          $0.template != nil && $0.spec["selector"] != nil
+            && built.contains("\($0.kind)/\($0.name)")
+        } > 1
+    }
   }
 
   /// The files for the cluster at a position: not those in a folder that has the name of another. A
