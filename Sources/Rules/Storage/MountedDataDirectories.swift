@@ -91,6 +91,16 @@ extension Storage {
         env: [{name: PGDATA, value: ↓/pgdata}]
         volumeMounts: [{name: data, mountPath: /data}]
       spec.volumeClaimTemplates: [{metadata: {name: data}}]
+      # fails: the images of Bitnami have other directories than the official ones
+      -- StatefulSet --
+      spec.volumeClaimTemplates: [{metadata: {name: data}}]
+      spec.template.spec.containers:
+      - {name: db, image: "bitnami/mysql:8.4", volumeMounts: [{name: data, mountPath: ↓/var/lib/mysql}]}
+      # not applicable
+      -- StatefulSet --
+      spec.volumeClaimTemplates: [{metadata: {name: data}}]
+      spec.template.spec.containers:
+      - {name: db, image: "bitnami/mysql:8.4", volumeMounts: [{name: data, mountPath: /bitnami/mysql}]}
       """,
     judging: \.runningContainers
   ) { subject, cluster in
@@ -154,8 +164,20 @@ extension Storage {
         "mounts its volume read-only", at: first["readOnly"]?.location,
         fix: "Remove readOnly from the volumeMount.")
     }
-    guard declaredVolume(of: image) == nil,
-      let node = cluster.variables(of: container, in: workload)["PGDATA"]?.value,
+    let variables = cluster.variables(of: container, in: workload)
+    // bitnami/containers, `postgresql-env.sh` and its like: VOLUME_DIR is /bitnami/NAME.
+    if ["bitnami/", "bitnamilegacy/"].contains(where: image.repository.hasPrefix),
+      ["postgresql", "mysql", "mariadb", "mongodb"].contains(image.baseName),
+      mounts.allSatisfy({ mount in
+        ["/var/lib/", "/data/db"].contains(where: (mount["mountPath"]?.text ?? "").hasPrefix)
+      }), !variables.isPartial, !mayConfigureDirectory(container),
+      !variables.all.contains(where: { $0.name.hasSuffix("_DIR") || $0.name == "PGDATA" })
+    {
+      return .fails(
+        "needs its volume at /bitnami/\(image.baseName), but mounts it at \(first["mountPath"]?.text ?? "")",
+        at: first["mountPath"]?.location)
+    }
+    guard declaredVolume(of: image) == nil, let node = variables["PGDATA"]?.value,
       let path = node.text, path.hasPrefix("/"),
       !lasting.contains(container.mount(of: path)["name"]?.text)
     else { return nil }
