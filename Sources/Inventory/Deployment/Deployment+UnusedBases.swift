@@ -23,25 +23,30 @@ extension Deployment {
       })
   }
 
-  /// Those of `overlays` that are called `base`, while a folder `prod` beside them has their workloads
+  /// Those of `overlays` that are called `base`, while a folder `prod` beside them has all their objects
   /// as plain manifests: a pipeline has built these with overlays from elsewhere.
   func renderedBases(among overlays: [String]) -> Set<String> {
     let bases = overlays.filter { TreePath.lastPart($0) == "base" && !applied.contains($0) }
     if bases.isEmpty { return [] }
     let byFolder = Dictionary(grouping: found.files) { TreePath.parent(tree.path(of: $0)) }
-    func workloads(in folder: String) -> [Object] {
-      byFolder[folder, default: []].flatMap(Manifests.onlyObjects).filter { $0.template != nil }
+    func objects(in folder: String) -> [Object] {
+      byFolder[folder, default: []].filter { !Self.isKustomization($0) }
+        .flatMap(Manifests.onlyObjects)
+    }
+    func isReplaced(_ base: String, by folder: String) -> Bool {
+      guard byFolder[folder] != nil, tree.kustomization(in: folder) == nil,
+        outline(of: base)?.folders.isEmpty == true
+      else { return false }
+      let own = byFolder.keys.filter { $0.isInside(base) }.flatMap(objects)
+      // A patch has no selector.
+      let whole = objects(in: folder).filter { $0.template == nil || $0.spec["selector"] != nil }
+      let names = Set(whole.map { "\($0.kind)/\($0.name)" })
+      return own.contains { $0.template != nil }
+        && own.allSatisfy { names.contains("\($0.kind)/\($0.name)") }
     }
     return Set(
       bases.filter { base in
-        ["/prod", "/production"].contains { name in
-          let folder = TreePath.parent(base) + name
-          guard byFolder[folder] != nil, tree.kustomization(in: folder) == nil else { return false }
-          // A patch has no selector.
-          let whole = workloads(in: folder).filter { $0.spec["selector"] != nil }
-          let own = Set(workloads(in: base).map(\.name))
-          return !own.isEmpty && own.isSubset(of: whole.map(\.name))
-        }
+        ["/prod", "/production"].contains { isReplaced(base, by: TreePath.parent(base) + $0) }
       })
   }
 

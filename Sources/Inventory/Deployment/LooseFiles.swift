@@ -51,7 +51,9 @@ struct LooseFiles {
     }
     let built = Set(clusters.flatMap(\.roots).flatMap(\.objects).map { "\($0.kind)/\($0.name)" })
     return byFolder.filter { folder, files in
-      !folder.isEmpty
+      // Any other may be an application with a database of the same name.
+      let own = String(folder.dropFirst(first[...dash].count))
+      return (EnvironmentRank(own) == .production || EnvironmentRank.suggestsProduction(own))
         && files.flatMap(Manifests.onlyObjects).count {
           $0.template != nil && $0.spec["selector"] != nil
             && built.contains("\($0.kind)/\($0.name)")

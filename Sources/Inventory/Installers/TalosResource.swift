@@ -6,22 +6,32 @@ enum TalosResource {
   /// Each is a copy of the whole file.
   private static let mostNodes = 32
 
-  /// For each node, the file in which all but its active configuration is blank; nil for any other file.
-  static func configurations(in file: SourceFile) -> [SourceFile]? {
-    guard
-      file.bytes.firstPlace(
-        of: "MachineConfigs.config.talos.dev", in: 0..<min(4_096, file.bytes.count)) != nil
-    else { return nil }
-    let stream = Stream(reading: file)
-    let resources = stream.documents.filter { !$0.isNull }
-    guard stream.errors.isEmpty,
-      resources.allSatisfy({ $0["metadata"]["type"]?.text == "MachineConfigs.config.talos.dev" })
-    else { return nil }
+  /// For each node, the file in which all but its active configuration is blank, and the file itself if it
+  /// has Kubernetes objects too; nil for any other file.
+  static func configurations(in file: SourceFile, notices: inout [String]) -> [SourceFile]? {
+    let head = 0..<min(4_096, file.bytes.count)
+    guard file.bytes.firstPlace(of: "talos.dev", in: head) != nil else { return nil }
+    let documents = Stream(reading: file).documents
+    let resources = documents.filter {
+      $0["metadata"]["type"]?.text == "MachineConfigs.config.talos.dev"
+    }
     // The one called `persistent` is what the next boot uses.
     let active = resources.filter { $0["metadata"]["id"]?.text == "v1alpha1" }
-    let chosen = active.isEmpty ? resources : active
-    let files = chosen.prefix(mostNodes).compactMap(configuration)
-    return !files.isEmpty && files.count == chosen.count ? files : nil
+    let all = active.isEmpty ? resources : active
+    let ordered = all.filter { !isOfWorker($0) } + all.filter(isOfWorker)
+    let files = ordered.prefix(mostNodes).compactMap(configuration)
+    if files.isEmpty { return nil }
+    if files.count < all.count {
+      notices.append(
+        "only \(files.count) of the \(all.count) machine configurations in \(file.path.shownPath) were read"
+      )
+    }
+    return documents.contains { $0["apiVersion"] != nil } ? files + [file] : files
+  }
+
+  private static func isOfWorker(_ resource: Node) -> Bool {
+    resource["spec"]["machine"]["type"]?.text == "worker"
+      || resource["spec"]?.string?.holds("type: worker") == true
   }
 
   private static func configuration(of resource: Node) -> SourceFile? {

@@ -160,7 +160,8 @@ public enum ClusterReader {
         }
       case .documents where templates.hold(file): draft.inputs.templates.append(file.path)
       case .documents:
-        for part in TalosResource.configurations(in: file) ?? [file] {
+        let parts = TalosResource.configurations(in: file, notices: &draft.inputs.notices)
+        for part in parts ?? [file] {
           let clean = cleanStream(of: part, memory, into: &draft)
           read.append(clean.file)
           documents.append(clean)

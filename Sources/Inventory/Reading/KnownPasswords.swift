@@ -34,7 +34,7 @@ extension LiteralCredential {
       return true
     }
     // openshift/oauth-proxy, `contrib/sidecar.yaml`: it signs the sessions.
-    if plain == "secret", words.contains("cookie") { return true }
+    if plain == "secret", words.suffix(2) == ["cookie", "secret"] { return true }
     guard kind == .password else { return false }
     return ["default", "admin", "postgres", "root", "guest", "promoperator"].contains(plain)
       || plain == words.last
@@ -63,7 +63,8 @@ extension LiteralCredential {
       let written = String(decoding: bytes[found.value], as: UTF8.self)
       // `"password": "Password"` is a translation.
       return isKnownDefault(name: found.name, value: written)
-        && (found.name.hasPrefix("-") || !found.name.lowercased().hasSuffix(written.lowercased()))
+        && (found.name.hasSuffix("-cookie-secret")
+          || !found.name.lowercased().hasSuffix(written.lowercased()))
     }.map {
       TakenCredential(
         name: $0.name, location: value.location.file.location(at: $0.value.lowerBound))

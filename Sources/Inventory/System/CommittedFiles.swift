@@ -4,8 +4,8 @@ import Text
 import YAML
 
 extension FoundInputs {
-  /// The paths that Git tracks. A copy of a repository has no index; there, the paths that lie below a
-  /// `.gitignore`, and that none leaves out.
+  /// The paths that Git tracks in clear text. A copy of a repository has no index; there, the paths that
+  /// lie below a `.gitignore`, and that none leaves out.
   func committed(among paths: Set<String>) -> Set<String> {
     if paths.isEmpty { return [] }
     let disk = DiskTree()
@@ -16,11 +16,19 @@ extension FoundInputs {
     let lists = files.filter { $0.path.lastPiece("/") == ".gitignore" }.map {
       (folder: TreePath.parent(disk.path(of: $0.path)), ignores: IgnoreFile($0.bytes))
     }
+    let encrypted = files.filter { $0.path.lastPiece("/") == ".gitattributes" }.map {
+      (folder: TreePath.parent(disk.path(of: $0.path)), files: Self.encryptedByFilter($0))
+    }
     return paths.filter { written in
       let path = disk.path(of: written)
       func way(from folder: String) -> [UInt8] {
         Array(path.utf8.dropFirst(folder.utf8.count).drop { $0 == UInt8(ascii: "/") })
       }
+      let isEncrypted = encrypted.contains {
+        path.isInside($0.folder)
+          && $0.files.ignores(way(from: $0.folder)[...], isFolder: false) == true
+      }
+      if isEncrypted { return false }
       if let repository, let index, path.isInside(repository) {
         return index.tracks(way(from: repository), isFolder: false)
       }
@@ -31,6 +39,15 @@ extension FoundInputs {
       }
       return !verdicts.isEmpty && !verdicts.contains(true)
     }
+  }
+
+  /// The patterns of a `.gitattributes` whose files git-crypt or transcrypt encrypts in each commit.
+  private static func encryptedByFilter(_ file: SourceFile) -> IgnoreFile {
+    let lines = String(decoding: file.bytes, as: UTF8.self).pieces("\n").filter {
+      $0.holds("filter=git-crypt") || $0.holds("filter=crypt")
+    }
+    let patterns = lines.compactMap { $0.pieces(atAnyOf: " \t").first }
+    return IgnoreFile(Array(patterns.joined(separator: "\n").utf8))
   }
 }
 

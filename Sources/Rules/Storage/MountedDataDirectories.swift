@@ -165,13 +165,8 @@ extension Storage {
         fix: "Remove readOnly from the volumeMount.")
     }
     let variables = cluster.variables(of: container, in: workload)
-    // bitnami/containers, `postgresql-env.sh` and its like: VOLUME_DIR is /bitnami/NAME.
-    if ["bitnami/", "bitnamilegacy/"].contains(where: image.repository.hasPrefix),
-      ["postgresql", "mysql", "mariadb", "mongodb"].contains(image.baseName),
-      mounts.allSatisfy({ mount in
-        ["/var/lib/", "/data/db"].contains(where: (mount["mountPath"]?.text ?? "").hasPrefix)
-      }), !variables.isPartial, !mayConfigureDirectory(container),
-      !variables.all.contains(where: { $0.name.hasSuffix("_DIR") || $0.name == "PGDATA" })
+    if missesVolumeOfBitnami(container, mounts, variables),
+      !cluster.isForDevelopment(workload.object)
     {
       return .fails(
         "needs its volume at /bitnami/\(image.baseName), but mounts it at \(first["mountPath"]?.text ?? "")",
@@ -187,6 +182,24 @@ extension Storage {
       fix:
         "Dump the database first. Then set PGDATA to a subdirectory of the volume, and restore the dump."
     )
+  }
+
+  /// Whether an image of Bitnami has its volumes where the official one would need them
+  /// (bitnami/containers, `postgresql-env.sh` and its like: VOLUME_DIR is /bitnami/NAME).
+  private static func missesVolumeOfBitnami(
+    _ container: Container, _ mounts: [Node], _ variables: Variables
+  ) -> Bool {
+    guard let image = container.image,
+      ["bitnami/", "bitnamilegacy/"].contains(where: image.repository.hasPrefix),
+      ["postgresql", "mysql", "mariadb", "mongodb"].contains(image.baseName)
+    else { return false }
+    let official = ["/var/lib/postgresql", "/var/lib/mysql", "/data/db"]
+    let isConfigured =
+      variables.isPartial || mayConfigureDirectory(container)
+      || container.volumeMounts.contains { $0["mountPath"]?.text?.holds("bitnami") == true }
+      || variables.all.contains { ["_DIR", "_FLAGS", "PGDATA"].contains(where: $0.name.hasSuffix) }
+    return !isConfigured
+      && mounts.allSatisfy { official.contains(where: ($0["mountPath"]?.text ?? "").hasPrefix) }
   }
 
   /// The name of a claim of a database whose pod mounts none of its claims.

@@ -24,6 +24,14 @@ extension TLS {
       # fails
       -- github-app.pem --
       ↓<private.key>
+      # fails
+      -- shop.acme.dev.key --
+      ↓<private.key>
+      # passes: Git has only the encrypted file
+      -- .gitattributes --
+      *.pem filter=git-crypt diff=git-crypt
+      -- github-app.pem --
+      <private.key>
       # passes: Git ignores the file
       -- .gitignore --
       *.pem
@@ -49,15 +57,23 @@ extension TLS {
   @Sendable private static func keyFiles(_ cluster: Cluster) -> [KeyOnDisk] {
     let keys = cluster.keys.filter { $0.isPrivate && $0.host == nil }
     if keys.isEmpty { return [] }
-    let excused = Set(
-      cluster.distinctCertificates.map(\.certificate)
-        .filter { $0.isCA || $0.notAfter < cluster.now }.map(\.publicKey))
+    let byKey = Dictionary(
+      grouping: cluster.distinctCertificates.map(\.certificate), by: \.publicKey)
     let trials: Set<Substring> = [
-      "localhost", "local", "dev", "test", "dummy", "fake", "example", "sample", "demo", "snakeoil",
+      "localhost", "local", "dev", "development", "test", "dummy", "fake", "example", "sample",
+      "demo", "snakeoil",
     ]
     return keys.filter { use in
-      let end = use.location.path.pieces("/").suffix(2).joined(separator: "/").lowercased()
-      return !excused.contains(use.key) && trials.isDisjoint(with: end.pieces(atAnyOf: "/-_."))
+      if let own = byKey[use.key],
+        own.contains(where: \.isCA) || own.allSatisfy({ $0.notAfter < cluster.now })
+      {
+        return false
+      }
+      // `.dev` and `.local` are also the ends of host names.
+      let names = use.location.path.lowercased().pieces("/").suffix(3).map {
+        $0.prefix { $0 != "." }
+      }
+      return trials.isDisjoint(with: names.flatMap { $0.pieces(atAnyOf: "-_") })
     }.map(KeyOnDisk.init)
   }
 }
