@@ -144,6 +144,23 @@ import Text
     #expect(found.findings.first?.message.hasSuffix("this cluster is not production)") == true)
   }
 
+  @Test(arguments: [true, false])
+  func anOldAPICountsLessBesideProductionIfNoVersionIsKnown(_ isKnown: Bool) {
+    let budget = "apiVersion: policy/v1beta1\nkind: PodDisruptionBudget\nmetadata: {name: a}\n---\n"
+    let node = """
+      apiVersion: v1
+      kind: Node
+      metadata: {name: w-1}
+      status: {nodeInfo: {kubeletVersion: v1.33.0}}
+
+      """
+    let found = audit(budget, isKnown ? node : "") {
+      $0.selection = Selection(included: ["versions/served-apis"])
+      $0.isBesideProduction = true
+    }
+    #expect(found.findings.map { $0.message.hasSuffix("not production)") } == [!isKnown])
+  }
+
   private var sites: String {
     ["a", "b", "c", "d", "e", "f", "g", "h"].map { application($0, ingress: "nginx") }.joined()
   }

@@ -57,7 +57,10 @@ struct Mitigations {
   /// What is broken or wide open in staging counts in full; that it could go down does not, and neither do
   /// lesser risks, unless production shares the cluster with them.
   private func countsLessInStaging(_ rule: Rule, isSeparate: Bool) -> Bool {
-    rule.traits.contains(.availability) || isSeparate && rule.area == "disruption"
+    // Without the version of the cluster, it is not certain that an old API fails there.
+    let isUnproven = rule.area == "versions" && rule.urgency == .broken && cluster.version == nil
+    return rule.traits.contains(.availability)
+      || isSeparate && (rule.area == "disruption" || isUnproven)
       || rule.severity == .medium && (isSeparate || Self.ofOperation.contains(rule.area))
   }
 }
