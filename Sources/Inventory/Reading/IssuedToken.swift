@@ -5,9 +5,19 @@ enum IssuedToken {
   /// The name of the service, if the bytes hold one of its tokens, also as the login of a registry.
   static func issuer(of bytes: [UInt8]) -> String? {
     if let issuer = issuer(in: bytes) { return issuer }
+    if isOfTunnel(bytes) { return "Cloudflare Tunnel" }
     guard bytes.holds("\"auths\"") else { return nil }
     return bytes.split(separator: UInt8(ascii: "\"")).lazy.compactMap { Base64.decode($0) }
       .compactMap(issuer(in:)).first
+  }
+
+  /// Whether it is the `credentials.json` that `cloudflared tunnel create` writes.
+  private static func isOfTunnel(_ bytes: [UInt8]) -> Bool {
+    guard let key = bytes.firstPlace(of: "\"TunnelSecret\"", in: bytes.indices) else {
+      return false
+    }
+    let words = bytes[key...].split(separator: UInt8(ascii: "\""), maxSplits: 3)
+    return words.count > 2 && isRandom(words[2]) && Base64.decode(words[2]) != nil
   }
 
   private static func issuer(in bytes: [UInt8]) -> String? {

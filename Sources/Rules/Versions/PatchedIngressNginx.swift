@@ -74,6 +74,12 @@ extension Versions {
       - name: controller
         image: registry.k8s.io/ingress-nginx/controller:v1.10.0
         args: [--validating-webhook-key=/key]
+      # fails, mitigated
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: controller
+        image: ↓example.com/ingress-nginx-controller-custom:1.8.0a
+        args: [/nginx-ingress-controller, '--validating-webhook=:8443']
       """,
     judging: \.ingressControllers
   ) { controller, _ in
@@ -85,7 +91,8 @@ extension Versions {
     if isFixed || !controller.hasWebhook { return .passes }
     return .fails(
       "runs ingress-nginx \(version), whose admission webhook lets any pod run code in it (CVE-2025-1974)",
-      at: controller.place, fix: controller.apiObject?.isChartRelease == true ? fixForCharts : nil)
+      at: controller.place, fix: controller.apiObject?.isChartRelease == true ? fixForCharts : nil
+    ).mitigated(by: controller.isCustom ? "a custom build may have the patch" : nil)
   }
 
   private static let fixForCharts: Fix = """
@@ -118,6 +125,8 @@ private struct IngressController: Subject {
   /// Where the version is set.
   var place: Location?
   var hasWebhook = true
+  /// Whether the image has a name of its own, and only its tag tells what it was built from.
+  var isCustom = false
 }
 
 extension Cluster {
@@ -127,14 +136,17 @@ extension Cluster {
       "google_containers/nginx-ingress-controller",
     ]
     return imageUses.compactMap { use in
-      guard let image = use.container.image, names.contains(where: { AddOn.isName($0, of: image) }),
-        let version = image.tag.flatMap({ Version($0) })
+      guard let image = use.container.image, let tag = image.tag else { return nil }
+      let isCustom = !names.contains { AddOn.isName($0, of: image) }
+      guard !isCustom || image.baseName.hasPrefix("ingress-nginx-controller"),
+        let version = Version(isCustom ? String(tag.prefix { "v.0123456789".contains($0) }) : tag),
+        !isCustom || version.major == 1 && version.minor > 0
       else { return nil }
       return IngressController(
         title: use.title, location: use.location, apiObject: use.apiObject,
         isPartial: use.isPartial,
         version: version, place: use.container.imageLocation,
-        hasWebhook: Versions.hasWebhook(use, self))
+        hasWebhook: Versions.hasWebhook(use, self), isCustom: isCustom)
     } + remoteControllers
   }
 
