@@ -199,7 +199,7 @@ public enum LiteralCredential {
     }
     for gap in [
       "replace", "placeholder", "your-", "your_", "insert", "dummy", "bogus", "change_me_",
-      "unused-", "unused_",
+      "unused-", "unused_", "example_",
     ]
     where lower.hasPrefix(gap) { return true }
     // An init container of Bitnami's chart for Kafka replaces `controller-password-placeholder`.

@@ -113,7 +113,9 @@ extension Images {
     if let tag = image.tag, !isTag(tag) { return "tag" }
     if let digest = image.digest, !isDigest(digest) { return "digest" }
     let parts = image.repository.pieces("/", keepingEmpty: true)
-    return parts.allSatisfy { isPathComponent(Array($0.utf8)) } ? nil : "name"
+    if parts.allSatisfy({ isPathComponent(Array($0.utf8)) }) { return nil }
+    return image.repository.contains(where: \.isUppercase)
+      ? "name (it must be in lower case)" : "name"
   }
 
   private static func isLowerOrDigit(_ byte: UInt8) -> Bool {

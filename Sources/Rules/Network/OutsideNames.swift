@@ -70,6 +70,9 @@ extension Network {
       spec.template.spec.containers:
       - name: web
         env: [{name: PAYMENT_URL, value: "https://api.payments.example.com/v1"}]
+      # passes: an e-mail address is no host
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, env: [{name: MAIL_ADDRESS, value: shop@mail.example.com}]}]
       """,
     judging: \.callers
   ) { caller, cluster in
@@ -152,7 +155,8 @@ private enum OutsideHost {
     }
     if let scheme = rest.firstRange(of: "://") {
       rest = rest[scheme.upperBound...]
-    } else if !words.contains(where: calls.contains) {
+    } else if !words.contains(where: calls.contains) || rest.holds("@") && !rest.holds(":") {
+      // The latter is an e-mail address.
       return nil
     }
     rest = rest.prefix { !["/", "?", "#", ",", " "].contains($0) }

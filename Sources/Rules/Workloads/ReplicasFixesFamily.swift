@@ -135,7 +135,7 @@ extension Workloads {
     """
 
   private static let fixForOneNode: Fix = """
-    The pod is pinned to one node. Move the files and sessions that it keeps to a shared store, let it \
+    The pod is pinned to one node. If it keeps files or sessions, move them to a shared store. Let it \
     run on other nodes, and then set replicas: 2.
     """
 
