@@ -63,7 +63,8 @@ extension HTMLWriter {
       let unreadable = inputs.unreadable.map { "\($0.location): \($0.message)" }
       html.files(unreadable, "could not be read")
       html.files(
-        inputs.templates.map(\.shownPath), "with templates not audited; render them first")
+        inputs.templates.map(\.shownPath),
+        "with templates not audited; \(renderFirst(inputs.templates.count))")
       func reasons(_ files: [Inputs.Unrecognised]) -> [String] {
         files.map { "\($0.path.shownPath): \($0.reason)" }
       }

@@ -74,7 +74,8 @@ extension Paper {
     let names = inputs.templates.count <= 3 || style.isVerbose
     add(
       inputs.templates.count, "template",
-      " not audited; render them first\(names ? ":" : " (-v lists them)")", &self)
+      " not audited; \(renderFirst(inputs.templates.count))\(names ? ":" : " (-v lists them)")",
+      &self)
     if names {
       for path in inputs.templates { paragraph(visible(path.shownPath), indent: 7, lead: "     ") }
     }
@@ -183,3 +184,6 @@ extension ItemResult.Status {
     }
   }
 }
+
+/// What to do about so many templates.
+func renderFirst(_ count: Int) -> String { "render \(count == 1 ? "it" : "them") first" }

@@ -180,7 +180,9 @@ extension Paper {
     for notice in audit.context.inputs.notices { row("Note", notice) }
     let templates = audit.context.inputs.templates.count
     if templates > 0 {
-      row("Templates", "\(counted(templates, "template")) not audited; render them first", "-v")
+      row(
+        "Templates", "\(counted(templates, "template")) not audited; \(renderFirst(templates))",
+        "-v")
     }
     if !audit.statements.isEmpty {
       let invalid = audit.statements.count { !$0.holds }
