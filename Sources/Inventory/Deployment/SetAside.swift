@@ -90,7 +90,7 @@ enum SetAside {
 
   private static let sampleEndings =
     [".sample", ".example", ".dist", "sample.ini", "example.ini"]
-    + [".example", "-example", "_example", ".sample"].flatMap {
+    + [".example", "-example", "_example", ".sample", "-sample"].flatMap {
       [$0 + ".yaml", $0 + ".yml"]
     }
 
@@ -106,11 +106,15 @@ enum SetAside {
 
   /// The name of such a folder between the path that the user named and the file.
   static func folder(of file: SourceFile, named: [String]) -> String? {
-    let path = file.path
+    folder(in: part(of: file.path, below: named))
+  }
+
+  /// The path without the folder that the user has named: where the input lies says nothing.
+  static func part(of path: String, below named: [String]) -> Substring {
     // `.archive/a.yaml` does not begin with the folder `.`.
     let roots = named.map { $0.hasSuffix("/") ? $0 : $0 + "/" }
     let root = roots.filter(path.hasPrefix).max { $0.utf8.count < $1.utf8.count } ?? ""
-    return folder(in: path.dropFirst(root.count))
+    return path.dropFirst(root.count)
   }
 
   /// The first such folder in the path of a file.

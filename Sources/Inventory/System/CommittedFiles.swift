@@ -67,6 +67,11 @@ extension Draft {
 }
 
 extension Cluster {
+  /// The path of the file of a key, from the folder that the user has named.
+  public func ownPath(of key: KeyUse) -> Substring {
+    SetAside.part(of: key.location.outermost.file.path, below: read.named)
+  }
+
   /// Whether the file of a private key is in a repository.
   public func isCommitted(_ key: KeyUse) -> Bool {
     inputs.committedPaths.contains(key.location.outermost.file.path)

@@ -27,14 +27,14 @@ extension TLS {
       # fails
       -- shop.acme.dev.key --
       ↓<private.key>
-      # passes: Git has only the encrypted file
-      -- .gitattributes --
-      *.pem filter=git-crypt diff=git-crypt
-      -- github-app.pem --
-      <private.key>
       # passes: Git ignores the file
       -- .gitignore --
       *.pem
+      -- github-app.pem --
+      <private.key>
+      # passes: Git has only the encrypted file
+      -- .gitattributes --
+      *.pem filter=git-crypt diff=git-crypt
       -- github-app.pem --
       <private.key>
       # not applicable: the name says that it protects nothing
@@ -61,7 +61,7 @@ extension TLS {
       grouping: cluster.distinctCertificates.map(\.certificate), by: \.publicKey)
     let trials: Set<Substring> = [
       "localhost", "local", "dev", "development", "test", "dummy", "fake", "example", "sample",
-      "demo", "snakeoil",
+      "demo", "snakeoil", "spec",
     ]
     return keys.filter { use in
       if let own = byKey[use.key],
@@ -70,7 +70,7 @@ extension TLS {
         return false
       }
       // `.dev` and `.local` are also the ends of host names.
-      let names = use.location.path.lowercased().pieces("/").suffix(3).map {
+      let names = cluster.ownPath(of: use).lowercased().pieces("/").map {
         $0.prefix { $0 != "." }
       }
       return trials.isDisjoint(with: names.flatMap { $0.pieces(atAnyOf: "-_") })
