@@ -71,13 +71,20 @@ import Text
     #expect(read(parts + examples.prefix(1)).notes.setAside.isEmpty)
   }
 
-  @Test func aScaffoldAndASavedCopyAreNotDeployed() {
+  @Test func aSavedCopyIsNotDeployed() {
     let saved = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: old, uid: a}\n"
     let found = read([
       Self.flux(to: "apps"), ("apps/a.yaml", Self.map("a")), ("web-backup.yaml", saved),
-      ("_template/b.yaml", Self.map("b")),
     ])
     #expect(found.clusters == ["": ["a"]])
+  }
+
+  @Test(arguments: [
+    ("_template/b.yaml", false), ("mail-template/b.yaml", true), ("secrets-sample.yaml", false),
+  ])
+  func aScaffoldIsNotJudged(path: String, isJudged: Bool) {
+    let found = read([("apps/a.yaml", Self.map("a")), (path, Self.map("b"))])
+    #expect(found.clusters == ["": isJudged ? ["a", "b"] : ["a"]])
   }
 
   @Test func filesThatDifferInTheirEnvironmentBelongToIt() {
@@ -132,6 +139,15 @@ import Text
     #expect(found[""]?.workloads.map(\.declaredReplicas) == (isWhole ? [3] : [1, 3]))
   }
 
+  @Test func aBaseWithAnObjectThatProductionLacksIsJudged() {
+    let found = read([
+      ("web/base/kustomization.yaml", "resources: [a.yaml, b.yaml]"),
+      ("web/base/a.yaml", Self.whole("web", 1)), ("web/base/b.yaml", Self.map("b")),
+      ("web/prod/all.yaml", Self.whole("web", 3)),
+    ])
+    #expect(found.clusters == ["": ["b"]])
+  }
+
   @Test func aFolderWithoutKustomizationMayBeOneMoreCluster() {
     let both = Self.whole("web", 1) + "---\n" + Self.whole("db", 1)
     let overlays = ["shop-preview", "shop-staging"].flatMap {
@@ -140,7 +156,7 @@ import Text
     let found = read(
       overlays + [
         ("shop-main/a.yaml", both), ("shop-main/b.yaml", Self.map("main")),
-        ("shop-tools/c.yaml", Self.map("tools")),
+        ("shop-tools/a.yaml", both), ("shop-tools/c.yaml", Self.map("tools")),
       ])
     #expect(
       found.clusters == [

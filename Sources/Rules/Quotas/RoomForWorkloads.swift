@@ -150,6 +150,14 @@ extension Quotas {
       spec.ports: [{name: http, port: 80}, {name: https, port: 443}]
       -- ResourceQuota all --
       spec.hard: {services.nodeports: ↓1}
+      # fails: the pods do not fit at minReplicas either
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, resources: {requests: {memory: 1Gi}}}]
+      -- HorizontalPodAutoscaler --
+      spec.minReplicas: 5
+      spec.maxReplicas: 9
+      -- ResourceQuota all --
+      spec.hard: {requests.memory: ↓4Gi}
       """,
     judging: subjects
   ) { quota, cluster in

@@ -101,6 +101,14 @@ extension Storage {
       spec.volumeClaimTemplates: [{metadata: {name: data}}]
       spec.template.spec.containers:
       - {name: db, image: "bitnami/mysql:8.4", volumeMounts: [{name: data, mountPath: /bitnami/mysql}]}
+      # not applicable: a flag may move the data
+      -- StatefulSet --
+      spec.volumeClaimTemplates: [{metadata: {name: data}}]
+      spec.template.spec.containers:
+      - name: db
+        image: bitnami/mongodb:8.0
+        env: [{name: MONGODB_EXTRA_FLAGS, value: --dbpath=/data/db}]
+        volumeMounts: [{name: data, mountPath: /data/db}]
       """,
     judging: \.runningContainers
   ) { subject, cluster in
