@@ -97,6 +97,7 @@ extension ChartRelease {
     return Stream(reading: source).documents.first.flatMap { Object($0, in: source) }
   }
 
-  /// Whether a chart brings it, whose `Chart.lock` may fix the version.
-  public var isDependency: Bool { object.group == "helm.sh" }
+  /// Whether it stands for a `Chart.yaml` or one of its dependencies, and not for an installation: the
+  /// values are only defaults, and `Chart.lock` may fix the version.
+  public var isOfChartFile: Bool { object.group == "helm.sh" }
 }

@@ -63,15 +63,15 @@ struct Readme {
     return !hasCount && more.isDisjoint(with: words) && !phrases.contains(where: text.holds)
   }
 
-  /// "A single-node k3s cluster" or "on a VPS", unless that is a place to try things.
+  /// "A single-node k3s cluster" or "on a VPS", unless the line may be about another machine or time.
   private static func namesOneMachine(_ line: Substring) -> Bool {
     let words = words(of: line)
-    let trials: Set<Substring> = [
+    let doubts: Set<Substring> = [
       "minikube", "kind", "k3d", "desktop", "local", "locally", "dev", "development", "staging",
       "test", "testing", "not", "never", "from", "replaced", "each", "also", "can", "gateway",
       "proxy", "tunnel",
     ]
-    guard trials.isDisjoint(with: words) else { return false }
+    guard doubts.isDisjoint(with: words) else { return false }
     return zip(words, words.indices.dropFirst()).contains { word, next in
       words[next] == "vps" && ["a", "one", "single"].contains(word)
         || words[next] == "node" && ["one", "single"].contains(word)

@@ -9,8 +9,7 @@ enum TalosResource {
   /// For each node, the file in which all but its active configuration is blank, and the file itself if it
   /// has Kubernetes objects too; nil for any other file.
   static func configurations(in file: SourceFile, notices: inout [String]) -> [SourceFile]? {
-    let head = 0..<min(4_096, file.bytes.count)
-    guard file.bytes.firstPlace(of: "talos.dev", in: head) != nil else { return nil }
+    guard file.bytes.holds("MachineConfigs.config.talos.dev") else { return nil }
     let documents = Stream(reading: file).documents
     let resources = documents.filter {
       $0["metadata"]["type"]?.text == "MachineConfigs.config.talos.dev"

@@ -2,7 +2,7 @@ import Text
 
 extension LiteralCredential {
   /// Whether the untouched value names a secret in a store (1Password, Vault, vals, Argo CD's
-  /// plugin for them) or, for a plug-in of Traefik, in the cluster, or somebody or something fills it in later.
+  /// plugin for them, Traefik's `urn:k8s:secret:`), or somebody or something fills it in later.
   static func isReference(_ value: String) -> Bool {
     for start in ["op://", "vault:", "~vault:", "ref+", "{{", "urn:k8s:secret:"]
     where value.hasPrefix(start) {

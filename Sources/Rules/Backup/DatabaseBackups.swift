@@ -175,8 +175,7 @@ extension Cluster {
     texts += job.template.containers.flatMap(\.environment).compactMap { $0["value"]?.text }
     texts += job.references.map(\.name)
     let words = texts.flatMap { $0.pieces { !$0.isLetter && !$0.isNumber && $0 != "-" } }
-    // A script may go through a list of names, and add the endings itself.
-    // `postgres` alone is the user.
+    // `postgres` alone is the user. A script may add endings such as `-rw` itself.
     return words.filter { $0 != "postgres" }.flatMap {
       [$0, $0.dropLast($0.lastPiece("-").count + 1)]
     }.filter(names.contains)

@@ -155,9 +155,9 @@ private enum OutsideHost {
     }
     if let scheme = rest.firstRange(of: "://") {
       rest = rest[scheme.upperBound...]
-    } else if !words.contains(where: calls.contains) || rest.holds("@") && !rest.holds(":") {
-      // The latter is an e-mail address.
-      return nil
+    } else {
+      let isMailAddress = rest.holds("@") && !rest.holds(":")
+      if isMailAddress || !words.contains(where: calls.contains) { return nil }
     }
     rest = rest.prefix { !["/", "?", "#", ",", " "].contains($0) }
     if let user = rest.lastIndex(of: "@") { rest = rest[user...].dropFirst() }

@@ -106,12 +106,13 @@ extension RBAC {
     return .fails(
       "grants \(binding.roleKind) \(binding.roleName) to anyone who can reach the API server (\(anonymous.name))",
       at: anonymous.location
-    ).mitigated(
-      by: cluster.access.role(of: binding).map(onlyReadsCustomResources) == true
-        ? "the role only reads custom resources" : nil
-    ).mitigated(
-      by: cluster.access.role(of: binding).map(onlyReadsMetrics) == true
-        ? "the role only reads metrics" : nil)
+    ).mitigated(by: cluster.access.role(of: binding).flatMap(limit))
+  }
+
+  /// Why the role gives little away, as it reads after "because".
+  private static func limit(of role: Role) -> String? {
+    if onlyReadsCustomResources(role) { return "the role only reads custom resources" }
+    return onlyReadsMetrics(role) ? "the role only reads metrics" : nil
   }
 
   private static func onlyReadsMetrics(_ role: Role) -> Bool {

@@ -123,5 +123,5 @@ extension Versions {
 extension ChartRelease: ObjectSubject {}
 
 extension Cluster {
-  fileprivate var ownReleases: [ChartRelease] { releases.filter { !$0.isDependency } }
+  fileprivate var ownReleases: [ChartRelease] { releases.filter { !$0.isOfChartFile } }
 }
