@@ -68,10 +68,9 @@ extension Network {
     var isUnknown = false
     for destination in used.map({ $0["destination"] }) {
       let host = meshHost(destination["host"], from: service)
-      let rules = subject.rulesByHost[host] ?? []
-      let names: [Node?] = rules.flatMap { $0.spec["subsets"].items }.map { $0["name"] }
       let subset = destination["subset"]
-      if names.contains(where: { $0?.text == subset?.text }) { continue }
+      if subject.subsetsByHost[host]?.contains(subset?.text) == true { continue }
+      let rules = subject.rulesByHost[host] ?? []
       // Istio merges the rules of a host, and one elsewhere may have the subset.
       guard let rule = rules.first(where: { cluster.isWhole || $0.folder == service.folder }) else {
         isUnknown = true
@@ -80,7 +79,7 @@ extension Network {
       return .fails(
         "routes to the subset \(subset?.text ?? ""), which \(rule.title) does not define",
         at: subset?.location, related: [Related("the DestinationRule", at: rule.location)]
-      ).relying(on: names)
+      ).relying(on: rule.spec["subsets"].items.map { $0["name"] })
     }
     return isUnknown ? .notAssessed(missing: .objects("DestinationRule")) : .passes
   }
@@ -89,7 +88,12 @@ extension Network {
     let rules = Dictionary(grouping: cluster.objects("DestinationRule")) {
       meshHost($0.spec["host"], from: $0)
     }
-    return cluster.virtualServices.map { MeshService(object: $0, rulesByHost: rules) }
+    let subsets = rules.mapValues { rules in
+      Set(rules.flatMap { $0.spec["subsets"].items }.map { $0["name"]?.text })
+    }
+    return cluster.virtualServices.map {
+      MeshService(object: $0, rulesByHost: rules, subsetsByHost: subsets)
+    }
   }
 
   /// Istio completes a name without dots with the namespace of the object.
@@ -103,6 +107,7 @@ private struct MeshService: ObjectSubject {
   let object: Object
   /// All DestinationRules of the input.
   let rulesByHost: [String: [Object]]
+  let subsetsByHost: [String: Set<String?>]
 }
 
 extension Cluster {

@@ -53,21 +53,10 @@ extension Workloads {
       spec: {replicas: ↓3}
       """,
     judging: kafkaObjects
-  ) { object, cluster in
-    let name = object.kind == "Kafka" ? object.name : object.labels["strimzi.io/cluster"] ?? ""
-    let found = cluster.candidates("Kafka", name, from: object)
-    guard found.count == 1, let kafka = found.first else {
-      return .notAssessed(missing: .objects("Kafka"))
-    }
-    let pools = cluster.placement.objects("KafkaNodePool", beside: kafka).filter {
-      $0.labels["strimzi.io/cluster"] == name
-        && $0.spec["roles"].items.contains { $0.text == "broker" }
-    }
-    let sizes: [Int?] =
-      pools.isEmpty
-      ? [kafka.spec["kafka"]["replicas"]?.int] : pools.map { $0.spec["replicas"]?.int }
-    guard !sizes.contains(nil) else { return .notAssessed(missing: .objects("KafkaNodePool")) }
-    let brokers = sizes.reduce(0) { $0 + min(max($1 ?? 0, 0), 10_000) }
+  ) { subject, _ in
+    let object = subject.object
+    guard let known = subject.brokers else { return .notAssessed(missing: .objects("Kafka")) }
+    guard let brokers = known.count else { return .notAssessed(missing: .objects("KafkaNodePool")) }
     // `validateIntConfigProperty` in Strimzi's `KafkaCluster.java`.
     let keys = [
       "default.replication.factor", "offsets.topic.replication.factor",
@@ -81,12 +70,46 @@ extension Workloads {
       guard let factor = node?.text.flatMap({ Int($0) }), factor > brokers else { continue }
       return .fails(
         "sets \(key) to \(factor), but there \(brokers == 1 ? "is" : "are") only \(counted(brokers, "broker"))",
-        at: node?.location, related: [Related("the brokers", at: (pools.first ?? kafka).location)])
+        at: node?.location, related: [Related("the brokers", at: known.location)])
     }
     return .passes
   }
 
-  private static func kafkaObjects(_ cluster: Cluster) -> [Object] {
-    ["Kafka", "KafkaTopic"].flatMap { cluster.objects($0, group: "kafka.strimzi.io") }
+  private static func kafkaObjects(_ cluster: Cluster) -> [KafkaObject] {
+    let kafkas = cluster.objects("Kafka", group: "kafka.strimzi.io")
+    let brokers = Dictionary(kafkas.map { (ObjectIdentifier($0), Brokers(of: $0, in: cluster)) }) {
+      $1
+    }
+    return (kafkas + cluster.objects("KafkaTopic", group: "kafka.strimzi.io")).map { object in
+      let name = object.kind == "Kafka" ? object.name : object.labels["strimzi.io/cluster"] ?? ""
+      let found = cluster.candidates("Kafka", name, from: object)
+      return KafkaObject(
+        object: object, brokers: found.count == 1 ? brokers[ObjectIdentifier(found[0])] : nil)
+    }
+  }
+}
+
+/// A Kafka or a KafkaTopic.
+private struct KafkaObject: ObjectSubject {
+  let object: Object
+  /// nil unless its Kafka is in the input, and only once.
+  let brokers: Brokers?
+}
+
+private struct Brokers {
+  /// nil if the input does not tell.
+  let count: Int?
+  let location: Location
+
+  init(of kafka: Object, in cluster: Cluster) {
+    let pools = cluster.placement.objects("KafkaNodePool", beside: kafka).filter {
+      $0.labels["strimzi.io/cluster"] == kafka.name
+        && $0.spec["roles"].items.contains { $0.text == "broker" }
+    }
+    let sizes: [Int?] =
+      pools.isEmpty
+      ? [kafka.spec["kafka"]["replicas"]?.int] : pools.map { $0.spec["replicas"]?.int }
+    count = sizes.contains(nil) ? nil : sizes.reduce(0) { $0 + min(max($1 ?? 0, 0), 10_000) }
+    location = (pools.first ?? kafka).location
   }
 }
