@@ -41,6 +41,17 @@ struct PodSecurityIndex: Sendable {
       if let settings = plugin["configuration"], settings.isMapping { return settings }
     }
     return configurations.first { $0.kind == "PodSecurityConfiguration" }?.node
+      ?? settingsOfTalos(configurations)
+  }
+
+  /// Those in the configurations of machines, unless they differ, as a patch does from its base.
+  private static func settingsOfTalos(_ configurations: [Object]) -> Node? {
+    let lists = configurations.compactMap { $0.node["cluster"]["apiServer"]["admissionControl"] }
+    let all: [Node?] = lists.map { list in
+      list.items.first { $0["name"]?.text == "PodSecurity" }?["configuration"]
+    }
+    let texts = Set(all.map { $0?.descendants().compactMap(\.node.text) })
+    return texts.count == 1 ? all[0] : nil
   }
 }
 

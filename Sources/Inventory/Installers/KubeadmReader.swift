@@ -17,6 +17,8 @@ enum KubeadmReader {
     let installer: Installer
     var version: Version?
     var patches: [KubeadmPatch] = []
+    /// What Cluster API writes to the machine.
+    var files: [Node] = []
     /// Whether it names a directory of patches that is not in the input.
     var lacksPatches = false
 
@@ -83,32 +85,33 @@ enum KubeadmReader {
       cluster: spec["clusterConfiguration"] ?? spec, initial: spec["initConfiguration"],
       join: spec["joinConfiguration"], host: nil, installer: .clusterAPI,
       version: version?.text.flatMap { Version($0) },
-      patches: KubeadmPatch.inFiles(of: spec, for: ["initConfiguration", "joinConfiguration"]))
+      patches: KubeadmPatch.inFiles(of: spec, for: ["initConfiguration", "joinConfiguration"]),
+      files: spec["files"].items)
   }
 
   /// The documents among the `files` of a KubeadmControlPlane that say who may use the API server,
-  /// and what it logs, if a flag names them. Templates are left out, because their values are not known.
+  /// and what it logs, if a flag names them.
   static func filesOfAPIServer(_ object: Object) -> [Object] {
     guard object.group == "controlplane.cluster.x-k8s.io" else { return [] }
     let spec: Node? =
       object.spec["kubeadmConfigSpec"] ?? object.spec["template"]["spec"]["kubeadmConfigSpec"]
     let kinds = ["AuthenticationConfiguration", "AuthorizationConfiguration", "Policy"]
-    var found: [Object] = []
     let flags = spec["clusterConfiguration"]["apiServer"]["extraArgs"]?.descendants() ?? []
     let paths = Set(flags.compactMap(\.node.text))
-    for entry in spec["files"].items
-    where entry["encoding"] == nil && paths.contains(entry["path"]?.text ?? "") {
-      guard let content = entry["content"], let text = content.string, text.holds("k8s.io/v"),
+    return documents(at: paths, among: spec["files"].items).filter { kinds.contains($0.kind) }
+  }
+
+  /// The configurations in those of the `files` of Cluster API that have one of the paths. Templates
+  /// are left out, because their values are not known.
+  private static func documents(at paths: Set<String>, among files: [Node]) -> [Object] {
+    files.flatMap { entry -> [Object] in
+      guard entry["encoding"] == nil, paths.contains(entry["path"]?.text ?? ""),
+        let content = entry["content"], let text = content.string, text.holds("k8s.io/v"),
         !text.holds("${"), !text.holds("{{")
-      else { continue }
-      for (node, file) in EmbeddedDocument.read(content) {
-        guard let document = Object(node, in: file), kinds.contains(document.kind),
-          DocumentReader.isConfiguration(document)
-        else { continue }
-        found.append(document)
-      }
+      else { return [] }
+      return EmbeddedDocument.read(content).compactMap { Object($0, in: $1) }
+        .filter(DocumentReader.isConfiguration)
     }
-    return found
   }
 
   /// The kubelets of the machines that join by a KubeadmConfig or a template of ones.
@@ -125,14 +128,27 @@ enum KubeadmReader {
     else { return [] }
     var arguments = InstallerArguments(at: join.location)
     arguments.give(Kubeadm.kubeletArguments) { join["nodeRegistration"]?.at($0) }
-    return [
-      DescribedComponent(
-        program: .kubelet, place: .shared("the nodes of \(object.kind) \(object.name)"),
-        installer: .clusterAPI, arguments: arguments,
-        fields: kubelet(nil, at: join.location), hasConfigFile: true,
-        configFileIsRead: !hasPatches(join),
-        patches: KubeadmPatch.inFiles(of: spec, for: ["joinConfiguration"]))
-    ]
+    let described = DescribedComponent(
+      program: .kubelet, place: .shared("the nodes of \(object.kind) \(object.name)"),
+      installer: .clusterAPI, arguments: arguments,
+      fields: kubelet(nil, at: join.location), hasConfigFile: true,
+      configFileIsRead: !hasPatches(join),
+      patches: KubeadmPatch.inFiles(of: spec, for: ["joinConfiguration"]))
+    return [withNamedFile(described, among: spec["files"].items)]
+  }
+
+  /// With `--config`, a kubelet reads that file in place of the one that kubeadm writes and patches.
+  private static func withNamedFile(_ kubelet: DescribedComponent, among files: [Node])
+    -> DescribedComponent
+  {
+    guard let path = kubelet.arguments.value(of: "config"), path != "/var/lib/kubelet/config.yaml"
+    else { return kubelet }
+    let document = documents(at: [path], among: files).last { $0.kind == "KubeletConfiguration" }
+    var changed = kubelet
+    changed.fields = document.map { Flattener.settings(of: $0.node, program: .kubelet) } ?? []
+    changed.configFileIsRead = document != nil
+    changed.patches = []
+    return changed
   }
 
   /// Whether the document names a directory of patches, which can change the kubelet's file.
@@ -185,16 +201,13 @@ enum KubeadmReader {
     if let location = setup.kubelet?.node.location ?? extras?.location {
       var arguments = InstallerArguments(at: location)
       arguments.give(Kubeadm.kubeletArguments) { setup.registration?.at($0) }
-      // With another file, the kubelet does not read the one that kubeadm writes.
-      let other = extras["config"] ?? extras.items.first { $0["name"]?.text == "config" }?["value"]
-      let isOwn = other?.text ?? "/var/lib/kubelet/config.yaml" == "/var/lib/kubelet/config.yaml"
-      found.append(
-        DescribedComponent(
-          program: .kubelet, place: place(setup, "nodes"), installer: setup.installer,
-          version: setup.version, arguments: arguments,
-          fields: isOwn ? kubelet(setup.kubelet?.node, at: location) : [], hasConfigFile: true,
-          configFileIsRead: isOwn && !hasPatches(setup.initial) && !hasPatches(setup.join),
-          patches: isOwn ? setup.patches : []))
+      let described = DescribedComponent(
+        program: .kubelet, place: place(setup, "nodes"), installer: setup.installer,
+        version: setup.version, arguments: arguments,
+        fields: kubelet(setup.kubelet?.node, at: location), hasConfigFile: true,
+        configFileIsRead: !hasPatches(setup.initial) && !hasPatches(setup.join),
+        patches: setup.patches)
+      found.append(withNamedFile(described, among: setup.files))
     }
     if let proxy = setup.proxy {
       found.append(

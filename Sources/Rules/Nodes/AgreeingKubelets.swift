@@ -56,6 +56,17 @@ extension Nodes {
       # not applicable
       -- KubeletConfiguration --
       cgroupDriver: systemd
+      # passes: kubeadm fills in the address for the second group
+      -- machines.yaml --
+      apiVersion: bootstrap.cluster.x-k8s.io/v1beta1
+      kind: KubeadmConfig
+      metadata: {name: a}
+      spec: {joinConfiguration: {nodeRegistration: {kubeletExtraArgs: {cluster-dns: 10.96.0.10}}}}
+      ---
+      apiVersion: bootstrap.cluster.x-k8s.io/v1beta1
+      kind: KubeadmConfig
+      metadata: {name: b}
+      spec: {joinConfiguration: {nodeRegistration: {name: b}}}
       """,
     judging: \.kubelets
   ) { kubelet, cluster in
@@ -68,9 +79,9 @@ extension Nodes {
     guard !kubelet.lacksConfigFile, let next = peers.first else { return .notApplicable }
     for name in comparedOptions {
       let option = kubelet[name]
-      guard !option.isUnknown, !option.defaultDependsOnVersion else { continue }
+      guard knows(name, of: kubelet), !option.defaultDependsOnVersion else { continue }
       let own = text(option)
-      let values = peers.map { $0[name] }.filter { !$0.isUnknown }.map(text)
+      let values = peers.filter { knows(name, of: $0) }.map { text($0[name]) }
       // Only the kubelet that differs is reported, not all the others.
       guard let common = values.first, common != own, values.allSatisfy({ $0 == common }),
         !peers.dropFirst().isEmpty || kubelet.host > next.host
@@ -81,6 +92,13 @@ extension Nodes {
         at: place(of: option, on: kubelet, cluster))
     }
     return .passes
+  }
+
+  /// Installers work these out on each machine, unless they are told.
+  private static func knows(_ name: String, of kubelet: Component) -> Bool {
+    let derived = ["cluster-dns", "cluster-domain", "cgroup-driver", "resolv-conf"]
+    return !kubelet[name].isUnknown
+      && (kubelet[name].isSet || kubelet.source != .installer || !derived.contains(name))
   }
 
   private static func text(_ option: Option) -> String {

@@ -38,6 +38,19 @@ extension Nodes {
       serverTLSBootstrap: ↓false
       # not assessed
       w-1$ kubelet --config=/var/lib/kubelet/config.yaml
+      # passes: Cluster API writes the file that the kubelet is given
+      -- machines.yaml --
+      apiVersion: bootstrap.cluster.x-k8s.io/v1beta1
+      kind: KubeadmConfig
+      metadata: {name: workers}
+      spec:
+        joinConfiguration: {nodeRegistration: {kubeletExtraArgs: {config: /etc/kubelet.yaml}}}
+        files:
+        - path: /etc/kubelet.yaml
+          content: |
+            apiVersion: kubelet.config.k8s.io/v1beta1
+            kind: KubeletConfiguration
+            serverTLSBootstrap: true
       """,
     judging: \.kubelets
   ) { kubelet, cluster in

@@ -32,10 +32,20 @@ extension Observability {
       spec.replicas: 2
       spec.template.spec.containers: [{name: prometheus, image: \
       "quay.io/prometheus/prometheus:v3.5.0"}]
+      # passes
+      apiVersion: operator.victoriametrics.com/v1beta1
+      kind: VMAlertmanager
+      metadata: {name: main}
+      spec: {replicaCount: 3}
+      # fails
+      apiVersion: operator.victoriametrics.com/v1beta1
+      kind: VMAlertmanager
+      metadata: {name: main}
+      spec: {replicaCount: ↓1}
       """,
     judging: \.monitors
   ) { monitor, _ in
-    let written = monitor.object.spec["replicas"]
+    let written = monitor.writtenReplicas
     if monitor.replicas ?? 1 > 1 || monitor.replicas == 0 { return .passes }
     if written.map(Workloads.isMeantToBeAlone) ?? false { return .notApplicable }
     let isPlain = ["Deployment", "StatefulSet"].contains(monitor.object.kind)
@@ -67,7 +77,10 @@ extension Observability {
 struct Monitor: ObjectSubject {
   let object: Object
 
-  var replicas: Int? { object.spec["replicas"]?.int }
+  var writtenReplicas: Node? {
+    object.spec[object.kind == "VMAlertmanager" ? "replicaCount" : "replicas"]
+  }
+  var replicas: Int? { writtenReplicas?.int }
 }
 
 extension Workload {
