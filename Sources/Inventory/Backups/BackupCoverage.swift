@@ -19,14 +19,16 @@ public struct BackupCoverage {
   /// The names and the groups of Longhorn's backup jobs.
   private let jobs: Set<String>
 
-  public let hasPlans: Bool
+  private let plans: [BackupPlan]
+
+  public var hasPlans: Bool { !plans.isEmpty }
   /// Whether Velero's server makes file-system backups the default.
   public let savesFiles: Bool
 
   public init(_ cluster: Cluster) {
     self.cluster = cluster
     let plans = cluster.backups.plans
-    hasPlans = !plans.isEmpty
+    self.plans = plans
     isEverywhere = plans.contains { plan in
       let spec = plan.object.spec
       return plan.tool == .everywhere && !["Policy", "RecurringJob"].contains(plan.object.kind)
@@ -198,6 +200,29 @@ extension BackupCoverage {
     return answers.contains(nil) ? nil : false
   }
 
+  /// Whether the volumes that an operator makes for an object, of the class with this name, may be in a
+  /// backup. Their labels are not known.
+  public func mayCover(volumesOf object: Object, className: String?) -> Bool {
+    plans.contains { plan in
+      let spec = plan.object.spec
+      switch plan.tool {
+      case .velero:
+        guard let template = spec["template"], let namespace = object.namespace else { return true }
+        return Self.includes(template, namespace)
+      case .namespaced:
+        // VolSync saves one claim.
+        return Set([plan.object.namespace, object.namespace].compactMap(\.self)).count < 2
+          && spec["sourcePVC"]?.text?.hasPrefix(object.name + "-") ?? true
+      case .everywhere:
+        guard plan.object.kind == "RecurringJob",
+          let storage = cluster.storageClass(named: className, for: object)
+        else { return true }
+        return storage.node["provisioner"]?.text == "driver.longhorn.io"
+          && isInJob(storage, labels: object.spec["inheritedMetadata"]["labels"])
+      }
+    }
+  }
+
   /// A policy of Kasten selects namespaces by name or pattern, or applications by labels.
   private func policy(_ policy: Object, selects workload: Workload) -> Bool? {
     guard let selector = LabelSelector(policy.spec["selector"]), !selector.isEmpty,
@@ -227,7 +252,11 @@ extension BackupCoverage {
   private func isInJob(_ claim: StorageClaim) -> Bool? {
     guard let storage = cluster.storageClass(of: claim) else { return nil }
     guard storage.node["provisioner"]?.text == "driver.longhorn.io" else { return false }
-    let labels = Labels(claim.node["metadata"]["labels"])
+    return isInJob(storage, labels: claim.node["metadata"]["labels"]) ? true : nil
+  }
+
+  private func isInJob(_ storage: Object, labels written: Node?) -> Bool {
+    let labels = Labels(written)
     var names = (storage.node["parameters"]["recurringJobSelector"]?.text ?? "").pieces("\"")
     let source = "recurring-job.longhorn.io/source"
     if labels[source] == "enabled" {
@@ -236,7 +265,7 @@ extension BackupCoverage {
         .map { $0.key.lastPiece("/") }
     }
     if names.isEmpty { names = ["default"] }
-    return names.contains(where: { jobs.contains(String($0)) }) ? true : nil
+    return names.contains { jobs.contains(String($0)) }
   }
 }
 

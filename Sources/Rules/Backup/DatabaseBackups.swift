@@ -81,6 +81,41 @@ extension Backup {
       {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: wiki}, spec: {instances: 3}}
       -- CronJob --
       spec.jobTemplate.spec.template.spec.containers: [{name: a, command: [pg_dump, -h, wiki-rw]}]
+      # fails: the other backups do not reach its volumes
+      -- db.yaml --
+      apiVersion: postgresql.cnpg.io/v1
+      kind: Cluster
+      metadata: {name: ↓db, namespace: shop}
+      spec: {instances: 3, storage: {storageClass: databases}}
+      ---
+      apiVersion: velero.io/v1
+      kind: Schedule
+      metadata: {name: daily, namespace: velero}
+      spec: {template: {includedNamespaces: [wiki]}}
+      ---
+      apiVersion: volsync.backube/v1alpha1
+      kind: ReplicationSource
+      metadata: {name: uploads, namespace: shop}
+      spec: {sourcePVC: uploads}
+      ---
+      apiVersion: longhorn.io/v1beta2
+      kind: RecurringJob
+      metadata: {name: daily, namespace: longhorn-system}
+      spec: {task: backup, groups: [default]}
+      ---
+      apiVersion: storage.k8s.io/v1
+      kind: StorageClass
+      metadata: {name: databases}
+      provisioner: driver.longhorn.io
+      parameters: {recurringJobSelector: '[{"name": "trimmed", "isGroup": true}]'}
+      # not assessed: Longhorn may back up its volumes
+      -- db.yaml --
+      {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db}, spec: {instances: 3}}
+      ---
+      apiVersion: longhorn.io/v1beta2
+      kind: RecurringJob
+      metadata: {name: daily, namespace: longhorn-system}
+      spec: {task: backup, groups: [default]}
       """,
     judging: \.savedDatabases
   ) { saved, cluster in
@@ -158,13 +193,17 @@ extension Cluster {
     let dumped = workloads.filter(\.isScheduled).compactMap { dumpedNames(by: $0, among: names) }
     // A job that names none of them may dump any.
     let hasOthers =
-      BackupCoverage(self).hasPlans || dumped.contains(where: \.isEmpty)
+      dumped.contains(where: \.isEmpty)
       || releases.contains { ["velero", "k8up", "k10"].contains($0.chart) }
     let saved = Set(dumped.joined())
-    return databases.map {
-      SavedDatabase(
-        object: $0, schedules: schedules[ObjectIdentifier($0)] ?? [],
-        mayBeSavedOtherwise: hasOthers || saved.contains($0.name[...]))
+    let coverage = BackupCoverage(self)
+    return databases.map { database in
+      let storage = database.spec["storage"]
+      let name = (storage["storageClass"] ?? storage["pvcTemplate"]["storageClassName"])?.text
+      return SavedDatabase(
+        object: database, schedules: schedules[ObjectIdentifier(database)] ?? [],
+        mayBeSavedOtherwise: hasOthers || saved.contains(database.name[...])
+          || coverage.mayCover(volumesOf: database, className: name))
     }
   }
 
