@@ -58,7 +58,9 @@ extension Container {
       "proxy", "bouncer", "pool", "router", "vtgate", "mongos", "pgcat", "odyssey", "maxscale",
       "balancer",
     ]
-    let isMonitor = ["collect", "collector", "exporter"].contains(name.lastPiece("-"))
+    let isMonitor = [name, self.name].contains {
+      ["collect", "collector", "exporter"].contains($0.lastPiece("-"))
+    }
     if isMonitor || routers.contains(where: name.holds) { return false }
     let databasePorts = [3306, 5432, 27017, 9042, 1433, 1521, 7687]
     if ports.contains(where: { databasePorts.contains($0["containerPort"]?.int ?? 0) }) {

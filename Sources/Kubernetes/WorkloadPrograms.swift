@@ -75,6 +75,9 @@ extension Workload {
         ].contains(container.image?.baseName)
           || container.image.map { "/\($0.repository)".holds("/fluxcd/") } ?? false
           || container.declares("25565")
+          // Of n8n, only workers and webhook processors scale without an enterprise license.
+          || container.image?.baseName == "n8n"
+            && !container.arguments.contains { $0.text == "worker" || $0.text == "webhook" }
           || container.arguments.contains { $0.text?.holds("wg-quick") == true }
           || container.image.map { Self.vaults.contains($0.upstream) } ?? false
           || container.image.map { $0.baseName == "neo4j" && $0.tag?.holds("enterprise") != true }
@@ -112,7 +115,19 @@ extension Workload {
       || template.running.contains { $0.image?.upstream.hasPrefix("kubernetesui/") == true }
       || program?.repository.hasSuffix("redpandadata/console") == true
       || Self.consoles.contains(program?.baseName ?? "")
-      || Self.echoes.contains(program?.baseName ?? "")
+      || Self.echoes.contains(program?.baseName ?? "") || guardsConsole
+  }
+
+  /// Whether it only asks for a login in front of consoles, judging by the names of their Services.
+  private var guardsConsole: Bool {
+    guard template.running.count == 1, program?.baseName == "oauth2-proxy" else { return false }
+    let upstreams = template.running.flatMap(\.settings).filter { $0.name == "upstream" }
+    let names = ["prometheus", "alertmanager", "grafana", "kibana", "opensearch-dashboards"]
+    return !upstreams.isEmpty
+      && upstreams.allSatisfy { upstream in
+        let host = upstream.value.pieces(atAnyOf: ":/.").dropFirst().first ?? ""
+        return names.contains(where: host.hasSuffix)
+      }
   }
 
   private static let consoles: Set<String> = [
@@ -132,7 +147,7 @@ extension Workload {
     "jaeger-all-in-one", "tempo", "thanos", "loki", "mimir", "opentelemetry-collector",
     "opentelemetry-collector-contrib", "proxy-wavefront",
     // They only say that there is nothing.
-    "defaultbackend", "defaultbackend-amd64", "default-http-backend",
+    "defaultbackend", "defaultbackend-amd64", "default-http-backend", "default_backend",
   ]
 
   /// Whether its pods are members of a quorum, judging by the image.
