@@ -135,6 +135,7 @@ items:
       - workloads/leaves-lost-nodes
       - workloads/evictable
       - workloads/finished-jobs
+      - workloads/jobs-run-once
       - workloads/replicas-left-to-autoscaler
       - workloads/served-metrics
       - workloads/autoscaler-ceiling
@@ -412,6 +413,7 @@ items:
       - pods/no-secrets-in-files
       - pods/no-issued-tokens
       - pods/no-private-keys
+      - pods/no-stray-secrets
       - pods/secrets-as-files
       - rbac/bootstrap-tokens
       - rbac/identity-provider

@@ -54,7 +54,7 @@ public struct Problem: Sendable {
 
 /// When a problem hurts.
 public enum Urgency: Int, Sendable, Comparable {
-  /// A credential is known that works from anywhere, even before anything is deployed.
+  /// A key or a token is in the repository, and so is known even before anything is deployed.
   case leaked
   /// Something does not start, now or after the next restart, or is rejected.
   case broken
@@ -72,7 +72,7 @@ public enum Urgency: Int, Sendable, Comparable {
 extension Rule {
   /// By the area, but for single rules.
   var urgency: Urgency {
-    if id == "pods/no-issued-tokens" { return .leaked }
+    if Self.leaked.contains(id) { return .leaked }
     if Self.broken.contains(id) { return .broken }
     if Self.dated.contains(id) { return .dated }
     switch area {
@@ -83,6 +83,10 @@ extension Rule {
     }
   }
 
+  private static let leaked: Set<String> = [
+    "pods/no-issued-tokens", "pods/no-private-keys", "pods/no-stray-secrets",
+    "tls/no-committed-keys", "tls/no-committed-key-files", "tls/no-keys-in-configurations",
+  ]
   private static let broken: Set<String> = [
     "apiserver/mounted-files", "apiserver/secure-port", "apiserver/valid-encryption-configuration",
     "etcd/answering-members", "etcd/no-alarms", "etcd/agreed-leader", "network/separate-ranges",

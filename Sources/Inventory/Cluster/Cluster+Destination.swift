@@ -24,18 +24,28 @@ extension Cluster {
   /// Whether all objects meet in one cluster. Otherwise, some may be variants that never run together.
   public var isOneCluster: Bool { isWhole || inputs.deployment.isGitOps && !mixesDestinations }
 
+  /// Whether Flux or Argo CD creates the object again soon after it is deleted.
+  public func isRestored(_ object: Object) -> Bool {
+    inputs.deployment.restoredFiles.contains(object.file.path) && !object.isIgnoredByFlux
+  }
+
   /// Whether GitOps objects deploy it to the same cluster as all else that they deploy: one start leads
   /// to them all, and Flux neither suspends a part nor sends one elsewhere.
   public func goesToOnlyDestination(_ object: Object) -> Bool {
     guard inputs.deployment.isGitOps, inputs.deployment.builds.count == 1,
-      isBuiltOrDeployed(object),
-      object.annotations["kustomize.toolkit.fluxcd.io/reconcile"] != "disabled",
-      object.annotations["kustomize.toolkit.fluxcd.io/ssa"]?.lowercased() != "ignore"
+      isBuiltOrDeployed(object), !object.isIgnoredByFlux
     else { return false }
     return cache.hasOneDestination.value {
       !objects("Kustomization").contains {
         $0.spec["kubeConfig"] != nil || $0.spec["suspend"]?.bool == true
       }
     }
+  }
+}
+
+extension Object {
+  fileprivate var isIgnoredByFlux: Bool {
+    annotations["kustomize.toolkit.fluxcd.io/reconcile"] == "disabled"
+      || annotations["kustomize.toolkit.fluxcd.io/ssa"]?.lowercased() == "ignore"
   }
 }

@@ -30,6 +30,7 @@ extension Deployment {
     return environments.clusters.enumerated().map { index, cluster in
       inputs.files = loose.files(of: index) + Root.files(of: cluster.roots)
       var own = notes
+      if index != ranks.firstIndex(where: { $0 == ranks.min() }) { own.straySecrets = [] }
       own.hasOtherClusters = ranks.count > 1
       own.absentSubmodules = found.deployment.absentSubmodules
       own.undeployable = cluster.roots.flatMap(\.mistakes)

@@ -202,6 +202,15 @@ extension Deployment {
       } && !instructions.mention(TreePath.lastPart(path))
   }
 
+  /// Whether a file came with a copy of another project, from which a kustomization takes others.
+  private func isSpareCopy(_ path: String, _ built: Set<String>) -> Bool {
+    TreePath.folders(above: path).contains { folder in
+      let above = TreePath.parent(folder)
+      return folder.hasSuffix("/upstream") && built.contains(above)
+        && tree.kustomization(in: above)?.bytes.holds("upstream/") == true
+    } && !isApplied(path)
+  }
+
   /// Decides on a file that no build has taken.
   mutating func sort(
     _ file: SourceFile, _ path: String, _ built: Set<String>, _ hasGitOps: Bool,
@@ -237,6 +246,9 @@ extension Deployment {
       return judgesAll ? plain.append(file) : notes.variants.append(file.path)
     }
     if hasGitOps, isOfProjects(objects, path, built, known) { return plain.append(file) }
+    if !hasGitOps, !judgesAll, isSpareCopy(path, built) {
+      return notes.undeployed.append(file.path)
+    }
     guard hasGitOps || built.contains(TreePath.parent(path)) else { return plain.append(file) }
     if object.kind == "ArtifactGenerator" { return }
     if hasGitOps, !objects.allSatisfy(Self.isOfBootstrap) { notes.undeployed.append(file.path) }

@@ -155,6 +155,8 @@ struct Deployment {
       plain = kept
       notes.variants += variants.map(\.path)
     }
+    notes.straySecrets = straySecrets(
+      besides: tree.used.union(deployed ?? []).union(plain.map(tree.path)))
     // Whatever its name, what something deploys is not left out.
     for (path, folder) in setAside
     where !tree.used.contains(path) && deployed?.contains(path) != true {

@@ -93,7 +93,11 @@ public struct DeploymentNotes: Sendable {
   public var unlisted: [Note] = []
   /// The paths of these, by the `Kind/name` of their objects.
   public var unlistedObjects: [String: String] = [:]
+  /// Keys and tokens in committed Secrets that nothing deploys. Of several clusters, one has them.
+  public var straySecrets: [Note] = []
   public var missing: [Missing] = []
+  /// The paths of the files whose objects Flux or Argo CD creates again when they are deleted.
+  var restoredFiles: Set<String> = []
   /// By the path of a file that is deployed as it is, the GitOps objects that take it.
   public var sourcesOfFiles: [String: Set<String>] = [:]
   /// The namespaces that Argo CD creates for the folders that it deploys, with their labels.

@@ -68,6 +68,7 @@ extension GitOps {
             && own.isSubset(of: sources[other])
         }
     }
+    let commented = commentedOutFiles
     var roots: [Deployment.BuiltRoot] = []
     // The mistakes of files whose objects lead to nothing at all.
     var lost: [DeploymentNotes.Note] = []
@@ -79,6 +80,7 @@ extension GitOps {
         let isApplied = syncsOnlyFlux || isInOwnPath(start.key, step)
         if !isApplied || isForm(step) { continue }
       }
+      if isOfApplication(start.title, step), commented.contains(start.key) { continue }
       // In a circle, as when Argo CD deploys itself, the first one stands for all.
       let isLedTo = starts.indices.contains { other in
         other != index && leads(other, to: index) && (other < index || !leads(index, to: other))
@@ -115,6 +117,22 @@ extension GitOps {
       }
     }
     return roots
+  }
+
+  /// The paths in the lines that built kustomizations have commented out: `# - ../shop/ks.yaml`.
+  private var commentedOutFiles: Set<String> {
+    var paths: Set<String> = []
+    for folder in Set(steps.values.flatMap(\.folders)) {
+      guard let list = tree.kustomization(in: folder), list.bytes.holds("#") else { continue }
+      for line in String(decoding: list.bytes, as: UTF8.self).pieces("\n") {
+        let words = line.pieces(atAnyOf: " #\r")
+        guard line.drop(while: { $0 == " " }).hasPrefix("#"), words.count > 1, words[0] == "-",
+          let path = TreePath.join(folder, String(words[1]))
+        else { continue }
+        paths.insert(path)
+      }
+    }
+    return paths
   }
 
   /// Whether a start deploys nothing but what is beside it, deep in the repository, as the object of Flux

@@ -201,6 +201,7 @@ struct GitOps {
       step.labelsOfNamespace = object.labelsOfCreatedNamespace
       step.lineage = lineage.suffix(16) + [subject]
       if object.object.kind == "Kustomization" { step.content = FluxContent(of: step.files) }
+      if object.restoresObjects { notes.restoredFiles.formUnion(step.files.map(\.path)) }
       // The templates of a chart have conditions.
       for file in step.files where file.origins == nil && !file.path.holds("templates/") {
         notes.sourcesOfFiles[file.path, default: []].insert(subject)
@@ -232,7 +233,8 @@ struct GitOps {
         for (path, folders) in zip(object.paths, found) {
           if folders.isEmpty, !object.isTemplate || path == object.paths.first && !hasAny {
             notes.missing.append(
-              .init(kind: .repository, name: path, place: object.object.location))
+              .init(
+                kind: .repository, name: object.title(ofPath: path), place: object.object.location))
           }
           for folder in folders {
             let (next, isNew) = self.step(for: folder, of: path, by: object, after: step.lineage)

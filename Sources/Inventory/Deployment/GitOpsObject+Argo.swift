@@ -17,6 +17,23 @@ extension GitOpsObject {
     return level.holds("{{") || hasPlaceholder(level) ? Labels(nil) : labels
   }
 
+  /// Whether its controller creates a deleted object again without a commit: Flux always does, Argo CD
+  /// with `selfHeal`.
+  var restoresObjects: Bool {
+    if object.kind == "Kustomization" { return object.spec["suspend"]?.bool != true }
+    let automated = application["syncPolicy"]["automated"]
+    return automated["selfHeal"]?.bool == true && automated["enabled"]?.bool != false
+  }
+
+  /// `overlays/prod in github.com/acme/shop`, if it names a repository.
+  func title(ofPath path: String) -> String {
+    let sources = [application["source"]] + application["sources"].items
+    let addresses = Set(sources.filter { $0["path"] != nil }.compactMap { $0["repoURL"]?.text })
+    guard addresses.count == 1, let address = addresses.first else { return path }
+    // What comes before the host may be a login.
+    return "\(path) in \(address.pieces(around: "://").last?.lastPiece("@") ?? "")"
+  }
+
   /// `finish` with the overrides that are kept in the folder, as Argo CD Image Updater writes them.
   ///
   /// https://argo-cd.readthedocs.io/en/stable/user-guide/parameters/#store-overrides-in-git

@@ -67,6 +67,17 @@ enum SetAside {
       }
   }
 
+  /// Whether a path says that the keys in its file protect nothing.
+  static func isForTrials(_ path: Substring) -> Bool {
+    let trials: Set<Substring> = [
+      "localhost", "local", "dev", "development", "test", "dummy", "fake", "example", "sample",
+      "demo", "snakeoil", "spec",
+    ]
+    // `.dev` and `.local` are also the ends of host names.
+    let names = path.lowercased().pieces("/").map { $0.prefix { $0 != "." } }
+    return !trials.isDisjoint(with: names.flatMap { $0.pieces(atAnyOf: "-_") })
+  }
+
   static func isOfTexts(_ folder: String) -> Bool { texts.contains(folder.lowercased()) }
 
   /// Whether the folder shows how to use something, and is not for tests or tools.

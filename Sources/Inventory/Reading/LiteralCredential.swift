@@ -31,7 +31,7 @@ public enum LiteralCredential {
   }
 
   /// Whether the name promises a credential.
-  static func speaks(_ name: String) -> Bool {
+  public static func speaks(_ name: String) -> Bool {
     // Most names can be told by their last two letters.
     var name = name
     let ending: UInt16 = name.withUTF8 { bytes in

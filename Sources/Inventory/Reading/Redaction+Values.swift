@@ -69,6 +69,6 @@ extension LiteralCredential {
   public static func namesKeys(_ key: String) -> Bool {
     let key = key.lowercased()
     return key.hasSuffix("keys") || key.hasSuffix("keyref") || key.hasSuffix("secretrefkey")
-      || key.hasPrefix("existingsecret")
+      || key.hasPrefix("existingsecret") || ["secretnames", "secretpaths"].contains(key)
   }
 }

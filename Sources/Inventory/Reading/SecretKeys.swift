@@ -4,6 +4,12 @@ import YAML
 
 /// Finds the private keys among the values of a Secret.
 enum SecretKeys {
+  /// The values of a Secret with their bytes, those under `data` decoded.
+  static func values(of secret: Node) -> [(Node, [UInt8])] {
+    secret["data"].entries.map { ($0.value, Base64.decode(($0.value.text ?? "").utf8) ?? []) }
+      + secret["stringData"].entries.map { ($0.value, Array(($0.value.text ?? "").utf8)) }
+  }
+
   /// The values with a key that has no passphrase, and is not that of a certificate for internal use.
   static func privateKeys(among values: [(Node, [UInt8])]) -> [Node] {
     let candidates = values.filter { $1.holds("PRIVATE KEY-----") }

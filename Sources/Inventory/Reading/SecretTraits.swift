@@ -70,14 +70,12 @@ public struct SecretTraits: Sendable {
         {
           fittingKeys[place(node)] = leaf.publicKey == key
         }
-        var values: [(Node, [UInt8])] = entries.map { ($0.0.value, $0.1) }
-        for entry in object.node["stringData"].entries {
-          let bytes = Array((entry.value.text ?? "").utf8)
-          values.append((entry.value, bytes))
-          if entry.key.hasPrefix(".docker"), Self.isMalformed(dockerConfiguration: bytes) {
+        for entry in object.node["stringData"].entries where entry.key.hasPrefix(".docker") {
+          if Self.isMalformed(dockerConfiguration: Array((entry.value.text ?? "").utf8)) {
             malformed.insert(place(entry.value))
           }
         }
+        let values = SecretKeys.values(of: object.node)
         privateKeys.formUnion(SecretKeys.privateKeys(among: values).map(place))
         for (value, bytes) in values { issuers[place(value)] = IssuedToken.issuer(of: bytes) }
         for (value, bytes) in values where bytes.holds("receivers") {

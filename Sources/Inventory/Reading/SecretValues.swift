@@ -170,7 +170,9 @@ extension Redaction {
       let mark = plain.firstRange(of: ": ") ?? plain.firstRange(of: "=")
       guard let mark else {
         // `- "namespace"` in a list of labels.
-        let isItem = text.drop { $0 == " " }.hasPrefix("- ") && plain.utf8.count < 20
+        let isItem =
+          text.drop { $0 == " " }.hasPrefix("- ")
+          && (plain.utf8.count < 20 || isName(plain.filter { !"\"'".contains($0) }))
         return isItem
           && !["pass", "secret", "token", "key", "cred", "auth"].contains(where: list.holds)
       }
@@ -189,6 +191,15 @@ extension Redaction {
         value.hasPrefix("${") && value.hasSuffix("}")
         && value.dropFirst(2).dropLast().allSatisfy { $0.isLetter || $0.isNumber || $0 == "_" }
       return value.isEmpty || isFilledIn || !LiteralCredential.speaks(name)
+    }
+  }
+
+  /// Whether an item of a list is a variable, an address, or words in small letters.
+  private static func isName(_ item: String) -> Bool {
+    if item.hasPrefix("${") || IPAddress(item) != nil { return true }
+    let rest = item.hasPrefix("http") ? item.pieces(around: "://").last ?? "" : item[...]
+    return rest.pieces(atAnyOf: "_./-").allSatisfy { word in
+      word.utf8.count < 20 && word.utf8.allSatisfy { (97...122).contains($0) } || word.count < 4
     }
   }
 

@@ -67,9 +67,9 @@ extension Draft {
 }
 
 extension Cluster {
-  /// The path of the file of a key, from the folder that the user has named.
-  public func ownPath(of key: KeyUse) -> Substring {
-    SetAside.part(of: key.location.outermost.file.path, below: read.named)
+  /// Whether the path of a key, from the folder that the user has named, says that it protects nothing.
+  public func isForTrials(_ key: KeyUse) -> Bool {
+    SetAside.isForTrials(SetAside.part(of: key.location.outermost.file.path, below: read.named))
   }
 
   /// Whether the file of a private key is in a repository.

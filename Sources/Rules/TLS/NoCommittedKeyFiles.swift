@@ -59,21 +59,13 @@ extension TLS {
     if keys.isEmpty { return [] }
     let byKey = Dictionary(
       grouping: cluster.distinctCertificates.map(\.certificate), by: \.publicKey)
-    let trials: Set<Substring> = [
-      "localhost", "local", "dev", "development", "test", "dummy", "fake", "example", "sample",
-      "demo", "snakeoil", "spec",
-    ]
     return keys.filter { use in
       if let own = byKey[use.key],
         own.contains(where: \.isCA) || own.allSatisfy({ $0.notAfter < cluster.now })
       {
         return false
       }
-      // `.dev` and `.local` are also the ends of host names.
-      let names = cluster.ownPath(of: use).lowercased().pieces("/").map {
-        $0.prefix { $0 != "." }
-      }
-      return trials.isDisjoint(with: names.flatMap { $0.pieces(atAnyOf: "-_") })
+      return !cluster.isForTrials(use)
     }.map(KeyOnDisk.init)
   }
 }

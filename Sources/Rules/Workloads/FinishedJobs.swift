@@ -39,8 +39,15 @@ extension Workloads {
       ? .fails("stays until something deletes it (no ttlSecondsAfterFinished)") : .passes
   }
 
-  private static func concerns(_ workload: Workload, in _: Cluster) -> Bool {
-    let isHook = workload.object.annotations.pairs.contains { $0.key.contains("/hook") }
-    return !isHook && (workload.kind == "Job" || workload.kind == "CronJob")
+  private static func concerns(_ workload: Workload, in cluster: Cluster) -> Bool {
+    // workloads/jobs-run-once covers the Jobs that would come back.
+    !workload.isHook
+      && (workload.kind == "CronJob"
+        || workload.kind == "Job" && !cluster.isRestored(workload.object))
   }
+}
+
+extension Workload {
+  /// Whether it has an annotation for hooks of Helm or Argo CD.
+  var isHook: Bool { object.annotations.pairs.contains { $0.key.holds("/hook") } }
 }

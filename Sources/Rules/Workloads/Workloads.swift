@@ -12,12 +12,12 @@ enum Workloads: Area {
     gracefulShutdown, autoscalerFloor, autoscalerRange, autoscaledByRequests,
     existingScaleTargets, oneAutoscaler, replicasLeftToAutoscaler, servedMetrics, autoscalerCeiling,
     verticalAutoscalers, quorumMembers, controlledPods, noFixedNode, matchingNodes,
-    satisfiableSpread, cronSchedule, cronOverlap, finishedJobs, notInDefaultNamespace,
+    satisfiableSpread, cronSchedule, cronOverlap, finishedJobs, jobsRunOnce, notInDefaultNamespace,
     priorityClass,
     runningApart, cronMinutes, preStopPause, spreadHeals, statefulRecovery,
     cacheReplicas, cacheReadiness, readinessAfterStart,
     occurringSchedule, endingInitContainers, reachableTargets, endingJobs, writableDirectories,
     answeredProbes, noFixedZone, existingSchedulers, measuredContainers, listeningPorts,
-    plausibleUnits, matchingAffinity, enoughBrokers,
+    plausibleUnits, matchingAffinity, enoughBrokers, searchMasters,
   ]
 }
