@@ -6,25 +6,25 @@ import YAML
 /// by operators, by controllers, and by the generators of kustomizations.
 struct MadeSettings: Sendable {
   /// The makers by `kind/name` of what they make.
-  fileprivate var makers: [String: [Object]] = [:]
+  fileprivate var makers: [String: Makers] = [:]
   /// Objects by name from which an operator makes others that begin with it, as far as is known. What
   /// it made of those that were read from a cluster is in the input too.
-  private var operated: [String: [Object]] = [:]
+  private var operated: [String: Makers] = [:]
 
   init(objects: [Object], configurations: [Object]) {
     for object in objects {
       if object.mayMakeOthers, object.metadata["uid"] == nil, !object.name.isEmpty {
-        operated[object.name, default: []].append(object)
+        operated[object.name, default: Makers()].add(object)
       }
       // Crossplane writes what its resources can be reached with into a Secret, whatever their kind.
       let connection = object.spec["writeConnectionSecretToRef"]["name"]?.text
       // OpenShift writes a certificate for a Service that asks for one.
       let serving = object.annotations["service.beta.openshift.io/serving-cert-secret-name"]
       for name in Self.secrets(of: object) + [connection, serving].compactMap({ $0 }) {
-        makers["Secret/\(name)", default: []].append(object)
+        makers["Secret/\(name)", default: Makers()].add(object)
       }
       for name in Self.configMaps(of: object) {
-        makers["ConfigMap/\(name)", default: []].append(object)
+        makers["ConfigMap/\(name)", default: Makers()].add(object)
       }
     }
     for object in configurations where object.kind == "Kustomization" || object.kind == "Component"
@@ -32,18 +32,19 @@ struct MadeSettings: Sendable {
       for (list, kind) in [("configMapGenerator", "ConfigMap"), ("secretGenerator", "Secret")] {
         for item in object.node[list].items {
           guard let name = item["name"]?.text else { continue }
-          makers["\(kind)/\(name)", default: []].append(object)
+          makers["\(kind)/\(name)", default: Makers()].add(object)
         }
       }
     }
   }
 
-  func makers(of kind: String, _ name: String) -> [Object] {
-    (makers["\(kind)/\(name)"] ?? []) + operators(of: name)
+  /// Those that may make it in a namespace, and perhaps others; all if that is nil.
+  func makers(of kind: String, _ name: String, in namespace: String?) -> [Object] {
+    ([makers["\(kind)/\(name)"]] + operators(of: name)).flatMap { $0?.near(namespace) ?? [] }
   }
 
   /// `db` may make `db`, `db-app` and `postgres.db.credentials`.
-  private func operators(of name: String) -> [Object] {
+  private func operators(of name: String) -> [Makers?] {
     if operated.isEmpty { return [] }
     let dots = name.pieces(".").map(String.init)
     var start = ""
@@ -51,7 +52,7 @@ struct MadeSettings: Sendable {
       start += start.isEmpty ? String(part) : "-\(part)"
       return start
     }
-    return Set(starts + dots).sorted().flatMap { operated[$0] ?? [] }
+    return Set(starts + dots).sorted().map { operated[$0] }
   }
 
   /// The names of the Secrets that the controller of the object's kind makes.
@@ -111,7 +112,7 @@ extension Cluster {
 
   /// The objects, in any namespace, that say they make a Secret of this name.
   public func writers(ofSecret name: String) -> [Object] {
-    madeSettings.makers["Secret/\(name)"] ?? []
+    madeSettings.makers["Secret/\(name)"]?.all ?? []
   }
 
   private var madeSettings: MadeSettings {
@@ -123,14 +124,39 @@ extension Cluster {
     of kind: String, _ name: String, for object: Object, in namespace: String?,
     where counts: (Object) -> Bool
   ) -> Object? {
-    madeSettings.makers(of: kind, name).filter(counts).first { maker in
-      // These make one in many namespaces, or set the namespace of what stands beside them.
-      [
-        "ClusterExternalSecret", "ClusterSecret", "ClusterPolicy", "Bundle", "Kustomization",
-        "Component",
-      ].contains(maker.kind)
-        || (namespace == nil || namespace == object.namespace
-          ? sharesNamespace(maker, object) : maker.namespace == namespace)
+    madeSettings.makers(of: kind, name, in: namespace ?? object.namespace).first { maker in
+      counts(maker)
+        && (maker.makesAnywhere
+          || (namespace == nil || namespace == object.namespace
+            ? sharesNamespace(maker, object) : maker.namespace == namespace))
+    }
+  }
+}
+
+/// The objects that make things of one name, which hundreds of namespaces may have.
+private struct Makers: Sendable {
+  private(set) var all: [Object] = []
+  /// Under nil are those that are bound to none.
+  private var byNamespace: [String?: [Object]] = [:]
+
+  mutating func add(_ object: Object) {
+    all.append(object)
+    byNamespace[object.makesAnywhere ? nil : object.namespace, default: []].append(object)
+  }
+
+  func near(_ namespace: String?) -> [Object] {
+    namespace == nil ? all : byNamespace[namespace, default: []] + byNamespace[nil, default: []]
+  }
+}
+
+extension Object {
+  /// These make one in many namespaces, or set the namespace of what stands beside them.
+  fileprivate var makesAnywhere: Bool {
+    switch kind {
+    case "ClusterExternalSecret", "ClusterSecret", "ClusterPolicy", "Bundle", "Kustomization",
+      "Component":
+      true
+    default: false
     }
   }
 }
