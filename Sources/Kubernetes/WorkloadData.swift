@@ -106,7 +106,7 @@ extension ImageReference {
     "influxdb", "heapster-influxdb-amd64", "couchdb", "couchbase", "cockroach", "clickhouse-server",
     "neo4j", "minio",
     "percona-server", "percona-xtradb-cluster", "timescaledb", "postgis", "mssql", "rethinkdb",
-    "pgvector", "qdrant", "weaviate",
+    "eventstore", "pgvector", "qdrant", "weaviate",
   ]
 
   private static let caches: Set<String> = [

@@ -1,3 +1,4 @@
+import Kubernetes
 import Text
 
 extension RBAC {
@@ -29,5 +30,13 @@ extension RBAC {
         """
     }
     return nil
+  }
+}
+
+extension Role {
+  /// Whether it is the role that Flux installs for all its controllers, which read Secrets and write
+  /// ConfigMaps wherever their objects are.
+  var isOfFluxControllers: Bool {
+    object.name.hasPrefix("crd-controller") && object.labels["app.kubernetes.io/part-of"] == "flux"
   }
 }

@@ -58,8 +58,17 @@ extension RBAC {
       -- ClusterRoleBinding --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: prometheus-operator}
       # not assessed
+      # passes: Flux does not work without it
+      -- no ClusterRole --
+      -- ClusterRole crd-controller --
+      metadata.labels: {app.kubernetes.io/part-of: flux}
+      rules: [{apiGroups: [""], resources: [secrets], verbs: [list]}]
+      -- ClusterRoleBinding --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: crd-controller}
       """,
-    exemptingRoles: { role in needing.contains(where: role.object.name.hasSuffix) },
+    exemptingRoles: { role in
+      role.isOfFluxControllers || needing.contains(where: role.object.name.hasSuffix)
+    },
     mending: { role, rule in
       if rule.resources.contains("*") { return fixForWildcard }
       if role.object.name.hasSuffix("kube-state-metrics") { return fixForStateMetrics }
@@ -70,7 +79,8 @@ extension RBAC {
   private static let needing = [
     "prometheus-operator", "external-secrets-controller", "cert-manager-controller-certificates",
     "cert-manager-controller-issuers", "cert-manager-controller-clusterissuers",
-    "cert-manager-controller-challenges", "secrets-unsealer",
+    "cert-manager-controller-challenges", "cert-manager-controller-orders",
+    "cert-manager-cainjector", "secrets-unsealer",
   ]
 
   // kube-state-metrics, docs/developer/cli-arguments.md: the default of --resources has `secrets`.

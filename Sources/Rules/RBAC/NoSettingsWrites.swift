@@ -47,5 +47,12 @@ extension RBAC {
       -- RoleBinding --
       # fails
       -- ClusterRoleBinding --
-      """)
+      # passes: it is part of Flux
+      -- no ClusterRole --
+      -- ClusterRole crd-controller --
+      metadata.labels: {app.kubernetes.io/part-of: flux}
+      rules: [{apiGroups: [""], resources: [configmaps], verbs: [update]}]
+      -- ClusterRoleBinding --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: crd-controller}
+      """, exemptingRoles: { $0.isOfFluxControllers })
 }

@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 extension RBAC {
@@ -108,6 +109,16 @@ extension RBAC {
       -- ClusterRoleBinding deployer --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
       subjects: [{kind: ServiceAccount, name: deployer, namespace: ci}]
+      # not applicable: rbac/no-token-requests reports the role, once for all controllers of Flux
+      -- no ClusterRole --
+      -- ClusterRole crd-controller --
+      metadata.labels: {app.kubernetes.io/part-of: flux}
+      rules: [{apiGroups: [""], resources: [serviceaccounts/token], verbs: [create]}]
+      -- ClusterRoleBinding --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: crd-controller}
+      -- Deployment web --
+      spec.template.spec.serviceAccountName: watcher
+      spec.template.spec.containers: [{name: a, image: "ghcr.io/fluxcd/source-controller:v1.7.0"}]
       """,
     judging: \.workloads
   ) { workload, cluster in
@@ -130,6 +141,11 @@ extension RBAC {
     // rbac/limited-deployers says how to limit them without stopping deployments.
     if isDeployer(workload.name), isDeployer(account),
       held.binding.roleName == "cluster-admin" || isDeployer(held.binding.roleName)
+    {
+      return .notApplicable
+    }
+    if workload.program?.repository.holds("fluxcd/") == true,
+      cluster.access.role(of: held.binding)?.isOfFluxControllers == true
     {
       return .notApplicable
     }
