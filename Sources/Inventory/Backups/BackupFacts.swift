@@ -111,14 +111,8 @@ extension BackupFacts {
 
   /// The command lines of a workload's containers and the scripts of ConfigMaps they mount.
   private func script(of workload: Workload) -> String {
-    var parts = workload.template.containers.flatMap(\.arguments).compactMap(\.text)
-    for volume in workload.template.volumes {
-      guard let name = volume["configMap"]["name"]?.text,
-        let map = cluster.referenced("ConfigMap", name, from: workload.object)
-      else { continue }
-      parts += map.node["data"].entries.compactMap(\.value.text)
-    }
-    return parts.joined(separator: " ")
+    let words = workload.template.containers.flatMap(\.arguments).compactMap(\.text)
+    return (words + cluster.mountedTexts(of: workload)).joined(separator: " ")
   }
 
   private func takesSnapshots(_ workload: Workload, _ script: String) -> Bool {

@@ -107,3 +107,15 @@ extension Cluster {
     return keys.isEmpty || keys.contains(where: hasPlaceholder) ? nil : (secret, keys)
   }
 }
+
+extension Cluster {
+  /// The values of the ConfigMaps in the input that are volumes of a workload.
+  public func mountedTexts(of workload: Workload) -> [String] {
+    workload.template.volumes.flatMap { volume -> [String] in
+      guard let name = volume["configMap"]["name"]?.text,
+        let map = referenced("ConfigMap", name, from: workload.object)
+      else { return [] }
+      return map.node["data"].entries.compactMap(\.value.text)
+    }
+  }
+}

@@ -129,6 +129,14 @@ extension Objects {
       {apiVersion: v1, kind: Service, metadata: {name: a}, spec: {ports: [{port: 25}]}}
       -- apps/wiki/a.yaml --
       {apiVersion: v1, kind: Service, metadata: {name: a}, spec: {ports: [{port: 80}]}}
+      # passes: the definitions differ only in a note
+      -- crds.yaml --
+      {apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: a.b.io}, spec: {group: b.io}}
+      ---
+      apiVersion: apiextensions.k8s.io/v1
+      kind: CustomResourceDefinition
+      metadata: {name: a.b.io, annotations: {controller-gen.kubebuilder.io/version: v0.5.0}}
+      spec: {group: b.io}
       """,
     judging: \.objects, where: concerns
   ) { object, cluster in
@@ -137,6 +145,13 @@ extension Objects {
         ?? original(of: object, in: cluster) ?? builtTwin(of: object, in: cluster),
       Canonical.text(first.node) != Canonical.text(object.node)
     else { return .passes }
+    if object.kind == "CustomResourceDefinition" {
+      // Bundles of one project bring the same definition, from different generators.
+      if first.spec.map(Canonical.text) == object.spec.map(Canonical.text) { return .passes }
+      return .fails(
+        "is also defined in \(first.location.path.shownPath), with another spec",
+        related: [Related("first definition", at: first.location)], fix: fixForDefinitions)
+    }
     let isByHand = [first, object].contains {
       $0.file.origins == nil && cluster.inputs.deployment.isGitOps && $0.group == "argoproj.io"
         && cluster.inputs.deployment.sourcesOfFiles[$0.file.path] == nil
@@ -153,6 +168,11 @@ extension Objects {
         : "is also defined in \(first.location.path.shownPath), and both files are deployed",
       related: [Related("first definition", at: first.location)])
   }
+
+  private static let fixForDefinitions: Fix = """
+    Keep the definition of the release that runs, and remove the other from the files. Do not delete it \
+    from the cluster, and do not let a GitOps tool prune it: that deletes all objects of its kind.
+    """
 
   /// The same object in another file that one object of Flux or Argo CD deploys as it is.
   private static func deployedTwin(of object: Object, in cluster: Cluster) -> Object? {

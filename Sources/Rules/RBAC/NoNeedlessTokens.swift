@@ -75,6 +75,10 @@ extension RBAC {
       spec.template.spec.containers: [{name: a, command: [sh, -c, kubectl get --raw /openid/v1/jwks]}]
       -- ClusterRoleBinding --
       subjects: [{kind: Group, name: developers}]
+      # not applicable, complete: the program only reads the API
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: a, image: "registry.k8s.io/kube-state-metrics/kube-state-metrics:v2.17.0"}
       """,
     judging: \.workloads
   ) { workload, cluster in
@@ -93,7 +97,7 @@ extension RBAC {
     if !cluster.access.bindings(ofAccountOf: workload).isEmpty { return .passes }
     // Every account may read the discovery documents and the keys of tokens.
     let callsServer = template.containers.contains { container in
-      container.image?.baseName == "kubectl"
+      clientsOfAPI.contains(container.image?.baseName ?? "")
         || container.arguments.contains { $0.text?.holds("kubectl ") == true }
     }
     if callsServer { return .notApplicable }
@@ -110,4 +114,10 @@ extension RBAC {
     if cluster.access.namesOfMissingAccounts.contains(name) { return .notApplicable }
     return .fails("mounts the token of service account \(name), which has no role bindings")
   }
+
+  /// Programs that do not start without a token.
+  private static let clientsOfAPI: Set<String> = [
+    "kubectl", "kube-state-metrics", "metrics-server", "external-dns", "cluster-autoscaler",
+    "prometheus-operator", "k8s-sidecar", "kube-rbac-proxy", "reloader", "descheduler",
+  ]
 }

@@ -254,13 +254,7 @@ extension Cluster {
       }
         || container.arguments.contains { Self.namesObjectStore($0.text ?? "") }
     }
-    if isNamed { return true }
-    return workload.template.volumes.contains { volume in
-      guard let name = volume["configMap"]["name"]?.text,
-        let map = referenced("ConfigMap", name, from: workload.object)
-      else { return false }
-      return map.node["data"].entries.contains { Self.namesObjectStore($0.value.text ?? "") }
-    }
+    return isNamed || mountedTexts(of: workload).contains(where: Self.namesObjectStore)
   }
 
   private static func namesObjectStore(_ text: String) -> Bool {
