@@ -111,7 +111,7 @@ import Text
       Self.flux(to: "web", ", sourceRef: {kind: ExternalArtifact, name: apps}"),
       ("k8s/apps/web/a.yaml", Self.map("a")), ("k8s/more/b.yaml", Self.map("b")),
     ])
-    #expect(found.notes.missing.map(\.name) == ["./web"])
+    #expect(found.notes.missing.map(\.name) == ["./web in apps"])
   }
 
   /// What a source of somebody else leaves out is here.

@@ -97,6 +97,8 @@ struct Deployment {
         notes.isTemplate = isTemplate
         notes.isGitOps = true
         roots += appliedByHand()
+      } else {
+        notes.missing += gitOps.notes.missing.filter { $0.kind == .repository }
       }
     }
     if deployed == nil {

@@ -27,6 +27,7 @@ extension GitOpsObject {
 
   /// `overlays/prod in github.com/acme/shop`, if it names a repository.
   func title(ofPath path: String) -> String {
+    if let source = object.spec["sourceRef"]["name"]?.text { return "\(path) in \(source)" }
     let sources = [application["source"]] + application["sources"].items
     let addresses = Set(sources.filter { $0["path"] != nil }.compactMap { $0["repoURL"]?.text })
     guard addresses.count == 1, let address = addresses.first else { return path }

@@ -60,10 +60,16 @@ enum DocumentsReader {
     } else if isManifest {
       report(stream.errors, into: &draft)
     }
-    if let tool = stream.documents.lazy.compactMap(Encryption.tool(of:)).first {
-      draft.inputs.encrypted.append(.init(path: file.path, reason: tool))
-      if unknown.count == stream.documents.count { return }
+    var paths: Set<String> = []
+    for document in stream.documents {
+      // Of a build, the file that the object came from is encrypted.
+      guard let tool = Encryption.tool(of: document) else { continue }
+      let path = (document["sops"] ?? document).location.outermost.file.path
+      if paths.insert(path).inserted {
+        draft.inputs.encrypted.append(.init(path: path, reason: tool))
+      }
     }
+    if !paths.isEmpty, unknown.count == stream.documents.count { return }
     guard isManifest || unknown.count < stream.documents.count else {
       if stream.errors.isEmpty, unknown.allSatisfy(\.isNull) { return }
       draft.inputs.unrecognised.append(.init(path: file.path, reason: notAnObject))

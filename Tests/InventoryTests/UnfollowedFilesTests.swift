@@ -1,0 +1,54 @@
+import Testing
+import Text
+
+@testable import Inventory
+
+/// Where the way from a GitOps object or a kustomization ends, and what is said of it.
+@Suite struct UnfollowedFilesTests: ReadsRepository {
+  @Test func fluxStaysInsideTheRepository() {
+    let (path, text) = Self.flux(to: "apps")
+    let found = read([
+      (path, text.replacing("./apps", with: "../apps")), ("apps/a.yaml", Self.map("a")),
+      ("other/b.yaml", Self.map("b")),
+    ])
+    #expect(found.clusters == ["": ["a"]])
+  }
+
+  @Test func anApplicationThatIsCommentedOutIsOff() {
+    func application(_ name: String) -> [(String, String)] {
+      let folder = "k8s/base/team/\(name)"
+      let text = Self.flux(to: name).1.replacing("./\(name)", with: "./\(folder)/app")
+      return [("\(folder)/ks.yaml", text), ("\(folder)/app/a.yaml", Self.map(name))]
+    }
+    let list = "resources:\n- ../base/team/a/ks.yaml\n# - ../base/team/b/ks.yaml\n"
+    let found = read([("k8s/home/kustomization.yaml", list)] + application("a") + application("b"))
+    #expect(Array(found.clusters.values) == [["a"]])
+  }
+
+  @Test func onlyTheListedFilesOfACopiedProjectRun() {
+    let found = read([
+      ("cni/kustomization.yaml", "resources: [upstream/config/a.yaml]\n"),
+      ("cni/upstream/config/a.yaml", Self.map("a")), ("cni/upstream/config/b.yaml", Self.map("b")),
+    ])
+    #expect(found.clusters == ["": ["a"]])
+    #expect(found.notes.undeployed == ["cni/upstream/config/b.yaml"])
+  }
+
+  @Test func otherRepositoriesAreNamedWithoutTheirLogin() {
+    let source = "deploy, repoURL: 'https://ci:tulip@git.example.com/shop.git'"
+    let found = read([("apps/shop.yaml", Self.application("shop", source))])
+    #expect(found.notes.missing.map(\.name) == ["deploy in git.example.com/shop.git"])
+  }
+
+  @Test func theEncryptedFileOfABuildIsNamed() {
+    let secret = """
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: db}
+      stringData: {password: "ENC[AES256_GCM,data:YQ==,type:str]"}
+      sops: {mac: "ENC[AES256_GCM,data:YQ==,type:str]", version: 3.9.0}
+      """
+    let found = clusters([("kustomization.yaml", "resources: [db.yaml]\n"), ("db.yaml", secret)])
+    #expect(found[""]?.inputs.encrypted.map(\.path) == ["db.yaml"])
+  }
+}
