@@ -37,4 +37,19 @@ import Text
     #expect(gap(ofDeploymentIn: "web.yaml", beside: routes.joined())?.holds("routes") == true)
     #expect(gap(ofDeploymentIn: "web.yaml", beside: routes[0]) == nil)
   }
+
+  @Test func whatIsScaledToZeroProvesNothing() {
+    let parked: [String] = (1...4).map { number in
+      """
+
+      ---
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web-\(number), namespace: shop}
+      spec: {replicas: 0, template: {spec: {containers: [{name: a, image: "web:1.0.0"}]}}}
+      """
+    }
+    #expect(gap(ofDeploymentIn: "web.yaml", beside: parked.joined())?.holds("replicas: 0") == true)
+    #expect(gap(ofDeploymentIn: "web.yaml", beside: parked[0] + parked[1]) == nil)
+  }
 }

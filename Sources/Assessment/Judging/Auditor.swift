@@ -248,6 +248,10 @@ public enum Auditor {
     if !cluster.isWhole, cluster.traffic.countOfUnseenServices > max(2, workloads.count) {
       return "Most workloads are not in the input: its routes lead to Services that it lacks."
     }
+    let scalable = workloads.filter { $0.declaredReplicas != nil }
+    if scalable.count(where: cluster.isParked) > max(2, scalable.count * 3 / 4) {
+      return "Most workloads have replicas: 0, so their availability cannot be judged."
+    }
     return workloads.allSatisfy { $0.kind == "Pod" }
       ? "The input contains only single pods. Add the workloads that create them." : nil
   }

@@ -76,10 +76,14 @@ extension Cluster {
       "HorizontalPodAutoscaler", "ScaledObject", "HTTPScaledObject", "Canary", "Rollout",
     ]
     return !kinds.flatMap { objects($0) }.contains { object in
-      let target =
-        (object.spec["scaleTargetRef"] ?? object.spec["targetRef"] ?? object.spec["workloadRef"])[
-          "name"]
-      return target.isUnknown || target?.text == workload.name
+      let reference =
+        object.spec["scaleTargetRef"] ?? object.spec["targetRef"] ?? object.spec["workloadRef"]
+      guard reference["name"].isUnknown || reference["name"]?.text == workload.name else {
+        return false
+      }
+      if let own = object.namespace, let other = workload.namespace, own != other { return false }
+      // kubernetes.io, "Horizontal Pod Autoscaling": "Implicit maintenance-mode deactivation".
+      return object.kind != "HorizontalPodAutoscaler" || object.spec["minReplicas"]?.int == 0
     }
   }
 

@@ -73,6 +73,11 @@ extension Workloads {
       spec: {scaleTargetRef: {name: web}, minReplicaCount: 1, triggers: [{type: kafka}]}
       # not applicable
       -- Deployment --
+      # not applicable: it leaves a workload without replicas alone
+      -- Deployment --
+      spec.replicas: 0
+      -- HorizontalPodAutoscaler --
+      spec.minReplicas: 1
       """,
     judging: \.everyAutoscaler
   ) { autoscaler, cluster in
@@ -80,6 +85,7 @@ extension Workloads {
     let ones = limits.compactMap { autoscaler.spec[$0] }.filter { $0.int == 1 }
     if ones.contains(where: isMeantToBeAlone) { return .notApplicable }
     if autoscaler.kind == "ScaledObject" { return floor(ofKEDA: autoscaler, in: cluster) }
+    if cluster.target(of: autoscaler).map(cluster.isParked) == true { return .notApplicable }
     guard let written = autoscaler.spec["minReplicas"], !written.isNull else {
       return .fails("can scale down to one replica, because minReplicas is not set")
     }
