@@ -27,5 +27,6 @@ extension Workload {
   /// The images that answer each request with what it said.
   static let echoes: Set<String> = [
     "whoami", "http-https-echo", "http-echo", "echoserver", "echo-server", "httpbin", "go-httpbin",
+    "hello-kubernetes",
   ]
 }

@@ -38,7 +38,7 @@ public enum NodeAgent: Sendable {
     case .observer: "an agent for logs and metrics"
     case .monitor: "a monitoring agent"
     case .kernel: "an agent with eBPF programs"
-    case .devices: "an agent for devices"
+    case .devices: "an agent for hardware or node maintenance"
     case .setup: "a program that prepares its node"
     case .bootstrap: "a network, storage or cloud controller"
     case .controlPlane: "a part of the control plane"
@@ -213,7 +213,7 @@ public enum NodeAgent: Sendable {
       .storage,
       [
         "csi-node-driver-registrar", "node-driver-registrar", "longhorn-manager",
-        "node-disk-manager",
+        "node-disk-manager", "node-disk-exporter",
         "local-volume-provisioner", "secrets-store-csi-driver", "velero/velero", "rook/ceph",
       ]
     ),

@@ -73,6 +73,11 @@ extension Network {
       # passes: an e-mail address is no host
       -- Deployment --
       spec.template.spec.containers: [{name: web, env: [{name: MAIL_ADDRESS, value: shop@mail.example.com}]}]
+      # passes: the pod has the address in /etc/hosts
+      -- Deployment --
+      spec.template.spec:
+        hostAliases: [{ip: 10.0.0.9, hostnames: [api.example.com]}]
+        containers: [{name: a, env: [{name: API_URL, value: "https://api.example.com"}]}]
       """,
     judging: \.callers
   ) { caller, cluster in
@@ -85,12 +90,14 @@ extension Network {
     if !usesCluster { return .passes }
     let ndots = spec["dnsConfig"]["options"].items.first { $0["name"]?.text == "ndots" }
     let dots = ndots?["value"]?.int ?? ndots?["value"]?.text.flatMap { Int($0) } ?? 5
+    let aliases = spec["hostAliases"].items.flatMap { $0["hostnames"].items }
     for container in workload.template.running {
       let environment = cluster.variables(of: container, in: workload)
       for (name, value) in values(of: container, with: environment) where name != "KC_HOSTNAME" {
         guard let host = OutsideHost.find(named: name, in: value.text ?? ""),
           host.utf8.count(where: { $0 == UInt8(ascii: ".") }) < dots,
-          !caller.ownHosts.contains(String(host))
+          !caller.ownHosts.contains(String(host)),
+          !aliases.contains(where: { $0.text?[...] == host })
         else { continue }
         return .fails(
           "needs several DNS queries to resolve \(host) (ndots is \(dots))",
@@ -124,7 +131,7 @@ extension Network {
 /// A workload that may call hosts outside of the cluster.
 private struct Caller: ObjectSubject {
   let workload: Workload
-  /// The hosts of the cluster's Ingresses, which applications name in their links.
+  /// The hosts of the cluster's Ingresses and routes, which applications name in their links.
   let ownHosts: Set<String>
 
   var object: Object { workload.object }
@@ -133,7 +140,8 @@ private struct Caller: ObjectSubject {
 extension Cluster {
   fileprivate var callers: [Caller] {
     let rules = traffic.ingresses.flatMap { $0.spec["rules"].items }
-    let hosts = Set(rules.compactMap { $0["host"]?.text })
+    let routed = objects("HTTPRoute").flatMap { $0.spec["hostnames"].items }
+    let hosts = Set((rules.compactMap { $0["host"] } + routed).compactMap(\.text))
     return longRunningWorkloads.map { Caller(workload: $0, ownHosts: hosts) }
   }
 }

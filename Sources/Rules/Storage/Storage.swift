@@ -9,6 +9,6 @@ enum Storage: Area {
     keptClaims, csiProvisioners, possibleAccessModes, noLocalDefault, claimSizes, claimModes,
     boundClaims,
     usedClaims, noReleasedVolumes, matchingVolumes, plausibleSizes, existingNodes,
-    matchingTopologies, usableClaims, oneClaimPerVolume, retainedDatabases,
+    matchingTopologies, usableClaims, oneClaimPerVolume, retainedDatabases, redundantCeph,
   ]
 }

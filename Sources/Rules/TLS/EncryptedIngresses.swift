@@ -193,9 +193,9 @@ private struct JoinedIngress: ObjectSubject {
     }
   }
 
-  /// Whether one in another folder has, which may be applied to the same namespace.
+  /// Whether one in another folder has, which may be applied to the same cluster.
   func mayBeCovered(_ host: String) -> Bool {
-    hasCertificate(for: host) { $0.name != object.name && $0.namespace == object.namespace }
+    hasCertificate(for: host) { $0.name != object.name }
   }
 
   private func hasCertificate(for host: String, in isJoined: (Object) -> Bool) -> Bool {

@@ -17,7 +17,8 @@ extension Workloads {
       Keep one replica if only one instance may run at a time, for example because it uses SQLite: \
       a second pod would damage the data. Plan the downtime, and test that backups can be \
       restored. If the downtime is not acceptable, use a program that keeps its data in a \
-      replicated database or in object storage.
+      replicated database or in object storage. If several pods may share a ReadWriteMany volume, \
+      use the strategy RollingUpdate and two replicas.
       """,
     needs: [.manifests, .controllers],
     examples: """
@@ -92,9 +93,9 @@ extension Workloads {
     case true?:
       let volume = workload.template.volumes.first(where: holdsData)
       let outage = workload.stopsFirst ? "during each update" : "during each drain"
+      let cause = workload.neverOverlaps ? "its volume and the strategy Recreate" : "its volume"
       return .fails(
-        "is limited to one pod by its volume, so it is down \(outage)",
-        at: volume?.location)
+        "is limited to one pod by \(cause), so it is down \(outage)", at: volume?.location)
     }
   }
 

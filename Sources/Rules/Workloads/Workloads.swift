@@ -18,6 +18,6 @@ enum Workloads: Area {
     cacheReplicas, cacheReadiness, readinessAfterStart,
     occurringSchedule, endingInitContainers, reachableTargets, endingJobs, writableDirectories,
     answeredProbes, noFixedZone, existingSchedulers, measuredContainers, listeningPorts,
-    plausibleUnits, matchingAffinity, enoughBrokers, searchMasters,
+    plausibleUnits, matchingAffinity, enoughBrokers, searchMasters, joinedReplicas,
   ]
 }

@@ -1,0 +1,81 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Storage {
+  static let redundantCeph = Rule(
+    "storage/redundant-ceph",
+    title: "Ceph has three monitors, and its pools have more than one copy",
+    problem: "Ceph cannot lose a node",
+    severity: .high,
+    why: """
+      Ceph serves requests only while most of its monitors are up, so with one or two, the loss of one \
+      stops every volume. A pool with one copy loses data with any of its disks.
+      """,
+    fix: """
+      Set mon.count to 3. Each monitor needs a node of its own.
+      """,
+    traits: [.availability],
+    examples: """
+      # passes
+      {apiVersion: ceph.rook.io/v1, kind: CephCluster, metadata: {name: a}, spec: {mon: {count: 3}}}
+      # fails
+      {apiVersion: ceph.rook.io/v1, kind: CephCluster, metadata: {name: a}, spec: {mon: {count: ↓2}}}
+      # not applicable: the monitors run elsewhere
+      apiVersion: ceph.rook.io/v1
+      kind: CephCluster
+      metadata: {name: a}
+      spec: {external: {enable: true}, mon: {count: 1}}
+      # passes
+      {apiVersion: ceph.rook.io/v1, kind: CephBlockPool, metadata: {name: a}, spec: {replicated: {size: 3}}}
+      # fails
+      {apiVersion: ceph.rook.io/v1, kind: CephBlockPool, metadata: {name: a}, spec: {replicated: {size: ↓1}}}
+      # fails
+      apiVersion: ceph.rook.io/v1
+      kind: CephFilesystem
+      metadata: {name: a}
+      spec: {metadataPool: {replicated: {size: 3}}, dataPools: [{replicated: {size: ↓1}}]}
+      # fails, mitigated: the settings say that it is meant
+      apiVersion: ceph.rook.io/v1
+      kind: CephBlockPool
+      metadata: {name: a}
+      spec: {replicated: {size: ↓1, requireSafeReplicaSize: false}}
+      """,
+    judging: cephObjects
+  ) { object, cluster in
+    let spec = object.spec
+    if object.kind == "CephCluster" {
+      // Rook takes 0 for its default, which is 3.
+      guard spec["external"]["enable"]?.bool != true, let count = spec["mon"]["count"],
+        let monitors = count.int, monitors > 0
+      else { return .notApplicable }
+      if monitors > 2 { return .passes }
+      let isForOneNode = monitors == 1 && spec["mon"]["allowMultiplePerNode"]?.bool == true
+      return .fails("has only \(counted(monitors, "monitor"))", at: count.location)
+        .mitigated(
+          by: cluster.limitOfOneNode ?? (isForOneNode ? "its settings are those for one node" : nil)
+        )
+    }
+    let pools: [Node?] = [spec, spec["metadataPool"], spec["dataPool"]] + spec["dataPools"].items
+    let sizes = pools.compactMap { $0["replicated"]["size"] }
+    guard let single = sizes.first(where: { $0.int == 1 }) else {
+      return sizes.isEmpty ? .notApplicable : .passes
+    }
+    let isChosen = pools.contains { $0["replicated"]["requireSafeReplicaSize"]?.bool == false }
+    return .fails("keeps only one copy of its data", at: single.location, fix: fixForPools)
+      .mitigated(
+        by: isChosen ? "requireSafeReplicaSize: false accepts the risk" : cluster.limitOfOneNode)
+  }
+
+  private static let fixForPools: Fix = """
+    Set replicated.size to 3. First check that there are three failure domains with OSDs, and room for \
+    three times the data. If the data is temporary, or its applications replicate it, waive the finding.
+    """
+
+  private static func cephObjects(_ cluster: Cluster) -> [Object] {
+    ["CephCluster", "CephBlockPool", "CephFilesystem", "CephObjectStore"].flatMap {
+      cluster.objects($0, group: "ceph.rook.io")
+    }
+  }
+}

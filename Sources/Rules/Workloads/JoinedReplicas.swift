@@ -1,0 +1,81 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Workloads {
+  static let joinedReplicas = Rule(
+    "workloads/joined-replicas",
+    title: "The replicas of a database are configured to replicate",
+    problem: "Independent databases behind one Service",
+    severity: .high,
+    why: """
+      More replicas do not make a database replicate. Each pod has data of its own, and the Service \
+      sends each connection to any of them, so clients do not find what they have written.
+      """,
+    fix: """
+      Back up the data of each pod, because it differs. Then merge it into one database, and run that \
+      with one replica, or with an operator or a chart that sets up replication.
+      """,
+    examples: """
+      -- Service --
+      # fails
+      -- StatefulSet --
+      spec.replicas: ↓3
+      spec.template.spec.containers: [{name: db, image: "postgres:17.6"}]
+      # fails, mitigated: a cache only misses more often
+      -- Deployment --
+      spec.replicas: ↓2
+      spec.template.spec.containers:
+      - {name: a, image: "redis:8.2", args: [--maxmemory-policy, allkeys-lru]}
+      # passes
+      -- StatefulSet --
+      spec.replicas: 3
+      spec.template.spec.containers: [{name: db, image: "mongo:8.0", args: [--replSet, shop]}]
+      # not applicable: a script may set it up
+      -- StatefulSet --
+      spec.replicas: 3
+      spec.template.spec.containers: [{name: db, image: "mysql:8.4", command: [sh, /start.sh]}]
+      # not applicable: clients choose among the pods, as for shards
+      -- StatefulSet --
+      spec.replicas: 3
+      spec.template.spec.containers: [{name: a, image: "redis:8.2"}]
+      -- Service --
+      spec.clusterIP: None
+      """,
+    judging: \.workloads, where: hasStockReplicas
+  ) { workload, _ in
+    let words = workload.template.running.flatMap(\.arguments).compactMap { $0.text?.lowercased() }
+    let signs: [StaticString] = [
+      "repl", "slaveof", "cluster", "sentinel", "wsrep", "server-id", "server_id", "primary",
+      "conf",
+      "shardsvr",
+    ]
+    if words.contains(where: { signs.contains(where: $0.holds) }) { return .passes }
+    return .fails(
+      "runs \(workload.declaredReplicas ?? 0) replicas of \(workload.program?.baseName ?? "") that do not replicate",
+      at: workload.spec["replicas"]?.location
+    ).mitigated(by: workload.isCache ? "it seems to be a cache" : nil)
+  }
+
+  /// Whether one Service leads to several pods of an official image, which only its arguments configure.
+  private static func hasStockReplicas(_ workload: Workload, in cluster: Cluster) -> Bool {
+    let template = workload.template
+    guard workload.declaredReplicas ?? 0 > 1, workload.keepsData, workload.object.manager == nil,
+      template.containers.count == 1, let container = template.containers.first,
+      let image = container.image, container.node["lifecycle"]["postStart"] == nil
+    else { return false }
+    let official = ["postgres", "mysql", "mariadb", "mongo", "redis", "valkey/valkey"]
+    let servers = ["postgres", "mysqld", "mariadbd", "mongod", "redis-server", "valkey-server"]
+    let program = container.arguments.first?.text ?? "-"
+    let isStock =
+      official.contains { image.repository == $0 || image.repository == "library/\($0)" }
+      && (program.hasPrefix("-") || servers.contains(program))
+    // Other volumes may have settings, or are one claim for all, which storage/shared-volumes reports.
+    return isStock && template.volumes.allSatisfy { $0["emptyDir"] != nil }
+      && cluster.services(of: workload).contains { service in
+        service.object.spec["clusterIP"]?.text != "None"
+          && service.object.spec["selector"]["statefulset.kubernetes.io/pod-name"] == nil
+      }
+  }
+}
