@@ -14,8 +14,8 @@ extension Backup {
       accumulate (Allow).
       """,
     fix: """
-      Set spec.jobTemplate.spec.activeDeadlineSeconds and spec.concurrencyPolicy: Forbid. Select \
-      the control-plane nodes by their role label instead of one host by its name.
+      Set spec.jobTemplate.spec.activeDeadlineSeconds and spec.concurrencyPolicy: Forbid. If the \
+      job names one host, select the control-plane nodes by their role label instead.
       """,
     examples: """
       # passes

@@ -56,15 +56,8 @@ extension Disruption {
     judging: \.workloads, where: concerns
   ) { workload, cluster in
     if !cluster.budgets(of: workload).isEmpty { return .passes }
-    return .fails("has no PodDisruptionBudget", fix: sharesOneNode(workload) ? fixForOneNode : nil)
-  }
-
-  /// Whether its pods must all run on one node, so that an evicted one has nowhere to go.
-  private static func sharesOneNode(_ workload: Workload) -> Bool {
-    let spec = workload.template.spec
-    let terms = spec["affinity"]["podAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]
-    return spec["nodeName"].given != nil || spec["nodeSelector"]["kubernetes.io/hostname"] != nil
-      || terms.items.contains { $0["topologyKey"]?.text == "kubernetes.io/hostname" }
+    return .fails(
+      "has no PodDisruptionBudget", fix: workload.template.sharesOneNode ? fixForOneNode : nil)
   }
 
   private static let fixForOneNode: Fix = """

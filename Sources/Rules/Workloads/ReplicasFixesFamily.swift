@@ -142,7 +142,8 @@ extension Workloads {
   /// The containers that run a database or a cache.
   private static func stores(of workload: Workload) -> [Container] {
     workload.template.running.filter { container in
-      container.servesDatabase || container.image.map { $0.isDatabase || $0.isCache } == true
+      !container.rests
+        && (container.servesDatabase || container.image.map { $0.isDatabase || $0.isCache } == true)
     }
   }
 

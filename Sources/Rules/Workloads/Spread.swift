@@ -137,7 +137,9 @@ extension Workloads {
       if cluster.mayMutate(["topologySpreadConstraints", "podAntiAffinity"], of: workload) {
         return .notAssessed(missing: .finalValues)
       }
-      return .fails("has neither podAntiAffinity nor topologySpreadConstraints")
+      return .fails(
+        "has neither podAntiAffinity nor topologySpreadConstraints",
+        fix: pod.sharesOneNode ? fixForTiedPods : nil)
     }
     return .fails(
       "has a podAntiAffinity whose labelSelector does not match its own pods",
@@ -145,6 +147,11 @@ extension Workloads {
     ).relying(
       on: own.compactMap(LabelSelector.init).flatMap { $0.values(comparedWith: pod.labels) })
   }
+
+  private static let fixForTiedPods: Fix = """
+    The pods are tied to a node or to other pods. First give them storage that other nodes can mount, \
+    and remove the tie. Then add topologySpreadConstraints for kubernetes.io/hostname.
+    """
 
   /// Charts write the namespace into the term, and kustomize does not change it with that of the pods.
   private static func looksElsewhere(_ term: Node, _ workload: Workload) -> Bool {
@@ -170,6 +177,13 @@ extension PodTemplate {
     let preferred = anti["preferredDuringSchedulingIgnoredDuringExecution"].items
       .compactMap { $0["podAffinityTerm"] }
     return required + preferred + spec["topologySpreadConstraints"].items
+  }
+
+  /// Whether the pods must all run on one node.
+  var sharesOneNode: Bool {
+    let terms = spec["affinity"]["podAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]
+    return spec["nodeName"].given != nil || spec["nodeSelector"]["kubernetes.io/hostname"] != nil
+      || terms.items.contains { $0["topologyKey"]?.text == "kubernetes.io/hostname" }
   }
 
   /// Whether two of the pods can never run on one node, because both use the same host port.
