@@ -15,6 +15,9 @@ public struct Origins: Sendable {
     places.append(place)
   }
 
+  /// The paths of the files in which its parts were written.
+  public var paths: Set<String> { Set(places.lazy.map(\.file.path)) }
+
   /// Where the part was written that a place in the text is in; nil for an empty list.
   func place(of location: Location) -> Location? {
     var low = 0

@@ -35,9 +35,48 @@ import Text
   }
 
   @Test func otherRepositoriesAreNamedWithoutTheirLogin() {
-    let source = "deploy, repoURL: 'https://ci:tulip@git.example.com/shop.git'"
+    let source = "deploy, repoURL: 'https://ci:tulip@git.example.com/shop.git?token=tulip'"
     let found = read([("apps/shop.yaml", Self.application("shop", source))])
     #expect(found.notes.missing.map(\.name) == ["deploy in git.example.com/shop.git"])
+  }
+
+  @Test func theTopOfAnotherRepositoryIsNotThisOne() {
+    let list = "apiVersion: kustomize.config.k8s.io/v1beta1\nresources: [a.yaml]\n"
+    let found = read([
+      ("apps/shop.yaml", Self.application("shop", "shop")),
+      ("apps/rules.yaml", Self.application("rules", "., directory: {recurse: true}")),
+      ("shop/kustomization.yaml", list), ("shop/a.yaml", Self.map("a")),
+      ("old/b.yaml", Self.map("b")),
+    ])
+    #expect(found.clusters.values.joined().sorted() == ["a"])
+  }
+
+  @Test func theFirstFluxMayReadOutsideAFolder() {
+    let found = read([
+      ("prod/.flux.yaml", "command: kustomize build --load_restrictor none .\n"),
+      ("prod/kustomization.yaml", "resources: [../a.yaml]\n"), ("a.yaml", Self.map("a")),
+    ])
+    #expect(found.notes.refused.isEmpty)
+  }
+
+  @Test func aLocalEnvironmentIsNoPartOfStaging() {
+    let list = "resources: [a.yaml]\n"
+    let found = read([
+      ("qa/kustomization.yaml", list),
+      ("qa/a.yaml", Self.map("a") + "---\n" + Self.deployment("web", 2)),
+      ("dev/kustomization.yaml", list),
+      ("dev/a.yaml", Self.map("a") + "---\n" + Self.deployment("web", 1)),
+      ("local/kustomization.yaml", "resources: [b.yaml]\n"),
+      ("local/b.yaml", Self.map("b")),
+    ])
+    #expect(found.clusters == ["qa": ["a"], "dev": ["a", "b"]])
+  }
+
+  @Test func whatFluxMergesIntoAnAddOnIsAPart() {
+    let marks = "namespace: kube-system, annotations: {kustomize.toolkit.fluxcd.io/ssa: merge}"
+    let text = Self.deployment("coredns, \(marks)", 2)
+      .replacing("{replicas", with: "{selector: {matchLabels: {a: b}}, replicas")
+    #expect(clusters([("dns.yaml", text)])[""]?.workloads.count == 0)
   }
 
   @Test func theEncryptedFileOfABuildIsNamed() {

@@ -15,8 +15,11 @@ struct PodSecurityIndex: Sendable {
   /// Whether a mutating webhook or policy sets missing fields of pods.
   let fillsIn: Bool
 
-  init(objects: [Object], configurations: [Object], apiServers: [Component], version: Version?) {
-    let settings = Self.settings(configurations)
+  init(_ draft: Draft, apiServers: [Component]) {
+    let (objects, version) = (draft.objects, draft.version)
+    let settings =
+      Self.settings(draft.configurations)
+      ?? (draft.inputs.patchesAdmissionOfTalos ? nil : Self.settingsOfTalos(draft.configurations))
     defaults = PodSecurity.Policy(defaults: settings["defaults"])
     func names(_ key: String) -> Set<String> {
       Set(settings["exemptions"][key].items.compactMap(\.text))
@@ -41,14 +44,15 @@ struct PodSecurityIndex: Sendable {
       if let settings = plugin["configuration"], settings.isMapping { return settings }
     }
     return configurations.first { $0.kind == "PodSecurityConfiguration" }?.node
-      ?? settingsOfTalos(configurations)
   }
 
   /// Those in the configurations of machines, unless they differ, as a patch does from its base.
   private static func settingsOfTalos(_ configurations: [Object]) -> Node? {
-    let lists = configurations.compactMap { $0.node["cluster"]["apiServer"]["admissionControl"] }
-    let all: [Node?] = lists.map { list in
-      list.items.first { $0["name"]?.text == "PodSecurity" }?["configuration"]
+    var all: [Node?] = []
+    for object in configurations where object.kind == InstallerDocuments.talos {
+      let list = object.node["cluster"]["apiServer"]["admissionControl"]
+      guard list != nil || object.node["machine"]["type"]?.text == "controlplane" else { continue }
+      all.append(list.items.first { $0["name"]?.text == "PodSecurity" }?["configuration"])
     }
     let texts = Set(all.map { $0?.descendants().compactMap(\.node.text) })
     return texts.count == 1 ? all[0] : nil

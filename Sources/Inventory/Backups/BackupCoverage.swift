@@ -19,7 +19,8 @@ public struct BackupCoverage {
   /// The names and the groups of Longhorn's backup jobs.
   private let jobs: Set<String>
 
-  private let plans: [BackupPlan]
+  /// By the namespace to which they are limited; the others under nil.
+  private let plans: [String?: [BackupPlan]]
 
   public var hasPlans: Bool { !plans.isEmpty }
   /// Whether Velero's server makes file-system backups the default.
@@ -28,7 +29,7 @@ public struct BackupCoverage {
   public init(_ cluster: Cluster) {
     self.cluster = cluster
     let plans = cluster.backups.plans
-    self.plans = plans
+    self.plans = Dictionary(grouping: plans) { $0.tool == .namespaced ? $0.object.namespace : nil }
     isEverywhere = plans.contains { plan in
       let spec = plan.object.spec
       return plan.tool == .everywhere && !["Policy", "RecurringJob"].contains(plan.object.kind)
@@ -203,7 +204,8 @@ extension BackupCoverage {
   /// Whether the volumes that an operator makes for an object, of the class with this name, may be in a
   /// backup. Their labels are not known.
   public func mayCover(volumesOf object: Object, className: String?) -> Bool {
-    plans.contains { plan in
+    let keys: [String?] = object.namespace == nil ? Array(plans.keys) : [object.namespace, nil]
+    return keys.flatMap { plans[$0] ?? [] }.contains { plan in
       let spec = plan.object.spec
       switch plan.tool {
       case .velero:
@@ -211,8 +213,7 @@ extension BackupCoverage {
         return Self.includes(template, namespace)
       case .namespaced:
         // VolSync saves one claim.
-        return Set([plan.object.namespace, object.namespace].compactMap(\.self)).count < 2
-          && spec["sourcePVC"]?.text?.hasPrefix(object.name + "-") ?? true
+        return spec["sourcePVC"]?.text?.hasPrefix(object.name + "-") ?? true
       case .everywhere:
         guard plan.object.kind == "RecurringJob",
           let storage = cluster.storageClass(named: className, for: object)

@@ -56,6 +56,7 @@ final class AnswerCache: Sendable {
   let kindsInValues = Once<Set<String>>()
   let claimOwners = Once<[ObjectIdentifier: Workload]>()
   let sharedTargets = Once<[String: [String: Int]]>()
+  let wokenNames = Once<[String?: Set<String?>]>()
   let hasApplication = Once<Bool>()
   let callers = Once<[Substring: [Object]]>()
   let calls = Once<[ServiceCall]>()

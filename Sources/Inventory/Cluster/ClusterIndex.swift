@@ -55,10 +55,10 @@ struct ClusterIndex: Sendable {
     access = AccessIndex(roles: roles, bindings: bindings)
     policies = PolicyIndex(objects)
     podSecurity = PodSecurityIndex(
-      objects: objects, configurations: draft.configurations,
+      draft,
       apiServers: (draft.hosts.flatMap(\.components) + draft.hosted).filter {
         $0.program == .kubeAPIServer
-      }, version: draft.version)
+      })
     objectsByName.reserve(objects.count)
     for (index, object) in objects.enumerated() { add(object, index) }
     firstTwins = Self.firstTwins(objectsByName, objects)

@@ -43,6 +43,8 @@ public struct Inputs: Sendable {
   public var ignoredByGit = 0
   /// The files with exported Secrets or private keys that are in a repository.
   var committedPaths: Set<String> = []
+  /// Whether a JSON patch changes the admission plugins in the configuration of Talos machines.
+  var patchesAdmissionOfTalos = false
   /// Patches and other fragments of objects, which are counted but not checked.
   public var fragments: [Location] = []
   /// Files with template actions outside of quotes, which must be rendered before they can be audited.

@@ -34,6 +34,7 @@ extension Deployment {
       own.hasOtherClusters = ranks.count > 1
       own.absentSubmodules = found.deployment.absentSubmodules
       own.undeployable = cluster.roots.flatMap(\.mistakes)
+      own.restoredFiles = Set(cluster.roots.flatMap(\.restoredFiles))
       own.unfollowed = cluster.roots.flatMap(\.unfollowed)
       own.createdNamespaces = Dictionary(
         cluster.roots.flatMap(\.createdNamespaces), uniquingKeysWith: { $0.isEmpty ? $1 : $0 })

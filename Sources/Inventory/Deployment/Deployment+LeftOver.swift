@@ -287,7 +287,13 @@ extension Deployment {
       If the file is a template, add .example to its name. Do not list it before you have checked \
       its values: it would overwrite the Secret in the cluster.
       """
+    let fixForTwins = """
+      Listed files define the same objects, so do not list this one. If it is another version of \
+      them, delete it or move it to a folder such as examples.
+      """
     notes.unlisted.append(
-      .init(file.path, message, at: object.node.location, fix: names.isEmpty ? fix : nil))
+      .init(
+        file.path, message, at: object.node.location,
+        fix: names.isEmpty ? fix : names.allSatisfy(known.contains) ? fixForTwins : nil))
   }
 }

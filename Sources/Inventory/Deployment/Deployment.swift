@@ -57,7 +57,11 @@ struct Deployment {
     tree = InputTree(found.files, named: found.named, outside: found.repository)
     builder = Builder(tree)
     // Scripts and Argo CD's settings say so: `kustomize build --load-restrictor LoadRestrictionsNone`.
-    builder.allowsOutsideFiles = found.files.contains { $0.bytes.holds("LoadRestrictionsNone") }
+    builder.allowsOutsideFiles = found.files.contains { file in
+      // Before kustomize 4, the option was `--load_restrictor none`.
+      file.bytes.holds("LoadRestrictionsNone")
+        || file.path.hasSuffix(".flux.yaml") && file.bytes.holds("load_restrictor")
+    }
     instructions = Instructions(found.files)
     applied = Set(instructions.appliedFolders(in: tree))
     decrypters = found.files.filter { $0.names(kind: "ksops") }
@@ -158,7 +162,7 @@ struct Deployment {
       notes.variants += variants.map(\.path)
     }
     notes.straySecrets = straySecrets(
-      besides: tree.used.union(deployed ?? []).union(plain.map(tree.path)))
+      besides: plain + environments.clusters.flatMap(\.roots).flatMap(\.files))
     // Whatever its name, what something deploys is not left out.
     for (path, folder) in setAside
     where !tree.used.contains(path) && deployed?.contains(path) != true {

@@ -86,3 +86,15 @@ extension Environments {
     }
   }
 }
+
+extension Root {
+  /// Whether it is in a folder `local` that lies beside that of an environment, as `k8s/qa` is one.
+  func isLocal(beside others: [String]) -> Bool {
+    let parts = title.pieces("/")
+    guard let depth = parts.firstIndex(of: "local") else { return false }
+    return others.map { $0.pieces("/") }.contains {
+      $0.count > depth && $0.starts(with: parts[..<depth])
+        && EnvironmentRank(String($0[depth])) != .unknown
+    }
+  }
+}

@@ -99,6 +99,7 @@ struct Environments {
       }
     }
     let ranks = Set(names.map { EnvironmentRank($0) })
+    let titles = environments.flatMap { $0.values.joined() }.map(\.title)
     let deciding = names.count { EnvironmentRank($0) <= (hasProduction ? .production : .staging) }
     for name in names.prefix(max(Self.mostClusters, min(deciding, Self.mostThatDecide))) {
       // `clusters/prod/apps` belongs to `prod`, also if no other cluster has applications.
@@ -107,7 +108,9 @@ struct Environments {
         guard named.isEmpty else { return named.contains(name) }
         // `overlays/local` is not part of production, although it has no counterpart there.
         let overlay = root.title.pieces("/").drop { $0 != "overlays" }.dropFirst().first
-        let isLocal = overlay.map { EnvironmentRank(String($0)) } == .development
+        let isLocal =
+          overlay.map { EnvironmentRank(String($0)) } == .development
+          || root.isLocal(beside: titles)
         let rank = isLocal ? .development : root.rankOfNamespaces
         return rank == .unknown || rank == EnvironmentRank(name) || !ranks.contains(rank)
       }

@@ -38,6 +38,7 @@ extension GitOps {
     let (found, excluded) = (
       folders(path, below: tops, with: object.markerFiles), object.excludedFolders
     )
+    if let top = found.first, tops.contains(top), isForeign(top, to: object) { return [] }
     guard path.holds("*"), !excluded.isEmpty else { return found }
     // argo-cd, `applicationset/generators/git.go`: patterns match the whole path from the top.
     let depth = path.pieces("/").count { $0 != "." }
@@ -45,6 +46,19 @@ extension GitOps {
       let own = Array(folder.pieces("/").suffix(depth).joined(separator: "/").utf8)
       return !excluded.contains { $0.matches(own[...]) }
     }
+  }
+
+  /// Whether an Application means the top of another repository, because Argo CD would find nothing in
+  /// this one, or kustomizations that it cannot apply as they are.
+  private func isForeign(_ top: String, to object: GitOpsObject) -> Bool {
+    guard object.object.kind == "Application" else { return false }
+    if object.filter.recursion != nil {
+      return kustomization(below: top, takenBy: object.filter) != nil
+    }
+    return tree.kustomization(in: top) == nil && !tree.hasFile(top + "/Chart.yaml")
+      && !tree.files(below: top).contains {
+        TreePath.parent($0.path) == top && Manifests.mayStand(in: $0.file)
+      }
   }
 
   /// The folders of a path, in which `*` stands for any name or part of one, below the first top
@@ -101,14 +115,9 @@ extension GitOps {
   private func unbuiltKustomization(in folder: String, of object: GitOpsObject) -> DeploymentNotes
     .Note?
   {
-    // The top of any repository is `.`, so that may be another one.
-    guard let place = object.filter.recursion, !tops.contains(folder) else { return nil }
-    let found = tree.files(below: folder).first { path, file in
-      ManifestSigns.isKustomization(path) && file.bytes.holds("kustomize.config.k8s.io")
-        && object.filter.takes(path.dropFirst(folder.count + 1))
-        && !file.bytes.holds("+argocd:skip-file-rendering")
-    }
-    guard let file = found?.file else { return nil }
+    guard let place = object.filter.recursion,
+      let file = kustomization(below: folder, takenBy: object.filter)
+    else { return nil }
     return .init(
       object.object.title,
       "sets directory.recurse, so Argo CD tries to apply \(file.path.shownPath) as an object",
@@ -118,6 +127,14 @@ extension GitOps {
         everything. To apply plain manifests, add the kustomizations to directory.exclude. First \
         see what will change (argocd app diff).
         """)
+  }
+
+  private func kustomization(below folder: String, takenBy filter: DirectoryFilter) -> SourceFile? {
+    tree.files(below: folder).first { path, file in
+      ManifestSigns.isKustomization(path) && file.bytes.holds("kustomize.config.k8s.io")
+        && filter.takes(path.dropFirst(folder == "/" ? 1 : folder.count + 1))
+        && !file.bytes.holds("+argocd:skip-file-rendering")
+    }?.file
   }
 
   /// The paths that the Applications of a chart deploy, as far as its templates and values spell them out.

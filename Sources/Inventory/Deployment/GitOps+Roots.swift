@@ -190,6 +190,7 @@ extension GitOps {
       if let name = step.namespace, let labels = step.labelsOfNamespace {
         root.root.createdNamespaces.append((name, labels))
       }
+      if step.restoresObjects { root.root.restoredFiles += step.files.map(\.path) }
       root.root.objects.formUnion(step.objects)
       root.root.unfollowed += step.unfollowed
       root.root.mistakes += step.mistakes

@@ -16,6 +16,8 @@ struct GitOps {
     var taken: Set<String> = []
     /// Whether it is a file or a kustomization that people apply.
     var isByHand = false
+    /// Whether its controller creates its objects again when they are deleted.
+    var restoresObjects = false
     var next: [String] = []
     /// What the Applications deploy, where it is a chart of them.
     var paths: [String] = []
@@ -201,7 +203,7 @@ struct GitOps {
       step.labelsOfNamespace = object.labelsOfCreatedNamespace
       step.lineage = lineage.suffix(16) + [subject]
       if object.object.kind == "Kustomization" { step.content = FluxContent(of: step.files) }
-      if object.restoresObjects { notes.restoredFiles.formUnion(step.files.map(\.path)) }
+      step.restoresObjects = object.restoresObjects
       // The templates of a chart have conditions.
       for file in step.files where file.origins == nil && !file.path.holds("templates/") {
         notes.sourcesOfFiles[file.path, default: []].insert(subject)

@@ -31,8 +31,9 @@ extension GitOpsObject {
     let sources = [application["source"]] + application["sources"].items
     let addresses = Set(sources.filter { $0["path"] != nil }.compactMap { $0["repoURL"]?.text })
     guard addresses.count == 1, let address = addresses.first else { return path }
-    // What comes before the host may be a login.
-    return "\(path) in \(address.pieces(around: "://").last?.lastPiece("@") ?? "")"
+    // What comes before the host may be a login, and a query may have a token.
+    let rest = address.pieces(around: "://").last?.lastPiece("@") ?? ""
+    return "\(path) in \(rest.prefix { $0 != "?" && $0 != "#" })"
   }
 
   /// `finish` with the overrides that are kept in the folder, as Argo CD Image Updater writes them.

@@ -20,6 +20,8 @@ struct Root {
 
   /// By the file, the namespaces to which Argo CD deploys it; nil for each that is unknown.
   var namespaces: [ObjectIdentifier: Set<String?>] = [:]
+  /// The paths of the files whose objects a controller creates again when they are deleted.
+  var restoredFiles: [String] = []
   /// The namespaces that Argo CD creates for it.
   var createdNamespaces: [(String, Labels)] = []
 

@@ -76,6 +76,8 @@ enum SetAside {
     // `.dev` and `.local` are also the ends of host names.
     let names = path.lowercased().pieces("/").map { $0.prefix { $0 != "." } }
     return !trials.isDisjoint(with: names.flatMap { $0.pieces(atAnyOf: "-_") })
+      && !(names.contains(where: \.isCalledProduction) && trials.isDisjoint(with: names)
+        && trials.isDisjoint(with: names.last?.pieces(atAnyOf: "-_") ?? []))
   }
 
   static func isOfTexts(_ folder: String) -> Bool { texts.contains(folder.lowercased()) }

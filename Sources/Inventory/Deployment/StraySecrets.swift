@@ -5,18 +5,21 @@ import YAML
 
 extension Deployment {
   /// The private keys and issued tokens in the committed Secrets of files that are not audited.
-  func straySecrets(besides audited: Set<String>) -> [DeploymentNotes.Note] {
+  func straySecrets(besides audited: [SourceFile]) -> [DeploymentNotes.Note] {
     // An archive has what once ran, and nobody may have revoked its keys.
     let ofTrials = Set(setAside.filter { !$0.folder.holds("archive") }.map(\.path))
+    let plain = Set(audited.map(\.path))
     let files = found.files.filter { file in
-      guard file.names(kind: "Secret"), Manifests.mayStand(in: file) else { return false }
-      let path = tree.path(of: file)
-      return !audited.contains(path) && !ofTrials.contains(path)
+      guard !plain.contains(file.path), file.names(kind: "Secret"), Manifests.mayStand(in: file)
+      else { return false }
+      return !ofTrials.contains(tree.path(of: file))
         && !SetAside.isForTrials(SetAside.part(of: file.path, below: found.named))
     }
     let leaks = files.flatMap(Manifests.onlyObjects).filter { $0.kind == "Secret" }
       .compactMap(Self.leak)
-    let committed = found.committed(among: Set(leaks.map(\.place.file.path)))
+    if leaks.isEmpty { return [] }
+    let read = audited.flatMap { $0.origins?.paths ?? [$0.path] }
+    let committed = found.committed(among: Set(leaks.map(\.place.file.path)).subtracting(read))
     return leaks.filter { committed.contains($0.place.file.path) }
   }
 

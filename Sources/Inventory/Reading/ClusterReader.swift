@@ -57,6 +57,9 @@ public enum ClusterReader {
     attachFiles(found, to: &draft)
     CommandOutput.advise(on: found, &draft)
     draft.findCommittedSecrets(in: found)
+    draft.inputs.patchesAdmissionOfTalos =
+      draft.configurations.contains { $0.kind == InstallerDocuments.talos }
+      && found.files.contains { $0.bytes.holds("/cluster/apiServer/admissionControl") }
     if let readme = Readme(in: found) {
       draft.inputs.isHomeLab = readme.describesHomeLab
       draft.inputs.isOneMachine = readme.describesOneNode

@@ -54,6 +54,13 @@ enum Fragment {
     else {
       return false
     }
+    // The installer has made the rest of it, as for CoreDNS.
+    if object.namespace == "kube-system", let template = object.template,
+      object.annotations["kustomize.toolkit.fluxcd.io/ssa"]?.lowercased() == "merge",
+      template.spec["serviceAccountName"] == nil, !opensHost(object)
+    {
+      return true
+    }
     let metadata = object.node["metadata"]
     if metadata != nil, metadata["name"] == nil, metadata["generateName"] == nil { return true }
     if object.kind == "Service", object.group.isEmpty,

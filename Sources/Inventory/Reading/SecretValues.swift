@@ -66,8 +66,8 @@ extension Redaction {
   private static func isReference(_ value: Node, field: String) -> Bool {
     guard let text = value.text else { return false }
     if LiteralCredential.isReference(text) || isVariable(text) || isLabel(text) { return true }
-    // It happens to be valid Base64.
-    if text == "REDACTED" { return true }
+    // They happen to be valid Base64.
+    if text == "REDACTED" || text == "REPLACED" { return true }
     // Helm fills in the parts that are secret.
     if text.holds("{{ .Values."), !text.holds("\n") { return true }
     let bytes = field == "data" ? Base64.decode(text.utf8) : Array(text.utf8)
@@ -174,7 +174,8 @@ extension Redaction {
           text.drop { $0 == " " }.hasPrefix("- ")
           && (plain.utf8.count < 20 || isName(plain.filter { !"\"'".contains($0) }))
         return isItem
-          && !["pass", "secret", "token", "key", "cred", "auth"].contains(where: list.holds)
+          && !["pass", "secret", "token", "key", "cred", "auth", "hook", "notif"].contains(
+            where: list.holds)
       }
       let name = plain[..<mark.lowerBound].filter { !" \"'".contains($0) }
       let value = plain[mark.upperBound...].filter { !" \"',".contains($0) }
@@ -196,7 +197,10 @@ extension Redaction {
 
   /// Whether an item of a list is a variable, an address, or words in small letters.
   private static func isName(_ item: String) -> Bool {
-    if item.hasPrefix("${") || IPAddress(item) != nil { return true }
+    let isVariable = item.hasPrefix("${") && item.firstIndex(of: "}") == item.indices.last
+    if isVariable || IPAddress(item) != nil { return true }
+    // The last part of a path may be a topic, which nobody else knows.
+    if item.hasPrefix("http"), item.lastPiece("/").utf8.count > 12 { return false }
     let rest = item.hasPrefix("http") ? item.pieces(around: "://").last ?? "" : item[...]
     return rest.pieces(atAnyOf: "_./-").allSatisfy { word in
       word.utf8.count < 20 && word.utf8.allSatisfy { (97...122).contains($0) } || word.count < 4

@@ -72,18 +72,28 @@ extension Cluster {
     guard workload.declaredReplicas == 0,
       !workload.object.labels.pairs.contains(where: { $0.key.hasPrefix("sablier.") })
     else { return false }
-    let kinds = [
-      "HorizontalPodAutoscaler", "ScaledObject", "HTTPScaledObject", "Canary", "Rollout",
-    ]
-    return !kinds.flatMap { objects($0) }.contains { object in
-      let reference =
-        object.spec["scaleTargetRef"] ?? object.spec["targetRef"] ?? object.spec["workloadRef"]
-      guard reference["name"].isUnknown || reference["name"]?.text == workload.name else {
-        return false
-      }
-      if let own = object.namespace, let other = workload.namespace, own != other { return false }
+    return [workload.name, nil].allSatisfy { name in
+      guard let namespaces = wokenNames[name] else { return true }
+      return workload.namespace != nil && namespaces.isDisjoint(with: [workload.namespace, nil])
+    }
+  }
+
+  /// The names of the workloads that something scales up from zero, with their namespaces; nil for
+  /// what is unknown.
+  private var wokenNames: [String?: Set<String?>] {
+    cache.wokenNames.value {
       // kubernetes.io, "Horizontal Pod Autoscaling": "Implicit maintenance-mode deactivation".
-      return object.kind != "HorizontalPodAutoscaler" || object.spec["minReplicas"]?.int == 0
+      let scalers =
+        objects("HorizontalPodAutoscaler").filter { $0.spec["minReplicas"]?.int == 0 }
+        + ["ScaledObject", "HTTPScaledObject", "Canary", "Rollout"].flatMap { objects($0) }
+      var found: [String?: Set<String?>] = [:]
+      for scaler in scalers {
+        let spec = scaler.spec
+        let name = (spec["scaleTargetRef"] ?? spec["targetRef"] ?? spec["workloadRef"])["name"]
+        if name == nil { continue }
+        found[name.isUnknown ? nil : name?.text, default: []].insert(scaler.namespace)
+      }
+      return found
     }
   }
 

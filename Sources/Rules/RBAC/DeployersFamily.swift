@@ -33,10 +33,15 @@ extension RBAC {
   }
 }
 
-extension Role {
-  /// Whether it is the role that Flux installs for all its controllers, which read Secrets and write
-  /// ConfigMaps wherever their objects are.
+extension Binding {
+  /// Whether it gives the controllers of Flux, and nobody else, the role that Flux installs for them. They
+  /// read Secrets and write ConfigMaps wherever their objects are.
   var isOfFluxControllers: Bool {
-    object.name.hasPrefix("crd-controller") && object.labels["app.kubernetes.io/part-of"] == "flux"
+    let accounts = [
+      "source-controller", "kustomize-controller", "helm-controller", "notification-controller",
+      "image-reflector-controller", "image-automation-controller", "source-watcher",
+    ]
+    return roleName.hasPrefix("crd-controller")
+      && subjects.allSatisfy { $0.isServiceAccount && accounts.contains($0.name) }
   }
 }

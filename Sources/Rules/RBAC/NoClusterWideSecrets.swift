@@ -61,14 +61,20 @@ extension RBAC {
       # passes: Flux does not work without it
       -- no ClusterRole --
       -- ClusterRole crd-controller --
-      metadata.labels: {app.kubernetes.io/part-of: flux}
       rules: [{apiGroups: [""], resources: [secrets], verbs: [list]}]
       -- ClusterRoleBinding --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: crd-controller}
+      subjects: [{kind: ServiceAccount, name: source-controller, namespace: shop}]
+      # fails: others have the role of Flux
+      -- no ClusterRole --
+      -- ClusterRole crd-controller --
+      rules: [↓{apiGroups: [""], resources: [secrets], verbs: [list]}]
+      -- ClusterRoleBinding --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: crd-controller}
+      subjects: [{kind: Group, name: developers}]
       """,
-    exemptingRoles: { role in
-      role.isOfFluxControllers || needing.contains(where: role.object.name.hasSuffix)
-    },
+    exempting: { $0.isOfFluxControllers },
+    exemptingRoles: { role in needing.contains(where: role.object.name.hasSuffix) },
     mending: { role, rule in
       if rule.resources.contains("*") { return fixForWildcard }
       if role.object.name.hasSuffix("kube-state-metrics") { return fixForStateMetrics }

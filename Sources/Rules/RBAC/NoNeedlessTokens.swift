@@ -117,7 +117,8 @@ extension RBAC {
 
   /// Programs that do not start without a token.
   private static let clientsOfAPI: Set<String> = [
-    "kubectl", "kube-state-metrics", "metrics-server", "external-dns", "cluster-autoscaler",
+    "kubectl", "coredns", "kube-state-metrics", "metrics-server", "external-dns",
+    "cluster-autoscaler",
     "prometheus-operator", "k8s-sidecar", "kube-rbac-proxy", "reloader", "descheduler",
   ]
 }

@@ -50,9 +50,9 @@ extension RBAC {
       # passes: it is part of Flux
       -- no ClusterRole --
       -- ClusterRole crd-controller --
-      metadata.labels: {app.kubernetes.io/part-of: flux}
       rules: [{apiGroups: [""], resources: [configmaps], verbs: [update]}]
       -- ClusterRoleBinding --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: crd-controller}
-      """, exemptingRoles: { $0.isOfFluxControllers })
+      subjects: [{kind: ServiceAccount, name: source-controller, namespace: shop}]
+      """, exempting: { $0.isOfFluxControllers })
 }

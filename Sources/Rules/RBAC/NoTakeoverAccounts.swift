@@ -1,6 +1,5 @@
 import Inventory
 import Kubernetes
-import Text
 import YAML
 
 extension RBAC {
@@ -112,13 +111,13 @@ extension RBAC {
       # not applicable: rbac/no-token-requests reports the role, once for all controllers of Flux
       -- no ClusterRole --
       -- ClusterRole crd-controller --
-      metadata.labels: {app.kubernetes.io/part-of: flux}
       rules: [{apiGroups: [""], resources: [serviceaccounts/token], verbs: [create]}]
       -- ClusterRoleBinding --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: crd-controller}
+      subjects: [{kind: ServiceAccount, name: source-controller, namespace: shop}]
+      -- ServiceAccount source-controller --
       -- Deployment web --
-      spec.template.spec.serviceAccountName: watcher
-      spec.template.spec.containers: [{name: a, image: "ghcr.io/fluxcd/source-controller:v1.7.0"}]
+      spec.template.spec.serviceAccountName: source-controller
       """,
     judging: \.workloads
   ) { workload, cluster in
@@ -144,11 +143,8 @@ extension RBAC {
     {
       return .notApplicable
     }
-    if workload.program?.repository.holds("fluxcd/") == true,
-      cluster.access.role(of: held.binding)?.isOfFluxControllers == true
-    {
-      return .notApplicable
-    }
+    // rbac/no-token-requests reports their role.
+    if held.binding.isOfFluxControllers { return .notApplicable }
     return .fails(
       "is granted \(Power.reaching(words)) through service account \(account) and ClusterRole "
         + held.binding.roleName, related: related,

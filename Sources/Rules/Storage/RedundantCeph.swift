@@ -62,7 +62,9 @@ extension Storage {
     guard let single = sizes.first(where: { $0.int == 1 }) else {
       return sizes.isEmpty ? .notApplicable : .passes
     }
-    let isChosen = pools.contains { $0["replicated"]["requireSafeReplicaSize"]?.bool == false }
+    let isChosen = pools.map { $0["replicated"] }.allSatisfy {
+      $0["size"]?.int != 1 || $0["requireSafeReplicaSize"]?.bool == false
+    }
     return .fails("keeps only one copy of its data", at: single.location, fix: fixForPools)
       .mitigated(
         by: isChosen ? "requireSafeReplicaSize: false accepts the risk" : cluster.limitOfOneNode)

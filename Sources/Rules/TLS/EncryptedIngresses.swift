@@ -195,7 +195,8 @@ private struct JoinedIngress: ObjectSubject {
 
   /// Whether one in another folder has, which may be applied to the same cluster.
   func mayBeCovered(_ host: String) -> Bool {
-    hasCertificate(for: host) { $0.name != object.name }
+    certified[host, default: []].contains { $0.name != object.name }
+      || hasCertificate(for: host) { $0.name != object.name && $0.namespace == object.namespace }
   }
 
   private func hasCertificate(for host: String, in isJoined: (Object) -> Bool) -> Bool {

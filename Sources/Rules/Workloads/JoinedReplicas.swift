@@ -42,23 +42,37 @@ extension Workloads {
       spec.template.spec.containers: [{name: a, image: "redis:8.2"}]
       -- Service --
       spec.clusterIP: None
+      # passes: the image sets up a replica by its variables
+      -- StatefulSet --
+      spec.replicas: 2
+      spec.template.spec.containers:
+      - {name: db, image: "mariadb:11.4", env: [{name: MARIADB_MASTER_HOST, value: db-0}]}
       """,
     judging: \.workloads, where: hasStockReplicas
-  ) { workload, _ in
-    let words = workload.template.running.flatMap(\.arguments).compactMap { $0.text?.lowercased() }
+  ) { workload, cluster in
+    guard let container = workload.template.containers.first else { return .notApplicable }
+    let variables = cluster.variables(of: container, in: workload)
+    let arguments = container.arguments.compactMap(\.text)
+    // The images of MariaDB and Valkey take these settings from variables too.
+    let readsVariables = ["mariadb", "valkey"].contains(container.image?.baseName)
+    var words = arguments
+    if readsVariables || arguments.contains(where: { $0.holds("$(") }) {
+      if variables.isPartial { return .notAssessed(missing: .finalValues) }
+      words += variables.all.flatMap { [$0.name, $0.value?.text ?? ""] }
+    }
     let signs: [StaticString] = [
       "repl", "slaveof", "cluster", "sentinel", "wsrep", "server-id", "server_id", "primary",
       "conf",
-      "shardsvr",
+      "shardsvr", "master",
     ]
-    if words.contains(where: { signs.contains(where: $0.holds) }) { return .passes }
+    if words.contains(where: { signs.contains(where: $0.lowercased().holds) }) { return .passes }
     return .fails(
       "runs \(workload.declaredReplicas ?? 0) replicas of \(workload.program?.baseName ?? "") that do not replicate",
       at: workload.spec["replicas"]?.location
     ).mitigated(by: workload.isCache ? "it seems to be a cache" : nil)
   }
 
-  /// Whether one Service leads to several pods of an official image, which only its arguments configure.
+  /// Whether one Service leads to several pods of an official image, which no file or script configures.
   private static func hasStockReplicas(_ workload: Workload, in cluster: Cluster) -> Bool {
     let template = workload.template
     guard workload.declaredReplicas ?? 0 > 1, workload.keepsData, workload.object.manager == nil,
