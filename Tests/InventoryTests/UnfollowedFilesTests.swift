@@ -34,10 +34,13 @@ import Text
     #expect(found.notes.undeployed == ["cni/upstream/config/b.yaml"])
   }
 
-  @Test func otherRepositoriesAreNamedWithoutTheirLogin() {
-    let source = "deploy, repoURL: 'https://ci:tulip@git.example.com/shop.git?token=tulip'"
-    let found = read([("apps/shop.yaml", Self.application("shop", source))])
-    #expect(found.notes.missing.map(\.name) == ["deploy in git.example.com/shop.git"])
+  @Test(arguments: [
+    ("https://ci:tulip@git.example.com/shop.git", "deploy in git.example.com/shop.git"),
+    ("https://git.example.com/shop.git?token=tulip", "deploy"),
+  ]) func otherRepositoriesAreNamedWithoutTheirLogin(address: String, name: String) {
+    let found = read([("apps/shop.yaml", Self.application("shop", "deploy, repoURL: '\(address)'"))]
+    )
+    #expect(found.notes.missing.map(\.name) == [name])
   }
 
   @Test func theTopOfAnotherRepositoryIsNotThisOne() {

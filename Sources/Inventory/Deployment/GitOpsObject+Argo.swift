@@ -30,10 +30,11 @@ extension GitOpsObject {
     if let source = object.spec["sourceRef"]["name"]?.text { return "\(path) in \(source)" }
     let sources = [application["source"]] + application["sources"].items
     let addresses = Set(sources.filter { $0["path"] != nil }.compactMap { $0["repoURL"]?.text })
-    guard addresses.count == 1, let address = addresses.first else { return path }
-    // What comes before the host may be a login, and a query may have a token.
-    let rest = address.pieces(around: "://").last?.lastPiece("@") ?? ""
-    return "\(path) in \(rest.prefix { $0 != "?" && $0 != "#" })"
+    // A query may have a token, and what comes before the host may be a login.
+    guard addresses.count == 1, let address = addresses.first, !address.holds("?"),
+      !address.holds("#")
+    else { return path }
+    return "\(path) in \(address.pieces(around: "://").last?.lastPiece("@") ?? "")"
   }
 
   /// `finish` with the overrides that are kept in the folder, as Argo CD Image Updater writes them.

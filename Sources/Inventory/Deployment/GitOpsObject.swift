@@ -227,9 +227,10 @@ struct GitOpsObject {
       let source = object.spec["sourceRef"]
       // Without both, it is a patch of one.
       if source == nil, object.spec["path"] == nil { return nil }
-      var path = object.spec["path"]?.string ?? "."
       // Flux joins it with SecureJoin, for which nothing lies above the top.
-      while path.hasPrefix("../") { path.removeFirst(3) }
+      var rest = (object.spec["path"]?.string ?? ".")[...]
+      while rest.hasPrefix("../") { rest = rest.dropFirst(3) }
+      let path = String(rest)
       paths = [path]
       // A repository that is deployed as a whole is that of somebody else, as for CRDs.
       let isForeign =

@@ -75,9 +75,9 @@ enum SetAside {
     ]
     // `.dev` and `.local` are also the ends of host names.
     let names = path.lowercased().pieces("/").map { $0.prefix { $0 != "." } }
-    return !trials.isDisjoint(with: names.flatMap { $0.pieces(atAnyOf: "-_") })
-      && !(names.contains(where: \.isCalledProduction) && trials.isDisjoint(with: names)
-        && trials.isDisjoint(with: names.last?.pieces(atAnyOf: "-_") ?? []))
+    // Below `prod`, a folder `local-path` or `dev-portal` is an application.
+    let split = names.contains(where: \.isCalledProduction) ? names.suffix(1) : names[...]
+    return !trials.isDisjoint(with: names + split.flatMap { $0.pieces(atAnyOf: "-_") })
   }
 
   static func isOfTexts(_ folder: String) -> Bool { texts.contains(folder.lowercased()) }

@@ -205,6 +205,8 @@ enum InputKind: Equatable {
   /// Whether a template is a Deployment in which a pipeline only replaces words, such as `__TAG__`.
   private static func hasOnlyPlaceholders(_ file: SourceFile) -> Bool {
     [".tmpl", ".tpl"].contains(where: file.path.hasSuffix) && file.bytes.holds("\nkind: Deployment")
+      // Without an image, it is the template of a patch.
+      && file.bytes.holds("image:")
       && file.bytes.firstPlace(ofPairs: "{{{%<%%{", from: 0) == nil
   }
 

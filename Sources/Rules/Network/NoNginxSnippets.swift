@@ -16,7 +16,8 @@ extension Network {
       the token of its service account.
       """,
     fix: """
-      Replace snippets with annotations for the same purpose or with Gateway API filters. When \
+      Replace snippets with annotations for the same purpose or with Gateway API filters, and test \
+      each route: some annotations, such as proxy-ssl-name, work only together with others. When \
       none of the controller's Ingresses has a snippet left (including modsecurity-snippet), set \
       allow-snippet-annotations: "false" in the controller's ConfigMap, or \
       controller.allowSnippetAnnotations: false in the values of its chart.

@@ -15,10 +15,9 @@ extension RBAC {
       webhook can turn off its checks.
       """,
     fix: """
-      Remove create, and limit update, patch and delete with the resourceNames of the \
-      configurations that the program manages. If it creates them itself, as Kyverno does, it \
-      needs the permission: waive the finding (see kready explain rbac/no-webhook-writes). \
-      Otherwise, create them when you install it.
+      If the program creates its webhook configurations when it runs, as Kyverno does, it needs the \
+      permission: waive the finding (see kready explain rbac/no-webhook-writes). If they are among \
+      its manifests, remove create, and limit update, patch and delete with their resourceNames.
       """,
     aliases: [
       "CIS 5.1.12", "C-0281", "KSV-0114", "CKV_K8S_155", "control_webhooks",

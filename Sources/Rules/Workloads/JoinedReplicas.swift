@@ -15,7 +15,8 @@ extension Workloads {
       """,
     fix: """
       Back up the data of each pod, because it differs. Then merge it into one database, and run that \
-      with one replica, or with an operator or a chart that sets up replication.
+      with an operator or a chart that sets up replication. Until then, one replica keeps the data \
+      consistent, but is down during each drain.
       """,
     examples: """
       -- Service --
