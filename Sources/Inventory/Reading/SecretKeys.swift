@@ -4,7 +4,7 @@ import YAML
 
 /// Finds the private keys among the values of a Secret.
 enum SecretKeys {
-  /// The values of a Secret with their bytes, those under `data` decoded.
+  /// The values of a Secret with their bytes: first those under `data`, decoded.
   static func values(of secret: Node) -> [(Node, [UInt8])] {
     secret["data"].entries.map { ($0.value, Base64.decode(($0.value.text ?? "").utf8) ?? []) }
       + secret["stringData"].entries.map { ($0.value, Array(($0.value.text ?? "").utf8)) }

@@ -63,7 +63,8 @@ public struct SecretTraits: Sendable {
     for object in documents.flatMap({ ListedObject.read($0).objects }) {
       if object.kind == "Secret" {
         let data = object.node["data"]
-        let entries = data.entries.map { ($0, Base64.decode(($0.value.text ?? "").utf8) ?? []) }
+        let values = SecretKeys.values(of: object.node)
+        let entries = zip(data.entries, values).map { ($0, $1.1) }
         func decoded(_ name: String) -> [UInt8] { entries.last { $0.0.key == name }?.1 ?? [] }
         if let node = data["tls.key"], let key = KeyFile(decoded("tls.key")).entries.first?.key,
           let leaf = CertificateFile(decoded("tls.crt")).entries.first?.certificate
@@ -75,7 +76,6 @@ public struct SecretTraits: Sendable {
             malformed.insert(place(entry.value))
           }
         }
-        let values = SecretKeys.values(of: object.node)
         privateKeys.formUnion(SecretKeys.privateKeys(among: values).map(place))
         for (value, bytes) in values { issuers[place(value)] = IssuedToken.issuer(of: bytes) }
         for (value, bytes) in values where bytes.holds("receivers") {

@@ -164,11 +164,11 @@ extension Network {
       }
       let words = held.grant?.words ?? held.power.words
       // A login at an Ingress does not guard the port on the nodes.
-      let isOnlyPort = exposed.entry.spec["type"]?.text == "NodePort"
+      let isNodePort = exposed.entry.spec["type"]?.text == "NodePort"
       return .fails(
-        "accepts external requests\(isOnlyPort ? " on a NodePort" : ""), and its token allows \(Power.reaching(words))",
+        "accepts external requests\(isNodePort ? " on a NodePort" : ""), and its token allows \(Power.reaching(words))",
         related: entry + [Related("the binding", at: held.binding.object.location)],
-        fix: isOnlyPort ? nil : fixForToken(of: workload, held.power)
+        fix: isNodePort ? nil : fixForToken(of: workload, held.power)
       ).mitigated(
         by: workload.runs(["notification-controller"]) && exposed.service.name == "webhook-receiver"
           ? "the Flux receiver accepts webhooks only at a secret URL" : nil)
