@@ -136,7 +136,7 @@ func quickDebugBuild() -> [String] {
   return [
     "-whole-module-optimization", "-num-threads", "4", "-disable-batch-mode",
     "-no-emit-module-separately-wmo", "-index-ignore-system-modules",
-    "-Xfrontend", "-gline-tables-only",
+    "-Xfrontend", "-gline-tables-only", "-Xfrontend", "-enable-single-module-llvm-emission",
   ]
 }
 
@@ -149,7 +149,7 @@ for target in package.targets {
   ]
   // Tests read 32 MB of manifests, unpack thousands of archives and verify as many signatures.
   // Overflow and bounds stay checked with -O.
-  if ["Text", "Archives", "YAML", "Certificates", "Kustomize"].contains(target.name) {
+  if ["Text", "Archives", "YAML", "Certificates"].contains(target.name) {
     target.swiftSettings?.append(.unsafeFlags(["-O"], .when(configuration: .debug)))
   }
   if target.type != .test {

@@ -16,8 +16,13 @@ import Text
     return Dictionary(uniqueKeysWithValues: found).filter { $0.key != "expected.txt" }
   }()
 
+  /// Its copies share what was parsed of the files that no fault edits.
+  private static let noInputs = FoundInputs()
+
   private static func findings(_ files: [SourceFile]) -> [Finding] {
-    let cluster = ClusterReader.read(files, options: ReadingOptions(now: ExampleTests.now))
+    var found = noInputs
+    found.files = files
+    let cluster = ClusterReader.read(found, options: ReadingOptions(now: ExampleTests.now))
     return Catalog.rules.flatMap { rule in
       rule.judge(cluster).judgements.compactMap { judgement in
         judgement.failure.map {
