@@ -54,6 +54,44 @@ import Text
     #expect(found.clusters.values.joined().sorted() == ["a"])
   }
 
+  @Test(arguments: [("a", true), ("config", false), ("teams/new", false)])
+  func aPathOfATenantIsNotThatOfThisRepository(path: String, isForeign: Bool) {
+    let own = ["a", "b", "c"].flatMap { name in
+      [
+        ("apps/\(name).yaml", Self.application(name, "\(name), repoURL: 'https://git/ours.git'")),
+        ("\(name)/map.yaml", Self.map(name)),
+      ]
+    }
+    let tenant = Self.application("tenant", "\(path), repoURL: 'https://git/theirs.git'")
+    let others = ["config", "teams/new"].map { ("\($0)/map.yaml", Self.map("other")) }
+    let found = read(own + others + [("apps/tenant.yaml", tenant)])
+    #expect(found.notes.missing.map(\.name) == (isForeign ? ["a in git/theirs.git"] : []))
+  }
+
+  @Test func aKustomizationDoesNotDeployItsOwnFolderFromAnotherRepository() {
+    func source(_ name: String) -> String {
+      """
+      apiVersion: source.toolkit.fluxcd.io/v1
+      kind: GitRepository
+      metadata: {name: \(name)}
+      spec: {url: "https://git/\(name).git"}
+
+      """
+    }
+    let other = """
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: chat}
+      spec: {path: ./apps/chat, sourceRef: {kind: GitRepository, name: chat}}
+
+      """
+    let found = read([
+      Self.flux(to: "apps"), ("apps/source.yaml", source("flux-system")),
+      ("apps/chat/source.yaml", source("chat")), ("apps/chat/sync.yaml", other),
+    ])
+    #expect(Set(found.notes.missing.map(\.name)) == ["./apps/chat in chat"])
+  }
+
   @Test func theFirstFluxMayReadOutsideAFolder() {
     let found = read([
       ("prod/.flux.yaml", "command: kustomize build --load_restrictor none .\n"),

@@ -39,6 +39,10 @@ extension GitOps {
       folders(path, below: tops, with: object.markerFiles), object.excludedFolders
     )
     if let top = found.first, tops.contains(top), isForeign(top, to: object) { return [] }
+    if let folder = found.first, foreignPaths?.hold(path, of: object, at: folder, in: tree) == true
+    {
+      return []
+    }
     guard path.holds("*"), !excluded.isEmpty else { return found }
     // argo-cd, `applicationset/generators/git.go`: patterns match the whole path from the top.
     let depth = path.pieces("/").count { $0 != "." }

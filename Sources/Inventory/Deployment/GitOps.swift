@@ -51,6 +51,7 @@ struct GitOps {
   let rescuer: Builder
   private let variables: VariableSources
   let ignores: SourceIgnore
+  private(set) var foreignPaths: ForeignPaths?
   private(set) var steps: [String: Step] = [:]
   /// What folders yield where no object changes anything: many may deploy the same.
   var builds: [String: (build: Build, text: SourceFile, mistakes: [DeploymentNotes.Note])] =
@@ -80,6 +81,8 @@ struct GitOps {
       }
     rescuer = builder.passingOverMistakes
     notes.flux = FluxIndex(found.files)
+    let objects = found.files.filter(GitOpsObject.mayStand).flatMap(GitOpsObject.read)
+    foreignPaths = ForeignPaths(objects, sources: ignores) { !folders($0, below: tops).isEmpty }
   }
 
   /// Where the repository may begin when it cannot be seen: paths in a folder of it name that too.

@@ -37,6 +37,8 @@ struct GitOpsObject {
   /// What Argo CD calls the cluster in which it runs.
   static let ownCluster = "in-cluster"
 
+  /// The name of the repository of an Application, in lower case; nil if a template fills it in.
+  private(set) var repository: Substring?
   private var pathOfTemplate: String?
   /// The clusters of the paths that an ApplicationSet makes for one cluster each.
   private var destinations: [String: String] = [:]
@@ -259,7 +261,10 @@ struct GitOpsObject {
       self.sync = sync
       isElsewhere = sync["kind"]?.string ?? "GitRepository" != "GitRepository"
       paths = [path]
-    case ("argoproj.io", "Application"): (paths, finish, filter) = Self.argo(source)
+    case ("argoproj.io", "Application"):
+      (paths, finish, filter) = Self.argo(source)
+      let address = source["repoURL"]?.text?.lowercased().replacing(".git", with: "") ?? ""
+      repository = hasPlaceholder(address) ? nil : address.pieces("/").last
     case ("argoproj.io", "ApplicationSet"):
       let template = Self.argo(source)
       (paths, finish, filter) = template

@@ -1,0 +1,62 @@
+import Kubernetes
+import Kustomize
+import Text
+import YAML
+
+/// Tells the paths of other repositories from folders of the same name in this one. Tenants and private
+/// counterparts often have the same layout, and every repository has a folder `.`.
+struct ForeignPaths {
+  /// By the name of a repository of Argo CD, its paths that are folders here.
+  private var present: [Substring: Set<String>] = [:]
+  /// The repositories with a path that is not here.
+  private var incomplete: Set<Substring> = []
+  /// The repository that is clearly this one: most paths that are here are its own.
+  private var own: Substring?
+  /// The paths that Flux deploys from this repository.
+  private var ofFlux: Set<String> = []
+  private let sources: SourceIgnore
+
+  /// `isHere` says whether a path is a folder among the inputs.
+  init(_ objects: [GitOpsObject], sources: SourceIgnore, isHere: (String) -> Bool) {
+    self.sources = sources
+    for object in objects {
+      for path in object.paths.map(Self.plain) {
+        if object.object.kind == "Kustomization", !sources.isForeign(object.object) {
+          ofFlux.insert(path)
+        }
+        guard let name = object.repository else { continue }
+        if isHere(path) { present[name, default: []].insert(path) } else { incomplete.insert(name) }
+      }
+    }
+    let counts = present.mapValues { $0.subtracting([""]).count }
+    let all = counts.values.reduce(0, +)
+    own = counts.first { $0.value > 2 && $0.value * 3 >= all * 2 }?.key
+  }
+
+  /// Whether the path of an object means another repository, although `folder` has its name here. A
+  /// second name alone is no proof: repositories are renamed and mirrored.
+  func hold(_ written: String, of object: GitOpsObject, at folder: String, in tree: InputTree)
+    -> Bool
+  {
+    let path = Self.plain(written)
+    if object.object.kind == "Kustomization" {
+      let standsInIt = tree.path(of: object.object.file).isInside(folder)
+      return sources.isForeign(object.object) && (standsInIt || ofFlux.contains(path))
+    }
+    guard let name = object.repository, name != own else { return false }
+    if path.isEmpty {
+      let isShared = present.contains { $0.key != name && $0.value.contains("") }
+      return name != TreePath.lastPart(folder).lowercased()
+        && (own != nil || isShared && object.filter.recursion != nil)
+    }
+    guard let own else { return false }
+    // Many repositories have a folder `config` or `deploy`.
+    let isDoubtful = incomplete.contains(name) || present[name]?.contains("") == true
+    return present[own]?.contains(path) == true || isDoubtful && !path.holds("/")
+  }
+
+  /// Without `./` and slashes at the ends; empty for the top.
+  private static func plain(_ path: String) -> String {
+    path.pieces("/").filter { $0 != "." }.joined(separator: "/")
+  }
+}
