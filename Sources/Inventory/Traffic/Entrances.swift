@@ -83,7 +83,7 @@ extension TrafficFacts {
   }
 
   /// Whether MetalLB has addresses to give, and all of them are private.
-  private var hasOnlyPrivatePools: Bool {
+  public var hasOnlyPrivatePools: Bool {
     let ranges = cluster.objects("IPAddressPool", group: "metallb.io").flatMap {
       $0.spec["addresses"].items
     }

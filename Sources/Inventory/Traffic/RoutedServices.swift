@@ -29,7 +29,8 @@ extension TrafficFacts {
     return names.count
   }
 
-  private var routedNames: [(name: String, source: Object)] {
+  /// The names of the Services that routes lead to, whether they are in the input or not.
+  public var routedNames: [(name: String, source: Object)] {
     var found: [(name: String, source: Object)] = []
     func add(_ name: String, from source: Object) { found.append((name, source)) }
     for ingress in ingresses where !ingress.onlyRedirects {
