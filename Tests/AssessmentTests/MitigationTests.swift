@@ -212,7 +212,8 @@ import Text
   }
 
   @Test(arguments: [
-    ("dev", "pods/no-privileged", Severity.medium), ("staging", "pods/no-privileged", .high),
+    ("dev", "pods/no-privileged", Severity.medium), ("staging", "pods/no-privileged", .medium),
+    ("staging", "input/known-fields", .high),
     ("dev", "input/known-fields", .high),
   ])
   func onlyWhatWorksInDevelopmentCountsLess(name: String, rule: String, severity: Severity) throws {

@@ -35,15 +35,19 @@ public struct Advice: Sendable {
   ) {
     // No program may act against a reason.
     steps = reason == nil ? fix.steps : []
-    let first = reason.map {
-      "A comment in the file says: “\($0.hasSuffix(".") ? $0.dropLast() : $0[...])”. If this reason still applies, keep the setting and waive the finding. If not: "
+    func opening(before text: String) -> String {
+      guard let reason else { return "" }
+      let quoted = reason.hasSuffix(".") ? reason.dropLast() : reason[...]
+      return
+        "A comment in the file says: “\(quoted)”. If this reason still applies, keep the setting and waive the finding. "
+        + (text.hasPrefix("If ") ? "" : "If not: ")
     }
     let installer = cluster?.installer
     if let own = installer.flatMap({ fix.installers[$0] }) {
-      text = (first ?? "") + own
+      text = opening(before: own) + own
       setting = nil
     } else {
-      text = (first ?? "") + fix.text
+      text = opening(before: fix.text) + fix.text + Self.caution(about: fix, on: cluster?.version)
       let documents = cluster.map { $0.configurations + $0.objects("KubeadmControlPlane") } ?? []
       let own = program.flatMap { installer?.setting(fix.changes, of: $0, in: documents) }
       let cautions = Self.cautions(about: fix, with: installer)
@@ -51,6 +55,15 @@ public struct Advice: Sendable {
         own.map { ([$0] + cautions).joined(separator: " ") }
         ?? (program == .etcd ? Self.variables(for: fix, in: cluster) : nil)
     }
+  }
+
+  /// The field is on by default since 1.27 (feature gate PDBUnhealthyPodEvictionPolicy), and before 1.26
+  /// kubectl refuses it.
+  private static func caution(about fix: Fix, on version: Version?) -> String {
+    guard let version, version.minor < 27, fix.text.holds("unhealthyPodEvictionPolicy") else {
+      return ""
+    }
+    return " Leave out unhealthyPodEvictionPolicy until the cluster runs Kubernetes 1.27."
   }
 
   /// A flag has no effect in the file with the environment of etcd.

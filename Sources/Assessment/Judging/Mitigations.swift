@@ -54,13 +54,23 @@ struct Mitigations {
   /// The areas whose findings do no harm to other workloads.
   private static let ofOperation: Set<String> = ["workloads", "disruption", "quotas", "images"]
 
+  /// The rules about permissions that only known users and programs have.
+  private static let ofAccounts: Set<String> = [
+    "rbac/no-cluster-admin-bindings", "rbac/no-webhook-writes", "rbac/no-escalation-verbs",
+    "rbac/no-wildcard-roles",
+  ]
+
   /// What is broken or wide open in staging counts in full; that it could go down does not, and neither do
   /// lesser risks, unless production shares the cluster with them.
   private func countsLessInStaging(_ rule: Rule, isSeparate: Bool) -> Bool {
     // Without the version of the cluster, it is not certain that an old API fails there.
     let isUnproven = rule.area == "versions" && rule.urgency == .broken && cluster.version == nil
+    // An attacker has to get in first, and finds no production there.
+    let isHardening =
+      rule.severity == .high && rule.urgency == .open
+      && (rule.traits.contains(.runningPods) || Self.ofAccounts.contains(rule.id))
     return rule.traits.contains(.availability)
-      || isSeparate && (rule.area == "disruption" || isUnproven)
+      || isSeparate && (rule.area == "disruption" || isUnproven || isHardening)
       || rule.severity == .medium && (isSeparate || Self.ofOperation.contains(rule.area))
   }
 }

@@ -11,6 +11,7 @@ public struct SecretTraits: Sendable {
   private var digests: [Location: String] = [:]
   private var issuers: [Location: String] = [:]
   private var privateKeys: Set<Location> = []
+  private var scripts: Set<Location> = []
   private var alerting: [Location: Node] = [:]
   /// The certificates in values that are taken out, because they hold a key or other text too.
   private(set) var certificates: [Location: [Certificate]] = [:]
@@ -18,6 +19,9 @@ public struct SecretTraits: Sendable {
   /// Whether the value of a Secret is a private key without a passphrase. The key of a certificate that
   /// only its own clients trust, such as that of a webhook, does not count.
   public func isPrivateKey(_ value: Node) -> Bool { privateKeys.contains(value.location) }
+
+  /// Whether the value of a Secret is a program in which no credential was found.
+  public func isScript(_ value: Node) -> Bool { scripts.contains(value.location) }
 
   /// The configuration of Alertmanager in the value of a Secret, without its addresses and credentials.
   public func alertConfiguration(in value: Node) -> Node? { alerting[value.location] }
@@ -43,6 +47,20 @@ public struct SecretTraits: Sendable {
     // `user:password` and YAML, but no single word and no address in a store of secrets.
     let isLogin = written.pieces(":").count == 2 && !written.contains { "/[{!".contains($0) }
     return (isLogin || written.holds("auths:")) && !LiteralCredential.isReference(written)
+  }
+
+  private static func isScript(_ bytes: [UInt8]) -> Bool {
+    let isProgram =
+      bytes.drop { $0 <= 0x20 }.starts(with: "#!/".utf8)
+      || bytes.holds("\nimport ") || bytes.starts(with: "import ".utf8)
+    guard isProgram, textualSecrets(bytes).isEmpty else { return false }
+    // `PASSWORD=…` has to take its value from a variable, a command or a call.
+    return !String(decoding: bytes, as: UTF8.self).pieces("\n").contains { line in
+      guard let sign = line.firstIndex(of: "=") else { return false }
+      let name = line[..<sign].pieces(atAnyOf: " \t").last ?? ""
+      return LiteralCredential.speaks(String(name))
+        && !line[sign...].contains { "$(`".contains($0) }
+    }
   }
 
   /// Whether `tls.key` of a Secret is the key of the first certificate in `tls.crt`; nil if either
@@ -78,6 +96,7 @@ public struct SecretTraits: Sendable {
         }
         privateKeys.formUnion(SecretKeys.privateKeys(among: values).map(place))
         for (value, bytes) in values { issuers[place(value)] = IssuedToken.issuer(of: bytes) }
+        for (value, bytes) in values where Self.isScript(bytes) { scripts.insert(place(value)) }
         for (value, bytes) in values where bytes.holds("receivers") {
           let file = SourceFile(path: clean.path, bytes: bytes)
           alerting[place(value)] = Redaction.cleanedAlerting(file)
