@@ -1,3 +1,5 @@
 /* Swift throws without unwinding, and nothing catches an exception of its runtime. Saves 1.6 MB.
    Only the compiler reads the hashes of the modules. */
 SECTIONS { /DISCARD/ : { *(.eh_frame) *(.swift_modhash) } } INSERT AFTER .text;
+/* The buffers of the backtracer are 64 KB of zeros, which need no room in the file. */
+SECTIONS { swift5_backtrace (NOLOAD) : { *(swift5_backtrace) } } INSERT BEFORE .bss;
