@@ -84,11 +84,7 @@ extension ImageReference {
     if Self.databases.contains(baseName) { return true }
     // `postgres-ha` and `mysql-server` are databases, `postgres-exporter` is not.
     let words = baseName.pieces("-").map(String.init)
-    // SpiceDB keeps its data in another database.
-    guard let first = words.first,
-      Self.databases.contains(first)
-        || first.count > 2 && first.hasSuffix("db") && first != "spicedb"
-    else { return false }
+    guard let first = words.first, Self.databases.contains(first) else { return false }
     return words.dropFirst().allSatisfy { Self.editions.contains($0) || Int($0) != nil }
   }
 
@@ -106,7 +102,10 @@ extension ImageReference {
     "influxdb", "heapster-influxdb-amd64", "couchdb", "couchbase", "cockroach", "clickhouse-server",
     "neo4j", "minio",
     "percona-server", "percona-xtradb-cluster", "timescaledb", "postgis", "mssql", "rethinkdb",
-    "eventstore", "pgvector", "qdrant", "weaviate",
+    "eventstore", "pgvector", "qdrant", "weaviate", "arangodb", "chromadb", "cockroachdb",
+    "falkordb",
+    "foundationdb", "graphdb", "greptimedb", "immudb", "iotdb", "kurrentdb", "orientdb", "paradedb",
+    "questdb", "ravendb", "scylladb", "surrealdb", "dynamodb",
   ]
 
   private static let caches: Set<String> = [

@@ -92,6 +92,28 @@ import Text
     #expect(Set(found.notes.missing.map(\.name)) == ["./apps/chat in chat"])
   }
 
+  @Test(arguments: [("run.googleapis.com/ingress", 0), ("autoscaling.knative.dev/class", 1)])
+  func aServiceOfCloudRunIsNotInTheCluster(annotation: String, objects: Int) {
+    let text = """
+      apiVersion: serving.knative.dev/v1
+      kind: Service
+      metadata: {name: web, annotations: {\(annotation): all}}
+      """
+    let options = ReadingOptions(now: Timestamp(seconds: 0))
+    let cluster = ClusterReader.read([SourceFile(path: "run.yaml", text: text)], options: options)
+    #expect(cluster.objects.count == objects)
+  }
+
+  @Test func cloudDeployIsGivenImagesForNames() {
+    let pipeline =
+      "args: [deploy, '--images', 'web=gcr.io/shop/web:$SHA,db=gcr.io/shop/db:1', create, a=b/c]"
+    let found = read([
+      ("build.yaml", pipeline),
+      ("app/kustomization.yaml", "resources: [a.yaml]\n"), ("app/a.yaml", Self.map("a")),
+    ])
+    #expect(found.notes.replacedImages == ["web", "db"])
+  }
+
   @Test func theFirstFluxMayReadOutsideAFolder() {
     let found = read([
       ("prod/.flux.yaml", "command: kustomize build --load_restrictor none .\n"),

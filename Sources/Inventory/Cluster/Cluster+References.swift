@@ -174,14 +174,19 @@ extension Cluster {
     }
   }
 
-  /// Whether a kustomization or a pipeline in the input sets the tag or digest of the image.
-  public func isRewritten(_ image: ImageReference) -> Bool {
+  /// Whether a kustomization or a pipeline in the input sets the tag or digest of an image of the object.
+  public func isRewritten(_ image: ImageReference, of object: Object? = nil) -> Bool {
     let replaced = inputs.deployment.replacedImages
-    if changes.rewrittenImages.isEmpty, replaced.isEmpty { return false }
+    if changes.rewrittenImages.isEmpty, changes.builtImages.isEmpty, replaced.isEmpty {
+      return false
+    }
     var name = Substring(image.text)
     if let digest = image.digest { name = name.dropLast(digest.count + 1) }
     if let tag = image.tag { name = name.dropLast(tag.count + 1) }
-    return changes.rewrittenImages.contains(String(name)) || replaced.contains(String(name))
+    // What Flux or Argo CD builds has all changes of its own kustomizations.
+    let isFinal = inputs.deployment.isGitOps && object?.file.origins != nil
+    return !isFinal && changes.rewrittenImages.contains(String(name))
+      || changes.builtImages.contains(String(name)) || replaced.contains(String(name))
   }
 
   /// Whether a pipeline sets the image of the container with `kubectl set image`. With `beforeApply`, it

@@ -16,8 +16,10 @@ struct OutsideChanges: Sendable {
   let showsMadePods: Bool
   /// The folders with a kustomization, which may change what others wrote.
   let kustomizedFolders: Set<Substring>
-  /// The image names for which a kustomization or Skaffold gives a tag or digest.
+  /// The image names for which a kustomization that was not built gives a tag or digest.
   let rewrittenImages: Set<String>
+  /// The images that Skaffold builds; it puts their full names in the manifests.
+  let builtImages: Set<String>
 
   init(objects: [Object], configurations: [Object], templates: [String]) {
     var makerFolders: Set<Substring> = []
@@ -52,10 +54,11 @@ struct OutsideChanges: Sendable {
     }
     var folders: Set<Substring> = []
     var images: Set<String> = []
+    var built: Set<String> = []
     for object in objects + configurations {
       if object.group == "skaffold" {
         for part in [object.node] + object.node["profiles"].items {
-          images.formUnion(part["build"]["artifacts"].items.compactMap { $0["image"]?.text })
+          built.formUnion(part["build"]["artifacts"].items.compactMap { $0["image"]?.text })
         }
       }
       let isKustomization = object.kind == "Kustomization"
@@ -70,6 +73,7 @@ struct OutsideChanges: Sendable {
     }
     kustomizedFolders = folders
     rewrittenImages = images
+    builtImages = built
   }
 }
 

@@ -5,6 +5,8 @@ import Text
 struct Instructions {
   private let texts: [SourceFile]
   private let readme: SourceFile?
+  /// The pipelines that give images to Skaffold or Cloud Deploy.
+  private let releases: [SourceFile]
 
   init(_ files: [SourceFile]) {
     let endings = [
@@ -14,6 +16,7 @@ struct Instructions {
       let path = file.path.lowercased()
       return endings.contains(where: path.hasSuffix) || path.contains(".github/workflows/")
     }
+    releases = files.filter { !$0.path.hasSuffix(".md") && $0.bytes.holds("--images") }
     readme = texts.filter { $0.path.hasSuffix("README.md") }.min {
       $0.path.utf8.count < $1.path.utf8.count
     }
@@ -113,9 +116,17 @@ struct Instructions {
     }
   }
 
-  /// The names of the images whose tags scripts and workflows fill in with `kustomize edit set image`.
+  /// The names of the images whose tags scripts and workflows fill in with `kustomize edit set image`,
+  /// or with `--images NAME=IMAGE`.
   var replacedImages: Set<String> {
     var names: Set<String> = []
+    for file in releases {
+      let text = String(decoding: file.bytes, as: UTF8.self)
+      for rest in text.pieces(around: "--images").dropFirst() {
+        let pairs = rest.dropFirst().pieces(atAnyOf: " \t\r\n\"',\\").prefix { $0.holds("=") }
+        names.formUnion(pairs.filter { $0.holds("/") }.map { String($0.prefix { $0 != "=" }) })
+      }
+    }
     for file in texts where !file.path.hasSuffix(".md") && file.bytes.holds("edit set image") {
       let text = String(decoding: file.bytes, as: UTF8.self)
       // What only deploys other environments changes nothing in production.

@@ -67,6 +67,7 @@ public enum ClusterReader {
     draft.inputs.unusedCertificates = ForgottenCertificates.places(in: draft, among: found.files)
     if !options.judgesAllFiles {
       leaveOutChartTests(&draft)
+      draft.inputs.unrecognised += CloudRunServices.remove(from: &draft)
       draft.inputs.deployment.variants += BundledCopies.remove(from: &draft.objects)
       draft.inputs.templates += UnfinishedManifests.remove(from: &draft.objects)
       for (path, judged) in Alternatives.remove(from: &draft.objects) {

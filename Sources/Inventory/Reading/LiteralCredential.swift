@@ -149,6 +149,7 @@ public enum LiteralCredential {
       "", "true", "false", "yes", "no", "on", "off", "none", "null", "nil", "0", "1", "enabled",
       "disabled", "foo", "bar", "foobar", "barfoo", "redacted", "[redacted]", "optional",
       "required", "todo", "fixme", "unused", "not-used", "not_used", "notused", "ignored", "n/a",
+      "noauth", "no-auth",
       // The example of snmp_exporter's generator, which its output keeps where nothing uses it.
       "otherpass",
       // The attribute of LDAP that FreeRADIUS names in its module ldap.

@@ -92,6 +92,9 @@ extension Cluster {
         let name = (spec["scaleTargetRef"] ?? spec["targetRef"] ?? spec["workloadRef"])["name"]
         if name == nil { continue }
         found[name.isUnknown ? nil : name?.text, default: []].insert(scaler.namespace)
+        if let renamed = scaler.renamedTarget {
+          found[renamed, default: []].insert(scaler.namespace)
+        }
       }
       return found
     }
@@ -102,7 +105,8 @@ extension Cluster {
     if objects("Rollout").isEmpty { return nil }
     return placement.objects("Rollout", beside: workload.object).first {
       let reference = $0.spec["workloadRef"]
-      return reference["kind"]?.text == workload.kind && reference["name"]?.text == workload.name
+      return reference["kind"]?.text == workload.kind
+        && (reference["name"]?.text == workload.name || $0.renamedTarget == workload.name)
     }
   }
 
@@ -173,5 +177,14 @@ extension Workload {
       $0.baseName.hasPrefix("cluster-proportional-autoscaler")
         || $0.repository.hasSuffix("hardened-cluster-autoscaler")
     }
+  }
+}
+
+extension Object {
+  /// The name of a Rollout, if kustomize has given it a prefix or suffix that its `workloadRef` lacks.
+  /// Argo Rollouts publishes a configuration that changes both, which is usually loaded from a URL.
+  fileprivate var renamedTarget: String? {
+    guard file.origins != nil, let target = spec["workloadRef"]["name"]?.text else { return nil }
+    return name.hasPrefix(target + "-") || name.hasSuffix("-" + target) ? name : nil
   }
 }

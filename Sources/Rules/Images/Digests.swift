@@ -35,13 +35,14 @@ extension Images {
         image: ${IMAGE}
       """,
     judging: habits
-  ) { habit, _ in habit.verdict("have no digest") }
+  ) { habit, _ in habit.verdict("do not all have a digest") }
 
   private static func habits(in cluster: Cluster) -> [Habit] {
     let uses = cluster.imageUses.filter { use in
       guard let image = use.container.image else { return false }
       // A chart may have a digest beside its tag.
-      return !isFilledInLater(image, in: cluster) && !(use.isOfChart && image.digest == nil)
+      return !isFilledInLater(image, of: use, in: cluster)
+        && !(use.isOfChart && image.digest == nil)
     }
     return Habit.of(uses, "the images", at: \.container.imageLocation) {
       $0.container.image?.digest == nil

@@ -72,7 +72,7 @@ extension Images {
       """,
     judging: \.imageUses
   ) { use, cluster in
-    guard let image = use.container.image, !isFilledInLater(image, in: cluster) else {
+    guard let image = use.container.image, !isFilledInLater(image, of: use, in: cluster) else {
       return .notApplicable
     }
     if image.digest != nil { return .passes }

@@ -93,7 +93,10 @@ extension Images {
       return use.container.image?.repository.hasPrefix("bitnamilegacy") == true
         ? fixForLegacyCharts : fixForCharts
     }
-    return isTask(use) ? fixForTasks : fixForBitnami
+    if use.container.image?.baseName == "nginx-ingress-controller" { return fixForIngressNginx }
+    if isTask(use) { return fixForTasks }
+    let hasData = use.workload.keepsData || use.workload.hasPersistentVolumes
+    return fixForBitnami.adding(hasData ? "Test the migration with a copy of the data first." : nil)
   }
 
   private static let fixForLegacyCharts: Fix = """
@@ -122,7 +125,12 @@ extension Images {
 
   private static let fixForBitnami: Fix = """
     Migrate to the official image of the program. It has other variables, paths and users, so a new \
-    name alone breaks the container. Test the migration with a copy of the data first.
+    name alone breaks the container.
+    """
+
+  private static let fixForIngressNginx: Fix = """
+    Until you have moved to another ingress controller, use bitnamilegacy/ instead of bitnami/, with the \
+    same tag. ingress-nginx was retired in March 2026, so its official images get no fixes either.
     """
 
   // kubernetes/k8s.io#6690 copied the images.

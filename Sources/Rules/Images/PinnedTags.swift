@@ -134,7 +134,7 @@ extension Images {
       """,
     judging: \.imageUses
   ) { use, cluster in
-    guard let image = use.container.image, !isFilledInLater(image, in: cluster) else {
+    guard let image = use.container.image, !isFilledInLater(image, of: use, in: cluster) else {
       return .notApplicable
     }
     if image.digest != nil { return .passes }
@@ -186,7 +186,9 @@ extension Images {
   }
 
   /// Whether a tool replaces the text with the name of an image when it renders the manifest.
-  static func isFilledInLater(_ image: ImageReference, in cluster: Cluster) -> Bool {
+  static func isFilledInLater(
+    _ image: ImageReference, of use: WorkloadContainer, in cluster: Cluster
+  ) -> Bool {
     let text = image.text
     // images/valid-references reports a blank.
     if text.utf8.allSatisfy({ $0 == UInt8(ascii: " ") }) { return true }
@@ -195,6 +197,6 @@ extension Images {
     }
     // Istio's injector replaces the word "auto".
     if text == "auto" || text == "Auto" { return true }
-    return cluster.isRewritten(image)
+    return cluster.isRewritten(image, of: use.workload.object)
   }
 }

@@ -73,7 +73,7 @@ extension Images {
     guard let policy = node?.text, let image = use.container.image else { return .passes }
     // The values of a chart need no tag.
     let isOpen = use.isOfChart && image.tag == nil && image.digest == nil
-    if isOpen || isFilledInLater(image, in: cluster) { return .notApplicable }
+    if isOpen || isFilledInLater(image, of: use, in: cluster) { return .notApplicable }
     if policy == "Never" {
       if cluster.isForDevelopment(use.workload.object) { return .notApplicable }
       return .fails(

@@ -48,7 +48,7 @@ extension Images {
       """,
     judging: \.imageUses
   ) { use, cluster in
-    guard let image = use.container.image, !isFilledInLater(image, in: cluster) else {
+    guard let image = use.container.image, !isFilledInLater(image, of: use, in: cluster) else {
       return .notApplicable
     }
     // Many charts have a value of its own for the registry.

@@ -103,7 +103,9 @@ extension Images {
         "has a blank instead of an image, and no image trigger sets it",
         at: use.container.imageLocation)
     }
-    if isFilledInLater(image, in: cluster) || hasCapitalPlaceholder(text) { return .notApplicable }
+    if isFilledInLater(image, of: use, in: cluster) || hasCapitalPlaceholder(text) {
+      return .notApplicable
+    }
     guard let flaw = flaw(of: image) else { return .passes }
     return .fails("uses \(text), which has an invalid \(flaw)", at: use.container.imageLocation)
   }

@@ -29,6 +29,10 @@ extension Objects {
             }
       }
       if refusals.isEmpty { return [ReviewedObject(object: fields.object, refusal: nil)] }
+      // A schema has the same mistake in many places.
+      if fields.object.kind == "CustomResourceDefinition", refusals.count > 2 {
+        return [ReviewedObject(object: fields.object, refusal: refusals[0], all: refusals)]
+      }
       return refusals.prefix(most).map {
         ReviewedObject(
           object: fields.object, refusal: $0, isByHand: !cluster.inputs.deployment.isGitOps)
@@ -75,11 +79,14 @@ extension Objects {
 struct ReviewedObject: ObjectSubject {
   let object: Object
   let refusal: Refusal?
+  /// All reasons, where one finding stands for them.
+  var all: [Refusal] = []
   /// Whether people or scripts apply it, who can change it on the way.
   var isByHand = false
 
   var verdict: Verdict {
     guard let refusal else { return .passes }
+    if !all.isEmpty { return Objects.verdict(on: all) }
     if refusal.isOfPlaceholder {
       return .fails(
         refusal.message, at: refusal.location,

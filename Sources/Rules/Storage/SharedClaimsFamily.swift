@@ -28,7 +28,7 @@ extension Storage {
 
   /// The failure of a Deployment whose pods would need a disk twice that the pod itself names.
   static func contestedDisk(_ workload: Workload, _ cluster: Cluster) -> Verdict? {
-    guard let disk = workload.template.volumes.first(where: isWrittenDisk) else { return nil }
+    guard let disk = workload.template.volumes.first(where: Workloads.isDisk) else { return nil }
     let name = disk["name"]?.text ?? ""
     if let replicas = cluster.mostReplicas(of: workload), replicas > 1 {
       return .fails(
@@ -40,11 +40,6 @@ extension Storage {
       "can hang in a rolling update, because the old pod still uses disk \(name)",
       at: disk["name"]?.location, fix: fixOfStrategy(workload, cluster)
     ).relying(on: [workload.spec["strategy"]])
-  }
-
-  /// Several nodes can attach a disk that they only read.
-  static func isWrittenDisk(_ volume: Node) -> Bool {
-    Workloads.isDisk(volume) && !volume.entries.contains { $0.value["readOnly"]?.bool == true }
   }
 
   /// Whether an update starts a new pod while the old one runs.

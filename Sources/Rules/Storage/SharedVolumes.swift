@@ -218,7 +218,9 @@ extension Storage {
         ).relying(on: [workload.spec["strategy"]])
           .mitigated(by: doubt)
           .mitigated(
-            by: cluster.traffic.sideRole(of: workload) == .tooling ? SideRole.tooling.reason : nil)
+            by: cluster.traffic.sideRole(of: workload).flatMap {
+              [.tooling, .personal].contains($0) ? $0.reason : nil
+            })
       }
     }
     if let failure = rivalry(workload, cluster) { return failure }
@@ -274,7 +276,7 @@ extension Cluster {
       if $0.kind != "Deployment", Storage.rivalry($0, self) == nil { return false }
       return $0.declaredReplicas != 0
         && $0.template.volumes.contains {
-          $0["persistentVolumeClaim"].given != nil || Storage.isWrittenDisk($0)
+          $0["persistentVolumeClaim"].given != nil || Workloads.isDisk($0)
         }
         && !isForDevelopment($0.object) && !$0.template.running.allSatisfy(\.rests)
     }

@@ -3,7 +3,8 @@ enum Storage: Area {
   static let id = "storage"
   static let title = "Storage"
   static let rules: [Rule] = [
-    sharedVolumes, existingClasses, existingClaims, noLocalState, mountedDataDirectories,
+    sharedVolumes, existingClasses, existingClaims, noLocalState, durableChartDatabases,
+    mountedDataDirectories,
     topologyAwareBinding,
     defaultClass, expandableClasses, encryptedClasses, retainedVolumes,
     keptClaims, csiProvisioners, possibleAccessModes, noLocalDefault, claimSizes, claimModes,

@@ -55,6 +55,10 @@ extension Versions {
       apiVersion: example.org/v1alpha1
       kind: Thing
       metadata: {name: web, namespace: shop}
+      # fails
+      apiVersion: ↓helm.toolkit.fluxcd.io/v2beta1
+      kind: HelmRelease
+      metadata: {name: web, namespace: shop}
       """,
     judging: \.datedCustomObjects
   ) { object, cluster in
@@ -115,7 +119,34 @@ struct CustomEnds {
     ],
     "snapshot.storage.k8s.io/v1beta1": [snapshots(since: "6.0")],
     "keda.k8s.io/v1alpha1": keda, "traefik.containo.us/v1alpha1": traefik,
+    "source.toolkit.fluxcd.io/v1beta1": flux("2.7", "source", "v1"),
+    "source.toolkit.fluxcd.io/v1beta2": flux("2.8", "source", "v1"),
+    "kustomize.toolkit.fluxcd.io/v1beta1": flux("2.7", "kustomize", "v1", changes: patchesOfFlux),
+    "kustomize.toolkit.fluxcd.io/v1beta2": flux("2.8", "kustomize", "v1", changes: patchesOfFlux),
+    "helm.toolkit.fluxcd.io/v2beta1": flux("2.7", "helm", "v2", changes: patchesOfFlux),
+    "helm.toolkit.fluxcd.io/v2beta2": flux("2.8", "helm", "v2", changes: patchesOfFlux),
+    "image.toolkit.fluxcd.io/v1beta1": flux("2.7", "image", "v1"),
+    "image.toolkit.fluxcd.io/v1beta2": flux("2.9", "image", "v1"),
+    "notification.toolkit.fluxcd.io/v1beta1": notifications("2.7"),
+    "notification.toolkit.fluxcd.io/v1beta2": notifications("2.9"),
   ]
+
+  /// fluxcd.io/blog, "Upgrade Procedure" in the announcements of Flux 2.7, 2.8 and 2.9.
+  private static func flux(
+    _ release: String, _ group: String, _ version: String, changes: String = ""
+  ) -> [CustomEnds] {
+    let replacement = "\(group).toolkit.fluxcd.io/\(version)"
+    return [CustomEnds(since: "Flux \(release)", replacement: replacement, changes: changes)]
+  }
+
+  private static let patchesOfFlux =
+    "move patchesStrategicMerge and patchesJson6902, if there are any, to patches"
+
+  private static func notifications(_ release: String) -> [CustomEnds] {
+    var ends = flux(release, "notification", "v1")
+    ends[0].kinds = ["Receiver"]
+    return ends + flux(release, "notification", "v1beta3")
+  }
 
   /// cert-manager.io/docs `releases/upgrading/upgrading-0.10-0.11`.
   private static let firstCertManager = [

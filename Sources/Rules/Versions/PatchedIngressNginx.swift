@@ -80,6 +80,14 @@ extension Versions {
       - name: controller
         image: ↓example.com/ingress-nginx-controller-custom:1.8.0a
         args: [/nginx-ingress-controller, '--validating-webhook=:8443']
+      # fails: Bitnami's build of the same program
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: a, image: ↓"bitnami/nginx-ingress-controller:1.6.4", args: ["--validating-webhook=:8443"]}
+      # passes
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: a, image: "bitnami/nginx-ingress-controller:1.12.1-debian-12-r0", args: ["--validating-webhook=:8443"]}
       """,
     judging: \.ingressControllers
   ) { controller, _ in
@@ -133,13 +141,17 @@ extension Cluster {
   fileprivate var ingressControllers: [IngressController] {
     let names = [
       "ingress-nginx/controller", "ingress-nginx/controller-chroot",
-      "google_containers/nginx-ingress-controller",
+      "google_containers/nginx-ingress-controller", "bitnami/nginx-ingress-controller",
+      "bitnamilegacy/nginx-ingress-controller",
+      "kubernetes-ingress-controller/nginx-ingress-controller",
     ]
     return imageUses.compactMap { use in
       guard let image = use.container.image, let tag = image.tag else { return nil }
       let isCustom = !names.contains { AddOn.isName($0, of: image) }
       guard !isCustom || image.baseName.hasPrefix("ingress-nginx-controller"),
-        let version = Version(isCustom ? String(tag.prefix { "v.0123456789".contains($0) }) : tag),
+        let version = Version(
+          isCustom || tag.holds("-debian")
+            ? String(tag.prefix { "v.0123456789".contains($0) }) : tag),
         !isCustom || version.major == 1 && version.minor > 0
       else { return nil }
       return IngressController(

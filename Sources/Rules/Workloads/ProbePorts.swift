@@ -62,6 +62,9 @@ extension Workloads {
         livenessProbe: {tcpSocket: {port: ↓80}, initialDelaySeconds: 7200}
       -- Service --
       spec.ports: [{port: 80, targetPort: 8080}]
+      # fails, mitigated: nothing waits for a job to be ready
+      -- Job --
+      spec.template.spec.containers: [{name: a, startupProbe: {httpGet: {port: ↓http}}}]
       """,
     judging: \.runningContainers, where: concerns
   ) { subject, cluster in
@@ -69,6 +72,13 @@ extension Workloads {
       if let failure = portOfService(probe, of: subject, in: cluster) { return failure }
       guard let port = probe.port, let name = port.string, Int(name) == nil else { continue }
       if !subject.container.ports.contains(where: { $0["name"]?.text == name }) {
+        if ["Job", "CronJob"].contains(subject.workload.kind), subject.container.ports.isEmpty {
+          return .fails(
+            "declares no port named \(name), so its probes do nothing", at: port.location,
+            fix:
+              "Remove the probes. With a port number, they would stop a job that serves no requests."
+          ).mitigated(by: "the job still runs")
+        }
         // kubernetes `pkg/kubelet/prober/worker.go` discards the result of such a probe.
         let isOfLiveness =
           subject.container.livenessProbe.map(Probe.init)?.port?.location == port.location

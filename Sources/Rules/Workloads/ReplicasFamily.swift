@@ -113,10 +113,13 @@ extension Workloads {
 
   /// Whether the volume is a disk that one node can write to at a time, named in the pod itself.
   static func isDisk(_ volume: Node) -> Bool {
-    [
-      "awsElasticBlockStore", "azureDisk", "cinder", "fc", "gcePersistentDisk", "iscsi", "rbd",
-      "vsphereVolume",
-    ].contains { volume[$0] != nil }
+    // kubernetes.io, "Volumes": several nodes can mount these if they only read.
+    ["fc", "gcePersistentDisk", "iscsi", "rbd"].contains {
+      volume[$0] != nil && volume[$0]["readOnly"]?.bool != true
+    }
+      || ["awsElasticBlockStore", "azureDisk", "cinder", "vsphereVolume"].contains {
+        volume[$0] != nil
+      }
   }
 
   /// Whether the volume outlives the pod: not one for settings, sockets or devices of the node.

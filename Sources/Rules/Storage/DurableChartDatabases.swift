@@ -1,0 +1,97 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Storage {
+  static let durableChartDatabases = Rule(
+    "storage/durable-chart-databases",
+    title: "Databases of Helm releases have persistence enabled",
+    problem: "Persistence of a database is disabled",
+    severity: .high,
+    why: """
+      With persistence.enabled: false, the charts of databases put the data in an emptyDir. It is lost \
+      when the pod is deleted, as in each upgrade and each drain of its node.
+      """,
+    fix: """
+      Back up the data first, because the change replaces the pod. Delete the StatefulSet, whose \
+      volumeClaimTemplates cannot be changed. Then set persistence.enabled to true, and restore the data. \
+      If the data is temporary, waive the finding (see kready explain storage/durable-chart-databases).
+      """,
+    examples: """
+      # fails
+      -- release.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: db}
+      spec:
+        chart: {spec: {chart: postgresql}}
+        values: {primary: {persistence: {enabled: ↓false}}}
+      # passes
+      -- release.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: shop}
+      spec:
+        chart: {spec: {chart: shop}}
+        values: {mongodb: {enabled: true, persistence: {enabled: true}}}
+      # fails, mitigated: the values do not say that the subchart is enabled
+      -- release.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: shop}
+      spec:
+        chart: {spec: {chart: shop}}
+        values: {mariadb: {primary: {persistence: {enabled: ↓false}}}}
+      # not applicable: the subchart is disabled
+      -- release.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: shop}
+      spec:
+        chart: {spec: {chart: shop}}
+        values: {postgresql: {enabled: false, primary: {persistence: {enabled: false}}}}
+      """,
+    judging: chartDatabases
+  ) { database, cluster in
+    guard let isPersistent = database.setting.bool else {
+      return .notAssessed(missing: .finalValues)
+    }
+    if isPersistent { return .passes }
+    if cluster.isForDevelopment(database.object) { return .notApplicable }
+    return .fails("runs \(database.program) without a persistent volume")
+      .mitigated(by: database.doubt)
+  }
+
+  private struct ChartDatabase: ObjectSubject {
+    let object: Object
+    let program: String
+    /// The value of `persistence.enabled`.
+    let setting: Node
+    let doubt: String?
+
+    var location: Location { setting.location }
+  }
+
+  /// The names and paths are those of bitnami/charts, which other charts include as subcharts.
+  private static func chartDatabases(_ cluster: Cluster) -> [ChartDatabase] {
+    var found: [ChartDatabase] = []
+    for release in cluster.releases {
+      for program in ["postgresql", "mysql", "mariadb", "mongodb"] {
+        let isChart = release.chart == program
+        let part = isChart ? release.values : release.values[program]
+        let setting =
+          part[path: "primary.persistence.enabled"].node ?? part[path: "persistence.enabled"].node
+        guard let setting, !part.isOff else { continue }
+        let runs = isChart || part["enabled"].node?.bool == true
+        let doubt: String? =
+          !release.showsAllValues
+          ? "values outside the input may enable it"
+          : runs ? nil : "the chart is not rendered, and may not run this database"
+        found.append(
+          ChartDatabase(object: release.object, program: program, setting: setting, doubt: doubt))
+      }
+    }
+    return found
+  }
+}
