@@ -105,7 +105,9 @@ extension ImageReference {
     "eventstore", "pgvector", "qdrant", "weaviate", "arangodb", "chromadb", "cockroachdb",
     "falkordb",
     "foundationdb", "graphdb", "greptimedb", "immudb", "iotdb", "kurrentdb", "orientdb", "paradedb",
-    "questdb", "ravendb", "scylladb", "surrealdb", "dynamodb",
+    "questdb", "ravendb", "scylladb", "surrealdb", "dynamodb", "typedb", "edgedb", "arcadedb",
+    "terminusdb", "cnosdb", "spacetimedb", "cratedb", "yugabytedb", "documentdb", "griddb",
+    "lancedb", "vectordb",
   ]
 
   private static let caches: Set<String> = [

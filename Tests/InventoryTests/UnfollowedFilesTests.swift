@@ -1,3 +1,4 @@
+import Kubernetes
 import Testing
 import Text
 
@@ -112,6 +113,28 @@ import Text
       ("app/kustomization.yaml", "resources: [a.yaml]\n"), ("app/a.yaml", Self.map("a")),
     ])
     #expect(found.notes.replacedImages == ["web", "db"])
+  }
+
+  @Test func aRolloutRunsItsDeploymentAlsoWithASuffix() {
+    let objects = """
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec: {replicas: 0, template: {spec: {containers: [{name: web, image: web}]}}}
+      ---
+      apiVersion: argoproj.io/v1alpha1
+      kind: Rollout
+      metadata: {name: rollout}
+      spec: {replicas: 3, workloadRef: {kind: Deployment, name: web}}
+      """
+    let files = [
+      SourceFile(path: "app/a.yaml", text: objects),
+      SourceFile(path: "app/kustomization.yaml", text: "resources: [a.yaml]\nnameSuffix: -prod\n"),
+    ]
+    let cluster = ClusterReader.read(files, options: ReadingOptions(now: Timestamp(seconds: 0)))
+    let deployments = cluster.workloads.filter { $0.kind == "Deployment" }
+    #expect(deployments.map(cluster.isParked) == [false])
+    #expect(deployments.map(cluster.leastReplicas) == [3])
   }
 
   @Test func theFirstFluxMayReadOutsideAFolder() {

@@ -13,11 +13,24 @@ enum CloudRunServices {
     var paths: Set<String> = []
     draft.objects.removeAll { object in
       guard object.group == "serving.knative.dev",
-        folders.contains(object.folder) || object.file.bytes.holds("run.googleapis.com/")
+        folders.contains(object.folder) || isAnnotated(object), !hasCredential(object)
       else { return false }
       paths.insert(object.file.path)
       return true
     }
     return paths.sorted().map { .init(path: $0, reason: "a service of Cloud Run") }
+  }
+
+  private static func isAnnotated(_ object: Object) -> Bool {
+    let own =
+      object.annotations.pairs + Labels(object.spec["template"]["metadata"]["annotations"]).pairs
+    return own.contains { $0.key.hasPrefix("run.googleapis.com/") }
+  }
+
+  /// A password in the repository has to be reported, wherever the service runs.
+  private static func hasCredential(_ object: Object) -> Bool {
+    object.node.descendants().contains {
+      $0.node.text != nil && LiteralCredential.wasTaken(at: $0.node.location)
+    }
   }
 }

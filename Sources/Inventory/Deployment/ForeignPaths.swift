@@ -8,6 +8,8 @@ import YAML
 struct ForeignPaths {
   /// By the name of a repository of Argo CD, its paths that are folders here.
   private var present: [Substring: Set<String>] = [:]
+  /// By the name of a repository, its paths with the clusters that they go to.
+  private var targets: [Substring: Set<[String?]>] = [:]
   /// The repositories with a path that is not here.
   private var incomplete: Set<Substring> = []
   /// The repository that is clearly this one: most paths that are here are its own.
@@ -25,6 +27,7 @@ struct ForeignPaths {
           ofFlux.insert(path)
         }
         guard let name = object.repository else { continue }
+        targets[name, default: []].insert([path, object.destination])
         if isHere(path) { present[name, default: []].insert(path) } else { incomplete.insert(name) }
       }
     }
@@ -50,9 +53,10 @@ struct ForeignPaths {
         && (own != nil || isShared && object.filter.recursion != nil)
     }
     guard let own else { return false }
-    // Many repositories have a folder `config` or `deploy`.
     let isDoubtful = incomplete.contains(name) || present[name]?.contains("") == true
-    return present[own]?.contains(path) == true || isDoubtful && !path.holds("/")
+    // A cluster does not get the same folder twice.
+    return targets[own]?.contains([path, object.destination]) == true
+      || isDoubtful && ["config", "deploy", "manifests", "k8s"].contains(path)
   }
 
   /// Without `./` and slashes at the ends; empty for the top.

@@ -16,7 +16,10 @@ struct Instructions {
       let path = file.path.lowercased()
       return endings.contains(where: path.hasSuffix) || path.contains(".github/workflows/")
     }
-    releases = files.filter { !$0.path.hasSuffix(".md") && $0.bytes.holds("--images") }
+    releases = files.filter {
+      !$0.path.hasSuffix(".md") && $0.bytes.holds("--images")
+        && EnvironmentRank(TreePath.lastPart($0.path)) <= .unknown
+    }
     readme = texts.filter { $0.path.hasSuffix("README.md") }.min {
       $0.path.utf8.count < $1.path.utf8.count
     }
@@ -121,7 +124,8 @@ struct Instructions {
   var replacedImages: Set<String> {
     var names: Set<String> = []
     for file in releases {
-      let text = String(decoding: file.bytes, as: UTF8.self)
+      let text = Self.commands(in: file).filter { !$0.drop(while: \.isWhitespace).hasPrefix("#") }
+        .joined(separator: "\n")
       for rest in text.pieces(around: "--images").dropFirst() {
         let pairs = rest.dropFirst().pieces(atAnyOf: " \t\r\n\"',\\").prefix { $0.holds("=") }
         names.formUnion(pairs.filter { $0.holds("/") }.map { String($0.prefix { $0 != "=" }) })

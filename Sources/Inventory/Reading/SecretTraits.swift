@@ -20,7 +20,7 @@ public struct SecretTraits: Sendable {
   /// only its own clients trust, such as that of a webhook, does not count.
   public func isPrivateKey(_ value: Node) -> Bool { privateKeys.contains(value.location) }
 
-  /// Whether the value of a Secret is a program in which no credential was found.
+  /// Whether the value of a Secret is a program that does not speak of credentials.
   public func isScript(_ value: Node) -> Bool { scripts.contains(value.location) }
 
   /// The configuration of Alertmanager in the value of a Secret, without its addresses and credentials.
@@ -54,13 +54,13 @@ public struct SecretTraits: Sendable {
       bytes.drop { $0 <= 0x20 }.starts(with: "#!/".utf8)
       || bytes.holds("\nimport ") || bytes.starts(with: "import ".utf8)
     guard isProgram, textualSecrets(bytes).isEmpty else { return false }
-    // `PASSWORD=…` has to take its value from a variable, a command or a call.
-    return !String(decoding: bytes, as: UTF8.self).pieces("\n").contains { line in
-      guard let sign = line.firstIndex(of: "=") else { return false }
-      let name = line[..<sign].pieces(atAnyOf: " \t").last ?? ""
-      return LiteralCredential.speaks(String(name))
-        && !line[sign...].contains { "$(`".contains($0) }
-    }
+    // There are too many ways to pass a password to tell a value from a reference.
+    let signs: [StaticString] = [
+      "pass", "pwd", "secret", "token", "key", "cred", "auth", "login", "identified", " -p", " -u",
+      " -a",
+      "://",
+    ]
+    return !signs.contains(where: String(decoding: bytes, as: UTF8.self).lowercased().holds)
   }
 
   /// Whether `tls.key` of a Secret is the key of the first certificate in `tls.crt`; nil if either

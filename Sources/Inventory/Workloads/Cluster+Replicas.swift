@@ -92,7 +92,7 @@ extension Cluster {
         let name = (spec["scaleTargetRef"] ?? spec["targetRef"] ?? spec["workloadRef"])["name"]
         if name == nil { continue }
         found[name.isUnknown ? nil : name?.text, default: []].insert(scaler.namespace)
-        if let renamed = scaler.renamedTarget {
+        for renamed in scaler.renamedTargets {
           found[renamed, default: []].insert(scaler.namespace)
         }
       }
@@ -106,7 +106,8 @@ extension Cluster {
     return placement.objects("Rollout", beside: workload.object).first {
       let reference = $0.spec["workloadRef"]
       return reference["kind"]?.text == workload.kind
-        && (reference["name"]?.text == workload.name || $0.renamedTarget == workload.name)
+        && (reference["name"]?.text == workload.name
+          || $0.file === workload.object.file && $0.renamedTargets.contains(workload.name))
     }
   }
 
@@ -181,10 +182,11 @@ extension Workload {
 }
 
 extension Object {
-  /// The name of a Rollout, if kustomize has given it a prefix or suffix that its `workloadRef` lacks.
-  /// Argo Rollouts publishes a configuration that changes both, which is usually loaded from a URL.
-  fileprivate var renamedTarget: String? {
-    guard file.origins != nil, let target = spec["workloadRef"]["name"]?.text else { return nil }
-    return name.hasPrefix(target + "-") || name.hasSuffix("-" + target) ? name : nil
+  /// What the `workloadRef` of a built Rollout may mean, if it has not got the prefix or suffix of the
+  /// other names. The configuration that makes kustomize change it is usually loaded from a URL.
+  fileprivate var renamedTargets: [String] {
+    guard file.origins != nil, let target = spec["workloadRef"]["name"]?.text, name.holds("-")
+    else { return [] }
+    return ["\(target)-\(name.lastPiece("-"))", "\(name.prefix { $0 != "-" })-\(target)"]
   }
 }

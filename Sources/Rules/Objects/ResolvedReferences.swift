@@ -248,8 +248,9 @@ extension Objects {
         ? elsewhere[0] : nil)
       ?? unboundAccount(for: reference, among: elsewhere)
     {
+      let more = Set(elsewhere.map(\.namespace)).count > 1 ? " and other namespaces" : ""
       return .fails(
-        "\(wanted) in \(reference.namespace ?? ""), but that is in \(other.namespace ?? "")",
+        "\(wanted) in \(reference.namespace ?? ""), but that is in \(other.namespace ?? "")\(more)",
         related: [
           Related(
             "the \(reference.kind)", at: other.metadata["namespace"]?.location ?? other.location)

@@ -13,11 +13,7 @@ extension Storage {
       With persistence.enabled: false, the charts of databases put the data in an emptyDir. It is lost \
       when the pod is deleted, as in each upgrade and each drain of its node.
       """,
-    fix: """
-      Back up the data first, because the change replaces the pod. Delete the StatefulSet, whose \
-      volumeClaimTemplates cannot be changed. Then set persistence.enabled to true, and restore the data. \
-      If the data is temporary, waive the finding (see kready explain storage/durable-chart-databases).
-      """,
+    fix: fixForPersistence("persistence.enabled"),
     examples: """
       # fails
       -- release.yaml --
@@ -59,14 +55,27 @@ extension Storage {
     }
     if isPersistent { return .passes }
     if cluster.isForDevelopment(database.object) { return .notApplicable }
-    return .fails("runs \(database.program) without a persistent volume")
-      .mitigated(by: database.doubt)
+    return .fails(
+      "runs \(database.program) without a persistent volume", fix: fixForPersistence(database.path)
+    )
+    .mitigated(by: database.doubt)
+  }
+
+  private static func fixForPersistence(_ path: String) -> Fix {
+    Fix(
+      """
+      Back up the data first, because the change replaces the pod. Then set \(path) to true, and restore \
+      the data. If the database is a StatefulSet, delete it just before the change: its \
+      volumeClaimTemplates cannot be updated. If the data is temporary, waive the finding \
+      (see kready explain storage/durable-chart-databases).
+      """)
   }
 
   private struct ChartDatabase: ObjectSubject {
     let object: Object
     let program: String
-    /// The value of `persistence.enabled`.
+    /// The keys that lead to `setting`, joined by dots.
+    let path: String
     let setting: Node
     let doubt: String?
 
@@ -80,16 +89,17 @@ extension Storage {
       for program in ["postgresql", "mysql", "mariadb", "mongodb"] {
         let isChart = release.chart == program
         let part = isChart ? release.values : release.values[program]
-        let setting =
-          part[path: "primary.persistence.enabled"].node ?? part[path: "persistence.enabled"].node
-        guard let setting, !part.isOff else { continue }
+        let own = (program == "mongodb" ? "" : "primary.") + "persistence.enabled"
+        guard let setting = part[path: own].node, !part.isOff else { continue }
         let runs = isChart || part["enabled"].node?.bool == true
         let doubt: String? =
           !release.showsAllValues
           ? "values outside the input may enable it"
           : runs ? nil : "the chart is not rendered, and may not run this database"
         found.append(
-          ChartDatabase(object: release.object, program: program, setting: setting, doubt: doubt))
+          ChartDatabase(
+            object: release.object, program: program, path: isChart ? own : "\(program).\(own)",
+            setting: setting, doubt: doubt))
       }
     }
     return found

@@ -76,8 +76,13 @@ extension Versions {
     var steps = ["Set apiVersion to \(end.replacement)"] + CertManagerFields.changes(in: object)
     if !end.changes.isEmpty { steps.append(end.changes) }
     let last = steps.count > 1 ? " and \(steps.removeLast())" : ""
+    // Flux cannot be upgraded while objects are stored in a version that it removes.
+    let upgrade =
+      object.group.hasSuffix("fluxcd.io")
+      ? "upgrade it first, with flux migrate as the upgrade procedure of Flux describes"
+      : "upgrade it first"
     return Fix(
-      "If the installed release does not know the new version yet, upgrade it first. \(steps.joined(separator: ", "))\(last).",
+      "If the installed release does not know the new version yet, \(upgrade). \(steps.joined(separator: ", "))\(last).",
       .write("apiVersion", as: end.replacement))
   }
 }
@@ -119,14 +124,16 @@ struct CustomEnds {
     ],
     "snapshot.storage.k8s.io/v1beta1": [snapshots(since: "6.0")],
     "keda.k8s.io/v1alpha1": keda, "traefik.containo.us/v1alpha1": traefik,
-    "source.toolkit.fluxcd.io/v1beta1": flux("2.7", "source", "v1"),
-    "source.toolkit.fluxcd.io/v1beta2": flux("2.8", "source", "v1"),
-    "kustomize.toolkit.fluxcd.io/v1beta1": flux("2.7", "kustomize", "v1", changes: patchesOfFlux),
-    "kustomize.toolkit.fluxcd.io/v1beta2": flux("2.8", "kustomize", "v1", changes: patchesOfFlux),
-    "helm.toolkit.fluxcd.io/v2beta1": flux("2.7", "helm", "v2", changes: patchesOfFlux),
-    "helm.toolkit.fluxcd.io/v2beta2": flux("2.8", "helm", "v2", changes: patchesOfFlux),
-    "image.toolkit.fluxcd.io/v1beta1": flux("2.7", "image", "v1"),
-    "image.toolkit.fluxcd.io/v1beta2": flux("2.9", "image", "v1"),
+    "source.toolkit.fluxcd.io/v1beta1": flux("2.7", "source", "v1", changes: ofSources),
+    "source.toolkit.fluxcd.io/v1beta2": flux("2.8", "source", "v1", changes: ofSources),
+    "kustomize.toolkit.fluxcd.io/v1beta1": flux(
+      "2.7", "kustomize", "v1", changes: ofKustomizations),
+    "kustomize.toolkit.fluxcd.io/v1beta2": flux(
+      "2.8", "kustomize", "v1", changes: ofKustomizations),
+    "helm.toolkit.fluxcd.io/v2beta1": flux("2.7", "helm", "v2", changes: ofReleases),
+    "helm.toolkit.fluxcd.io/v2beta2": flux("2.8", "helm", "v2", changes: ofReleases),
+    "image.toolkit.fluxcd.io/v1beta1": flux("2.7", "image", "v1", changes: ofImages),
+    "image.toolkit.fluxcd.io/v1beta2": flux("2.9", "image", "v1", changes: ofImages),
     "notification.toolkit.fluxcd.io/v1beta1": notifications("2.7"),
     "notification.toolkit.fluxcd.io/v1beta2": notifications("2.9"),
   ]
@@ -139,8 +146,12 @@ struct CustomEnds {
     return [CustomEnds(since: "Flux \(release)", replacement: replacement, changes: changes)]
   }
 
-  private static let patchesOfFlux =
-    "move patchesStrategicMerge and patchesJson6902, if there are any, to patches"
+  private static let ofSources = "remove gitImplementation, if it is set"
+  private static let ofKustomizations =
+    "remove validation and move patchesStrategicMerge and patchesJson6902 to patches, if these are set"
+  private static let ofReleases =
+    "move valuesFile to valuesFiles, and patchesStrategicMerge and patchesJson6902 to patches, if these are set"
+  private static let ofImages = "replace .Updated with .Changed, if a messageTemplate uses it"
 
   private static func notifications(_ release: String) -> [CustomEnds] {
     var ends = flux(release, "notification", "v1")

@@ -1,0 +1,175 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+/// A web interface without a login in its default settings.
+///
+/// Sources: longhorn.io, "Create an Ingress with Basic Authentication"; prometheus.io, "Security model";
+/// the README of Kafdrop; tektoncd/dashboard, `docs/install.md`; the values of the charts.
+struct WebConsole {
+  let name: String
+  /// As it reads after "its visitors can".
+  let power: String
+  let image: String
+  /// The names that charts and operators give its Service.
+  let services: [String]
+  /// Charts, with the path of the Ingress in their values.
+  var ingresses: [(chart: String, path: String)] = []
+
+  static let all = [
+    WebConsole(
+      name: "Longhorn", power: "delete volumes and backups", image: "longhorn-ui",
+      services: ["longhorn-frontend"], ingresses: [("longhorn", "ingress")]),
+    WebConsole(
+      name: "Alertmanager", power: "silence all alerts", image: "alertmanager",
+      services: ["alertmanager-operated", "kube-prometheus-stack-alertmanager"],
+      ingresses: [("kube-prometheus-stack", "alertmanager.ingress")]),
+    WebConsole(
+      name: "Prometheus", power: "read all metrics and targets", image: "prometheus",
+      services: ["prometheus-operated", "kube-prometheus-stack-prometheus"],
+      ingresses: [("kube-prometheus-stack", "prometheus.ingress")]),
+    WebConsole(
+      name: "Hubble", power: "watch the traffic of all pods", image: "hubble-ui",
+      services: ["hubble-ui"], ingresses: [("cilium", "hubble.ui.ingress")]),
+    WebConsole(name: "Kafdrop", power: "read all messages", image: "kafdrop", services: []),
+    WebConsole(
+      name: "the Tekton Dashboard", power: "read the logs of all pipelines", image: "",
+      services: ["tekton-dashboard"]),
+  ]
+}
+
+extension WebConsole {
+  /// nil also if the pods have a sidecar or a setting that may ask for a login.
+  init?(behind name: String, from route: Object, in cluster: Cluster) {
+    let service = cluster.referenced("Service", name, from: route).flatMap(Service.init)
+    let containers = service.flatMap { cluster.workloads(of: $0).first }?.template.running ?? []
+    let known = Self.all.first { console in
+      console.services.contains(name) || containers.contains { $0.image?.baseName == console.image }
+    }
+    guard let known else { return nil }
+    let mayAsk = containers.contains { container in
+      RoutedConsole.mayCheck(container.name + (container.image?.baseName ?? ""))
+        || container.arguments.contains { $0.text?.holds("--web.config") == true }
+    }
+    if mayAsk { return nil }
+    self = known
+  }
+}
+
+/// A route to a console, or the values of a chart that make one.
+struct RoutedConsole: ObjectSubject {
+  let object: Object
+  let console: WebConsole
+  let place: Location?
+  let isGuarded: Bool
+  let isPrivate: Bool
+  var mayBeGuarded: Bool
+
+  init(_ console: WebConsole, route: Object) {
+    (object, self.console, place) = (route, console, nil)
+    let entries = route.spec?.descendants(limit: 500).flatMap(\.node.entries) ?? []
+    isGuarded = route.admitsOnlyKnownClients
+    isPrivate =
+      route.isForStaff || Self.isPrivate(class: route.ingressClass, route.annotations)
+      || Self.hasPrivateHosts(entries)
+    mayBeGuarded =
+      (entries.map(\.key) + route.annotations.pairs.map(\.key)).contains(where: Self.mayCheck)
+      // OpenShift passes these on to a proxy in the pod.
+      || ["reencrypt", "passthrough"].contains(route.spec["tls"]["termination"]?.text)
+  }
+
+  init(_ console: WebConsole, _ ingress: ChartValues, of release: ChartRelease, at place: Location)
+  {
+    (object, self.console, self.place) = (release.object, console, place)
+    let annotations = Labels(ingress["annotations"].node)
+    let name =
+      (ingress["ingressClassName"].text ?? ingress["className"].text)
+      ?? annotations["kubernetes.io/ingress.class"] ?? ""
+    isGuarded = annotations.admitOnlyKnownClients
+    isPrivate =
+      Self.isPrivate(class: name, annotations) || Self.hasPrivateHosts(ingress.node.entries)
+    // The operator of Prometheus adds `containers` to the pods.
+    let hasSidecars = ["prometheus.prometheusSpec", "alertmanager.alertmanagerSpec"].contains {
+      !release.values[path: $0]["containers"].items.isEmpty
+    }
+    mayBeGuarded =
+      !release.showsAllValues || hasSidecars
+      || ingress["annotations"].entries.contains { Self.mayCheck($0.key) }
+  }
+
+  private static func isPrivate(class name: String, _ annotations: Labels) -> Bool {
+    // A load balancer of AWS is internal by default.
+    name == "alb"
+      ? annotations["alb.ingress.kubernetes.io/scheme"] != "internet-facing"
+      : name.pieces("-").contains(where: privateWords.contains)
+  }
+
+  /// Whether there are hosts among the entries, and each has a domain or subdomain for private use.
+  private static func hasPrivateHosts(_ entries: [Node.Entry]) -> Bool {
+    let keys = ["host", "hosts", "hostnames", "fqdn", "match"]
+    let texts = entries.filter { keys.contains($0.key) }.flatMap { [$0.value] + $0.value.items }
+    let hosts = texts.compactMap(\.string).flatMap { $0.pieces("`") }.filter { $0.holds(".") }
+    return !hosts.isEmpty
+      && hosts.allSatisfy { host in
+        let labels = host.pieces(".")
+        return ["internal", "lan", "local", "localhost", "arpa", "corp", "home"].contains(
+          labels.last)
+          || host.hasSuffix(".ts.net")
+          || labels.dropLast(2).flatMap { $0.pieces("-") }.contains(where: privateWords.contains)
+      }
+  }
+
+  private static let privateWords: Set<Substring> = [
+    "internal", "int", "intra", "private", "tailscale", "vpn", "lan", "local", "corp",
+  ]
+
+  /// Whether a key or a name speaks of something that can check requests.
+  static func mayCheck(_ name: String) -> Bool {
+    let words: [StaticString] = [
+      "auth", "middleware", "snippet", "plugin", "extensionref", "rbac-proxy", "oidc", "ipallow",
+      "security-groups", "pomerium", "allow-list", "router.openshift.io/ip",
+    ]
+    return words.contains(where: name.lowercased().holds)
+  }
+}
+
+extension Cluster {
+  /// Whether a policy, a tunnel or a setting of an ingress controller may guard routes that show nothing.
+  var mayGuardAllRoutes: Bool {
+    let kinds = [
+      "SecurityPolicy", "AuthorizationPolicy", "GCPBackendPolicy", "BackendConfig", "TrafficPolicy",
+    ]
+    if kinds.contains(where: { !objects($0).isEmpty }) || hasInternalBalancer { return true }
+    // Cloudflare Access is set up outside the cluster.
+    if workloads.contains(where: { $0.runs(["cloudflared"]) })
+      || releases.contains(where: { ($0.object.name + ($0.chart ?? "")).holds("cloudflare") })
+    {
+      return true
+    }
+    let settings = [
+      "global-auth-url", "whitelist-source-range", "allowlist-source-range",
+      "loadBalancerSourceRanges", "middlewares",
+    ]
+    let values = controllerValues.flatMap { part in settings.compactMap { part[$0].node } }
+    let data = objects("ConfigMap").flatMap { map in settings.compactMap { map.node["data"][$0] } }
+    return (values + data).contains { !$0.items.isEmpty || $0.text?.isEmpty == false }
+  }
+
+  private var controllerValues: [ChartValues] {
+    (releases(ofChart: "ingress-nginx") + releases(ofChart: "traefik")).flatMap(
+      \.values.activeParts)
+  }
+
+  /// Whether an ingress controller or a Gateway gets an internal load balancer from its cloud.
+  private var hasInternalBalancer: Bool {
+    let ofServices = services.filter { workloads(of: $0).contains(where: \.isIngressController) }
+    let annotations =
+      controllerValues.map { Labels($0["annotations"].node) } + ofServices.map(\.object.annotations)
+    return annotations.flatMap(\.pairs).contains { key, value in
+      key.holds("load-balancer") && (key.holds("internal") || value.lowercased() == "internal")
+    }
+      // The regional internal load balancer of GKE.
+      || objects("Gateway").contains { $0.spec["gatewayClassName"]?.text?.holds("-rilb") == true }
+  }
+}
