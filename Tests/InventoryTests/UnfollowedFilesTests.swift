@@ -137,6 +137,33 @@ import Text
     #expect(deployments.map(cluster.leastReplicas) == [3])
   }
 
+  @Test func variablesComeFromTheClusterThatLeadsToTheObject() {
+    let from = ", postBuild: {substituteFrom: [{kind: ConfigMap, name: vars}]}"
+    let files = ["east", "west"].flatMap { name in
+      let settings = Self.map("vars") + "\ndata: {SITE: \(name)}\n"
+      return [
+        ("clusters/\(name)/vars.yaml", settings),
+        ("clusters/\(name)/apps.yaml", Self.flux(to: "sites/\(name)").1),
+        ("sites/\(name)/web.yaml", Self.flux(to: "web", from).1),
+      ]
+    }
+    let found = read(files + [("web/a.yaml", Self.map("web-${SITE}"))])
+    #expect(Set(found.clusters.values.joined()).isSuperset(of: ["web-east", "web-west"]))
+  }
+
+  @Test func aPatchFindsAnObjectByTheNameInItsAnnotations() {
+    let notes = [("Kinds", "ConfigMap"), ("Names", "a"), ("Namespaces", "default")].map {
+      "internal.config.kubernetes.io/previous\($0): \($1)"
+    }
+    let head = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a"
+    let found = read([
+      ("a.yaml", head + ", namespace: shop, annotations: {\(notes.joined(separator: ", "))}}\n"),
+      ("p.yaml", head + "}\ndata: {a: b}\n"),
+      ("kustomization.yaml", "resources: [a.yaml]\npatches: [{path: p.yaml}]\n"),
+    ])
+    #expect(found.notes.refused.map(\.message) == [])
+  }
+
   @Test func theFirstFluxMayReadOutsideAFolder() {
     let found = read([
       ("prod/.flux.yaml", "command: kustomize build --load_restrictor none .\n"),

@@ -34,6 +34,8 @@ struct GitOps {
     var subject: String?
     /// The subjects of the last steps that first led to it, and its own.
     var lineage: [String] = []
+    /// The paths of the files with the objects that first led to it, the nearest first.
+    var owners: [String] = []
     var content: FluxContent?
 
     mutating func take(_ build: Build, as text: SourceFile) {
@@ -229,7 +231,7 @@ struct GitOps {
       guard var step = steps[key], step.next.isEmpty else { continue }
       let built = VariableSources(step.files)
       for written in step.files.filter(GitOpsObject.mayStand).flatMap(GitOpsObject.read) {
-        let object = variables.filled(generated(written), beside: built)
+        let object = variables.filled(generated(written), beside: built, after: step.owners)
         needed += object.neededPaths.map { (key, $0) }
         let found = object.paths.map { folders($0, of: object) }
         let hasAny = found.contains { !$0.isEmpty }
@@ -243,7 +245,10 @@ struct GitOps {
           }
           for folder in folders {
             let (next, isNew) = self.step(for: folder, of: path, by: object, after: step.lineage)
-            if isNew { pending.append(next) }
+            if isNew {
+              pending.append(next)
+              steps[next]?.owners = [object.object.location.outermost.path] + step.owners.prefix(8)
+            }
             if next != key { step.next.append(next) }
           }
         }

@@ -23,14 +23,17 @@ struct VariableSources {
   /// their defaults do not apply and no report shows their values.
   ///
   /// Each cluster of a repository may have a source of the same name. The one that is built together
-  /// with the object counts, or else the nearest.
-  func filled(_ object: GitOpsObject, beside built: VariableSources) -> GitOpsObject {
+  /// with the object counts, or else the nearest: to the object, then to the files of its `owners`.
+  func filled(_ object: GitOpsObject, beside built: VariableSources, after owners: [String])
+    -> GitOpsObject
+  {
     guard var finish = object.finish, !object.variableSources.isEmpty else { return object }
     var variables: [String: String] = [:]
     var filled = object
+    let paths = [object.object.file.path] + owners
     for name in object.variableSources {
-      let certain = built.nearest(name, to: object.object)
-      guard let source = certain ?? nearest(name, to: object.object) ?? guess(name, object.object)
+      let certain = built.nearest(name, to: object.object, paths)
+      guard let source = certain ?? nearest(name, to: object.object, paths) ?? guess(name, paths)
       else { continue }
       for entry in source.node["data"].entries + source.node["stringData"].entries {
         if certain != nil { filled.namesInSources.append(entry.key) }
@@ -43,27 +46,28 @@ struct VariableSources {
     return filled
   }
 
-  private func nearest(_ name: String, to reader: Object) -> Object? {
+  private func nearest(_ name: String, to reader: Object, _ paths: [String]) -> Object? {
     let cluster = Root(title: reader.file.path).clusterFolder
     return sources[name, default: []].filter { source in
       (source.namespace == reader.namespace || source.namespace == nil)
         // Secrets are often made by hand, so that the only one here may be that of another cluster.
         && (source.kind != "Secret"
           || [nil, cluster].contains(Root(title: source.file.path).clusterFolder))
-    }.max { Self.nearness($0, reader) < Self.nearness($1, reader) }
+    }.max { Self.isFarther($0, than: $1, from: paths) }
   }
 
   /// A file may name another namespace than the one that it is deployed to.
-  private func guess(_ name: String, _ reader: Object) -> Object? {
+  private func guess(_ name: String, _ paths: [String]) -> Object? {
     guard name.hasPrefix("ConfigMap/") else { return nil }
-    return sources[name]?.max { Self.nearness($0, reader) < Self.nearness($1, reader) }
+    return sources[name]?.max { Self.isFarther($0, than: $1, from: paths) }
   }
 
-  /// How many folders two files share.
-  private static func nearness(_ one: Object, _ other: Object) -> Int {
-    zip(one.file.path.pieces("/"), other.file.path.pieces("/")).prefix {
-      $0 == $1
-    }.count
+  /// Whether one source shares fewer folders than the other with the first path that tells them apart.
+  private static func isFarther(_ one: Object, than other: Object, from paths: [String]) -> Bool {
+    func shared(_ source: Object) -> [Int] {
+      paths.map { zip(source.file.path.pieces("/"), $0.pieces("/")).prefix { $0 == $1 }.count }
+    }
+    return shared(one).lexicographicallyPrecedes(shared(other))
   }
 }
 

@@ -15,7 +15,9 @@ extension Build {
         }
       }
       for volume in volumes(of: resource.object) {
-        let sources = volume.fields.filter { $0.key != "name" && !$0.value.isNull }
+        let sources = volume.fields.filter {
+          $0.key != "name" && !$0.value.isNull && $0.value.text == nil
+        }
         guard sources.count > 1, let last = sources.last else { continue }
         let names = sources.map(\.key).joined(separator: " and ")
         remarks.append(

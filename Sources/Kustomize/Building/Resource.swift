@@ -23,6 +23,21 @@ struct Resource: Sendable {
     identity = Self.identity(of: object)
     needsHash =
       object["metadata"]?["annotations"]?[Self.hashAnnotation]?.text == "enabled"
+    earlier = writtenIdentities
+  }
+
+  /// kustomize keeps them in annotations, and also believes those that a file has (`api/internal/utils`,
+  /// `PrevIds`).
+  private var writtenIdentities: [Identity] {
+    guard let names = annotation("internal.config.kubernetes.io/previousNames"),
+      let places = annotation("internal.config.kubernetes.io/previousNamespaces"),
+      let kinds = annotation("internal.config.kubernetes.io/previousKinds")
+    else { return [] }
+    return zip(names.pieces(","), zip(places.pieces(","), kinds.pieces(","))).map { name, rest in
+      var old = identity
+      (old.name, old.namespace, old.type.kind) = (String(name), String(rest.0), String(rest.1))
+      return old
+    }
   }
 
   private static let hashAnnotation = "internal.config.kubernetes.io/needsHashSuffix"
