@@ -135,6 +135,14 @@ import Text
     #expect(audit(web, beta).findings.compactMap(\.object?.name).sorted() == reported)
   }
 
+  @Test(arguments: [("metabase", true), ("shop", false)])
+  func theDatabaseOfAToolCountsAsTheTool(client: String, isLowered: Bool) {
+    let database = application("\(client)-db").replacing("image: a,", with: "image: postgres,")
+    let user = application(client, calling: "\(client)-db")
+    let found = audit(application("web"), user, database)
+    #expect(mitigated(found).contains("\(client)-db") == isLowered)
+  }
+
   @Test func stagingBesideProductionMayGoDown() {
     #expect(mitigated(audit(application("web")) { $0.isBesideProduction = true }) == ["web"])
   }

@@ -62,7 +62,7 @@ enum EnvironmentRank: Int, Comparable {
     "ithc", "recette", "homolog", "homologacao", "testnet", "previewnet",
   ]
   private static let ofDevelopment: Set<Substring> = [
-    "dev", "develop", "development", "test", "testing", "local", "kind", "minikube", "microshift",
+    "dev", "develop", "development", "test", "testing", "local", "kind", "minikube",
     "sandbox", "sbox", "tst", "ci", "e2e", "demo", "example", "preview", "review", "devnet",
     "vagrant", "dummy", "gha",
   ]

@@ -18,7 +18,9 @@ struct Instructions {
     }
     releases = files.filter {
       !$0.path.hasSuffix(".md") && $0.bytes.holds("--images")
-        && EnvironmentRank(TreePath.lastPart($0.path)) <= .unknown
+        // Cloud Deploy promotes the same release to all its targets.
+        && (EnvironmentRank(TreePath.lastPart($0.path)) <= .unknown
+          || $0.bytes.holds("--delivery-pipeline"))
     }
     readme = texts.filter { $0.path.hasSuffix("README.md") }.min {
       $0.path.utf8.count < $1.path.utf8.count

@@ -147,6 +147,10 @@ enum SetAside {
       let name = folder.lowercased()
       // A host may have any name.
       if parent == "hosts" { return false }
+      // The name of a tenant may end in anything.
+      if ["instances", "tenants", "customers"].contains(parent), name.hasSuffix("-testing") {
+        return false
+      }
       // A/B testing is a way to release.
       return names.contains(name) && !isCluster(name, below: parent)
         || !(parent.map(parents.contains) ?? false)

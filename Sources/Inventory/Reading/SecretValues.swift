@@ -81,7 +81,7 @@ extension Redaction {
   private static func opensNothing(_ bytes: [UInt8]) -> Bool {
     guard bytes.count < 100 else { return false }
     let text = String(decoding: bytes.filter { $0 > 0x20 }, as: UTF8.self)
-    return ["true", "false", #"{"auths":{}}"#].contains(text)
+    return ["true", "false", "unused", "{}", #"{"auths":{}}"#].contains(text)
   }
 
   /// `XXXX` and `insert-your-token-here`, which people replace in their own copy.

@@ -89,11 +89,32 @@ extension TrafficFacts {
     {
       return .administration
     }
+    if workload.keepsData, entrances.isEmpty, let role = sideRole(ofClientsOf: workload) {
+      return role
+    }
     if workload.keepsData || isNeeded { return isMinor(workload) ? .minor : nil }
     if entrances.isEmpty, workload.isNamedAsWorker { return .background }
     if entrances.isEmpty, isMinor(workload) { return .minor }
     let ways = entrances + services.flatMap(routesThroughAliases)
     return !ways.isEmpty && ways.allSatisfy(\.isForStaff) && hasOpenEntrance ? .forStaff : nil
+  }
+
+  /// A database matters no more than its clients, if all that name it are tools.
+  private func sideRole(ofClientsOf database: Workload) -> SideRole? {
+    let services = cluster.services(of: database)
+    let users = services.flatMap(clients).filter { $0.object !== database.object }
+    // A release or a custom resource may run further clients.
+    let hasOthers = services.flatMap { callers[$0.name[...], default: []] }.contains {
+      $0.template == nil && !["ConfigMap", "Secret"].contains($0.kind)
+    }
+    let tools: [SideRole?] = [.tooling, .administration, .personal, .forStaff, .accessory]
+    let areTools = users.allSatisfy { user in
+      !user.keepsData && (user.isConsole || tools.contains(sideRole(of: user)))
+    }
+    // pgAdmin and exporters stand beside the databases of applications, whose address may be in a Secret.
+    let word = database.name.prefix { $0 != "-" }
+    let hasOwner = users.contains { $0.name == word && database.name != word }
+    return hasOwner && areTools && !hasOthers ? .dataOfTool : nil
   }
 
   /// Whether Tekton Triggers calls the Service for the events that start pipelines.

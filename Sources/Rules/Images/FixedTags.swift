@@ -93,7 +93,9 @@ extension Images {
       return false
     }
     // A variant without a version: `alpine`, `lts-slim`.
-    if tag.hasSuffix("alpine") || tag.hasSuffix("slim"), !tag.contains(where: \.isNumber) {
+    if ["alpine", "slim", "dind", "dind-rootless"].contains(where: tag.hasSuffix),
+      !tag.contains(where: \.isNumber)
+    {
       return true
     }
     return version.count < 4 && version.allSatisfy { $0 >= 0x30 && $0 <= 0x39 }

@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 extension Objects {
@@ -28,6 +29,11 @@ extension Objects {
       -- Deployment ↓a --
       spec.selector: {matchLabels: {x: y}}
       spec.template.metadata.labels: {x: y}
+      # passes: a label with the prefix of the organisation
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {example.com/team: shop}}
+      spec: {containers: [{name: web, image: web}]}
       """,
     judging: \.workloads
   ) { workload, _ in
@@ -37,7 +43,13 @@ extension Objects {
       "team",
     ]
     let labels = [workload.object.labels, workload.template.labels]
-    let isNamed = names.contains { name in labels.contains { $0[name] != nil } }
+    let isNamed =
+      names.contains { name in labels.contains { $0[name] != nil } }
+      // `example.com/team` and `example.com/project.name`
+      || labels.flatMap(\.pairs).contains { pair in
+        let word = pair.key.lastPiece("/").prefix(while: \.isLetter)
+        return ["app", "application", "owner", "team", "project", "service"].contains(word)
+      }
     return isNamed ? .passes : .fails("has no label that names its application or owner")
   }
 }

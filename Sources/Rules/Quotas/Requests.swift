@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import YAML
 
 extension Quotas {
   static let requests = Rule(
@@ -57,6 +58,11 @@ extension Quotas {
       spec.template.spec.containers:
       - name: web
         resources: {requests: {cpu: 100m}}
+      # fails, mitigated: the pods get requests when they are created
+      -- Deployment ↓web --
+      spec.template.spec.containers: [{name: web}]
+      -- VerticalPodAutoscaler --
+      spec.targetRef: {kind: Deployment, name: web}
       """,
     judging: \.workloads
   ) { workload, cluster in
@@ -65,10 +71,23 @@ extension Quotas {
     if cpu.isEmpty && memory.isEmpty { return .passes }
     if cpu.map(\.name) == memory.map(\.name) {
       return .fails(
-        "has no CPU or memory request in \(cpu.named)", related: cpu.added(to: workload))
+        "has no CPU or memory request in \(cpu.named)", related: cpu.added(to: workload)
+      ).mitigated(by: setByAutoscaler(workload, cluster))
     }
     let parts = [("CPU", cpu), ("memory", memory)].filter { !$0.1.isEmpty }
       .map { "no \($0.0) request in \($0.1.named)" }
     return .fails("has " + parts.joined(separator: " and "))
+      .mitigated(by: setByAutoscaler(workload, cluster))
+  }
+
+  /// Pods get no requests while its admission controller is down, or has no recommendation yet.
+  private static func setByAutoscaler(_ workload: Workload, _ cluster: Cluster) -> String? {
+    let isScaled = cluster.placement.objects("VerticalPodAutoscaler", beside: workload.object)
+      .contains {
+        let (target, mode) = ($0.spec["targetRef"], $0.spec["updatePolicy"]["updateMode"])
+        return target["name"]?.text == workload.name && target["kind"]?.text == workload.kind
+          && mode?.text != "Off" && mode?.bool != false
+      }
+    return isScaled ? "a VerticalPodAutoscaler sets requests on its pods" : nil
   }
 }

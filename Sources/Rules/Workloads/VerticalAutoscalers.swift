@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 extension Workloads {
@@ -87,6 +88,16 @@ extension Workloads {
       - {type: Resource, resource: {name: cpu, target: {type: AverageValue, averageValue: 500m}}}
       -- VerticalPodAutoscaler --
       spec.targetRef: {kind: Deployment, name: web}
+      # passes: OpenShift runs the updater with one replica as the minimum
+      -- Deployment --
+      spec.replicas: 1
+      -- VerticalPodAutoscaler --
+      spec.targetRef: {kind: Deployment, name: web}
+      -- controller.yaml --
+      apiVersion: autoscaling.openshift.io/v1
+      kind: VerticalPodAutoscalerController
+      metadata: {name: default, namespace: openshift-vertical-pod-autoscaler}
+      spec: {minReplicas: 1}
       """,
     judging: subjects
   ) { object, cluster in
@@ -105,8 +116,12 @@ extension Workloads {
     let mode = policy["updateMode"]
     // YAML 1.1 reads an unquoted Off as a boolean, which the API server rejects.
     if mode?.text == "Off" || mode?.bool == false || mode?.text == "Initial" { return .passes }
-    let needed = policy["minReplicas"]?.int ?? cluster.leastReplicasOfUpdater ?? 2
+    let known = policy["minReplicas"]?.int ?? cluster.leastReplicasOfUpdater
+    let needed = known ?? 2
     if let least = cluster.leastReplicas(of: found), (1..<max(1, needed)).contains(least) {
+      if known == nil, cluster.inputs.templates.contains(where: { $0.holds("updater") }) {
+        return .notAssessed(missing: .finalValues)
+      }
       return .fails(
         "restarts pods only with \(needed) or more replicas, but \(found.title) has \(least)",
         at: mode?.location,
@@ -158,6 +173,9 @@ extension Object {
 extension Cluster {
   /// `--min-replicas` of the updater, if the input has it.
   fileprivate var leastReplicasOfUpdater: Int? {
+    // OpenShift's operator passes it on.
+    let settings = objects("VerticalPodAutoscalerController").first?.spec
+    if let least = settings["minReplicas"]?.int { return least }
     let updater = objects("Deployment", named: "vpa-updater").first.flatMap(Workload.init)
     return updater?.template.running.flatMap(\.settings).first { $0.name == "min-replicas" }.flatMap
     { Int($0.value) }
