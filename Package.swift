@@ -136,7 +136,7 @@ func quickDebugBuild() -> [String] {
   return [
     "-whole-module-optimization", "-num-threads", "4", "-disable-batch-mode",
     "-no-emit-module-separately-wmo", "-index-ignore-system-modules",
-    "-Xfrontend", "-gline-tables-only", "-Xfrontend", "-enable-single-module-llvm-emission",
+    "-Xfrontend", "-gline-tables-only",
   ]
 }
 
