@@ -130,7 +130,7 @@ extension Images {
 
   private static let fixForIngressNginx: Fix = """
     Until you have moved to another ingress controller, use bitnamilegacy/ instead of bitnami/, with the \
-    same tag. ingress-nginx was retired in March 2026, so its official images get no fixes either.
+    same tag. This only lets the pods start: it fixes no vulnerability, such as CVE-2025-1974.
     """
 
   // kubernetes/k8s.io#6690 copied the images.

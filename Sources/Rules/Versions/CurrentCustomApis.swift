@@ -79,7 +79,7 @@ extension Versions {
     // Flux cannot be upgraded while objects are stored in a version that it removes.
     let upgrade =
       object.group.hasSuffix("fluxcd.io")
-      ? "upgrade it first, with flux migrate as the upgrade procedure of Flux describes"
+      ? "upgrade it first (follow Flux's upgrade procedure, which includes flux migrate)"
       : "upgrade it first"
     return Fix(
       "If the installed release does not know the new version yet, \(upgrade). \(steps.joined(separator: ", "))\(last).",
