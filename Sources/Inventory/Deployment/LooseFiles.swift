@@ -88,6 +88,12 @@ struct LooseFiles {
 
   private func marks(in path: String) -> [String] {
     if allMarks.isEmpty { return [] }
+    // Ansible's group `edge_k3s` is about the cluster `edge`.
+    if let group = path.pieces(around: "group_vars/").dropFirst().first {
+      let name = "-" + group.prefix { $0 != "." && $0 != "/" }.replacing("_", with: "-") + "-"
+      let named = allMarks.filter { name.contains("-\($0)-") }
+      if let longest = named.max(by: { ($0.count, $0) < ($1.count, $1) }) { return [longest] }
+    }
     return tree.ownPart(of: path).pieces("/").dropLast().compactMap { folder in
       if allMarks.contains(String(folder)) { return String(folder) }
       // `rke-edge` has the configuration of the installer for `edge`.

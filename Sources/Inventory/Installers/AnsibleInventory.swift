@@ -29,6 +29,9 @@ struct AnsibleInventory {
     return names.sorted().compactMap { machines[$0] }
   }
 
+  /// Whether it names the hosts of k3s or RKE2, whatever it calls their groups.
+  var isOfRancher: Bool { ["k3s_cluster", "rke2_cluster"].contains { !members(of: $0).isEmpty } }
+
   private mutating func add(_ machine: Machine, to group: String) {
     direct[group, default: []].append(machine.name)
     guard var known = machines[machine.name] else {

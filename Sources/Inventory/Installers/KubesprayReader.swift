@@ -40,8 +40,11 @@ enum KubesprayReader {
   }
 
   static func read(_ draft: Draft) -> [DescribedComponent] {
-    let inventories = draft.inventories
     let documents = draft.configurations.filter { $0.kind == InstallerDocuments.kubespray }
+    // Other playbooks have a group `kube_control_plane` too, but none for etcd, which Kubespray needs.
+    let inventories = draft.inventories.filter {
+      !documents.isEmpty || !$0.inventory.members(of: "etcd").isEmpty
+    }
     guard let place = documents.first?.node.location ?? inventories.first?.place else { return [] }
     let variables = variables(documents, draft)
     // The sample has an `inventory.ini` without hosts, which many leave beside their `hosts.yaml`.

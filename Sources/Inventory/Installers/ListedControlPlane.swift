@@ -83,7 +83,8 @@ public struct ListedControlPlane: Sendable {
   /// From an inventory of k3s-ansible or rke2-ansible; `servers` is their group if it has another name.
   init?(_ inventory: AnsibleInventory, servers: String? = nil) {
     let ofK3s = Set(inventory.members(of: "k3s_cluster").map(\.name))
-    let groups = ofK3s.isEmpty ? ["rke2_servers"] : servers.map { [$0] } ?? ["server", "master"]
+    let usual = ofK3s.isEmpty ? ["rke2_servers"] : ["server", "master"]
+    let groups = servers.map { [$0] } ?? usual + ["kube_control_plane"]
     let hosts = groups.map { group in
       inventory.members(of: group).filter { ofK3s.isEmpty || ofK3s.contains($0.name) }
     }.first { !$0.isEmpty }

@@ -248,7 +248,7 @@ public enum ClusterReader {
       recognised = !outputs.isEmpty
     case .processes: recognised = ComponentReader.readProcesses(file, into: &draft)
     case .unrecognised(let reason):
-      if AnsibleInventory.looksLike(file.bytes) {
+      if AnsibleInventory.looksLike(file.bytes), !AnsibleInventory(ini: file).isOfRancher {
         draft.inventories.append((AnsibleInventory(ini: file), file.location()))
       } else if ListedControlPlane.isInventory(file.bytes),
         let plan = ListedControlPlane(AnsibleInventory(ini: file))

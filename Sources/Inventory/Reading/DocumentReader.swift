@@ -137,7 +137,9 @@ struct DocumentReader {
   private func readInstaller(_ object: Object, into draft: inout Draft) {
     switch object.kind {
     case InstallerDocuments.inventory:
-      draft.inventories.append((AnsibleInventory(yaml: object.node), object.node.location))
+      let inventory = AnsibleInventory(yaml: object.node)
+      if inventory.isOfRancher { return }
+      draft.inventories.append((inventory, object.node.location))
     case InstallerDocuments.talos:
       TalosReader.readCertificates(object, host: host, into: &draft)
     case InstallerDocuments.nodeup:

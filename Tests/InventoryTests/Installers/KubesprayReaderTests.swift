@@ -52,6 +52,17 @@ import Text
     #expect(server["advertise-address"].value == "10.0.0.2")
   }
 
+  @Test func otherPlaybooksHaveTheSameGroups() {
+    let groups = "[kube_control_plane]\nm1\n\n[kube_node]\nw1\n"
+    #expect(Installers.cluster(["hosts.ini": groups]).hosts.isEmpty)
+    #expect(Installers.cluster(["hosts.ini": groups + "[etcd]\nm1\n"]).apiServers.count == 1)
+    let k3s = Installers.cluster([
+      "hosts.ini": groups + "[etcd]\nm1\n[k3s_cluster:children]\nkube_control_plane\nkube_node\n"
+    ])
+    #expect(k3s.hosts.isEmpty)
+    #expect(k3s.listedControlPlanes.map(\.hosts) == [["m1"]])
+  }
+
   @Test func anInventoryWithoutHostsIsPassedOver() {
     let sample = "[kube_control_plane]\n# m1 ip=10.0.0.1\n\n[kube_node]\n"
     let cluster = Installers.cluster([
