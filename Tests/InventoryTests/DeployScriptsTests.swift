@@ -1,3 +1,4 @@
+import Flags
 import Kubernetes
 import Testing
 import Text
@@ -21,6 +22,35 @@ import Text
   func aPipelineSetsTags(_ path: String, _ line: String, _ isSet: Bool) throws {
     let cluster = try #require(clusters(Self.web + [(path, line)])[""])
     #expect(cluster.isRewritten(ImageReference("a:1")) == isSet)
+  }
+
+  @Test(arguments: [
+    (
+      "install.sh", "helm -n a upgrade --install cache \\\n -f conf/values bitnami/redis", ["redis"]
+    ),
+    ("install.sh", "helm install a oci://ghcr.io/acme/charts/shop:1.2.0", ["shop"]),
+    ("main.tf", "resource \"helm_release\" \"a\" {\n  chart = \"loki\"\n}", ["loki"]),
+    ("roles/a/tasks/main.yml", "- helm:\n    chart_ref: grafana/loki", ["loki"]),
+    ("install.sh", "# helm install a bitnami/redis", []),
+    ("install.sh", "helm install a ./charts/shop -f prod/values.yaml", []),
+    ("install.sh", "kind create cluster\nhelm install a bitnami/redis", []),
+    ("hack/install.sh", "helm install a bitnami/redis", []),
+    ("install-dev.sh", "helm install a bitnami/redis", []),
+  ])
+  func chartsOfScriptsAreNamed(_ path: String, _ text: String, _ charts: [String]) throws {
+    let cluster = try #require(clusters(Self.web + [(path, text)])[""])
+    #expect(cluster.inputs.deployment.missing.map(\.name) == charts)
+  }
+
+  @Test func aGroupOfAnsibleBelongsToTheClusterOfItsName() {
+    let files = ["edge-a", "edge-b"].flatMap { name in
+      [
+        ("clusters/\(name)/kustomization.yaml", "resources: [a.yaml]"),
+        ("clusters/\(name)/a.yaml", Self.deployment("web", 2)),
+      ]
+    }
+    let found = clusters(files + [("group_vars/edge_a_k3s.yml", "k3s_version: v1.34.1+k3s1")])
+    #expect(found.mapValues { $0.version?.minor ?? 0 } == ["edge-a": 34, "edge-b": 0])
   }
 
   @Test(arguments: [("echo A=$A >> ./prod/.env", 0), ("cat ./prod/.env", 1)])

@@ -35,6 +35,8 @@ extension ClusterReader {
         .init(kind: .resourceSet, name: object.name, place: object.location))
     }
     draft.inputs.deployment.missing += LocalCharts.missing(in: found.files)
+    draft.inputs.deployment.missing += ScriptedReleases.missing(
+      in: found, besides: draft.releases + draft.kustomizedCharts)
     draft.chartDefaults = ChartRelease.defaults(
       in: found.files, besides: draft.releases + draft.kustomizedCharts)
     draft.releases += ChartRelease.dependencies(in: found.files)
