@@ -42,6 +42,8 @@ public enum FieldPlace: Sendable, Equatable {
   case named(String)
   /// So many levels up, in the object under the key.
   case above(levels: Int, key: String)
+  /// It repeats the key that it stands under.
+  case repeated
   /// Deeper, in the object under these keys.
   case below(String)
   /// Elsewhere in the kind, under these keys.
@@ -74,6 +76,7 @@ extension FieldPlace {
   fileprivate func words(in path: String) -> String {
     switch self {
     case .named(let name): return "did you mean \(name)?"
+    case .repeated: return "the key is repeated: move its fields up one level"
     case .above(_, ""): return "it belongs at the top level"
     case .above(let levels, let key):
       let keys = path.pieces(".")
@@ -90,7 +93,7 @@ extension FieldProblem {
   /// level up or down.
   public var mayBeOfOtherRelease: Bool {
     switch kind {
-    case .unknown(.named): false
+    case .unknown(.named), .unknown(.repeated): false
     case .unknown(.above(let levels, _)): levels > 1
     case .unknown(.below(let keys)): keys.holds(".")
     case .unknown: true

@@ -25,11 +25,19 @@ struct PlaceFinder {
     if name == "name", let other = free.first(where: ["secretName", "claimName"].contains) {
       return .named(other)
     }
+    if trail.steps.last?.key.lastPiece(".") == name[...], node[name]?.isMapping == true {
+      return .repeated
+    }
+    // Three edits turn runAsRoot into runAsGroup, and mountPath into hostPath.
+    let similar = nearest(to: name, among: free).flatMap { other in
+      let isNear = editDistance(Array(name.utf8), Array(other.utf8)) < 3
+      return isNear || other.hasPrefix(name) || name.hasPrefix(other) ? other : nil
+    }
     let plural = free.first { $0 == name + "s" }
     return above(name) ?? plural.map { .named($0) } ?? below(name, from: type, depth: 2).map {
       .below($0)
     }
-      ?? nearest(to: name, among: free).map { .named($0) } ?? elsewhere(name)
+      ?? similar.map { .named($0) } ?? elsewhere(name)
   }
 
   /// Fields of the same name in what the field stands in, from the inside.
@@ -46,6 +54,8 @@ struct PlaceFinder {
       // A list and its items are one level to the reader.
       if type != nil { levels += 1 }
       guard let type, table.field(type, named: name) != nil else { continue }
+      // The object has metadata of its own.
+      if key.isEmpty, name == "metadata" { return nil }
       return .above(levels: levels, key: key)
     }
     return nil

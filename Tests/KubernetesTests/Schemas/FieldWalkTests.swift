@@ -50,6 +50,15 @@ import YAML
       ])
   }
 
+  @Test(arguments: [
+    ("securityContext: {runAsRoot: false}", "securityContext.runAsRoot"),
+    ("metadata: {labels: {}}", "containers[0].metadata"),
+    ("resources: {resources: {limits: {}}}", "(the key is repeated: move its fields up one level)"),
+  ])
+  func noHintLeadsToAnotherSetting(_ container: String, _ ending: String) {
+    #expect(told(pod(container))?.map { $0.hasSuffix(ending) } == [true])
+  }
+
   @Test func wrongTypesAreToldWithBoth() {
     #expect(
       told(pod("ports: {containerPort: 80}")) == [
