@@ -563,6 +563,7 @@ items:
       - backup/sturdy-jobs
       - backup/room-for-snapshots
       - backup/failing-dumps
+      - backup/kept-dumps
       - backup/database-backups
       - backup/separate-archives
       - backup/six-field-schedules

@@ -168,12 +168,16 @@ extension Problem {
           && $0.exact.list == group.exact.list && $0.alike.list == group.alike.list
       }
     }
+    if groups.count > 1, groups[0].advice.adds(to: groups[1].advice) != nil { groups.swapAt(0, 1) }
+    if groups.count > 1, let more = groups[1].advice.adds(to: groups[0].advice) {
+      groups[1].advice = groups[1].advice.reworded("Do the same. \(more)")
+    }
     return groups.map { advice, exact, alike in
       let scope = groups.count == 1 && alike.list.isEmpty ? "" : "\(exact.text(3)): "
       // A fix that is only a command has to stay one.
       let lead = advice.text.hasSuffix(".") ? " Do" : " # Do"
       let others = alike.list.isEmpty ? "" : "\(lead) the same for \(alike.text(3))."
-      return advice.between(scope, and: others)
+      return advice.reworded(scope + advice.text + others)
     }
   }
 
@@ -235,5 +239,17 @@ extension DeploymentNotes {
       "; to \(command.hasPrefix("kubectl") ? "audit what runs" : "include one"): \(command)"
     }
     return words.joined(separator: ", ") + (first ?? "")
+  }
+}
+
+extension Advice {
+  /// Its one sentence with "Also", if that is all that it has more than the other.
+  fileprivate func adds(to other: Advice) -> String? {
+    let parts = text.pieces(around: " Also ")
+    guard parts.count == 2, setting == other.setting else { return nil }
+    let end = parts[1].firstRange(of: ". ")?.lowerBound
+    let (sentence, rest) =
+      end.map { (parts[1][...$0], parts[1][$0...].dropFirst()) } ?? (parts[1][...], "")
+    return "\(parts[0])\(rest)" == other.text ? "Also \(sentence)" : nil
   }
 }

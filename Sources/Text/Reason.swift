@@ -80,7 +80,11 @@ extension Location {
       let start = before == 0 && bytes[0] != lineFeed ? 0 : before + 1
       let line = bytes[start..<end].drop { $0 <= 0x20 }
       guard line.first == sign else { break }
-      text = Array(line.drop { $0 == sign }) + text
+      // A waiver gives a reason to the report, not to whoever fixes what is open again.
+      let words = line.drop { $0 == sign }
+      if !words.drop(while: { $0 == 0x20 }).starts(with: "kready:".utf8) {
+        text = Array(words) + text
+      }
       end = max(0, start - 1)
       let isStart = text.first { $0 > 0x20 }.map { (0x41...0x5A).contains($0) } ?? false
       if count <= mostLines || isStart { whole = text }
@@ -99,7 +103,6 @@ extension Location {
     let text = String(decoding: comment.drop { $0 == sign || $0 <= 0x20 }, as: UTF8.self)
     // `read-only` is no warning.
     let words = text.lowercased().split { !$0.isLetter && $0 != "'" && $0 != "-" }
-    // A waiver gives a reason to the report, not to whoever fixes what is open again.
     guard words.count > 2, words.contains(where: { reasons.contains(String($0)) }),
       !text.hasPrefix("kready:"),
       // helm-docs takes such a comment for the description of a value.

@@ -23,6 +23,22 @@ import Text
     #expect(gap(ofDeploymentIn: "web.yaml") == nil)
   }
 
+  @Test func aFewJobsAreNotTheProductOfTheChartsBesideThem() {
+    func objects(_ count: Int, _ text: (Int) -> String) -> String {
+      (1...count).map { "\n---\n" + text($0) }.joined()
+    }
+    let releases = objects(3) {
+      "{apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: {name: r\($0)}, spec: {}}"
+    }
+    func jobs(_ count: Int) -> String {
+      objects(count) {
+        "{apiVersion: batch/v1, kind: Job, metadata: {name: j\($0)}, spec: {template: {spec: {containers: [{name: a, image: a}]}}}}"
+      }
+    }
+    #expect(gap(ofDeploymentIn: "web.yaml", beside: releases + jobs(2))?.holds("charts") == true)
+    #expect(gap(ofDeploymentIn: "web.yaml", beside: releases + jobs(4)) == nil)
+  }
+
   @Test func routesShowApplicationsFromElsewhere() {
     let routes: [String] = ["shop", "wiki", "chat"].map { name in
       """

@@ -169,6 +169,17 @@ func cluster(_ files: [(String, String)], whole: Bool = false) throws -> Cluster
     #expect(cluster.inputs.templates == ["t.yaml"] && cluster.inputs.unreadable.isEmpty)
   }
 
+  @Test(arguments: [
+    ("DATE_LABEL", true), (#"APP_ENV|-value: "a"-|"#, true), ("DB_HOST db", false), ("tier", false),
+  ])
+  func aLineThatAScriptReplacesMakesATemplate(_ line: String, _ isTemplate: Bool) throws {
+    let text =
+      "apiVersion: v1\nkind: Namespace\nmetadata:\n  name: a\n  labels:\n    a: \"b\"\n    \(line)\nspec: {}\n"
+    let cluster = try cluster([("t.yaml", text)])
+    #expect(cluster.inputs.templates.isEmpty != isTemplate)
+    #expect(cluster.inputs.unreadable.isEmpty == isTemplate)
+  }
+
   @Test func evidenceNamesFiles() throws {
     let cluster = try cluster([
       (

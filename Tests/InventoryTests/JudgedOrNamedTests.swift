@@ -40,6 +40,27 @@ import Text
     #expect(found.clusters == ["prod": ["a"], "dev": ["b"]])
   }
 
+  @Test func aCopyOfOneApplicationIsNoCluster() {
+    let both = Self.application("a", "a") + "---\n" + Self.application("b", "b")
+    let found = read([
+      ("clusters/aws/apps.yaml", both), ("single/a.yaml", Self.application("a", "a")),
+      ("a/kustomization.yaml", "resources: [a.yaml]\n"), ("a/a.yaml", Self.map("a")),
+      ("b/kustomization.yaml", "resources: [b.yaml]\n"), ("b/b.yaml", Self.map("b")),
+    ])
+    #expect(found.clusters == ["": ["a", "b"]])
+  }
+
+  @Test func aVariableWithoutItsFieldLeavesTheRestOfTheBuild() {
+    let variable =
+      "{name: a, objref: {apiVersion: v1, kind: ConfigMap, name: a}, fieldref: {fieldpath: data.none}}"
+    let found = read([
+      ("web/kustomization.yaml", "resources: [a.yaml]\nnamePrefix: shop-\nvars: [\(variable)]\n"),
+      ("web/a.yaml", Self.map("a")),
+    ])
+    #expect(found.clusters == ["": ["shop-a"]])
+    #expect(found.notes.refused.count == 1)
+  }
+
   @Test func aKustomizationWhoseApplicationsLeadNowhereIsNamed() {
     let found = read([
       ("argocd/web.yaml", Self.application("web", "web")), ("web/a.yaml", Self.map("a")),

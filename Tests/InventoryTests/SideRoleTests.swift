@@ -23,13 +23,30 @@ import Text
     """
   }
 
-  private func role(_ kind: String, image: String) throws -> SideRole? {
-    let text =
-      served(kind, "subject", image: image) + "---\n" + served("Deployment", "web", image: "web")
+  private func role(
+    _ kind: String, _ name: String = "subject", image: String, beside tool: String = "a"
+  ) throws -> SideRole? {
+    let text = [
+      served(kind, name, image: image), served("Deployment", "web", image: "web"),
+      served("Deployment", "board", image: tool),
+    ].joined(separator: "---\n")
     let file = SourceFile(path: "a.yaml", text: text)
     let cluster = ClusterReader.read([file], options: ReadingOptions(now: Timestamp(seconds: 0)))
-    let subject = try #require(cluster.workloads.first { $0.name == "subject" })
+    let subject = try #require(cluster.workloads.first { $0.name == name })
     return cluster.traffic.sideRole(of: subject)
+  }
+
+  @Test func aDatabaseHasTheRoleOfTheToolThatItIsNamedAfter() throws {
+    #expect(
+      try role("StatefulSet", "board-db", image: "postgres", beside: "metabase") == .dataOfTool)
+    #expect(try role("StatefulSet", "web-db", image: "postgres", beside: "metabase") == nil)
+    #expect(try role("StatefulSet", "board-db", image: "postgres", beside: "adminer") == nil)
+  }
+
+  @Test(arguments: [("http://board", SideRole.tooling), ("http://web", nil), ("static://200", nil)])
+  func aLoginProxyHasTheRoleOfItsUpstream(_ upstream: String, _ expected: SideRole?) throws {
+    let image = "oauth2-proxy, args: ['--upstream=\(upstream)']"
+    #expect(try role("Deployment", image: image, beside: "prom/prometheus") == expected)
   }
 
   @Test func toolsAreKnownByTheirImages() throws {

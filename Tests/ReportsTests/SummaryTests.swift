@@ -47,6 +47,13 @@ import Text
       words(findings).contains("→ a: Run kubectl patch deployment a now. Do the same for b, c."))
   }
 
+  @Test func aFixThatOnlyAddsToAnotherIsNotRepeated() {
+    let findings = [
+      finding("a", fix: "Scale it. Also wait. Test it."), finding("b", fix: "Scale it. Test it."),
+    ]
+    #expect(words(findings).contains("→ b: Scale it. Test it. → a: Do the same. Also wait. "))
+  }
+
   @Test func findingsAtOnePlaceNameNoOtherPlaces() {
     let (one, other) = (finding("a", fix: "Mend it."), finding("b", fix: "Mend it."))
     #expect(!words([one, one]).contains("more place"))

@@ -103,7 +103,7 @@ import Text
   @Test func aLabelThatIsThereIsNotAskedForAgain() throws {
     let text = try fix(
       "pods/namespace-level", namespace("labels: {pod-security.kubernetes.io/warn: restricted}"))
-    #expect(text.hasPrefix("Add the label pod-security.kubernetes.io/enforce=baseline"))
+    #expect(text.contains("/enforce=baseline") && !text.contains("/warn"))
   }
 
   /// What the rule says in general would break these programs.

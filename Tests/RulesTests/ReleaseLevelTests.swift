@@ -28,6 +28,6 @@ import Text
     let failures = try Judged.failures("pods/namespace-level", text)
     let fix = try #require(failures.first?.fix?.text)
     #expect(fix.hasPrefix("Change the release cni to meet baseline") == isInside)
-    #expect(fix.contains("meets this level") != isInside)
+    #expect(fix.contains("meets the level") != isInside)
   }
 }

@@ -15,9 +15,9 @@ public struct Advice: Sendable {
   /// The instruction and, on a separate line, the setting of the installer.
   public var whole: String { setting.map { "\(text)\n\($0)" } ?? text }
 
-  /// The same advice, with words before and after its instruction.
-  public func between(_ start: String, and end: String) -> Advice {
-    Advice(saved: start + text + end, setting: setting, steps: steps)
+  /// The same advice in other words.
+  public func reworded(_ text: String) -> Advice {
+    Advice(saved: text, setting: setting, steps: steps)
   }
 
   /// Advice that was given before.
@@ -114,6 +114,8 @@ extension Advice {
   static func comment(on judgement: Judgement, of rule: Rule) -> String? {
     // A comment beside a credential may repeat it.
     guard let place = judgement.failure?.location, !rule.traits.contains(.ignoresComments),
+      // That a permission is needed or harmless is often what the finding disproves.
+      !["Role", "ClusterRole"].contains(judgement.object?.kind),
       judgement.object?.kind != "Secret", !LiteralCredential.wasTaken(at: place)
     else { return nil }
     return place.reason.flatMap {

@@ -106,7 +106,9 @@ public enum Auditor {
       judgement.object.map(cluster.isForDevelopment) == true
     }
     // Where go-live is at stake, production is named before its copies for developers.
-    let isCopy = failed.map { rule.severity >= .high && isForDevelopment($0) }
+    let isCopy = failed.map {
+      rule.severity >= .high && (isForDevelopment($0) || $0.object?.isInTestNamespace == true)
+    }
     let reasons = failed.map { mitigations.reason(for: $0, of: rule) }
     let lower = rule.mitigated
     let waivers = failed.map { book.waiver(for: rule, $0) }
@@ -142,7 +144,7 @@ public enum Auditor {
         state: waiver == nil ? .open : .waived, waiver: waiver,
         subject: judgement.subject + more, object: judgement.object.map(ObjectReference.init),
         host: judgement.host, owner: owners.owner(of: judgement), location: judgement.location,
-        related: failure.related + manager(of: judgement, rule),
+        related: failure.related + ChangePlaces.of(judgement, rule, in: cluster),
         message: failure.message + note,
         advice: Advice(
           failure.fix ?? rule.fix, in: cluster, program: judgement.configured,
@@ -150,17 +152,6 @@ public enum Auditor {
         idsOfCopies: writtenWaivers[shown] != nil
           ? [] : all.map { ids.value { Fingerprint.ids(rule, failed, below: root) }[$0] })
     }
-  }
-
-  /// Where to change an object that an operator makes again and again.
-  private static func manager(of judgement: Judgement, _ rule: Rule) -> [Related] {
-    guard ["workloads", "quotas", "pods", "images"].contains(rule.area),
-      let object = judgement.object, object.template != nil, let manager = object.manager
-    else { return [] }
-    return [
-      Related(
-        "\(manager.title) overwrites changes made here: make them there", at: manager.location)
-    ]
   }
 
   /// Sorted by location, so that the result does not depend on the order of the inputs.
@@ -242,7 +233,10 @@ public enum Auditor {
       let name = path.lastPiece("/")
       return ["deployment", "statefulset", "daemonset"].contains { name.contains($0) }
     }
-    if max(inCharts, Set(absent.map(\.name)).count) > workloads.count {
+    // A few jobs and single pods are not the product that the charts beside them install.
+    let lasting = workloads.count { $0.isLongRunning && $0.kind != "Pod" }
+    if max(inCharts, Set(absent.map(\.name)).count) > lasting + (workloads.count - lasting + 1) / 2
+    {
       return "Most workloads are not in the input: they come from charts or other repositories."
     }
     if !cluster.isWhole, cluster.traffic.countOfUnseenServices > max(2, workloads.count) {

@@ -31,7 +31,10 @@ enum ChartPods {
     for image in images {
       origins.append(text.utf8.count, image.place)
       text += "- {image: \"\(image.text)\""
-      if let policy = image.policy { text += ", imagePullPolicy: \"\(policy)\"" }
+      if let policy = image.policy {
+        origins.append(text.utf8.count, policy.location)
+        text += ", imagePullPolicy: \"\(policy.text ?? "")\""
+      }
       text += "}\n"
     }
     let source = SourceFile(path: file.path, bytes: Array(text.utf8), origins: origins)

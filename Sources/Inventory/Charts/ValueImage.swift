@@ -6,7 +6,7 @@ import YAML
 struct ValueImage {
   /// The whole reference; without a tag where the chart has its own.
   let text: String
-  let policy: String?
+  let policy: Node?
   /// `controllers.web.containers.app`: where the image is in the values.
   let path: String
   let place: Location
@@ -81,8 +81,8 @@ struct ValueImage {
     guard isPlain else { return nil }
   }
 
-  private static func policy(_ part: ChartValues) -> String? {
-    ["Always", "IfNotPresent", "Never"].first { $0 == part.text }
+  private static func policy(_ part: ChartValues) -> Node? {
+    ["Always", "IfNotPresent", "Never"].contains(part.text) ? part.node : nil
   }
 
   private static func hasTag(_ text: String) -> Bool {

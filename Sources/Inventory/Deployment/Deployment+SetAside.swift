@@ -40,6 +40,8 @@ extension Deployment {
         continue
       }
       guard Manifests.mayStand(in: file) || Self.isKustomization(file) else { continue }
+      // A workflow may have a manifest in one of its scripts.
+      if path.holds("/.github/workflows/"), file.bytes.holds("\njobs:") { continue }
       aside.append((path, reason))
       if SetAside.showsUse(reason) { examples.append((path, file)) }
     }

@@ -38,7 +38,9 @@ struct ForeignPaths {
 
   /// Whether the path of an object means another repository, although `folder` has its name here. A
   /// second name alone is no proof: repositories are renamed and mirrored.
-  func hold(_ written: String, of object: GitOpsObject, at folder: String, in tree: InputTree)
+  fileprivate func hold(
+    _ written: String, of object: GitOpsObject, at folder: String, in tree: InputTree
+  )
     -> Bool
   {
     let path = Self.plain(written)
@@ -62,5 +64,25 @@ struct ForeignPaths {
   /// Without `./` and slashes at the ends; empty for the top.
   private static func plain(_ path: String) -> String {
     path.pieces("/").filter { $0 != "." }.joined(separator: "/")
+  }
+}
+
+extension GitOps {
+  /// Whether a path of an object means another repository, although `folder` has its name here.
+  func isForeign(_ path: String, of object: GitOpsObject, at folder: String) -> Bool {
+    object.object.kind == "Application" && tops.contains(folder) && !canDeploy(folder, object)
+      || foreignPaths?.hold(path, of: object, at: folder, in: tree) == true
+  }
+
+  /// False if Argo CD would find nothing at the top of this repository, or kustomizations that it cannot
+  /// apply as they are.
+  private func canDeploy(_ top: String, _ application: GitOpsObject) -> Bool {
+    if application.filter.recursion != nil {
+      return kustomization(below: top, takenBy: application.filter) == nil
+    }
+    return tree.kustomization(in: top) != nil || tree.hasFile(top + "/Chart.yaml")
+      || tree.files(below: top).contains {
+        TreePath.parent($0.path) == top && Manifests.mayStand(in: $0.file)
+      }
   }
 }

@@ -38,11 +38,7 @@ extension GitOps {
     let (found, excluded) = (
       folders(path, below: tops, with: object.markerFiles), object.excludedFolders
     )
-    if let top = found.first, tops.contains(top), isForeign(top, to: object) { return [] }
-    if let folder = found.first, foreignPaths?.hold(path, of: object, at: folder, in: tree) == true
-    {
-      return []
-    }
+    if let folder = found.first, isForeign(path, of: object, at: folder) { return [] }
     guard path.holds("*"), !excluded.isEmpty else { return found }
     // argo-cd, `applicationset/generators/git.go`: patterns match the whole path from the top.
     let depth = path.pieces("/").count { $0 != "." }
@@ -50,19 +46,6 @@ extension GitOps {
       let own = Array(folder.pieces("/").suffix(depth).joined(separator: "/").utf8)
       return !excluded.contains { $0.matches(own[...]) }
     }
-  }
-
-  /// Whether an Application means the top of another repository, because Argo CD would find nothing in
-  /// this one, or kustomizations that it cannot apply as they are.
-  private func isForeign(_ top: String, to object: GitOpsObject) -> Bool {
-    guard object.object.kind == "Application" else { return false }
-    if object.filter.recursion != nil {
-      return kustomization(below: top, takenBy: object.filter) != nil
-    }
-    return tree.kustomization(in: top) == nil && !tree.hasFile(top + "/Chart.yaml")
-      && !tree.files(below: top).contains {
-        TreePath.parent($0.path) == top && Manifests.mayStand(in: $0.file)
-      }
   }
 
   /// The folders of a path, in which `*` stands for any name or part of one, below the first top
@@ -133,7 +116,7 @@ extension GitOps {
         """)
   }
 
-  private func kustomization(below folder: String, takenBy filter: DirectoryFilter) -> SourceFile? {
+  func kustomization(below folder: String, takenBy filter: DirectoryFilter) -> SourceFile? {
     tree.files(below: folder).first { path, file in
       ManifestSigns.isKustomization(path) && file.bytes.holds("kustomize.config.k8s.io")
         && filter.takes(path.dropFirst(folder == "/" ? 1 : folder.count + 1))

@@ -57,6 +57,22 @@ extension GitOps {
           !$0.bytes.holds("chart:") && GitOpsObject.areAll(in: $0)
         } == true
     }
+    // An Application for what the folder of a cluster deploys anyway is no cluster of its own.
+    func isSingleCopy(_ index: Int) -> Bool {
+      guard !starts[index].key.hasSuffix("|"), !starts[index].title.holds("clusters/"),
+        ranks[index] == .unknown, !deployed[index].isEmpty,
+        reached[index].allSatisfy({
+          [nil, GitOpsObject.ownCluster].contains(steps[$0]?.destination)
+        }),
+        steps[starts[index].key]?.files.allSatisfy({
+          GitOpsObject.areAll(in: $0) && !GitOpsObject.areOfFlux(in: $0)
+        }) == true
+      else { return false }
+      return starts.indices.contains { other in
+        starts[other].title.holds("clusters/") && ranks[other] <= .unknown
+          && deployed[index].isStrictSubset(of: deployed[other]) && !isLeftOut(other)
+      }
+    }
     // A kustomization that only lists files of its folder, all of which another start deploys.
     func isBypassed(_ index: Int) -> Bool {
       guard let step = steps[starts[index].key], step.folders.count == 1 else { return false }
@@ -87,7 +103,7 @@ extension GitOps {
           // A copied `gotk-sync.yaml` does not make production a part of the copy.
           && !(ranks[index] == .production && ranks[other] >= .staging)
       }
-      if isLedTo || isLeftOut(index)
+      if isLedTo || isLeftOut(index) || isSingleCopy(index)
         || start.key.hasSuffix("|") && (isRepeated(index) || isBypassed(index))
       {
         continue

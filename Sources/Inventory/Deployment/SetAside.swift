@@ -168,6 +168,7 @@ enum SetAside {
     {
       return "sample"
     }
+    if name.hasPrefix("quick-start-") { return "quick-start" }
     // `sed -ie` leaves the last two.
     if ["-old.yaml", ".old.yaml", "-old.yml", ".yamle", ".yaml-e"].contains(where: name.hasSuffix) {
       return "old"

@@ -4,7 +4,7 @@ extension LiteralCredential {
   /// Whether the untouched value names a secret in a store (1Password, Vault, vals, Argo CD's
   /// plugin for them, Traefik's `urn:k8s:secret:`), or somebody or something fills it in later.
   static func isReference(_ value: String) -> Bool {
-    for start in ["op://", "vault:", "~vault:", "ref+", "{{", "urn:k8s:secret:"]
+    for start in ["op://", "vault:", "~vault:", "ref+", "{{", "urn:k8s:secret:", "REPLACE_WITH_"]
     where value.hasPrefix(start) {
       return true
     }

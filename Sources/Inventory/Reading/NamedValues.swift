@@ -25,7 +25,12 @@ enum NamedValues {
           && (bytes[value.lowerBound - 1] == 0x20 || bytes[value.lowerBound] <= UInt8(ascii: "Z"))
           && bytes[value].allSatisfy { $0 >= 0x41 || $0 == UInt8(ascii: ".") }
           && Array(bytes[value]).firstRange(of: Array(".\(name).".utf8)) != nil
-        if !isMember, !isVariable(value, in: bytes, from: range.lowerBound) {
+        // So is `password=db_password,` at the end of a line.
+        let isArgument =
+          bytes[at] == UInt8(ascii: "=") && value.lowerBound == at + 1
+          && bytes[value.upperBound...].starts(with: ",\n".utf8)
+          && bytes[value].reversed().starts(with: "_\(name)".utf8.reversed())
+        if !isMember, !isArgument, !isVariable(value, in: bytes, from: range.lowerBound) {
           found.append(NamedValue(name: name, value: value))
         }
         at = value.upperBound

@@ -67,7 +67,9 @@ extension Redaction {
     guard let text = value.text else { return false }
     if LiteralCredential.isReference(text) || isVariable(text) || isLabel(text) { return true }
     // They happen to be valid Base64.
-    if text == "REDACTED" || text == "REPLACED" { return true }
+    if ["REDACTED", "REPLACED", "CHANGEME", "CHANGE_ME"].contains(text) { return true }
+    // kustomize fills in its variables.
+    if text.hasPrefix("$(") || text.hasPrefix("$base64("), text.hasSuffix(")") { return true }
     // Helm fills in the parts that are secret.
     if text.holds("{{ .Values."), !text.holds("\n") { return true }
     let bytes = field == "data" ? Base64.decode(text.utf8) : Array(text.utf8)
@@ -111,7 +113,7 @@ extension Redaction {
 
   private static let labels: Set<Substring> = [
     "PASSWORD", "TOKEN", "SECRET", "KEY", "API", "ACCESS", "USER", "USERNAME", "VALUE", "BASE64",
-    "ENCODED", "IN", "YOUR",
+    "ENCODED", "IN", "YOUR", "ID",
   ]
 
   /// `$HMAC_TOKEN`, which envsubst replaces.

@@ -125,7 +125,11 @@ private func userInformation(_ bytes: [UInt8], from start: Int) -> Range<Int>? {
     switch bytes[at] {
     case UInt8(ascii: "@"):
       // `rtsp://user:pass@camera-ip` is an example; `user:password@db` may be in use.
-      if bytes[start..<at].elementsEqual("user:pass".utf8) { return nil }
+      if bytes[start..<at].elementsEqual("user:pass".utf8)
+        || matches(bytes, start, "username:password@host")
+      {
+        return nil
+      }
       // `[^:]+:([^@]+)@` is a regular expression.
       if Array(bytes[start..<at]).holds("[^") { return nil }
       return password.map { $0 < at && !isReference(bytes[$0..<at]) } ?? false ? start..<at : nil
@@ -178,7 +182,9 @@ private func secretFlagValue(_ bytes: [UInt8], from start: Int) -> Range<Int>? {
 private func isReference(_ text: ArraySlice<UInt8>) -> Bool {
   guard let first = text.first, let last = text.last else { return true }
   // `https://user:token@host` in instructions.
-  if isPath(text) || SecretReference.begins(text) || text.elementsEqual("token".utf8) {
+  if isPath(text) || SecretReference.begins(text) || text.elementsEqual("token".utf8)
+    || text.elementsEqual("TOKEN".utf8)
+  {
     return true
   }
   switch first {

@@ -72,19 +72,20 @@ extension Cluster {
     if claim.spec["accessModes"].items.contains(where: { $0.text == "ReadWriteOncePod" }) {
       return false
     }
-    func named(_ kind: String, by field: String) -> Object? {
-      claim.spec[field]?.text.flatMap { referenced(kind, $0, from: claim, clusterScoped: true) }
+    let bound = claim.spec["volumeName"]?.text.flatMap {
+      referenced("PersistentVolume", $0, from: claim, clusterScoped: true)
     }
     // Without the class, its name has to tell.
-    let driver =
-      named("StorageClass", by: "storageClassName")?.node["provisioner"]
-      ?? claim.spec["storageClassName"]
+    let className =
+      claim.spec["storageClassName"].given
+      ?? claim.annotations.node["volume.beta.kubernetes.io/storage-class"]
+    let driver = storageClass(named: className?.text, for: claim)?.node["provisioner"] ?? className
     let reserved = cache.reservedVolumes.value {
       Dictionary(grouping: objects("PersistentVolume", group: "")) {
         $0.spec["claimRef"]["name"]?.text ?? ""
       }
     }[claim.name]?.first { $0.spec["claimRef"]["namespace"]?.text == claim.namespace }
-    let volume = (named("PersistentVolume", by: "volumeName") ?? reserved)?.spec
+    let volume = (bound ?? reserved)?.spec
     if volume["nfs"].given != nil || volume["azureFile"].given != nil { return true }
     let name = (volume["csi"]["driver"] ?? driver)?.text ?? ""
     return ["file.csi.azure.com", "kubernetes.io/azure-file"].contains(name)
@@ -98,7 +99,7 @@ extension Cluster {
     let owners = cache.claimOwners.value {
       var owners: [ObjectIdentifier: Workload] = [:]
       for user in workloads where Self.runsOnAnyNode(user) {
-        for volume in user.template.volumes {
+        for volume in user.template.volumes where !user.replacesWithClaim(volume) {
           guard let name = volume["persistentVolumeClaim"]["claimName"]?.text,
             let used = referenced("PersistentVolumeClaim", name, from: user.object),
             used.name == name, !hasPlaceholder(name)

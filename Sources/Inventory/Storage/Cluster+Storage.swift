@@ -60,6 +60,13 @@ extension Workload {
     object.spec["volumeClaimTemplates"].items.map { StorageClaim(object: object, node: $0) }
   }
 
+  /// Whether a claim template of a StatefulSet has the name of the volume, and so takes its place.
+  public func replacesWithClaim(_ volume: Node) -> Bool {
+    spec["volumeClaimTemplates"].items.contains {
+      $0["metadata"]["name"]?.text == volume["name"]?.text
+    }
+  }
+
   /// Whether its pods mount storage that outlives them by a claim.
   public var hasClaimedVolumes: Bool {
     !object.spec["volumeClaimTemplates"].items.isEmpty

@@ -114,15 +114,28 @@ extension TrafficFacts {
       policies: cluster.answer(for: workload, in: cluster.cache.policies, findPolicies))
   }
 
-  private func findPolicies(of workload: Workload) -> [Object] {
+  /// Whether only policies of its namespace in other folders limit the direction. They may not be applied
+  /// together with it, so its traffic is neither known to be open nor to be blocked.
+  public func mayBeIsolated(_ workload: Workload, _ direction: NetworkReach.Direction) -> Bool {
+    workload.namespace != nil && !workload.template.hostNetwork
+      && networkReach(of: workload).limits(direction).isEmpty
+      && allPolicies(of: workload).contains {
+        $0.namespace == workload.namespace && NetworkReach.limits($0, direction)
+      }
+  }
+
+  private func allPolicies(of workload: Workload) -> [Object] {
     let labels = workload.template.labels
-    let policies = cluster.index.policies.candidates(for: workload).map { cluster.objects[$0] }
+    return cluster.index.policies.candidates(for: workload).map { cluster.objects[$0] }
       .filter { policy in
         // A selector that is not there selects every pod, as an empty one does.
         let selects = LabelSelector(policy.spec["podSelector"])?.matches(labels) ?? true
         return selects && cluster.sharesNamespace(policy, workload.object)
       }
-    let folder = workload.object.folder
+  }
+
+  private func findPolicies(of workload: Workload) -> [Object] {
+    let (policies, folder) = (allPolicies(of: workload), workload.object.folder)
     if cluster.isWhole { return policies }
     return policies.filter { $0.folder == folder || isSynced($0) && isSynced(workload.object) }
   }

@@ -82,6 +82,7 @@ extension TrafficFacts {
       return role
     }
     if workload.keepsData, let role = sideRole(ofDatabase: workload.object) { return role }
+    if let role = sideRole(ofLogin: workload) { return role }
     if onlyRedirects(workload), hasApplication { return .accessory }
     // The backend of a console for administrators has no other clients.
     if workload.isNamedForAdministrators, !workload.keepsData, hasApplication,
@@ -108,13 +109,40 @@ extension TrafficFacts {
       $0.template == nil && !["ConfigMap", "Secret"].contains($0.kind)
     }
     let tools: [SideRole?] = [.tooling, .administration, .personal, .forStaff, .accessory]
-    let areTools = users.allSatisfy { user in
+    func isTool(_ user: Workload) -> Bool {
       !user.keepsData && (user.isConsole || tools.contains(sideRole(of: user)))
     }
     // pgAdmin and exporters stand beside the databases of applications, whose address may be in a Secret.
     let word = database.name.prefix { $0 != "-" }
-    let hasOwner = users.contains { $0.name == word && database.name != word }
-    return hasOwner && areTools && !hasOthers ? .dataOfTool : nil
+    let owners = users.filter { $0.name == word && database.name != word }
+    let areOwned =
+      !owners.isEmpty || namesake(of: database).map { !$0.isConsole && isTool($0) } == true
+    return areOwned && users.allSatisfy(isTool) && !hasOthers ? .dataOfTool : nil
+  }
+
+  /// `wiki` for `wiki-postgres`, and for `postgres` in the namespace `wiki`.
+  private func namesake(of helper: Workload) -> Workload? {
+    let stem = String(helper.name.dropLast(helper.name.lastPiece("-").count + 1))
+    let name = stem.isEmpty ? helper.namespace ?? "" : stem
+    return ["Deployment", "StatefulSet"].flatMap { cluster.objects($0, named: name) }
+      .first { $0.namespace == helper.namespace }.flatMap(Workload.init)
+  }
+
+  /// A login proxy matters no more than what stands behind it. One that an ingress controller asks
+  /// has no upstream, and may guard anything.
+  private func sideRole(ofLogin proxy: Workload) -> SideRole? {
+    guard ["oauth2-proxy", "oauth-proxy", "anubis"].contains(proxy.program?.baseName ?? "") else {
+      return nil
+    }
+    let called = calls(of: proxy).flatMap(\.services)
+    let behind = cluster.longRunningWorkloads.filter { workload in
+      !workload.keepsData
+        && called.contains {
+          $0.selects(workload.template.labels) && $0.namespace == workload.namespace
+        }
+    }
+    let areTools = behind.allSatisfy { $0.isConsole || $0.roleByName == .tooling }
+    return !behind.isEmpty && areTools && hasApplication ? .tooling : nil
   }
 
   /// Whether Tekton Triggers calls the Service for the events that start pipelines.
@@ -218,93 +246,4 @@ extension TrafficFacts {
         }
     }
   }
-}
-
-extension Object {
-  /// A dashboard may be the product, unless its name says what it is about.
-  fileprivate var isNamedForAdministrators: Bool {
-    name.pieces("-").contains { ["admin", "backoffice", "backstage"].contains($0) }
-      || ["-ops-dashboard", "-cost-dashboard"].contains(where: name.hasSuffix)
-  }
-
-  /// Whether an entrance is limited to a VPN, or its class or gateway is called internal.
-  public var isForStaff: Bool {
-    let ways =
-      kind == "Ingress"
-      ? [ingressClass]
-      : kind == "Service"
-        ? [spec["loadBalancerClass"]?.text] : spec["parentRefs"].items.map { $0["name"]?.text }
-    return !ways.isEmpty && annotations["tailscale.com/funnel"] != "true"
-      && ways.allSatisfy { way in
-        (way ?? "").pieces("-").contains {
-          ["internal", "private", "tailscale", "vpn", "lan"].contains($0)
-        }
-      }
-  }
-}
-
-extension Workload {
-  /// The word of its name that says what it is: `worker` of `mail-worker-deployment`.
-  fileprivate var noun: Substring {
-    name.pieces("-").last {
-      !["deployment", "deploy", "server", "prod", "production"].contains($0)
-    } ?? ""
-  }
-
-  fileprivate var isNamedAsWorker: Bool { Self.workers.contains(noun) }
-
-  fileprivate var isNamedForAdministrators: Bool { object.isNamedForAdministrators }
-
-  /// Whether it helps a tool whose own work is retried: a plugin of Prow, a solver of cert-manager,
-  /// the log collector of a node.
-  fileprivate var isPartOfTool: Bool {
-    if isDaemon, Self.logCollectors.contains(program?.baseName ?? "") { return true }
-    let flags = template.running.flatMap(\.settings).map(\.name)
-    return name.hasPrefix("cert-manager-webhook-")
-      || ["argocd", "argocli"].contains(program?.baseName ?? "")
-      || flags.contains { $0 == "github-endpoint" }
-        && flags.contains { $0.hasPrefix("github-") && $0.hasSuffix("-path") }
-  }
-
-  fileprivate var roleByName: SideRole? {
-    let image = program?.baseName ?? ""
-    if Self.toolNamespaces.contains(namespace ?? "") && !keepsData
-      || Self.tools.contains(image) || ["argocd-server", "argocd-repo-server"].contains(name)
-      || program?.repository.holds("prow/") == true
-    {
-      return .tooling
-    }
-    return !keepsData && [noun, name[...], image[...]].contains(where: Self.accessories.contains)
-      ? .accessory : nil
-  }
-
-  private static let workers: Set<Substring> = [
-    "worker", "workers", "cron", "scheduler", "consumer", "notifier", "indexer", "importer",
-    "crawler",
-    "scraper", "sync", "syncer", "updater", "sidekiq", "celery", "beat", "jobs", "bot",
-  ]
-  private static let accessories: Set<Substring> = [
-    "docs", "maint", "unavailable", "azurite", "403", "404", "404-page", "event-display", "swagger",
-    "storybook", "errors",
-    "maintenance", "nginx-errors", "custom-error-pages",
-    "error-pages", "speedtest", "librespeed", "it-tools", "cyberchef",
-    "mcp", "exporter", "flower", "maintenance-sign", "pattern-library", "default-backend",
-    "default-nginx-backend",
-    "chrome", "chromium", "flaresolverr", "grafana-image-renderer", "longhorn-ui",
-    "graphiql", "pushgateway", "mock", "mockup", "wiremock", "unleash-server",
-    "metabase", "redash", "superset", "headscale-ui", "headscale-admin", "wireguard-ui",
-    "sonarr", "radarr", "lidarr", "prowlarr", "bazarr", "qbittorrent", "sabnzbd",
-  ]
-  private static let tools: Set<String> = [
-    "argocd", "argocli", "keel", "gcsweb", "boskos", "parca", "librenms", "backstage", "atlantis",
-    "prometheus", "alertmanager", "triage-party",
-  ]
-  private static let logCollectors: Set<String> = [
-    "vector", "fluent-bit", "fluentd", "promtail", "filebeat",
-  ]
-  private static let toolNamespaces: Set<String> = [
-    "monitoring", "observability", "perf-tests", "linkerd-viz", "argocd", "argo-cd",
-    "flux-system", "prow",
-    "prow-monitoring", "tekton-pipelines", "tekton-ci", "renovate",
-  ]
 }

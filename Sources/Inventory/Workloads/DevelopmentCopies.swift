@@ -180,3 +180,11 @@ extension Cluster {
     objects("Cluster", group: "postgresql.cnpg.io") + objects("postgresql", group: "acid.zalan.do")
   }
 }
+
+extension Object {
+  /// Whether its namespace ends as those of tests do. Without a counterpart in production that proves
+  /// nothing, so it only decides which objects a report names first.
+  public var isInTestNamespace: Bool {
+    ["test", "testing", "dev", "staging"].contains(namespace?.lastPiece("-"))
+  }
+}

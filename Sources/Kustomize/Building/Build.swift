@@ -125,6 +125,8 @@ extension Builder {
     _ = rules.merge(yield.rules)
     var resources = try References(yield.resources, rules).resolved()
     let substitution = try Substitution(yield.variables, resources, hasGaps: !yield.gaps.isEmpty)
+    if let mistake = substitution.mistakes.first, !passesOverMistakes { throw mistake }
+    yield.mistakes += substitution.mistakes
     if !substitution.isEmpty {
       for index in resources.indices {
         let type = resources[index].identity.type

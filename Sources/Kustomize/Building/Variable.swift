@@ -39,6 +39,9 @@ extension Layer {
 struct Substitution {
   private var values: [String: Value] = [:]
 
+  /// The variables of fields that their objects lack, whose names stay as they are.
+  private(set) var mistakes: [BuildError] = []
+
   /// The values in the finished objects.
   init(_ variables: [Variable], _ resources: [Resource], hasGaps: Bool) throws(BuildError) {
     for variable in variables {
@@ -50,9 +53,11 @@ struct Substitution {
       let path = TextParts.split(variable.path, "[").joined(separator: ".")
       let parts = FieldPath.split(TextParts.split(path, "]").joined())
       guard let value = resource.object.look(up: parts[...]) else {
-        throw BuildError(
-          "has the variable \(variable.name) of \(variable.path), which is not in \(resource.identity.title)",
-          at: variable.place)
+        mistakes.append(
+          BuildError(
+            "has the variable \(variable.name) of \(variable.path), which is not in \(resource.identity.title)",
+            at: variable.place))
+        continue
       }
       values[variable.name] = value
     }

@@ -7,7 +7,7 @@ enum Backup: Area {
     storageLocation, scheduleActive, volumesCovered, scheduleMeetsRPO, recentBackups, nodeAgent,
     offClusterLocation, encryptedTransfer, immutableBackups, keysSaved, verifiedSnapshots,
     sturdyJobs, snapshotRetention, retainedSnapshots, encryptedSnapshots, recordedInstallation,
-    reachableEtcd, failingDumps, matchingAnnotations, snapshotDrivers, roomForSnapshots,
+    reachableEtcd, failingDumps, keptDumps, matchingAnnotations, snapshotDrivers, roomForSnapshots,
     workingSnapshots, validSchedules, databaseBackups, sixFieldSchedules, separateArchives,
   ]
 }

@@ -57,7 +57,7 @@ extension Backup {
     return .notApplicable
   }
 
-  fileprivate static let dumpCommands: [StaticString] = [
+  static let dumpCommands: [StaticString] = [
     "pg_dump ", "pg_dumpall ", "mysqldump ", "mariadb-dump ", "mongodump ",
   ]
 }

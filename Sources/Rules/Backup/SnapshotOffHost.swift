@@ -125,21 +125,26 @@ extension Backup {
       fix: "Use the same path in both steps.")
   }
 
-  static func uploads(_ job: SnapshotJob) -> Bool {
+  /// Whether a script has a command that copies files to another host.
+  static func namesUpload(_ script: String) -> Bool {
     let words = [
       "s3://", "aws s3", "s3cmd", "rclone", "restic", "gsutil", "gcloud storage", "gs://",
       "azcopy", "az storage", "mc cp", "mc mirror", "mc mv", "mc pipe", "rsync ", "scp ", "sftp",
       "kopia", "borg ", "swift upload", "velero", "--backup-store", "ossutil",
       "storage-provider", "AZBLOB", "openstack object", "wget --post", "oci os object",
     ]
-    if words.contains(where: job.script.contains) { return true }
+    if words.contains(where: script.contains) { return true }
     // Without these options, curl downloads a tool or reports to a monitor.
-    let sends = job.script.pieces(atAnyOf: " \t\n=").contains { word in
+    let sends = script.pieces(atAnyOf: " \t\n=").contains { word in
       ["--upload-file", "--form", "--data-binary"].contains(word) || word.hasPrefix("-T")
         || word.hasPrefix("-F")
         || word.hasPrefix("-") && (word.hasSuffix("T") || word.hasSuffix("F"))
     }
-    if job.script.holds("curl "), sends { return true }
+    return script.holds("curl ") && sends
+  }
+
+  static func uploads(_ job: SnapshotJob) -> Bool {
+    if namesUpload(job.script) { return true }
     let images = job.workload.template.containers.compactMap { $0.image?.repository }
     let uploaders = [
       "aws-cli", "rclone", "restic", "s3cmd", "minio/mc", "cloud-sdk", "google-cloud-cli",

@@ -15,8 +15,7 @@ extension Images {
       and the tag latest, every node keeps the version that it pulled first.
       """,
     fix: """
-      Remove imagePullPolicy if the image has a version tag, or set it to Always if the tag is \
-      latest and the image is in a registry. In a multi-tenant cluster, keep Always for private \
+      Change the pull policy to IfNotPresent. In a multi-tenant cluster, keep Always for private \
       images, so that pods without the pull secret cannot use the cached copy.
       """,
     aliases: [
@@ -96,9 +95,16 @@ extension Images {
     }
     let isMutable = image.digest == nil && image.tag ?? "latest" == "latest" && !isPulledBefore
     return policy == "IfNotPresent" && isMutable
-      ? .fails("does not update \(image.text) on nodes that already have it", at: node?.location)
+      ? .fails(
+        "does not update \(image.text) on nodes that already have it", at: node?.location,
+        fix: fixForLatest)
       : .passes
   }
+
+  private static let fixForLatest: Fix = """
+    Pin the image to the version that is currently running. To keep following latest, change the \
+    pull policy to Always instead: then every restart can bring a new version.
+    """
 }
 
 extension ImageReference {

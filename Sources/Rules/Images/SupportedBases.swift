@@ -13,8 +13,8 @@ extension Images {
       longer rebuilt. Known vulnerabilities stay open.
       """,
     fix: """
-      Upgrade to a supported release. For a database, follow its upgrade guide first, because a \
-      new major version may not start with the old data.
+      Upgrade to a supported release. For a database, take a backup and follow its upgrade guide: \
+      a new major version may not start with the old data, and MongoDB and MySQL cannot skip one.
       """,
     aliases: ["SEC034"],
     needs: [.manifests],

@@ -1,5 +1,7 @@
 import Inventory
 import Kubernetes
+import Text
+import YAML
 
 extension Input {
   static let effectiveSafeguards = Rule(
@@ -60,9 +62,25 @@ extension Input {
       spec.template.spec.containers:
       - name: web
         resources: {↓request: {cpu: 100m}}
+      # fails, mitigated: nothing is lost
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, ↓capabilities: {}}]
       """,
     judging: \.objectFields
   ) { fields, _ in
-    verdict(on: fields) { $0.isUnknown && $0.isSafeguard }
+    let own = (fields.problems ?? []).filter { $0.isUnknown && $0.isSafeguard }
+    return verdict(on: fields) { $0.isUnknown && $0.isSafeguard }.mitigated(
+      by: !own.isEmpty && own.allSatisfy { setsNothing($0, in: fields.object) }
+        ? "the field is empty" : nil)
+  }
+
+  /// Whether its value is `{}`. That of a selector means everything.
+  private static func setsNothing(_ problem: FieldProblem, in object: Object) -> Bool {
+    object.template != nil
+      && object.node.descendants().contains { _, node in
+        node.entries.contains {
+          $0.keyLocation == problem.location && $0.value.isMapping && $0.value.entries.isEmpty
+        }
+      }
   }
 }

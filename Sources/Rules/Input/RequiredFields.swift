@@ -115,6 +115,11 @@ extension Input {
         selector: {matchLabels: {app: web}}
         template:
           spec: ↓{nodeSelector: {pool: web}}
+      # not applicable: Argo CD applies it as a part of an object
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: a, annotations: {argocd.argoproj.io/sync-options: "ServerSideApply=true,Validate=false"}}
+      spec: {replicas: 0}
       """,
     judging: \.objectFields
   ) { fields, cluster in

@@ -46,6 +46,12 @@ extension Network {
       # not assessed: the platform may allow traffic within the namespace
       -- NetworkPolicy --
       spec.ingress: [{from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}]}]
+      # not assessed: the policy in another folder may be applied too
+      -- b/policy.yaml --
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata: {name: closed, namespace: shop}
+      spec: {podSelector: {}, policyTypes: [Ingress]}
       """,
     judging: \.traffic.calls
   ) { call, cluster in
@@ -87,6 +93,9 @@ extension Network {
         "connects to \(call.host), but no NetworkPolicy allows \(rule) port \(target) of \(server.name)",
         direction, of: direction == .egress ? call.client : server, in: cluster)
     }
-    return .passes
+    let isUnsure =
+      cluster.traffic.mayBeIsolated(call.client, .egress)
+      || cluster.traffic.mayBeIsolated(server, .ingress)
+    return isUnsure ? .notAssessed(missing: .wholeCluster) : .passes
   }
 }

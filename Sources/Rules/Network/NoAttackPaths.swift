@@ -151,7 +151,9 @@ extension Network {
       opensNode($0) && workload.template.mounts($0)
     }) {
       let path = volume["hostPath"]["path"]?.text ?? ""
-      return .fails("accepts external requests and mounts \(path) from its node", related: entry)
+      return .fails(
+        "accepts external requests and mounts \(path) from its node", related: entry,
+        fix: workload.runs(["spegel"]) ? fixForSpegel : nil)
     }
     if cluster.access.mountsToken(workload) == true,
       let held = cluster.access.takeover(by: workload)
@@ -175,6 +177,12 @@ extension Network {
     }
     return .passes
   }
+
+  private static let fixForSpegel: Fix = """
+    Spegel needs the socket, and containerd pulls from its NodePort, so keep both. Block the port \
+    for all addresses but those of the nodes, and waive the finding (see kready explain \
+    network/no-attack-paths).
+    """
 
   private static func fixForToken(of workload: Workload, _ power: Power) -> Fix? {
     if workload.runs(["notification-controller"]) {

@@ -56,6 +56,9 @@ extension Network {
       return .notApplicable
     }
     let reach = cluster.traffic.networkReach(of: workload)
+    if cluster.traffic.mayBeIsolated(workload, .egress) {
+      return .notAssessed(missing: .wholeCluster)
+    }
     if reach.limits(.egress).isEmpty { return .passes }
     // k3s puts a proxy in front of the port.
     let known = cluster.apiServers.first?["secure-port"].int.flatMap { $0 == 6444 ? nil : $0 }

@@ -85,13 +85,14 @@ extension Network {
     judging: \.routedIngresses
   ) { routed, cluster in
     let controllers = routed.controllers
-    var dependsOnPlugin = false
+    var (dependsOnPlugin, isUnsure) = (false, false)
     for (service, port) in routed.backends {
       for workload in cluster.workloads(of: service) {
         let target = cluster.traffic.target(of: port, in: workload)
         if let failure = closedEgress(of: controllers, to: target, in: cluster) { return failure }
         let reach = cluster.traffic.networkReach(of: workload)
         let isolating = reach.limits(.ingress)
+        if cluster.traffic.mayBeIsolated(workload, .ingress) { isUnsure = true }
         if isolating.isEmpty || workload.template.hostNetwork { continue }
         let openings = reach.openings(.ingress).filter { $0.allows(target) }
         if openings.contains(where: \.admitsEveryAddress) { continue }
@@ -127,6 +128,7 @@ extension Network {
     if dependsOnPlugin {
       return .notAssessed(missing: .other("a connection test from the ingress controller"))
     }
+    if isUnsure { return .notAssessed(missing: .wholeCluster) }
     if routed.backends.isEmpty { return .notApplicable }
     let hasPods = routed.backends.contains { !cluster.workloads(of: $0.0).isEmpty }
     return hasPods

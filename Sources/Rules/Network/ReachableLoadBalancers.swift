@@ -55,6 +55,9 @@ extension Network {
       let server = cluster.workloads(of: service).first, !server.template.hostNetwork,
       cluster.traffic.closedPort(of: service) == nil
     else { return .notApplicable }
+    if cluster.traffic.mayBeIsolated(server, .ingress) {
+      return .notAssessed(missing: .wholeCluster)
+    }
     let reach = cluster.traffic.networkReach(of: server)
     let openings = reach.openings(.ingress).filter(\.admitsOutside)
     if reach.limits(.ingress).isEmpty || openings.contains(where: \.admitsEveryAddress) {

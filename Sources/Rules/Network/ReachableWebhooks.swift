@@ -71,6 +71,9 @@ extension Network {
       let reach = cluster.traffic.networkReach(of: backend)
       let isolating = reach.limits(.ingress)
       let target = cluster.traffic.target(of: port, in: backend)
+      if cluster.traffic.mayBeIsolated(backend, .ingress) {
+        return .notAssessed(missing: .wholeCluster)
+      }
       if isolating.isEmpty { continue }
       let openings = reach.openings(.ingress).filter { $0.admitsOutside && $0.allows(target) }
       if !openings.isEmpty {

@@ -50,6 +50,9 @@ extension Objects {
             - objectName: db
               objectAlias" "db"
               objectType: secretsmanager
+      # not applicable: other programs read a value after the separator
+      -- ConfigMap --
+      data: {a.yaml: "--- []"}
       """,
     judging: \.mapsWithFiles
   ) { map, _ in
@@ -72,7 +75,9 @@ extension Objects {
       // were taken out.
       guard let text = entry.value.string, text.utf8.count < 1 << 15, !text.hasPrefix("//"),
         !["{{", "$", "%", "@", " //", "\n//", "/*", "\\", "!", "\t", "xxx"].contains(
-          where: text.holds)
+          where: text.holds),
+        // Only Kubernetes refuses a value on the line of the separator.
+        !text.holds("--- ")
       else { continue }
       verdict = .passes
       guard let error = Stream(reading: SourceFile(path: entry.key, text: text)).errors.first else {

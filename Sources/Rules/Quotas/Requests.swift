@@ -88,6 +88,12 @@ extension Quotas {
         return target["name"]?.text == workload.name && target["kind"]?.text == workload.kind
           && mode?.text != "Off" && mode?.bool != false
       }
-    return isScaled ? "a VerticalPodAutoscaler sets requests on its pods" : nil
+    // Goldilocks creates one for each workload of a namespace.
+    let mode = cluster.objects("Namespace", named: workload.namespace ?? "").first.flatMap {
+      let key = "goldilocks.fairwinds.com/vpa-update-mode"
+      return $0.labels[key] ?? $0.annotations[key]
+    }
+    return isScaled || (mode?.lowercased() ?? "off") != "off"
+      ? "a VerticalPodAutoscaler sets requests on its pods" : nil
   }
 }

@@ -12,11 +12,10 @@ extension RBAC {
       tokens to get more permissions. The verbs list and watch return the content of Secrets, too.
       """,
     fix: """
-      Limit the program to its namespaces, move secrets from this rule to a separate role, and \
-      bind that role in those namespaces with RoleBindings. Keep the other resources of the \
-      rule. A cluster-wide controller needs the permission. In that case, keep it, let only \
+      If this is a controller that serves all namespaces, keep the permission, let only \
       administrators create pods in its namespace, and waive the finding (see kready explain \
-      rbac/no-cluster-wide-secrets).
+      rbac/no-cluster-wide-secrets). Otherwise, first limit the program to its namespaces. Then \
+      move secrets from this rule to a separate role, and bind that role there with RoleBindings.
       """,
     aliases: [
       "CIS 5.1.2", "access-to-secrets", "C-0015", "C-0186", "KSV-0041", "KSV-0113",

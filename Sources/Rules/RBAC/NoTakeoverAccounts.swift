@@ -15,9 +15,10 @@ extension RBAC {
       """,
     fix: """
       If the pod does not use the Kubernetes API, set automountServiceAccountToken: false. \
-      Otherwise, remove the permission from the role, or grant it with RoleBindings in individual \
-      namespaces. If the program needs it everywhere, let only administrators create pods in its \
-      namespace, and waive the finding (see kready explain rbac/no-takeover-accounts).
+      If it is an operator that serves all namespaces, keep the permission, let only administrators \
+      create pods in its namespace, and waive the finding (see kready explain \
+      rbac/no-takeover-accounts). Otherwise, remove the permission from the role, or grant it with \
+      RoleBindings in the namespaces that need it.
       """,
     aliases: ["C-0267", "C-0272", "RBAC010"],
     needs: [.manifests, .roles],

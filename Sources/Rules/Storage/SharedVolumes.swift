@@ -166,6 +166,14 @@ extension Storage {
       spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
       -- PersistentVolume --
       spec: {claimRef: {name: data, namespace: shop}, nfs: {server: nas, path: /}}
+      # passes: the default class is a file share
+      -- StorageClass nfs --
+      metadata.annotations: {storageclass.kubernetes.io/is-default-class: "true"}
+      provisioner: nfs
+      -- PersistentVolumeClaim data --
+      spec.accessModes: [ReadWriteOnce]
+      -- Deployment --
+      spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
       """,
     judging: \.claimingWorkloads
   ) { workload, cluster in

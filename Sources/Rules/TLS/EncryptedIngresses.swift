@@ -90,6 +90,14 @@ extension TLS {
       spec: {defaultCertificate: {secretName: wildcard}}
       -- Ingress shop --
       spec.rules: [{host: shop.example.com}]
+      # passes: TLS ends at another controller, in front of this one
+      -- Ingress api --
+      spec: {ingressClassName: kong, rules: [{host: a.example.com}]}
+      -- Ingress edge --
+      spec:
+        ingressClassName: nginx
+        tls: [{hosts: [a.example.com]}]
+        rules: [{host: a.example.com, http: {paths: [{backend: {service: {name: kong-proxy}}}]}}]
       """,
     judging: \.joinedIngresses
   ) { joined, cluster in
@@ -210,10 +218,15 @@ private struct JoinedIngress: ObjectSubject {
 extension Cluster {
   fileprivate var joinedIngresses: [JoinedIngress] {
     var certified: [String: [String: [Object]]] = [:]
+    let classes = Set(traffic.ingresses.map(\.ingressClass))
     for ingress in traffic.ingresses {
+      // TLS can end at one controller, which passes the requests to the Service of another.
+      let paths = ingress.spec["rules"].items.flatMap { $0["http"]["paths"].items }
+      let behind = paths.compactMap { $0["backend"]["service"]["name"]?.text?.pieces("-").first }
+      let served = Set(behind.map(String.init)).intersection(classes).union([ingress.ingressClass])
       for host in ingress.spec["tls"].items.flatMap({ $0["hosts"].items }) {
         guard let name = host.text else { continue }
-        certified[ingress.ingressClass, default: [:]][name, default: []].append(ingress)
+        for each in served { certified[each, default: [:]][name, default: []].append(ingress) }
       }
     }
     return traffic.ingresses.map {

@@ -82,7 +82,7 @@ extension Versions {
       "runs \(addOn.name) \(version), which reached end of life \(time)",
       at: use.container.imageLocation,
       fix: Fix(
-        "Upgrade to a release after \(ended ?? version.release.description). Read the upgrade notes of each minor version "
+        "Upgrade to a release newer than \(ended ?? version.release.description). Read the upgrade notes of each minor version "
           + "in between, because many add-ons cannot skip versions. Update the chart or the whole manifest, not only the images."
           + (addOn.name == "Flux"
             ? " Flux 2.7 removes old API versions: follow its upgrade procedure first." : "")

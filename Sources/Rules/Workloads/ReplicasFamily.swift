@@ -102,13 +102,17 @@ extension Workloads {
   /// Whether the volume has data that pods on other nodes cannot see.
   static func isBound(_ volume: Node, of workload: Workload) -> Bool {
     isDisk(volume)
-      || volume["hostPath"].given != nil && holdsData(volume) && !isScratch(volume, of: workload)
+      || volume["hostPath"].given != nil && holdsOwnData(volume, of: workload)
   }
 
-  private static func isScratch(_ volume: Node, of workload: Workload) -> Bool {
-    workload.template.containers.flatMap(\.volumeMounts).contains {
-      $0["name"]?.text == volume["name"]?.text && $0["mountPath"]?.text == "/tmp"
+  /// Unlike a folder of the node that the pod only reads, or uses as /tmp.
+  static func holdsOwnData(_ volume: Node, of workload: Workload) -> Bool {
+    guard volume["hostPath"].given != nil else { return holdsData(volume) }
+    let mounts = workload.template.containers.flatMap(\.volumeMounts).filter {
+      $0["name"]?.text == volume["name"]?.text
     }
+    return holdsData(volume) && !mounts.contains { $0["mountPath"]?.text == "/tmp" }
+      && (mounts.isEmpty || mounts.contains { $0["readOnly"]?.bool != true })
   }
 
   /// Whether the volume is a disk that one node can write to at a time, named in the pod itself.
@@ -205,7 +209,7 @@ extension Cluster {
     guard workload.declaredReplicas == 1, sharesVolumes,
       !workload.keepsData || workload.carriesDatabase
     else { return false }
-    let volumes = workload.template.volumes.filter(Workloads.holdsData)
+    let volumes = workload.template.volumes.filter { Workloads.holdsOwnData($0, of: workload) }
     if volumes.isEmpty { return false }
     if workload.neverOverlaps || usesSQLite(workload) { return true }
     if volumes.contains(where: Workloads.isDisk) { return true }

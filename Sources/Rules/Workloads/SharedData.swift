@@ -83,6 +83,13 @@ extension Workloads {
       spec.replicas: 1
       spec.template.spec.containers: [{name: web, env: [{name: DB, value: "sqlite:////data/web.db"}]}]
       spec.template.spec.volumes: [↓{name: data, persistentVolumeClaim: {claimName: data}}]
+      # not applicable: it only reads a folder of its node
+      -- Deployment --
+      spec.replicas: 1
+      spec.strategy.type: Recreate
+      spec.template.spec:
+        containers: [{name: a, volumeMounts: [{name: code, mountPath: /code, readOnly: true}]}]
+        volumes: [{name: code, hostPath: {path: /srv/code}}]
       """,
     judging: \.workloads,
     where: isAlone
@@ -91,7 +98,7 @@ extension Workloads {
     case nil: return .notAssessed(missing: .objects("PersistentVolumeClaim"))
     case false?: return .passes
     case true?:
-      let volume = workload.template.volumes.first(where: holdsData)
+      let volume = workload.template.volumes.first { holdsOwnData($0, of: workload) }
       let outage = workload.stopsFirst ? "during each update" : "during each drain"
       let cause = workload.neverOverlaps ? "its volume and the strategy Recreate" : "its volume"
       return .fails(
@@ -105,7 +112,7 @@ extension Workloads {
     workload.isReplicated && workload.declaredReplicas == 1
       && (!workload.keepsData || workload.carriesDatabase)
       && workload.kind != "StatefulSet"
-      && workload.template.volumes.contains(where: holdsData)
+      && workload.template.volumes.contains { holdsOwnData($0, of: workload) }
       && cluster.autoscaler(of: workload) == nil
   }
 }

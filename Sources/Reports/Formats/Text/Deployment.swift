@@ -103,11 +103,10 @@ extension DeploymentNotes {
     }
     if let first = variants.first {
       let count = counted(variants.count, "variant")
-      var text = "\(count) with the same objects\(naming(first, of: variants)) (audit it alone)"
-      if let judged = judgedInstead[first] {
-        text += "; judged instead: \(judged.isEmpty ? "." : judged.shownPath)"
-      }
-      texts.append(text)
+      let judged = judgedInstead[first].map { $0.isEmpty ? "." : $0.shownPath } ?? "other files"
+      texts.append(
+        "\(count)\(naming(first, of: variants)), which repeats objects of \(judged) (audit it separately)"
+      )
     }
     if !setAside.isEmpty {
       let count = counted(setAside.values.reduce(0, +), "manifest")

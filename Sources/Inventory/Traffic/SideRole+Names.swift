@@ -1,0 +1,93 @@
+public import Kubernetes
+import Text
+import YAML
+
+// What names, images and classes say about the role of a workload.
+extension Object {
+  /// A dashboard may be the product, unless its name says what it is about.
+  var isNamedForAdministrators: Bool {
+    name.pieces("-").contains { ["admin", "backoffice", "backstage"].contains($0) }
+      || ["-ops-dashboard", "-cost-dashboard"].contains(where: name.hasSuffix)
+  }
+
+  /// Whether an entrance is limited to a VPN, or its class or gateway is called internal.
+  public var isForStaff: Bool {
+    let ways =
+      kind == "Ingress"
+      ? [ingressClass]
+      : kind == "Service"
+        ? [spec["loadBalancerClass"]?.text] : spec["parentRefs"].items.map { $0["name"]?.text }
+    return !ways.isEmpty && annotations["tailscale.com/funnel"] != "true"
+      && ways.allSatisfy { way in
+        (way ?? "").pieces("-").contains {
+          ["internal", "private", "tailscale", "vpn", "lan"].contains($0)
+        }
+      }
+  }
+}
+
+extension Workload {
+  /// The word of its name that says what it is: `worker` of `mail-worker-deployment`.
+  var noun: Substring {
+    name.pieces("-").last {
+      !["deployment", "deploy", "server", "prod", "production"].contains($0)
+    } ?? ""
+  }
+
+  var isNamedAsWorker: Bool { Self.workers.contains(noun) }
+
+  var isNamedForAdministrators: Bool { object.isNamedForAdministrators }
+
+  /// Whether it helps a tool whose own work is retried: a plugin of Prow, a solver of cert-manager,
+  /// the log collector of a node.
+  var isPartOfTool: Bool {
+    if isDaemon, Self.logCollectors.contains(program?.baseName ?? "") { return true }
+    let flags = template.running.flatMap(\.settings).map(\.name)
+    return name.hasPrefix("cert-manager-webhook-")
+      || ["argocd", "argocli"].contains(program?.baseName ?? "")
+      || flags.contains { $0 == "github-endpoint" }
+        && flags.contains { $0.hasPrefix("github-") && $0.hasSuffix("-path") }
+  }
+
+  var roleByName: SideRole? {
+    let image = program?.baseName ?? ""
+    if Self.toolNamespaces.contains(namespace ?? "") && !keepsData
+      || Self.tools.contains(image) || ["argocd-server", "argocd-repo-server"].contains(name)
+      || program?.repository.holds("prow/") == true
+    {
+      return .tooling
+    }
+    return !keepsData && [noun, name[...], image[...]].contains(where: Self.accessories.contains)
+      ? .accessory : nil
+  }
+
+  private static let workers: Set<Substring> = [
+    "worker", "workers", "cron", "scheduler", "consumer", "notifier", "indexer", "importer",
+    "crawler",
+    "scraper", "sync", "syncer", "updater", "sidekiq", "celery", "beat", "jobs", "bot",
+  ]
+  private static let accessories: Set<Substring> = [
+    "docs", "maint", "unavailable", "azurite", "403", "404", "404-page", "event-display", "swagger",
+    "storybook", "errors",
+    "maintenance", "nginx-errors", "custom-error-pages",
+    "error-pages", "speedtest", "librespeed", "it-tools", "cyberchef",
+    "mcp", "exporter", "flower", "maintenance-sign", "pattern-library", "default-backend",
+    "default-nginx-backend",
+    "chrome", "chromium", "flaresolverr", "grafana-image-renderer", "longhorn-ui",
+    "graphiql", "pushgateway", "mock", "mockup", "wiremock", "unleash-server",
+    "metabase", "redash", "superset", "headscale-ui", "headscale-admin", "wireguard-ui",
+    "sonarr", "radarr", "lidarr", "prowlarr", "bazarr", "qbittorrent", "sabnzbd",
+  ]
+  private static let tools: Set<String> = [
+    "argocd", "argocli", "keel", "gcsweb", "boskos", "parca", "librenms", "backstage", "atlantis",
+    "prometheus", "alertmanager", "triage-party",
+  ]
+  private static let logCollectors: Set<String> = [
+    "vector", "fluent-bit", "fluentd", "promtail", "filebeat",
+  ]
+  private static let toolNamespaces: Set<String> = [
+    "monitoring", "observability", "perf-tests", "linkerd-viz", "argocd", "argo-cd",
+    "flux-system", "prow",
+    "prow-monitoring", "tekton-pipelines", "tekton-ci", "renovate",
+  ]
+}

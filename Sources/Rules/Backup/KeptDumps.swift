@@ -1,0 +1,77 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Backup {
+  static let keptDumps = Rule(
+    "backup/kept-dumps",
+    title: "Database dumps outlive the pod that writes them",
+    problem: "Dump is deleted with its pod",
+    severity: .high,
+    why: """
+      Files in an emptyDir or in the container are deleted with the pod. The job succeeds every \
+      time, but there is no backup to restore.
+      """,
+    fix: """
+      Upload the dump to an object store, or write it to a PersistentVolumeClaim that is not on the \
+      disk of the database. Then test a restore.
+      """,
+    needs: [.manifests],
+    examples: """
+      # passes
+      -- CronJob backup --
+      spec.jobTemplate.spec.template.spec:
+        containers:
+        - {name: dump, command: [sh, -c, "pg_dump shop > /b/shop"], volumeMounts: [{name: b, mountPath: /b}]}
+        volumes: [{name: b, persistentVolumeClaim: {claimName: backups}}]
+      # fails: the upload is commented out
+      -- CronJob backup --
+      spec.jobTemplate.spec.template.spec.containers:
+      - name: dump
+        command: [sh, -c, ↓"F=/tmp/$(date +%F).gz; pg_dump shop | gzip > $F\\n# aws s3 cp $F s3://b"]
+      # passes
+      -- CronJob backup --
+      spec.jobTemplate.spec.template.spec.containers:
+      - {name: dump, command: [sh, -c, "pg_dump shop > /tmp/a && rclone copy /tmp/a b:"]}
+      # not assessed: another program may upload it
+      -- CronJob backup --
+      spec.jobTemplate.spec.template.spec.containers:
+      - {name: dump, command: [sh, -c, "pg_dump shop > /tmp/a; R=$(send /tmp/a)"]}
+      # not assessed: another container may upload it
+      -- CronJob backup --
+      spec.jobTemplate.spec.template.spec.containers:
+      - {name: dump, command: [sh, -c, "pg_dump shop > /tmp/a"]}
+      - {name: send}
+      """,
+    judging: \.dumpJobs
+  ) { job, _ in
+    guard let pod = job.template else { return .notApplicable }
+    let script = pod.containers.flatMap(\.arguments).last
+    let lines = (script?.text ?? "").replacing("\\\n", with: " ").pieces("\n").filter {
+      !$0.drop(while: \.isWhitespace).hasPrefix("#")
+    }
+    let text = lines.joined(separator: "\n")
+    if namesUpload(text) || pod.volumes.contains(where: { $0["emptyDir"] == nil && !isInput($0) }) {
+      return .passes
+    }
+    guard pod.containers.count == 1, pod.containers[0].node["lifecycle"] == nil,
+      dumpCommands.contains(where: text.holds), staysInPod(text)
+    else { return .notAssessed(missing: .other("evidence that the dumps leave their pod")) }
+    return .fails("writes a dump into its pod, and copies it nowhere", at: script?.location)
+  }
+
+  /// Whether every command of a script is known to send no file anywhere.
+  private static func staysInPod(_ script: String) -> Bool {
+    let local: Set<Substring> = [
+      "pg_dump", "pg_dumpall", "mysqldump", "mariadb-dump", "mongodump", "pg_isready", "gzip",
+      "tar",
+      "echo", "date", "set", "export", "cd", "mkdir", "ls", "du", "rm", "sleep", "exit", "[", "fi",
+    ]
+    return script.replacing("2>&1", with: "").pieces(atAnyOf: "\n;&|(`").allSatisfy { command in
+      let words = command.pieces(atAnyOf: " \t)\"")
+      let name = words.first { !$0.holds("=") && !["if", "then", "else", "!"].contains($0) }
+      return name.map(local.contains) ?? true
+    }
+  }
+}
