@@ -27,16 +27,17 @@ extension Workload {
   }
 
   /// Whether it holds only copies of data, so that its loss costs time but stops nothing: memcached, or
-  /// a Redis that is called a cache, or has no volume and may evict any key.
+  /// a Redis that is called a cache and not made durable, or has no volume and may evict any key.
   public var isCache: Bool {
     let images = template.running.compactMap(\.image).filter { !$0.baseName.hasSuffix("exporter") }
     if images.isEmpty { return false }
     if images.allSatisfy({ $0.baseName == "memcached" }) { return true }
     let redis = ["redis", "valkey", "keydb", "dragonfly", "redis-cache"]
-    return images.allSatisfy { redis.contains($0.baseName) }
-      && (name.pieces("-").contains("cache") || name.hasSuffix("argocd-redis")
-        || !hasPersistentVolumes
-          && template.running.flatMap(\.arguments).contains { $0.text?.holds("allkeys-") == true })
+    guard images.allSatisfy({ redis.contains($0.baseName) }) else { return false }
+    let words = template.running.flatMap(\.arguments).compactMap(\.text).joined(separator: " ")
+    let isNamed = name.pieces("-").contains("cache") || name.hasSuffix("argocd-redis")
+    if !hasPersistentVolumes { return isNamed || words.holds("allkeys-") }
+    return isNamed && !words.holds("appendonly") && !words.holds("noeviction")
   }
 
   /// Whether the volume outlives the pods and the node.

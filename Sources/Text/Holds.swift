@@ -65,6 +65,13 @@ extension Substring {
   }
 }
 
+extension Substring {
+  /// As that of `String`. The one of the standard library links its regular expressions, a megabyte.
+  public func replacing(_ word: String, with other: String) -> String {
+    String(self).replacing(word, with: other)
+  }
+}
+
 extension String {
   /// The text with another one in every place of a word.
   public func replacing(_ word: String, with other: String) -> String {

@@ -32,13 +32,14 @@ import Text
     ("main.tf", "resource \"helm_release\" \"a\" {\n  chart = \"loki\"\n}", ["loki"]),
     ("roles/a/tasks/main.yml", "- helm:\n    chart_ref: grafana/loki", ["loki"]),
     ("install.sh", "# helm install a bitnami/redis", []),
-    ("install.sh", "helm install a ./charts/shop -f prod/values.yaml", []),
+    ("install.sh", "helm install a deploy/shop --ca-file certs/ca", []),
     ("install.sh", "kind create cluster\nhelm install a bitnami/redis", []),
     ("hack/install.sh", "helm install a bitnami/redis", []),
     ("install-dev.sh", "helm install a bitnami/redis", []),
   ])
   func chartsOfScriptsAreNamed(_ path: String, _ text: String, _ charts: [String]) throws {
-    let cluster = try #require(clusters(Self.web + [(path, text)])[""])
+    let cluster = try #require(
+      clusters(Self.web + [(path, text), ("README.md", "helm repo add bitnami URL")])[""])
     #expect(cluster.inputs.deployment.missing.map(\.name) == charts)
   }
 

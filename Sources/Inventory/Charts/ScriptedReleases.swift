@@ -9,57 +9,82 @@ enum ScriptedReleases {
   {
     // Scripts install Argo CD and the network plugin once, before a release takes them over.
     var known = Set(releases.flatMap { [$0.object.name, String(($0.chart ?? "").lastPiece("/"))] })
+    // Those of the input are named by their Chart.yaml.
+    known.formUnion(
+      found.files.filter { $0.path.hasSuffix("/Chart.yaml") }.map {
+        String($0.path.folder.lastPiece("/"))
+      })
+    let repositories = Once<Set<Substring>>()
     var missing: [DeploymentNotes.Missing] = []
     for file in found.files {
-      guard let read = reader(of: file) else { continue }
+      guard let tool = Tool(of: file) else { continue }
       let path = SetAside.part(of: file.path, below: found.named)
       guard SetAside.folder(in: path) == nil, EnvironmentRank(String(path)) <= .unknown else {
         continue
       }
-      let text = String(decoding: file.bytes, as: UTF8.self).replacing("\\\n", with: " ")
-      let lines = text.pieces("\n").map {
-        $0.pieces(atAnyOf: " \t\r\"';").prefix { $0.first != "#" }
-      }
-      for chart in read(lines.map(Array.init)).map({ $0.lastPiece("/").prefix { $0 != ":" } })
-      where isName(chart) && known.insert(String(chart)).inserted {
-        missing.append(.init(kind: .chart, name: String(chart), place: file.location()))
+      for words in lines(of: file) {
+        let reference: Substring? =
+          switch tool {
+          case .shell: chart(inCommand: words, from: repositories.value { added(in: found.files) })
+          case .terraform: words.count == 3 && words[0] == "chart" ? words[2] : nil
+          case .ansible: words.count == 2 && words[0] == "chart_ref:" ? words[1] : nil
+          }
+        guard let reference, !["$", ".", "/"].contains(where: reference.hasPrefix) else { continue }
+        let chart = reference.lastPiece("/").prefix { $0 != ":" }
+        if isName(chart), known.insert(String(chart)).inserted {
+          missing.append(.init(kind: .chart, name: String(chart), place: file.location()))
+        }
       }
     }
     return missing
   }
 
-  /// What finds the charts among the words of each line; nil if the file installs none.
-  private static func reader(of file: SourceFile) -> (([[Substring]]) -> [Substring])? {
-    if file.path.hasSuffix(".sh") || file.path.hasSuffix("Makefile") {
-      let bytes = file.bytes
-      let isForTests = bytes.holds("kind create cluster") || bytes.holds("minikube start")
-      return bytes.holds("helm ") && !isForTests ? { $0.compactMap(chart(inCommand:)) } : nil
+  private enum Tool {
+    case shell, terraform, ansible
+
+    /// nil if the file installs no chart, or does so in a cluster for tests.
+    init?(of file: SourceFile) {
+      let (path, bytes) = (file.path, file.bytes)
+      if path.hasSuffix(".sh") || path.hasSuffix("Makefile"), bytes.holds("helm "),
+        !bytes.holds("kind create cluster"), !bytes.holds("minikube start")
+      {
+        self = .shell
+      } else if path.hasSuffix(".tf"), bytes.holds("\"helm_release\"") {
+        self = .terraform
+      } else if path.holds("tasks/") || path.holds("playbook"), bytes.holds("chart_ref:") {
+        self = .ansible
+      } else {
+        return nil
+      }
     }
-    if file.path.hasSuffix(".tf"), file.bytes.holds("\"helm_release\"") {
-      return { $0.filter { $0.count == 3 && $0[0] == "chart" }.map { $0[2] }.filter(isRemote) }
-    }
-    guard file.path.hasSuffix("ml"), file.path.holds("tasks/") || file.path.holds("playbook"),
-      file.bytes.holds("chart_ref:")
-    else { return nil }
-    return { $0.filter { $0.count == 2 && $0[0] == "chart_ref:" }.map { $0[1] }.filter(isRemote) }
   }
 
-  /// `bitnami/redis` of `helm -n shop upgrade --install cache bitnami/redis -f a/b.yaml`.
-  private static func chart(inCommand words: [Substring]) -> Substring? {
-    guard let start = words.firstIndex(of: "helm"), !words.contains("echo"),
-      !words.contains("plugin"), !words.contains("--dry-run"),
-      let verb = words[start...].firstIndex(where: { $0 == "install" || $0 == "upgrade" })
-    else { return nil }
-    return zip(words[verb...], words[verb...].dropFirst()).first { before, word in
-      !["-f", "--values", "--kubeconfig", "--post-renderer"].contains(before)
-        && (word.hasPrefix("oci://") || word.pieces("/").count == 2) && !word.holds("=")
-        && isRemote(word)
-    }?.1
+  /// The words of each line, without quotes and comments.
+  private static func lines(of file: SourceFile) -> [[Substring]] {
+    let text = String(decoding: file.bytes, as: UTF8.self).replacing("\\\n", with: " ")
+    return text.pieces("\n").map {
+      Array($0.pieces(atAnyOf: " \t\r\"';").prefix { $0.first != "#" })
+    }
   }
 
-  /// Folders with charts are named by their Chart.yaml.
-  private static func isRemote(_ chart: Substring) -> Bool {
-    !["$", ".", "/", "charts/", "helm/"].contains(where: chart.hasPrefix)
+  /// The names that `helm repo add` gives to repositories, in scripts and instructions.
+  private static func added(in files: [SourceFile]) -> Set<Substring> {
+    let commands = files.filter { $0.bytes.holds(" repo add ") }.flatMap(lines)
+    return Set(
+      commands.compactMap { $0.drop { $0 != "add" }.dropFirst().first { !$0.hasPrefix("-") } })
+  }
+
+  /// `bitnami/redis` of `helm -n shop upgrade --install cache bitnami/redis -f conf/values`.
+  private static func chart(inCommand words: [Substring], from repositories: Set<Substring>)
+    -> Substring?
+  {
+    let command = words.drop { $0 != "helm" }.drop { $0 != "install" && $0 != "upgrade" }
+    if ["echo", "plugin", "--dry-run"].contains(where: words.contains) { return nil }
+    return command.first { word in
+      let parts = word.pieces("/")
+      return word.hasPrefix("oci://")
+        || parts.count == 2 && repositories.contains(parts[0]) && !word.holds(".")
+    }
   }
 
   /// Unlike a variable or a file.

@@ -59,7 +59,11 @@ struct Excuses {
     case .noObject, .other: break
     }
     // Kubeflow and Open Data Hub build with a kustomize of their own, which sets the namespace first.
-    if instructions?.mention("kfctl") == true { return "kfctl may accept it" }
+    if error.message.holds("metadata.namespace, which") || error.message.holds("in varReference"),
+      instructions?.mention("kfctl") == true
+    {
+      return "kfctl may accept it"
+    }
     if hasPlaceholder(error.message) || ["${", "{{"].contains(where: error.place.file.bytes.holds) {
       return "a pipeline may fill in its variables first"
     }

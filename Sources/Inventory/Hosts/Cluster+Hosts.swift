@@ -33,9 +33,8 @@ extension Cluster {
   /// no other members.
   public var tellsOfEveryControlPlaneHost: Bool {
     if isWhole || !controlPlaneNodes.isEmpty { return true }
-    if read.inventories.count(where: { !KubesprayReader.masters($0.inventory).isEmpty }) == 1 {
-      return true
-    }
+    let filled = read.inventories.count { !KubesprayReader.masters($0.inventory).isEmpty }
+    if filled == 1, !controlPlaneHosts.isEmpty { return true }
     guard let etcd = etcd.main, etcd.voters.count == 1, let host = etcd.voters.first?.host else {
       return false
     }

@@ -29,8 +29,11 @@ struct AnsibleInventory {
     return names.sorted().compactMap { machines[$0] }
   }
 
-  /// Whether it names the hosts of k3s or RKE2, whatever it calls their groups.
-  var isOfRancher: Bool { ["k3s_cluster", "rke2_cluster"].contains { !members(of: $0).isEmpty } }
+  /// Whether its control plane is that of k3s or RKE2, whatever it calls their groups.
+  var isOfRancher: Bool {
+    let own = Set(["k3s_cluster", "rke2_cluster"].flatMap(members).map(\.name))
+    return !own.isEmpty && KubesprayReader.masters(self).allSatisfy { own.contains($0.name) }
+  }
 
   private mutating func add(_ machine: Machine, to group: String) {
     direct[group, default: []].append(machine.name)

@@ -4,7 +4,7 @@ import YAML
 
 /// The control-plane hosts in the configuration of an installer whose settings are not read.
 public struct ListedControlPlane: Sendable {
-  public enum Tool: Sendable { case k0sctl, rke, omni, k3sAnsible, rke2Ansible }
+  public enum Tool: Sendable { case k0sctl, rke, omni, k3sAnsible, rke2Ansible, otherAnsible }
 
   /// Where the API servers keep their data.
   public enum Datastore: Sendable {
@@ -32,7 +32,7 @@ public struct ListedControlPlane: Sendable {
     self.datastore = datastore
     location = first.place
     // A placeholder for the address of one host says nothing about their number.
-    let isOfAnsible = tool == .k3sAnsible || tool == .rke2Ansible
+    let isOfAnsible = [.k3sAnsible, .rke2Ansible, .otherAnsible].contains(tool)
     let bytes = location.file.bytes
     isTemplate =
       bytes.holds("{% for") || bytes.holds("{%- for") || bytes.holds("%{")
@@ -94,6 +94,14 @@ public struct ListedControlPlane: Sendable {
       .unknown)
   }
 
+  /// From an inventory that has the groups of Kubespray, but is for other playbooks.
+  fileprivate init?(ofOthers inventory: AnsibleInventory) {
+    let hosts = KubesprayReader.masters(inventory).map {
+      (name: $0.name as String?, place: $0.location)
+    }
+    self.init(.otherAnsible, hosts, .unknown)
+  }
+
   private static let groups = ["k3s_cluster", "rke2_cluster"]
 
   /// Whether a text is such an inventory in INI.
@@ -134,7 +142,8 @@ extension Cluster {
   /// hosts in another way, since the configuration may be that of an earlier installation.
   public var listedControlPlanes: [ListedControlPlane] {
     guard controlPlaneHosts.isEmpty, nodes.isEmpty, managedControlPlane == nil else { return [] }
-    let real = read.listedControlPlanes.filter { !Self.isSample($0.location.path) }
+    let others = read.inventories.compactMap { ListedControlPlane(ofOthers: $0.inventory) }
+    let real = (read.listedControlPlanes + others).filter { !Self.isSample($0.location.path) }
     // Where the input lies says nothing.
     let paths = real.map { $0.location.path.pieces("/") }
     let common = paths.map { zip($0, paths[0]).prefix { $0 == $1 }.count }.min() ?? 0

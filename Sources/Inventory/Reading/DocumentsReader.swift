@@ -30,9 +30,12 @@ enum DocumentsReader {
       let isListed = listed.resources.contains(path) || listed.patches.contains(path)
       isManifest = isListed || ManifestSigns.areIn(stream, of: file)
       // Flux substitutes variables only after it has parsed the file.
-      waitsForValues =
-        !isListed && draft.inputs.deployment.sourcesOfFiles[file.path] == nil
-        && stream.errors.allSatisfy { isVariable(at: $0.location) || isMarker(at: $0.location) }
+      let isByHand = !isListed && draft.inputs.deployment.sourcesOfFiles[file.path] == nil
+      waitsForValues = isByHand && stream.errors.allSatisfy { isVariable(at: $0.location) }
+      let markers = stream.errors.compactMap { ScriptMarkers.marker(at: $0.location) }
+      if isManifest, isByHand, markers.count == stream.errors.count {
+        draft.markers[file.path] = markers
+      }
       if Encryption.isLikely(in: file.bytes) {
         draft.inputs.encrypted.append(.init(path: file.path, reason: "an unknown tool"))
         return
@@ -169,17 +172,6 @@ enum DocumentsReader {
   /// Whether a mistake is the brace of `{app: ${NAME}}`, which envsubst removes.
   private static func isVariable(at place: Location) -> Bool {
     place.file.bytes.dropFirst(max(0, place.offset - 1)).starts(with: "${".utf8)
-  }
-
-  /// Whether a mistake is a line such as `DATE_LABEL`, in whose place a script puts fields.
-  private static func isMarker(at place: Location) -> Bool {
-    let bytes = place.file.bytes
-    let line = ExcerptMaker.line(around: max(0, min(place.offset, bytes.count)), in: bytes)
-    let words = String(decoding: bytes[line].prefix(200), as: UTF8.self).pieces(atAnyOf: " \t\r")
-    guard let word = words.first?.prefix(while: { $0 != "|" }) else { return false }
-    // `DB_HOST db` and `DB_HOST=db` only lack their colon.
-    return (words.count == 1 || words[0].holds("|")) && hasCapitalPlaceholder(word)
-      && word.allSatisfy { $0.isUppercase || $0.isNumber || "_$-".contains($0) }
   }
 
   /// Whether a directive of Terraform opens a block at the start of a line. One that is indented may be

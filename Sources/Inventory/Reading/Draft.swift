@@ -26,6 +26,8 @@ struct Draft {
   var kubeadmPatches: [KubeadmPatch] = []
   /// Documents that are patches for Talos if a `talconfig.yaml` names their files.
   var possibleTalosPatches: [Node] = []
+  /// By its path, the words for scripts that make a file unreadable.
+  var markers: [String: [Substring]] = [:]
   var listedControlPlanes: [ListedControlPlane] = []
   var topologies: [Object] = []
   /// Prometheus' own files with rules.

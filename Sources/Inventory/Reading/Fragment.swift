@@ -95,13 +95,10 @@ enum Fragment {
       || parts.dropLast().contains { $0 == "patches" || $0.hasSuffix("-patches") }
   }
 
-  /// Whether Flux or Argo CD merges it into an object of the cluster, or does not apply it (fluxcd.io/flux/faq, "How
+  /// Whether Flux merges it into an object of the cluster, or does not apply it (fluxcd.io/flux/faq, "How
   /// to patch CoreDNS and other pre-installed addons").
   private static func isAppliedInPart(_ object: Object) -> Bool {
-    // argo-cd.readthedocs.io, "Sync Options": these two allow a part of an object.
-    let options = object.annotations["argocd.argoproj.io/sync-options"] ?? ""
-    if options.holds("ServerSideApply=true"), options.holds("Validate=false") { return true }
-    return [object.annotations, object.labels].contains { marks in
+    [object.annotations, object.labels].contains { marks in
       let mark =
         marks["kustomize.toolkit.fluxcd.io/ssa"] ?? marks["kustomize.toolkit.fluxcd.io/reconcile"]
       return mark.map { ["merge", "ignore", "disabled"].contains($0.lowercased()) } ?? false

@@ -275,7 +275,7 @@ public enum LiteralCredential {
   /// The name of the option that an argument is, when its value stands in the next one.
   static func option(_ argument: String?) -> String? {
     // `-ppassword` of MySQL has its value already.
-    guard let argument, argument.hasPrefix("-"), !argument.hasPrefix("-pp"),
+    guard let argument, argument.hasPrefix("-"), !argument.hasPrefix("-ppass"),
       argument.utf8.allSatisfy({ isNameByte($0) || $0 == UInt8(ascii: "-") }), speaks(argument)
     else { return nil }
     return argument

@@ -67,9 +67,14 @@ extension Redaction {
     guard let text = value.text else { return false }
     if LiteralCredential.isReference(text) || isVariable(text) || isLabel(text) { return true }
     // They happen to be valid Base64.
-    if ["REDACTED", "REPLACED", "CHANGEME", "CHANGE_ME"].contains(text) { return true }
+    if text == "REDACTED" || text == "REPLACED" { return true }
     // kustomize fills in its variables.
-    if text.hasPrefix("$(") || text.hasPrefix("$base64("), text.hasSuffix(")") { return true }
+    if text.hasPrefix("$(") || text.hasPrefix("$base64("), text.hasSuffix(")"),
+      text.drop(while: { $0 != "(" }).dropFirst().dropLast().allSatisfy({ $0.isLetter || $0 == "_" }
+      )
+    {
+      return true
+    }
     // Helm fills in the parts that are secret.
     if text.holds("{{ .Values."), !text.holds("\n") { return true }
     let bytes = field == "data" ? Base64.decode(text.utf8) : Array(text.utf8)

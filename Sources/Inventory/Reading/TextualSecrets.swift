@@ -126,7 +126,7 @@ private func userInformation(_ bytes: [UInt8], from start: Int) -> Range<Int>? {
     case UInt8(ascii: "@"):
       // `rtsp://user:pass@camera-ip` is an example; `user:password@db` may be in use.
       if bytes[start..<at].elementsEqual("user:pass".utf8)
-        || matches(bytes, start, "username:password@host")
+        || matches(bytes, start, "username:password@host:port")
       {
         return nil
       }

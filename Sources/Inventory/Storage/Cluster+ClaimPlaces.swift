@@ -99,7 +99,7 @@ extension Cluster {
     let owners = cache.claimOwners.value {
       var owners: [ObjectIdentifier: Workload] = [:]
       for user in workloads where Self.runsOnAnyNode(user) {
-        for volume in user.template.volumes where !user.replacesWithClaim(volume) {
+        for volume in user.unreplacedVolumes {
           guard let name = volume["persistentVolumeClaim"]["claimName"]?.text,
             let used = referenced("PersistentVolumeClaim", name, from: user.object),
             used.name == name, !hasPlaceholder(name)

@@ -60,11 +60,10 @@ extension Workload {
     object.spec["volumeClaimTemplates"].items.map { StorageClaim(object: object, node: $0) }
   }
 
-  /// Whether a claim template of a StatefulSet has the name of the volume, and so takes its place.
-  public func replacesWithClaim(_ volume: Node) -> Bool {
-    spec["volumeClaimTemplates"].items.contains {
-      $0["metadata"]["name"]?.text == volume["name"]?.text
-    }
+  /// The volumes of its pods, without those whose place a claim template of the same name takes.
+  public var unreplacedVolumes: [Node] {
+    let names = Set(spec["volumeClaimTemplates"].items.map { $0["metadata"]["name"]?.text })
+    return template.volumes.filter { !names.contains($0["name"]?.text) }
   }
 
   /// Whether its pods mount storage that outlives them by a claim.

@@ -124,8 +124,10 @@ extension TrafficFacts {
   private func namesake(of helper: Workload) -> Workload? {
     let stem = String(helper.name.dropLast(helper.name.lastPiece("-").count + 1))
     let name = stem.isEmpty ? helper.namespace ?? "" : stem
-    return ["Deployment", "StatefulSet"].flatMap { cluster.objects($0, named: name) }
-      .first { $0.namespace == helper.namespace }.flatMap(Workload.init)
+    return ["Deployment", "StatefulSet"].lazy.compactMap {
+      cluster.referenced($0, name, from: helper.object)
+    }
+    .first { $0.name == name }.flatMap(Workload.init)
   }
 
   /// A login proxy matters no more than what stands behind it. One that an ingress controller asks
@@ -134,13 +136,17 @@ extension TrafficFacts {
     guard ["oauth2-proxy", "oauth-proxy", "anubis"].contains(proxy.program?.baseName ?? "") else {
       return nil
     }
-    let called = calls(of: proxy).flatMap(\.services)
-    let behind = cluster.longRunningWorkloads.filter { workload in
-      !workload.keepsData
-        && called.contains {
-          $0.selects(workload.template.labels) && $0.namespace == workload.namespace
-        }
+    let called = calls(of: proxy).filter { !$0.services.isEmpty }
+    let running = proxy.template.running
+    var upstreams: [String] = running.flatMap(\.settings).filter { $0.name == "upstream" }.map {
+      String($0.value)
     }
+    for variable in running.flatMap(\.environment)
+    where variable["name"]?.text?.holds("UPSTREAM") == true {
+      upstreams.append(variable["value"]?.text ?? "unknown")
+    }
+    if upstreams.joined(separator: ",").pieces(",").count > called.count { return nil }
+    let behind = called.flatMap(\.services).flatMap(cluster.workloads(of:)).filter { !$0.keepsData }
     let areTools = behind.allSatisfy { $0.isConsole || $0.roleByName == .tooling }
     return !behind.isEmpty && areTools && hasApplication ? .tooling : nil
   }

@@ -48,15 +48,21 @@ extension Backup {
   ) { job, _ in
     guard let pod = job.template else { return .notApplicable }
     let script = pod.containers.flatMap(\.arguments).last
-    let lines = (script?.text ?? "").replacing("\\\n", with: " ").pieces("\n").filter {
-      !$0.drop(while: \.isWhitespace).hasPrefix("#")
+    let lines = (script?.text ?? "").replacing("\\\n", with: " ").pieces("\n").map {
+      " \($0)".pieces(around: " #").first ?? ""
     }
     let text = lines.joined(separator: "\n")
-    if namesUpload(text) || pod.volumes.contains(where: { $0["emptyDir"] == nil && !isInput($0) }) {
-      return .passes
+    let lasting = pod.volumes.filter {
+      $0["hostPath"].given != nil || $0["emptyDir"] == nil && !isInput($0)
     }
-    guard pod.containers.count == 1, pod.containers[0].node["lifecycle"] == nil,
-      dumpCommands.contains(where: text.holds), staysInPod(text)
+    let paths = pod.containers.flatMap(\.volumeMounts).filter { mount in
+      lasting.contains { $0["name"]?.text == mount["name"]?.text }
+    }.compactMap { $0["mountPath"]?.text }
+    if namesUpload(text) || paths.contains(where: { text.contains($0) }) { return .passes }
+    // A variable may name the volume, and who discards the dump only tests it.
+    guard lasting.isEmpty, pod.containers.count == 1, pod.containers[0].node["lifecycle"] == nil,
+      dumpCommands.contains(where: text.holds), staysInPod(text),
+      !text.replacing("2>/dev/null", with: "").holds("/dev/null")
     else { return .notAssessed(missing: .other("evidence that the dumps leave their pod")) }
     return .fails("writes a dump into its pod, and copies it nowhere", at: script?.location)
   }
@@ -65,7 +71,7 @@ extension Backup {
   private static func staysInPod(_ script: String) -> Bool {
     let local: Set<Substring> = [
       "pg_dump", "pg_dumpall", "mysqldump", "mariadb-dump", "mongodump", "pg_isready", "gzip",
-      "tar",
+
       "echo", "date", "set", "export", "cd", "mkdir", "ls", "du", "rm", "sleep", "exit", "[", "fi",
     ]
     return script.replacing("2>&1", with: "").pieces(atAnyOf: "\n;&|(`").allSatisfy { command in

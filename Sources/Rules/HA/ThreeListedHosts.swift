@@ -172,6 +172,11 @@ extension HA {
       playbook again. Keep the existing server first in the group: a new host in that place starts an \
       empty cluster. Then point the API endpoint to a load balancer or a virtual IP.
       """
+    case .otherAnsible:
+      """
+      Take an etcd snapshot. Point the API endpoint to a load balancer or a virtual IP, and add \
+      control-plane hosts until there are three. Check first that the playbook can join them.
+      """
     case .rke2Ansible:
       """
       Take an etcd snapshot. Add hosts to the end of rke2_servers until there are three, set \

@@ -115,11 +115,11 @@ extension Input {
         selector: {matchLabels: {app: web}}
         template:
           spec: ↓{nodeSelector: {pool: web}}
-      # not applicable: Argo CD applies it as a part of an object
+      # fails, mitigated: Argo CD applies it as a part of an object
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: a, annotations: {argocd.argoproj.io/sync-options: "ServerSideApply=true,Validate=false"}}
-      spec: {replicas: 0}
+      spec: ↓{template: {spec: {containers: [{name: a}]}}}
       """,
     judging: \.objectFields
   ) { fields, cluster in
@@ -155,7 +155,14 @@ extension Input {
       return $0.name != "selector" || !cluster.mayBeKustomizedLater(fields.object)
     }.mitigated(
       by: addsToChart(fields.object, in: cluster)
-        ? "it may only add to the workload of a chart" : nil)
+        ? "it may only add to the workload of a chart"
+        : isPartForArgo(fields.object) ? "Argo CD may apply it as a part of an object" : nil)
+  }
+
+  /// argo-cd.readthedocs.io, "Sync Options": these two allow a part of an object.
+  private static func isPartForArgo(_ object: Object) -> Bool {
+    let options = object.annotations["argocd.argoproj.io/sync-options"] ?? ""
+    return options.holds("ServerSideApply=true") && options.holds("Validate=false")
   }
 
   /// Server-side apply merges a workload without containers into the one that a release has created.

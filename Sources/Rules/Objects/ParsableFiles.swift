@@ -77,7 +77,7 @@ extension Objects {
         !["{{", "$", "%", "@", " //", "\n//", "/*", "\\", "!", "\t", "xxx"].contains(
           where: text.holds),
         // Only Kubernetes refuses a value on the line of the separator.
-        !text.holds("--- ")
+        !["--- [", "--- {"].contains(where: text.hasPrefix)
       else { continue }
       verdict = .passes
       guard let error = Stream(reading: SourceFile(path: entry.key, text: text)).errors.first else {

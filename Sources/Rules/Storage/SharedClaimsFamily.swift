@@ -6,7 +6,7 @@ import YAML
 extension Storage {
   /// The failure of a workload that mounts the ReadWriteOnce claim of another one.
   static func rivalry(_ workload: Workload, _ cluster: Cluster) -> Verdict? {
-    for volume in workload.template.volumes where !workload.replacesWithClaim(volume) {
+    for volume in workload.unreplacedVolumes {
       guard let reference = volume["persistentVolumeClaim"]["claimName"], let name = reference.text,
         let claim = cluster.referenced("PersistentVolumeClaim", name, from: workload.object),
         let rival = cluster.rival(of: workload, for: claim)

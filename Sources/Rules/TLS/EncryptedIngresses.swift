@@ -222,8 +222,12 @@ extension Cluster {
     for ingress in traffic.ingresses {
       // TLS can end at one controller, which passes the requests to the Service of another.
       let paths = ingress.spec["rules"].items.flatMap { $0["http"]["paths"].items }
-      let behind = paths.compactMap { $0["backend"]["service"]["name"]?.text?.pieces("-").first }
-      let served = Set(behind.map(String.init)).intersection(classes).union([ingress.ingressClass])
+      let behind = paths.compactMap { $0["backend"]["service"]["name"]?.text }.filter {
+        $0.hasSuffix("-gateway-proxy") || $0.hasSuffix("-controller") || $0.hasSuffix("kong-proxy")
+      }
+      let served = Set(behind.map { String($0.prefix { $0 != "-" }) }).intersection(classes).union([
+        ingress.ingressClass
+      ])
       for host in ingress.spec["tls"].items.flatMap({ $0["hosts"].items }) {
         guard let name = host.text else { continue }
         for each in served { certified[each, default: [:]][name, default: []].append(ingress) }

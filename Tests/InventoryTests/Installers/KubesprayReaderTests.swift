@@ -54,7 +54,10 @@ import Text
 
   @Test func otherPlaybooksHaveTheSameGroups() {
     let groups = "[kube_control_plane]\nm1\n\n[kube_node]\nw1\n"
-    #expect(Installers.cluster(["hosts.ini": groups]).hosts.isEmpty)
+    #expect(
+      Installers.cluster(["hosts.ini": groups]).listedControlPlanes.map(\.tool) == [.otherAnsible])
+    let mixed = groups + "[etcd]\nm1\n[k3s_cluster]\nedge\n"
+    #expect(Installers.cluster(["hosts.ini": mixed]).apiServers.count == 1)
     #expect(Installers.cluster(["hosts.ini": groups + "[etcd]\nm1\n"]).apiServers.count == 1)
     let k3s = Installers.cluster([
       "hosts.ini": groups + "[etcd]\nm1\n[k3s_cluster:children]\nkube_control_plane\nkube_node\n"
