@@ -48,7 +48,8 @@ import Testing
     #expect(!files.isEmpty)
     for file in files {
       let isSystem =
-        file.hasPrefix("Sources/Inventory/System/") || file == "Sources/kready/ProcessStart.swift"
+        file.hasPrefix("Sources/Inventory/System/")
+        || ["Sources/kready/ProcessStart.swift", "Sources/Text/Concurrently.swift"].contains(file)
       for module in try House.imports(file) where !Self.runtime.contains(module) {
         // In a table of fields, one is called `import`.
         if module.hasPrefix("@") { continue }
