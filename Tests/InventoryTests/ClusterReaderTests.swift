@@ -181,6 +181,12 @@ func cluster(_ files: [(String, String)], whole: Bool = false) throws -> Cluster
     #expect(cluster.inputs.unreadable.isEmpty == isTemplate)
   }
 
+  @Test func aPatchForHiveIsNoObject() throws {
+    let text = "apiVersion: v1\nkind: Namespace\nname: shop\npatchType: merge\npatch: '{}'\n"
+    let cluster = try cluster([("a.yaml", text)])
+    #expect(cluster.objects.isEmpty && cluster.inputs.fragments.count == 1)
+  }
+
   @Test func evidenceNamesFiles() throws {
     let cluster = try cluster([
       (

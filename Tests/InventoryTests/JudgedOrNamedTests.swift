@@ -61,6 +61,16 @@ import Text
     #expect(found.notes.refused.count == 1)
   }
 
+  @Test(arguments: [("helm: {chart: web}", 0), ("name: web", 1)])
+  func fleetGivesTheObjectsOfAChartToPatches(_ bundle: String, _ remarks: Int) {
+    let patch = "{target: {kind: Deployment}, patch: '[{op: remove, path: /spec}]'}"
+    let found = read([
+      ("web/kustomization.yaml", "resources: [a.yaml]\npatches: [\(patch)]\n"),
+      ("web/a.yaml", Self.map("a")), ("web/fleet.yaml", bundle),
+    ])
+    #expect(found.notes.ineffective.count == remarks)
+  }
+
   @Test func aKustomizationWhoseApplicationsLeadNowhereIsNamed() {
     let found = read([
       ("argocd/web.yaml", Self.application("web", "web")), ("web/a.yaml", Self.map("a")),

@@ -264,7 +264,9 @@ struct Deployment {
   }
 
   private mutating func root(of folder: String, _ build: Build) -> BuiltRoot? {
+    let before = notes.ineffective
     notes.add(build)
+    if FleetOverlays.addsChart(to: folder, in: tree) { notes.ineffective = before }
     guard let file = tree.kustomization(in: folder) else { return nil }
     let text = SourceFile(path: file.path, bytes: build.text, origins: build.origins)
     return BuiltRoot(

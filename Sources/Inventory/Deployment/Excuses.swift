@@ -158,8 +158,10 @@ struct Excuses {
     let ending = path.pieces("/").suffix(2).joined(separator: "/")
     let hasForm = isByHand && [".example", ".sample"].contains { tree.hasFile(path + $0) }
     return hasForm || instructions?.write(ending) == true || isIgnored(path, isFolder: false)
-      || name.holds("/") && TreePath.parent(path) != "/"
-        && isIgnored(TreePath.parent(path), isFolder: true)
+      || TreePath.folders(above: path).prefix(max(0, name.pieces("/").count { $0 != "." } - 1))
+        .contains {
+          $0 != "/" && isIgnored($0, isFolder: true)
+        }
   }
 
   private func isIgnored(_ path: String, isFolder: Bool) -> Bool {

@@ -45,6 +45,15 @@ struct FleetOverlays {
     file.path.holds("fleet.y") && ["fleet.yaml", "fleet.yml"].contains(file.path.lastPiece("/"))
   }
 
+  /// Whether Fleet gives the objects of a chart to the kustomization in a folder, for its patches.
+  static func addsChart(to folder: String, in tree: InputTree) -> Bool {
+    let path = folder + "/fleet.yaml"
+    guard tree.hasFile(path),
+      let bundle = tree.files(below: folder).first(where: { $0.path == path })
+    else { return false }
+    return Stream(reading: bundle.file).documents.first["helm"]["chart"] != nil
+  }
+
   /// The customization of the target that is nearest to production; nil if all are for other
   /// environments, so that production gets the bundle as it is.
   static func target(of bundle: Node?) -> Node? {

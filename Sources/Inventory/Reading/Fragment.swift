@@ -134,6 +134,10 @@ enum Fragment {
     if object.kind == "Kustomization", object.spec["sourceRef"] == nil, object.spec["path"] == nil {
       return true
     }
+    // A patch of a SyncSet of Hive, which names its target beside the kind.
+    if object.node["metadata"] == nil, object.node["patch"] != nil, object.node["name"] != nil {
+      return true
+    }
     let template = object.template
     // A script adds the image of the running release, and creates one Job after the other.
     if object.metadata["generateName"] != nil,

@@ -11,6 +11,13 @@ enum IssuedToken {
       .compactMap(issuer(in:)).first
   }
 
+  /// `vault operator init` prints 33 bytes for each share, or 32 for the only one, in Base64 or in hex.
+  static func isUnsealKey(_ bytes: [UInt8]) -> Bool {
+    let text = bytes.filter { $0 > 0x20 }
+    return [44, 64, 66].contains(text.count) && text.allSatisfy(Redaction.isBase64)
+      && isRandom(text[...])
+  }
+
   /// Whether it is the `credentials.json` that `cloudflared tunnel create` writes.
   private static func isOfTunnel(_ bytes: [UInt8]) -> Bool {
     guard let key = bytes.firstPlace(of: "\"TunnelSecret\"", in: bytes.indices) else {

@@ -155,7 +155,7 @@ public enum LiteralCredential {
       // The attribute of LDAP that FreeRADIUS names in its module ldap.
       "radiusclientsecret",
     ]
-    if switches.contains(lower) { return true }
+    if switches.contains(lower) || lower.hasPrefix("xxxxxxxx-xxxx-") { return true }
     // `login_password: 12h` says how long something is kept.
     if value.utf8.count <= 4, Int(value.dropLast()) != nil, "smhd".contains(value.last ?? " ") {
       return true

@@ -149,6 +149,8 @@ enum NamedValues {
     if bytes[sign] == UInt8(ascii: ":"), at < end {
       // `password: *pw` repeats what stands after `password: &pw`.
       if bytes[at] == UInt8(ascii: "*") { return nil }
+      // In `password:  #of Redis`, the value is empty.
+      if bytes[at] == UInt8(ascii: "#") { return nil }
       if bytes[at] == UInt8(ascii: "&") {
         while at < end, bytes[at] > 0x20 { at += 1 }
         while at < end, bytes[at] == 0x20 { at += 1 }

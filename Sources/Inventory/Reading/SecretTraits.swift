@@ -11,6 +11,7 @@ public struct SecretTraits: Sendable {
   private var digests: [Location: String] = [:]
   private var issuers: [Location: String] = [:]
   private var privateKeys: Set<Location> = []
+  private var unsealKeys: Set<Location> = []
   private var scripts: Set<Location> = []
   private var alerting: [Location: Node] = [:]
   /// The certificates in values that are taken out, because they hold a key or other text too.
@@ -19,6 +20,9 @@ public struct SecretTraits: Sendable {
   /// Whether the value of a Secret is a private key without a passphrase. The key of a certificate that
   /// only its own clients trust, such as that of a webhook, does not count.
   public func isPrivateKey(_ value: Node) -> Bool { privateKeys.contains(value.location) }
+
+  /// Whether the value of a Secret is a share of the key that unseals Vault or OpenBao.
+  public func isUnsealKey(_ value: Node) -> Bool { unsealKeys.contains(value.location) }
 
   /// Whether the value of a Secret is a program that does not speak of credentials.
   public func isScript(_ value: Node) -> Bool { scripts.contains(value.location) }
@@ -96,6 +100,11 @@ public struct SecretTraits: Sendable {
         }
         privateKeys.formUnion(SecretKeys.privateKeys(among: values).map(place))
         for (value, bytes) in values { issuers[place(value)] = IssuedToken.issuer(of: bytes) }
+        if object.node["metadata"]["name"]?.text?.holds("unseal") == true {
+          for (value, bytes) in values where IssuedToken.isUnsealKey(bytes) {
+            unsealKeys.insert(place(value))
+          }
+        }
         for (value, bytes) in values where Self.isScript(bytes) { scripts.insert(place(value)) }
         for (value, bytes) in values where bytes.holds("receivers") {
           let file = SourceFile(path: clean.path, bytes: bytes)

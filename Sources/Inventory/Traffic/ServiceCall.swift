@@ -9,6 +9,8 @@ public struct ServiceCall: Sendable {
   public let host: String
   /// nil if it is neither written nor follows from the scheme.
   public let port: Int?
+  /// Whether only the scheme tells the port. Some programs append one of their own.
+  public let isPortImplied: Bool
   /// The Services that it can mean; none if it is not in the input.
   public let services: [Service]
   /// Whether it comes from `envFrom`, where it may be meant for other programs.
@@ -73,7 +75,8 @@ extension TrafficFacts {
           index < all.count && !container.environment.contains { $0["name"]?.text == name }
         found.append(
           ServiceCall(
-            client: workload, host: address.host, port: port, services: services,
+            client: workload, host: address.host, port: port,
+            isPortImplied: address.port == nil && apart == nil, services: services,
             isShared: isShared, location: place,
             reference: ObjectReference(
               from: workload.object, to: "Service", labels[0],

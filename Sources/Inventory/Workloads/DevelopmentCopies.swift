@@ -67,7 +67,9 @@ struct DevelopmentCopies: Sendable {
     // Who audits a staging environment by itself wants it judged like production.
     return (isMostlyProduction || namesProduction || originals.contains(Self.source(of: object)))
       && isMarked(object)
-      || (places(of: object) + [object.name[...]]).contains(where: hasTwin)
+      || places(of: object).contains(where: hasTwin)
+      // `shop-sandbox` in the namespace `shop` may be the part that runs the code of its users.
+      || object.name != "\(object.namespace ?? "")-sandbox" && hasTwin(object.name[...])
       || Self.hasStage(object) && Self.image(of: object).map(images.contains) == true
       || Self.stem(of: object, before: ["staging", "uat", "preprod"]).map(stems.contains) == true
       || Self.fileStem(of: object, before: ["staging", "dev"]).map(fileStems.contains) == true

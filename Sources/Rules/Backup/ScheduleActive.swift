@@ -77,8 +77,11 @@ extension Backup {
       let isCovered = cluster.veleroSchedules.prefix(100).contains {
         $0.spec["paused"]?.bool != true && savesEverything($0)
       }
-      return .fails("is paused", at: paused.location, fix: "Set paused: false.")
-        .mitigated(by: isCovered ? "another Schedule includes all namespaces" : nil)
+      return .fails(
+        "is paused", at: paused.location,
+        fix: "Set paused: false. If it is only a template for manual backups, waive the finding."
+      )
+      .mitigated(by: isCovered ? "another Schedule includes all namespaces" : nil)
     }
     if let text = schedule.spec["schedule"]?.text {
       do throws(CronSchedule.Mistake) {

@@ -131,6 +131,9 @@ extension Images {
       -- deploy.sh --
       kubectl set image -n web deployment/api app="registry.example/api:$SHA"
       kubectl set image deployment web app="$REGISTRY/web:latest"
+      # not applicable: it follows the release of the cluster
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: "image-registry.openshift-image-registry.svc:5000/openshift/cli:latest"}]
       """,
     judging: \.imageUses
   ) { use, cluster in
@@ -138,6 +141,13 @@ extension Images {
       return .notApplicable
     }
     if image.digest != nil { return .passes }
+    // OpenShift keeps these at the release of the cluster.
+    if image.registry.hasPrefix("image-registry.openshift-image-registry.svc"),
+      ["openshift/cli", "openshift/tools", "openshift/must-gather", "openshift/oauth-proxy"]
+        .contains(image.repository)
+    {
+      return .notApplicable
+    }
     let isAlways = use.container.node["imagePullPolicy"]?.text == "Always"
     if image.tag == nil, use.isOfChart { return .notApplicable }
     if let tag = image.tag, !moves(tag) { return .passes }

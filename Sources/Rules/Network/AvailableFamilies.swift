@@ -14,7 +14,7 @@ extension Network {
       Service range.
       """,
     fix: """
-      Set ipFamilyPolicy: PreferDualStack and remove the missing family from ipFamilies. If the \
+      Remove the missing family from ipFamilies, and change RequireDualStack to PreferDualStack. If the \
       Service needs both families, first make the cluster dual-stack.
       """,
     examples: """

@@ -60,7 +60,13 @@ extension Network {
     let offered = service.ports.compactMap { $0["port"]?.text }.joined(separator: ", ")
     return .fails(
       "connects to port \(port) of Service \(service.name), which listens only on \(offered)",
-      related: [Related("the Service", at: service.location)]
+      related: [Related("the Service", at: service.location)],
+      fix: call.isPortImplied ? fixForImpliedPorts : nil
     ).relying(on: ports)
   }
+
+  private static let fixForImpliedPorts: Fix = """
+    Add the port of the Service to the address. If the program takes the port from another setting \
+    or has a default for it, leave the address as it is, and waive the finding.
+    """
 }

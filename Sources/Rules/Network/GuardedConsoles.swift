@@ -90,7 +90,23 @@ extension Network {
       at: routed.place
     ).mitigated(by: cluster.inputs.isHomeLab ? "the README describes a home lab" : nil)
       .mitigated(
-        by: cluster.traffic.hasOnlyPrivatePools ? "MetalLB has only private addresses" : nil)
+        by: cluster.traffic.hasOnlyPrivatePools && !hasControllerOnNodes(cluster)
+          ? "MetalLB has only private addresses" : nil)
+  }
+
+  /// Whether an ingress controller listens at the addresses of the nodes, which may be public.
+  private static func hasControllerOnNodes(_ cluster: Cluster) -> Bool {
+    cluster.workloads.contains { $0.template.hostNetwork && $0.isIngressController }
+      || cluster.releases.contains { release in
+        guard ["ingress", "traefik"].contains(where: (release.chart ?? "").holds) else {
+          return false
+        }
+        let controller = release.values["controller"]
+        return [
+          release.values["hostNetwork"], controller["hostNetwork"],
+          controller["hostPort"]["enabled"],
+        ].contains { $0.node?.bool == true }
+      }
   }
 
   private static func routedConsoles(_ cluster: Cluster) -> [RoutedConsole] {

@@ -123,7 +123,8 @@ extension Network {
       ).relying(on: declared.map { $0["name"] } + (named + [port]).map { $0["protocol"] })
         .mitigated(
           by: isForMetrics(port) || TrafficFacts.isForMetrics(service)
-            ? "only metrics are lost" : nil
+            ? "only metrics are lost"
+            : selected.allSatisfy(cluster.isParked) ? "its pods are scaled to zero" : nil
         )
         .mitigated(
           by: named.isEmpty && isSpare(port, of: service, declared, in: cluster)

@@ -93,7 +93,8 @@ extension Network {
     let aliases = spec["hostAliases"].items.flatMap { $0["hostnames"].items }
     for container in workload.template.running {
       let environment = cluster.variables(of: container, in: workload)
-      for (name, value) in values(of: container, with: environment) where name != "KC_HOSTNAME" {
+      for (name, value) in values(of: container, with: environment)
+      where name != "KC_HOSTNAME" && !name.hasSuffix("SERVER_NAME") {
         guard let host = OutsideHost.find(named: name, in: value.text ?? ""),
           host.utf8.count(where: { $0 == UInt8(ascii: ".") }) < dots,
           !caller.ownHosts.contains(String(host)),

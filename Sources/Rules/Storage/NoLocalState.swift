@@ -177,8 +177,8 @@ extension Storage {
 
   /// docker-library/postgres, `Dockerfile-debian.template`
   private static let fixForPostgres: Fix = """
-    Stop the clients that write, back up the data, run the database as a StatefulSet with \
-    volumeClaimTemplates, and restore the data. An existing StatefulSet must be deleted and \
+    Stop the clients that write, back up the data, give the database a volume from the \
+    volumeClaimTemplates of a StatefulSet, and restore the data. An existing StatefulSet must be deleted and \
     recreated for this change. Mount the volume at /var/lib/postgresql from PostgreSQL 18 on. \
     Before 18, mount it at /var/lib/postgresql/data and set PGDATA to a folder in it.
     """
