@@ -26,7 +26,7 @@ import Text
 
   @Test(arguments: [
     (
-      "install.sh", "helm -n a upgrade --install cache \\\n -f conf/values bitnami/redis", ["redis"]
+      "install.sh", "helm -n a upgrade --install cache \\\n -f conf/values acme/redis", ["redis"]
     ),
     ("install.sh", "helm install a oci://ghcr.io/acme/charts/shop:1.2.0", ["shop"]),
     ("main.tf", "resource \"helm_release\" \"a\" {\n  chart = \"loki\"\n}", ["loki"]),
@@ -39,7 +39,7 @@ import Text
   ])
   func chartsOfScriptsAreNamed(_ path: String, _ text: String, _ charts: [String]) throws {
     let cluster = try #require(
-      clusters(Self.web + [(path, text), ("README.md", "helm repo add bitnami URL")])[""])
+      clusters(Self.web + [(path, text), ("README.md", "helm repo add acme URL")])[""])
     #expect(cluster.inputs.deployment.missing.map(\.name) == charts)
   }
 

@@ -25,7 +25,10 @@ enum ScriptedReleases {
       for words in lines(of: file) {
         let reference: Substring? =
           switch tool {
-          case .shell: chart(inCommand: words, from: repositories.value { added(in: found.files) })
+          case .shell:
+            chart(
+              inCommand: words,
+              from: repositories.value { added(in: found.files).union(["bitnami", "stable"]) })
           case .terraform: words.count == 3 && words[0] == "chart" ? words[2] : nil
           case .ansible: words.count == 2 && words[0] == "chart_ref:" ? words[1] : nil
           }

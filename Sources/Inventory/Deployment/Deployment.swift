@@ -264,10 +264,11 @@ struct Deployment {
   }
 
   private mutating func root(of folder: String, _ build: Build) -> BuiltRoot? {
-    let before = notes.ineffective
     notes.add(build)
-    if FleetOverlays.addsChart(to: folder, in: tree) { notes.ineffective = before }
     guard let file = tree.kustomization(in: folder) else { return nil }
+    if FleetOverlays.addsChart(to: folder, in: tree) {
+      notes.ineffective.removeAll { $0.place.path == file.path }
+    }
     let text = SourceFile(path: file.path, bytes: build.text, origins: build.origins)
     return BuiltRoot(
       root: Root(

@@ -149,8 +149,11 @@ enum NamedValues {
     if bytes[sign] == UInt8(ascii: ":"), at < end {
       // `password: *pw` repeats what stands after `password: &pw`.
       if bytes[at] == UInt8(ascii: "*") { return nil }
-      // In `password:  #of Redis`, the value is empty.
-      if bytes[at] == UInt8(ascii: "#") { return nil }
+      // In `password:  #of Redis`, the value is empty. One in a file of properties may begin so.
+      if bytes[at] == UInt8(ascii: "#") {
+        let rest = bytes[at..<end].prefix(200).prefix { $0 != UInt8(ascii: "\n") }
+        if at > sign + 2 || rest.contains(where: { $0 == 0x20 || $0 > 0x7F }) { return nil }
+      }
       if bytes[at] == UInt8(ascii: "&") {
         while at < end, bytes[at] > 0x20 { at += 1 }
         while at < end, bytes[at] == 0x20 { at += 1 }

@@ -15,23 +15,24 @@ enum ScriptMarkers {
     return word.drop { $0 == "$" }
   }
 
-  /// Counts a file as a template if it is unreadable only for markers that a script names, or whose first
-  /// word several files share. `NET_ADMIN` without its dash remains a mistake.
+  /// Counts a file as a template if it is unreadable only for markers that a script with sed names. Scripts
+  /// also put names together, so one stands for many with the same first word.
   static func findTemplates(among files: [SourceFile], in draft: inout Draft) {
     if draft.markers.isEmpty { return }
     func start(_ marker: Substring) -> Substring { marker.prefix { $0 != "_" } }
-    var uses: [Substring: Int] = [:]
-    for markers in draft.markers.values {
-      for word in Set(markers.map(start)) { uses[word, default: 0] += 1 }
+    let scripts = files.filter {
+      ($0.path.hasSuffix(".sh") || $0.path.hasSuffix("Makefile")) && $0.bytes.holds("sed ")
     }
-    let scripts = files.filter { $0.path.hasSuffix(".sh") || $0.path.hasSuffix("Makefile") }
-    let named = Set(
-      scripts.flatMap { script in
-        String(decoding: script.bytes, as: UTF8.self).pieces { !$0.isUppercase && $0 != "_" }
-          .filter { uses[start($0)] != nil }
-      })
+    let words = scripts.flatMap { script in
+      String(decoding: script.bytes, as: UTF8.self).pieces {
+        !$0.isUppercase && !$0.isNumber && $0 != "_"
+      }
+    }
+    let all = Set(draft.markers.values.joined())
+    let named = all.intersection(words)
+    let families = Dictionary(grouping: all, by: start).filter { !named.isDisjoint(with: $0.value) }
     let templates = draft.markers.filter { _, markers in
-      markers.allSatisfy { named.contains($0) || uses[start($0), default: 0] > 4 }
+      markers.allSatisfy { named.contains($0) || families[start($0), default: []].count > 4 }
     }
     draft.inputs.unreadable.removeAll { templates[$0.location.file.path] != nil }
     draft.inputs.templates += templates.keys.sorted()

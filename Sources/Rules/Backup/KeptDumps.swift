@@ -49,7 +49,10 @@ extension Backup {
     guard let pod = job.template else { return .notApplicable }
     let script = pod.containers.flatMap(\.arguments).last
     let lines = (script?.text ?? "").replacing("\\\n", with: " ").pieces("\n").map {
-      " \($0)".pieces(around: " #").first ?? ""
+      line -> String in
+      let command = String(" \(line)".pieces(around: " #").first ?? "")
+      // Between quotes, the sign begins no comment.
+      return command.utf8.count(where: "\"'".utf8.contains) % 2 == 0 ? command : String(line)
     }
     let text = lines.joined(separator: "\n")
     let lasting = pod.volumes.filter {
@@ -62,7 +65,9 @@ extension Backup {
     // A variable may name the volume, and who discards the dump only tests it.
     guard lasting.isEmpty, pod.containers.count == 1, pod.containers[0].node["lifecycle"] == nil,
       dumpCommands.contains(where: text.holds), staysInPod(text),
-      !text.replacing("2>/dev/null", with: "").holds("/dev/null")
+      !text.replacing("2>/dev/null", with: "").pieces(atAnyOf: "\n;&").contains(where: {
+        $0.holds("/dev/null") && dumpCommands.contains(where: $0.holds)
+      })
     else { return .notAssessed(missing: .other("evidence that the dumps leave their pod")) }
     return .fails("writes a dump into its pod, and copies it nowhere", at: script?.location)
   }
