@@ -176,7 +176,9 @@ func cluster(_ files: [(String, String)], whole: Bool = false) throws -> Cluster
   func aLineThatAScriptReplacesMakesATemplate(_ line: String, _ isTemplate: Bool) throws {
     let text =
       "apiVersion: v1\nkind: Namespace\nmetadata:\n  name: a\n  labels:\n    a: \"b\"\n    \(line)\nspec: {}\n"
-    let cluster = try cluster([("t.yaml", text), ("a.sh", "sed s/DATE_LABEL/APP_ENV/ DB_HOST")])
+    let cluster = try cluster([
+      ("t.yaml", text), ("a.sh", "cat t.yaml | sed s/DATE_LABEL/APP_ENV/ DB_HOST"),
+    ])
     #expect(cluster.inputs.templates.isEmpty != isTemplate)
     #expect(cluster.inputs.unreadable.isEmpty == isTemplate)
   }

@@ -21,7 +21,8 @@ enum ScriptMarkers {
     if draft.markers.isEmpty { return }
     func start(_ marker: Substring) -> Substring { marker.prefix { $0 != "_" } }
     let scripts = files.filter {
-      ($0.path.hasSuffix(".sh") || $0.path.hasSuffix("Makefile")) && $0.bytes.holds("sed ")
+      ($0.path.hasSuffix(".sh") || $0.path.hasSuffix("Makefile"))
+        && [" sed ", "\nsed ", "\tsed ", "|sed ", "(sed "].contains(where: $0.bytes.holds)
     }
     let words = scripts.flatMap { script in
       String(decoding: script.bytes, as: UTF8.self).pieces {

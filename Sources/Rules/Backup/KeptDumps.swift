@@ -43,6 +43,10 @@ extension Backup {
       spec.jobTemplate.spec.template.spec.containers:
       - {name: dump, command: [sh, -c, "pg_dump shop > /tmp/a"]}
       - {name: send}
+      # fails
+      -- CronJob backup --
+      spec.jobTemplate.spec.template.spec.containers:
+      - {name: dump, command: [sh, -c, ↓'F="/tmp/$(date +%F).sql"; pg_dump shop > "$F"']}
       """,
     judging: \.dumpJobs
   ) { job, _ in
@@ -76,11 +80,10 @@ extension Backup {
   private static func staysInPod(_ script: String) -> Bool {
     let local: Set<Substring> = [
       "pg_dump", "pg_dumpall", "mysqldump", "mariadb-dump", "mongodump", "pg_isready", "gzip",
-
       "echo", "date", "set", "export", "cd", "mkdir", "ls", "du", "rm", "sleep", "exit", "[", "fi",
     ]
     return script.replacing("2>&1", with: "").pieces(atAnyOf: "\n;&|(`").allSatisfy { command in
-      let words = command.pieces(atAnyOf: " \t)\"")
+      let words = command.pieces(atAnyOf: " \t)")
       let name = words.first { !$0.holds("=") && !["if", "then", "else", "!"].contains($0) }
       return name.map(local.contains) ?? true
     }
