@@ -68,10 +68,9 @@ extension Input {
       """,
     judging: \.objectFields
   ) { fields, _ in
-    let own = (fields.problems ?? []).filter { $0.isUnknown && $0.isSafeguard }
-    return verdict(on: fields) { $0.isUnknown && $0.isSafeguard }.mitigated(
-      by: !own.isEmpty && own.allSatisfy { setsNothing($0, in: fields.object) }
-        ? "the field is empty" : nil)
+    func isOwn(_ problem: FieldProblem) -> Bool { problem.isUnknown && problem.isSafeguard }
+    let isLost = fields.problems?.contains { isOwn($0) && !setsNothing($0, in: fields.object) }
+    return verdict(on: fields, isOwn).mitigated(by: isLost == true ? nil : "the field is empty")
   }
 
   /// Whether its value is `{}`. That of a selector means everything.
