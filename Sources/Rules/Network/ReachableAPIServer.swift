@@ -49,6 +49,12 @@ extension Network {
       cp-1$ kube-apiserver --advertise-address=10.0.1.11
       -- NetworkPolicy --
       spec.egress: [{to: [{ipBlock: {cidr: 10.0.1.0/24}}]}]
+      # not assessed: the policy in another folder may be applied too
+      -- b/policy.yaml --
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata: {name: closed, namespace: shop}
+      spec: {podSelector: {}, policyTypes: [Egress]}
       """,
     judging: \.workloads
   ) { workload, cluster in

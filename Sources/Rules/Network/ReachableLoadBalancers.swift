@@ -38,6 +38,12 @@ extension Network {
       # not assessed: the clients may arrive with the address of a node
       -- NetworkPolicy --
       spec.ingress: [{from: [{ipBlock: {cidr: 203.0.113.0/24}}]}]
+      # not assessed: the policy in another folder may be applied too
+      -- b/policy.yaml --
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata: {name: closed, namespace: shop}
+      spec: {podSelector: {}, policyTypes: [Ingress]}
       """,
     judging: \.services
   ) { service, cluster in
