@@ -62,25 +62,6 @@ extension Location {
   }
 }
 
-extension SourceFile {
-  /// Whether a program writes the file, by the comment at its head or its first object, so that changes
-  /// to it are lost.
-  var isGenerated: Bool {
-    // kubebuilder writes this one from comments in Go.
-    if path.hasSuffix("config/rbac/role.yaml") { return true }
-    let newline = UInt8(ascii: "\n")
-    let comment = bytes.prefix(1_500).split(separator: newline).prefix { line in
-      [UInt8(ascii: "#"), UInt8(ascii: "-"), UInt8(ascii: "/")].contains(line.first ?? newline)
-    }
-    let signs: [StaticString] = [
-      "DO NOT EDIT", "Do not edit", "do not edit", "Do not modify", "utogenerated", "uto-generated",
-      "enerated by", "@generated",
-    ]
-    return comment.contains { line in signs.contains { Array(line).holds($0) } }
-      || Array(bytes.prefix(500)).holds("controller-gen.kubebuilder.io/version")
-  }
-}
-
 extension Finding {
   /// `shop/Deployment/web has only one replica`.
   fileprivate var sentence: String {
@@ -118,6 +99,10 @@ private struct Names {
   private var known: Set<String> = []
 
   mutating func add(_ name: String) { if known.insert(name).inserted { list.append(name) } }
+
+  static func + (first: Names, second: Names) -> Names {
+    second.list.reduce(into: first) { $0.add($1) }
+  }
 
   /// The first `most` and the number of the others.
   func text(_ most: Int) -> String {
@@ -168,8 +153,12 @@ extension Problem {
           && $0.exact.list == group.exact.list && $0.alike.list == group.alike.list
       }
     }
-    if groups.count > 1, groups[0].advice.adds(to: groups[1].advice) != nil { groups.swapAt(0, 1) }
-    if groups.count > 1, let more = groups[1].advice.adds(to: groups[0].advice) {
+    if groups.count > 1, let more = groups[0].advice.adds(to: groups[1].advice) {
+      // The first fix has to begin with the subject whose place is printed.
+      let (longer, shorter) = (groups[0], groups[1])
+      groups[0] = (shorter.advice, longer.exact + shorter.exact, longer.alike + shorter.alike)
+      groups[1] = (longer.advice.reworded(more), longer.exact + longer.alike, Names())
+    } else if groups.count > 1, let more = groups[1].advice.adds(to: groups[0].advice) {
       groups[1].advice = groups[1].advice.reworded("Do the same. \(more)")
     }
     return groups.map { advice, exact, alike in

@@ -51,7 +51,11 @@ import Text
     let findings = [
       finding("a", fix: "Scale it. Also wait. Test it."), finding("b", fix: "Scale it. Test it."),
     ]
-    #expect(words(findings).contains("→ b: Scale it. Test it. → a: Do the same. Also wait. "))
+    #expect(words(findings).contains("→ a, b: Scale it. Test it. → a: Also wait. "))
+    let later = [
+      finding("a", fix: "Scale it. Test it."), finding("b", fix: "Scale it. Also wait. Test it."),
+    ]
+    #expect(words(later).contains("→ a: Scale it. Test it. → b: Do the same. Also wait. "))
   }
 
   @Test func findingsAtOnePlaceNameNoOtherPlaces() {

@@ -1,7 +1,7 @@
 import Engine
 import Inventory
 import Kubernetes
-import Text
+public import Text
 
 /// Where else a fix has to be made, because a change at the place of the finding is not enough.
 enum ChangePlaces {
@@ -16,7 +16,7 @@ enum ChangePlaces {
       ]
     }
     let place = judgement.location.outermost
-    if isGenerated(place.file) {
+    if place.file.isGenerated {
       return [
         Related(
           "the file is generated: change its source, or add a patch", at: place.file.location())
@@ -24,14 +24,26 @@ enum ChangePlaces {
     }
     return cluster.inputs.copies.others(of: place).map { Related("an identical file", at: $0) }
   }
+}
 
-  /// Whether its name says so, or a comment in its first lines.
-  private static func isGenerated(_ file: SourceFile) -> Bool {
-    if file.path.hasSuffix(".generated.yaml") { return true }
-    return file.bytes.prefix(200).split(separator: UInt8(ascii: "\n")).prefix(2).contains { line in
-      guard line.first == UInt8(ascii: "#") else { return false }
-      let comment = String(decoding: line, as: UTF8.self).lowercased()
-      return comment.holds("generated") && comment.holds("do not edit")
+extension SourceFile {
+  /// Whether a program writes the file, by its name, the comment at its head or its first object, so that
+  /// changes to it are lost.
+  public var isGenerated: Bool {
+    // kubebuilder writes the second one from comments in Go.
+    if [".generated.yaml", "config/rbac/role.yaml"].contains(where: path.hasSuffix) { return true }
+    let newline = UInt8(ascii: "\n")
+    let comment = bytes.prefix(1_500).split(separator: newline).prefix { line in
+      [UInt8(ascii: "#"), UInt8(ascii: "-"), UInt8(ascii: "/")].contains(line.first ?? newline)
     }
+    let signs: [StaticString] = [
+      "DO NOT EDIT", "Do not edit", "do not edit", "Do not modify", "utogenerated", "uto-generated",
+      "enerated by", "@generated",
+    ]
+    // These write a first version, which people edit.
+    let starters: [StaticString] = ["by kubeadm", "by kubectl", "by kompose"]
+    return comment.map(Array.init).contains { line in
+      signs.contains(where: line.holds) && !starters.contains(where: line.holds)
+    } || Array(bytes.prefix(500)).holds("controller-gen.kubebuilder.io/version")
   }
 }
