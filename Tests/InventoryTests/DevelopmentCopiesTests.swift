@@ -23,6 +23,17 @@ import Text
     #expect(cluster.objects.filter(cluster.isForDevelopment).map { String($0.folder) } == copies)
   }
 
+  @Test func aLocalCopyOfOneApplicationIsNoPartOfProduction() {
+    var found = FoundInputs()
+    let folders = ["api/prod", "api/staging", "web/prod", "web/local", "clusters/staging"]
+    found.files = folders.map {
+      SourceFile(path: "\($0)/a.yaml", text: Self.deployment(String($0.prefix(3)), 1))
+    }
+    let all = ClusterReader.clusters(in: found, options: ReadingOptions(now: Timestamp(seconds: 0)))
+    #expect(all.map(\.name) == ["prod", "staging", "local"])
+    #expect(all.first?.found.files.map(\.path) == ["api/prod/a.yaml", "web/prod/a.yaml"])
+  }
+
   @Test func aFileForStagingNeedsItsTwin() {
     let files = ["web/app-prod", "web/app-staging", "etl/load-staging"].enumerated().map {
       SourceFile(path: "\($1).yaml", text: Self.deployment("web\($0)", 1))

@@ -34,6 +34,15 @@ import Text
     #expect(read(files).decisive.sorted() == ["north", "prod", "south"])
   }
 
+  @Test func aCopyThatStayedBehindIsNoCluster() {
+    let both = Self.sync("meta", "meta") + "---\n" + Self.sync("apps", "apps")
+    let found = read([
+      ("flux/apps.yaml", Self.sync("apps", "apps")), ("flux/cluster/ks.yaml", both),
+      ("apps/a.yaml", Self.map("a")), ("meta/b.yaml", Self.map("b")),
+    ])
+    #expect(Array(found.clusters.values) == [["a", "b"]])
+  }
+
   @Test func whatCannotBeBuiltIsStillDeployed() {
     let notes = read([
       Self.flux(to: "web"), ("web/kustomization.yaml", "resources: [a.yaml]\npatch: []\n"),

@@ -196,6 +196,13 @@ import YAML
     #expect(objects.count == count + left)
   }
 
+  @Test func ofFilesCalledAfterReleasesTheNewestIsJudged() {
+    let files = ["0.2.2": 3, "2.10.0": 1, "2.9.1": 2].map { name, replicas in
+      ("web/\(name).yml", Self.deployment("web", replicas) + "---\n" + Self.map(name))
+    }
+    #expect(read(files).clusters == ["": ["2.10.0"]])
+  }
+
   /// Of several files for one workload, that for production counts, else that with most replicas.
   @Test(arguments: [
     (["web-1-node.yaml": 1, "web-3-nodes.yaml": 3], "web-3-nodes"),

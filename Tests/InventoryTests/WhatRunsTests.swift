@@ -161,8 +161,11 @@ import YAML
     let generator = (
       "a/prod/ksops.yaml", "apiVersion: viaduct.ai/v1\nkind: ksops\nfiles: [jwt.yaml]\n"
     )
-    #expect(clusters(files + [generator])[""]?.inputs.deployment.replacedSecrets == ["jwt"])
-    #expect(clusters(files)[""]?.inputs.deployment.replacedSecrets == [])
+    let listing = files.map { path, text in
+      (path, text + (path == "a/prod/kustomization.yaml" ? "\ngenerators: [ksops.yaml]\n" : ""))
+    }
+    #expect(clusters(listing + [generator])[""]?.inputs.deployment.replacedSecrets == ["jwt"])
+    #expect(clusters(files + [generator])[""]?.inputs.deployment.replacedSecrets == [])
   }
 
   @Test func backupsAndRenamedFilesAreNotDeployed() {

@@ -44,7 +44,7 @@ public struct ChartRelease: Sendable {
     return makers.flatMap { object -> [ChartRelease] in
       switch object.group {
       case "helm.toolkit.fluxcd.io": [flux(object, sources)]
-      case "helm.fluxcd.io": [helmOperator(object)]
+      case "helm.fluxcd.io", "flux.weave.works": [helmOperator(object)]
       case "helm.cattle.io": [k3s(object)]
       default: argo(object, files)
       }
@@ -101,7 +101,7 @@ public struct ChartRelease: Sendable {
   /// The Helm Operator of Flux 1.
   private static func helmOperator(_ object: Object) -> ChartRelease {
     let chart = object.spec["chart"]
-    let hasOthers = object.spec["valuesFrom"].given != nil
+    let hasOthers = (object.spec["valuesFrom"] ?? object.spec["valueFileSecrets"]).given != nil
     return ChartRelease(
       object: object, chart: chart["name"]?.text, repository: chart["repository"]?.text,
       version: chart["version"], choosesVersion: false,
@@ -192,7 +192,7 @@ extension Object {
   public var isChartRelease: Bool {
     switch (group, kind) {
     case ("helm.toolkit.fluxcd.io", "HelmRelease"), ("helm.cattle.io", "HelmChart"): true
-    case ("helm.fluxcd.io", "HelmRelease"): true
+    case ("helm.fluxcd.io", "HelmRelease"), ("flux.weave.works", "HelmRelease"): true
     case ("argoproj.io", "Application"), ("argoproj.io", "ApplicationSet"): !chartSources.isEmpty
     case ("helm.sh", "Chart"), ("fleet.cattle.io", "Bundle"): true
     default: false

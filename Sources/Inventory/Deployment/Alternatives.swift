@@ -1,3 +1,4 @@
+import Flags
 import Kubernetes
 import Kustomize
 import Text
@@ -25,7 +26,7 @@ enum Alternatives {
       let own = workloads[ObjectIdentifier(file)] ?? []
       return Key(
         folder: isSuperseded(file) ? file.path.folder.folder : file.path.folder,
-        workloads: Set(own.map { "\($0.kind)/\($0.namespace ?? "")/\($0.name)" }))
+        workloads: Set(own.map { "\($0.kind)/\($0.namespace ?? "default")/\($0.name)" }))
     }
     // `longhorn.yaml` comes before `longhorn-okd.yaml`.
     func rank(_ file: SourceFile) -> (Int, EnvironmentRank, Int, Int, String) {
@@ -41,7 +42,11 @@ enum Alternatives {
     var chosen: [ObjectIdentifier: ObjectIdentifier] = [:]
     var others: [(path: String, judged: String)] = []
     for files in groups.values where files.count > 1 {
-      let sorted = files.sorted { rank($0) < rank($1) }
+      var sorted = files.sorted { rank($0) < rank($1) }
+      let releases = sorted.compactMap(release)
+      if releases.count == sorted.count, let newest = releases.max().flatMap(releases.firstIndex) {
+        sorted.swapAt(0, newest)
+      }
       for file in sorted.dropFirst() {
         chosen[ObjectIdentifier(file)] = ObjectIdentifier(sorted[0])
         others.append((file.path, sorted[0].path))
@@ -49,19 +54,26 @@ enum Alternatives {
     }
     if others.isEmpty { return [] }
     func name(_ object: Object) -> String {
-      "\(object.group)/\(object.kind)/\(object.namespace ?? "")/\(object.name)"
+      "\(object.group)/\(object.kind)/\(object.namespace ?? "default")/\(object.name)"
     }
     let wanted = Set(chosen.values)
     var names: [ObjectIdentifier: Set<String>] = [:]
     for object in objects where wanted.contains(ObjectIdentifier(object.file)) {
       names[ObjectIdentifier(object.file), default: []].insert(name(object))
     }
-    // What only the other file has may run beside it, unless that is for older clusters.
+    // What only the other file has may run beside it, unless that is for older clusters, or an earlier release.
     objects.removeAll { object in
       guard let other = chosen[ObjectIdentifier(object.file)] else { return false }
-      return isSuperseded(object.file) || names[other]?.contains(name(object)) == true
+      return isSuperseded(object.file) || release(of: object.file) != nil
+        || names[other]?.contains(name(object)) == true
     }
     return others.sorted { $0.path < $1.path }
+  }
+
+  /// The version after which a file is called: `2.3.9.yaml`.
+  private static func release(of file: SourceFile) -> Version? {
+    let name = TreePath.lastPart(file.path).pieces(".").dropLast().joined(separator: ".")
+    return Version(name).flatMap { $0.patch == nil ? nil : $0 }
   }
 
   /// Whether its folder, such as `pre-k8s-1.16`, holds copies of the files above it for older clusters.

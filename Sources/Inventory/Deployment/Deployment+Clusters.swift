@@ -44,6 +44,7 @@ extension Deployment {
       own = own.withoutRepetitions
       own.builds = cluster.roots.map(\.path)
       let folders = folders(of: cluster.roots, built)
+      own.replacedSecrets = replacedSecrets(in: folders)
       own.filesWithCharts = withCharts.filter {
         folders.contains(TreePath.parent(tree.path(of: $0)))
       }

@@ -58,11 +58,12 @@ extension Deployment {
     }
   }
 
-  /// The names of the encrypted Secrets that KSOPS merges into those of a base.
-  var replacedSecrets: Set<String> {
-    if decrypters.isEmpty { return [] }
+  /// The names of the encrypted Secrets that KSOPS merges into those of a base for these kustomizations.
+  func replacedSecrets(in built: Set<String>) -> Set<String> {
+    let paths = decryptedFiles(in: built)
+    if paths.isEmpty { return [] }
     let files = found.files.filter {
-      $0.bytes.holds("kustomize.config.k8s.io/behavior") && $0.bytes.holds("ENC[")
+      paths.contains($0.path) && $0.bytes.holds("kustomize.config.k8s.io/behavior")
     }
     let documents = files.flatMap { Stream(reading: $0).documents }
     return Set(documents.compactMap { $0["metadata"]["name"]?.text })
@@ -251,7 +252,13 @@ extension Deployment {
     }
     guard hasGitOps || built.contains(TreePath.parent(path)) else { return plain.append(file) }
     if object.kind == "ArtifactGenerator" { return }
-    if hasGitOps, !objects.allSatisfy(Self.isOfBootstrap) { notes.undeployed.append(file.path) }
+    // A chart may be published, and installed from its repository.
+    let isOfChart =
+      path.holds("/templates/")
+      && tree.hasFile(TreePath.parent(TreePath.parent(path)) + "/Chart.yaml")
+    if hasGitOps, !isOfChart, !objects.allSatisfy(Self.isOfBootstrap) {
+      notes.undeployed.append(file.path)
+    }
     if objects.contains(where: { Fragment.isOne($0, of: file, named: found.named) }) { return }
     guard let folder = lister(of: path, among: built), !isNamed(path, below: folder) else {
       if hasGitOps || workloads.isEmpty { return }
@@ -288,8 +295,8 @@ extension Deployment {
       its values: it would overwrite the Secret in the cluster.
       """
     let fixForTwins = """
-      Listed files define the same objects, so do not list this one. If it is another version of \
-      them, delete it or move it to a folder such as examples.
+      Objects of the same kinds and names are deployed already. If this is another version of them, \
+      delete it or move it to a folder such as examples. List it only if it is for another namespace.
       """
     notes.unlisted.append(
       .init(

@@ -168,7 +168,6 @@ struct Deployment {
     where !tree.used.contains(path) && deployed?.contains(path) != true {
       notes.setAside[folder, default: 0] += 1
     }
-    notes.replacedSecrets = replacedSecrets
     // A controller deploys what is committed.
     if deployed == nil {
       notes.replacedImages = instructions.replacedImages

@@ -56,7 +56,7 @@ enum EnvironmentFolders {
       }
       // More than these go to all.
       let alike = folders.filter { $0.isLike(main) || $0.hasPlainName && main.isLike($0) }
-      let environments = folders.filter { folder in
+      var environments = folders.filter { folder in
         // Beside two environments, `local` is a third, however little it has in common.
         alike.contains { $0.name == folder.name }
           || alike.count > 1 && folder.hasPlainName && folder.rank == .development
@@ -69,6 +69,11 @@ enum EnvironmentFolders {
         environments.flatMap(\.files).count * 10 < files.count(where: Manifests.mayStand)
       if inputs.found.deployment.isGitOps, isSmall { continue }
       if areSyncedTogether(Array(environments), in: inputs.found) { continue }
+      // Some applications have one more, for the machine in front of somebody.
+      environments += ["local", "minikube"].filter { (name: Substring) in
+        !environments.contains { $0.name == name }
+          && inner.values.contains { $0[name] != nil && $0[first.name] != nil }
+      }.map { Folder($0, [], among: files) }
       let paths = Set(files.map(\.path))
       return environments.map { own in
         let rest = environments.filter { $0.name != own.name }
@@ -131,10 +136,14 @@ enum EnvironmentFolders {
     for siblings in candidates.values {
       paired.formUnion(siblings.keys.filter { $0.holds("-") && hasTwin($0, in: siblings) })
     }
-    for (_, siblings) in candidates.sorted(by: { $0.key.utf8.count > $1.key.utf8.count }) {
+    for (parent, siblings) in candidates.sorted(by: { $0.key.utf8.count > $1.key.utf8.count }) {
       for (name, files) in siblings {
         let isOwn = name.pieces("-").contains(own)
-        guard isOwn || paired.contains(name) || hasTwin(name, in: siblings) else { continue }
+        // `clusters/staging` needs no twin.
+        let isCluster = parent.pieces("/").last == "clusters" && others.contains(name)
+        guard isOwn || isCluster || paired.contains(name) || hasTwin(name, in: siblings) else {
+          continue
+        }
         for file in files { isOfOther[file] = !isOwn }
       }
     }

@@ -73,6 +73,21 @@ extension GitOps {
           && deployed[index].isStrictSubset(of: deployed[other]) && !isLeftOut(other)
       }
     }
+    // When the objects of Flux move into a folder below, a copy of one of them may stay behind.
+    func isLeftBehind(_ index: Int) -> Bool {
+      let key = starts[index].key
+      guard !key.hasSuffix("|"), !key.holds("/clusters/"), !hasSync[index],
+        !deployed[index].isEmpty,
+        let file = steps[key]?.files.first, GitOpsObject.areOfFlux(in: file)
+      else { return false }
+      let names = Set(GitOpsObject.read(file).map(\.object.name))
+      return starts.indices.contains { other in
+        TreePath.parent(TreePath.parent(starts[other].key)) == TreePath.parent(key)
+          && ranks[other] == ranks[index] && deployed[index].isStrictSubset(of: deployed[other])
+          && names.isSubset(
+            of: steps[starts[other].key]?.files.flatMap(GitOpsObject.read).map(\.object.name) ?? [])
+      }
+    }
     // A kustomization that only lists files of its folder, all of which another start deploys.
     func isBypassed(_ index: Int) -> Bool {
       guard let step = steps[starts[index].key], step.folders.count == 1 else { return false }
@@ -103,7 +118,7 @@ extension GitOps {
           // A copied `gotk-sync.yaml` does not make production a part of the copy.
           && !(ranks[index] == .production && ranks[other] >= .staging)
       }
-      if isLedTo || isLeftOut(index) || isSingleCopy(index)
+      if isLedTo || isLeftOut(index) || isSingleCopy(index) || isLeftBehind(index)
         || start.key.hasSuffix("|") && (isRepeated(index) || isBypassed(index))
       {
         continue

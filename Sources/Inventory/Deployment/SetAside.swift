@@ -38,9 +38,10 @@ enum SetAside {
     "applications", "charts", "releases",
   ]
 
-  /// `demo/shop` and `sample-applications`.
+  /// `demo/shop`, `debug/curl.yaml` and `sample-applications`.
   private static func isDemo(_ name: String) -> Bool {
-    name.hasPrefix("sample-") || name.hasPrefix("example-") || name == "demo" || name == "demos"
+    name.hasPrefix("sample-") || name.hasPrefix("example-")
+      || ["demo", "demos", "debug"].contains(name)
   }
 
   /// Whether the comment at the head of a file says that production does not use it.

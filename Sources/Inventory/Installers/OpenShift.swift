@@ -84,6 +84,12 @@ extension Cluster {
     installers.first { $0.installer != .hyperShift }?.installer == .openShift
   }
 
+  /// The same, or the manifests have kinds that only OpenShift serves.
+  public var isMadeForOpenShift: Bool {
+    isOpenShift || !objects("Route", group: "route.openshift.io").isEmpty
+      || !objects("DeploymentConfig", group: "apps.openshift.io").isEmpty
+  }
+
   /// `OpenShift 4.9` for Kubernetes 1.22; nil if the cluster is not OpenShift.
   public func openShiftRelease(with version: Version) -> String? {
     isOpenShift ? "OpenShift 4.\(OpenShift.minor(with: version))" : nil

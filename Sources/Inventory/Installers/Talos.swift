@@ -28,9 +28,10 @@ enum Talos: InstallerFacts {
   ]
 
   /// Whether an object is a document of a machine configuration; no API of Kubernetes has the
-  /// version without a group.
+  /// version without a group, and an object that has lost its group still has metadata.
   static func isDocument(_ object: Object, _ kind: String? = nil) -> Bool {
-    object.apiVersion == "v1alpha1" && kind.map { $0 == object.kind } ?? true
+    object.apiVersion == "v1alpha1" && object.metadata["name"] == nil
+      && kind.map { $0 == object.kind } ?? true
   }
 
   /// Where the options are, up to 1.13 in one document and since 1.14 in one for each program

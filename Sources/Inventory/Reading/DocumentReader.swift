@@ -176,6 +176,7 @@ struct DocumentReader {
   static func isOfAnotherTool(_ object: Object) -> Bool {
     // `.fluxschema.yml` configures a plugin of the `flux` command.
     if object.group == "schema.plugin.fluxcd.io" { return true }
+    if object.apiVersion == "v1alpha1", KindNames.versions(of: object.kind).isEmpty { return true }
     if object.apiVersion == "v1", object.metadata["name"] == nil,
       !KindNames.isKnown("v1", object.kind)
     {

@@ -21,7 +21,9 @@ extension Cluster {
   /// the whole cluster. What they hold of hosts and nodes is judged, but the rest is not missed.
   public var showsOnlyApplications: Bool {
     if isWhole || objects.isEmpty { return false }
-    if !hostedComponents.isEmpty || !etcdClusters.isEmpty, !hasOnlySomeOptions { return false }
+    // A cloud controller manager is installed like any other add-on.
+    let hasComponents = hostedComponents.contains { $0.program != .cloudControllerManager }
+    if hasComponents || !etcdClusters.isEmpty, !hasOnlySomeOptions { return false }
     guard kubeconfigs.allSatisfy({ $0.host == nil }),
       certificates.allSatisfy({ $0.host == nil && !($0.source == .file && isOfCluster($0)) })
     else { return false }
