@@ -95,6 +95,13 @@ extension PolicyRule {
     }
   }
 
+  /// The same through a RoleBinding, which grants nothing on ClusterRoleBindings.
+  public func grantInNamespace(of power: Power) -> String? {
+    guard let whole = grant(of: power) else { return nil }
+    guard power == .bindings, let verbs = Self.plainPowers[power]?.verbs else { return whole }
+    return grant(verbs, on: ["rolebindings"], in: Self.rbacGroup)
+  }
+
   private static let writing = ["create", "update", "patch", "delete"]
 
   private static let plainPowers: [Power: (verbs: [String], on: [(String, [String])])] = [

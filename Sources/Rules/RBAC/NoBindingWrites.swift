@@ -37,7 +37,14 @@ extension RBAC {
         resources: [rolebindings]
         verbs: [get, list, watch]
       -- ClusterRoleBinding --
+      # passes: a RoleBinding grants nothing on ClusterRoleBindings
+      -- RoleBinding --
       # fails: in the namespace of the binding
+      -- ClusterRole --
+      rules:
+      - ↓apiGroups: [rbac.authorization.k8s.io]
+        resources: [clusterrolebindings, rolebindings]
+        verbs: [create]
       -- RoleBinding --
       # fails
       -- ClusterRoleBinding --

@@ -41,7 +41,10 @@ extension RBAC {
         ).mitigated(by: reason(role, reported, cluster))
       case .namespaced(let bindings):
         let reported = inNamespaces ? bindings.filter { !isExempt($0) } : []
-        guard let first = reported.first else { return .passes }
+        let grants = role.rules.lazy.flatMap { rule in
+          powers.compactMap(rule.grantInNamespace).map { (rule: rule, grant: $0) }
+        }
+        guard let first = reported.first, let found = grants.first else { return .passes }
         let place = first.object.namespace.map { "namespace \($0)" } ?? "its namespace"
         let more = reported.count > 1 ? " and \(reported.count - 1) more" : ""
         return .fails(
