@@ -109,6 +109,24 @@ extension Storage {
         image: bitnami/mongodb:8.0
         env: [{name: MONGODB_EXTRA_FLAGS, value: --dbpath=/data/db}]
         volumeMounts: [{name: data, mountPath: /data/db}]
+      # fails: version 2 has another directory
+      -- StatefulSet --
+      spec.volumeClaimTemplates: [{metadata: {name: data}}]
+      spec.template.spec.containers:
+      - {name: db, image: "influxdb:2.7", volumeMounts: [{name: data, mountPath: ↓/var/lib/influxdb}]}
+      # fails: only the image of Bitnami writes there
+      -- StatefulSet --
+      spec.volumeClaimTemplates: [{metadata: {name: data}}]
+      spec.template.spec.containers:
+      - {name: db, image: "quay.io/coreos/etcd:v3.5.5", volumeMounts: [{name: data, mountPath: ↓/bitnami/etcd}]}
+      # not applicable: a variable moves the data
+      -- StatefulSet --
+      spec.volumeClaimTemplates: [{metadata: {name: data}}]
+      spec.template.spec.containers:
+      - name: db
+        image: "qdrant/qdrant:v1.16.2"
+        env: [{name: QDRANT__STORAGE__STORAGE_PATH, value: /data}]
+        volumeMounts: [{name: data, mountPath: /data}]
       """,
     judging: \.runningContainers
   ) { subject, cluster in
@@ -118,6 +136,7 @@ extension Storage {
         "does not mount its volume \(unused.text ?? "")", at: unused.location, fix: fixWithoutMount)
     }
     if let failure = unusableVolume(of: subject, in: cluster) { return failure }
+    if let failure = unusedVolume(of: subject, in: cluster) { return failure }
     // With a command, the image may run a client.
     guard let image = container.image, let declared = declaredVolume(of: image),
       workload.isReplicated,
@@ -228,7 +247,7 @@ extension Storage {
   }
 
   /// The names of the volumes that outlive a pod.
-  private static func lastingVolumes(of workload: Workload) -> [Node] {
+  static func lastingVolumes(of workload: Workload) -> [Node] {
     workload.spec["volumeClaimTemplates"].items.compactMap { $0["metadata"]["name"] }
       + workload.template.volumes.filter { Workloads.holdsData($0) || $0["csi"].given != nil }
       .compactMap { $0["name"] }
