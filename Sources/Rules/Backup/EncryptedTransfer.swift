@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 extension Backup {
@@ -9,7 +10,7 @@ extension Backup {
     problem: "Insecure transfer of backups",
     severity: .medium,
     why: """
-      A backup contains every Secret of the cluster. Without TLS and a verified certificate, an \
+      A backup contains data and often Secrets. Without TLS and a verified certificate, an \
       attacker on the network can read the backup and the credentials of the storage.
       """,
     fix: """
@@ -29,8 +30,18 @@ extension Backup {
       # passes
       -- BackupStorageLocation --
       spec.config: {region: eu-1}
+      # fails
+      apiVersion: postgresql.cnpg.io/v1
+      kind: Cluster
+      metadata: {name: db}
+      spec: {backup: {barmanObjectStore: {endpointURL: ↓"http://s3.example.com"}}}
+      # not applicable: the backups do not leave the pod network
+      apiVersion: postgresql.cnpg.io/v1
+      kind: Cluster
+      metadata: {name: db}
+      spec: {backup: {barmanObjectStore: {endpointURL: "http://minio.storage.svc:9000"}}}
       """,
-    judging: \.backupLocations
+    judging: \.backupTransfers
   ) { place, _ in
     let config = place.object.spec["config"]
     let skips =
@@ -42,6 +53,36 @@ extension Backup {
     guard let address = place.address, address.text?.hasPrefix("http://") == true else {
       return .passes
     }
-    return .fails("sends backups without TLS", at: address.location)
+    return .fails(
+      "sends backups without TLS", at: address.location,
+      fix: place.object.group.hasSuffix("cnpg.io") ? fixForArchives : nil)
+  }
+
+  private static let fixForArchives: Fix = """
+    Check that the storage serves TLS, then use an https:// endpointURL. For a private CA, set endpointCA. \
+    Watch the condition ContinuousArchiving afterwards: WAL files that cannot be archived fill the volume.
+    """
+}
+
+extension Cluster {
+  /// The backup locations, and the stores of CloudNativePG that have a public name.
+  fileprivate var backupTransfers: [BackupLocation] {
+    let owners =
+      objects("Cluster", group: "postgresql.cnpg.io")
+      + objects("ObjectStore", group: "barmancloud.cnpg.io")
+    return backupLocations
+      + owners.compactMap { owner in
+        let store: Node? = owner.spec["configuration"] ?? owner.spec["backup"]["barmanObjectStore"]
+        guard let address = store["endpointURL"], let host = address.text.flatMap(URLHost.of) else {
+          return nil
+        }
+        // Two labels may be a Service and its namespace.
+        let labels = host.pieces(".")
+        let isInternal = ["svc", "local", "lan", "internal", "home", "arpa"].contains(labels.last)
+        if labels.count < 3 || isInternal || IPAddress(host) != nil || hasPlaceholder(host) {
+          return nil
+        }
+        return BackupLocation(object: owner, address: address)
+      }
   }
 }

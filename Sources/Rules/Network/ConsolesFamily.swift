@@ -55,6 +55,18 @@ extension WebConsole {
     if mayAsk { return nil }
     self = known
   }
+
+  /// Whether the operator of Prometheus adds a container to its pods that may ask for a login.
+  func hasProxyFromOperator(in cluster: Cluster) -> Bool {
+    guard ["Prometheus", "Alertmanager"].contains(name) else { return false }
+    let ofCharts = cluster.releases(ofChart: "kube-prometheus-stack").compactMap {
+      $0.values[image][image + "Spec"]["containers"].node
+    }
+    let lists = ofCharts + cluster.objects(name).compactMap { $0.spec["containers"] }
+    return lists.flatMap(\.items).contains {
+      RoutedConsole.mayCheck(($0["name"]?.text ?? "") + ($0["image"]?.text ?? ""))
+    }
+  }
 }
 
 /// A route to a console, or the values of a chart that make one.
@@ -161,12 +173,16 @@ extension Cluster {
       \.values.activeParts)
   }
 
+  /// Those of the Services of ingress controllers, and all in the values of their charts.
+  var annotationsOfControllers: [Labels] {
+    let ofServices = services.filter { workloads(of: $0).contains(where: \.isIngressController) }
+    return controllerValues.map { Labels($0["annotations"].node) }
+      + ofServices.map(\.object.annotations)
+  }
+
   /// Whether an ingress controller or a Gateway gets an internal load balancer from its cloud.
   private var hasInternalBalancer: Bool {
-    let ofServices = services.filter { workloads(of: $0).contains(where: \.isIngressController) }
-    let annotations =
-      controllerValues.map { Labels($0["annotations"].node) } + ofServices.map(\.object.annotations)
-    return annotations.flatMap(\.pairs).contains { key, value in
+    annotationsOfControllers.flatMap(\.pairs).contains { key, value in
       key.holds("load-balancer") && (key.holds("internal") || value.lowercased() == "internal")
     }
       // The regional internal load balancer of GKE.

@@ -77,6 +77,16 @@ extension Network {
       spec:
         chart: {spec: {chart: kube-prometheus-stack}}
         values: {prometheus: {enabled: false, ingress: {enabled: true}}}
+      # not assessed: the route may lead to the sidecar
+      apiVersion: monitoring.coreos.com/v1
+      kind: Prometheus
+      metadata: {name: main}
+      spec: {containers: [{name: oauth2-proxy, image: "quay.io/oauth2-proxy/oauth2-proxy:v7.7.1"}]}
+      ---
+      apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata: {name: metrics}
+      spec: {defaultBackend: {service: {name: prometheus-operated, port: {number: 8081}}}}
       """,
     judging: routedConsoles
   ) { routed, cluster in
@@ -116,7 +126,9 @@ extension Network {
       guard let console = WebConsole(behind: name, from: route, in: cluster),
         seen.insert(route.location).inserted
       else { continue }
-      found.append(RoutedConsole(console, route: route))
+      var routed = RoutedConsole(console, route: route)
+      if console.hasProxyFromOperator(in: cluster) { routed.mayBeGuarded = true }
+      found.append(routed)
     }
     for console in WebConsole.all {
       for (chart, path) in console.ingresses {

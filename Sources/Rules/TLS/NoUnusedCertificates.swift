@@ -14,7 +14,7 @@ extension TLS {
       """,
     fix: """
       If a program loads the whole folder, or something outside the repository uses the certificate, \
-      renew it. Otherwise, delete it and its private key.
+      replace it with a valid one. Otherwise, delete it, and its private key if that is there too.
       """,
     needs: [.certificates],
     examples: """

@@ -100,10 +100,18 @@ extension Versions {
     return .fails(
       "uses \(first.old) instead of \(first.new)", at: first.location,
       related: found.dropFirst().map { Related($0.old, at: $0.location) },
-      fix: first.new == "spec.ingressClassName"
-        ? "Replace the annotation with spec.ingressClassName. First check that an IngressClass of this name exists."
-        : nil)
+      fix: fixesForAnnotations[first.new])
   }
+
+  /// For claims, see `validateStorageClassUpgrade` in `pkg/apis/core/validation`.
+  private static let fixesForAnnotations: [String: Fix] = [
+    "spec.ingressClassName":
+      "Replace the annotation with spec.ingressClassName. First check that an IngressClass of this name exists.",
+    "spec.storageClassName": """
+    Set spec.storageClassName to the value of the annotation, and remove the annotation in the same \
+    update. If the API server rejects this, keep the annotation: deleting a claim can delete its data.
+    """,
+  ]
 }
 
 extension Cluster {

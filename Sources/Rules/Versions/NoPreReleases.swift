@@ -113,7 +113,12 @@ extension Cluster {
         title: release.object.title, location: version.location, apiObject: release.object,
         version: text)
     }
-    return images + kubelets + charts
+    // A chart and its image often have the same version.
+    var known = Set(charts.map { [$0.apiObject?.title, $0.version] })
+    return images.filter {
+      $0.apiObject?.isChartRelease != true
+        || known.insert([$0.apiObject?.title, $0.version]).inserted
+    } + kubelets + charts
   }
 
   /// Whether the tag begins with a number and a dot, as versions do.
