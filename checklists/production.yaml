@@ -410,6 +410,7 @@ items:
     decided-by:
       - pods/no-credentials-in-config-maps
       - pods/no-credentials-in-values
+      - pods/no-credentials-in-resources
       - pods/no-secrets-in-files
       - pods/no-issued-tokens
       - pods/no-private-keys

@@ -51,4 +51,4 @@ items:
     decided-by: [network/strict-mesh, rbac/no-long-lived-tokens, rbac/short-lived-projections, apiserver/short-lived-tokens]
   - id: N-16
     says: External traffic is encrypted, and applications manage sessions and limit request rates
-    decided-by: [tls/encrypted-ingresses, tls/ingress-certificate-names]
+    decided-by: [tls/encrypted-ingresses, tls/ingress-certificate-names, tls/verifying-clients]

@@ -6,6 +6,7 @@ enum IssuedToken {
   static func issuer(of bytes: [UInt8]) -> String? {
     if let issuer = issuer(in: bytes) { return issuer }
     if isOfTunnel(bytes) { return "Cloudflare Tunnel" }
+    if isOfAzureStorage(bytes) { return "Azure Storage" }
     guard bytes.holds("\"auths\"") else { return nil }
     return bytes.split(separator: UInt8(ascii: "\"")).lazy.compactMap { Base64.decode($0) }
       .compactMap(issuer(in:)).first
@@ -25,6 +26,13 @@ enum IssuedToken {
     }
     let words = bytes[key...].split(separator: UInt8(ascii: "\""), maxSplits: 3)
     return words.count > 2 && isRandom(words[2]) && Base64.decode(words[2]) != nil
+  }
+
+  /// Whether it is a connection string with a key of 64 bytes, other than the published one of the emulator.
+  private static func isOfAzureStorage(_ bytes: [UInt8]) -> Bool {
+    guard let start = bytes.firstPlace(of: "AccountKey=", in: bytes.indices) else { return false }
+    let key = bytes[start...].dropFirst("AccountKey=".count).prefix(while: Redaction.isBase64)
+    return key.count == 88 && isRandom(key) && !key.starts(with: "Eby8vdM02xNO".utf8)
   }
 
   private static func issuer(in bytes: [UInt8]) -> String? {

@@ -21,23 +21,25 @@ extension LiteralCredential {
     else { return false }
     // None of them is longer.
     guard value.utf8.count <= 64 else { return false }
+    if asksForChange(value) { return true }
     let plain = value.lowercased().filter { $0 != "-" && $0 != "_" }
-    // `Ple4seCh4ngeMe!`
-    let letters: [Character: Character] = ["4": "a", "3": "e", "0": "o", "1": "i"]
-    let read = plain.map { letters[$0] ?? $0 }
-    let phrases: Set<String> = [
-      "changeme", "changeit", "changethis", "pleasechangeme", "pleasechangethis", "somesecretkey",
-    ]
-    if [String(plain.filter(\.isLetter)), String(read.filter(\.isLetter))].contains(
-      where: phrases.contains)
-    {
-      return true
-    }
     // openshift/oauth-proxy, `contrib/sidecar.yaml`: it signs the sessions.
     if plain == "secret", words.suffix(2) == ["cookie", "secret"] { return true }
     guard kind == .password else { return false }
     return ["default", "admin", "postgres", "root", "guest", "promoperator"].contains(plain)
       || plain == words.last
+  }
+
+  /// `changeme`, `CHANGE_ME` and `Ple4seCh4ngeMe!`.
+  static func asksForChange(_ value: String) -> Bool {
+    let lower = value.lowercased()
+    let letters: [Character: Character] = ["4": "a", "3": "e", "0": "o", "1": "i"]
+    let read = lower.map { letters[$0] ?? $0 }
+    let phrases: Set<String> = [
+      "changeme", "changeit", "changethis", "pleasechangeme", "pleasechangethis", "somesecretkey",
+    ]
+    return [lower.filter(\.isLetter), String(read.filter(\.isLetter))].contains(
+      where: phrases.contains)
   }
 
   /// Whether the untouched password is a usual login with `123` after it. Unlike `changeme`, it does not
@@ -63,11 +65,20 @@ extension LiteralCredential {
       let written = String(decoding: bytes[found.value], as: UTF8.self)
       // `"password": "Password"` is a translation.
       return isKnownDefault(name: found.name, value: written)
-        && (found.name.hasSuffix("-cookie-secret")
+        && (found.name.hasPrefix("-") || found.name.holds(" ")
           || !found.name.lowercased().hasSuffix(written.lowercased()))
     }.map {
       TakenCredential(
         name: $0.name, location: value.location.file.location(at: $0.value.lowerBound))
+    }
+  }
+
+  /// The same for clients such as mysql, whose options do not say that they take a password.
+  public static func knownPasswords(inArguments arguments: [Node]) -> [TakenCredential] {
+    ClientPassword.found(in: arguments).compactMap { argument, password in
+      let text = String(decoding: argument.location.file.bytes[password.value], as: UTF8.self)
+      return isKnownDefault(name: password.name, value: text)
+        ? TakenCredential(name: password.name, location: argument.location) : nil
     }
   }
 }

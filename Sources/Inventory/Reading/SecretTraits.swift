@@ -13,6 +13,8 @@ public struct SecretTraits: Sendable {
   private var privateKeys: Set<Location> = []
   private var unsealKeys: Set<Location> = []
   private var scripts: Set<Location> = []
+  private var requests: Set<Location> = []
+  private var ofResources: [Location: [TakenCredential]] = [:]
   private var alerting: [Location: Node] = [:]
   /// The certificates in values that are taken out, because they hold a key or other text too.
   private(set) var certificates: [Location: [Certificate]] = [:]
@@ -26,6 +28,15 @@ public struct SecretTraits: Sendable {
 
   /// Whether the value of a Secret is a program that does not speak of credentials.
   public func isScript(_ value: Node) -> Bool { scripts.contains(value.location) }
+
+  /// Whether the value of a Secret only asks to be replaced, as `CHANGEME` does.
+  public func asksForChange(_ value: Node) -> Bool { requests.contains(value.location) }
+
+  /// The credentials that stood in the fields of a custom resource, in their order; nil if it has no
+  /// field for one.
+  public func credentials(in resource: Node) -> [TakenCredential]? {
+    ofResources[resource.location]
+  }
 
   /// The configuration of Alertmanager in the value of a Secret, without its addresses and credentials.
   public func alertConfiguration(in value: Node) -> Node? { alerting[value.location] }
@@ -51,6 +62,13 @@ public struct SecretTraits: Sendable {
     // `user:password` and YAML, but no single word and no address in a store of secrets.
     let isLogin = written.pieces(":").count == 2 && !written.contains { "/[{!".contains($0) }
     return (isLogin || written.holds("auths:")) && !LiteralCredential.isReference(written)
+  }
+
+  private static func asksForChange(_ bytes: [UInt8]) -> Bool {
+    guard (8...20).contains(bytes.count) else { return false }
+    let text = String(decoding: bytes, as: UTF8.self).lowercased()
+    return text == "placeholder"
+      || !text.contains(where: \.isNumber) && LiteralCredential.asksForChange(text)
   }
 
   private static func isScript(_ bytes: [UInt8]) -> Bool {
@@ -106,6 +124,7 @@ public struct SecretTraits: Sendable {
           }
         }
         for (value, bytes) in values where Self.isScript(bytes) { scripts.insert(place(value)) }
+        requests.formUnion(values.filter { Self.asksForChange($1) }.map { place($0.0) })
         for (value, bytes) in values where bytes.holds("receivers") {
           let file = SourceFile(path: clean.path, bytes: bytes)
           alerting[place(value)] = Redaction.cleanedAlerting(file)
@@ -131,6 +150,12 @@ public struct SecretTraits: Sendable {
             Set(bytes).count > 8, secret.text?.hasPrefix("REMOVED") != true
           else { continue }
           digests[place(secret)] = SHA256.hex(bytes)
+        }
+      } else {
+        let fields = ResourceCredentials.fields(in: object)
+        if fields.isEmpty { continue }
+        ofResources[place(object.node)] = fields.filter(ResourceCredentials.holdsCredential).map {
+          TakenCredential(name: $0.key, location: place($0.value))
         }
       }
     }

@@ -43,12 +43,27 @@ extension Redaction {
             let bytes = field == "data" ? Base64.decode(text.utf8) : Array(text.utf8)
           else { return false }
           let value = String(decoding: bytes, as: UTF8.self)
-          if LiteralCredential.isGuessable(name: entry.key, value: value) { return true }
+          if LiteralCredential.isGuessable(name: entry.key, value: value)
+            || repeatsUser(entry, value, in: object.node[field])
+          {
+            return true
+          }
           guard text.utf8.count <= 12 else { return false }
           return !value.hasPrefix("ch") && value == value.lowercased() && !value.holds("_")
             && LiteralCredential.isKnownDefault(name: entry.key, value: value)
         }.map { content(of: $0.value.location) }
       }
+    }
+  }
+
+  /// Whether a password is the same as the user name that belongs to it.
+  private static func repeatsUser(_ entry: Node.Entry, _ value: String, in values: Node?) -> Bool {
+    guard entry.key.lowercased().hasSuffix("password"), !value.isEmpty,
+      value.allSatisfy(\.isLowercase), LiteralCredential.isOne(name: entry.key, value: value)
+    else { return false }
+    let start = String(entry.key.dropLast("password".count))
+    return ["user", "username", "USER", "USERNAME"].contains {
+      values[start + $0]?.text == entry.value.text
     }
   }
 
@@ -198,7 +213,8 @@ extension Redaction {
       let isFilledIn =
         value.hasPrefix("${") && value.hasSuffix("}")
         && value.dropFirst(2).dropLast().allSatisfy { $0.isLetter || $0.isNumber || $0 == "_" }
-      return value.isEmpty || isFilledIn || !LiteralCredential.speaks(name)
+      return value.isEmpty || isFilledIn || value.lowercased() == "placeholder"
+        || !LiteralCredential.speaks(name)
     }
   }
 

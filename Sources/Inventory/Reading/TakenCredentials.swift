@@ -80,7 +80,10 @@ extension LiteralCredential {
     var found: [TakenCredential] = []
     for (index, argument) in arguments.enumerated() {
       found += taken(from: argument).map {
-        TakenCredential(name: $0.name ?? ownOption(of: argument), location: argument.location)
+        // In a script, the line of the credential.
+        TakenCredential(
+          name: $0.name ?? ownOption(of: argument),
+          location: argument.location.hasSeveralLines ? $0.location : argument.location)
       }
       guard let name = option(argument.text), index + 1 < arguments.count,
         let value = arguments[index + 1].text, isTaken(Array(value.utf8)[...])

@@ -1,0 +1,80 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension TLS {
+  static let verifyingClients = Rule(
+    "tls/verifying-clients",
+    title: "No environment variable turns off the verification of certificates",
+    problem: "Certificate verification is turned off",
+    severity: .medium,
+    why: """
+      A client that accepts any certificate sends its credentials to anyone who can redirect its \
+      connections, and trusts the answers.
+      """,
+    fix: """
+      Check that the certificate of each server is valid for the name that the client uses. If it is from a \
+      private CA, mount the CA's certificate and name it in NODE_EXTRA_CA_CERTS (Node.js), GIT_SSL_CAINFO \
+      (Git) or VAULT_CACERT (Vault). Then remove the variable.
+      """,
+    needs: [.manifests],
+    examples: """
+      # passes
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, env: [{name: NODE_TLS_REJECT_UNAUTHORIZED, value: "1"}]}
+      # fails
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, env: [{name: NODE_TLS_REJECT_UNAUTHORIZED, value: ↓"0"}]}
+      # fails: Git only asks whether it is set
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, env: [{name: GIT_SSL_NO_VERIFY, value: ↓"false"}]}
+      # fails
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, env: [{name: VAULT_SKIP_VERIFY, value: ↓"true"}]}
+      # passes: the connection stays in the pod
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        env: [{name: VAULT_SKIP_VERIFY, value: "true"}, {name: VAULT_ADDR, value: "https://127.0.0.1:8200"}]
+      # not applicable
+      -- Deployment --
+      """,
+    judging: \.podSpecs
+  ) { workload, _ in
+    var isSet = false
+    for container in workload.template.containers {
+      for variable in container.environment {
+        guard let name = variable["name"]?.text, let value = variable["value"],
+          let isOff = turnsOffVerification(name, value.text ?? "", in: container)
+        else { continue }
+        if isOff {
+          return .fails(
+            "accepts any certificate, because of \(name)", at: value.location)
+        }
+        isSet = true
+      }
+    }
+    return isSet ? .passes : .notApplicable
+  }
+
+  /// nil for other variables. Sources: Node.js, `doc/api/cli.md`; Git, `http.c`; Vault, `api/client.go`.
+  private static func turnsOffVerification(_ name: String, _ value: String, in container: Container)
+    -> Bool?
+  {
+    switch name {
+    case "NODE_TLS_REJECT_UNAUTHORIZED": return value == "0"
+    case "GIT_SSL_NO_VERIFY": return true
+    case "VAULT_SKIP_VERIFY":
+      let address =
+        container.environment.last { $0["name"]?.text == "VAULT_ADDR" }["value"]?.text ?? ""
+      return ["1", "t", "true"].contains(value.lowercased()) && !address.hasPrefix("http://")
+        && URLHost.of(address).map(URLHost.isLoopback) != true
+    default: return nil
+    }
+  }
+}
