@@ -25,7 +25,9 @@ import Text
 
   @Test func aLocalCopyOfOneApplicationIsNoPartOfProduction() {
     var found = FoundInputs()
-    let folders = ["api/prod", "api/staging", "web/prod", "web/local", "clusters/staging"]
+    let folders = [
+      "api/prod", "api/staging", "web/prod", "web/staging", "web/local", "clusters/staging",
+    ]
     found.files = folders.map {
       SourceFile(path: "\($0)/a.yaml", text: Self.deployment(String($0.prefix(3)), 1))
     }

@@ -24,9 +24,11 @@ enum Alternatives {
     }
     let groups = Dictionary(grouping: files) { file in
       let own = workloads[ObjectIdentifier(file)] ?? []
+      // Somewhere in a row of releases, people begin to name the namespace.
+      let usual = release(of: file) == nil ? "" : "default"
       return Key(
         folder: isSuperseded(file) ? file.path.folder.folder : file.path.folder,
-        workloads: Set(own.map { "\($0.kind)/\($0.namespace ?? "default")/\($0.name)" }))
+        workloads: Set(own.map { "\($0.kind)/\($0.namespace ?? usual)/\($0.name)" }))
     }
     // `longhorn.yaml` comes before `longhorn-okd.yaml`.
     func rank(_ file: SourceFile) -> (Int, EnvironmentRank, Int, Int, String) {
@@ -40,12 +42,14 @@ enum Alternatives {
     }
     // By the file that is left out, the one that counts instead.
     var chosen: [ObjectIdentifier: ObjectIdentifier] = [:]
+    var earlier: Set<ObjectIdentifier> = []
     var others: [(path: String, judged: String)] = []
     for files in groups.values where files.count > 1 {
       var sorted = files.sorted { rank($0) < rank($1) }
       let releases = sorted.compactMap(release)
       if releases.count == sorted.count, let newest = releases.max().flatMap(releases.firstIndex) {
         sorted.swapAt(0, newest)
+        earlier.formUnion(sorted.dropFirst().map(ObjectIdentifier.init))
       }
       for file in sorted.dropFirst() {
         chosen[ObjectIdentifier(file)] = ObjectIdentifier(sorted[0])
@@ -54,7 +58,7 @@ enum Alternatives {
     }
     if others.isEmpty { return [] }
     func name(_ object: Object) -> String {
-      "\(object.group)/\(object.kind)/\(object.namespace ?? "default")/\(object.name)"
+      "\(object.group)/\(object.kind)/\(object.namespace ?? "")/\(object.name)"
     }
     let wanted = Set(chosen.values)
     var names: [ObjectIdentifier: Set<String>] = [:]
@@ -64,7 +68,7 @@ enum Alternatives {
     // What only the other file has may run beside it, unless that is for older clusters, or an earlier release.
     objects.removeAll { object in
       guard let other = chosen[ObjectIdentifier(object.file)] else { return false }
-      return isSuperseded(object.file) || release(of: object.file) != nil
+      return isSuperseded(object.file) || earlier.contains(ObjectIdentifier(object.file))
         || names[other]?.contains(name(object)) == true
     }
     return others.sorted { $0.path < $1.path }

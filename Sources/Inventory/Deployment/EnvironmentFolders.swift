@@ -72,7 +72,9 @@ enum EnvironmentFolders {
       // Some applications have one more, for the machine in front of somebody.
       environments += ["local", "minikube"].filter { (name: Substring) in
         !environments.contains { $0.name == name }
-          && inner.values.contains { $0[name] != nil && $0[first.name] != nil }
+          && inner.values.contains { siblings in
+            siblings[name] != nil && environments.allSatisfy { siblings[$0.name] != nil }
+          }
       }.map { Folder($0, [], among: files) }
       let paths = Set(files.map(\.path))
       return environments.map { own in

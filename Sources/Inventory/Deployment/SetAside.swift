@@ -38,10 +38,9 @@ enum SetAside {
     "applications", "charts", "releases",
   ]
 
-  /// `demo/shop`, `debug/curl.yaml` and `sample-applications`.
+  /// `demo/shop` and `sample-applications`.
   private static func isDemo(_ name: String) -> Bool {
-    name.hasPrefix("sample-") || name.hasPrefix("example-")
-      || ["demo", "demos", "debug"].contains(name)
+    name.hasPrefix("sample-") || name.hasPrefix("example-") || name == "demo" || name == "demos"
   }
 
   /// Whether the comment at the head of a file says that production does not use it.

@@ -35,6 +35,8 @@ enum ClientPassword: String {
     return nil
   }
 
+  var nameOfPassword: String { "\(rawValue) password" }
+
   /// Whether the text begins as one of the options does.
   static func mayBegin(_ text: ArraySlice<UInt8>) -> Bool {
     guard text.first == UInt8(ascii: "-"), let letter = text.dropFirst().first else { return false }
@@ -69,7 +71,7 @@ enum ClientPassword: String {
     let others = ["+", "ath", "ort", "rint", "rune", "erm", "rotocol", "revious"]
     if others.contains(where: { value.starts(with: $0.utf8) }) { return nil }
     guard NamedValues.isLiteral(password) else { return nil }
-    return NamedValue(name: "\(rawValue) password", value: password.startIndex..<password.endIndex)
+    return NamedValue(name: nameOfPassword, value: password.startIndex..<password.endIndex)
   }
 
   /// The passwords in a list of arguments, each with the argument that holds it.

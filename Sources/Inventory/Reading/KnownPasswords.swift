@@ -65,7 +65,7 @@ extension LiteralCredential {
       let written = String(decoding: bytes[found.value], as: UTF8.self)
       // `"password": "Password"` is a translation.
       return isKnownDefault(name: found.name, value: written)
-        && (found.name.hasPrefix("-") || found.name.holds(" ")
+        && (found.name.hasPrefix("-") || found.name == ClientPassword.mysql.nameOfPassword
           || !found.name.lowercased().hasSuffix(written.lowercased()))
     }.map {
       TakenCredential(
@@ -73,12 +73,18 @@ extension LiteralCredential {
     }
   }
 
-  /// The same for clients such as mysql, whose options do not say that they take a password.
+  /// The same for mysql and redis-cli, whose options do not say that they take a password. Not for curl,
+  /// with which scripts replace the initial password of a server.
   public static func knownPasswords(inArguments arguments: [Node]) -> [TakenCredential] {
-    ClientPassword.found(in: arguments).compactMap { argument, password in
+    let inList = ClientPassword.found(in: arguments).compactMap { argument, password in
       let text = String(decoding: argument.location.file.bytes[password.value], as: UTF8.self)
       return isKnownDefault(name: password.name, value: text)
         ? TakenCredential(name: password.name, location: argument.location) : nil
+    }
+    let scripts = arguments.filter { $0.text?.holds(" -") == true }
+    let names = [ClientPassword.mysql, .redis].map(\.nameOfPassword)
+    return (inList + scripts.flatMap { knownPasswords(in: $0, named: "") }).filter {
+      names.contains($0.name ?? "")
     }
   }
 }

@@ -245,12 +245,6 @@ public enum LiteralCredential {
     // `doForgotPassword=Forgot Password?` is a translation.
     let isOfName = value.first?.isUppercase == true && words(of: name).contains(lower)
     if name.lowercased().hasSuffix(lower) || isOfName || isType { return false }
-    // A script that replaces the initial password of a program has to name it.
-    if ["currentPassword", "oldPassword"].contains(name), value.utf8.count < 12,
-      value.allSatisfy(\.isLowercase)
-    {
-      return false
-    }
     // `token: {error.code}` in a format string.
     let inner = value.utf8.dropFirst().drop { isNameByte($0) || $0 == UInt8(ascii: ".") }
     if value.hasPrefix("{"), inner.allSatisfy("}\")".utf8.contains) { return false }

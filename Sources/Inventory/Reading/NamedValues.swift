@@ -30,7 +30,13 @@ enum NamedValues {
           bytes[at] == UInt8(ascii: "=") && value.lowerBound == at + 1
           && bytes[value.upperBound...].starts(with: ",\n".utf8)
           && bytes[value].reversed().starts(with: "_\(name)".utf8.reversed())
-        if !isMember, !isArgument, !isVariable(value, in: bytes, from: range.lowerBound) {
+        // A script that replaces the initial password of a program has to name it.
+        let isReplaced =
+          name == "currentPassword" && value.count < 8 && bytes[value].allSatisfy { $0 >= 0x61 }
+          && Array(bytes[value.upperBound..<range.upperBound].prefix(40)).holds("newPassword")
+        if !isMember, !isArgument, !isReplaced,
+          !isVariable(value, in: bytes, from: range.lowerBound)
+        {
           found.append(NamedValue(name: name, value: value))
         }
         at = value.upperBound

@@ -19,6 +19,12 @@ extension Redaction {
       || text.hasPrefix("$(") || LiteralCredential.isReference(text)
   }
 
+  /// Whether a template only names a field, as `{{ .token }}` does. Rules look up such names.
+  private static func isField(_ text: String) -> Bool {
+    text.hasPrefix("{{") && text.hasSuffix("}}") && text.holds(".")
+      && text.dropFirst(2).dropLast(2).allSatisfy { $0.isLetter || "._| ".contains($0) }
+  }
+
   /// Walks a document with an explicit stack and takes out the scalars under the wanted keys,
   /// and the values of environment variables whose names speak of secrets. No key becomes a text
   /// that cannot be `among` those wanted.
@@ -60,6 +66,7 @@ extension Redaction {
           shape != .mapping || values.keyText(key) != "bootstrapToken"
         {
           let node = values.node(value)
+          if isField(node.text ?? "") { continue }
           if shape == .scalar, isHarmless(node.text ?? "", under: values.keyText(key)) {
             add(node, &harmless)
           } else {

@@ -27,7 +27,8 @@ enum ResourceCredentials {
       pending += node.items.filter { $0.text == nil }
       // Strimzi names a key of the Secret so.
       if node["secretName"] != nil || node["kind"] != nil { continue }
-      for entry in node.entries where !LiteralCredential.namesKeys(entry.key) {
+      for entry in node.entries
+      where !LiteralCredential.namesKeys(entry.key) && !entry.key.hasPrefix("encrypted") {
         if entry.value.text == nil {
           pending.append(entry.value)
         } else if keys.contains(entry.key) {
@@ -44,7 +45,9 @@ enum ResourceCredentials {
     let isRandom = text.pieces(atAnyOf: "-_./:").contains { word in
       word.utf8.count >= 8 && word.contains(where: \.isNumber) && word.contains(where: \.isLetter)
     }
-    return isRandom && !text.hasPrefix("ENC[") && !LiteralCredential.isReference(text)
+    // Spinnaker refers to a Secret with `encrypted:k8s!n:NAME!k:KEY`.
+    return isRandom && !["ENC[", "encrypted", "SCRAM-"].contains(where: text.hasPrefix)
+      && !LiteralCredential.isReference(text)
       && LiteralCredential.isWritten(name: field.key, value: text)
   }
 }

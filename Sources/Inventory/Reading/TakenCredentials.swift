@@ -8,6 +8,8 @@ public struct TakenCredential: Sendable {
   /// that are known by how they look.
   public let name: String?
   public let location: Location
+  /// Its own place, where `location` is that of a whole script.
+  public var placeInScript: Location?
 
   public init(name: String?, location: Location) {
     self.name = name
@@ -80,10 +82,10 @@ extension LiteralCredential {
     var found: [TakenCredential] = []
     for (index, argument) in arguments.enumerated() {
       found += taken(from: argument).map {
-        // In a script, the line of the credential.
-        TakenCredential(
-          name: $0.name ?? ownOption(of: argument),
-          location: argument.location.hasSeveralLines ? $0.location : argument.location)
+        var one = TakenCredential(
+          name: $0.name ?? ownOption(of: argument), location: argument.location)
+        if argument.location.hasSeveralLines { one.placeInScript = $0.location }
+        return one
       }
       guard let name = option(argument.text), index + 1 < arguments.count,
         let value = arguments[index + 1].text, isTaken(Array(value.utf8)[...])

@@ -76,9 +76,11 @@ extension Cluster {
         guard let address = store["endpointURL"], let host = address.text.flatMap(URLHost.of) else {
           return nil
         }
-        // Two labels may be a Service and its namespace.
+        // Two labels may be a Service and its namespace, and three with a port one of its pods.
         let labels = host.pieces(".")
-        let isInternal = ["svc", "local", "lan", "internal", "home", "arpa"].contains(labels.last)
+        let isInternal =
+          labels.contains("svc") || address.text?.contains(host + ":") == true
+          || ["local", "lan", "internal", "home", "arpa"].contains(labels.last)
         if labels.count < 3 || isInternal || IPAddress(host) != nil || hasPlaceholder(host) {
           return nil
         }

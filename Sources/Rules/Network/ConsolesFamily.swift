@@ -56,16 +56,26 @@ extension WebConsole {
     self = known
   }
 
-  /// Whether the operator of Prometheus adds a container to its pods that may ask for a login.
-  func hasProxyFromOperator(in cluster: Cluster) -> Bool {
-    guard ["Prometheus", "Alertmanager"].contains(name) else { return false }
-    let ofCharts = cluster.releases(ofChart: "kube-prometheus-stack").compactMap {
-      $0.values[image][image + "Spec"]["containers"].node
+  /// The names and namespaces of those to whose pods the operator of Prometheus adds a container that may
+  /// ask for a login.
+  static func behindSidecars(in cluster: Cluster) -> Set<[String?]> {
+    func mayAsk(_ containers: Node?) -> Bool {
+      containers.items.contains {
+        RoutedConsole.mayCheck(($0["name"]?.text ?? "") + ($0["image"]?.text ?? ""))
+      }
     }
-    let lists = ofCharts + cluster.objects(name).compactMap { $0.spec["containers"] }
-    return lists.flatMap(\.items).contains {
-      RoutedConsole.mayCheck(($0["name"]?.text ?? "") + ($0["image"]?.text ?? ""))
+    var found: Set<[String?]> = []
+    for name in ["Prometheus", "Alertmanager"] {
+      for object in cluster.objects(name) where mayAsk(object.spec["containers"]) {
+        found.insert([name, object.namespace])
+      }
+      let key = name.lowercased()
+      for release in cluster.releases(ofChart: "kube-prometheus-stack")
+      where mayAsk(release.values[key][key + "Spec"]["containers"].node) {
+        found.insert([name, release.targetNamespace])
+      }
     }
+    return found
   }
 }
 
@@ -173,16 +183,12 @@ extension Cluster {
       \.values.activeParts)
   }
 
-  /// Those of the Services of ingress controllers, and all in the values of their charts.
-  var annotationsOfControllers: [Labels] {
-    let ofServices = services.filter { workloads(of: $0).contains(where: \.isIngressController) }
-    return controllerValues.map { Labels($0["annotations"].node) }
-      + ofServices.map(\.object.annotations)
-  }
-
   /// Whether an ingress controller or a Gateway gets an internal load balancer from its cloud.
   private var hasInternalBalancer: Bool {
-    annotationsOfControllers.flatMap(\.pairs).contains { key, value in
+    let ofServices = services.filter { workloads(of: $0).contains(where: \.isIngressController) }
+    let annotations =
+      controllerValues.map { Labels($0["annotations"].node) } + ofServices.map(\.object.annotations)
+    return annotations.flatMap(\.pairs).contains { key, value in
       key.holds("load-balancer") && (key.holds("internal") || value.lowercased() == "internal")
     }
       // The regional internal load balancer of GKE.

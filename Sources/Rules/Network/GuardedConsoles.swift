@@ -119,15 +119,27 @@ extension Network {
       }
   }
 
+  /// Whether the route leads past any sidecar, to the port of Prometheus or Alertmanager itself.
+  private static func namesOwnPort(_ route: Object) -> Bool {
+    let entries = route.spec?.descendants(limit: 500).flatMap(\.node.entries) ?? []
+    return entries.contains {
+      ["port", "number", "servicePort"].contains($0.key)
+        && ["9090", "9093"].contains($0.value.text)
+    }
+  }
+
   private static func routedConsoles(_ cluster: Cluster) -> [RoutedConsole] {
     var found: [RoutedConsole] = []
     var seen: Set<Location> = []
+    let proxied = WebConsole.behindSidecars(in: cluster)
     for (name, route) in cluster.traffic.routedNames {
       guard let console = WebConsole(behind: name, from: route, in: cluster),
         seen.insert(route.location).inserted
       else { continue }
       var routed = RoutedConsole(console, route: route)
-      if console.hasProxyFromOperator(in: cluster) { routed.mayBeGuarded = true }
+      if proxied.contains([console.name, route.namespace]), !namesOwnPort(route) {
+        routed.mayBeGuarded = true
+      }
       found.append(routed)
     }
     for console in WebConsole.all {

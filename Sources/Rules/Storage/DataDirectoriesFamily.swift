@@ -22,7 +22,7 @@ extension Storage {
     let mayBeUsed = paths.contains { path in
       path.isInside(directory) || directory.isInside(path) || hasPlaceholder(path)
         || path.isInside("/etc")
-        || ["/config", "/conf", "/local.d"].contains(where: path.hasSuffix)
+        || ["/config", "/conf", "/local.d", ".etcd"].contains(where: path.hasSuffix)
     }
     let all = cluster.variables(of: container, in: workload)
     let mayBeMoved = all.all.contains { variable in
@@ -33,11 +33,13 @@ extension Storage {
     if mayBeUsed || mayBeMoved || all.isPartial { return nil }
     let isEtcd = container.image?.baseName == "etcd"
     return .fails(
-      "writes to \(directory), but its volume is at \(first.text ?? "")", at: first.location,
+      "writes to \(isEtcd ? "its working directory" : directory), but its volume is at \(first.text ?? "")",
+      at: first.location,
       fix: isEtcd ? fixForEtcd : nil)
   }
 
-  /// From the Dockerfiles of the projects' own images. etcd takes NAME.etcd in its working directory.
+  /// From the Dockerfiles of the projects' own images. etcd creates NAME.etcd in its working
+  /// directory, which older images do not set.
   private static func defaultDirectory(of image: ImageReference) -> String? {
     // Other registries have other builds under the names of official images.
     switch Images.product(image) ?? (image.repository.holds("/") ? image.repository : "") {
@@ -47,9 +49,9 @@ extension Storage {
     case "opensearchproject/opensearch": "/usr/share/opensearch/data"
     case "couchdb": "/opt/couchdb/data"
     case "rabbitmq": "/var/lib/rabbitmq"
-    case "redis", "valkey/valkey", "neo4j": "/data"
+    case "redis", "valkey/valkey": "/data"
     case "influxdb": image.tag?.hasPrefix("2") == true ? "/var/lib/influxdb2" : nil
-    case "coreos/etcd", "etcd-development/etcd": "its working directory"
+    case "coreos/etcd", "etcd-development/etcd": "/var/lib/etcd"
     default: nil
     }
   }

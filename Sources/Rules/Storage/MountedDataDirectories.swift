@@ -127,6 +127,11 @@ extension Storage {
         image: "qdrant/qdrant:v1.16.2"
         env: [{name: QDRANT__STORAGE__STORAGE_PATH, value: /data}]
         volumeMounts: [{name: data, mountPath: /data}]
+      # not applicable: it is the working directory of the image
+      -- StatefulSet --
+      spec.volumeClaimTemplates: [{metadata: {name: data}}]
+      spec.template.spec.containers:
+      - {name: db, image: "quay.io/coreos/etcd:v3.6.4", volumeMounts: [{name: data, mountPath: /var/lib/etcd}]}
       """,
     judging: \.runningContainers
   ) { subject, cluster in

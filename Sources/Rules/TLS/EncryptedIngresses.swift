@@ -98,16 +98,6 @@ extension TLS {
         ingressClassName: nginx
         tls: [{hosts: [a.example.com]}]
         rules: [{host: a.example.com, http: {paths: [{backend: {service: {name: kong-proxy}}}]}}]
-      # not assessed: TLS ends at the load balancer
-      -- Ingress --
-      spec: {rules: [{host: shop.example.com}]}
-      ---
-      apiVersion: helm.toolkit.fluxcd.io/v2
-      kind: HelmRelease
-      metadata: {name: nginx}
-      spec:
-        chart: {spec: {chart: ingress-nginx}}
-        values: {controller: {service: {annotations: {service.beta.kubernetes.io/aws-load-balancer-ssl-cert: arn}}}}
       """,
     judging: \.joinedIngresses
   ) { joined, cluster in
@@ -140,11 +130,6 @@ extension TLS {
         return .notAssessed(
           missing: .other(
             "a manual review of the entry points of Traefik, which has a default certificate"))
-      }
-      if joined.endsTLSAtBalancer {
-        return .notAssessed(
-          missing: .other(
-            "a manual review of the load balancer, which has a certificate of its own"))
       }
       let host = first["host"]?.text ?? ""
       let others = Set(plain.compactMap { $0["host"]?.text }).subtracting([host, ""]).count
@@ -205,8 +190,6 @@ private struct JoinedIngress: ObjectSubject {
   /// The Ingresses of its class with a certificate, by host.
   let certified: [String: [Object]]
   let isWhole: Bool
-  /// Whether the load balancer in front of its controller has a certificate.
-  let endsTLSAtBalancer: Bool
 
   /// Whether another Ingress has a certificate for the host; one of the same name is a variant.
   /// Ingresses in other folders belong to other installations, unless the inputs are one cluster.
@@ -250,21 +233,8 @@ extension Cluster {
         for each in served { certified[each, default: [:]][name, default: []].append(ingress) }
       }
     }
-    let hasBalancer = !classes.isEmpty && hasBalancerWithCertificate
     return traffic.ingresses.map {
-      JoinedIngress(
-        object: $0, certified: certified[$0.ingressClass] ?? [:], isWhole: isWhole,
-        endsTLSAtBalancer: hasBalancer && !["alb", "gce"].contains($0.ingressClass))
-    }
-  }
-
-  private var hasBalancerWithCertificate: Bool {
-    let names = [
-      "aws-load-balancer-ssl-cert", "do-loadbalancer-certificate-id",
-      "do-loadbalancer-certificate-name",
-    ]
-    return annotationsOfControllers.flatMap(\.pairs).contains { key, value in
-      !value.isEmpty && names.contains(where: key.hasSuffix)
+      JoinedIngress(object: $0, certified: certified[$0.ingressClass] ?? [:], isWhole: isWhole)
     }
   }
 }
