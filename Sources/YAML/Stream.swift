@@ -20,6 +20,9 @@ public struct Stream: Sendable {
     public let second: Location
     fileprivate let values: (Node, Node)
 
+    /// The value that the second one replaces.
+    public var firstValue: Node { values.0 }
+
     /// Whether the second value is the first one, however it is written, or has all its items or entries;
     /// false for very large values.
     public var losesNothing: Bool {

@@ -26,6 +26,14 @@ import Text
     #expect(read(Self.argo + files).clusters[""]?.count == count)
   }
 
+  @Test func variablesOfAnsibleListManifests() {
+    let files: [(String, String)] = [
+      ("ansible/group_vars/all.yaml", "shop_manifest_files: [../setup/b.yaml]\n"),
+      ("setup/b.yaml", Self.map("b")), ("setup/c.yaml", Self.map("c")),
+    ]
+    #expect(read(Self.argo + files).clusters == ["": ["a", "b"]])
+  }
+
   @Test func terraformAppliesManifests() {
     let module = """
       resource "kubectl_manifest" "b" {

@@ -60,6 +60,21 @@ import Text
     #expect(found.clusters == ["berlin": ["a"], "tokyo": ["b", "c"]])
   }
 
+  @Test func aClusterWithOnlyAURLIsCalledAfterItsFolder() {
+    let files = [("prod-eu", "a"), ("staging", "b")].flatMap { name, host in
+      let destination = "}, destination: {server: 'https://\(host).eks.aws'}}\n"
+      return [
+        (
+          "argo/\(host).yaml",
+          Self.application(host, "apps/\(name)").replacing("}}\n", with: destination)
+        ),
+        ("apps/\(name)/a.yaml", Self.map(host)),
+      ]
+    }
+    #expect(read(files).clusters == ["prod-eu": ["a"], "staging": ["b"]])
+    #expect(read(files).decisive == ["prod-eu"])
+  }
+
   @Test func foldersOfNamespacesAreNoEnvironments() {
     let names = ["ai", "development", "media", "tools"]
     let found = read(

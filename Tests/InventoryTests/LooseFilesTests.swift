@@ -262,6 +262,9 @@ import Text
     ("kubeadm init\nkubectl taint nodes --all a-\nkubeadm join", false),
     ("Try it on a single-node cluster such as minikube.", false),
     ("It has a single-node Redis cluster.", false), ("Never use a single-node cluster.", false),
+    ("A single-node k3s cluster.\nopenssl req -days 365 -nodes", true),
+    ("A single-node k3s cluster.\nAllow the single node to be a worker node.", true),
+    ("A single-node k3s cluster.\nThen add a worker node.", false),
     ("It runs on 12 servers.\nMail is on a VPS.", false),
     ("A single-node k3s cluster. Production is on EKS.", false),
   ])

@@ -46,6 +46,10 @@ struct BuildTests {
       "resources: [../b.yaml]",
       "names ../b.yaml, which is outside its folder; kustomize refuses that"
     ),
+    (
+      "resources: [../c.yaml]",
+      "names ../c.yaml, which does not exist, and is outside its folder; kustomize refuses that"
+    ),
     ("resources: [.]", "names top, which is a cycle"),
     (
       "resources: [a.yaml]\nnameSuffix: 2",
@@ -69,7 +73,7 @@ struct BuildTests {
   ])
   func namesTheMistakeThatKustomizeRefuses(_ text: String, _ message: String) {
     let tree = TextTree([
-      "kustomization.yaml": text,
+      "kustomization.yaml": text, "/b.yaml": "",
       "a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n",
     ])
     let error = #expect(throws: BuildError.self) { try Builder(tree).build("/top") }
@@ -84,6 +88,20 @@ struct BuildTests {
         "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, \(key): {a: b}, \(key): {c: d}}\n",
     ])
     #expect(((try? Builder(tree).build("/top")) != nil) == isBuilt)
+  }
+
+  /// As kustomize 5.5.0 does.
+  @Test(arguments: ["patches: [{path: p.yaml}]", "patchesStrategicMerge: [p.yaml]"])
+  func ofPatchesWithoutASeparatorTheFirstCounts(_ list: String) throws {
+    let head = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n"
+    let tree = TextTree([
+      "kustomization.yaml": "resources: [a.yaml]\n" + list, "a.yaml": head,
+      "p.yaml": ["one", "two", "three"].map { head + "data: {a: \($0)}\n" }.joined() + "---\n"
+        + head,
+    ])
+    let build = try Builder(tree).build("/top")
+    #expect(String(decoding: build.text, as: UTF8.self).contains("one"))
+    #expect(build.remarks.map(\.place.description) == ["p.yaml:6:1", "p.yaml:10:1"])
   }
 
   @Test func tellsWhatAMergeDrops() throws {
@@ -160,7 +178,7 @@ struct TextTree: FileTree {
 
   init(_ texts: [String: String]) {
     for (path, text) in texts {
-      files["/top/\(path)"] = SourceFile(path: path, text: text)
+      files[path.hasPrefix("/") ? path : "/top/\(path)"] = SourceFile(path: path, text: text)
       var parts = path.split(separator: "/").dropLast()
       while !parts.isEmpty {
         folders.insert("/top/" + parts.joined(separator: "/"))

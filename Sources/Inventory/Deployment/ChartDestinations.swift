@@ -13,16 +13,22 @@ struct ChartDestinations: Sendable {
 
   init(for name: String?, among clusters: [(name: String?, roots: [Root])]) {
     let all = clusters.flatMap(\.roots)
-    let destinations = Set(all.compactMap(\.cluster)).subtracting([""])
-    guard let name, destinations.contains(name) else { return }
-    own = name
-    others = destinations.intersection(clusters.compactMap(\.name)).subtracting([name])
-    // `eu-west` beside `prod` does not decide the verdict, but may be production too.
-    if EnvironmentRank(name) == .production {
-      others = others.filter { EnvironmentRank($0) != .unknown }
+    // By the name of each cluster, what the Applications call it.
+    var destinations: [String: String] = [:]
+    for case (let name?, let destination?) in zip(
+      Environments.namesOfDestinations(all), all.map(\.cluster))
+    where !name.isEmpty {
+      destinations[name] = destination
     }
+    guard let name, let destination = destinations[name] else { return }
+    own = destination
+    // `eu-west` beside `prod` does not decide the verdict, but may be production too.
+    let names = clusters.compactMap(\.name).filter {
+      $0 != name && (EnvironmentRank(name) != .production || EnvironmentRank($0) != .unknown)
+    }
+    others = Set(names.compactMap { destinations[$0] })
     var seen = Set(
-      all.filter { $0.cluster == name || $0.cluster == "" }.flatMap(\.files)
+      all.filter { $0.cluster == destination || $0.cluster == "" }.flatMap(\.files)
         .map(ObjectIdentifier.init))
     files = all.flatMap(\.files).filter {
       seen.insert(ObjectIdentifier($0)).inserted && $0.bytes.holds("argoproj.io/")

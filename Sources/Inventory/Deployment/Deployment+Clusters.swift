@@ -45,6 +45,9 @@ extension Deployment {
       own.builds = cluster.roots.map(\.path)
       let folders = folders(of: cluster.roots, built)
       own.replacedSecrets = replacedSecrets(in: folders)
+      own.remoteResources = notes.missing.filter {
+        $0.kind == .remote && folders.contains(TreePath.parent(tree.path(of: $0.place.file)))
+      }
       own.filesWithCharts = withCharts.filter {
         folders.contains(TreePath.parent(tree.path(of: $0)))
       }

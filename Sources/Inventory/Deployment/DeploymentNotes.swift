@@ -106,6 +106,8 @@ public struct DeploymentNotes: Sendable {
   public var flux = FluxIndex()
   /// The kustomizations of this cluster that have `helmCharts`.
   var filesWithCharts: [SourceFile] = []
+  /// The remote resources of the kustomizations that this cluster is built from.
+  public var remoteResources: [Missing] = []
   /// What the kustomizations of this cluster merge into objects from elsewhere.
   var strayPatches: [SourceFile] = []
   /// By `FluxContent.key(of:)`.
@@ -224,7 +226,9 @@ extension DeploymentNotes {
         $0.place.path, $0.message, at: $0.place,
         fix: $0.kind == .unusedImage
           ? Self.fixForUnusedImage
-          : nil)
+          : $0.kind == .lostPatch
+            ? "Check that the patch is still wanted, then put a line with --- before its first line."
+            : nil)
     }
   }
 }

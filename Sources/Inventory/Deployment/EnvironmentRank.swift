@@ -58,7 +58,8 @@ enum EnvironmentRank: Int, Comparable {
   private static let ofStaging: Set<Substring> = [
     "staging", "stage", "stg", "preprod", "preproduction", "nonprod", "nonproduction", "non", "pre",
     "uat", "qa", "acceptance",
-    "canary", "integration", "load", "performance", "perftest", "nonlive", "sit", "aat", "acpt",
+    "canary", "integration", "load", "performance", "perftest", "nonlive", "sit", "ait", "aat",
+    "acpt",
     "ithc", "recette", "homolog", "homologacao", "testnet", "previewnet",
   ]
   private static let ofDevelopment: Set<Substring> = [

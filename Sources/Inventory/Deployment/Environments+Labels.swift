@@ -3,6 +3,34 @@ import Text
 
 // What the labels of overlays say.
 extension Environments {
+  /// For each root, the cluster to which Argo CD deploys it. One that is known only by the URL of its API
+  /// server is called after the environment in the path of its folders.
+  static func namesOfDestinations(_ roots: [Root]) -> [String?] {
+    func environment(_ root: Root) -> String? {
+      root.title.pieces("/").map(String.init).first {
+        [.production, .staging].contains(EnvironmentRank($0)) && !$0.holds(".")
+      }
+    }
+    let byDestination = Dictionary(grouping: roots) { $0.cluster ?? "" }
+    var names: [String: String] = [:]
+    for (destination, own) in byDestination
+    where destination.hasPrefix("https://") && EnvironmentRank(destination) == .unknown {
+      let all = Set(own.map(environment))
+      if all.count == 1, let name = all.first ?? nil, byDestination[name] == nil {
+        names[destination] = name
+      }
+    }
+    // Without production among them, the folders may be called so for other reasons.
+    if !names.values.contains(where: { EnvironmentRank($0) == .production }) { names = [:] }
+    let owners = Dictionary(grouping: names.keys) { names[$0] }
+    return roots.map { root in
+      guard let name = names[root.cluster ?? ""], owners[name]?.count == 1 else {
+        return root.cluster
+      }
+      return name
+    }
+  }
+
   /// The labels whose overlay stands beside one for production or staging, as `overlays/tt02` beside
   /// `overlays/prod`: they are environments too. Where none is called production, so is what people apply.
   static func siblings(in groups: [[String: [Root]]], besides shared: [Root]) -> Set<String> {

@@ -20,17 +20,18 @@ struct Environments {
     func order(_ name: String) -> (EnvironmentRank, Int, String) {
       (EnvironmentRank(name), name.pieces { !$0.isLetter }.count, name)
     }
-    let destinations = Set(roots.compactMap(\.cluster)).subtracting([""])
+    let places = Self.namesOfDestinations(roots)
+    let destinations = Set(places.compactMap(\.self)).subtracting([""])
     if destinations.count > 1 {
-      let names = destinations.sorted { order($0) < order($1) }
-      var groups = names.prefix(Self.mostClusters).map { [$0] }
+      let sorted = destinations.sorted { order($0) < order($1) }
+      var groups = sorted.prefix(Self.mostClusters).map { [$0] }
       // Those that are not told apart are judged together.
-      groups[groups.count - 1] += names.dropFirst(Self.mostClusters)
+      groups[groups.count - 1] += sorted.dropFirst(Self.mostClusters)
       clusters = groups.map { group in
         let own = Set(group + [""])
         return (
           group[0] + (group.count > 1 ? " and \(group.count - 1) more" : ""),
-          roots.filter { $0.cluster.map(own.contains) ?? false }
+          zip(roots, places).filter { $1.map(own.contains) ?? false }.map(\.0)
         )
       }
       return

@@ -11,7 +11,8 @@ enum InstalledFiles {
   ) -> Set<String> {
     var paths: Set<String> = []
     for (path, file) in files {
-      let written: [String] = path.hasSuffix(".tf") ? manifests(ofTerraform: file) : sources(file)
+      let written: [String] =
+        path.hasSuffix(".tf") ? manifests(ofTerraform: file) : sources(file) + listed(in: file)
       guard !written.isEmpty,
         EnvironmentRank(tree.folders(of: file).joined(separator: "/")) <= .unknown,
         EnvironmentRank(TreePath.lastPart(path)) <= .unknown
@@ -70,6 +71,17 @@ enum InstalledFiles {
       }
     }
     return names
+  }
+
+  /// The paths in variables such as `shop_manifest_files`, over which such tasks loop.
+  private static func listed(in file: SourceFile) -> [String] {
+    guard file.path.holds("group_vars/"), file.bytes.holds("_manifest") else { return [] }
+    let lists = Stream(reading: file).documents.flatMap(\.entries).filter {
+      $0.key.hasSuffix("_manifest_files") || $0.key.hasSuffix("_manifests")
+    }
+    return lists.flatMap(\.value.items).compactMap(\.text).map {
+      without(["{{ playbook_dir }}/"], $0)
+    }
   }
 
   private static func without(_ starts: [String], _ path: String) -> String {

@@ -51,13 +51,21 @@ struct Readme {
       text.holds("kubeadm init") && text.holds("taint nodes --all")
       || head.pieces("\n").contains(where: Self.namesOneMachine)
     guard hasOneMachine else { return false }
+    // "Allow the single node to be a worker node" explains the taint.
+    if text.pieces("\n").contains(where: {
+      $0.holds("worker node") && !($0.holds("single") && $0.holds("be a worker"))
+    }) {
+      return false
+    }
     let phrases: [StaticString] = [
-      "multi-node", "multi node", "worker node", "agent node", "kubeadm join", "control planes",
+      "multi-node", "multi node", "agent node", "kubeadm join", "control planes",
     ]
     let more: Set<Substring> = ["eks", "gke", "aks", "multinode", "masters", "workers", "ha"]
     let words = Self.words(of: text[...])
+    // Not `-days 365 -nodes` of openssl.
     let hasCount = zip(words, words.dropFirst()).contains { count, noun in
-      (Int(count) ?? 0 > 1 || ["two", "three", "four", "five", "six", "more"].contains(count))
+      ((2..<100).contains(Int(count) ?? 0)
+        || ["two", "three", "four", "five", "six", "more"].contains(count))
         && ["node", "nodes", "servers", "machines", "bare"].contains(noun)
     }
     return !hasCount && more.isDisjoint(with: words) && !phrases.contains(where: text.holds)

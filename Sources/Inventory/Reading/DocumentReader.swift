@@ -175,7 +175,8 @@ struct DocumentReader {
   /// such as Skaffold: it has a group that no API of Kubernetes can have.
   static func isOfAnotherTool(_ object: Object) -> Bool {
     // `.fluxschema.yml` configures a plugin of the `flux` command.
-    if object.group == "schema.plugin.fluxcd.io" { return true }
+    // Gatekeeper's gator reads test suites.
+    if ["schema.plugin.fluxcd.io", "test.gatekeeper.sh"].contains(object.group) { return true }
     if object.apiVersion == "v1alpha1", KindNames.versions(of: object.kind).isEmpty { return true }
     if object.apiVersion == "v1", object.metadata["name"] == nil,
       !KindNames.isKnown("v1", object.kind)

@@ -22,7 +22,9 @@ extension Redaction {
   /// Whether a template only names a field, as `{{ .token }}` does. Rules look up such names.
   private static func isField(_ text: String) -> Bool {
     text.hasPrefix("{{") && text.hasSuffix("}}") && text.holds(".")
-      && text.dropFirst(2).dropLast(2).allSatisfy { $0.isLetter || "._| ".contains($0) }
+      && text.dropFirst(2).dropLast(2).allSatisfy {
+        $0.isLetter || $0.isNumber || "._| ".contains($0)
+      }
   }
 
   /// Walks a document with an explicit stack and takes out the scalars under the wanted keys,

@@ -52,6 +52,7 @@ extension Cluster {
     if isOne || isWhole && nodes.count == 1 && !placement.addsNodes {
       return "the cluster has only one node for now"
     }
+    if inputs.isOneMachine, let limit = limitOfOneNode { return limit }
     return mayBeOnLocalPath(claim) ? "the default class of k3s keeps all pods on one node" : nil
   }
 

@@ -154,8 +154,11 @@ public final class Builder {
     guard let path = TreePath.join(folder, name.text), !name.text.hasPrefix("/"),
       allowsOutsideFiles || TreePath.lies(path, in: folder) || isMissingFolder(path)
     else {
+      let isMissing =
+        TreePath.join(folder, name.text).map { tree.knows($0) && tree.item(at: $0) == nil } == true
+      let fault = isMissing ? "does not exist, and is outside its folder" : "is outside its folder"
       throw BuildError(
-        "names \(name.text), which is outside its folder; kustomize refuses that", at: name.place,
+        "names \(name.text), which \(fault); kustomize refuses that", at: name.place,
         kind: .outsideFolder)
     }
     switch tree.item(at: path) {

@@ -3,17 +3,17 @@ import YAML
 
 /// The text of a patch: objects to merge, or a JSON patch.
 private enum PatchText {
-  case objects([Value])
+  case objects([Value], lost: [Location])
   case operations(JSONPatch)
 
   init(_ file: SourceFile, at place: Location) throws(BuildError) {
     let refusal: BuildError
     do throws(BuildError) {
-      let objects = try Manifest.objects(in: file)
+      let (objects, lost) = try Manifest.patches(in: file)
       if objects.isEmpty {
         throw BuildError("has an empty file in patches", at: place, kind: .emptyPatch)
       }
-      self = .objects(objects)
+      self = .objects(objects, lost: lost)
       return
     } catch {
       refusal = error
@@ -49,7 +49,7 @@ extension Layer {
       // An entry is the patch itself, or else a path.
       let objects =
         if let objects = try? Manifest.objects(in: embedded), !objects.isEmpty { objects } else {
-          try builder.objects(in: try builder.file(entry, in: folder))
+          try patches(at: entry)
         }
       if !objects.isEmpty { isEmpty = false }
       for object in objects { try merge(object, Options(), at: entry.place) }
@@ -60,6 +60,20 @@ extension Layer {
     }
     for entry in fields.list("patches") where paths.isEmpty {
       try attempt { (layer) throws(BuildError) in try layer.patch(entry) }
+    }
+  }
+
+  private mutating func patches(at path: PlacedText) throws(BuildError) -> [Value] {
+    let (objects, lost) = try Manifest.patches(in: try builder.file(path, in: folder))
+    remarkLost(lost)
+    return objects
+  }
+
+  private mutating func remarkLost(_ places: [Location]) {
+    yield.remarks += places.map {
+      BuildRemark(
+        kind: .lostPatch, message: "has a patch without --- before it, which kustomize ignores",
+        place: $0)
     }
   }
 
@@ -87,7 +101,8 @@ extension Layer {
     let target = try entry.fields("target").map { target throws(BuildError) in try Selector(target)
     }
     switch try PatchText(file, at: place) {
-    case .objects(let objects):
+    case .objects(let objects, let lost):
+      remarkLost(lost)
       let options = entry["options"]
       let allowed = Options(
         allowsName: options?["allowNameChange"]?.bool ?? false,

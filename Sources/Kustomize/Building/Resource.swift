@@ -204,7 +204,8 @@ public struct BuildGap: Sendable {
 /// What kustomize accepts in silence, although it is nearly always a mistake.
 public struct BuildRemark: Sendable {
   public enum Kind: Sendable {
-    case lostElement, unusedPatch, unusedImage, leftoverDirective, doubleSource, unfollowedName
+    case lostElement, lostPatch, unusedPatch, unusedImage, leftoverDirective, doubleSource,
+      unfollowedName
   }
   public let kind: Kind
   /// A predicate after the name of the kustomization.

@@ -5,12 +5,33 @@ import YAML
 enum Manifest {
   /// The objects of a file. What lists hold comes after the other documents.
   static func objects(in file: SourceFile) throws(BuildError) -> [Value] {
+    try objects(in: Stream(reading: file), takingFirstOf: [])
+  }
+
+  /// The same for merge patches, with the places of those that lack the `---` before them. kustomize
+  /// looks up the keys at the top of a patch, and finds the first of each.
+  static func patches(in file: SourceFile) throws(BuildError) -> (
+    objects: [Value], lost: [Location]
+  ) {
     let stream = Stream(reading: file)
+    let atTop = stream.duplicateKeys.filter { repeated in
+      repeated.second.position.column == 1
+        && ["apiVersion", "kind", "metadata", "spec", "data"].contains(repeated.key)
+    }
+    let lost = atTop.filter { $0.key == "kind" }.map(\.second)
+    return (try objects(in: stream, takingFirstOf: lost.isEmpty ? [] : atTop), lost)
+  }
+
+  private static func objects(in stream: Stream, takingFirstOf accepted: [Stream.DuplicateKey])
+    throws(BuildError) -> [Value]
+  {
+    let places = Set(accepted.map(\.second))
     if let error = stream.errors.first {
       throw BuildError("is not valid YAML: \(error.message)", at: error.location)
     }
     // Kubernetes takes `on` and `yes` for one key, kustomize does not.
     for repeated in stream.duplicateKeys where written(repeated.first) == written(repeated.second) {
+      if places.contains(repeated.second) { continue }
       // kustomize reads the annotations of an object into a map, and writes them back, before it checks.
       if repeated.key == "annotations",
         stream.documents.contains(where: {
@@ -23,6 +44,13 @@ enum Manifest {
     }
     var pending: [Value] = []
     for document in stream.documents { pending.append(try Value(document)) }
+    var index = pending.count - 1
+    for repeated in accepted.sorted(by: { $0.second.offset > $1.second.offset }) where index >= 0 {
+      while index > 0, stream.documents[index].location.offset > repeated.second.offset {
+        index -= 1
+      }
+      pending[index].set(repeated.key, try Value(repeated.firstValue))
+    }
     var objects: [Value] = []
     var next = 0
     while next < pending.count {
