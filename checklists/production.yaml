@@ -574,5 +574,6 @@ items:
     says: Charts and add-ons are supported and patched, and change only with a commit
     decided-by:
       - versions/fixed-charts
+      - versions/fixed-remote-bases
       - versions/supported-add-ons
       - versions/patched-ingress-nginx

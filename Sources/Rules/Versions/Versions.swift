@@ -10,7 +10,8 @@ enum Versions: Area {
     externalCloudProvider, schedulerConfiguration, startsAfterUpgrade, noAlphaFeatures,
     supportedPatch, deprecatedApis, lastAppliedApis, prunedObjects, currentNames, currentFlags,
     lastingLabels, compatibleAddOns,
-    noPreReleases, fixedCharts, supportedAddOns, patchedIngressNginx, flagsKeptByKubeadm,
+    noPreReleases, fixedCharts, fixedRemoteBases, supportedAddOns, patchedIngressNginx,
+    flagsKeptByKubeadm,
     filesMountedByKubeadm, loadableConfigurations, validKubeadmConfiguration, servedCustomApis,
   ]
 }

@@ -1,0 +1,121 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Versions {
+  static let fixedRemoteBases = Rule(
+    "versions/fixed-remote-bases",
+    title: "Remote resources of kustomizations name a tag or commit",
+    problem: "Remote resource follows a branch",
+    severity: .medium,
+    why: """
+      kustomize downloads the resource in every build. Whatever its authors push, such as a new major \
+      version or a moved file, reaches the cluster or stops the build without a commit of yours.
+      """,
+    fix: """
+      Find the version that runs now, and name its tag or commit: in ?ref= for a repository, or in place \
+      of the branch in the URL of a file. An older version would downgrade it.
+      """,
+    traits: [.severalInOneFile],
+    examples: """
+      # passes
+      -- kustomization.yaml --
+      resources:
+      - https://github.com/example/shop/deploy?ref=v1.4.2
+      - https://raw.githubusercontent.com/example/shop/v1.4.2/main/install.yaml
+      # fails
+      -- kustomization.yaml --
+      resources:
+      - ↓https://github.com/example/shop/deploy
+      # fails
+      -- kustomization.yaml --
+      resources:
+      - ↓https://raw.githubusercontent.com/argoproj/argo-cd/stable/manifests/install.yaml
+      # fails
+      -- kustomization.yaml --
+      resources:
+      - ↓https://github.com/example/shop/releases/latest/download/install.yaml
+      # not applicable: Flux deploys this repository anyway
+      -- kustomization.yaml --
+      resources: [source.yaml, "https://github.com/example/shop/deploy?ref=main"]
+      -- source.yaml --
+      apiVersion: source.toolkit.fluxcd.io/v1
+      kind: GitRepository
+      metadata: {name: shop}
+      spec: {url: "ssh://git@github.com/example/shop.git"}
+      """,
+    judging: \.remoteResources
+  ) { list, _ in
+    let moving = list.addresses.filter(\.followsBranch)
+    guard let first = moving.first else { return .passes }
+    let what = moving.count == 1 ? "a resource" : "\(moving.count) resources"
+    return .fails(
+      "takes \(what) from a branch of \(moving.map(\.repository).firstNames)", at: first.location,
+      related: moving.dropFirst().prefix(9).map { Related("another", at: $0.location) })
+  }
+}
+
+/// The address of a folder or file on GitHub (kustomize, `examples/remoteBuild.md`).
+private struct GitHubAddress {
+  /// `owner/name`, in lower case.
+  let repository: String
+  let followsBranch: Bool
+  let location: Location
+
+  init?(_ url: String, at location: Location) {
+    let parts = url.lowercased().pieces("?")
+    let hosts: [Substring] = ["github.com", "raw.githubusercontent.com"]
+    let steps = (parts.first ?? "").pieces(atAnyOf: "/:@")
+    guard let host = steps.firstIndex(where: hosts.contains),
+      steps.count > host + 2, !hasPlaceholder(url)
+    else { return nil }
+    let name = steps[host + 2]
+    repository = "\(steps[host + 1])/\(name.dropLast(name.hasSuffix(".git") ? 4 : 0))"
+    self.location = location
+    var path = steps.dropFirst(host + 3)
+    let branches: Set<Substring?> = [
+      "main", "master", "head", "trunk", "develop", "stable", "latest",
+    ]
+    if steps[host] != "github.com" || ["raw", "releases"].contains(path.first) {
+      if steps[host] == "github.com" { path = path.dropFirst() }
+      followsBranch = branches.contains(path.first) || path.starts(with: ["refs", "heads"])
+    } else {
+      let settings = parts.dropFirst().flatMap { $0.pieces("&") }
+      let ref = settings.first { $0.hasPrefix("ref=") || $0.hasPrefix("version=") }
+      followsBranch = ref.map { branches.contains($0.lastPiece("=")) } ?? true
+    }
+  }
+}
+
+/// The remote resources of one kustomization.
+private struct RemoteResources: Subject {
+  let location: Location
+  let addresses: [GitHubAddress]
+
+  var title: String { location.path.shownPath }
+}
+
+extension Cluster {
+  fileprivate var remoteResources: [RemoteResources] {
+    var seen: Set<Location> = []
+    // Dashboards change nothing that runs.
+    let addresses = inputs.deployment.remoteResources.filter {
+      !$0.name.hasSuffix(".json") && seen.insert($0.place).inserted
+    }.compactMap { GitHubAddress($0.name, at: $0.place) }
+    if addresses.isEmpty { return [] }
+    let specs: [Node?] =
+      objects("Application").map(\.spec)
+      + objects("ApplicationSet").map { $0.spec["template"]["spec"] }
+    let urls: [Node?] =
+      objects("GitRepository").map { $0.spec["url"] }
+      + specs.flatMap { [$0["source"]["repoURL"]] + $0["sources"].items.map { $0["repoURL"] } }
+    let own = Set(
+      urls.compactMap { $0.flatMap { GitHubAddress($0.text ?? "", at: $0.location)?.repository } })
+    let byFile = Dictionary(
+      grouping: addresses.filter { !own.contains($0.repository) }, by: \.location.path)
+    return byFile.sorted { $0.key < $1.key }.compactMap { _, all in
+      all.first.map { RemoteResources(location: $0.location, addresses: all) }
+    }
+  }
+}
