@@ -33,6 +33,13 @@ public enum Verdict: Sendable {
     return .fails(failure)
   }
 
+  /// The verdict; a failure gets this fix.
+  public func advising(_ fix: Fix) -> Verdict {
+    guard case .fails(var failure) = self else { return self }
+    failure.fix = fix
+    return .fails(failure)
+  }
+
   /// The verdict, or "not assessed" if a value that it was compared with is a placeholder. The engine does
   /// the same for the value that a finding points to.
   public func relying(on values: [Node?]) -> Verdict {
@@ -48,7 +55,7 @@ public struct Failure: Sendable {
   public let location: Location?
   public let related: [Related]
   /// What to do here, where that is more exact than the rule's fix.
-  public let fix: Fix?
+  public fileprivate(set) var fix: Fix?
   /// The rules, or whole areas such as `workloads/`, whose findings about the same object have the same
   /// cause, or would be pointless to fix.
   public let leads: [String]

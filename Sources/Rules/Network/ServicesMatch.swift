@@ -116,6 +116,15 @@ extension Network {
       -- Service --
       spec.selector: {app: web, vault-active: "true"}
       spec.ports: [{port: 8200}]
+      # not assessed: the chart makes the pods
+      -- Service --
+      spec.selector: {app.kubernetes.io/instance: mimir, app.kubernetes.io/name: rollout-operator}
+      -- Deployment --
+      ---
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: mimir}
+      spec: {chart: {spec: {chart: mimir-distributed}}}
       """,
     judging: \.services
   ) { service, cluster in
@@ -131,6 +140,13 @@ extension Network {
         fix:
           "A Service selects pods only in its own namespace. Move it to that of the pods, and correct the address in its clients."
       )
+    }
+    // Charts give their pods the name of the release in this label.
+    if !cluster.isWhole, let name = service.selector["app.kubernetes.io/instance"],
+      cluster.chartsWithValues.contains(where: { $0.object.name == name && !$0.isOfChartFile }),
+      cluster.misspelt(service.selector, of: service.object) == nil
+    {
+      return .notAssessed(missing: .wholeCluster)
     }
     let isClosed =
       cluster.isClosed(around: service.object) && !cluster.mayBeServedByOperator(service)

@@ -78,21 +78,34 @@ extension Objects {
       """,
     judging: subjects
   ) { reviewed, cluster in
-    reviewed.verdict.mitigated(by: signOfWiderRange(reviewed, cluster))
+    guard let refusal = reviewed.refusal,
+      refusal.reason.hasPrefix("must be between 30000 and 32767"),
+      reviewed.object.spec["ports"].items.allSatisfy({ $0["nodePort"]?.int ?? 0 <= 65535 })
+    else { return reviewed.verdict }
+    // The file of an installer may be older than the settings of the cluster.
+    let isCertain =
+      !refusal.reason.hasSuffix("says otherwise")
+      && cluster.apiServers.contains { $0.source != .installer }
+    return reviewed.verdict.advising(fixForNodePorts)
+      .mitigated(by: isCertain ? nil : signOfWiderRange(refusal, of: reviewed.object, cluster))
   }
 
+  private static let fixForNodePorts: Fix = """
+    Choose a node port in the range. If clients depend on this port, use a LoadBalancer Service or a \
+    hostPort, or widen --service-node-port-range on every API server.
+    """
+
   /// Why a node port that is only outside the default range may be accepted.
-  private static func signOfWiderRange(_ reviewed: ReviewedObject, _ cluster: Cluster) -> String? {
-    guard let refusal = reviewed.refusal, refusal.reason.hasSuffix("says otherwise"),
-      reviewed.object.spec["ports"].items.allSatisfy({ $0["nodePort"]?.int ?? 0 <= 65535 })
-    else { return nil }
+  private static func signOfWiderRange(_ refusal: Refusal, of object: Object, _ cluster: Cluster)
+    -> String?
+  {
     if refusal.location.reason?.lowercased().holds("range") == true
       || namesWiderRange(refusal.location.file.bytes)
     {
       return "a comment mentions the port range, so it may be wider"
     }
     let hasOthers = cluster.services.contains { service in
-      service.object.name != reviewed.object.name
+      service.object.name != object.name
         && service.ports.contains { port in
           let number = port["nodePort"]?.int ?? 0
           return (1..<30000).contains(number) || (32768...65535).contains(number)

@@ -185,6 +185,11 @@ extension Objects {
       spec:
         secretStoreRef: {name: vault, kind: ClusterSecretStore}
         data: [{secretKey: password, remoteRef: {key: db}}]
+      # passes: k3s adds the key
+      -- ConfigMap coredns --
+      data: {Corefile: ".:53 {}"}
+      -- Deployment --
+      spec.template.spec.volumes: [{name: a, configMap: {name: coredns, items: [{key: NodeHosts, path: a}]}}]
       """,
     judging: \.workloads
   ) { workload, cluster in
@@ -222,6 +227,8 @@ extension Objects {
         let present = written?.keys ?? cluster.keys(of: reference.kind, name, for: workload.object),
         !present.contains(text)
       else { continue }
+      // k3s writes this key itself (`pkg/node/controller.go`).
+      if name == "coredns", text == "NodeHosts" { continue }
       let missing = references.filter {
         !$0.isOptional && $0.kind == reference.kind && $0.name.text == name
       }

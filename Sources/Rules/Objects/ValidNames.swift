@@ -52,7 +52,10 @@ extension Objects {
     judging: \.objects, where: isForAPIServer
   ) { object, cluster in
     // No flag of the API server changes what metadata may be.
-    verdict(on: object.metadataRefusals(by: Server(minor: cluster.version?.minor)))
+    let refusals = object.metadataRefusals(by: Server(minor: cluster.version?.minor))
+    return verdict(on: refusals).mitigated(
+      by: refusals.allSatisfy(\.isOfPlaceholder) && !cluster.inputs.deployment.isGitOps
+        ? "it may be filled in before it is applied" : nil)
   }
 
   private static func isForAPIServer(_ object: Object, in cluster: Cluster) -> Bool {

@@ -220,7 +220,9 @@ extension Storage {
       }
       if surges(workload) {
         return .fails(
-          "can hang in a rolling update, because the old pod still uses claim \(name)",
+          doubt == nil
+            ? "can hang in a rolling update, because the old pod still uses claim \(name)"
+            : "shares claim \(name) between two pods in a rolling update, which works only on one node",
           at: reference.location, related: related,
           fix: fixOfStrategy(workload, cluster)
         ).relying(on: [workload.spec["strategy"]])

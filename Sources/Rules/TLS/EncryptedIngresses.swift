@@ -98,6 +98,11 @@ extension TLS {
         ingressClassName: nginx
         tls: [{hosts: [a.example.com]}]
         rules: [{host: a.example.com, http: {paths: [{backend: {service: {name: kong-proxy}}}]}}]
+      # fails, mitigated: requests may come through the tunnel
+      -- Ingress --
+      spec: {rules: [{host: ↓shop.example.com}]}
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: "cloudflare/cloudflared:2025.8.1"}]
       """,
     judging: \.joinedIngresses
   ) { joined, cluster in
@@ -138,6 +143,9 @@ extension TLS {
         "has no TLS configuration for \(host.isEmpty ? "all hosts" : what)",
         at: first["host"]?.location ?? ingress.location
       ).relying(on: ingress.spec["tls"].items.map { $0["hosts"] })
+        .mitigated(
+          by: joined.hasTunnel ? "TLS may end at Cloudflare, whose tunnel runs in the cluster" : nil
+        )
     }
     if isUnsure { return .notAssessed(missing: .wholeCluster) }
     return isJudged ? .passes : .notApplicable
@@ -190,6 +198,7 @@ private struct JoinedIngress: ObjectSubject {
   /// The Ingresses of its class with a certificate, by host.
   let certified: [String: [Object]]
   let isWhole: Bool
+  let hasTunnel: Bool
 
   /// Whether another Ingress has a certificate for the host; one of the same name is a variant.
   /// Ingresses in other folders belong to other installations, unless the inputs are one cluster.
@@ -233,8 +242,16 @@ extension Cluster {
         for each in served { certified[each, default: [:]][name, default: []].append(ingress) }
       }
     }
+    let hasTunnel =
+      !classes.isEmpty
+      && (workloads.contains { $0.runs(["cloudflared"]) }
+        || chartsWithValues.contains {
+          ["cloudflared", "cloudflare-tunnel"].contains(where: ($0.chart ?? "").hasPrefix)
+        })
     return traffic.ingresses.map {
-      JoinedIngress(object: $0, certified: certified[$0.ingressClass] ?? [:], isWhole: isWhole)
+      JoinedIngress(
+        object: $0, certified: certified[$0.ingressClass] ?? [:], isWhole: isWhole,
+        hasTunnel: hasTunnel)
     }
   }
 }

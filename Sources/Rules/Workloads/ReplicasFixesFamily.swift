@@ -80,7 +80,11 @@ extension Workloads {
       return "Each Varnish fills its own cache, so send purges to every pod. Set replicas: 2."
     }
     if let fix = fixForData(of: workload) { return fix }
-    if workload.runs(["eclipse-mosquitto", "nats", "emqx"]) { return fixForDatabases }
+    if workload.runs(["nats"]) {
+      return
+        "Do not just raise replicas: clients of different pods would not see each other's messages. First configure the routes of a NATS cluster, as the official chart does."
+    }
+    if workload.runs(["eclipse-mosquitto", "emqx"]) { return fixForDatabases }
     if cluster.usesSQLite(workload) {
       return "First move the data from SQLite to a database server. Then set replicas: 2."
     }
