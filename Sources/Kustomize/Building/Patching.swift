@@ -47,10 +47,12 @@ extension Layer {
     for entry in entries {
       let embedded = Manifest.embedded(entry)
       // An entry is the patch itself, or else a path.
-      let objects =
-        if let objects = try? Manifest.objects(in: embedded), !objects.isEmpty { objects } else {
-          try patches(at: entry)
+      let inline = try? Manifest.patches(in: embedded)
+      let (objects, lost) =
+        if let inline, !inline.objects.isEmpty { inline } else {
+          try Manifest.patches(in: try builder.file(entry, in: folder))
         }
+      remarkLost(lost)
       if !objects.isEmpty { isEmpty = false }
       for object in objects { try merge(object, Options(), at: entry.place) }
     }
@@ -61,12 +63,6 @@ extension Layer {
     for entry in fields.list("patches") where paths.isEmpty {
       try attempt { (layer) throws(BuildError) in try layer.patch(entry) }
     }
-  }
-
-  private mutating func patches(at path: PlacedText) throws(BuildError) -> [Value] {
-    let (objects, lost) = try Manifest.patches(in: try builder.file(path, in: folder))
-    remarkLost(lost)
-    return objects
   }
 
   private mutating func remarkLost(_ places: [Location]) {

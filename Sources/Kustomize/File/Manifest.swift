@@ -15,7 +15,7 @@ enum Manifest {
   ) {
     let stream = Stream(reading: file)
     let atTop = stream.duplicateKeys.filter { repeated in
-      repeated.second.position.column == 1
+      file.bytes.prefix(max(0, repeated.second.offset)).last == UInt8(ascii: "\n")
         && ["apiVersion", "kind", "metadata", "spec", "data"].contains(repeated.key)
     }
     let lost = atTop.filter { $0.key == "kind" }.map(\.second)
