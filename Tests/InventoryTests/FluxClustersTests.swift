@@ -34,13 +34,16 @@ import Text
     #expect(read(files).decisive.sorted() == ["north", "prod", "south"])
   }
 
-  @Test func aCopyThatStayedBehindIsNoCluster() {
+  @Test(arguments: [("gone", 1), ("flux-system", 2)])
+  func aCopyThatStayedBehindIsNoCluster(_ source: String, _ count: Int) {
     let both = Self.sync("meta", "meta") + "---\n" + Self.sync("apps", "apps")
+    let copy = Self.sync("apps", "apps, sourceRef: {kind: GitRepository, name: \(source)}")
     let found = read([
-      ("flux/apps.yaml", Self.sync("apps", "apps")), ("flux/cluster/ks.yaml", both),
+      ("flux/apps.yaml", copy), ("flux/cluster/ks.yaml", both),
       ("apps/a.yaml", Self.map("a")), ("meta/b.yaml", Self.map("b")),
+      ("apps/kustomization.yaml", "resources: [a.yaml]\n"),
     ])
-    #expect(Array(found.clusters.values) == [["a", "b"]])
+    #expect(found.clusters.count == count)
   }
 
   @Test func whatCannotBeBuiltIsStillDeployed() {

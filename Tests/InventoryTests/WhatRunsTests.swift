@@ -150,7 +150,7 @@ import YAML
     #expect(found["dev"]?.objects("ConfigMap").map(\.name) == ["all"])
   }
 
-  @Test func ksopsReplacesTheSecretsOfABase() {
+  @Test func ksopsReplacesTheSecretsOfABase() throws {
     let secret = """
       apiVersion: v1
       kind: Secret
@@ -164,8 +164,13 @@ import YAML
     let listing = files.map { path, text in
       (path, text + (path == "a/prod/kustomization.yaml" ? "\ngenerators: [ksops.yaml]\n" : ""))
     }
-    #expect(clusters(listing + [generator])[""]?.inputs.deployment.replacedSecrets == ["jwt"])
-    #expect(clusters(files + [generator])[""]?.inputs.deployment.replacedSecrets == [])
+    #expect(clusters(files + [generator])[""]?.inputs.deployment.replacedSecrets.isEmpty == true)
+    let base = ("a/base/a.yaml", "apiVersion: v1\nkind: Secret\nmetadata: {name: jwt}\n")
+    let cluster = try #require(clusters(listing.filter { $0.0 != base.0 } + [base, generator])[""])
+    let replaced = try #require(cluster.inputs.deployment.replacedSecrets.first)
+    let built = try #require(cluster.objects("Secret").first { $0.file.origins != nil })
+    #expect(
+      replaced.replaces(["key"], of: built) && !replaced.replaces(["key", "other"], of: built))
   }
 
   @Test func backupsAndRenamedFilesAreNotDeployed() {

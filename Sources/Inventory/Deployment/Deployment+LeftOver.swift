@@ -58,17 +58,6 @@ extension Deployment {
     }
   }
 
-  /// The names of the encrypted Secrets that KSOPS merges into those of a base for these kustomizations.
-  func replacedSecrets(in built: Set<String>) -> Set<String> {
-    let paths = decryptedFiles(in: built)
-    if paths.isEmpty { return [] }
-    let files = found.files.filter {
-      paths.contains($0.path) && $0.bytes.holds("kustomize.config.k8s.io/behavior")
-    }
-    let documents = files.flatMap { Stream(reading: $0).documents }
-    return Set(documents.compactMap { $0["metadata"]["name"]?.text })
-  }
-
   /// The files that KSOPS decrypts for these kustomizations: they are deployed, although no build has them.
   func decryptedFiles(in built: Set<String>) -> Set<String> {
     var paths: Set<String> = []

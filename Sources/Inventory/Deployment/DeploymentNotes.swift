@@ -119,7 +119,7 @@ public struct DeploymentNotes: Sendable {
   /// As `workload/container` or `path/container`, those whose images a pipeline sets in the cluster.
   var replacedContainers: Set<String> = []
   /// The names of the Secrets whose values KSOPS replaces with encrypted ones.
-  public var replacedSecrets: Set<String> = []
+  public var replacedSecrets: [ReplacedSecret] = []
   /// The folders of kustomizations that are variants of those that are judged.
   public var variants: [String] = []
   /// By the path of a variant, what is judged in its place; not known for all.

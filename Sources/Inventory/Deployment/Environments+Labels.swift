@@ -7,9 +7,14 @@ extension Environments {
   /// server is called after the environment in the path of its folders.
   static func namesOfDestinations(_ roots: [Root]) -> [String?] {
     func environment(_ root: Root) -> String? {
-      root.title.pieces("/").map(String.init).first {
-        [.production, .staging].contains(EnvironmentRank($0)) && !$0.holds(".")
+      let folders = root.title.pieces("/").map(String.init).filter { !$0.holds(".") }
+      // `integration-api` and `load-balancer` are applications.
+      return folders.first {
+        $0.pieces("-").contains(where: \.isCalledProduction) && EnvironmentRank($0) == .production
       }
+        ?? folders.first {
+          ["staging", "stage", "stg", "preprod", "uat"].contains($0.prefix { $0 != "-" })
+        }
     }
     let byDestination = Dictionary(grouping: roots) { $0.cluster ?? "" }
     var names: [String: String] = [:]

@@ -82,10 +82,15 @@ extension GitOps {
       else { return false }
       let names = Set(GitOpsObject.read(file).map(\.object.name))
       return starts.indices.contains { other in
-        TreePath.parent(TreePath.parent(starts[other].key)) == TreePath.parent(key)
-          && ranks[other] == ranks[index] && deployed[index].isStrictSubset(of: deployed[other])
-          && names.isSubset(
-            of: steps[starts[other].key]?.files.flatMap(GitOpsObject.read).map(\.object.name) ?? [])
+        guard TreePath.parent(TreePath.parent(starts[other].key)) == TreePath.parent(key),
+          ranks[other] == ranks[index], deployed[index].isStrictSubset(of: deployed[other]),
+          let moved = steps[starts[other].key]?.files,
+          names.isSubset(of: moved.flatMap(GitOpsObject.read).map(\.object.name))
+        else { return false }
+        // Unlike a smaller cluster, it still names a source that is gone.
+        let sources = Self.repositories(in: steps.values.flatMap(\.files))
+        return Self.hasSource(file, besides: sources)
+          && !moved.contains { Self.hasSource($0, besides: sources) }
       }
     }
     // A kustomization that only lists files of its folder, all of which another start deploys.

@@ -50,7 +50,7 @@ extension GitOps {
   }
 
   /// The names of the GitRepository objects.
-  private static func repositories(in files: [SourceFile]) -> Set<String> {
+  static func repositories(in files: [SourceFile]) -> Set<String> {
     let documents = files.filter { $0.names(kind: "GitRepository") }
       .flatMap { Stream(reading: $0).documents }
     return Set(
@@ -60,7 +60,7 @@ extension GitOps {
 
   /// Whether an object takes its folder from a repository that is defined elsewhere, and not by
   /// `flux bootstrap`.
-  private static func hasSource(_ file: SourceFile, besides defined: Set<String>) -> Bool {
+  static func hasSource(_ file: SourceFile, besides defined: Set<String>) -> Bool {
     GitOpsObject.read(file).contains { found in
       let source = found.object.spec["sourceRef"]
       guard let name = source["name"]?.string else { return false }

@@ -77,7 +77,8 @@ enum InstalledFiles {
   private static func listed(in file: SourceFile) -> [String] {
     guard file.path.holds("group_vars/"), file.bytes.holds("_manifest") else { return [] }
     let lists = Stream(reading: file).documents.flatMap(\.entries).filter {
-      $0.key.hasSuffix("_manifest_files") || $0.key.hasSuffix("_manifests")
+      $0.key.hasSuffix("_manifest_files")
+        && !["remov", "delet", "absent", "obsolete", "legacy", "old_"].contains(where: $0.key.holds)
     }
     return lists.flatMap(\.value.items).compactMap(\.text).map {
       without(["{{ playbook_dir }}/"], $0)

@@ -74,7 +74,7 @@ extension Cluster {
         $0.annotations["kustomize.toolkit.fluxcd.io/ssa"] == nil
       }),
       maker(of: "Secret", name, for: user, in: nil, where: { $0 !== object }) == nil,
-      !inputs.deployment.replacedSecrets.contains(where: { name.hasPrefix($0) })
+      !inputs.deployment.replacedSecrets.contains(where: { name.hasPrefix($0.name) })
     else { return nil }
     let isEncrypted = Encryption.tool(of: object.node) != nil
     guard isEncrypted || keys.contains(where: { Likeness.isSlip($0, key) }) else { return nil }

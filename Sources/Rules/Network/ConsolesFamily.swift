@@ -6,7 +6,7 @@ import YAML
 /// A web interface without a login in its default settings.
 ///
 /// Sources: longhorn.io, "Create an Ingress with Basic Authentication"; prometheus.io, "Security model";
-/// grafana.com/docs/loki, "Authentication"; the README of Kafdrop; tektoncd/dashboard, `docs/install.md`; the values of the charts.
+/// the README of Kafdrop; tektoncd/dashboard, `docs/install.md`; the values of the charts.
 struct WebConsole {
   let name: String
   /// As it reads after "its visitors can".
@@ -32,7 +32,6 @@ struct WebConsole {
     WebConsole(
       name: "Hubble", power: "watch the traffic of all pods", image: "hubble-ui",
       services: ["hubble-ui"], ingresses: [("cilium", "hubble.ui.ingress")]),
-    WebConsole(name: "Loki", power: "read and write all logs", image: "loki", services: ["loki"]),
     WebConsole(name: "Kafdrop", power: "read all messages", image: "kafdrop", services: []),
     WebConsole(
       name: "the Tekton Dashboard", power: "read the logs of all pipelines", image: "",

@@ -10,7 +10,7 @@ extension Network {
     problem: "Console is exposed without a login",
     severity: .medium,
     why: """
-      Longhorn, Alertmanager, Prometheus, Loki, Hubble, Kafdrop and the Tekton Dashboard ask for no login by \
+      Longhorn, Alertmanager, Prometheus, Hubble, Kafdrop and the Tekton Dashboard ask for no login by \
       default. Anyone who can reach the route can use them. A firewall or a login outside the cluster \
       is not visible in these files.
       """,

@@ -102,7 +102,7 @@ extension TLS {
       -- Ingress --
       spec: {rules: [{host: ↓shop.example.com}]}
       -- Deployment --
-      spec.template.spec.containers: [{name: a, image: "cloudflare/cloudflared:2025.8.1"}]
+      spec.template.spec.containers: [{name: a, image: "cloudflare/cloudflared:2025.8.1", args: [tunnel, run]}]
       """,
     judging: \.joinedIngresses
   ) { joined, cluster in
@@ -244,14 +244,17 @@ extension Cluster {
     }
     let hasTunnel =
       !classes.isEmpty
-      && (workloads.contains { $0.runs(["cloudflared"]) }
+      && (workloads.contains {
+        $0.runs(["cloudflared"])
+          && $0.template.running.flatMap(\.arguments).contains { $0.text == "tunnel" }
+      }
         || chartsWithValues.contains {
           ["cloudflared", "cloudflare-tunnel"].contains(where: ($0.chart ?? "").hasPrefix)
         })
     return traffic.ingresses.map {
       JoinedIngress(
         object: $0, certified: certified[$0.ingressClass] ?? [:], isWhole: isWhole,
-        hasTunnel: hasTunnel)
+        hasTunnel: hasTunnel && !["alb", "gce"].contains($0.ingressClass))
     }
   }
 }

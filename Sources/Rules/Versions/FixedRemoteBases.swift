@@ -24,6 +24,7 @@ extension Versions {
       resources:
       - https://github.com/example/shop/deploy?ref=v1.4.2
       - https://raw.githubusercontent.com/example/shop/v1.4.2/main/install.yaml
+      - https://github.com/example/shop/blob/v1.4.2/install.yaml?raw=true
       # fails
       -- kustomization.yaml --
       resources:
@@ -66,7 +67,7 @@ private struct GitHubAddress {
   init?(_ url: String, at location: Location) {
     let parts = url.lowercased().pieces("?")
     let hosts: [Substring] = ["github.com", "raw.githubusercontent.com"]
-    let steps = (parts.first ?? "").pieces(atAnyOf: "/:@")
+    let steps = (parts.first ?? "").pieces(atAnyOf: "/:@").filter { $0 != "22" && $0 != "443" }
     guard let host = steps.firstIndex(where: hosts.contains),
       steps.count > host + 2, !hasPlaceholder(url)
     else { return nil }
@@ -74,17 +75,21 @@ private struct GitHubAddress {
     repository = "\(steps[host + 1])/\(name.dropLast(name.hasSuffix(".git") ? 4 : 0))"
     self.location = location
     var path = steps.dropFirst(host + 3)
-    let branches: Set<Substring?> = [
-      "main", "master", "head", "trunk", "develop", "stable", "latest",
-    ]
-    if steps[host] != "github.com" || ["raw", "releases"].contains(path.first) {
+    if steps[host] != "github.com" || ["raw", "blob", "releases"].contains(path.first) {
       if steps[host] == "github.com" { path = path.dropFirst() }
-      followsBranch = branches.contains(path.first) || path.starts(with: ["refs", "heads"])
+      followsBranch = Self.isBranch(
+        path.first == "refs" ? path.joined(separator: "/")[...] : path.first ?? "")
     } else {
       let settings = parts.dropFirst().flatMap { $0.pieces("&") }
       let ref = settings.first { $0.hasPrefix("ref=") || $0.hasPrefix("version=") }
-      followsBranch = ref.map { branches.contains($0.lastPiece("=")) } ?? true
+      followsBranch = ref.map { Self.isBranch($0.lastPiece("=")) } ?? true
     }
+  }
+
+  /// Any other name may be that of a tag.
+  static func isBranch(_ ref: Substring) -> Bool {
+    ref.hasPrefix("refs/heads/")
+      || ["main", "master", "head", "trunk", "dev", "develop", "stable", "latest"].contains(ref)
   }
 }
 
@@ -107,9 +112,15 @@ extension Cluster {
     let specs: [Node?] =
       objects("Application").map(\.spec)
       + objects("ApplicationSet").map { $0.spec["template"]["spec"] }
-    let urls: [Node?] =
-      objects("GitRepository").map { $0.spec["url"] }
-      + specs.flatMap { [$0["source"]["repoURL"]] + $0["sources"].items.map { $0["repoURL"] } }
+    let sources: [Node?] = specs.flatMap { [$0["source"]] + $0["sources"].items }
+    let ofArgo = sources.filter {
+      GitHubAddress.isBranch(($0["targetRevision"]?.text ?? "head").lowercased()[...])
+    }
+    let ofFlux = objects("GitRepository").filter {
+      $0.spec["ref"].entries.allSatisfy { $0.key == "branch" }
+    }
+    // A repository whose branch is deployed anyway is the team's own.
+    let urls: [Node?] = ofFlux.map { $0.spec["url"] } + ofArgo.map { $0["repoURL"] }
     let own = Set(
       urls.compactMap { $0.flatMap { GitHubAddress($0.text ?? "", at: $0.location)?.repository } })
     let byFile = Dictionary(
