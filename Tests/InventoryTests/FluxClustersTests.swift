@@ -44,6 +44,7 @@ import Text
       ("apps/kustomization.yaml", "resources: [a.yaml]\n"),
     ])
     #expect(found.clusters.count == count)
+    #expect(found.notes.variants.contains("flux/apps.yaml") == (count == 1))
   }
 
   @Test func whatCannotBeBuiltIsStillDeployed() {

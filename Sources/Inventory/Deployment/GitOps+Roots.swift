@@ -123,9 +123,13 @@ extension GitOps {
           // A copied `gotk-sync.yaml` does not make production a part of the copy.
           && !(ranks[index] == .production && ranks[other] >= .staging)
       }
-      if isLedTo || isLeftOut(index) || isSingleCopy(index) || isLeftBehind(index)
+      if isLedTo || isLeftOut(index) || isSingleCopy(index)
         || start.key.hasSuffix("|") && (isRepeated(index) || isBypassed(index))
       {
+        continue
+      }
+      if isLeftBehind(index) {
+        notes.variants += step.files.map(\.path)
         continue
       }
       if step.next.isEmpty {
