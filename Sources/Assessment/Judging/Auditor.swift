@@ -220,7 +220,8 @@ public enum Auditor {
     if workloads.isEmpty {
       let which = cluster.workloads.isEmpty ? "workload" : "workload but Flux itself"
       if !absent.isEmpty {
-        return "No \(which) is in the input: they come from charts or other repositories."
+        return
+          "No \(which) is in the input: they come from charts, templates or other repositories."
       }
       let advice =
         unreached > 0 && !cluster.workloads.isEmpty
@@ -237,7 +238,8 @@ public enum Auditor {
     let lasting = workloads.count { $0.isLongRunning && $0.kind != "Pod" }
     if max(inCharts, Set(absent.map(\.name)).count) > lasting + (workloads.count - lasting + 1) / 2
     {
-      return "Most workloads are not in the input: they come from charts or other repositories."
+      return
+        "Most workloads are not in the input: they come from charts, templates or other repositories."
     }
     if !cluster.isWhole, cluster.traffic.countOfUnseenServices > max(2, workloads.count) {
       return "Most workloads are not in the input: its routes lead to Services that it lacks."

@@ -79,7 +79,7 @@ extension TLS {
     guard subject.use.source == .kubeconfigUser, subject.copies.isEmpty,
       subject.location.file.enclosing == nil, cluster.showsOnlyApplications
     else { return nil }
-    return "the file is among manifests, not on a host"
+    return "it may only be an old copy of somebody's kubeconfig"
   }
 }
 
