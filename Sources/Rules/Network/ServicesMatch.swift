@@ -117,14 +117,19 @@ extension Network {
       spec.selector: {app: web, vault-active: "true"}
       spec.ports: [{port: 8200}]
       # not assessed: the chart makes the pods
-      -- Service --
-      spec.selector: {app.kubernetes.io/instance: mimir, app.kubernetes.io/name: rollout-operator}
-      -- Deployment --
+      -- kustomization.yaml --
+      resources: [shop.yaml]
+      helmCharts: [{name: mimir-distributed, releaseName: mimir}]
+      -- shop.yaml --
+      apiVersion: v1
+      kind: Service
+      metadata: {name: alias}
+      spec: {selector: {app.kubernetes.io/instance: mimir}, ports: [{port: 80}]}
       ---
-      apiVersion: helm.toolkit.fluxcd.io/v2
-      kind: HelmRelease
-      metadata: {name: mimir}
-      spec: {chart: {spec: {chart: mimir-distributed}}}
+      apiVersion: batch/v1
+      kind: Job
+      metadata: {name: setup}
+      spec: {template: {spec: {containers: [{name: a, image: "a:1"}]}}}
       """,
     judging: \.services
   ) { service, cluster in
