@@ -199,11 +199,15 @@ extension DeploymentNotes {
     return commands
   }
 
-  private static let fixForUnusedImage = """
+  private static let fixes: [BuildRemark.Kind: String] = [
+    .unusedImage: """
     If another kustomization has the image, move the entry there. Otherwise, correct the name to \
     that of the image in the resources. Delete the entry only if no file uses the image, not even \
     one that a script adds.
-    """
+    """,
+    .lostPatch:
+      "Check that the patch is still wanted, then put a line with --- before its first line.",
+  ]
 
   /// Keeps what a build tells beside its objects.
   mutating func add(_ build: Build) {
@@ -222,13 +226,7 @@ extension DeploymentNotes {
             ? nil : Self.building(at: gap.place, hasCharts: kind == .chart)))
     }
     ineffective += build.remarks.filter { $0.kind != .unfollowedName }.map {
-      Note(
-        $0.place.path, $0.message, at: $0.place,
-        fix: $0.kind == .unusedImage
-          ? Self.fixForUnusedImage
-          : $0.kind == .lostPatch
-            ? "Check that the patch is still wanted, then put a line with --- before its first line."
-            : nil)
+      Note($0.place.path, $0.message, at: $0.place, fix: Self.fixes[$0.kind])
     }
   }
 }

@@ -15,7 +15,7 @@ enum ResourceCredentials {
 
   /// The fields of an untouched object that can hold one, in their order.
   static func fields(in object: ListedObject) -> [Node.Entry] {
-    guard object.apiVersion.pieces("/").first?.holds(".") == true,
+    guard object.apiVersion.holds("."),
       !object.apiVersion.holds(".k8s.io/"),
       !otherKinds.contains(object.kind), let spec = object.node["spec"] ?? object.node["config"]
     else { return [] }
