@@ -82,6 +82,12 @@ extension Images {
       # fails
       -- Deployment --
       spec.template.spec.containers: [{name: web, image: ↓"wordpress:php7.4-apache"}]
+      # fails
+      -- Deployment --
+      spec.template.spec.containers: [{name: db, image: ↓"mariadb:10.4"}]
+      # passes: the tag stands for 10.11
+      -- Deployment --
+      spec.template.spec.containers: [{name: db, image: "mariadb:10"}]
       """,
     judging: \.imageUses
   ) { use, cluster in
