@@ -62,7 +62,7 @@ public struct Inputs: Sendable {
   public var unusedCertificates: Set<Location> = []
   /// Whether the README says that the cluster runs at somebody's home.
   public var isHomeLab = false
-  /// Whether the README says that the cluster has one node.
+  /// Whether the README or several other files say that the cluster has one node.
   var isOneMachine = false
   /// Notices for the report, such as a document that was ignored.
   public var notices: [String] = []

@@ -58,12 +58,27 @@ enum ClusterFolders {
     let ranked = Set(names.compactMap(\.self)).map { (rank: EnvironmentRank($0), name: $0) }
       .sorted { $0 < $1 }
     if ranked.isEmpty { return [inputs] }
+    let names = withDeployed(names, of: inputs.found)
     return ranked.map { rank, name in
       var found = inputs.found
+      if ranked.count > 1 { found.speaksOfOneNode = false }
       found.count = found.count ?? found.files.count
       found.files = zip(found.files, names).filter { $1 == nil || $1 == name }.map(\.0)
       return ClusterInputs(name: name, isDecisive: rank == ranked[0].rank, found: found)
     }
+  }
+
+  /// What GitOps builds belongs to one cluster, if its folders have the name of that one and of no other.
+  private static func withDeployed(_ names: [String?], of found: FoundInputs) -> [String?] {
+    let built = zip(found.files, names).filter { $0.origins != nil && $1 == nil }
+    let named = Set(built.flatMap { folders(of: $0.0).map(String.init) })
+      .intersection(names.compactMap(\.self))
+    guard found.deployment.isGitOps, named.count == 1,
+      !zip(found.files, names).contains(where: {
+        $0.origins != nil && $1 != nil && $1 != named.first
+      })
+    else { return names }
+    return zip(found.files, names).map { $1 ?? ($0.origins == nil ? nil : named.first) }
   }
 
   /// For each file, the folder of its cluster; nil if it is in none, or the files tell of only one.
@@ -134,6 +149,7 @@ enum ClusterFolders {
     if isInventory(file) { return String(file.path.folder) }
     let marks: [StaticString] = [
       "kubeadm.k8s.io/", "kops.k8s.io/", "k0sctl.k0sproject.io/", "eksctl.io/", "clusterName:",
+      "kind: ControlPlane\n",
     ]
     guard marks.contains(where: { file.bytes.holds($0) }) else { return nil }
     return Stream(reading: file).documents.lazy.compactMap(cluster).first
@@ -148,6 +164,7 @@ enum ClusterFolders {
     case ("kops.k8s.io", "Cluster"), ("k0sctl.k0sproject.io", "Cluster"),
       ("eksctl.io", "ClusterConfig"):
       return node["metadata"]["name"]?.string
+    case (nil, "Cluster") where ListedControlPlane.isOfOmni(node): return node["name"]?.string
     // Talos and talhelper.
     case (nil, nil):
       guard let endpoint = node["cluster"]["controlPlane"]["endpoint"] ?? node["endpoint"] else {

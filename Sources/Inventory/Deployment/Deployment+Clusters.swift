@@ -26,6 +26,7 @@ extension Deployment {
       notes.isGitOps && cluster.roots.contains { $0.isInFolder(of: cluster.name ?? "") }
     }
     let isFirstInFolder = ranks.indices.contains { ranks[$0] == ranks.min() && haveFolders[$0] }
+    let judged = folders(of: environments.clusters.flatMap(\.roots), built)
     let areLikely = environments.clusters.map { EnvironmentRank.suggestsProduction($0.name ?? "") }
     return environments.clusters.enumerated().map { index, cluster in
       inputs.files = loose.files(of: index) + Root.files(of: cluster.roots)
@@ -41,9 +42,13 @@ extension Deployment {
       own.refused.removeAll { !loose.belongs($0.overlay ?? "", to: index) }
       own.ineffective.removeAll { !loose.belongs($0.place.path, to: index) }
       own.unlisted.removeAll { !loose.belongs($0.place.path, to: index) }
+      let folders = folders(of: cluster.roots, built)
+      own.ineffective.removeAll { note in
+        let folder = TreePath.parent(tree.path(of: note.place.file))
+        return judged.contains(folder) && !folders.contains(folder)
+      }
       own = own.withoutRepetitions
       own.builds = cluster.roots.map(\.path)
-      let folders = folders(of: cluster.roots, built)
       own.replacedSecrets = replacedSecrets(in: folders)
       own.remoteResources = notes.missing.filter {
         $0.kind == .remote && folders.contains(TreePath.parent(tree.path(of: $0.place.file)))

@@ -240,7 +240,7 @@ extension Deployment {
       return notes.undeployed.append(file.path)
     }
     guard hasGitOps || built.contains(TreePath.parent(path)) else { return plain.append(file) }
-    if object.kind == "ArtifactGenerator" { return }
+    if object.kind == "ArtifactGenerator" || object.group == "kind.x-k8s.io" { return }
     // A chart may be published, and installed from its repository.
     let isOfChart =
       path.holds("/templates/")

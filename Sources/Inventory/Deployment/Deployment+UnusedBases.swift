@@ -50,6 +50,26 @@ extension Deployment {
       })
   }
 
+  /// Those of `overlays` that are called after a cloud, as `aws` is, while production builds on the one
+  /// for another cloud beside them: they are bases too.
+  func unusedProviders(among overlays: [String]) -> Set<String> {
+    func firstWord(_ folder: String) -> Substring { folder.lastPiece("/").prefix { $0 != "-" } }
+    func isProvider(_ folder: String) -> Bool {
+      ["aws", "eks", "gcp", "gke", "azure", "aks"].contains(firstWord(folder))
+    }
+    let candidates = overlays.filter {
+      isProvider($0) && !applied.contains($0) && EnvironmentRank(TreePath.lastPart($0)) == .unknown
+    }
+    if candidates.isEmpty { return [] }
+    let used = reached(from: overlays.filter { firstWord($0).isCalledProduction })
+    // `aws-migrate` is the counterpart of `gke-migrate`, but not of `gke`.
+    func place(_ folder: String) -> String {
+      TreePath.parent(folder) + "/" + folder.lastPiece("/").drop { $0 != "-" }
+    }
+    let places = Set(used.filter(isProvider).map(place))
+    return Set(candidates.filter { places.contains(place($0)) })
+  }
+
   /// Those of `overlays` that the kustomization above has commented out, or does not list although it
   /// lists most folders beside them, and that nothing else points at.
   func takenOut(of overlays: [String], among folders: [String]) -> Set<String> {

@@ -26,6 +26,7 @@ struct Deployment {
     var found = FleetOverlays.applied(to: found)
     found.deployment.showsOnlyExamples = SetAside.isOfExamples(found.named)
     found.deployment.absentSubmodules = absentSubmodules(in: found)
+    found.speaksOfOneNode = NodeRemarks.sayOneNode(found.files)
     let releases = ReleaseFolders(found.files, named: found.named)
     let isPlain =
       releases.isEmpty && ClusterFolders.stockInventories(in: found).isEmpty
@@ -110,7 +111,7 @@ struct Deployment {
         judgesAll
         ? []
         : unusedBases(among: overlays, of: folders).union(takenOut(of: overlays, among: folders))
-          .union(renderedBases(among: overlays))
+          .union(renderedBases(among: overlays)).union(unusedProviders(among: overlays))
       leaveOut(unused, from: &files, besides: overlays)
       let all = overlays.filter { !unused.contains($0) }.flatMap { buildWholeOrParts($0) }
       roots = withoutBundles(judgesAll ? all : withoutTests(all))
@@ -238,6 +239,7 @@ struct Deployment {
         for mistake in build.mistakes {
           var note = DeploymentNotes.Note(mistake)
           note.doubt = Excuses.olderVersions
+          note.isBuilt = true
           notes.refused.append(note)
         }
         return root(of: folder, build)

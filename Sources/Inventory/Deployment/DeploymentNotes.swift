@@ -15,6 +15,8 @@ public struct DeploymentNotes: Sendable {
     public internal(set) var stopsProduction = false
     /// Why what kustomize refuses may stop no deployment, as it reads after "because".
     public internal(set) var doubt: String?
+    /// Whether the overlay was built all the same, as older versions of kustomize build it.
+    public internal(set) var isBuilt = false
     /// The path of the kustomization that cannot be built for it.
     var overlay: String?
     var kind = BuildError.Kind.other

@@ -2,7 +2,7 @@ import Kustomize
 import Text
 import YAML
 
-/// The manifests that Ansible and Terraform bring to a cluster as they are, beside what GitOps deploys.
+/// The manifests that Ansible, Terraform and Talos bring to a cluster as they are, beside what GitOps deploys.
 enum InstalledFiles {
   /// Their paths in the tree. One for another environment than production counts if GitOps deploys
   /// files of its name, such as `dev.generated.yaml`, and none that are named for production.
@@ -12,7 +12,9 @@ enum InstalledFiles {
     var paths: Set<String> = []
     for (path, file) in files {
       let written: [String] =
-        path.hasSuffix(".tf") ? manifests(ofTerraform: file) : sources(file) + listed(in: file)
+        path.hasSuffix(".tf")
+        ? manifests(ofTerraform: file)
+        : sources(file) + listed(in: file) + extraManifests(ofTalos: file)
       guard !written.isEmpty,
         EnvironmentRank(tree.folders(of: file).joined(separator: "/")) <= .unknown,
         EnvironmentRank(TreePath.lastPart(path)) <= .unknown
@@ -46,6 +48,20 @@ enum InstalledFiles {
       names.append(without(["${path.module}/"], String(last)))
     }
     return names
+  }
+
+  /// The paths in the URLs of GitHub from which Talos fetches manifests. One that the repository has
+  /// too, at least two folders deep, is taken for the same file.
+  private static func extraManifests(ofTalos file: SourceFile) -> [String] {
+    guard file.bytes.holds("extraManifests:") else { return [] }
+    let urls = Stream(reading: file).documents.flatMap { $0["cluster"]["extraManifests"].items }
+    return urls.compactMap(\.text).compactMap { url in
+      let parts = url.pieces("/")
+      guard parts.count > 5, parts[1] == "raw.githubusercontent.com" else { return nil }
+      // After the owner and the repository comes `main` or `refs/heads/main`.
+      let path = parts.dropFirst(parts[4] == "refs" ? 7 : 5)
+      return path.count > 2 ? path.joined(separator: "/") : nil
+    }
   }
 
   /// What tasks give to the module `k8s`, or copy to where k0s, k3s and RKE2 apply it.

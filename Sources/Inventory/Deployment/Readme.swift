@@ -45,6 +45,11 @@ struct Readme {
       }
   }
 
+  /// Whether it names a managed cluster.
+  var namesCloud: Bool {
+    Self.words(of: text[...]).contains { ["eks", "gke", "aks"].contains($0) }
+  }
+
   /// Whether it describes a cluster of one machine, and nowhere more nodes or a managed cluster.
   var describesOneNode: Bool {
     let hasOneMachine =

@@ -44,8 +44,10 @@ extension Cluster {
   /// Why a second pod would not survive the loss of a node, as it reads after "because": the cluster
   /// has one machine for everything. nil if it may have more.
   public var limitOfOneNode: String? {
-    if inputs.isOneMachine, nodes.isEmpty, hosts.isEmpty {
-      return "the README describes a cluster of one node"
+    if inputs.isOneMachine, nodes.isEmpty, hosts.count < 2,
+      configurations(InstallerDocuments.talhelper).isEmpty
+    {
+      return "the repository describes a cluster of one node"
     }
     guard controlPlaneHosts.count == 1, hosts.count == 1 else { return nil }
     let plans = configurations(InstallerDocuments.talhelper)

@@ -61,10 +61,11 @@ public enum ClusterReader {
     draft.inputs.patchesAdmissionOfTalos =
       draft.configurations.contains { $0.kind == InstallerDocuments.talos }
       && found.files.contains { $0.bytes.holds("/cluster/apiServer/admissionControl") }
-    if let readme = Readme(in: found) {
-      draft.inputs.isHomeLab = readme.describesHomeLab
-      draft.inputs.isOneMachine = readme.describesOneNode
-    }
+    let readme = Readme(in: found)
+    draft.inputs.isHomeLab = readme?.describesHomeLab == true
+    draft.inputs.isOneMachine =
+      readme?.describesOneNode == true || draft.configurations.contains(where: NodeRemarks.isAlone)
+      || found.speaksOfOneNode && !found.deployment.hasOtherClusters && readme?.namesCloud != true
     draft.inputs.unusedCertificates = ForgottenCertificates.places(in: draft, among: found.files)
     if !options.judgesAllFiles {
       leaveOutChartTests(&draft)
@@ -87,6 +88,11 @@ public enum ClusterReader {
     draft.isVersionOfNodes = draft.version == nil
     if draft.version == nil {
       draft.version = oldestKubelet(draft) ?? described.compactMap(\.version).min()
+    }
+    if draft.version == nil,
+      !draft.found.contains(where: { $0.invocation.program == .kubeAPIServer })
+    {
+      draft.version = draft.requestedVersion
     }
     join(described, &draft)
     if draft.version == nil { draft.version = oldestAPIServer(draft) ?? draft.requestedVersion }

@@ -22,6 +22,8 @@ public struct FoundInputs: Sendable {
   let memory = ReadMemory()
   /// What was found out about what runs.
   public var deployment = DeploymentNotes()
+  /// Whether documents and comments say that the cluster has one node.
+  var speaksOfOneNode = false
   var destinations = ChartDestinations()
   /// How many files `.kreadyignore` and `--exclude-path` left out.
   public var excluded = 0

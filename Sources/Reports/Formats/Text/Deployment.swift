@@ -85,6 +85,7 @@ extension DeploymentNotes {
       (all.count == 1 ? ": " : ", such as ") + (first.isEmpty ? "." : first.shownPath)
     }
     var texts: [String] = []
+    let refused = refused.filter { !$0.isBuilt }
     if let first = refused.first {
       let number = Set(refused.map(\.subject)).count
       let (count, whose) = (counted(number, "kustomization"), number == 1 ? "its" : "their")

@@ -1,0 +1,54 @@
+import Kubernetes
+import Text
+import YAML
+
+/// What documents and comments all over a repository say about the size of its cluster.
+enum NodeRemarks {
+  /// One or two files may have been copied from elsewhere.
+  private static let leastFiles = 3
+  /// What follows "single-node" where Kubernetes is meant, and not a database.
+  private static let clusters: Set<Substring> = [
+    "k3s", "k0s", "rke2", "talos", "microk8s", "kubeadm", "kubernetes", "k8s", "homelab",
+  ]
+  /// What stands before "single-node cluster" where the writer means the one at hand.
+  private static let pointers: Set<Substring> = ["#", "this", "our", "current", "currently"]
+  private static let doubts: Set<Substring> = [
+    "minikube", "kind", "k3d", "desktop", "local", "locally", "dev", "development", "staging",
+    "test", "testing", "not", "never", "replaced", "if", "was", "old", "previous", "ci",
+  ]
+
+  /// Whether several files speak of a cluster of one node.
+  static func sayOneNode(_ files: [SourceFile]) -> Bool {
+    files.count { file in
+      file.bytes.holds("ingle-node") && EnvironmentRank(file.path) <= .unknown
+        && !file.path.holds("charts/") && !file.path.holds("CHANGELOG")
+        && lines(of: file).contains(where: saysOneNode)
+    } >= leastFiles
+  }
+
+  /// Whether a comment says so where kubeadm is told to let pods run on the control plane.
+  static func isAlone(_ configuration: Object) -> Bool {
+    guard configuration.kind == "InitConfiguration",
+      let taints = configuration.node["nodeRegistration"]["taints"], taints.items.isEmpty
+    else { return false }
+    return lines(of: configuration.file).contains {
+      let words = Set($0.lowercased().pieces(atAnyOf: " \t\r.,;:()/-"))
+      return words.isSuperset(of: ["#", "single"]) && !words.isDisjoint(with: ["machine", "node"])
+        && words.isDisjoint(with: ["if", "for", "when", "not", "unless"])
+    }
+  }
+
+  private static func lines(of file: SourceFile) -> [Substring] {
+    String(decoding: file.bytes.prefix(200_000), as: UTF8.self).pieces("\n")
+  }
+
+  private static func saysOneNode(_ line: Substring) -> Bool {
+    guard line.holds("ingle-node"), line.utf8.count < 1_000 else { return false }
+    let words = line.lowercased().pieces(atAnyOf: " \t\r*_`.,;:()[]/|")
+    guard doubts.isDisjoint(with: words), let at = words.firstIndex(of: "single-node"), at > 0,
+      at + 1 < words.count, !words[..<at].contains("from")
+    else { return false }
+    return clusters.contains(words[at + 1])
+      || words[at + 1] == "cluster" && pointers.contains(words[at - 1])
+  }
+}
