@@ -49,7 +49,7 @@ extension Location {
 
   private static let lineFeed = UInt8(ascii: "\n")
   private static let sign = UInt8(ascii: "#")
-  /// A comment above it is about the whole object.
+  /// A comment above it is about the whole object, as one above `- hostname:` is about the machine.
   private static let firstField = "apiVersion:".utf8
   /// More than this is no remark on one value.
   private static let mostLines = 4
@@ -69,7 +69,8 @@ extension Location {
 
   private static func above(_ offset: Int, in bytes: [UInt8]) -> String? {
     guard var end = lineFeed(before: offset, in: bytes),
-      !bytes[(end + 1)...].starts(with: firstField)
+      !bytes[(end + 1)...].starts(with: firstField),
+      !bytes[(end + 1)...].drop(while: { $0 == 0x20 }).starts(with: "- hostname:".utf8)
     else { return nil }
     var text: [UInt8] = []
     // What the nearest lines say, from the start of a sentence if one is near.

@@ -16,7 +16,7 @@ public struct ChartRelease: Sendable {
   /// Whether Helm takes the version from the repository, and not from a folder or a digest.
   public let choosesVersion: Bool
   /// What the object sets in place of the chart's own values; later ones win.
-  let documents: [Node]
+  public let documents: [Node]
   /// Whether something else sets values too, such as parameters of Argo CD.
   let hasOtherValues: Bool
   /// Whether these may replace images or switch parts off.

@@ -54,6 +54,7 @@ final class AnswerCache: Sendable {
   let hasRemoteComponents = Once<Bool>()
   let hasKustomizations = Once<Bool>()
   let kindsInValues = Once<Set<String>>()
+  let labelsOfLocalVolumes = Once<Set<String>>()
   let claimOwners = Once<[ObjectIdentifier: Workload]>()
   let sharedTargets = Once<[String: [String: Int]]>()
   let wokenNames = Once<[String?: Set<String?>]>()

@@ -99,6 +99,8 @@ public enum LiteralCredential {
       return words.count == 1 && last == "pwd" ? nil : .password
     }
     if last == "pass", words.count > 1 { return .password }
+    // `neo4j/PASSWORD`
+    if words == ["neo4j", "auth"] { return .password }
     // `STRIPE_PUBLIC_API_KEY` is sent to browsers.
     if last == "key",
       words.contains("public") || words.contains("publishable")

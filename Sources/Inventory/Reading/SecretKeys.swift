@@ -20,7 +20,8 @@ enum SecretKeys {
       // The key of a service account of Google Cloud is in a string of JSON.
       let text = String(decoding: bytes, as: UTF8.self).pieces(around: "\\n").joined(
         separator: "\n")
-      let pem = text.pieces(around: "\"").joined(separator: "\n")
+      // In values of Helm, it is indented.
+      let pem = text.pieces(atAnyOf: "\"\n").map { $0.drop { $0 == " " } }.joined(separator: "\n")
       return isOpenSSHKey(pem)
         || KeyFile(Array(pem.utf8)).entries.contains { $0.isPrivate && !minor.contains($0.key) }
     }.map(\.0)

@@ -134,14 +134,26 @@ private func userInformation(_ bytes: [UInt8], from start: Int) -> Range<Int>? {
       if Array(bytes[start..<at]).holds("[^") { return nil }
       return password.map { $0 < at && !isReference(bytes[$0..<at]) } ?? false ? start..<at : nil
     case UInt8(ascii: ":"): password = password ?? at + 1
-    case UInt8(ascii: "/"), UInt8(ascii: "?"), UInt8(ascii: "#"), UInt8(ascii: "\""),
-      UInt8(ascii: "'"), UInt8(ascii: ","):
+    // People do not encode generated passwords. After a port or a variable, the path begins.
+    case UInt8(ascii: "/"), UInt8(ascii: ","):
+      guard let password, at - password > 3, at - password < 64,
+        isOfDatabase(before: start, in: bytes),
+        bytes[password] | 0x20 >= 97 && bytes[password] | 0x20 <= 122
+      else { return nil }
+    case UInt8(ascii: "?"), UInt8(ascii: "#"), UInt8(ascii: "\""), UInt8(ascii: "'"):
       return nil
     default: break
     }
     at += 1
   }
   return nil
+}
+
+/// Whether the scheme before an authority is that of a database or a broker.
+private func isOfDatabase(before start: Int, in bytes: [UInt8]) -> Bool {
+  ["postgres://", "postgresql://", "mysql://", "mongodb://", "redis://", "amqp://"].contains {
+    bytes[..<start].suffix($0.utf8.count).elementsEqual($0.utf8)
+  }
 }
 
 /// What makes the address of a webhook secret: whoever knows it can write to the channel. Examples with

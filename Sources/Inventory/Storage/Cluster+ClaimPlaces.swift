@@ -34,6 +34,30 @@ extension Cluster {
     return !volumes.isEmpty && volumes.allSatisfy(Self.isOnOneNode)
   }
 
+  /// Whether its pods can run on one node only: they name it, or select the label by which a local
+  /// volume finds its node.
+  public func isPinned(_ workload: Workload) -> Bool {
+    let spec = workload.template.spec
+    if spec["nodeName"].given != nil || spec["nodeSelector"]["kubernetes.io/hostname"] != nil {
+      return true
+    }
+    let labels = cache.labelsOfLocalVolumes.value {
+      var labels: Set<String> = []
+      for volume in objects("PersistentVolume", group: "") where volume.spec["local"].given != nil {
+        let terms = volume.spec["nodeAffinity"]["required"]["nodeSelectorTerms"].items
+        let all = terms.flatMap { $0["matchExpressions"].items }
+        guard all.count == 1, let key = all[0]["key"]?.text, !key.holds("kubernetes.io/"),
+          all[0]["operator"]?.text == "In", all[0]["values"].items.count == 1
+        else { continue }
+        labels.insert("\(key)=\(all[0]["values"].items[0].text ?? "")")
+      }
+      return labels
+    }
+    return spec["nodeSelector"].entries.contains {
+      labels.contains("\($0.key)=\($0.value.text ?? "")")
+    }
+  }
+
   /// Whether not even two pods on one node can mount it (for ZFS: openebs/zfs-localpv issue 152).
   private func mountsOnce(_ claim: Object) -> Bool {
     let claim = StorageClaim(object: claim, node: claim.node)

@@ -18,7 +18,7 @@ public enum SideRole: Sendable {
   case personal
   /// Only staff can reach it.
   case forStaff
-  /// Its webhooks check only custom resources.
+  /// Those of its webhooks that reject requests while it is down check only custom resources.
   case ownWebhooks
   /// It configures the proxies that requests go through.
   case controlOfProxies
@@ -35,7 +35,7 @@ public enum SideRole: Sendable {
     case .administration: "it seems to be a tool for administrators"
     case .personal: "it seems to be the desktop or editor of one person"
     case .forStaff: "only internal routes lead to it"
-    case .ownWebhooks: "its webhooks check only custom resources"
+    case .ownWebhooks: "only custom resources need its webhooks"
     case .controlOfProxies: "running proxies keep serving without it"
     case .minor: "no route leads to it, and no replicated workload is known to call it"
     }
@@ -123,11 +123,18 @@ extension TrafficFacts {
   /// `wiki` for `wiki-postgres`, and for `postgres` in the namespace `wiki`.
   private func namesake(of helper: Workload) -> Workload? {
     let stem = String(helper.name.dropLast(helper.name.lastPiece("-").count + 1))
-    let name = stem.isEmpty ? helper.namespace ?? "" : stem
-    return ["Deployment", "StatefulSet"].lazy.compactMap {
-      cluster.referenced($0, name, from: helper.object)
+    let first = String(helper.name.prefix { $0 != "-" })
+    // `wiki-events-db` in the namespace or the folder `wiki`.
+    let isOfNamespace =
+      first != helper.name
+      && (first == helper.namespace || first == helper.object.sourceFolder.lastPiece("/"))
+    for name in [stem.isEmpty ? helper.namespace ?? "" : stem] + (isOfNamespace ? [first] : []) {
+      for kind in ["Deployment", "StatefulSet"] {
+        let found = cluster.referenced(kind, name, from: helper.object)
+        if let found, found.name == name { return Workload(found) }
+      }
     }
-    .first { $0.name == name }.flatMap(Workload.init)
+    return nil
   }
 
   /// A login proxy matters no more than what stands behind it. One that an ingress controller asks
@@ -231,7 +238,8 @@ extension TrafficFacts {
     }
     let groups = clients.flatMap { $0.node["webhooks"].items }
       .filter { webhook in
-        services.contains { $0.name == webhook["clientConfig"]["service"]["name"]?.text }
+        webhook["failurePolicy"]?.text != "Ignore"
+          && services.contains { $0.name == webhook["clientConfig"]["service"]["name"]?.text }
       }
       .flatMap { $0["rules"].items }.flatMap { $0["apiGroups"].items }.map { $0.text ?? "" }
     return !groups.isEmpty && groups.allSatisfy { $0.holds(".") && !$0.hasSuffix(".k8s.io") }

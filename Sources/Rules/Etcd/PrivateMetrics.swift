@@ -12,9 +12,10 @@ extension Etcd {
       """,
     fix: Fix(
       """
-      Set --listen-metrics-urls=http://127.0.0.1:2381, and point the probes of the etcd pod to this \
-      address. Scrape the metrics from the host, or add an https:// URL with client certificates \
-      after it.
+      If Prometheus scrapes this address, first let it scrape from the host or an https:// URL with \
+      client certificates, or its alerts on etcd stop. Then set \
+      --listen-metrics-urls=http://127.0.0.1:2381, followed by that URL. If etcd runs in a pod, \
+      point its probes to 127.0.0.1.
       """,
       .set("listen-metrics-urls", to: "http://127.0.0.1:2381")),
     needs: [.etcd],

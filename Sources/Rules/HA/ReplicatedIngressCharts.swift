@@ -158,7 +158,7 @@ extension HA {
       return .notApplicable
     }
     return .fails(
-      "\(scaler == nil ? "runs" : "can run") only one ingress controller (\(path) is \(written == nil ? "not set" : "1"))",
+      "\(scaler == nil ? "runs only" : "can scale down to") one ingress controller (\(path) is \(written == nil ? "not set" : "1"))",
       at: written?.location ?? release.location,
       fix: isTraefik && keepsCertificates(release.values) ? fixForACME : nil
     ).mitigated(

@@ -134,6 +134,9 @@ extension Images {
       # not applicable: it follows the release of the cluster
       -- Deployment --
       spec.template.spec.containers: [{name: a, image: "image-registry.openshift-image-registry.svc:5000/openshift/cli:latest"}]
+      # passes: one numbered build
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, image: "registry.example/web:latest-build-954"}]
       """,
     judging: \.imageUses
   ) { use, cluster in
@@ -178,7 +181,7 @@ extension Images {
   /// Tags that each build of a branch takes over.
   static let movingTags: Set<String> = [
     "latest", "main", "master", "head", "trunk", "dev", "devel", "develop", "development", "edge",
-    "nightly", "daily", "canary", "snapshot", "unstable", "next",
+    "nightly", "daily", "canary", "snapshot", "unstable", "next", "testing", "alpha", "beta",
   ]
 
   /// Whether builds take the tag over: `main`, `latest-alpine`, `jdk21-latest`. After the name of a
@@ -186,9 +189,10 @@ extension Images {
   static func moves(_ tag: String) -> Bool {
     let words = tag.lowercased().pieces(atAnyOf: "-.").map(String.init)
     guard let first = words.first, let last = words.last else { return false }
-    // `latest-20240501` is one build.
+    // `latest-20240501` and `latest-build-954` are one build each.
     let isDated = words.contains { $0.utf8.count >= 6 && $0.allSatisfy(\.isNumber) }
-    if first == "latest" || last == "latest" { return !isDated }
+    let isNumbered = words.dropLast().last == "build" && Int(last) != nil
+    if first == "latest" || last == "latest" { return !isDated && !isNumbered }
     // Each release to an environment takes over its name.
     if words.count == 1, ["prod", "production", "staging"].contains(first) { return true }
     return movingTags.contains(first)

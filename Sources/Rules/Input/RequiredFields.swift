@@ -120,6 +120,27 @@ extension Input {
       kind: Deployment
       metadata: {name: a, annotations: {argocd.argoproj.io/sync-options: "ServerSideApply=true,Validate=false"}}
       spec: ↓{template: {spec: {containers: [{name: a}]}}}
+      # fails: only v2 has chartRef
+      apiVersion: apiextensions.k8s.io/v1
+      kind: CustomResourceDefinition
+      metadata: {name: helmreleases.helm.toolkit.fluxcd.io}
+      spec:
+        group: helm.toolkit.fluxcd.io
+        scope: Namespaced
+        names: {kind: HelmRelease, plural: helmreleases}
+        versions:
+        - name: v2beta1
+          served: true
+          storage: true
+          schema:
+            openAPIV3Schema:
+              type: object
+              properties: {spec: {type: object, required: [chart], properties: {chart: {type: object}}}}
+      ---
+      apiVersion: helm.toolkit.fluxcd.io/v2beta1
+      kind: HelmRelease
+      metadata: {name: db}
+      spec: {chartRef: ↓{kind: OCIRepository, name: db}}
       """,
     judging: \.objectFields
   ) { fields, cluster in
@@ -133,6 +154,16 @@ extension Input {
     let absent = fields.problems?.count { $0.kind == .missing && !$0.path.holds("[") } ?? 0
     if absent > 2, !KindNames.isBuiltIn(fields.object.apiVersion) {
       return .notAssessed(missing: .finalValues)
+    }
+    if fields.object.kind == "HelmRelease", let source = fields.object.spec["chartRef"],
+      fields.problems?.contains(where: { $0.kind == .missing && $0.name == "chart" }) == true
+    {
+      return .fails(
+        "has spec.chartRef, which its API version does not know, and no spec.chart",
+        at: source.location,
+        fix:
+          "Upgrade to Flux 2.3 or newer, and set apiVersion: helm.toolkit.fluxcd.io/v2. Until then, use spec.chart with a HelmRepository.",
+        leading: ["input/known-fields"])
     }
     if let value = strayValue(in: fields) {
       return .fails(

@@ -70,6 +70,10 @@ extension Network {
       spec:
         chart: {spec: {chart: ingress-nginx, version: 4.14.1, sourceRef: {kind: HelmRepository}}}
         values: {controller: {allowSnippetAnnotations: ↓true}}
+      # fails, mitigated: only a comment has the word root
+      -- Ingress --
+      metadata.annotations:
+        nginx.ingress.kubernetes.io/server-snippet: ↓"# redirect the root\\nrewrite ^/$ /shop;"
       """,
     judging: subjects
   ) { object, cluster in
@@ -110,9 +114,10 @@ extension Network {
     let inner: [StaticString] = [
       "_pass http://169.254.", "_pass http://127.", "_pass http://localhost", "_log /etc/",
     ]
-    return inner.contains(where: (snippet.text ?? "").holds)
-      || snippet.holdsUnknown && !(snippet.text ?? "").holds(";")
-      || (snippet.text ?? "").pieces(atAnyOf: " \t\n;{}\"'").contains {
+    let text = (snippet.text ?? "").pieces("\n")
+      .filter { !$0.drop(while: \.isWhitespace).hasPrefix("#") }.joined(separator: "\n")
+    return inner.contains(where: text.holds) || snippet.holdsUnknown && !text.holds(";")
+      || text.pieces(atAnyOf: " \t\n;{}\"'").contains {
         $0.holds("_lua") || $0.hasPrefix("lua_") || $0.hasPrefix("js_")
           || ["alias", "root", "include", "load_module", "ssl_engine"].contains($0)
       }

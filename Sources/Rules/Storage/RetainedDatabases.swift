@@ -181,7 +181,10 @@ private struct VolumeIndex: Sendable {
     if let volume = bound.first(where: Self.isDeletedWithClaim) {
       return .fails(
         "stores its data on PersistentVolume \(volume.name), which is deleted with its claim",
-        related: [Related("has the reclaim policy Delete", at: volume.location)])
+        related: [Related("has the reclaim policy Delete", at: volume.location)],
+        fix: volume.metadata["uid"] == nil
+          ? "Set persistentVolumeReclaimPolicy: Retain in the manifest of the PersistentVolume; this needs no restart. The next apply would undo a kubectl patch."
+          : nil)
     }
     if !bound.isEmpty { return .passes }
     let unknown = Verdict.notAssessed(missing: .objects("PersistentVolume"))

@@ -192,7 +192,7 @@ extension TLS {
         """
     case .secret:
       return
-        "Renew the certificate in the Secret, or let cert-manager manage it. If its CA changes, update each caBundle that has the old one."
+        "Renew the certificate in the Secret, or let cert-manager manage it. If its CA changes, update each caBundle and ConfigMap that has the old one."
     case .kubeconfigAuthority:
       return "Set certificate-authority-data in the kubeconfig to the current CA certificate."
     case .file, .kubeconfigUser, .document: return renewalOfFile(use)

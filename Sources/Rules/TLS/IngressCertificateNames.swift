@@ -70,7 +70,8 @@ extension TLS {
       related: [Related("certificate", at: use.certificate)],
       fix: isOfEntry
         ? "List the hosts of the rules in the tls entry; the certificate already contains them."
-        : nil)
+        : nil
+    ).mitigated(by: isOfEntry ? "the certificate has the hosts that the Ingress serves" : nil)
   }
 }
 

@@ -54,7 +54,12 @@ extension Workloads {
     if most > least { return .passes }
     if most == least {
       if let idle = autoscaler.spec["idleReplicaCount"]?.int, idle < least { return .passes }
-      return .fails("cannot scale: \(lower) and \(upper) are both \(most)", at: written.location)
+      // workloads/autoscaler-floor asks for a second replica.
+      return .fails(
+        "cannot scale: \(lower) and \(upper) are both \(most)", at: written.location,
+        fix: most == 1
+          ? "If the application can run more than once, raise both numbers, and keep the maximum above the minimum. Otherwise, delete the autoscaler."
+          : nil)
     }
     // objects/accepted-policies reports a HorizontalPodAutoscaler that the API server rejects.
     return isOfKEDA

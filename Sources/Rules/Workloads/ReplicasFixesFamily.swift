@@ -99,9 +99,12 @@ extension Workloads {
       )
     }
     if workload.runs(["keycloak"]) { return fixForKeycloakCaches }
-    let spec = workload.template.spec
-    if spec["nodeName"].given != nil || spec["nodeSelector"]["kubernetes.io/hostname"] != nil {
-      return fixForOneNode
+    if cluster.isPinned(workload) { return fixForOneNode }
+    if workload.template.running.contains(where: {
+      $0.node["resources"]["limits"].entries.contains { $0.key.hasSuffix("/gpu") }
+    }) {
+      return
+        "Each pod needs a GPU of its own. Set replicas: 2 if another node has one free. Otherwise, waive the finding."
     }
     if workload.neverOverlaps {
       return """
