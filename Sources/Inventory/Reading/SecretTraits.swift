@@ -12,7 +12,6 @@ public struct SecretTraits: Sendable {
   private var issuers: [Location: String] = [:]
   private var privateKeys: Set<Location> = []
   private var unsealKeys: Set<Location> = []
-  private var addresses: Set<Location> = []
   private var scripts: Set<Location> = []
   private var requests: Set<Location> = []
   private var ofResources: [Location: [TakenCredential]] = [:]
@@ -29,18 +28,6 @@ public struct SecretTraits: Sendable {
 
   /// Whether the value of a Secret is a program that does not speak of credentials.
   public func isScript(_ value: Node) -> Bool { scripts.contains(value.location) }
-
-  /// Whether the value of a Secret is the URL of a Service, without a login, a query or a long part
-  /// that could be a key.
-  public func isAddress(_ value: Node) -> Bool { addresses.contains(value.location) }
-
-  private static func isAddress(_ bytes: [UInt8]) -> Bool {
-    guard bytes.starts(with: "http".utf8), bytes.count < 200 else { return false }
-    let parts = String(decoding: bytes, as: UTF8.self).pieces("/")
-    return parts.count > 1 && parts[1].holds(".svc")
-      && !bytes.contains { $0 <= 0x20 || "@?#=".utf8.contains($0) }
-      && parts.dropFirst(2).allSatisfy { $0.utf8.count < 10 }
-  }
 
   /// Whether the value of a Secret only asks to be replaced, as `CHANGEME` does.
   public func asksForChange(_ value: Node) -> Bool { requests.contains(value.location) }
@@ -137,7 +124,6 @@ public struct SecretTraits: Sendable {
           }
         }
         for (value, bytes) in values where Self.isScript(bytes) { scripts.insert(place(value)) }
-        addresses.formUnion(values.filter { Self.isAddress($1) }.map { place($0.0) })
         requests.formUnion(values.filter { Self.asksForChange($1) }.map { place($0.0) })
         for (value, bytes) in values where bytes.holds("receivers") {
           let file = SourceFile(path: clean.path, bytes: bytes)

@@ -1,7 +1,7 @@
 /// Input files are valid, and Kubernetes reads them as their authors intended.
 enum Input: Area {
   static let id = "input"
-  static let title = "Inputs"
+  static let title = "Syntax, builds"
   static let rules: [Rule] = [
     readable, uniqueKeys, knownFields, effectiveSafeguards, fieldTypes, requiredFields, quotedTexts,
     knownConfigurationFields, configurationFieldTypes, validKubeconfigs, wholeTexts,
