@@ -109,7 +109,7 @@ extension ImageReference {
     "foundationdb", "graphdb", "greptimedb", "immudb", "iotdb", "kurrentdb", "orientdb", "paradedb",
     "questdb", "ravendb", "scylladb", "surrealdb", "dynamodb", "typedb", "edgedb", "arcadedb",
     "terminusdb", "cnosdb", "spacetimedb", "cratedb", "yugabytedb", "documentdb", "griddb",
-    "lancedb", "vectordb",
+    "lancedb", "vectordb", "vchord-postgres", "pgvecto-rs",
   ]
 
   private static let caches: Set<String> = [

@@ -1,3 +1,4 @@
+import Flags
 import Kubernetes
 import Testing
 import Text
@@ -72,5 +73,52 @@ import Text
       ("talos/patch.yaml", "cluster:\n  extraManifests: [\(url)]\n"), (path, Self.map("b")),
     ]
     #expect(read(files).clusters == ["": names])
+  }
+
+  @Test(arguments: [
+    (["apps_dev", "apps_prd"], ["dev", "prd"], ["prd"]),
+    (["apps", "prod-apps"], ["apps", "prod"], ["prod"]),
+    (["apps_eu", "apps_prd"], [""], []),
+  ])
+  func foldersWithOneStemAreEnvironments(
+    _ folders: [String], _ names: [String], _ decisive: [String]
+  ) {
+    let files = folders.flatMap { folder in
+      ["a", "b", "c"].map { ("\(folder)/\($0).yaml", Self.deployment($0, 1)) }
+    }
+    #expect(read(files).clusters.keys.sorted() == names)
+    #expect(read(files).decisive == decisive)
+  }
+
+  @Test func eachReleaseOfASharedChartIsMissing() {
+    let files: [(String, String)] =
+      [("charts/app/Chart.yaml", "apiVersion: v2\nname: app\nversion: 1.0.0\n")]
+      + ["a", "b"].map {
+        ("argocd/\($0).yaml", Self.application($0, "charts/app, helm: {valueFiles: [\($0).yaml]}"))
+      }
+    let commands = clusters(files)[""]?.inputs.deployment.missing.compactMap(\.rendering)
+    #expect(commands?.contains("helm template b charts/app -f charts/app/b.yaml") == true)
+  }
+
+  @Test func scriptsApplyFilesBelowAVariable() {
+    let files: [(String, String)] = [
+      ("argocd/web.yaml", Self.application("web", "web")), ("web/a.yaml", Self.map("a")),
+      ("scripts/setup.sh", "kubectl apply -f \"${MANIFESTS}/b.yaml\"\n"),
+      ("setup/b.yaml", Self.map("b")), ("setup/c.yaml", Self.map("c")),
+    ]
+    #expect(read(files).clusters == ["": ["a", "b"]])
+  }
+
+  @Test func variablesOfTalhelperTellTheVersion() {
+    let plan = """
+      clusterName: home
+      endpoint: https://192.0.2.1:6443
+      kubernetesVersion: ${kubernetesVersion}
+      nodes: [{hostname: a, ipAddress: 192.0.2.1, controlPlane: true}]
+      """
+    let files = [
+      ("talos/talconfig.yaml", plan), ("talos/talenv.yaml", "kubernetesVersion: v1.36.4"),
+    ]
+    #expect(clusters(files)[""]?.version?.minor == 36)
   }
 }

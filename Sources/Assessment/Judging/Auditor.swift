@@ -117,7 +117,9 @@ public enum Auditor {
     let groups = FindingGroups.of(failed, writtenWaivers).map { all, same in
       let severe = same.filter { reasons[$0] == nil }
       let worst = severe.isEmpty ? same : severe
-      let production = worst.first { failed[$0].object?.name.pieces("-").contains("prod") == true }
+      let marked =
+        worst.count == 1 ? [] : worst.filter { failed[$0].object?.isMarkedForProduction == true }
+      let production = marked.count < worst.count ? marked.first : nil
       let real = worst.filter { worst.count == 1 || !isForDevelopment(failed[$0]) }
       let plain = real.first { failed[$0].object?.name.hasSuffix("-dev") != true }
       let shown: Int = production ?? plain ?? real.first ?? worst[0]

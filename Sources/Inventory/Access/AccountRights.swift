@@ -33,10 +33,13 @@ struct AccountRights: Sendable {
 extension AccessFacts {
   /// The rights that roles in the input give to the service account of a workload.
   func rights(of workload: Workload) -> AccountRights {
-    let key = "\(workload.namespace ?? "")/\(workload.template.serviceAccountName)"
+    // Without a namespace, the account `default` of one folder is not that of another.
+    let account = workload.template.serviceAccountName
+    let folder = workload.namespace == nil && account == "default" ? workload.object.folder : nil
+    let key = "\(workload.namespace ?? "")/\(account)/\(folder ?? "")"
     if let known = cluster.cache.rights.withLock({ $0[key] }) { return known }
-    let rights = AccountRights(
-      bindings(ofAccountOf: workload).compactMap { role(of: $0) }.flatMap(\.rules))
+    let own = bindings(ofAccountOf: workload).filter { folder == nil || $0.object.folder == folder }
+    let rights = AccountRights(own.compactMap { role(of: $0) }.flatMap(\.rules))
     cluster.cache.rights.withLock { $0[key] = rights }
     return rights
   }

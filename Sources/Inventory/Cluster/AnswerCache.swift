@@ -55,6 +55,7 @@ final class AnswerCache: Sendable {
   let hasKustomizations = Once<Bool>()
   let kindsInValues = Once<Set<String>>()
   let labelsOfLocalVolumes = Once<Set<String>>()
+  let namespacesOfLocalCharts = Once<Set<String>>()
   let claimOwners = Once<[ObjectIdentifier: Workload]>()
   let sharedTargets = Once<[String: [String: Int]]>()
   let wokenNames = Once<[String?: Set<String?>]>()

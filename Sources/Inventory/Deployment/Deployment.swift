@@ -47,6 +47,8 @@ struct Deployment {
     if folders.count > 1 { return folders }
     let environments = EnvironmentFolders.split(only)
     if environments.count > 1 { return environments }
+    let suffixed = SuffixedFolders.split(only)
+    if suffixed.count > 1 { return suffixed }
     let guessed = ClusterFolders.splitByWorkloads(only)
     if guessed.count > 1 || judgesAll { return guessed }
     return EnvironmentFiles.split(only)

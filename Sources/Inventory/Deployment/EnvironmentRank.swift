@@ -64,7 +64,7 @@ enum EnvironmentRank: Int, Comparable {
   ]
   private static let ofDevelopment: Set<Substring> = [
     "dev", "develop", "development", "test", "testing", "local", "kind", "minikube",
-    "sandbox", "sbox", "tst", "ci", "e2e", "demo", "example", "preview", "review", "devnet",
+    "sandbox", "sbox", "sbx", "tst", "ci", "e2e", "demo", "example", "preview", "review", "devnet",
     "vagrant", "dummy", "gha",
   ]
 

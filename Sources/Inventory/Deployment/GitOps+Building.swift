@@ -169,7 +169,14 @@ extension GitOps {
       // Without a build, not even its own file can be read.
       mistakes = build?.mistakes ?? [error]
     }
-    let others = unexcused(mistakes, in: folder, isByHand: finish == nil)
+    var others = unexcused(mistakes, in: folder, isByHand: finish == nil)
+    // Flux reads the first kustomization leniently and writes it anew (fluxcd/pkg, `kustomize`,
+    // `Generator.WriteFile`).
+    if finish?.isOfFlux == true, build == nil, others.count == 1, others[0].place.path == file.path,
+      others[0].message.hasPrefix("has the unknown field")
+    {
+      others[0].doubt = "Flux drops the field and builds the rest"
+    }
     step.mistakes += others
     guard let build else {
       step.folders.insert(folder)

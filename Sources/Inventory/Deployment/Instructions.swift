@@ -65,11 +65,15 @@ struct Instructions {
   /// tests or other environments than production.
   func appliedFiles(in tree: InputTree) -> Set<String> {
     var applied: Set<String> = []
-    for file in texts where file.path.hasSuffix(".sh") && file.bytes.holds("kubectl") {
+    let scripts = texts.filter { $0.path.hasSuffix(".sh") && $0.bytes.holds("kubectl") }
+    let all = scripts.isEmpty ? [] : tree.files(below: "/")
+    let byName = Dictionary(grouping: all) { $0.path.lastPiece("/") }
+    for file in scripts {
       let own = TreePath.parent(tree.path(of: file))
       let script: String =
         tree.folders(of: file).joined(separator: "/") + "/" + TreePath.lastPart(file.path)
-      guard EnvironmentRank(script) <= .unknown, SetAside.folder(in: script[...]) == nil else {
+      let aside = SetAside.folder(in: script.replacing("scripts/", with: "")[...])
+      guard EnvironmentRank(script) <= .unknown, aside == nil else {
         continue
       }
       let lines = Self.commands(in: file).filter { $0.holds("kubectl") && !$0.holds("--dry-run") }
@@ -82,10 +86,19 @@ struct Instructions {
         for (flag, word) in zip(words, words.dropFirst())
         where flag == "-f" && !deleted.contains(word) {
           let name = String(word)
-          guard EnvironmentRank(name) <= .unknown, let path = TreePath.join(own, name) else {
-            continue
+          guard EnvironmentRank(name) <= .unknown else { continue }
+          if name.hasPrefix("$") {
+            // `${MANIFESTS}/issuer.yaml` is the only file with such a path.
+            let end = name.drop { $0 != "/" }
+            let same = byName[end.lastPiece("/"), default: []].filter { $0.path.hasSuffix(end) }
+            if same.count == 1, !end.isEmpty,
+              EnvironmentRank(tree.folders(of: same[0].file).joined(separator: "/")) <= .unknown
+            {
+              applied.insert(same[0].path)
+            }
+          } else if let path = TreePath.join(own, name) {
+            applied.insert(path)
           }
-          applied.insert(path)
         }
       }
     }

@@ -34,7 +34,9 @@ extension ClusterReader {
       draft.inputs.deployment.missing.append(
         .init(kind: .resourceSet, name: object.name, place: object.location))
     }
-    draft.inputs.deployment.missing += LocalCharts.missing(in: found.files)
+    let charts = LocalCharts.missing(in: found.files)
+    draft.inputs.deployment.missing += DeployedCharts.missing(among: draft.objects, charts: charts)
+    draft.inputs.deployment.missing += charts
     draft.inputs.deployment.missing += ScriptedReleases.missing(
       in: found, besides: draft.releases + draft.kustomizedCharts)
     draft.chartDefaults = ChartRelease.defaults(

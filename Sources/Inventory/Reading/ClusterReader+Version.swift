@@ -24,6 +24,19 @@ extension ClusterReader {
       ?? draft.objects.compactMap { OpenShift.kubernetes(in: $0)?.version }.min()
   }
 
+  /// `talenv.yaml` beside `talconfig.yaml` has the values of its variables.
+  static func versionOfTalhelper(_ draft: Draft, _ found: FoundInputs) -> Version? {
+    let plans = draft.configurations.filter { $0.kind == InstallerDocuments.talhelper }
+    guard plans.count == 1, let plan = plans.first,
+      let written = plan.node["kubernetesVersion"]?.text, written.hasPrefix("${"),
+      let file = found.files.first(where: {
+        $0.path.lastPiece("/") == "talenv.yaml" && $0.path.folder == plan.file.path.folder
+      })
+    else { return nil }
+    let name = String(written.dropFirst(2).dropLast())
+    return Stream(reading: file).documents.first[name]?.text.flatMap { Version($0) }
+  }
+
   static func oldestKubelet(_ draft: Draft) -> Version? {
     draft.objects.compactMap(ClusterNode.init).compactMap { node in
       node.nodeInfo["kubeletVersion"]?.text.flatMap { Version($0) }

@@ -84,7 +84,7 @@ public enum ClusterReader {
     }
     draft.configurations += draft.objects.flatMap(KubeadmReader.filesOfAPIServer)
     let described = InstallerReader.read(draft)
-    draft.version = options.version ?? configuredVersion(draft)
+    draft.version = options.version ?? configuredVersion(draft) ?? versionOfTalhelper(draft, found)
     draft.isVersionOfNodes = draft.version == nil
     if draft.version == nil {
       draft.version = oldestKubelet(draft) ?? described.compactMap(\.version).min()

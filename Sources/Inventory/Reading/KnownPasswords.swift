@@ -38,6 +38,9 @@ extension LiteralCredential {
     let phrases: Set<String> = [
       "changeme", "changeit", "changethis", "pleasechangeme", "pleasechangethis", "somesecretkey",
     ]
+    // `your-secret-key-change-in-production`
+    let ends = ["change", "changeme", "changethis", "changeit"].map { $0 + "inproduction" }
+    if ends.contains(where: lower.filter(\.isLetter).hasSuffix) { return true }
     return [lower.filter(\.isLetter), String(read.filter(\.isLetter))].contains(
       where: phrases.contains)
   }

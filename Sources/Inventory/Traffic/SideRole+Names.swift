@@ -44,7 +44,7 @@ extension Workload {
     if isDaemon, Self.logCollectors.contains(program?.baseName ?? "") { return true }
     let flags = template.running.flatMap(\.settings).map(\.name)
     return name.hasPrefix("cert-manager-webhook-")
-      || ["argocd", "argocli"].contains(program?.baseName ?? "")
+      || ["argocd", "argocli", "ghproxy"].contains(program?.baseName ?? "")
       || flags.contains { $0 == "github-endpoint" }
         && flags.contains { $0.hasPrefix("github-") && $0.hasSuffix("-path") }
   }

@@ -61,7 +61,13 @@ extension TrafficFacts {
     {
       return .controlOfProxies
     }
-    if entrances.isEmpty, workload.isPartOfTool || services.contains(where: interceptsEvents) {
+    // The manifests of Prow give every part a NodePort.
+    let isInternal =
+      entrances.isEmpty
+      || workload.program?.repository.holds("prow/") == true
+        && entrances.allSatisfy { $0.spec["type"]?.text == "NodePort" }
+        && !["hook", "deck"].contains(workload.program?.baseName)
+    if isInternal, workload.isPartOfTool || services.contains(where: interceptsEvents) {
       return .tooling
     }
     if ["webtop", "code-server", "openvscode-server"].contains(where: {

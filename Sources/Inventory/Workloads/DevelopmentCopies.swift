@@ -184,6 +184,15 @@ extension Cluster {
 }
 
 extension Object {
+  /// Whether its name, its namespace or its folder names production. It only decides which of several
+  /// copies a report names.
+  public var isMarkedForProduction: Bool {
+    [name[...], (namespace ?? "")[...], folder].contains {
+      $0.pieces(atAnyOf: "-_/").contains(where: \.isCalledProduction)
+        && EnvironmentRank(String($0)) == .production
+    }
+  }
+
   /// Whether its namespace ends as those of tests do. Without a counterpart in production that proves
   /// nothing, so it only decides which objects a report names first.
   public var isInTestNamespace: Bool {

@@ -165,6 +165,7 @@ extension Paper {
     if !owners.isEmpty { row("Owners", owners, "--group-by owner") }
     if let absent = audit.context.inputs.deployment.absent { row("Not judged", absent, "--all") }
     for text in audit.context.inputs.deployment.textsOnLeftOut { row("Left out", text) }
+    let locked = audit.context.inputs.encrypted.count { $0.reason == "git-crypt" }
     let missing = audit.missingInputs
     if audit.score.coverage < 100, !missing.isEmpty, audit.readiness != .notAudited {
       let needs = missing.prefix(2)
@@ -172,12 +173,17 @@ extension Paper {
       var text = "\(100 - audit.score.coverage) % of the checks need "
       text += "\(names.joined(separator: ", and ")) (--show missing)"
       // With charts that are not rendered, much would count as missing.
-      if needs.contains(where: \.isWholeCluster), audit.context.inputs.deployment.missing.isEmpty {
+      if needs.contains(where: \.isWholeCluster), audit.context.inputs.deployment.missing.isEmpty,
+        locked == 0
+      {
         text += ". If this is the whole cluster, add --complete."
       }
       row("Not checked", text)
     }
     for notice in audit.context.inputs.notices { row("Note", notice) }
+    if locked > 0 {
+      row("Encrypted", "\(counted(locked, "file")) not audited; run git-crypt unlock first", "-v")
+    }
     let templates = audit.context.inputs.templates.count
     if templates > 0 {
       row(

@@ -1,0 +1,81 @@
+import Kubernetes
+import Text
+
+/// Folders for environments whose names have a stem in common, as `apps_dev` and `apps_prd`, or `apps`
+/// and `prod-apps`.
+enum SuffixedFolders {
+  /// A folder of such a family.
+  private struct Member: Hashable {
+    /// The folder above and the stem.
+    let family: String
+    /// `prd`; empty for the stem alone.
+    let mark: Substring
+  }
+
+  /// One for each environment, if most workloads are in such folders. Other files go to all.
+  static func split(_ inputs: ClusterInputs) -> [ClusterInputs] {
+    let files = inputs.found.files
+    let byFolder = Dictionary(grouping: files.indices) { files[$0].path.folder }
+    let families = Set(
+      byFolder.keys.flatMap(members).filter(\.mark.isCalledProduction).map(\.family))
+    if families.isEmpty { return [inputs] }
+    // The outermost folder decides.
+    var members = [Member?](repeating: nil, count: files.count)
+    for (folder, positions) in byFolder {
+      let member = Self.members(in: folder).first { families.contains($0.family) }
+      for position in positions { members[position] = member }
+    }
+    var workloads: [Member?: Set<String>] = [:]
+    for (file, member) in zip(files, members) where Manifests.mayRun(file) {
+      let own = Manifests.onlyObjects(in: file).filter { $0.template != nil }
+      workloads[member, default: []].formUnion(own.map(\.name))
+    }
+    let ranked = workloads.compactMap { member, names in
+      member.flatMap { $0.mark.isCalledProduction ? (member: $0, names: names) : nil }
+    }
+    guard
+      let main = ranked.max(by: {
+        ($0.names.count, $0.member.family, $0.member.mark)
+          < ($1.names.count, $1.member.family, $1.member.mark)
+      }), main.names.count > 2, main.names.count >= workloads[nil, default: []].count
+    else { return [inputs] }
+    let marks = workloads.compactMap { member, names -> Substring? in
+      guard let member, member.family == main.member.family else { return nil }
+      let common = names.intersection(main.names).count
+      // The stem alone may be what all environments have in common.
+      let isAlike =
+        member.mark.isEmpty ? common * 2 > max(names.count, main.names.count) : common > 2
+      return isAlike ? member.mark : nil
+    }
+    guard (2...Environments.mostClusters).contains(marks.count) else { return [inputs] }
+    let stem = String(main.member.family.lastPiece("/"))
+    return marks.sorted { (EnvironmentRank(String($0)), $0) < (EnvironmentRank(String($1)), $1) }
+      .map { mark in
+        var found = inputs.found
+        found.count = found.count ?? files.count
+        found.files = zip(files, members).filter { _, member in
+          member.map { $0.mark == mark || !marks.contains($0.mark) } ?? true
+        }.map(\.0)
+        return ClusterInputs(
+          name: mark.isEmpty ? stem : String(mark), isDecisive: mark.isCalledProduction,
+          found: found)
+      }
+  }
+
+  /// What each folder of a path would be in a family, the outermost first.
+  private static func members(in path: Substring) -> [Member] {
+    path.pieces("/").map { name in
+      let above = path[..<name.startIndex]
+      let words = name.pieces(atAnyOf: "-_")
+      guard words.count > 1, let first = words.first, let last = words.last else {
+        return Member(family: "\(above)\(name)", mark: "")
+      }
+      if EnvironmentRank(String(last)) != .unknown {
+        return Member(family: "\(above)\(name.dropLast(last.count + 1))", mark: last)
+      }
+      return EnvironmentRank(String(first)) == .unknown
+        ? Member(family: "\(above)\(name)", mark: "")
+        : Member(family: "\(above)\(name.dropFirst(first.count + 1))", mark: first)
+    }
+  }
+}
