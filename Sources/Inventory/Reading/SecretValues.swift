@@ -12,7 +12,9 @@ extension Redaction {
       for entry in node[field].entries where !isCertificate(entry.value, field: field) {
         // `kready collect` leaves this in place of each value.
         if entry.value.text == "REMOVED+" || isReference(entry.value, field: field)
-          || namesPlace(entry.key) && isPlainAddress(entry.value, field: field)
+          || (namesPlace(entry.key)
+            || entry.key == "address" && entry.value.text?.holds(".svc") == true)
+            && isPlainAddress(entry.value, field: field)
         {
           add(entry.value, &harmless)
         } else {

@@ -14,9 +14,10 @@ extension Cluster {
   private func makesWorkloads(_ workload: Workload) -> Bool {
     let rights = access.rights(of: workload)
     guard rights.watches, rights.createsWorkloads else { return false }
-    // All pods without an account of their own get the rights that one of them needs.
-    return workload.template.serviceAccountName != "default"
-      || !services(of: workload).contains(where: traffic.isRouted)
+    // An API that starts workloads for its users has users all the same. With data of its own, it is
+    // a program such as Jenkins, which cannot run twice.
+    return !services(of: workload).contains(where: traffic.isRouted)
+      || workload.hasPersistentVolumes && workload.template.serviceAccountName != "default"
   }
 
   /// Whether it works on objects of the API and not for clients: it may watch some.

@@ -116,6 +116,16 @@ extension Backup {
       kind: RecurringJob
       metadata: {name: daily, namespace: longhorn-system}
       spec: {task: backup, groups: [default]}
+      # fails: it skips the archive
+      apiVersion: postgresql.cnpg.io/v1
+      kind: Cluster
+      metadata: {name: db, annotations: {cnpg.io/skipWalArchiving: ↓enabled}}
+      spec: {backup: {barmanObjectStore: {destinationPath: "s3://backups/db"}}}
+      ---
+      apiVersion: postgresql.cnpg.io/v1
+      kind: ScheduledBackup
+      metadata: {name: db}
+      spec: {schedule: "0 0 3 * * *", cluster: {name: db}}
       """,
     judging: \.savedDatabases
   ) { saved, cluster in
@@ -139,6 +149,17 @@ extension Backup {
         return .fails(
           "has a plugin for backups that its schedule does not use, so its scheduled backups fail",
           fix: "Set method: plugin and pluginConfiguration.name in the ScheduledBackup.")
+      }
+      // cloudnative-pg.io, "Labels and annotations".
+      if let skips = database.annotations.node["cnpg.io/skipWalArchiving"], skips.text == "enabled",
+        !methods.contains("volumeSnapshot")
+      {
+        return .fails(
+          "does not archive its WAL files, without which its backups cannot be restored",
+          at: skips.location,
+          fix:
+            "Remove the annotation, which restarts the instances. Check that archiving works, and take a new backup."
+        )
       }
       return hasMethod
         ? .passes

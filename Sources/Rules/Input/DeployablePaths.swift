@@ -12,7 +12,7 @@ extension Input {
       """,
     fix: Fix(
       byMessage: """
-        Add the missing file, or correct the entry that the message names, until kubectl \
+        Correct what the message names, or add the file if one is missing, until kubectl \
         kustomize builds the path. The whole path is applied as soon as it builds, so first see \
         what will change (flux diff kustomization, argocd app diff). Remove an entry only if its \
         objects may be deleted from the cluster.

@@ -17,6 +17,10 @@ struct WebConsole {
   /// Charts, with the path of the Ingress in their values.
   var ingresses: [(chart: String, path: String)] = []
 
+  static let traefik = WebConsole(
+    name: "the dashboard of Traefik", power: "read all routes and middlewares", image: "",
+    services: [])
+
   static let all = [
     WebConsole(
       name: "Longhorn", power: "delete volumes and backups", image: "longhorn-ui",

@@ -10,7 +10,7 @@ extension Network {
     problem: "Console is exposed without a login",
     severity: .medium,
     why: """
-      Longhorn, Alertmanager, Prometheus, Hubble, Kafdrop and the Tekton Dashboard ask for no login by \
+      Longhorn, Alertmanager, Prometheus, Hubble, Kafdrop and the dashboards of Tekton and Traefik ask for no login by \
       default. Anyone who can reach the route can use them. A firewall or a login outside the cluster \
       is not visible in these files.
       """,
@@ -87,6 +87,13 @@ extension Network {
       kind: Ingress
       metadata: {name: metrics}
       spec: {defaultBackend: {service: {name: prometheus-operated, port: {number: 8081}}}}
+      # fails
+      apiVersion: traefik.io/v1alpha1
+      kind: IngressRoute
+      metadata: {name: ↓dashboard}
+      spec:
+        entryPoints: [websecure]
+        routes: [{match: Host(`traefik.example.com`), services: [{name: api@internal, kind: TraefikService}]}]
       """,
     judging: routedConsoles
   ) { routed, cluster in
@@ -141,6 +148,14 @@ extension Network {
         routed.mayBeGuarded = true
       }
       found.append(routed)
+    }
+    // doc.traefik.io, "API & Dashboard". The entry point `traefik` is not exposed by default.
+    for route in cluster.objects("IngressRoute")
+    where route.spec["entryPoints"].items.map(\.text) != ["traefik"] {
+      let services = route.spec["routes"].items.flatMap { $0["services"].items }
+      if services.contains(where: { $0["name"]?.text == "api@internal" }) {
+        found.append(RoutedConsole(.traefik, route: route))
+      }
     }
     for console in WebConsole.all {
       for (chart, path) in console.ingresses {

@@ -82,8 +82,18 @@ extension Network {
       -- Service --
       metadata.annotations: {service.beta.kubernetes.io/do-loadbalancer-network: INTERNAL}
       spec: {type: LoadBalancer, ports: [{port: 5432}]}
+      # fails: the operator makes the Service
+      apiVersion: postgresql.cnpg.io/v1
+      kind: Cluster
+      metadata: {name: db}
+      spec:
+        managed:
+          services:
+            additional:
+            - selectorType: rw
+              serviceTemplate: {metadata: {name: db-public}, spec: {type: ↓LoadBalancer}}
       """,
-    judging: \.services
+    judging: \.exposingServices
   ) { service, cluster in
     guard service.type == "LoadBalancer" else { return .notApplicable }
     if cluster.traffic.isPrivate(service) || service.object.admitsOnlyKnownClients {
@@ -92,6 +102,11 @@ extension Network {
     // `${ADDRESS}` may be a private one.
     if hasPlaceholder(service.object.spec["loadBalancerIP"]?.text ?? "") {
       return .notAssessed(missing: .finalValues)
+    }
+    if service.getsPortOfPostgres {
+      return .fails(
+        "exposes port 5432 (PostgreSQL) to all IP addresses",
+        at: service.object.spec["type"]?.location)
     }
     for port in service.ports {
       guard let number = port["port"]?.int else { continue }

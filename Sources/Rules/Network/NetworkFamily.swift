@@ -1,6 +1,7 @@
 public import Inventory
 public import Kubernetes
 import Text
+import YAML
 
 extension Network {
   /// The verdict while the network plugin's own policies may allow more.
@@ -42,4 +43,22 @@ extension Network {
       }, fix: fix
     ).relying(on: policies.map(\.spec))
   }
+}
+
+extension Cluster {
+  /// The Services in the input, and those that CloudNativePG is told to add (cloudnative-pg.io, "Service
+  /// management").
+  var exposingServices: [Service] {
+    let added = objects("Cluster", group: "postgresql.cnpg.io").flatMap { database in
+      database.spec["managed"]["services"]["additional"].items.compactMap { $0["serviceTemplate"] }
+        .map { Object($0, apiVersion: "v1", kind: "Service", in: database.file) }
+    }
+    return services
+      + added.filter { objects("Service", named: $0.name).isEmpty }.compactMap(Service.init)
+  }
+}
+
+extension Service {
+  /// Whether it is a template without ports, to which CloudNativePG adds that of PostgreSQL.
+  var getsPortOfPostgres: Bool { object.node["kind"] == nil && ports.isEmpty }
 }

@@ -28,13 +28,23 @@ extension Network {
       -- Service --
       spec.type: NodePort
       spec.ports: [{port: 80}]
+      # fails: the operator makes the Service
+      apiVersion: postgresql.cnpg.io/v1
+      kind: Cluster
+      metadata: {name: db}
+      spec:
+        managed:
+          services:
+            additional:
+            - selectorType: rw
+              serviceTemplate: {metadata: {name: db-public}, spec: {type: ↓NodePort}}
       """,
-    judging: \.services
+    judging: \.exposingServices
   ) { service, _ in
     guard
       let name = service.ports.lazy.compactMap({
         databasePorts[$0["port"]?.int ?? 0] ?? databasePorts[$0["targetPort"]?.int ?? 0]
-      }).first
+      }).first ?? (service.getsPortOfPostgres ? "PostgreSQL" : nil)
     else { return .notApplicable }
     if service.type != "NodePort" { return .passes }
     return .fails(

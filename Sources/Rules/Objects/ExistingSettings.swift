@@ -220,6 +220,7 @@ extension Objects {
             "needs \(reference.kind) \(name), which does not exist\(guess)",
             at: reference.name.location)
         }
+        doubt = doubt ?? unlisted(reference.kind, reference.name, in: cluster)
         isUnsure = true
         continue
       }
@@ -242,6 +243,18 @@ extension Objects {
     }
     if let doubt { return doubt }
     return isUnsure ? .notAssessed(missing: .wholeCluster) : .passes
+  }
+
+  /// Fails if only a file that its kustomization has forgotten defines the object.
+  private static func unlisted(_ kind: String, _ name: Node, in cluster: Cluster) -> Verdict? {
+    let notes = cluster.inputs.deployment
+    guard let text = name.text, let path = notes.unlistedObjects["\(kind)/\(text)"],
+      notes.unlisted.contains(where: { $0.subject.shownPath == path })
+    else { return nil }
+    return Verdict.fails(
+      "needs \(kind) \(text), but no kustomization lists \(path)", at: name.location,
+      fix: fixForUnlisted
+    ).mitigated(by: "it may have been applied by hand")
   }
 
   private static let fixForTemplates: Fix = """

@@ -186,3 +186,10 @@ extension Objects {
     ).relying(on: ports)
   }
 }
+
+extension Objects {
+  static let fixForUnlisted: Fix = """
+    Add the file to the resources of its kustomization, unless it is applied by hand. If SOPS \
+    encrypts it, first set up decryption, or the encrypted text replaces the values.
+    """
+}

@@ -232,10 +232,7 @@ extension Objects {
       let isForgotten = cluster.inputs.deployment.unlisted.contains { $0.subject == path }
       return .fails(
         "\(wanted), but no kustomization lists \(path)",
-        fix: """
-          Add the file to the resources of its kustomization, unless it is applied by hand. If SOPS \
-          encrypts it, first set up decryption, or the encrypted text replaces the values.
-          """
+        fix: fixForUnlisted
       ).mitigated(by: isForgotten ? nil : "it may be applied by hand")
     }
     if let meant, meant.name != reference.name {

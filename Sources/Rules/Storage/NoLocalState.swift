@@ -116,6 +116,11 @@ extension Storage {
       spec.template.spec:
         containers: [{name: a, image: "grafana/loki:3.5.0", args: [-target=querier]}]
         volumes: [{name: data, emptyDir: {}}]
+      # not applicable: the folder is a cache of the bucket
+      -- StatefulSet --
+      spec.template.spec:
+        containers: [{name: store, image: "quay.io/thanos/thanos:v0.39.2", args: [store]}]
+        volumes: [{name: data, emptyDir: {}}]
       """,
     judging: \.longRunningReplicated
   ) { workload, cluster in
@@ -127,6 +132,14 @@ extension Storage {
       return .notApplicable
     }
     if workload.followsPrimary { return .notApplicable }
+    // thanos.io, "Store" and "Compactor": their folders are caches of the bucket.
+    if workload.runs(["thanos"]),
+      workload.template.running.contains(where: {
+        ["store", "compact"].contains($0.arguments.first?.text)
+      })
+    {
+      return .notApplicable
+    }
     if workload.isArbiter || workload.runs(["loki"]) && workload.isStatelessPart {
       return .notApplicable
     }

@@ -69,7 +69,16 @@ extension Versions {
       "uses \(object.apiVersion) \(object.kind), which was removed in \(end.since)"
         + "; use \(end.replacement)",
       at: object.node["apiVersion"]?.location,
-      fix: end.isSameKind ? change(object, end) : nil)
+      fix: end.isSameKind ? change(object, end) : nil
+    ).mitigated(
+      by: runsOldTraefik(object, cluster) ? "the chart in the input installs Traefik 2" : nil)
+  }
+
+  /// traefik/traefik-helm-chart, changelog: 28.0.0 is the first with Traefik 3.
+  private static func runsOldTraefik(_ object: Object, _ cluster: Cluster) -> Bool {
+    let releases = object.group == "traefik.containo.us" ? cluster.releases(ofChart: "traefik") : []
+    return !releases.isEmpty
+      && releases.allSatisfy { $0.isOlder(than: "28") && $0.values["image"]["tag"].node == nil }
   }
 
   private static func change(_ object: Object, _ end: CustomEnds) -> Fix {

@@ -278,7 +278,7 @@ extension Workloads {
     }
     let workload = subject.workload
     return workload.isReplicated && workload.declaredReplicas == 1 && workload.stopsFirst
-      && cluster.autoscaler(of: workload) == nil
+      && cluster.mostReplicas(of: workload) == 1
   }
 
   /// Whether a rolling update starts a second pod that may not get the volume of the first.

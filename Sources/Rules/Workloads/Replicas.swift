@@ -299,16 +299,16 @@ extension Workloads {
       spec.template.spec:
         containers: [{name: web, volumeMounts: [{name: data, mountPath: /data, readOnly: true}]}]
         volumes: [{name: data, hostPath: {path: /srv/web}}]
-      # fails: the rights of the default account do not make an operator of a web site
-      -- Deployment --
-      spec.replicas: ↓1
+      # fails: the right to start pods does not make an operator of a web site
+      -- Deployment ↓web --
+      spec.template.spec.serviceAccountName: web
       -- Ingress --
       spec.defaultBackend.service: {name: web, port: {number: 80}}
       -- Role builds --
       rules: [{apiGroups: [""], resources: [pods], verbs: [create, get, list, watch]}]
       -- RoleBinding builds --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: builds}
-      subjects: [{kind: ServiceAccount, name: default, namespace: shop}]
+      subjects: [{kind: ServiceAccount, name: web, namespace: shop}]
       """,
     judging: \.workloads, where: mustBeReplicated
   ) { workload, cluster in

@@ -159,6 +159,8 @@ extension Workload {
 extension Workloads {
   /// Whether a comment beside a number of pods forbids more of them.
   static func isMeantToBeAlone(_ replicas: Node) -> Bool {
+    let beside = replicas.location.commentBeside?.lowercased().pieces(atAnyOf: "# \t\r.!")
+    if [["only", "1"], ["only", "one"], ["singleton"]].contains(beside) { return true }
     guard let comment = replicas.location.reason else { return false }
     let words = Set(comment.lowercased().pieces { !$0.isLetter && !$0.isNumber && $0 != "'" })
     // `only for now` is no decision.
@@ -243,7 +245,7 @@ extension Cluster {
       other.name != workload.name && other.kind == workload.kind && other.declaredReplicas ?? 0 > 0
         && (isWhole || other.object.file === workload.object.file)
         && other.program?.repository == workload.program?.repository
-        && command(other) == command(workload)
+        && (command(other) == command(workload) || workload.name == other.name + "-canary")
         && own.allSatisfy { $0.selects(other.template.labels) }
     }
   }

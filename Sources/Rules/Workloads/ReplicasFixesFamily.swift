@@ -98,7 +98,7 @@ extension Workloads {
         "Both pods would announce the same address. First set \(name) to status.podIP with a fieldRef. Then set replicas: 2."
       )
     }
-    if workload.runs(["keycloak"]) { return fixForKeycloakCaches }
+    if workload.runs(["keycloak"]) || workload.name == "keycloak" { return fixForKeycloakCaches }
     if cluster.isPinned(workload) { return fixForOneNode }
     if workload.template.running.contains(where: {
       $0.node["resources"]["limits"].entries.contains { $0.key.hasSuffix("/gpu") }
