@@ -49,7 +49,7 @@ enum DeployedCharts {
 
 extension Cluster {
   /// Whether an Application installs a chart of the repository in the namespace.
-  func hasUnrenderedChart(in namespace: String?) -> Bool {
+  public func hasUnrenderedChart(in namespace: String?) -> Bool {
     cache.namespacesOfLocalCharts.value {
       let users = objects("Application").filter { DeployedCharts.source(of: $0) != nil }
       return Set(users.compactMap { $0.spec["destination"]["namespace"]?.text })

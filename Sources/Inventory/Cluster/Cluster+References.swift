@@ -88,7 +88,6 @@ extension Cluster {
   public func isClosed(around object: Object) -> Bool {
     if isWhole { return true }
     return index.workloadsByFolder[object.folder] != nil && !mayBeJoined(object)
-      && !hasUnrenderedChart(in: object.namespace)
   }
 
   /// Whether an operator may make more than is written beside the object.

@@ -58,7 +58,9 @@ enum ClusterFolders {
     let ranked = Set(names.compactMap(\.self)).map { (rank: EnvironmentRank($0), name: $0) }
       .sorted { $0 < $1 }
     if ranked.isEmpty { return [inputs] }
-    let names = withDeployed(names, of: inputs.found)
+    // Nothing may move to a cluster that does not decide the verdict.
+    let areEqual = ranked.allSatisfy { $0.rank == ranked[0].rank }
+    let names = areEqual ? withDeployed(names, of: inputs.found) : names
     return ranked.map { rank, name in
       var found = inputs.found
       if ranked.count > 1 { found.speaksOfOneNode = false }

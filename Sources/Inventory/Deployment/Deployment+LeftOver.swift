@@ -88,7 +88,7 @@ extension Deployment {
   }
 
   /// The paths in a list at the top of a file.
-  private func listed(_ key: String, in file: SourceFile, from folder: String) -> [String] {
+  func listed(_ key: String, in file: SourceFile, from folder: String) -> [String] {
     let items: [Node] = Stream(reading: file).documents.flatMap { $0[key].items }
     return items.compactMap(\.text).compactMap { TreePath.join(folder, $0) }
   }

@@ -67,7 +67,15 @@ extension Deployment {
       TreePath.parent(folder) + "/" + folder.lastPiece("/").drop { $0 != "-" }
     }
     let places = Set(used.filter(isProvider).map(place))
-    return Set(candidates.filter { places.contains(place($0)) })
+    // One with manifests of its own may be deployed as it is.
+    func onlyPatches(_ folder: String) -> Bool {
+      guard let list = tree.kustomization(in: folder) else { return false }
+      let resources = listed("resources", in: list, from: folder)
+      return !tree.files(below: folder).contains {
+        resources.contains($0.path) && Manifests.mayRun($0.file)
+      }
+    }
+    return Set(candidates.filter { places.contains(place($0)) && onlyPatches($0) })
   }
 
   /// Those of `overlays` that the kustomization above has commented out, or does not list although it

@@ -175,7 +175,13 @@ extension GitOps {
     if finish?.isOfFlux == true, build == nil, others.count == 1, others[0].place.path == file.path,
       others[0].message.hasPrefix("has the unknown field")
     {
-      others[0].doubt = "Flux drops the field and builds the rest"
+      others[0] = .init(
+        others[0].subject,
+        others[0].message.replacing("kustomize refuses", with: "Flux drops without a warning"),
+        at: others[0].place,
+        fix:
+          "Correct the name, or remove the field. Once corrected, it takes effect for the first time, so first see what will change (flux diff kustomization)."
+      )
     }
     step.mistakes += others
     guard let build else {

@@ -29,12 +29,13 @@ enum NodeRemarks {
   /// Whether a comment says so where kubeadm is told to let pods run on the control plane.
   static func isAlone(_ configuration: Object) -> Bool {
     guard configuration.kind == "InitConfiguration",
-      let taints = configuration.node["nodeRegistration"]["taints"], taints.items.isEmpty
+      let taints = configuration.node["nodeRegistration"]["taints"], taints.items.isEmpty,
+      !configuration.file.bytes.holds("controlPlaneEndpoint")
     else { return false }
     return lines(of: configuration.file).contains {
       let words = Set($0.lowercased().pieces(atAnyOf: " \t\r.,;:()/-"))
       return words.isSuperset(of: ["#", "single"]) && !words.isDisjoint(with: ["machine", "node"])
-        && words.isDisjoint(with: ["if", "for", "when", "not", "unless"])
+        && words.isDisjoint(with: ["if", "for", "when", "no", "not", "unless", "failure"])
     }
   }
 

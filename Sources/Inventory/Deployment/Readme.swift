@@ -45,22 +45,21 @@ struct Readme {
       }
   }
 
-  /// Whether it names a managed cluster.
-  var namesCloud: Bool {
-    Self.words(of: text[...]).contains { ["eks", "gke", "aks"].contains($0) }
-  }
-
   /// Whether it describes a cluster of one machine, and nowhere more nodes or a managed cluster.
   var describesOneNode: Bool {
     let hasOneMachine =
       text.holds("kubeadm init") && text.holds("taint nodes --all")
       || head.pieces("\n").contains(where: Self.namesOneMachine)
-    guard hasOneMachine else { return false }
+    return hasOneMachine && !tellsOfMoreNodes
+  }
+
+  /// Whether it speaks of several nodes or of a managed cluster.
+  var tellsOfMoreNodes: Bool {
     // "Allow the single node to be a worker node" explains the taint.
     if text.pieces("\n").contains(where: {
       $0.holds("worker node") && !($0.holds("single") && $0.holds("be a worker"))
     }) {
-      return false
+      return true
     }
     let phrases: [StaticString] = [
       "multi-node", "multi node", "agent node", "kubeadm join", "control planes",
@@ -73,7 +72,7 @@ struct Readme {
         || ["two", "three", "four", "five", "six", "more"].contains(count))
         && ["node", "nodes", "servers", "machines", "bare"].contains(noun)
     }
-    return !hasCount && more.isDisjoint(with: words) && !phrases.contains(where: text.holds)
+    return hasCount || !more.isDisjoint(with: words) || phrases.contains(where: text.holds)
   }
 
   /// "A single-node k3s cluster" or "on a VPS", unless the line may be about another machine or time.

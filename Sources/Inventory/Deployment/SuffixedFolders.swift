@@ -27,8 +27,7 @@ enum SuffixedFolders {
     }
     var workloads: [Member?: Set<String>] = [:]
     for (file, member) in zip(files, members) where Manifests.mayRun(file) {
-      let own = Manifests.onlyObjects(in: file).filter { $0.template != nil }
-      workloads[member, default: []].formUnion(own.map(\.name))
+      workloads[member, default: []].formUnion(names(in: file))
     }
     let ranked = workloads.compactMap { member, names in
       member.flatMap { $0.mark.isCalledProduction ? (member: $0, names: names) : nil }
@@ -48,6 +47,13 @@ enum SuffixedFolders {
       return isAlike ? member.mark : nil
     }
     guard (2...Environments.mostClusters).contains(marks.count) else { return [inputs] }
+    for (position, member) in members.enumerated() where member?.mark.isEmpty == true {
+      // What production has no copy of may run there as it is.
+      let own = Manifests.mayRun(files[position]) ? names(in: files[position]) : []
+      if member?.family != main.member.family || !own.allSatisfy(main.names.contains) {
+        members[position] = nil
+      }
+    }
     let stem = String(main.member.family.lastPiece("/"))
     return marks.sorted { (EnvironmentRank(String($0)), $0) < (EnvironmentRank(String($1)), $1) }
       .map { mark in
@@ -57,9 +63,14 @@ enum SuffixedFolders {
           member.map { $0.mark == mark || !marks.contains($0.mark) } ?? true
         }.map(\.0)
         return ClusterInputs(
-          name: mark.isEmpty ? stem : String(mark), isDecisive: mark.isCalledProduction,
+          name: mark.isEmpty ? stem : String(mark),
+          isDecisive: EnvironmentRank(String(mark)) == .production,
           found: found)
       }
+  }
+
+  private static func names(in file: SourceFile) -> [String] {
+    Manifests.onlyObjects(in: file).filter { $0.template != nil }.map(\.name)
   }
 
   /// What each folder of a path would be in a family, the outermost first.

@@ -65,7 +65,8 @@ public enum ClusterReader {
     draft.inputs.isHomeLab = readme?.describesHomeLab == true
     draft.inputs.isOneMachine =
       readme?.describesOneNode == true || draft.configurations.contains(where: NodeRemarks.isAlone)
-      || found.speaksOfOneNode && !found.deployment.hasOtherClusters && readme?.namesCloud != true
+      || found.speaksOfOneNode && !found.deployment.hasOtherClusters
+        && readme?.tellsOfMoreNodes != true
     draft.inputs.unusedCertificates = ForgottenCertificates.places(in: draft, among: found.files)
     if !options.judgesAllFiles {
       leaveOutChartTests(&draft)

@@ -136,9 +136,9 @@ private func userInformation(_ bytes: [UInt8], from start: Int) -> Range<Int>? {
     case UInt8(ascii: ":"): password = password ?? at + 1
     // People do not encode generated passwords. After a port or a variable, the path begins.
     case UInt8(ascii: "/"), UInt8(ascii: ","):
-      guard let password, at - password > 3, at - password < 64,
-        isOfDatabase(before: start, in: bytes),
-        bytes[password] | 0x20 >= 97 && bytes[password] | 0x20 <= 122
+      guard let password, at - password < 64, isOfDatabase(before: start, in: bytes),
+        !"${<%[".utf8.contains(bytes[password]),
+        bytes[password..<at].contains(where: { $0 < 48 || $0 > 57 })
       else { return nil }
     case UInt8(ascii: "?"), UInt8(ascii: "#"), UInt8(ascii: "\""), UInt8(ascii: "'"):
       return nil
@@ -151,9 +151,9 @@ private func userInformation(_ bytes: [UInt8], from start: Int) -> Range<Int>? {
 
 /// Whether the scheme before an authority is that of a database or a broker.
 private func isOfDatabase(before start: Int, in bytes: [UInt8]) -> Bool {
-  ["postgres://", "postgresql://", "mysql://", "mongodb://", "redis://", "amqp://"].contains {
-    bytes[..<start].suffix($0.utf8.count).elementsEqual($0.utf8)
-  }
+  let scheme =
+    bytes[max(0, start - 24)..<start - 3].split { $0 < 97 && $0 != 43 || $0 > 122 }.last ?? []
+  return ["postgres", "mysql", "mongodb", "redis", "amqp"].contains { scheme.starts(with: $0.utf8) }
 }
 
 /// What makes the address of a webhook secret: whoever knows it can write to the channel. Examples with

@@ -152,7 +152,9 @@ extension Network {
     // doc.traefik.io, "API & Dashboard". The entry point `traefik` is not exposed by default.
     for route in cluster.objects("IngressRoute")
     where route.spec["entryPoints"].items.map(\.text) != ["traefik"] {
-      let services = route.spec["routes"].items.flatMap { $0["services"].items }
+      let services = route.spec["routes"].items.filter {
+        $0["match"]?.text?.holds("ClientIP(") != true
+      }.flatMap { $0["services"].items }
       if services.contains(where: { $0["name"]?.text == "api@internal" }) {
         found.append(RoutedConsole(.traefik, route: route))
       }

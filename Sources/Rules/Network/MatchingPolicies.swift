@@ -48,7 +48,9 @@ extension Network {
     guard let selector = LabelSelector(policy.spec["podSelector"]) else { return .notApplicable }
     if !cluster.workloads(selectedBy: selector, of: policy).isEmpty { return .passes }
     if selector.isEmpty { return .notApplicable }
-    guard cluster.isClosed(around: policy) else {
+    guard cluster.isClosed(around: policy),
+      cluster.isWhole || !cluster.hasUnrenderedChart(in: policy.namespace)
+    else {
       return .notAssessed(missing: .wholeCluster)
     }
     return .fails("selects no pods", at: selector.node.location)

@@ -49,12 +49,19 @@ extension Cluster {
   /// The Services in the input, and those that CloudNativePG is told to add (cloudnative-pg.io, "Service
   /// management").
   var exposingServices: [Service] {
-    let added = objects("Cluster", group: "postgresql.cnpg.io").flatMap { database in
-      database.spec["managed"]["services"]["additional"].items.compactMap { $0["serviceTemplate"] }
-        .map { Object($0, apiVersion: "v1", kind: "Service", in: database.file) }
+    var all = services
+    for database in objects("Cluster", group: "postgresql.cnpg.io") {
+      let file = database.namespace.map(database.file.applied) ?? database.file
+      for entry in database.spec["managed"]["services"]["additional"].items {
+        guard let template = entry["serviceTemplate"] else { continue }
+        let object = Object(template, apiVersion: "v1", kind: "Service", in: file)
+        let isThere = objects("Service", named: object.name).contains {
+          $0.namespace == object.namespace
+        }
+        if !isThere, let service = Service(object) { all.append(service) }
+      }
     }
-    return services
-      + added.filter { objects("Service", named: $0.name).isEmpty }.compactMap(Service.init)
+    return all
   }
 }
 

@@ -159,8 +159,6 @@ extension Workload {
 extension Workloads {
   /// Whether a comment beside a number of pods forbids more of them.
   static func isMeantToBeAlone(_ replicas: Node) -> Bool {
-    let beside = replicas.location.commentBeside?.lowercased().pieces(atAnyOf: "# \t\r.!")
-    if [["only", "1"], ["only", "one"], ["singleton"]].contains(beside) { return true }
     guard let comment = replicas.location.reason else { return false }
     let words = Set(comment.lowercased().pieces { !$0.isLetter && !$0.isNumber && $0 != "'" })
     // `only for now` is no decision.
