@@ -126,7 +126,29 @@ extension EmbeddedPods {
     // The metadata of the object itself are not those of its pods.
     let isOfTemplate = step.key.map { values.keyText($0) == "spec" } ?? false && step.parent > 0
     let node = isOfTemplate ? values.node(steps[step.parent].value) : spec
-    return PodTemplate(node, spec: spec, containers: containers, isPartial: true)
+    return PodTemplate(
+      node, spec: spec, containers: containers, isPartial: true,
+      outerVolumes: object.group == "argoproj.io" ? volumesOfWorkflow(for: containers, spec) : [])
+  }
+
+  /// A step of Argo Workflows gets those volumes of its workflow that it mounts and does not define.
+  private func volumesOfWorkflow(for containers: [Container], _ step: Node) -> [Node] {
+    let mounted = Set(containers.flatMap(\.volumeMounts).map { $0["name"]?.text })
+      .subtracting(step["volumes"].items.map { $0["name"]?.text })
+    if mounted.isEmpty { return [] }
+    let workflow = object.spec["workflowSpec"] ?? object.spec
+    let steps = workflow["templates"].items.prefix(200)
+    return workflow["volumes"].items.prefix(200).filter { volume in
+      let name = volume["name"]?.text
+      guard mounted.contains(name) else { return false }
+      // The first step stands for all, so that the volume is reported once.
+      let first = steps.first {
+        ($0["container"] ?? $0["script"])["volumeMounts"].items.contains {
+          $0["name"]?.text == name
+        }
+      }
+      return first == nil || first?.location == step.location
+    }
   }
 
   private func containers(of spec: Node, at index: Int) -> [Container] {

@@ -47,7 +47,10 @@ public final class PodTemplate: Sendable {
   }
 
   /// A pod whose containers are under other keys than those of a pod spec.
-  init(_ node: Node, spec: Node, containers: [Container], isPartial: Bool = false) {
+  init(
+    _ node: Node, spec: Node, containers: [Container], isPartial: Bool = false,
+    outerVolumes: [Node] = []
+  ) {
     self.node = node
     self.spec = spec
     self.containers = containers
@@ -55,7 +58,7 @@ public final class PodTemplate: Sendable {
     running = containers.filter(\.runsAlong)
     labels = Labels(node["metadata"]["labels"])
     securityContext = spec["securityContext"]
-    volumes = spec["volumes"].items
+    volumes = spec["volumes"].items + outerVolumes
   }
 
   /// The containers of a pod spec, in the order in which they start.

@@ -21,6 +21,7 @@ extension Node {
     guard let text = string, text.utf8.count < 80 else { return false }
     let words = text.lowercased().pieces(atAnyOf: "-_ ")
     return text.hasSuffix("...")
+      || words.count > 2 && words.last == "here" && words.joined().allSatisfy(\.isLetter)
       || words.count > 1 && ["your", "insert", "replace", "replaced", "change"].contains(words[0])
   }
 }

@@ -68,12 +68,28 @@ extension Container {
     if ports.contains(where: { databasePorts.contains($0["containerPort"]?.int ?? 0) }) {
       return true
     }
+    if keepsDatabaseFiles { return true }
     // A client may be given the password too, with the address of the server.
     let variables = environment.compactMap { $0["name"]?.text }
     return variables.contains(where: Self.dataPrograms.contains) && !ports.isEmpty
       && !variables.contains(
         where: ["MYSQL_HOST", "MARIADB_HOST", "DB_HOST", "MONGO_HOST"].contains)
   }
+
+  /// Whether an image such as `shop-postgres` has a volume where the official one keeps its data.
+  public var keepsDatabaseFiles: Bool {
+    let name = image?.baseName ?? ""
+    guard let folder = Self.dataFolders[name.lastPiece("-")], arguments.isEmpty, runsAlong,
+      !["backup", "dump", "restore"].contains(where: name.holds)
+    else { return false }
+    return volumeMounts.contains { $0["mountPath"]?.text == folder && $0["readOnly"]?.bool != true }
+  }
+
+  private static let dataFolders: [Substring: String] = [
+    "postgres": "/var/lib/postgresql/data", "postgresql": "/var/lib/postgresql/data",
+    "mysql": "/var/lib/mysql", "mariadb": "/var/lib/mysql", "mongodb": "/data/db",
+    "mongo": "/data/db",
+  ]
 
   private static let dataPrograms: Set<String> = [
     "MYSQL_ROOT_PASSWORD", "MARIADB_ROOT_PASSWORD", "MONGO_INITDB_ROOT_USERNAME", "discovery.type",

@@ -121,4 +121,43 @@ import Text
     ]
     #expect(clusters(files)[""]?.version?.minor == 36)
   }
+
+  @Test func aFolderLikeProductionIsAnEnvironmentWhateverItsName() {
+    let files = ["prod", "dev", "release1"].flatMap { folder in
+      ["a", "b", "c"].map { ("k8s/\(folder)/\($0).yaml", Self.deployment($0, 1)) }
+    }
+    #expect(read(files).decisive.sorted() == ["prod", "release1"])
+  }
+
+  @Test(arguments: [("ServerSideApply=true", 0), ("CreateNamespace=true", 1)])
+  func argoAppliesPartsOfObjects(_ option: String, _ count: Int) {
+    let head = "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: web}\n"
+    let files: [(String, String)] = [
+      (
+        "argocd/web.yaml",
+        head + "spec: {source: {path: web}, syncPolicy: {syncOptions: [\(option)]}}"
+      ),
+      (
+        "web/a.yaml",
+        "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: a}\nspec: {template: {spec: {containers: [{name: a, args: [b]}]}}}"
+      ),
+    ]
+    #expect(clusters(files)[""]?.objects("Deployment").count == count)
+  }
+
+  @Test func helmDoesNotPackWhatItIgnores() {
+    let files: [(String, String)] = [
+      ("argocd/web.yaml", Self.application("web", "web")), ("web/.helmignore", "old\n"),
+      ("web/Chart.yaml", "apiVersion: v2\nname: web\nversion: 1.0.0\n"),
+      ("web/templates/a.yaml", Self.map("a")), ("web/old/b.yaml", Self.map("b")),
+    ]
+    #expect(read(files).clusters == ["": ["a"]])
+  }
+
+  @Test(arguments: [("true", true), ("false", false)])
+  func terraformTellsOfAutopilot(_ value: String, _ isOn: Bool) {
+    let text = "resource \"google_container_cluster\" \"a\" {\n  enable_autopilot = \(value)\n}\n"
+    #expect(
+      clusters([("main.tf", text), ("a.yaml", Self.map("a"))])[""]?.inputs.isAutopilot == isOn)
+  }
 }

@@ -101,6 +101,12 @@ extension Cluster {
     return all.first { other in
       let isBeside = other.isInNamespace(of: reference)
       let (kind, object) = (reference.kind, other.object)
+      // What depends on that name itself is not meant by it.
+      if object.spec["dependsOn"].items.contains(where: { $0["name"]?.text == reference.name }),
+        object.name != reference.name
+      {
+        return false
+      }
       if other.name == reference.name {
         // Secrets are often copied to other namespaces; ConfigMaps say so.
         return !isBeside && kind != "Secret" && (kind != "ConfigMap" || object.annotations.isEmpty)

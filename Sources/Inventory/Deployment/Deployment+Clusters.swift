@@ -1,6 +1,7 @@
 import Kubernetes
 import Kustomize
 import Text
+import YAML
 
 // What each cluster gets, and which of them decide the verdict.
 extension Deployment {
@@ -8,6 +9,19 @@ extension Deployment {
   private func folders(of roots: [Root], _ built: [BuiltRoot]) -> Set<String> {
     let paths = Set(roots.map(\.path))
     return Set(built.filter { paths.contains($0.root.path) }.flatMap(\.folders))
+  }
+
+  /// Whether an overlay gives its objects a label such as `tier: nonprod`.
+  private func isLabelledNonProduction(_ roots: [Root]) -> Bool {
+    let labels = roots.flatMap(\.files).filter { $0.origins != nil }.flatMap { built -> [Node] in
+      guard let file = tree.kustomization(in: TreePath.parent(tree.path(of: built))),
+        file.bytes.holds("nonprod") || file.bytes.holds("non-prod")
+      else { return [] }
+      let node = Stream(reading: file).documents.first
+      return [node["commonLabels"]].compactMap(\.self)
+        + node["labels"].items.compactMap { $0["pairs"] }
+    }
+    return labels.flatMap(\.entries).contains { ["nonprod", "non-prod"].contains($0.value.text) }
   }
 
   func inputs(of environments: Environments, _ loose: LooseFiles, built: [BuiltRoot])
@@ -78,7 +92,7 @@ extension Deployment {
           && folders.contains { TreePath.lastPart($0).prefix { $0 != "-" }.isCalledProduction }
       return ClusterInputs(
         name: cluster.name, isDecisive: isDecisive && !environments.testsProduction(index),
-        isPreRelease: environments.isPreRelease(index),
+        isPreRelease: environments.isPreRelease(index) || isLabelledNonProduction(cluster.roots),
         found: inputs)
     } + others
   }

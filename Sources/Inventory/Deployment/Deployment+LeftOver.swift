@@ -185,10 +185,19 @@ extension Deployment {
     _ file: SourceFile, _ path: String, _ objects: [Object], _ built: Set<String>,
     _ known: Set<String>
   ) -> Bool {
-    let folder = TreePath.parent(path)
+    let own = TreePath.parent(path)
+    let isInPatches = own.hasSuffix("/patches") && !built.contains(own)
+    let folder = isInPatches ? TreePath.parent(own) : own
+    let list = isInPatches ? tree.kustomization(in: folder) : nil
+    let suffix = list.flatMap { Stream(reading: $0).documents.first["nameSuffix"]?.text } ?? ""
     return built.contains(folder) && !isNamed(path, below: folder)
-      && objects.allSatisfy {
-        known.contains("\($0.kind)/\($0.name)") && Fragment.isOne($0, of: file, named: found.named)
+      && objects.allSatisfy { object in
+        let name = "\(object.kind)/\(object.name)"
+        guard isInPatches else {
+          return known.contains(name) && Fragment.isOne(object, of: file, named: found.named)
+        }
+        // A workload whose pods have no labels cannot be applied alone.
+        return object.template?.labels.isEmpty == true && known.contains(name + suffix)
       } && !instructions.mention(TreePath.lastPart(path))
   }
 
@@ -240,7 +249,11 @@ extension Deployment {
       return notes.undeployed.append(file.path)
     }
     guard hasGitOps || built.contains(TreePath.parent(path)) else { return plain.append(file) }
-    if object.kind == "ArtifactGenerator" || object.group == "kind.x-k8s.io" { return }
+    if object.kind == "ArtifactGenerator"
+      || ["kind.x-k8s.io", "backstage.io"].contains(object.group)
+    {
+      return
+    }
     // A chart may be published, and installed from its repository.
     let isOfChart =
       path.holds("/templates/")

@@ -76,6 +76,7 @@ enum EnvironmentFolders {
             siblings[name] != nil && environments.allSatisfy { siblings[$0.name] != nil }
           }
       }.map { Folder($0, [], among: files) }
+      environments += unnamed(like: main, in: parent, among: files)
       let paths = Set(files.map(\.path))
       return environments.map { own in
         let rest = environments.filter { $0.name != own.name }
@@ -95,16 +96,43 @@ enum EnvironmentFolders {
           return path.dropLast(path.lastPiece("/").count) == parent
             || twin != path && paths.contains(twin)
         }
-        let twins = twins(of: own.name, in: rest.map(\.name), among: inner)
+        // Of other applications, a folder without the name of an environment gets what the main one gets.
+        let like = own.rank == .unknown ? main.name : own.name
+        let twins = twins(of: like, in: rest.map(\.name).filter { $0 != like }, among: inner)
         let others = named.union(twins.subtracting(own.files)).union(rest.flatMap(\.files))
         var found = inputs.found
         found.count = found.count ?? files.count
         found.files = files.indices.filter { !others.contains($0) }.map { files[$0] }
         return ClusterInputs(
-          name: String(own.name), isDecisive: own.rank == first.rank, found: found)
+          name: String(own.name), isDecisive: own.rank == first.rank || own.rank == .unknown,
+          found: found)
       }
     }
     return [inputs]
+  }
+
+  /// The folders beside an environment that have most of its workloads once more, whatever they are called.
+  private static func unnamed(like main: Folder, in parent: Substring, among files: [SourceFile])
+    -> [Folder]
+  {
+    var siblings: [Substring: [Int]] = [:]
+    for (index, file) in files.enumerated() where file.path.hasPrefix(parent) {
+      let parts = file.path.dropFirst(parent.count).pieces("/")
+      if parts.count > 1, let name = parts.first { siblings[name, default: []].append(index) }
+    }
+    func workloads(_ folder: Folder) -> Set<String> {
+      folder.objects.filter { $0.hasPrefix("Deployment/") || $0.hasPrefix("StatefulSet/") }
+    }
+    let known = workloads(main)
+    let names = siblings.keys.filter {
+      EnvironmentRank(String($0)) == .unknown
+        && !["base", "bases", "common", "shared"].contains($0)
+    }
+    guard known.count > 2, names.count <= Environments.mostClusters else { return [] }
+    return names.sorted().map { Folder($0, siblings[$0] ?? [], among: files) }.filter { folder in
+      let own = workloads(folder)
+      return own.intersection(known).count * 2 > max(own.count, known.count)
+    }
   }
 
   /// Whether the one object that Flux begins with leads to all of them: they share its cluster.

@@ -258,7 +258,15 @@ extension GitOps {
     _ folder: String, _ finish: Finish?, _ filter: DirectoryFilter, _ step: inout Step
   ) {
     var built: Set<String> = []
-    for (path, file) in tree.files(below: folder) {
+    let files = tree.files(below: folder)
+    // Helm does not pack the folders that `.helmignore` names.
+    let ignored = files.first { $0.path == folder + "/.helmignore" }.map {
+      String(decoding: $0.file.bytes, as: UTF8.self).pieces(atAnyOf: "\r\n").map { line in
+        "\(folder)/\(line.pieces("/").joined(separator: "/"))/"
+      }
+    }
+    let unpacked = tree.hasFile(folder + "/Chart.yaml") ? ignored ?? [] : []
+    for (path, file) in files where !unpacked.contains(where: path.hasPrefix) {
       let own = TreePath.parent(path)
       if !filter.isRecursive, own != folder { continue }
       if !filter.takes(path.dropFirst(folder == "/" ? 1 : folder.count + 1)) { continue }

@@ -8,6 +8,44 @@ enum UnfinishedManifests {
   /// One empty image is a mistake; so many files with one are none.
   private static let leastFiles = 5
 
+  /// Removes the workloads with which Argo CD only tunes what something else has installed, by
+  /// server-side apply. Returns their places.
+  static func removeTunings(from objects: inout [Object]) -> [Location] {
+    let tunings = objects.filter(onlyTunes)
+    if tunings.isEmpty { return [] }
+    let sources = objects.filter { $0.kind == "Application" }.map { application in
+      let path = (application.spec["source"]["path"]?.text ?? "").pieces("/").filter { $0 != "." }
+      let options = application.spec["syncPolicy"]["syncOptions"].items.map(\.text)
+      return (
+        folder: "/\(path.joined(separator: "/"))/",
+        isOnServer: options.contains("ServerSideApply=true")
+      )
+    }
+    let applied = tunings.filter { object in
+      let folder = "/\(object.file.path.folder)/"
+      let own = sources.filter { folder.contains($0.folder) }
+      return !own.isEmpty && own.allSatisfy(\.isOnServer)
+    }
+    let removed = Set(applied.map(ObjectIdentifier.init))
+    objects.removeAll { removed.contains(ObjectIdentifier($0)) }
+    return applied.map(\.location)
+  }
+
+  /// Whether it has no selector, no image, and no field that could weaken the pods.
+  private static func onlyTunes(_ object: Object) -> Bool {
+    func has(only keys: Set<String>, _ node: Node?) -> Bool {
+      node.entries.allSatisfy { keys.contains($0.key) }
+    }
+    guard object.group == "apps", object.spec != nil else { return false }
+    let pod = object.spec["template"]["spec"]
+    return has(only: ["replicas", "template"], object.spec)
+      && has(only: ["containers", "nodeSelector", "tolerations", "priorityClassName"], pod)
+      && pod["containers"].items.allSatisfy { container in
+        has(only: ["name", "args", "resources", "readinessProbe", "livenessProbe"], container)
+          && LiteralCredential.taken(fromArguments: container["args"].items).isEmpty
+      }
+  }
+
   /// Removes such objects, and returns the paths of their files.
   static func remove(from objects: inout [Object]) -> [String] {
     func isUnfinished(_ object: Object) -> Bool {

@@ -61,6 +61,7 @@ public enum ClusterReader {
     draft.inputs.patchesAdmissionOfTalos =
       draft.configurations.contains { $0.kind == InstallerDocuments.talos }
       && found.files.contains { $0.bytes.holds("/cluster/apiServer/admissionControl") }
+    draft.inputs.isAutopilot = InstallerSigns.createsAutopilot(found.files)
     let readme = Readme(in: found)
     draft.inputs.isHomeLab = readme?.describesHomeLab == true
     draft.inputs.isOneMachine =
@@ -72,6 +73,7 @@ public enum ClusterReader {
       leaveOutChartTests(&draft)
       draft.inputs.unrecognised += CloudRunServices.remove(from: &draft)
       draft.inputs.deployment.variants += BundledCopies.remove(from: &draft.objects)
+      draft.inputs.fragments += UnfinishedManifests.removeTunings(from: &draft.objects)
       draft.inputs.templates += UnfinishedManifests.remove(from: &draft.objects)
       for (path, judged) in Alternatives.remove(from: &draft.objects) {
         draft.inputs.deployment.variants.append(path)

@@ -82,7 +82,9 @@ extension Redaction {
 
   private static func isReference(_ value: Node, field: String) -> Bool {
     guard let text = value.text else { return false }
-    if LiteralCredential.isReference(text) || isVariable(text) || isLabel(text) { return true }
+    if LiteralCredential.isReference(text) || isVariable(text) || isLabel(text) || isGap(text) {
+      return true
+    }
     // They happen to be valid Base64.
     if text == "REDACTED" || text == "REPLACED" { return true }
     // kustomize fills in its variables.
@@ -99,6 +101,14 @@ extension Redaction {
     let decoded = String(decoding: bytes, as: UTF8.self)
     return LiteralCredential.isReference(decoded) || isGap(decoded) || isInstruction(bytes)
       || isConfigurationWithoutSecrets(bytes) || isOwnClusterOfArgo(bytes) || opensNothing(bytes)
+      || isPublicKey(decoded)
+  }
+
+  /// Whether each line is a public key of SSH.
+  private static func isPublicKey(_ text: String) -> Bool {
+    let starts = ["ssh-ed25519 AAAA", "ssh-rsa AAAA", "ecdsa-sha2-nistp256 AAAA"]
+    let lines = text.pieces("\n")
+    return !lines.isEmpty && lines.allSatisfy { starts.contains(where: $0.hasPrefix) }
   }
 
   /// A switch, or a configuration of Docker without any login.

@@ -137,7 +137,8 @@ private func userInformation(_ bytes: [UInt8], from start: Int) -> Range<Int>? {
     // People do not encode generated passwords. After a port or a variable, the path begins.
     case UInt8(ascii: "/"), UInt8(ascii: ","):
       guard let password, at - password < 64, isOfDatabase(before: start, in: bytes),
-        !"${<%[".utf8.contains(bytes[password]),
+        !"$<%".utf8.contains(bytes[password]),
+        !bytes[start..<at].contains(where: "[{".utf8.contains),
         bytes[password..<at].contains(where: { $0 < 48 || $0 > 57 })
       else { return nil }
     case UInt8(ascii: "?"), UInt8(ascii: "#"), UInt8(ascii: "\""), UInt8(ascii: "'"):
@@ -152,7 +153,9 @@ private func userInformation(_ bytes: [UInt8], from start: Int) -> Range<Int>? {
 /// Whether the scheme before an authority is that of a database or a broker.
 private func isOfDatabase(before start: Int, in bytes: [UInt8]) -> Bool {
   let scheme =
-    bytes[max(0, start - 24)..<start - 3].split { $0 < 97 && $0 != 43 || $0 > 122 }.last ?? []
+    bytes[..<(start - "://".utf8.count)].suffix(24).split { byte in
+      byte != UInt8(ascii: "+") && !(UInt8(ascii: "a")...UInt8(ascii: "z")).contains(byte)
+    }.last ?? []
   return ["postgres", "mysql", "mongodb", "redis", "amqp"].contains { scheme.starts(with: $0.utf8) }
 }
 

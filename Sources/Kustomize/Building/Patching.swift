@@ -234,7 +234,9 @@ extension Layer {
     let name = ["name", "containerPort", "port", "mountPath"].lazy.compactMap {
       loss.element[$0]?.text
     }.first
-    let element = name.map { "\($0) of \(loss.list)" } ?? "an element of \(loss.list)"
+    let isNamed = loss.element["name"] != nil
+    var element = "an entry of \(loss.list)"
+    if let name { element = isNamed ? "\(name) of \(loss.list)" : "\(element) for \(name)" }
     let message =
       loss.isOfPatch
       ? "patches \(object.title), but kustomize ignores \(element)"
