@@ -135,6 +135,11 @@ extension Network {
     }
   }
 
+  /// Whether a rule of Traefik matches only clients from some addresses.
+  private static func admitsKnownAddresses(_ rule: String) -> Bool {
+    rule.holds("ClientIP(") && !["||", "!ClientIP", "/0`"].contains(where: rule.holds)
+  }
+
   private static func routedConsoles(_ cluster: Cluster) -> [RoutedConsole] {
     var found: [RoutedConsole] = []
     var seen: Set<Location> = []
@@ -153,7 +158,7 @@ extension Network {
     for route in cluster.objects("IngressRoute")
     where route.spec["entryPoints"].items.map(\.text) != ["traefik"] {
       let services = route.spec["routes"].items.filter {
-        $0["match"]?.text?.holds("ClientIP(") != true
+        !admitsKnownAddresses($0["match"]?.text ?? "")
       }.flatMap { $0["services"].items }
       if services.contains(where: { $0["name"]?.text == "api@internal" }) {
         found.append(RoutedConsole(.traefik, route: route))

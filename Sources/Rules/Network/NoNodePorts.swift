@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 extension Network {
@@ -47,6 +48,13 @@ extension Network {
       -- Ingress --
       spec.ingressClassName: alb
       spec.defaultBackend.service: {name: web, port: {number: 80}}
+      # not applicable: the load balancer of GKE sends to the node port
+      -- Service --
+      metadata.annotations: {cloud.google.com/neg: '{"ingress": false}'}
+      spec.type: NodePort
+      -- Ingress --
+      spec.ingressClassName: gce
+      spec.defaultBackend.service: {name: web, port: {number: 80}}
       """,
     judging: \.services
   ) { service, cluster in
@@ -62,7 +70,8 @@ extension Network {
     let usual = isAutoMode ? "ip" : "instance"
     let needsNodePort = cluster.traffic.entrances(of: service).contains { entrance in
       switch entrance.ingressClass {
-      case "gce", "gce-internal": service.object.annotations["cloud.google.com/neg"] == nil
+      case "gce", "gce-internal":
+        service.object.annotations["cloud.google.com/neg"]?.holds("true") != true
       case "alb":
         (service.object.annotations[target] ?? entrance.annotations[target] ?? usual) != "ip"
       default: false

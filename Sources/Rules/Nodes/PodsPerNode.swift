@@ -11,7 +11,7 @@ extension Nodes {
     problem: "Pod limit of the node is too high",
     severity: .medium,
     why: """
-      Kubernetes supports at most 110 pods per node; with more, health checks and restarts are \
+      Kubernetes is designed for at most 110 pods per node; with more, health checks and restarts are \
       delayed. If the limit is higher than the number of addresses in the node's pod CIDR, some \
       pods get no IP address.
       """,
@@ -56,7 +56,7 @@ extension Nodes {
       }
       if most <= 110 { return .passes }
       return .fails(
-        "allows \(most) pods, but Kubernetes supports at most 110 per node",
+        "allows \(most) pods, but Kubernetes is designed for at most 110 per node",
         at: place(of: option, on: kubelet, cluster))
     }
   }

@@ -16,7 +16,7 @@ extension RBAC {
     fix: """
       In pods, use the token and ca.crt that Kubernetes mounts for their service account, or project \
       both into a volume. Use kubectl create token for people and pipelines. Delete the Secret only \
-      when no ServiceMonitor, ScrapeConfig or client outside the cluster uses it. Its label \
+      when no ServiceMonitor, ScrapeConfig or other client uses it or a copy of it. Its label \
       kubernetes.io/legacy-token-last-used shows the last use at the API server.
       """,
     aliases: [

@@ -141,7 +141,9 @@ extension TLS {
       let what = host + (others == 0 ? "" : " and \(counted(others, "more host"))")
       return .fails(
         "has no TLS configuration for \(host.isEmpty ? "all hosts" : what)",
-        at: first["host"]?.location ?? ingress.location
+        at: first["host"]?.location ?? ingress.location,
+        fix: ingress.mayBeForIngressNginx && nginxHasCertificate(cluster)
+          ? fixForDefaultCertificate : nil
       ).relying(on: ingress.spec["tls"].items.map { $0["hosts"] })
         .mitigated(
           by: joined.hasTunnel ? "TLS may end at Cloudflare, whose tunnel runs in the cluster" : nil
@@ -150,6 +152,19 @@ extension TLS {
     if isUnsure { return .notAssessed(missing: .wholeCluster) }
     return isJudged ? .passes : .notApplicable
   }
+
+  /// kubernetes.github.io/ingress-nginx, "TLS/HTTPS": hosts under tls without a Secret get it.
+  private static func nginxHasCertificate(_ cluster: Cluster) -> Bool {
+    cluster.releases(ofChart: "ingress-nginx").contains {
+      $0.values["controller"]["extraArgs"]["default-ssl-certificate"].node != nil
+    }
+  }
+
+  private static let fixForDefaultCertificate: Fix = """
+    Add the host to spec.tls. If the default certificate of ingress-nginx covers it, no secretName is \
+    needed; otherwise, first create a Secret with a certificate. If a load balancer or CDN terminates \
+    TLS, switch it to HTTPS in the same change, or there can be a redirect loop.
+    """
 
   private static func hasDefaultCertificate(_ ingress: Object, in cluster: Cluster) -> Bool {
     (ingress.ingressClass.isEmpty || ingress.ingressClass.holds("traefik"))

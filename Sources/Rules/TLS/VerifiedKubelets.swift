@@ -49,8 +49,8 @@ extension TLS {
   /// talos internal/app/machined/pkg/controllers/k8s/control_plane_static_pod.go: the CA is in the
   /// folder of secrets that the pod mounts.
   private static let fixWithTalos: Fix = """
-    Set rotate-server-certificates: true in machine.kubelet.extraArgs of all nodes, and run an \
-    approver of the certificate requests, such as kubelet-serving-cert-approver. Only then set \
+    Check that all nodes have rotate-server-certificates: true in machine.kubelet.extraArgs, and that \
+    an approver such as kubelet-serving-cert-approver runs. Only then set \
     kubelet-certificate-authority: /system/secrets/kubernetes/kube-apiserver/ca.crt in \
     cluster.apiServer.extraArgs; otherwise kubectl logs and kubectl exec fail.
     """

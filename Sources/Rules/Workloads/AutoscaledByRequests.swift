@@ -70,7 +70,8 @@ extension Workloads {
       let have = bare.count == 1 ? "has" : "have"
       return .fails(
         "scales on \(name) utilization, but \(bare.named) \(have) no \(name) request",
-        related: bare.map { Related("container \($0.name)", at: $0.location) })
+        related: bare.map { Related("container \($0.name)", at: $0.location) }
+      ).mitigated(by: cluster.inputs.isAutopilot ? "GKE Autopilot sets a default request" : nil)
     }
     return .passes
   }
