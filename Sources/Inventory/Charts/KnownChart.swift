@@ -115,6 +115,16 @@ struct KnownChart: Sendable {
       name: "longhorn", source: "longhorn.io", image: "docker.io/longhornio/longhorn-manager",
       path: ["image", "longhorn", "manager"]
     ) { "v\($0)" },
+    // traefik/traefik-helm-chart `traefik/Changelog.md`: the first version of the chart for each release.
+    KnownChart(name: "traefik", source: "traefik.", image: "docker.io/traefik", path: ["image"]) {
+      let firsts = [
+        (10, 3, "2.5"), (10, 10, "2.6"), (10, 20, "2.7"), (10, 24, "2.8"), (11, 1, "2.9"),
+        (22, 3, "2.10"), (26, 1, "2.11"), (28, 0, "3.0"), (30, 0, "3.1"), (33, 0, "3.2"),
+        (34, 0, "3.3"), (35, 4, "3.4"), (37, 0, "3.5"), (37, 3, "3.6"),
+      ]
+      let own = ($0.major, $0.minor)
+      return own.0 >= 40 ? nil : firsts.last { ($0.0, $0.1) <= own }.map { "v" + $0.2 }
+    },
     // kubernetes/dashboard `charts/kubernetes-dashboard`: the versions differ.
     KnownChart(
       name: "kubernetes-dashboard", source: "", image: "docker.io/kubernetesui/dashboard",

@@ -34,14 +34,21 @@ enum UnfinishedManifests {
   /// Whether it has no selector, no image, and no field that could weaken the pods.
   private static func onlyTunes(_ object: Object) -> Bool {
     func has(only keys: Set<String>, _ node: Node?) -> Bool {
-      node.entries.allSatisfy { keys.contains($0.key) }
+      node.entries.allSatisfy { keys.contains($0.key) || $0.value.isNull }
     }
-    guard object.group == "apps", object.spec != nil else { return false }
+    guard object.group == "apps", object.spec != nil,
+      has(only: ["replicas", "template"], object.spec)
+    else { return false }
     let pod = object.spec["template"]["spec"]
-    return has(only: ["replicas", "template"], object.spec)
-      && has(only: ["containers", "nodeSelector", "tolerations", "priorityClassName"], pod)
+    let ofPods: Set<String> = [
+      "containers", "nodeSelector", "tolerations", "priorityClassName",
+      "automountServiceAccountToken",
+    ]
+    return has(only: ofPods, pod)
       && pod["containers"].items.allSatisfy { container in
-        has(only: ["name", "args", "resources", "readinessProbe", "livenessProbe"], container)
+        has(
+          only: ["name", "args", "env", "resources", "readinessProbe", "livenessProbe"], container)
+          && container["env"].items.allSatisfy { $0["value"] == nil }
           && LiteralCredential.taken(fromArguments: container["args"].items).isEmpty
       }
   }

@@ -69,6 +69,12 @@ extension Versions {
       # passes
       -- Deployment --
       spec.template.spec.containers: [{name: proxy, image: "traefik:v3.7"}]
+      # fails: the chart installs Traefik 2.10
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: traefik}
+      spec:
+        source: {repoURL: "https://traefik.github.io/charts", chart: traefik, targetRevision: ↓23.1.0}
       """,
     judging: \.datedAddOns
   ) { use, cluster in
