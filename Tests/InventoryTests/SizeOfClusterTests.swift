@@ -90,6 +90,14 @@ import Text
     #expect(read(files).decisive == decisive)
   }
 
+  @Test func productionGetsWhatOnlyTheStemHas() {
+    let files = ["k8s", "k8s-prod"].flatMap { folder in
+      ["a", "b", "c"].map { ("\(folder)/\($0).yaml", Self.deployment($0, 1)) }
+    }
+    #expect(
+      read(files + [("k8s/d.yaml", Self.map("d"))]).clusters == ["k8s": ["d"], "prod": ["d"]])
+  }
+
   @Test func eachReleaseOfASharedChartIsMissing() {
     let files: [(String, String)] =
       [("charts/app/Chart.yaml", "apiVersion: v2\nname: app\nversion: 1.0.0\n")]

@@ -47,10 +47,15 @@ enum SuffixedFolders {
       return isAlike ? member.mark : nil
     }
     guard (2...Environments.mostClusters).contains(marks.count) else { return [inputs] }
+    func objects(at position: Int) -> [String] {
+      guard Manifests.mayStand(in: files[position]) else { return [] }
+      return Manifests.onlyObjects(in: files[position]).map { "\($0.kind)/\($0.name)" }
+    }
+    let ofProduction = Set(files.indices.filter { members[$0] == main.member }.flatMap(objects))
     for (position, member) in members.enumerated() where member?.mark.isEmpty == true {
-      // What production has no copy of may run there as it is.
-      let own = Manifests.mayRun(files[position]) ? names(in: files[position]) : []
-      if member?.family != main.member.family || !own.allSatisfy(main.names.contains) {
+      // What production has no copy of may be applied there as it is.
+      if member?.family != main.member.family || !ofProduction.isSuperset(of: objects(at: position))
+      {
         members[position] = nil
       }
     }
