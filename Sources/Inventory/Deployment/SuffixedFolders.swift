@@ -49,7 +49,10 @@ enum SuffixedFolders {
     guard (2...Environments.mostClusters).contains(marks.count) else { return [inputs] }
     func objects(at position: Int) -> [String] {
       guard Manifests.mayStand(in: files[position]) else { return [] }
-      return Manifests.onlyObjects(in: files[position]).map { "\($0.kind)/\($0.name)" }
+      // An overlay is deployed as a whole, so its workloads tell where.
+      let isBuilt = files[position].origins != nil
+      return Manifests.onlyObjects(in: files[position]).filter { !isBuilt || $0.template != nil }
+        .map { "\($0.kind)/\($0.name)" }
     }
     let ofProduction = Set(files.indices.filter { members[$0] == main.member }.flatMap(objects))
     for (position, member) in members.enumerated() where member?.mark.isEmpty == true {
