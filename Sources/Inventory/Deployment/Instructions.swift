@@ -66,7 +66,8 @@ struct Instructions {
   func appliedFiles(in tree: InputTree) -> Set<String> {
     var applied: Set<String> = []
     let scripts = texts.filter { $0.path.hasSuffix(".sh") && $0.bytes.holds("kubectl") }
-    let all = scripts.isEmpty ? [] : tree.files(below: "/")
+    let hasVariables = scripts.contains { $0.bytes.holds("-f $") || $0.bytes.holds("-f \"$") }
+    let all = hasVariables ? tree.files(below: "/") : []
     let byName = Dictionary(grouping: all) { $0.path.lastPiece("/") }
     for file in scripts {
       let own = TreePath.parent(tree.path(of: file))

@@ -131,10 +131,12 @@ extension TrafficFacts {
     let stem = String(helper.name.dropLast(helper.name.lastPiece("-").count + 1))
     let first = String(helper.name.prefix { $0 != "-" })
     // `wiki-events-db` in the namespace or the folder `wiki`.
-    let isOfNamespace =
+    let isNamedAfterItsPlace =
       first != helper.name
       && (first == helper.namespace || first == helper.object.sourceFolder.lastPiece("/"))
-    for name in [stem.isEmpty ? helper.namespace ?? "" : stem] + (isOfNamespace ? [first] : []) {
+    for name in [stem.isEmpty ? helper.namespace ?? "" : stem]
+      + (isNamedAfterItsPlace ? [first] : [])
+    {
       for kind in ["Deployment", "StatefulSet"] {
         let found = cluster.referenced(kind, name, from: helper.object)
         if let found, found.name == name { return Workload(found) }

@@ -72,7 +72,7 @@ extension DistinctCertificate {
 extension Certificate {
   /// Whether Sealed Secrets made it, or somebody who followed its `bring-your-own-certificates.md`.
   /// Only kubeseal checks its dates (sealed-secrets#818).
-  fileprivate var isForSealing: Bool {
+  var isForSealing: Bool {
     keyUsage == [.encipherOnly]
       || subject.commonName == "sealed-secret" && subjectAlternativeNames.isEmpty
   }

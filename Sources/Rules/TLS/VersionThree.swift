@@ -27,7 +27,7 @@ extension TLS {
       """,
     judging: \.distinctCertificates
   ) { subject, _ in
-    if subject.smallHarm != nil { return .notApplicable }
+    if subject.certificate.isForSealing { return .notApplicable }
     let version = subject.certificate.version
     return version < 3 ? subject.fails("is an X.509 version \(version) certificate") : .passes
   }
