@@ -114,6 +114,39 @@ import Text
     #expect(cluster.inputs.deployment.refused.count == 1)
   }
 
+  @Test(arguments: [
+    ("Then run `kubectl apply -f manifests`.", true),
+    ("If you have not run `kubectl apply -f manifests` yet, do so.", true),
+    ("**Never** run `kubectl apply -f manifests`.", false),
+    ("Don't use `kubectl apply -f manifests`.", false),
+  ])
+  func aReadmeForbidsACommand(_ text: String, _ isApplied: Bool) {
+    let files = [("manifests/a.yaml", Self.map("a")), ("README.md", text)].map {
+      SourceFile(path: $0, text: $1)
+    }
+    let tree = InputTree(files, named: ["."], outside: nil)
+    #expect(Instructions(files).filesOfReadmes(in: tree).isEmpty != isApplied)
+  }
+
+  @Test(arguments: [
+    ("kubectl apply -f a.yaml  # first", true), ("envsubst < a.yaml | kubectl apply -f -", true),
+    ("echo start && kubectl apply -f a.yaml", true), ("echo kubectl apply -f a.yaml", false),
+    ("# kubectl apply -f a.yaml", false), ("kubectl --context lab apply -f a.yaml", false),
+    ("kubectl apply -f a.yaml; kubectl delete -f a.yaml", false),
+    ("kubectl apply -f a.yaml; cat a.yaml | kubectl delete -f -", false),
+    ("envsubst < a.yaml > /tmp/b.yml && kubectl apply -f /tmp/b.yml", true),
+    ("bash -c 'kubectl apply -f a.yaml; sleep 2'", true), ("kubectl apply -f a.yaml -n echo", true),
+    ("echo 'cd . && kubectl apply -f a.yaml'", false),
+  ])
+  func aScriptAppliesAFile(_ text: String, _ isApplied: Bool) {
+    let files = [("a.yaml", Self.map("a")), ("deploy.sh", text)].map {
+      SourceFile(path: $0, text: $1)
+    }
+    let tree = InputTree(files, named: ["."], outside: nil)
+    #expect(
+      Instructions(files).appliedFiles(in: tree).contains { $0.hasSuffix("a.yaml") } == isApplied)
+  }
+
   @Test func anApplicationThatTheListLeavesOutIsOff() {
     let names = ["a", "b", "c", "d", "e"]
     let files = names.flatMap {

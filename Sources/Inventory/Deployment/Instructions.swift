@@ -44,51 +44,6 @@ struct Instructions {
     return readme.bytes.firstRange(of: Array("-f \(path)".utf8)) != nil
   }
 
-  /// The files that scripts give to `kubectl apply -f`, seen from their own folder; none that are for
-  /// tests or other environments than production.
-  func appliedFiles(in tree: InputTree) -> Set<String> {
-    var applied: Set<String> = []
-    let scripts = texts.filter { $0.path.hasSuffix(".sh") && $0.bytes.holds("kubectl") }
-    let hasVariables = scripts.contains { $0.bytes.holds("-f $") || $0.bytes.holds("-f \"$") }
-    let all = hasVariables ? tree.files(below: "/") : []
-    let byName = Dictionary(grouping: all) { $0.path.lastPiece("/") }
-    for file in scripts {
-      let own = TreePath.parent(tree.path(of: file))
-      let script: String =
-        tree.folders(of: file).joined(separator: "/") + "/" + TreePath.lastPart(file.path)
-      let aside = SetAside.folder(in: script.replacing("scripts/", with: "")[...])
-      guard EnvironmentRank(script) <= .unknown, aside == nil else {
-        continue
-      }
-      let lines = Self.commands(in: file).filter { $0.holds("kubectl") && !$0.holds("--dry-run") }
-      let deleted = Set(
-        lines.filter { $0.holds(" delete ") }.flatMap { $0.pieces(atAnyOf: " \t\r;\"'") })
-      // With a context, it may be for another cluster.
-      for line in lines where !line.holds("--context") && !line.holds("--kubeconfig") {
-        let words: [Substring] = line.pieces(atAnyOf: " \t\r;\"'")
-        guard words.contains("apply"), !line.holds("#"), !line.holds("echo ") else { continue }
-        for (flag, word) in zip(words, words.dropFirst())
-        where (flag == "-f" || flag == "<") && !deleted.contains(word) {
-          let name = String(word)
-          guard EnvironmentRank(name) <= .unknown else { continue }
-          if name.hasPrefix("$") {
-            // `${MANIFESTS}/issuer.yaml` is the only file with such a path.
-            let end = name.drop { $0 != "/" }
-            let same = byName[end.lastPiece("/"), default: []].filter { $0.path.hasSuffix(end) }
-            if same.count == 1, !end.isEmpty,
-              EnvironmentRank(tree.folders(of: same[0].file).joined(separator: "/")) <= .unknown
-            {
-              applied.insert(same[0].path)
-            }
-          } else if let path = TreePath.join(own, name) {
-            applied.insert(path)
-          }
-        }
-      }
-    }
-    return applied
-  }
-
   /// Whether one of them names the path in a command with `-f` or `--filename`.
   func apply(_ path: String) -> Bool {
     let bytes = Array(path.utf8)
