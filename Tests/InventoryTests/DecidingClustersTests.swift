@@ -22,6 +22,34 @@ import Testing
     #expect(read(top + [("k8s/dev/a.yaml", Self.deployment("api", 1))]).clusters.count == 1)
   }
 
+  @Test func foldersWithTheSameWorkloadsAreClusters() {
+    let unplaced = Self.web + "---\n" + Self.deployment("api", 2)
+    let both = unplaced.replacing("metadata: {", with: "metadata: {namespace: shop, ")
+    #expect(read([("shop/a.yaml", unplaced), ("blog/a.yaml", unplaced)]).clusters.count == 1)
+    let berlin = [
+      ("berlin/a.yaml", both), ("berlin/b.yaml", Self.map("b")), ("c.yaml", Self.map("c")),
+    ]
+    let found = read(berlin + [("tokyo/a.yaml", both)])
+    #expect(found.clusters == ["berlin": ["b", "c"], "tokyo": ["c"]])
+    #expect(found.decisive == ["berlin", "tokyo"])
+    #expect(read(berlin + [("tokyo/a.yaml", Self.web)]).clusters.count == 1)
+  }
+
+  @Test(arguments: [("blog", 2), ("wiki", 1)])
+  func foldersWithTheSameApplicationsAreClusters(_ second: String, _ count: Int) {
+    func site(_ name: String, _ applications: [String]) -> [(String, String)] {
+      [("argo/\(name)/root.yaml", Self.application(name, "argo/\(name)"))]
+        + applications.flatMap {
+          [
+            ("argo/\(name)/\($0).yaml", Self.application($0, "\($0)/\(name)")),
+            ("\($0)/\(name)/a.yaml", Self.map("\($0)-\(name)")),
+          ]
+        }
+    }
+    let files = site("berlin", ["shop", "blog"]) + site("tokyo", ["shop", second])
+    #expect(read(files).clusters.count == count)
+  }
+
   @Test func aTestOfProductionDoesNotDecide() {
     let files = Self.folder("overlays/prod") + Self.folder("overlays/prod-test")
     #expect(read(files).decisive == ["prod"])

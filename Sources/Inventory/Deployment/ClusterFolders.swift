@@ -1,3 +1,4 @@
+import Kubernetes
 import Text
 import YAML
 
@@ -52,6 +53,64 @@ enum ClusterFolders {
       counts.keys.allSatisfy({ EnvironmentRank($0) == .unknown })
     else { return [inputs] }
     return split(inputs, by: names.map { $0.flatMap { counts[$0] == nil ? nil : $0 } })
+  }
+
+  /// The same for folders side by side that hold most of the workloads, and define the same ones in
+  /// files of the same names: one cluster cannot run both.
+  static func splitByRivals(_ inputs: ClusterInputs) -> [ClusterInputs] {
+    if inputs.found.deployment.isGitOps { return [inputs] }
+    let files = inputs.found.files
+    let running = files.filter {
+      $0.origins == nil && Manifests.mayStand(in: $0) && $0.bytes.holds("containers")
+        && !$0.bytes.holds(" uid: ")
+    }
+    let paths = running.map(folders)
+    guard let first = paths.first,
+      let depth = first.indices.first(where: { depth in
+        paths.contains { $0.count <= depth || $0[depth] != first[depth] }
+      })
+    else { return [inputs] }
+    let names = Set(paths.filter { $0.count > depth }.map { $0[depth] })
+    guard (2...Environments.mostClusters).contains(names.count),
+      !["hosts", "nodes", "machines"].contains(first[..<depth].last)
+    else { return [inputs] }
+    var workloads: [Substring: Set<String>] = [:]
+    var placed = workloads
+    for (file, path) in zip(running, paths) where path.count > depth {
+      let inner = file.path.pieces("/").dropFirst(depth + 1).joined(separator: "/")
+      // Each host has the same static pods, and a patch names no image.
+      for object in Manifests.onlyObjects(in: file)
+      where object.kind != "Pod" && object.template?.running.first?.image != nil
+        && !hasPlaceholder(object.title)
+      {
+        let key = "\(inner) \(object.title)"
+        workloads[path[depth], default: []].insert(key)
+        if object.namespace != nil { placed[path[depth], default: []].insert(key) }
+      }
+    }
+    // Only workloads with a namespace are proof: `kubectl -n` may put the others side by side.
+    if overlapping(placed).isEmpty { return [inputs] }
+    let rivals = overlapping(workloads)
+    let shared: Set<Substring> = ["base", "bases", "common", "shared", "overlays", "patches"]
+    guard rivals.count * 2 > workloads.count,
+      rivals.allSatisfy({ EnvironmentRank(String($0)) == .unknown && !shared.contains($0) })
+    else { return [inputs] }
+    let homes = files.map { file -> String? in
+      let path = folders(of: file)
+      let isInside = path.count > depth && path.starts(with: first[..<depth])
+      return isInside && rivals.contains(path[depth]) ? String(path[depth]) : nil
+    }
+    return split(inputs, by: homes)
+  }
+
+  /// The folders that have several workloads in common with another one, and most of the smaller's.
+  private static func overlapping(_ workloads: [Substring: Set<String>]) -> [Substring] {
+    workloads.filter { name, own in
+      workloads.contains { other in
+        let count = own.intersection(other.value).count
+        return other.key != name && count > 1 && count * 2 > min(own.count, other.value.count)
+      }
+    }.map(\.key)
   }
 
   private static func split(_ inputs: ClusterInputs, by names: [String?]) -> [ClusterInputs] {

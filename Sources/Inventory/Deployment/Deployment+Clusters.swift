@@ -7,8 +7,9 @@ import YAML
 extension Deployment {
   /// The folders of the kustomizations that a cluster is built from.
   private func folders(of roots: [Root], _ built: [BuiltRoot]) -> Set<String> {
-    let paths = Set(roots.map(\.path))
-    return Set(built.filter { paths.contains($0.root.path) }.flatMap(\.folders))
+    // One application of Argo CD can deploy to several clusters.
+    let keys = Set(roots.map { [$0.path, $0.cluster] })
+    return Set(built.filter { keys.contains([$0.root.path, $0.root.cluster]) }.flatMap(\.folders))
   }
 
   /// Whether an overlay gives its objects a label such as `tier: nonprod`.

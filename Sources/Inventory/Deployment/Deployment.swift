@@ -51,7 +51,8 @@ struct Deployment {
     if suffixed.count > 1 { return suffixed }
     let guessed = ClusterFolders.splitByWorkloads(only)
     if guessed.count > 1 || judgesAll { return guessed }
-    return EnvironmentFiles.split(only)
+    let named = EnvironmentFiles.split(only)
+    return named.count > 1 ? named : ClusterFolders.splitByRivals(only)
   }
 
   private init(_ found: FoundInputs, judgesAll: Bool) {

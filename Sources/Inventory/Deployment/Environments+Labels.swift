@@ -1,3 +1,4 @@
+import Kubernetes
 import Kustomize
 import Text
 
@@ -92,6 +93,27 @@ extension Environments {
     guard let name = clusters[index].name, name.hasSuffix("-test") else { return false }
     let tested = String(name.dropLast(5))
     return EnvironmentRank(tested) == .production && clusters.contains { $0.name == tested }
+  }
+
+  /// The pairs of roots whose folders lie side by side, and each have their own version of several
+  /// Applications: one Argo CD has only one of a name, so they are for two.
+  static func rivals(among roots: [Root]) -> [(Int, Int)] {
+    // Beside production, a cluster with another name would no longer decide the verdict.
+    let ranks = Set(roots.map { EnvironmentRank($0.title) })
+    guard (2...mostClusters).contains(roots.count), !ranks.isSuperset(of: [.production, .unknown])
+    else { return [] }
+    let files: [[String: String]] = roots.map { root in
+      let own = root.files.filter { $0.path.holds("/") && $0.names(kind: "Application") }
+        .filter { $0.path.folder.hasSuffix(root.title) }
+      let objects = own.flatMap(GitOpsObject.read).map(\.object).filter { !hasPlaceholder($0.name) }
+      return Dictionary(objects.map { ($0.title, $0.file.path) }) { first, _ in first }
+    }
+    return roots.indices.flatMap { one in
+      (0..<one).filter { other in
+        TreePath.parent(roots[one].title) == TreePath.parent(roots[other].title)
+          && files[one].count { name, path in files[other][name].map { $0 != path } ?? false } > 1
+      }.map { ($0, one) }
+    }
   }
 
   /// Folders of one name in several accounts are several clusters.

@@ -36,7 +36,7 @@ struct Environments {
       }
       return
     }
-    let groups = Self.alternatives(roots).map { group in
+    let groups = Self.alternatives(roots, areClusters: areClusters).map { group in
       // `clusters/a/apps/dns` repeats a part of what `clusters/a/flux` deploys, and is no cluster.
       let parts = group.filter { index in
         areClusters && group.contains { roots[index].isApplication(in: roots[$0]) }
@@ -202,7 +202,7 @@ struct Environments {
 
   /// Groups of roots that bring the same objects to the same namespaces, or build an environment of
   /// their own from the same files.
-  private static func alternatives(_ roots: [Root]) -> [[Int]] {
+  private static func alternatives(_ roots: [Root], areClusters: Bool) -> [[Int]] {
     var group = Groups(roots.count)
     var byKey: [String: [Int]] = [:]
     let keys = roots.map(\.keys)
@@ -236,6 +236,7 @@ struct Environments {
       let large = indices.filter { keys[$0].count >= 50 }
       for (one, other) in zip(large, large.dropFirst()) { group.join(one, other) }
     }
+    for (one, other) in areClusters ? rivals(among: roots) : [] { group.join(one, other) }
     joinEnvironments(roots, &group)
     return Dictionary(grouping: roots.indices) { group.leader(of: $0) }.values.map { $0.sorted() }
       .sorted {
