@@ -33,7 +33,9 @@ extension Workload {
     if images.isEmpty { return false }
     if images.allSatisfy({ $0.baseName == "memcached" }) { return true }
     let redis = ["redis", "valkey", "keydb", "dragonfly", "redis-cache"]
-    guard images.allSatisfy({ redis.contains($0.baseName) }) else { return false }
+    guard images.allSatisfy({ redis.contains($0.programOfCollection ?? $0.baseName) }) else {
+      return false
+    }
     let words = template.running.flatMap(\.arguments).compactMap(\.text).joined(separator: " ")
     let isNamed = name.pieces("-").contains("cache") || name.hasSuffix("argocd-redis")
     if !hasPersistentVolumes { return isNamed || words.holds("allkeys-") }
@@ -99,16 +101,27 @@ extension Container {
 extension ImageReference {
   /// Whether it is the image of a database or another program that must not lose its data.
   public var isDatabase: Bool {
-    if Self.databases.contains(baseName) { return true }
+    if Self.databases.contains(programOfCollection ?? baseName) { return true }
     // `postgres-ha` and `mysql-server` are databases, `postgres-exporter` is not.
     let words = baseName.pieces("-").map(String.init)
     guard let first = words.first, Self.databases.contains(first) else { return false }
     return words.dropFirst().allSatisfy { Self.editions.contains($0) || Int($0) != nil }
   }
 
+  /// `postgresql` of `rhel9/postgresql-15` and of `sclorg/postgresql-15-c9s`: the database or cache in an
+  /// image of Red Hat's Software Collections (github.com/sclorg).
+  public var programOfCollection: String? {
+    guard baseName.holds("-"), let maker = repository.pieces("/").dropLast().last,
+      ["rhel", "rhscl", "sclorg", "centos", "fedora"].contains(where: maker.hasPrefix)
+    else { return nil }
+    let words = baseName.pieces("-")
+    let programs = ["postgresql", "mysql", "mariadb", "mongodb", "redis", "valkey"]
+    return words.count > 1 && Int(words[1]) != nil ? programs.first { $0 == words[0] } : nil
+  }
+
   /// Whether its program may lose its data, because it can fill it again.
   public var isCache: Bool {
-    if Self.caches.contains(baseName) { return true }
+    if Self.caches.contains(programOfCollection ?? baseName) { return true }
     // `redis-cache`, but not `redis-exporter`.
     return baseName.hasPrefix("redis-") && !baseName.hasSuffix("exporter")
       && !baseName.hasSuffix("operator") && !baseName.hasSuffix("commander")

@@ -9,6 +9,7 @@ import Testing
   @Test(arguments: [
     ("versions/supported-add-ons", "quotas/requests"),
     ("network/guarded-consoles", "quotas/memory-limits"),
+    ("storage/mounted-data-directories", "quotas/room-for-workloads"),
     ("workloads/spread", "images/pinned-tags"),
     ("quotas/room-for-workloads", "workloads/replicas"),
   ])

@@ -56,6 +56,8 @@ public struct Problem: Sendable {
 public enum Urgency: Int, Sendable, Comparable {
   /// A key or a token is in the repository, and so is known even before anything is deployed.
   case leaked
+  /// The next restart of a pod loses its data, and the fixes of most other problems restart it.
+  case volatile
   /// Something does not start, now or after the next restart, or is rejected.
   case broken
   /// It breaks on a date that is known.
@@ -73,6 +75,7 @@ extension Rule {
   /// By the area, but for single rules.
   var urgency: Urgency {
     if Self.leaked.contains(id) { return .leaked }
+    if Self.volatile.contains(id) { return .volatile }
     if Self.broken.contains(id) { return .broken }
     if Self.dated.contains(id) { return .dated }
     if Self.precautions.contains(id) { return .other }
@@ -87,6 +90,9 @@ extension Rule {
   private static let leaked: Set<String> = [
     "pods/no-issued-tokens", "pods/no-private-keys", "pods/no-stray-secrets",
     "tls/no-committed-keys", "tls/no-committed-key-files", "tls/no-keys-in-configurations",
+  ]
+  private static let volatile: Set<String> = [
+    "storage/mounted-data-directories", "storage/durable-chart-databases",
   ]
   private static let broken: Set<String> = [
     "apiserver/mounted-files", "apiserver/secure-port", "apiserver/valid-encryption-configuration",

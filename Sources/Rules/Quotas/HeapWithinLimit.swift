@@ -125,7 +125,8 @@ extension Quotas {
   /// What the configuration files of Redis say that the pod mounts.
   private static func redisSizes(_ subject: WorkloadContainer, in cluster: Cluster) -> [MemorySize]
   {
-    guard ["redis", "valkey"].contains(subject.container.image?.baseName),
+    let image = subject.container.image
+    guard ["redis", "valkey"].contains(image?.programOfCollection ?? image?.baseName),
       !subject.container.arguments.contains(where: { $0.text?.holds("-sentinel") == true })
     else { return [] }
     return subject.workload.template.volumes.flatMap { volume -> [MemorySize] in

@@ -38,6 +38,35 @@ extension Storage {
       fix: isEtcd ? fixForEtcd : nil)
   }
 
+  /// The failure of an image of Red Hat's Software Collections whose volume is elsewhere. Their start
+  /// scripts overwrite PGDATA and its like (sclorg/postgresql-container and others, `common.sh`).
+  static func volume(ofCollection subject: WorkloadContainer, in cluster: Cluster) -> Verdict? {
+    let (container, workload) = (subject.container, subject.workload)
+    guard let program = container.image?.programOfCollection else { return nil }
+    let directory =
+      "/var/lib/\(program == "postgresql" ? "pgsql" : program == "mariadb" ? "mysql" : program)/data"
+    let names = lastingVolumes(of: workload).map(\.text)
+    let paths = container.volumeMounts.filter { names.contains($0["name"]?.text) }
+      .compactMap { $0["mountPath"] }
+    let isUsual = container.arguments.allSatisfy {
+      $0.text == "container-entrypoint" || $0.text?.hasPrefix("run-") == true
+    }
+    let mayBeMoved =
+      cluster.variables(of: container, in: workload)["HOME"] != nil
+      || container.volumeMounts.contains {
+        ["/etc/", "/opt/app-root"].contains(where: ($0["mountPath"]?.text ?? "").hasPrefix)
+      }
+    guard let first = paths.first, workload.isReplicated, isUsual, !mayBeMoved,
+      !paths.contains(where: { hasPlaceholder($0.text ?? "") })
+    else { return .notApplicable }
+    if paths.compactMap(\.text).contains(where: { directory.isInside($0) || $0.isInside(directory) }
+    ) {
+      return .passes
+    }
+    return .fails(
+      "writes to \(directory), but its volume is at \(first.text ?? "")", at: first.location)
+  }
+
   /// From the Dockerfiles of the projects' own images. etcd creates NAME.etcd in its working
   /// directory, which older images do not set.
   private static func defaultDirectory(of image: ImageReference) -> String? {
@@ -60,4 +89,44 @@ extension Storage {
     Save a snapshot with etcdctl first, because this change restarts etcd without its data. Then set \
     ETCD_DATA_DIR to a subdirectory of the volume, and restore the snapshot there.
     """
+
+  /// Whether an image of Bitnami has its volumes where the official one would need them
+  /// (bitnami/containers, `postgresql-env.sh` and its like: VOLUME_DIR is /bitnami/NAME).
+  static func missesVolumeOfBitnami(
+    _ container: Container, _ mounts: [Node], _ variables: Variables
+  ) -> Bool {
+    guard let image = container.image,
+      ["bitnami/", "bitnamilegacy/"].contains(where: image.repository.hasPrefix),
+      ["postgresql", "mysql", "mariadb", "mongodb"].contains(image.baseName)
+    else { return false }
+    let official = ["/var/lib/postgresql", "/var/lib/mysql", "/data/db"]
+    let isConfigured =
+      variables.isPartial || mayConfigureDirectory(container)
+      || container.volumeMounts.contains { $0["mountPath"]?.text?.holds("bitnami") == true }
+      || variables.all.contains { ["_DIR", "_FLAGS", "PGDATA"].contains(where: $0.name.hasSuffix) }
+    return !isConfigured
+      && mounts.allSatisfy { official.contains(where: ($0["mountPath"]?.text ?? "").hasPrefix) }
+  }
+
+  /// The VOLUME in the Dockerfile of an official image (docker-library/postgres, issues 696 and 1163).
+  static func declaredVolume(of image: ImageReference) -> String? {
+    switch Images.product(image) {
+    case "mysql", "mariadb": "/var/lib/mysql"
+    case "mongo": "/data/db"
+    case "postgres":
+      image.tag.flatMap { Int($0.prefix(while: \.isNumber)) }.map {
+        $0 < 18 ? "/var/lib/postgresql/data" : "/var/lib/postgresql"
+      }
+    default: nil
+    }
+  }
+
+  static func mayConfigureDirectory(_ container: Container) -> Bool {
+    let words = container.arguments.compactMap(\.text)
+    // Mirrors can give the images of Bitnami the names of official ones.
+    return words.contains { $0.holds("/") || $0.holds("$") }
+      || container.volumeMounts.contains {
+        ["/etc/my", "/bitnami"].contains(where: ($0["mountPath"]?.text ?? "").hasPrefix)
+      }
+  }
 }

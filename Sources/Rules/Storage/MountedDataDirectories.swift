@@ -132,6 +132,16 @@ extension Storage {
       spec.volumeClaimTemplates: [{metadata: {name: data}}]
       spec.template.spec.containers:
       - {name: db, image: "quay.io/coreos/etcd:v3.6.4", volumeMounts: [{name: data, mountPath: /var/lib/etcd}]}
+      # fails: Red Hat's image has a directory of its own
+      -- StatefulSet --
+      spec.volumeClaimTemplates: [{metadata: {name: data}}]
+      spec.template.spec.containers:
+      - {name: db, image: "registry.redhat.io/rhel9/postgresql-15:1", volumeMounts: [{name: data, mountPath: ↓/var/lib/postgresql/data}]}
+      # passes
+      -- StatefulSet --
+      spec.volumeClaimTemplates: [{metadata: {name: data}}]
+      spec.template.spec.containers:
+      - {name: db, image: "quay.io/sclorg/mariadb-105-c9s:1", volumeMounts: [{name: data, mountPath: /var/lib/mysql}]}
       """,
     judging: \.runningContainers
   ) { subject, cluster in
@@ -140,6 +150,7 @@ extension Storage {
       return .fails(
         "does not mount its volume \(unused.text ?? "")", at: unused.location, fix: fixWithoutMount)
     }
+    if let verdict = volume(ofCollection: subject, in: cluster) { return verdict }
     if let failure = unusableVolume(of: subject, in: cluster) { return failure }
     if let failure = unusedVolume(of: subject, in: cluster) { return failure }
     // With a command, the image may run a client.
@@ -216,24 +227,6 @@ extension Storage {
     )
   }
 
-  /// Whether an image of Bitnami has its volumes where the official one would need them
-  /// (bitnami/containers, `postgresql-env.sh` and its like: VOLUME_DIR is /bitnami/NAME).
-  private static func missesVolumeOfBitnami(
-    _ container: Container, _ mounts: [Node], _ variables: Variables
-  ) -> Bool {
-    guard let image = container.image,
-      ["bitnami/", "bitnamilegacy/"].contains(where: image.repository.hasPrefix),
-      ["postgresql", "mysql", "mariadb", "mongodb"].contains(image.baseName)
-    else { return false }
-    let official = ["/var/lib/postgresql", "/var/lib/mysql", "/data/db"]
-    let isConfigured =
-      variables.isPartial || mayConfigureDirectory(container)
-      || container.volumeMounts.contains { $0["mountPath"]?.text?.holds("bitnami") == true }
-      || variables.all.contains { ["_DIR", "_FLAGS", "PGDATA"].contains(where: $0.name.hasSuffix) }
-    return !isConfigured
-      && mounts.allSatisfy { official.contains(where: ($0["mountPath"]?.text ?? "").hasPrefix) }
-  }
-
   /// The name of a claim of a database whose pod mounts none of its claims.
   private static func unmountedClaim(of subject: WorkloadContainer) -> Node? {
     let workload = subject.workload
@@ -267,26 +260,4 @@ extension Storage {
     Dump the database first, because this change restarts it without its data. Then mount the volume at \
     the directory in the message, keep or set PGDATA to a subdirectory of it, and restore the dump.
     """
-
-  /// The VOLUME in the Dockerfile of an official image (docker-library/postgres, issues 696 and 1163).
-  private static func declaredVolume(of image: ImageReference) -> String? {
-    switch Images.product(image) {
-    case "mysql", "mariadb": "/var/lib/mysql"
-    case "mongo": "/data/db"
-    case "postgres":
-      image.tag.flatMap { Int($0.prefix(while: \.isNumber)) }.map {
-        $0 < 18 ? "/var/lib/postgresql/data" : "/var/lib/postgresql"
-      }
-    default: nil
-    }
-  }
-
-  private static func mayConfigureDirectory(_ container: Container) -> Bool {
-    let words = container.arguments.compactMap(\.text)
-    // Mirrors can give the images of Bitnami the names of official ones.
-    return words.contains { $0.holds("/") || $0.holds("$") }
-      || container.volumeMounts.contains {
-        ["/etc/my", "/bitnami"].contains(where: ($0["mountPath"]?.text ?? "").hasPrefix)
-      }
-  }
 }
