@@ -420,6 +420,7 @@ items:
       - rbac/bootstrap-tokens
       - rbac/identity-provider
       - observability/grafana-login
+      - observability/grafana-auth-proxy
       - rbac/argocd-login
   - id: K-40
     says: The API server accepts all ConfigMaps and Secrets, and each component flag is set once

@@ -6,7 +6,8 @@ enum Observability: Area {
     metricsServer, metricsCollected, essentialAlerts, alertsDelivered, selectedAlerts, sentAlerts,
     logsCollected,
     replicatedMonitoring, reachableMetrics, scrapedServices, keptMetrics, deadMansSwitch,
-    nodeHealth, logsOfEveryNode, terminationMessages, grafanaLogin, monitoringApart, validRules,
+    nodeHealth, logsOfEveryNode, terminationMessages, grafanaLogin, grafanaAuthProxy,
+    monitoringApart, validRules,
     firingAlerts, selectedMonitors, fittingRetention, scrapeTimeouts, readableLogs, timelyAlerts,
     quietAlerts, expiringLogs,
   ]
