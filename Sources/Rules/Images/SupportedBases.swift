@@ -99,6 +99,13 @@ extension Images {
       # fails
       -- Deployment --
       spec.template.spec.containers: [{name: a, image: ↓"docker.elastic.co/elasticsearch/elasticsearch:6.8.9"}]
+      # fails
+      -- Deployment --
+      -- search.yaml --
+      apiVersion: elasticsearch.k8s.elastic.co/v1
+      kind: Elasticsearch
+      metadata: {name: search}
+      spec: {version: ↓6.8.23}
       """,
     judging: releasedImages
   ) { use, cluster in
@@ -157,6 +164,15 @@ extension Images {
         Versioned(
           title: object.title, location: object.location, apiObject: object, place: name.location,
           value: ImageReference(text)))
+    }
+    // Elastic's operator makes the name of the image from the version.
+    for object in cluster.objects("Elasticsearch", group: "elasticsearch.k8s.elastic.co")
+    where !object.isFromCluster {
+      guard let version = object.spec["version"], let text = version.text else { continue }
+      found.append(
+        Versioned(
+          title: object.title, location: object.location, apiObject: object,
+          place: version.location, value: ImageReference("elasticsearch:\(text)")))
     }
     return found
   }

@@ -7,7 +7,7 @@ import YAML
 /// When the releases of add-ons reached end of life.
 ///
 /// From endoflife.date (its repository, `products`), and the documentation of CloudNativePG, External
-/// Secrets and Envoy Gateway, in August 2026.
+/// Secrets and Envoy Gateway, in August 2026. Rook maintains its two newest minor versions.
 enum AddOnReleases {
   typealias AddOn = (name: String, image: String)
 
@@ -22,7 +22,8 @@ enum AddOnReleases {
       let name = String(addOn.image.lastPiece("/"))
       // Without their folders, `node` and `pilot` name no project.
       let project: String = addOn.name.lowercased().replacing(" ", with: "")
-      return names.contains(name) && name.hasPrefix(project)
+      // Many build their dashboards into an image `grafana` with versions of their own.
+      return names.contains(name) && name.hasPrefix(project) && name != "grafana"
     }
   }
 
@@ -75,6 +76,8 @@ enum AddOnReleases {
     ("External Secrets", "external-secrets/external-secrets"),
     ("Envoy Gateway", "envoyproxy/gateway"),
     ("Contour", "projectcontour/contour"),
+    ("Rook", "rook/ceph"),
+    ("Grafana", "grafana/grafana"),
   ]
 
   static let ends = ReleaseEnds(
@@ -139,5 +142,11 @@ enum AddOnReleases {
     Envoy Gateway: 1.7=2026-08-05 1.8=2026-11-08 1.9=2027-02-14
     Contour: 1.24=2023-10-30 1.25=2024-02-12 1.26=2024-05-07 1.27=2024-07-31 1.28=2025-05-06
     Contour: 1.29=2025-05-15 1.30=2025-09-08
+    Rook: 1.10=2023-07-18 1.11=2023-12-13 1.12=2024-04-03 1.13=2024-08-20 1.14=2024-12-17
+    Rook: 1.15=2025-04-16 1.16=2025-08-20 1.17=2026-01-20 1.18=2026-06-02
+    Grafana: 9.4=2023-06-09 9.5=2024-05-14 10.0=2023-10-24 10.1=2024-01-23 10.2=2024-07-24
+    Grafana: 10.3=2024-10-23 10.4=2025-06-05 11.0=2025-02-14 11.1=2025-04-23 11.2=2025-05-27
+    Grafana: 11.3=2025-07-22 11.4=2025-09-05 11.5=2025-10-28 11.6=2026-06-25 12.0=2026-02-05
+    Grafana: 12.1=2026-04-22 12.2=2026-06-23 12.3=2026-08-19
     """)
 }

@@ -95,6 +95,12 @@ extension Versions {
       # not applicable: only the definitions of its kinds
       -- kustomization.yaml --
       resources: ["https://github.com/cert-manager/cert-manager/releases/download/v1.10.1/cert-manager.crds.yaml"]
+      # fails
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: ↓"docker.io/rook/ceph:v1.13.10"}]
+      # fails
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: ↓"grafana/grafana:7.1.0"}]
       """,
     judging: \.datedAddOns
   ) { use, cluster in
@@ -124,6 +130,9 @@ extension Versions {
     case "Flux": "Flux 2.7 removes old API versions: follow its upgrade procedure first."
     case "External Secrets" where version < Version(major: 0, minor: 17):
       "From 0.17 on, v1beta1 is not served: change the manifests to v1 while you run 0.16."
+    case "Grafana": "Back up its database first: the upgrade migrates it, and there is no way back."
+    case "Rook":
+      "Upgrade only while Ceph is healthy, and check which versions of Ceph each release supports."
     case "CloudNativePG": "By default, each upgrade of the operator restarts all its databases."
     default: nil
     }
