@@ -74,17 +74,27 @@ extension Network {
       -- Ingress --
       metadata.annotations:
         nginx.ingress.kubernetes.io/server-snippet: ↓"# redirect the root\\nrewrite ^/$ /shop;"
+      # fails, mitigated: to the chart, a string is true
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: ingress}
+      spec:
+        chart: {spec: {chart: ingress-nginx, version: 4.14.1, sourceRef: {kind: HelmRepository, name: a}}}
+        values: {controller: {allowSnippetAnnotations: ↓"false"}}
       """,
     judging: subjects
   ) { object, cluster in
     if object.isChartRelease {
       guard let release = cluster.releases.first(where: { $0.object === object }),
-        let value = snippetValue(release), value.text == "true"
+        let value = snippetValue(release), value.text == "true" || isTrueAsText(value, release)
       else { return .passes }
-      return .fails("allows every Ingress to change the NGINX configuration", at: value.location)
-        .mitigated(
-          by: rejectsRisks(release)
-            ? "this version rejects snippets without annotations-risk-level: Critical" : nil)
+      let why = value.text == "true" ? "" : ", because the chart takes any quoted value as true"
+      return .fails(
+        "allows every Ingress to change the NGINX configuration\(why)", at: value.location
+      )
+      .mitigated(
+        by: rejectsRisks(release)
+          ? "this version rejects snippets without annotations-risk-level: Critical" : nil)
     }
     if object.kind == "ConfigMap" {
       guard let node = object.node["data"]["allow-snippet-annotations"], node.text == "true" else {
@@ -121,6 +131,12 @@ extension Network {
         $0.holds("_lua") || $0.hasPrefix("lua_") || $0.hasPrefix("js_")
           || ["alias", "root", "include", "load_module", "ssl_engine"].contains($0)
       }
+  }
+
+  /// From 4.12 on, `templates/controller-configmap.yaml` only asks whether the value is empty.
+  private static func isTrueAsText(_ value: Node, _ release: ChartRelease) -> Bool {
+    value.string == "false" && release.exactVersion != nil && !release.isOlder(than: "4.12")
+      && release.values["controller"]["config"]["allow-snippet-annotations"].node == nil
   }
 
   /// kubernetes/ingress-nginx, changelog of controller 1.12.0, which chart 4.12.0 installs.

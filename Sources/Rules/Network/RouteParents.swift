@@ -54,6 +54,26 @@ extension Network {
           namespaces: {from: Selector, selector: {matchLabels: {kubernetes.io/metadata.name: shop}}}
       -- HTTPRoute bank/web --
       spec: {parentRefs: [{namespace: shop, name: ↓web}]}
+      # fails: the listener is for another protocol
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: Gateway
+      metadata: {name: edge}
+      spec: {listeners: [{name: game, port: 7777, protocol: TCP}]}
+      ---
+      apiVersion: gateway.networking.k8s.io/v1alpha2
+      kind: UDPRoute
+      metadata: {name: game}
+      spec: {parentRefs: [{name: edge, sectionName: ↓game}]}
+      # passes
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: Gateway
+      metadata: {name: edge}
+      spec: {listeners: [{name: game, port: 7777, protocol: UDP}]}
+      ---
+      apiVersion: gateway.networking.k8s.io/v1alpha2
+      kind: UDPRoute
+      metadata: {name: game}
+      spec: {parentRefs: [{name: edge, sectionName: game}]}
       """,
     judging: \.gatewayRoutes
   ) { route, cluster in
@@ -91,6 +111,16 @@ extension Network {
             "Add the listener to the Gateway, if its controller supports the protocol. Or set sectionName to an existing listener with that protocol."
         )
       }
+      if let refusing = listeners.first?["protocol"],
+        listeners.allSatisfy({ refuses($0, route.kind) })
+      {
+        return .fails(
+          "refers to a listener for \(refusing.text ?? ""), which accepts no \(route.kind)",
+          at: (section ?? name).location, related: [Related("the listener", at: refusing.location)],
+          fix:
+            "Attach the route to a listener for its own protocol. If there is none, add one to the Gateway."
+        )
+      }
       let isAccepted = listeners.contains { listener in
         switch listener["allowedRoutes"]["namespaces"]["from"]?.text ?? "Same" {
         case "Same":
@@ -125,6 +155,19 @@ extension Network {
       }
     }
     return .passes
+  }
+
+  /// Whether the protocol of a listener rules out a kind of route (Gateway API, GEP-2907). Some
+  /// controllers take TCPRoutes on TLS, and TLSRoutes on HTTPS with passthrough.
+  private static func refuses(_ listener: Node, _ kind: String) -> Bool {
+    switch listener["protocol"]?.text {
+    case "HTTP": !["HTTPRoute", "GRPCRoute"].contains(kind)
+    case "HTTPS": ["TCPRoute", "UDPRoute"].contains(kind)
+    case "TLS": kind == "UDPRoute"
+    case "TCP": kind != "TCPRoute" && kind != "TLSRoute"
+    case "UDP": kind != "UDPRoute"
+    default: false
+    }
   }
 
   /// Whether the listener selects the namespace of the route; nil when its labels are not known.
