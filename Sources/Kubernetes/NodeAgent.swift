@@ -237,7 +237,7 @@ public enum NodeAgent: Sendable {
         "sysdig/agent", "newrelic/infrastructure", "newrelic/nrsysmond", "ebpf-exporter",
         "inspektor-gadget", "parca-agent", "beyla", "collector-rhel8", "arc-harden-runner",
         "collector-slim", "cloudwatch-agent", "elastic-agent", "netdata",
-        "stackrox/collector", "rhacs-collector-rhel8", "spegel",
+        "stackrox/collector", "stackrox-io/collector", "rhacs-collector-rhel8", "spegel",
       ]
     ),
     (

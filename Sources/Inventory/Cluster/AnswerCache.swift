@@ -15,6 +15,7 @@ final class AnswerCache: Sendable {
   let placement = Once<Placement>()
   let versionedParts = Once<[VersionedPart]>()
   let rancherSetups = Once<[RancherReader.Setup]>()
+  let hasOpenShiftGitOps = Once<Bool>()
   let growth = Once<Bool>()
   let nodes = Once<Bool>()
   let mutations = Once<[Mutation]>()

@@ -88,6 +88,12 @@ extension Cluster {
   public var isMadeForOpenShift: Bool {
     isOpenShift || !objects("Route", group: "route.openshift.io").isEmpty
       || !objects("DeploymentConfig", group: "apps.openshift.io").isEmpty
+      || cache.hasOpenShiftGitOps.value {
+        objects("Application", group: "argoproj.io").contains {
+          $0.namespace == "openshift-gitops"
+            && $0.spec["destination"]["server"]?.text?.holds("kubernetes.default.svc") == true
+        }
+      }
   }
 
   /// `OpenShift 4.9` for Kubernetes 1.22; nil if the cluster is not OpenShift.

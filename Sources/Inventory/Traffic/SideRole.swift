@@ -254,6 +254,13 @@ extension TrafficFacts {
         || $0["objectSelector"]["matchLabels"].entries.isEmpty
     }
     if others.isEmpty { return !required.isEmpty }
+    // Knative adds the rules for its own kinds when it starts; SinkBindings change Deployments.
+    let areOfKnative = others.allSatisfy { webhook in
+      let name = webhook["name"]?.text ?? ""
+      return name.hasSuffix(".knative.dev") && webhook["rules"].items.isEmpty
+        && !["binding", "pod"].contains(where: name.holds)
+    }
+    if areOfKnative { return true }
     let rules: [Node] = others.flatMap { $0["rules"].items }
     let groups = rules.flatMap { $0["apiGroups"].items }.map { $0.text ?? "" }
     return !groups.isEmpty && groups.allSatisfy { $0.holds(".") && !$0.hasSuffix(".k8s.io") }

@@ -7,7 +7,7 @@ extension RBAC {
   static func fixForDeployers(_ name: String) -> Fix? {
     // `argocd cluster add` makes argocd-manager in each cluster to which Argo CD deploys.
     if name.holds("argocd-application-controller") || name.holds("argocd-server")
-      || name.hasPrefix("argocd-manager")
+      || name.hasPrefix("argocd-manager") || name == "argocd"
     {
       return """
         Argo CD needs this to deploy every kind of object. Keep the role, and use AppProjects to \
