@@ -98,7 +98,7 @@ import Testing
     let last = text().split(separator: "\n").last.map(String.init)
     #expect(text { $0.isQuiet = true } == (last ?? "") + "\n")
     #expect(
-      last?.hasPrefix("NOT READY · 48/100 · 1 critical and 1 high findings · 1 known · 1 waived")
+      last?.hasPrefix("NOT READY · 48/100 · 1 critical and 1 high finding · 1 known · 1 waived")
         == true)
     #expect(last?.hasSuffix("exit 1 (--fail-on high)") == true)
   }

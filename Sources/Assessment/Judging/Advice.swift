@@ -35,19 +35,19 @@ public struct Advice: Sendable {
   ) {
     // No program may act against a reason.
     steps = reason == nil ? fix.steps : []
-    func opening(before text: String) -> String {
-      guard let reason else { return "" }
+    func withReason(_ text: String) -> String {
+      guard let reason else { return text }
       let quoted = reason.hasSuffix(".") ? reason.dropLast() : reason[...]
       return
         "A comment in the file says: “\(quoted)”. If this reason still applies, keep the setting and waive the finding. "
-        + (text.hasPrefix("If ") ? "" : "Otherwise: ")
+        + Self.asAlternative(text)
     }
     let installer = cluster?.installer
     if let own = installer.flatMap({ fix.installers[$0] }) {
-      text = opening(before: own) + own
+      text = withReason(own)
       setting = nil
     } else {
-      text = opening(before: fix.text) + fix.text + Self.caution(about: fix, on: cluster?.version)
+      text = withReason(fix.text) + Self.caution(about: fix, on: cluster?.version)
       let documents = cluster.map { $0.configurations + $0.objects("KubeadmControlPlane") } ?? []
       let own = program.flatMap { installer?.setting(fix.changes, of: $0, in: documents) }
       let cautions = Self.cautions(about: fix, with: installer)
@@ -55,6 +55,17 @@ public struct Advice: Sendable {
         own.map { ([$0] + cautions).joined(separator: " ") }
         ?? (program == .etcd ? Self.variables(for: fix, in: cluster) : nil)
     }
+  }
+
+  /// `Otherwise, set it.` for `Set it.`; a text that does not begin with an instruction stays as it is.
+  private static func asAlternative(_ text: String) -> String {
+    let verb = text.prefix(while: \.isLetter).lowercased()
+    let verbs = """
+      add allow change choose correct create delete enable first give keep let limit lower make mount \
+      move pin raise remove replace run set turn upgrade use
+      """
+    return verbs.pieces(" ").contains(verb[...])
+      ? "Otherwise, \(verb)\(text.dropFirst(verb.count))" : text
   }
 
   /// The field is on by default since 1.27 (feature gate PDBUnhealthyPodEvictionPolicy), and before 1.26
@@ -91,7 +102,9 @@ public struct Advice: Sendable {
     }
     if isKubeadm, namesNewFile(fix) {
       let place =
-        installer == .clusterAPI ? "in kubeadmConfigSpec.files" : "on each control-plane host"
+        installer == .clusterAPI
+        ? "in kubeadmConfigSpec.files (with contentFrom.secret, if it holds a key)"
+        : "on each control-plane host"
       cautions.append(
         "The API server starts only if the file is \(place), and in its pki folder or in apiServer.extraVolumes."
       )

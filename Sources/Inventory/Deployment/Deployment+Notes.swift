@@ -8,16 +8,15 @@ extension Deployment {
   /// that are missing.
   mutating func noteRefusal(_ error: BuildError, of folder: String, _ excuses: Excuses) {
     var others: [BuildError] = []
-    if error.missingFile != nil, excuses.doubt(about: error, in: folder) != nil,
-      let build = try? rescuer.build(folder)
-    {
+    if error.missingFile != nil, let build = try? rescuer.build(folder) {
       others = build.mistakes.filter {
         $0.missingFile != nil && $0.missingFile != error.missingFile
           && !excuses.accept($0, in: folder) && !excuses.isKeptOutside($0)
       }
     }
     // Those with the same excuse are only counted.
-    let certain = others.first { excuses.doubt(about: $0, in: folder) == nil }
+    let isExcused = excuses.doubt(about: error, in: folder) != nil
+    let certain = others.first { isExcused && excuses.doubt(about: $0, in: folder) == nil }
     let count = others.count { $0.place.path == error.place.path }
     let more = count == 0 ? "" : ", and \(counted(count, "other missing file"))"
     let errors = [(error, more)] + (certain.map { [($0, "")] } ?? [])

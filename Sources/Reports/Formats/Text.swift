@@ -102,7 +102,7 @@ extension Paper {
       let count = audit.openCounts[severity, default: 0]
       return count > 0 ? "\(count) \(severity.rawValue)" : nil
     }
-    let isOne = counts.count == 1 && counts[0].hasPrefix("1 ")
+    let isOne = counts.last?.hasPrefix("1 ") == true
     if !counts.isEmpty {
       words.append(counts.joined(separator: " and ") + (isOne ? " finding" : " findings"))
     }

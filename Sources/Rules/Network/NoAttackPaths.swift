@@ -16,9 +16,10 @@ extension Network {
       (see kready explain network/no-attack-paths).
       """,
     fix: """
-      If nobody outside needs it, make its Service ClusterIP without nodePort, and remove it from \
-      Ingresses and routes. Put an admin tool behind a login or an address list, but check its \
-      API clients first. Otherwise, move the privilege or token to an unexposed workload.
+      Remove the privilege or permission if the program works without it. If nobody outside needs \
+      the program, make its Service ClusterIP without nodePort, and remove it from Ingresses and \
+      routes. Put an admin tool behind a login or an address list, but check its API clients \
+      first. Otherwise, move the privilege or token to an unexposed workload.
       """,
     aliases: ["C-0256", "C-0266"],
     needs: [.manifests],
@@ -214,8 +215,8 @@ extension Network {
     }
     guard power == .nodeProxy, workload.runs(["prometheus"]) else { return nil }
     return """
-      Put a login in front of Prometheus. Or let it scrape the kubelets directly instead of through \
-      /api/v1/nodes/NAME/proxy, and then replace nodes/proxy with nodes/metrics in its role.
+      Put a login in front of Prometheus, or replace nodes/proxy with nodes/metrics in its role. \
+      If it scrapes through /api/v1/nodes/NAME/proxy, first let it scrape the kubelets directly.
       """
   }
 

@@ -15,7 +15,8 @@ extension Objects {
       """,
     fix: """
       Use the same name and namespace in both places. Correct the reference rather than rename an \
-      object that holds data. If the object is created elsewhere, add its manifest to the input.
+      object that holds data. A pod can use only the ConfigMaps, Secrets and claims of its own \
+      namespace. If the object is created elsewhere, add its manifest to the input.
       """,
     examples: """
       -- PersistentVolumeClaim web-data --

@@ -16,10 +16,10 @@ extension RBAC {
       new binding.
       """,
     fix: """
-      Give service accounts only the permissions they use. Bind users to the edit or admin role in \
-      their namespaces. Test the new binding before you delete the old one. For one small group of \
-      administrators, or a tool that deploys the whole cluster, waive the finding (see kready \
-      explain rbac/no-cluster-admin-bindings).
+      Keep cluster-admin for one small group of administrators, or a tool that deploys the whole \
+      cluster, and waive the finding (see kready explain rbac/no-cluster-admin-bindings). Give \
+      other service accounts only the permissions they use, and bind other users to the edit or \
+      admin role in their namespaces. Test the new binding before you delete the old one.
       """,
     aliases: [
       "CIS 5.1.1", "cluster-admin-role-binding", "clusterrolebindingClusterAdmin", "C-0035",

@@ -13,10 +13,10 @@ extension RBAC {
       act as any other user.
       """,
     fix: """
-      Remove these verbs, or restrict them with resourceNames. If they come from "*", list the \
-      verbs that are used. Only administrators, authenticating proxies and programs that create \
-      arbitrary roles need them: let nobody else use the role or create pods in the namespace of \
-      such a program, and waive the finding (see kready explain rbac/no-escalation-verbs).
+      Administrators, authenticating proxies and operators that create roles need these verbs: let \
+      nobody else use the role or create pods in their namespace, and waive the finding (see \
+      kready explain rbac/no-escalation-verbs). Otherwise, remove escalate, bind and impersonate, \
+      or restrict them with resourceNames. If they come from "*", list the verbs that are used.
       """,
     aliases: [
       "CIS 5.1.8", "C-0065", "C-0191", "KSV-0043", "KSV-0050", "CKV_K8S_157", "CKV_K8S_158",

@@ -62,18 +62,23 @@ extension Workloads {
     return workload.neverOverlaps ? "Recreate suggests that two pods must not run at once" : nil
   }
 
+  /// Whether a Redis makes room by dropping any key, and keeps no log of its writes.
+  static func evictsAnyKey(_ store: Workload, _ cluster: Cluster) -> Bool {
+    let settings =
+      store.template.running.flatMap(\.arguments).compactMap(\.text)
+      + cluster.mountedTexts(of: store)
+    let words = settings.flatMap { $0.pieces("\n") }.filter { !$0.holds("#") }.joined(
+      separator: " ")
+    return words.holds("allkeys-") && !words.holds("appendonly yes")
+  }
+
   /// A standby for Redis gains little while its clients stop with their only pod, and cannot have more.
   private static func doubtAboutStore(_ store: Workload, _ cluster: Cluster) -> String? {
     let services = cluster.services(of: store)
     guard store.program?.isCache == true,
       services.allSatisfy({ cluster.traffic.entrances(of: $0).isEmpty })
     else { return nil }
-    let settings =
-      store.template.running.flatMap(\.arguments).compactMap(\.text)
-      + cluster.mountedTexts(of: store)
-    let words = settings.flatMap { $0.pieces("\n") }.filter { !$0.holds("#") }.joined(
-      separator: " ")
-    if words.holds("allkeys-"), !words.holds("appendonly yes") {
+    if evictsAnyKey(store, cluster) {
       return "it may evict any key, so it seems to be a cache"
     }
     let clients = services.flatMap(cluster.traffic.clients)

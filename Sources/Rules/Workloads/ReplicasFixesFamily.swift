@@ -78,6 +78,12 @@ extension Workloads {
     {
       return "Each Varnish fills its own cache, so send purges to every pod. Set replicas: 2."
     }
+    if workload.program?.isCache == true, evictsAnyKey(workload, cluster) {
+      return """
+        Do not just raise replicas: each pod would have its own keys. If its clients keep working \
+        while the cache is down or empty, waive the finding. Otherwise, add a replica with Sentinel.
+        """
+    }
     if let fix = fixForData(of: workload) { return fix }
     if workload.runs(["nats"]) {
       return
@@ -141,8 +147,9 @@ extension Workloads {
     """
 
   private static let fixForOneNode: Fix = """
-    The pod is pinned to one node. If it keeps files or sessions, move them to a shared store. Let it \
-    run on other nodes, and then set replicas: 2.
+    The pod is pinned to one node. If it keeps files or sessions, move them to a shared store. If \
+    two copies can run at the same time (no scheduled tasks, no bot), let it run on other nodes, \
+    and then set replicas: 2.
     """
 
   /// The containers that run a database or a cache.

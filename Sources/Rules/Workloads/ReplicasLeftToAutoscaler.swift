@@ -14,7 +14,8 @@ extension Workloads {
       pods that are needed under load.
       """,
     fix: """
-      Remove spec.replicas from the manifest at a time of low load: the next apply or Helm upgrade \
+      Check with kubectl describe that the autoscaler works and has a high enough minimum. Then \
+      remove spec.replicas from the manifest at a time of low load: the next apply or Helm upgrade \
       can scale the workload to one pod until the autoscaler reacts. With kubectl apply, avoid \
       this by removing the field first with kubectl apply edit-last-applied.
       """,
