@@ -13,6 +13,8 @@ public struct AuditOptions: Sendable {
   public var environment: String?
   /// Whether it is for staging or development, and another cluster of the report decides the verdict.
   public var isBesideProduction = false
+  /// What the audits of the clusters that decide have found.
+  public var reported = ReportedFindings()
   public var selection = Selection()
   /// The rules with another severity, and those that are switched off.
   public var changes: [RuleChange] = []
@@ -62,6 +64,9 @@ public enum Auditor {
     let judged = each(results, of: cluster) { result in
       let judgements = copies.removed(from: leads.removed(from: result.judgements, of: result.rule))
         .filter { !cluster.inputs.leavesOut($0.location) }
+        .filter {
+          !options.isBesideProduction || !options.reported.has($0, of: result.rule, in: cluster)
+        }
       var outcome = result
       outcome.keep(judgements)
       outcome.mitigated = judgements.count { mitigations.reason(for: $0, of: result.rule) != nil }

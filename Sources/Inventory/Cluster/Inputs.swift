@@ -71,6 +71,11 @@ public struct Inputs: Sendable {
 
   public init() {}
 
+  /// Whether a file names no environment, and the cluster that comes first in the report has it too.
+  public func isShared(_ file: SourceFile) -> Bool {
+    !deployment.sharedFiles.isEmpty && deployment.sharedFiles.contains(file.path)
+  }
+
   /// Whether the user left out the file of a place, though a kustomization lists it: it is read, and not
   /// reported.
   public func leavesOut(_ place: Location) -> Bool {

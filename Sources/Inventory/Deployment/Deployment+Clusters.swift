@@ -7,9 +7,8 @@ import YAML
 extension Deployment {
   /// The folders of the kustomizations that a cluster is built from.
   private func folders(of roots: [Root], _ built: [BuiltRoot]) -> Set<String> {
-    // One application of Argo CD can deploy to several clusters.
-    let keys = Set(roots.map { [$0.path, $0.cluster] })
-    return Set(built.filter { keys.contains([$0.root.path, $0.root.cluster]) }.flatMap(\.folders))
+    let keys = Set(roots.map(\.key))
+    return Set(built.filter { keys.contains($0.root.key) }.flatMap(\.folders))
   }
 
   /// Whether an overlay gives its objects a label such as `tier: nonprod`.
@@ -55,10 +54,22 @@ extension Deployment {
     let isFirstInFolder = ranks.indices.contains { ranks[$0] == ranks.min() && haveFolders[$0] }
     let judged = folders(of: environments.clusters.flatMap(\.roots), built)
     let areLikely = environments.clusters.map { EnvironmentRank.suggestsProduction($0.name ?? "") }
+    let first = ranks.firstIndex { $0 == ranks.min() } ?? 0
+    /// Not what each cluster deploys for itself, but what all get because nothing says whose it is.
+    func sharedFiles(of index: Int) -> Set<String> {
+      if index == first { return [] }
+      let keys = Set(environments.clusters[first].roots.map(\.key))
+      let roots = environments.clusters[index].roots.filter { keys.contains($0.key) }
+      return Set(loose.files(of: index).map(\.path)).intersection(
+        loose.files(of: first).map(\.path)
+      )
+      .union(roots.flatMap(\.files).map(\.path))
+    }
     return environments.clusters.enumerated().map { index, cluster in
       inputs.files = loose.files(of: index) + Root.files(of: cluster.roots)
       var own = notes
-      if index != ranks.firstIndex(where: { $0 == ranks.min() }) { own.straySecrets = [] }
+      if index != first { own.straySecrets = [] }
+      own.sharedFiles = sharedFiles(of: index)
       own.hasOtherClusters = ranks.count > 1
       own.absentSubmodules = found.deployment.absentSubmodules
       own.undeployable = cluster.roots.flatMap(\.mistakes)
@@ -108,7 +119,10 @@ extension Deployment {
           && folders.contains { TreePath.lastPart($0).prefix { $0 != "-" }.isCalledProduction }
       return ClusterInputs(
         name: cluster.name, isDecisive: isDecisive && !environments.testsProduction(index),
-        isPreRelease: environments.isPreRelease(index) || isLabelledNonProduction(cluster.roots),
+        isPreRelease: environments.isPreRelease(index) || isLabelledNonProduction(cluster.roots)
+          // `testshop` beside `production`
+          || ranks.min() == .production && cluster.name?.hasPrefix("test") == true
+            && cluster.name?.hasPrefix("testim") == false,
         found: inputs)
     } + others
   }

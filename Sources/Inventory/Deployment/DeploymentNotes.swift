@@ -83,6 +83,8 @@ public struct DeploymentNotes: Sendable {
   public var refused: [Note] = []
   /// Whether the input has other clusters or environments.
   public var hasOtherClusters = false
+  /// The paths of the files that name no environment, and that the first cluster has too.
+  var sharedFiles: Set<String> = []
   /// Whether GitOps objects tell what is deployed.
   public var isGitOps = false
   /// What kustomize refuses in the folders that GitOps objects deploy.

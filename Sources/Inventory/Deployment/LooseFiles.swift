@@ -64,7 +64,14 @@ struct LooseFiles {
   /// The files for the cluster at a position: not those in a folder that has the name of another. A
   /// folder `dev` or `preprod` is not for production if there is such an environment to take it.
   func files(of cluster: Int) -> [SourceFile] {
-    let own = shared.filter { belongs($0.path, to: cluster) }
+    var own = shared.filter { belongs($0.path, to: cluster) }
+    // With `rke-edge` of its own, `edge` does not get `rke-shop`. The first cluster keeps it, so that it is judged.
+    func describesCluster(_ file: SourceFile) -> Bool {
+      file.path.hasSuffix("/cluster.yml") && Self.isOfInstaller(file.path.folder.lastPiece("/"))
+    }
+    if cluster > 0, own.contains(where: { describesCluster($0) && !marks(in: $0.path).isEmpty }) {
+      own.removeAll { describesCluster($0) && marks(in: $0.path).isEmpty }
+    }
     guard ranks[cluster] == .production else { return own }
     // `integration` and `demo` are also names of applications.
     let plain: Set<Substring> = ["dev", "staging", "stage", "preprod", "uat", "qa"]
@@ -97,9 +104,12 @@ struct LooseFiles {
     return tree.ownPart(of: path).pieces("/").dropLast().compactMap { folder in
       if allMarks.contains(String(folder)) { return String(folder) }
       // `rke-edge` has the configuration of the installer for `edge`.
-      let parts = folder.pieces("-", atMost: 2).map(String.init)
-      let isOfInstaller = parts.count == 2 && ["rke", "k0s", "k3s", "talos"].contains(parts[0])
-      return isOfInstaller && allMarks.contains(parts[1]) ? parts[1] : nil
+      let name = String(folder.drop { $0 != "-" }.dropFirst())
+      return Self.isOfInstaller(folder) && allMarks.contains(name) ? name : nil
     }
+  }
+
+  private static func isOfInstaller(_ folder: Substring) -> Bool {
+    ["rke-", "k0s-", "k3s-", "talos-"].contains(where: folder.hasPrefix)
   }
 }

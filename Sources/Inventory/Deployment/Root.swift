@@ -66,6 +66,9 @@ extension Root {
   /// The whole path, also where the title is shortened.
   var path: String { above + title }
 
+  /// What tells it from other roots: one Application of Argo CD can deploy to several clusters.
+  var key: [String?] { [path, cluster] }
+
   /// The same with a title that begins at the repository.
   func shortened(in tree: InputTree) -> Root {
     var root = self

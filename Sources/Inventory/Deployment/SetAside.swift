@@ -7,7 +7,7 @@ enum SetAside {
   private static let names: Set<String> = [
     "testdata", "test", "tests", "testing", "e2e", "integ", "e2etests", "test-tools",
     "testing-tools", "conformance", "snippets",
-    "fake", "fakes", "mock", "mocks", "fixtures",
+    "demo_apps", "demo-apps", "fake", "fakes", "mock", "mocks", "fixtures",
     "__fixtures__", "__tests__", "example",
     "snapshots", ".snapshots", "__snapshots__",
     "examples", "sample", "samples", "hack", "scripts",
@@ -209,7 +209,8 @@ enum SetAside {
   /// `kind-e2e` and `e2e-tests-nightly`, but not the namespace `payments-api-e2e`.
   private static func isOfEndToEndTests(_ name: String) -> Bool {
     let words = name.pieces("-")
-    return words.first == "e2e" || words.count < 3 && words.contains("e2e")
+    return name.hasPrefix("e2e_test") || words.first == "e2e"
+      || words.count < 3 && words.contains("e2e")
   }
 
   /// Whether the folders are those of tests, of a pipeline or of the machine in front of somebody, or

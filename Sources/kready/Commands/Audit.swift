@@ -90,13 +90,14 @@ enum Auditing {
   private static func audits(
     _ clusters: [(inputs: ClusterInputs, cluster: Cluster)], _ options: AuditOptions
   ) -> [ClusterAudit] {
-    clusters.map { inputs, cluster in
-      var options = options
+    var options = options
+    return clusters.map { inputs, cluster in
       options.environment = inputs.name
       // Who asks for staging by its name wants it judged in full.
       options.isBesideProduction = clusters.count > 1 && inputs.isBesideProduction
-      return ClusterAudit(
-        isDecisive: inputs.isDecisive, audit: Auditor.audit(cluster, in: Catalog.areas, options))
+      let audit = Auditor.audit(cluster, in: Catalog.areas, options)
+      if clusters.count > 1, inputs.isDecisive { options.reported.add(audit) }
+      return ClusterAudit(isDecisive: inputs.isDecisive, audit: audit)
     }
   }
 
