@@ -568,6 +568,7 @@ items:
       - backup/failing-dumps
       - backup/kept-dumps
       - backup/database-backups
+      - backup/database-schedules
       - backup/separate-archives
       - backup/six-field-schedules
       - backup/snapshot-retention

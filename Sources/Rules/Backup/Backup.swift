@@ -8,6 +8,7 @@ enum Backup: Area {
     offClusterLocation, encryptedTransfer, immutableBackups, keysSaved, verifiedSnapshots,
     sturdyJobs, snapshotRetention, retainedSnapshots, encryptedSnapshots, recordedInstallation,
     reachableEtcd, failingDumps, keptDumps, matchingAnnotations, snapshotDrivers, roomForSnapshots,
-    workingSnapshots, validSchedules, databaseBackups, sixFieldSchedules, separateArchives,
+    workingSnapshots, validSchedules, databaseBackups, databaseSchedules, sixFieldSchedules,
+    separateArchives,
   ]
 }

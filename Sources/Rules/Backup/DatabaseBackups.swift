@@ -201,6 +201,11 @@ private struct SavedDatabase: ObjectSubject {
 }
 
 extension Cluster {
+  /// Whether a chart installs a tool whose schedules may be in its values.
+  var hasChartForBackups: Bool {
+    releases.contains { ["velero", "k8up", "k10"].contains($0.chart) }
+  }
+
   fileprivate var savedDatabases: [SavedDatabase] {
     let databases = objects("Cluster", group: "postgresql.cnpg.io")
     if databases.isEmpty { return [] }
@@ -215,7 +220,7 @@ extension Cluster {
     // A job that names none of them may dump any.
     let hasOthers =
       dumped.contains(where: \.isEmpty)
-      || releases.contains { ["velero", "k8up", "k10"].contains($0.chart) }
+      || hasChartForBackups
     let saved = Set(dumped.joined())
     let coverage = BackupCoverage(self)
     return databases.map { database in

@@ -1,0 +1,209 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Backup {
+  static let databaseSchedules = Rule(
+    "backup/database-schedules",
+    title: "Databases of the MariaDB, Percona and Crunchy operators have a backup schedule",
+    problem: "Database has no backup schedule",
+    severity: .medium,
+    why: """
+      These operators take no regular backups by default. Replicas are no backup: they repeat a deleted \
+      table or a bad migration at once.
+      """,
+    fix: """
+      Add a backup schedule with storage outside the cluster. Some operators restart the database for \
+      this change. Then test a restore.
+      """,
+    examples: """
+      # fails
+      apiVersion: psmdb.percona.com/v1
+      kind: PerconaServerMongoDB
+      metadata: {name: ↓shop}
+      spec: {backup: {enabled: true, tasks: [{name: daily, enabled: false, schedule: 0 1 * * *}]}}
+      # passes
+      apiVersion: psmdb.percona.com/v1
+      kind: PerconaServerMongoDB
+      metadata: {name: shop}
+      spec: {backup: {enabled: true, tasks: [{name: daily, enabled: true, schedule: 0 1 * * *}]}}
+      # passes
+      apiVersion: pxc.percona.com/v1
+      kind: PerconaXtraDBCluster
+      metadata: {name: shop}
+      spec: {backup: {schedule: [{name: daily, schedule: 0 1 * * *}]}}
+      # fails: the operator takes only a first backup
+      apiVersion: postgres-operator.crunchydata.com/v1beta1
+      kind: PostgresCluster
+      metadata: {name: ↓shop}
+      spec: {backups: {pgbackrest: {repos: [{name: repo1}]}}}
+      # passes
+      apiVersion: postgres-operator.crunchydata.com/v1beta1
+      kind: PostgresCluster
+      metadata: {name: shop}
+      spec: {backups: {pgbackrest: {repos: [{name: repo1, schedules: {full: 0 1 * * 0}}]}}}
+      # not applicable: its primary is elsewhere
+      apiVersion: postgres-operator.crunchydata.com/v1beta1
+      kind: PostgresCluster
+      metadata: {name: shop}
+      spec: {standby: {enabled: true}}
+      # passes
+      apiVersion: k8s.mariadb.com/v1alpha1
+      kind: MariaDB
+      metadata: {name: shop}
+      ---
+      apiVersion: k8s.mariadb.com/v1alpha1
+      kind: PhysicalBackup
+      metadata: {name: daily}
+      spec: {mariaDbRef: {name: shop}, schedule: {cron: 0 1 * * *}}
+      # fails
+      apiVersion: k8s.mariadb.com/v1alpha1
+      kind: MariaDB
+      metadata: {name: ↓shop}
+      ---
+      apiVersion: k8s.mariadb.com/v1alpha1
+      kind: Backup
+      metadata: {name: daily}
+      spec: {mariaDbRef: {name: shop}, schedule: {cron: 0 1 * * *, suspend: true}}
+      # not assessed: a job may save it
+      -- CronJob --
+      spec.jobTemplate.spec.template.spec.containers: [{name: a, command: [mongodump]}]
+      -- database.yaml --
+      apiVersion: psmdb.percona.com/v1
+      kind: PerconaServerMongoDB
+      metadata: {name: shop}
+      """,
+    judging: \.operatedDatabases
+  ) { operated, cluster in
+    let database = operated.object
+    if takesNoWrites(database) || cluster.isForDevelopment(database) { return .notApplicable }
+    if operated.hasSchedule { return .passes }
+    if operated.isSuspended {
+      return .fails(
+        "has only a suspended schedule for its backups",
+        fix: "Find out why the schedule was suspended, and then remove suspend: true.")
+    }
+    if operated.mayBeSavedOtherwise {
+      return .notAssessed(missing: .other("a record of other backups of the database"))
+    }
+    return .fails(
+      "has no active backup schedule",
+      fix: Fix(
+        "\(operated.step), with storage outside the cluster. Some operators restart the database for this change. Then test a restore."
+      ))
+  }
+
+  /// Whether it is stopped, or follows a primary elsewhere.
+  private static func takesNoWrites(_ database: Object) -> Bool {
+    let spec = database.spec
+    let channels = spec["pxc"]["replicationChannels"].items
+    return [spec["standby"]["enabled"], spec["unmanaged"], spec["pause"], spec["shutdown"]].contains
+    {
+      $0?.bool == true
+    } || !channels.isEmpty && !channels.contains { $0["isSource"]?.bool == true }
+  }
+}
+
+private struct OperatedDatabase: ObjectSubject {
+  let object: Object
+  var hasSchedule: Bool
+  /// How to add one.
+  let step: String
+  /// The mapping with the `storageClassName` of its data.
+  let storage: Node?
+  /// What the names of the programs and images that dump it have in them.
+  let tools: [StaticString]
+  var isSuspended = false
+  var mayBeSavedOtherwise = false
+
+  private static let ofMySQL: [StaticString] = ["mysql", "mariadb", "mydumper", "xtrabackup"]
+
+  /// From `deploy/cr.yaml` of Percona's operators, and the documentation of Crunchy's.
+  init(_ object: Object) {
+    self.object = object
+    let backup = object.spec["backup"] ?? object.spec["backups"]
+    switch object.kind {
+    case "PerconaServerMongoDB":
+      let switches = backup["tasks"].items.map { [backup["enabled"], $0["enabled"]] }
+      hasSchedule = switches.contains { $0.allSatisfy { $0?.bool == true || $0.isUnknown } }
+      step = "Set spec.backup.enabled: true, and add an enabled entry to spec.backup.tasks"
+      storage = object.spec["replsets"].items.first["volumeSpec"]["persistentVolumeClaim"]
+      tools = ["mongo"]
+    case "PerconaXtraDBCluster":
+      hasSchedule = !backup["schedule"].items.isEmpty || backup["schedule"].isUnknown
+      step = "Add an entry to spec.backup.schedule"
+      storage = object.spec["pxc"]["volumeSpec"]["persistentVolumeClaim"]
+      tools = Self.ofMySQL
+    case "MariaDB":
+      hasSchedule = false
+      step = "Create a PhysicalBackup or a Backup with schedule.cron"
+      storage = object.spec["storage"]
+      tools = Self.ofMySQL
+    default:
+      hasSchedule =
+        backup["enabled"]?.bool != false
+        && (backup["volumeSnapshots"]["schedule"].given != nil
+          || backup["pgbackrest"]["repos"].items.contains { !$0["schedules"].entries.isEmpty })
+      step = "Set schedules in an entry of spec.backups.pgbackrest.repos"
+      storage = object.spec["instances"].items.first["dataVolumeClaimSpec"]
+      tools = ["postgres", "pg_dump", "pgbackrest"]
+    }
+  }
+}
+
+extension Cluster {
+  fileprivate var operatedDatabases: [OperatedDatabase] {
+    let group = "k8s.mariadb.com"
+    let kinds = [
+      ("PerconaServerMongoDB", "psmdb.percona.com"), ("PerconaXtraDBCluster", "pxc.percona.com"),
+      ("PerconaPGCluster", "pgv2.percona.com"), ("MariaDB", group),
+      ("PostgresCluster", "postgres-operator.crunchydata.com"),
+    ]
+    var found = kinds.flatMap { objects($0, group: $1) }.filter { $0.controller == nil }.map(
+      OperatedDatabase.init)
+    if found.isEmpty { return [] }
+    let backups = Dictionary(
+      grouping: objects("Backup", group: group) + objects("PhysicalBackup", group: group)
+    ) { $0.spec["mariaDbRef"]["name"]?.text }
+    // A second object of the same name is a patch.
+    let saved = Set(found.filter(\.hasSchedule).map(\.object.title))
+    let (jobs, coverage) = (backupJobs, BackupCoverage(self))
+    let places = Set(jobs.map(\.namespace))
+    let texts = jobs.map(\.text).joined(separator: " ")
+    var dumped: [String: Bool] = [:]
+    for index in found.indices {
+      let (database, object) = (found[index], found[index].object)
+      let schedules = (object.kind == "MariaDB" ? backups[object.name] ?? [] : []).filter {
+        let namespace = $0.spec["mariaDbRef"]["namespace"]?.text ?? $0.namespace
+        return namespace == nil || object.namespace == nil || namespace == object.namespace
+      }.map { $0.spec["schedule"] }.filter { $0["cron"].given != nil }
+      found[index].hasSchedule =
+        saved.contains(object.title) || schedules.contains { $0["suspend"]?.bool != true }
+      found[index].isSuspended = !schedules.isEmpty
+      let isDumped = dumped[object.kind] ?? database.tools.contains(where: texts.holds)
+      dumped[object.kind] = isDumped
+      // The schedule of MariaDB is an object of its own, which a part of the input may lack.
+      let isShown = object.kind != "MariaDB" || isWhole || inputs.deployment.isGitOps
+      found[index].mayBeSavedOtherwise =
+        !isShown || isDumped || places.contains(object.namespace) || hasChartForBackups
+        || coverage.mayCover(
+          volumesOf: object, className: database.storage["storageClassName"]?.text)
+    }
+    return found
+  }
+
+  /// The workloads that speak of backups or dumps, with their names, images and scripts.
+  private var backupJobs: [(namespace: String?, text: String)] {
+    let jobs = workloads.map { workload -> (namespace: String?, text: String) in
+      let containers = workload.template.containers
+      let scripts =
+        workload.isScheduled
+        ? containers.flatMap(\.arguments).compactMap(\.text) + mountedTexts(of: workload) : []
+      let words = [workload.name] + containers.compactMap(\.image?.baseName) + scripts
+      return (workload.namespace, words.joined(separator: " "))
+    }
+    let workflows = objects("CronWorkflow").map { (namespace: $0.namespace, text: $0.name) }
+    return (jobs + workflows).filter { $0.text.holds("backup") || $0.text.holds("dump") }
+  }
+}
