@@ -92,6 +92,12 @@ extension Network {
             additional:
             - selectorType: rw
               serviceTemplate: {metadata: {name: db-public}, spec: {type: ↓LoadBalancer}}
+      # fails: Loki has no login
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: "grafana/loki:3.5.0"}]
+      -- Service --
+      spec.type: LoadBalancer
+      spec.ports: [{port: ↓3100}]
       """,
     judging: \.exposingServices
   ) { service, cluster in
@@ -115,11 +121,13 @@ extension Network {
       if !workloads.isEmpty, !workloads.contains(where: { $0.runs(["prometheus", "thanos"]) }) {
         continue
       }
+
       if number == 22, cluster.workloads(of: service).contains(where: offersSSH) { continue }
       let target = port["targetPort"]?.int.flatMap { databasePorts[$0] }
       guard
         let name = guarded[number] ?? databasePorts[number] ?? target
           ?? database(at: port, of: service, in: cluster)
+          ?? loki(at: port, of: service, in: cluster)
       else { continue }
       return .fails(
         "exposes port \(number) (\(name)) to all IP addresses", at: port["port"]?.location,
@@ -141,6 +149,20 @@ extension Network {
         && !["minio", "rabbitmq", "kafka", "influxdb"].contains(where: $0.baseName.holds)
     }
     return areClosed ? images.first?.baseName : nil
+  }
+
+  /// Loki has no login, but can ask for certificates (grafana.com/docs/loki, "Authentication").
+  private static func loki(at port: Node, of service: Service, in cluster: Cluster) -> String? {
+    let target = (port["targetPort"].given ?? port["port"])?.text
+    let isOpen = cluster.workloads(of: service).filter { $0.runs(["loki"]) }.contains { workload in
+      let named = workload.template.running.flatMap(\.ports).first { $0["name"]?.text == target }
+      guard named?["containerPort"]?.text ?? target == "3100" else { return false }
+      let settings =
+        workload.template.running.flatMap(\.arguments).compactMap(\.text)
+        + cluster.mountedTexts(of: workload)
+      return !settings.contains { $0.holds("client-auth") || $0.holds("client_auth") }
+    }
+    return isOpen ? "Loki" : nil
   }
 
   /// Whether SSH is what its users come for, as for Git and SFTP, or an ingress controller passes it on.

@@ -149,9 +149,21 @@ extension Network {
       - name: a
         image: ghcr.io/headlamp-k8s/headlamp:v0.43.0
         args: [-in-cluster, ↓-unsafe-use-service-account-token]
+      # fails
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: ↓"redis:8.2"}]
+      -- Service --
+      spec.type: NodePort
+      spec.ports: [{port: 6379}]
+      # passes
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: "redis:8.2", args: [--requirepass, $(PASSWORD)]}]
+      -- Service --
+      spec.type: NodePort
+      spec.ports: [{port: 6379}]
       """,
     judging: openedServers
-  ) { exposed, _ in
+  ) { exposed, cluster in
     guard let server = server(of: exposed), let opening = opening(of: server) else {
       return .passes
     }
@@ -161,6 +173,12 @@ extension Network {
       fix: fixesForServers[server.image?.baseName ?? ""] ?? fixForSearch
     ).mitigated(by: exposed.entry.isForStaff ? SideRole.forStaff.reason : nil)
       .mitigated(by: opening.mitigation)
+      .mitigated(
+        by: server.image?.baseName == "redis"
+          && cluster.traffic.networkReach(of: exposed.workload).policies.contains {
+            NetworkReach.limits($0, .ingress)
+          }
+          ? "a NetworkPolicy limits its clients" : nil)
   }
 
   private static let fixesForServers: [String: Fix] = [
@@ -172,6 +190,11 @@ extension Network {
       "Set --auth=password with HASHED_PASSWORD from a Secret, or require a login on the route.",
     "headlamp":
       "Remove -unsafe-use-service-account-token so that users log in, or require a login on the route.",
+    "redis": """
+    If only pods use Redis, make its Service ClusterIP without nodePort. Otherwise, set \
+    --requirepass from a Secret (the image ignores REDIS_PASSWORD), and give the password to all \
+    clients and probes at the same time.
+    """,
     "argocli":
       "Set --auth-mode=sso or --auth-mode=client. Until then, remove the server from Ingresses and routes.",
   ]
@@ -192,6 +215,10 @@ extension Network {
       {
         return false
       }
+      // Routes for HTTP do not lead to Redis.
+      if name == "redis", exposed.entry.kind != "Service" || exposed.service.type != "NodePort" {
+        return false
+      }
       return seen.insert(exposed.location).inserted
     }
   }
@@ -200,8 +227,9 @@ extension Network {
   private static func server(of exposed: ExposedWorkload) -> Container? {
     let running = exposed.workload.template.running
     return running.first { container in
-      ["argocli", "prometheus", "elasticsearch", "opensearch", "code-server", "headlamp"].contains(
-        serverName(of: container))
+      ["argocli", "prometheus", "elasticsearch", "opensearch", "code-server", "headlamp", "redis"]
+        .contains(
+          serverName(of: container))
         && exposed.service.ports.allSatisfy { port in
           let target = (port["targetPort"] ?? port["port"])?.text
           return running.count == 1 || target.map(container.declares) ?? false

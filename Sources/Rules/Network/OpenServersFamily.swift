@@ -85,6 +85,22 @@ extension Network {
       return words.first { [flag, flag + "=true"].contains(where: ($0.text ?? "").hasSuffix) }.map {
         Opening("gives everyone the permissions of its service account", $0.location)
       }
+    // The official image switches protected mode off (redis/docker-library-redis, Dockerfile).
+    case "redis":
+      let signs: [StaticString] = [
+        "pass", "acl", "--user", ".conf", ".sh", "$", "tls", "127.0.0.1", "localhost", "mode yes",
+        "include", "sentinel", "/data/",
+      ]
+      guard container.image.flatMap(Images.product) == "redis", !container.rests,
+        container.node["lifecycle"]["postStart"].given == nil,
+        !zip(words, words.dropFirst()).contains(where: {
+          $0.text == "--protected-mode" && $1.text != "no" && $1.text != "false"
+        }),
+        !words.contains(where: { signs.contains(where: ($0.text ?? "$").lowercased().holds) }),
+        !container.volumeMounts.contains(where: { $0["mountPath"]?.text != "/data" })
+      else { return nil }
+      return Opening(
+        "lets everyone read and change its data without a password", container.imageLocation)
     case "elasticsearch", "opensearch": return openingOfSearch(container)
     default: return nil
     }
