@@ -196,6 +196,11 @@ extension Container {
   public var rests: Bool {
     if isPrivileged { return false }
     if image?.baseName.hasPrefix("pause") == true { return true }
+    if node["stdin"]?.bool == true, node["command"].items.count == 1, arguments.count == 1,
+      ["sh", "bash"].contains(arguments[0].text?.lastPiece("/"))
+    {
+      return true
+    }
     // What it prints first is no work.
     let words = arguments.compactMap(\.text).flatMap { $0.pieces(atAnyOf: ";\n") }
       .filter { !($0.hasPrefix("echo ") && !$0.contains(where: "$`>|&".contains)) }

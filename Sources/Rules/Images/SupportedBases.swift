@@ -19,6 +19,7 @@ extension Images {
       """,
     aliases: ["SEC034"],
     needs: [.manifests],
+    traits: [.runningPods],
     examples: """
       # passes
       -- Deployment --

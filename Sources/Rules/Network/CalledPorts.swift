@@ -49,7 +49,7 @@ extension Network {
         env: [{name: JOB_IMAGE, value: "orders:100"}]
       """,
     judging: \.traffic.calls
-  ) { call, _ in
+  ) { call, cluster in
     guard let port = call.port, let service = call.services.first,
       !call.services.contains(where: {
         $0.isHeadless || $0.type == "ExternalName" || $0.ports.isEmpty
@@ -61,8 +61,20 @@ extension Network {
     return .fails(
       "connects to port \(port) of Service \(service.name), which listens only on \(offered)",
       related: [Related("the Service", at: service.location)],
-      fix: call.isPortImplied ? fixForImpliedPorts : nil
+      fix: call.isPortImplied ? fixForImpliedPorts : fix(for: service, calledAt: port, cluster)
     ).relying(on: ports)
+  }
+
+  /// nil unless the Service is the one that is wrong: its pods have the caller's port, and not its own.
+  private static func fix(for service: Service, calledAt port: Int, _ cluster: Cluster) -> Fix? {
+    let containers = cluster.workloads(of: service).flatMap(\.template.running)
+    let targets = service.ports.compactMap { ($0["targetPort"] ?? $0["port"])?.text }
+    guard containers.contains(where: { $0.declares("\(port)") }),
+      !containers.contains(where: { targets.contains(where: $0.declares) })
+    else { return nil }
+    return Fix(
+      "The pods of the Service declare port \(port), too. Add it to the Service, and give each port a name. If nothing listens on the old port, remove that."
+    )
   }
 
   private static let fixForImpliedPorts: Fix = """

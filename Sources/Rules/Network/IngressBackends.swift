@@ -84,11 +84,25 @@ extension Network {
       -- Ingress --
       metadata.annotations: {nginx.ingress.kubernetes.io/permanent-redirect: "https://shop.example"}
       spec.defaultBackend.service: {name: none, port: {number: 80}}
+      # fails, mitigated: the class may be that of ingress-nginx
+      -- Service --
+      spec.ports: [{port: 80, targetPort: 8080}]
+      -- Ingress --
+      spec.ingressClassName: nginx
+      spec.defaultBackend.service: {name: web, port: {number: ↓8080}}
+      # fails: the class is that of F5's controller
+      -- Service --
+      spec.ports: [{port: 80, targetPort: 8080}]
+      -- Ingress --
+      metadata.annotations: {nginx.org/redirect-to-https: "true"}
+      spec.ingressClassName: nginx
+      spec.defaultBackend.service: {name: web, port: {number: ↓8080}}
       """,
     judging: \.traffic.ingresses
   ) { ingress, cluster in
     if ingress.onlyRedirects { return .notApplicable }
     var unknown = false
+    var lesser: Verdict?
     for backend in backends(of: ingress) {
       let services = cluster.candidates("Service", backend.name, from: ingress).compactMap(
         Service.init)
@@ -109,12 +123,17 @@ extension Network {
       if let port = backend.port, let shown = port.text,
         !services.contains(where: { has($0, shown, for: ingress) })
       {
-        return .fails(
+        let verdict = Verdict.fails(
           "routes to port \(shown), which Service \(backend.name) does not have",
           at: port.location, related: [Related("the Service", at: service.object.location)]
         ).relying(on: services.flatMap(\.ports).map { $0[port.int == nil ? "name" : "port"] })
+        guard hasClassOfNginx(ingress, in: cluster),
+          services.flatMap(\.ports).contains(where: { $0["targetPort"]?.text == shown })
+        else { return verdict }
+        lesser = lesser ?? verdict.mitigated(by: "ingress-nginx also accepts the target port")
       }
     }
+    if let lesser { return lesser }
     return unknown ? .notAssessed(missing: .wholeCluster) : .passes
   }
 
@@ -137,6 +156,16 @@ extension Network {
       if port?.text == "use-annotation" || name == "ssl-redirect" { return nil }
       return Backend(name: name, nameNode: nameNode, port: port)
     }
+  }
+
+  /// Whether its class is `nginx`, and nothing says that this is the controller of F5.
+  private static func hasClassOfNginx(_ ingress: Object, in cluster: Cluster) -> Bool {
+    let name =
+      ingress.spec["ingressClassName"]?.text ?? ingress.annotations["kubernetes.io/ingress.class"]
+    return name == "nginx" && !ingress.annotations.pairs.contains { $0.key.hasPrefix("nginx.org/") }
+      && !cluster.objects("IngressClass", named: "nginx").contains {
+        $0.spec["controller"]?.text?.hasPrefix("nginx.org/") == true
+      }
   }
 
   private static func has(_ service: Service, _ port: String, for ingress: Object) -> Bool {

@@ -44,7 +44,10 @@ extension Network {
       let name = String(entry.key.dropFirst(prefix.count))
       if let meant = nginxNames.first(where: { name == $0 + "s" || name + "s" == $0 }) {
         return .fails(
-          "has the unknown annotation \(name); did you mean \(meant)?", at: entry.keyLocation)
+          "has the unknown annotation \(name); did you mean \(meant)?", at: entry.keyLocation,
+          fix: meant.hasSuffix("-snippet")
+            ? "The annotation has no effect. Do what it was meant to do without a snippet, and delete it: from ingress-nginx 1.9 on, snippets are rejected by default."
+            : nil)
       }
       guard let text = entry.value.text?.filter({ !$0.isWhitespace }), !text.isEmpty,
         !hasCapitalPlaceholder(text), let form = missedForm(of: name, text)

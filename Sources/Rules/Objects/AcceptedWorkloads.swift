@@ -15,7 +15,10 @@ extension Objects {
       the object or its pods, so the deployment stops there, and the old version keeps running or \
       nothing runs.
       """,
-    fix: Fix(byMessage: "Correct the field as the message says."),
+    fix: Fix(
+      byMessage:
+        "Correct the field as the message says. If a patch causes the error, correct the patch, not its base."
+    ),
     examples: """
       # passes
       -- Deployment --

@@ -128,6 +128,10 @@ extension RBAC {
         ? "it names a few administrators" : nil
     )
     .mitigated(
+      by: cluster.inputs.isHomeLab && subjects.count == 1 && isPerson(subject)
+        ? "it names one person, and the README describes a home lab" : nil
+    )
+    .mitigated(
       by: subjects.allSatisfy { isUsedByFlux($0, cluster) } ? "Flux deploys with this account" : nil
     )
   }

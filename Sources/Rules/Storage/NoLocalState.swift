@@ -121,6 +121,9 @@ extension Storage {
       spec.template.spec:
         containers: [{name: store, image: "quay.io/thanos/thanos:v0.39.2", args: [store]}]
         volumes: [{name: data, emptyDir: {}}]
+      # passes: people attach to a shell for the client
+      -- Deployment --
+      spec.template.spec.containers: [{name: psql, image: "postgres:18", command: [bash], stdin: true}]
       """,
     judging: \.longRunningReplicated
   ) { workload, cluster in
@@ -191,9 +194,10 @@ extension Storage {
   /// docker-library/postgres, `Dockerfile-debian.template`
   private static let fixForPostgres: Fix = """
     Stop the clients that write, back up the data, give the database a volume from the \
-    volumeClaimTemplates of a StatefulSet, and restore the data. An existing StatefulSet must be deleted and \
-    recreated for this change. Mount the volume at /var/lib/postgresql from PostgreSQL 18 on. \
-    Before 18, mount it at /var/lib/postgresql/data and set PGDATA to a folder in it.
+    volumeClaimTemplates of a StatefulSet, with a StorageClass that provisions volumes and is not \
+    node-local, and restore the data. An existing StatefulSet must be deleted and recreated for \
+    this change. Mount the volume at /var/lib/postgresql from PostgreSQL 18 on. Before 18, mount \
+    it at /var/lib/postgresql/data and set PGDATA to a folder in it.
     """
 
   /// The volume with the data, if a name tells which one this is.

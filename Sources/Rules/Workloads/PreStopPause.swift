@@ -71,9 +71,11 @@ extension Workloads {
   /// What a fix that adds a second pod has to add, so that this rule passes afterwards.
   static func pauseForSecondPod(of workload: Workload, in cluster: Cluster) -> String? {
     if pauses(workload) || cluster.outsideSource(of: workload) == nil { return nil }
-    return """
-      Also add lifecycle.preStop.sleep with seconds: 10 (an exec hook before Kubernetes 1.30).
-      """
+    // The API server rejects a sleep that is longer than the grace period.
+    let isShort = workload.template.spec["terminationGracePeriodSeconds"]?.int ?? 30 < 20
+    return
+      "Also add lifecycle.preStop.sleep with seconds: 10 (an exec hook before Kubernetes 1.30)"
+      + (isShort ? ", and set terminationGracePeriodSeconds to at least 30." : ".")
   }
 
   private static func pauses(_ workload: Workload) -> Bool {
