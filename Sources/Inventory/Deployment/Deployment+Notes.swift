@@ -38,8 +38,9 @@ extension Deployment {
   }
 
   private static let fixForMissingFile = """
-    Add the file (encrypted, if it holds a Secret), or correct its name. If your pipeline creates \
-    the file, run kready after that step. Remove the entry only if nothing needs its objects.
+    Add each missing file (encrypted, if it holds a Secret), or correct its name. Then build \
+    again, because a missing file hides other errors. If your pipeline creates the file, run \
+    kready after that step. Remove the entry only if nothing needs its objects.
     """
 
   /// The names of the submodules of Git that are not checked out.

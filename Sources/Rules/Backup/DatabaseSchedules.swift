@@ -127,7 +127,8 @@ private struct OperatedDatabase: ObjectSubject {
     case "PerconaServerMongoDB":
       let switches = backup["tasks"].items.map { [backup["enabled"], $0["enabled"]] }
       hasSchedule = switches.contains { $0.allSatisfy { $0?.bool == true || $0.isUnknown } }
-      step = "Set spec.backup.enabled: true, and add an enabled entry to spec.backup.tasks"
+      step =
+        "In spec.backup, set enabled: true, image and storages, and add an enabled entry to tasks"
       storage = object.spec["replsets"].items.first["volumeSpec"]["persistentVolumeClaim"]
       tools = ["mongo"]
     case "PerconaXtraDBCluster":

@@ -18,8 +18,9 @@ extension Network {
     fix: """
       Remove the privilege or permission if the program works without it. If nobody outside needs \
       the program, make its Service ClusterIP without nodePort, and remove it from Ingresses and \
-      routes. Put an admin tool behind a login or an address list, but check its API clients \
-      first. Otherwise, move the privilege or token to an unexposed workload.
+      routes. If an admin tool needs both, check its API clients, put it behind a login or an \
+      address list, and waive the finding (see kready explain network/no-attack-paths). Otherwise, \
+      move the privilege or token to an unexposed workload.
       """,
     aliases: ["C-0256", "C-0266"],
     needs: [.manifests],

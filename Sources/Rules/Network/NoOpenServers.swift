@@ -191,9 +191,9 @@ extension Network {
     "headlamp":
       "Remove -unsafe-use-service-account-token so that users log in, or require a login on the route.",
     "redis": """
-    If only pods use Redis, make its Service ClusterIP without nodePort. Otherwise, set \
-    --requirepass from a Secret (the image ignores REDIS_PASSWORD), and give the password to all \
-    clients and probes at the same time.
+    If only pods use Redis, make its Service ClusterIP without nodePort. Otherwise, check that \
+    every client can send a password. Then set --requirepass from a Secret (the image ignores \
+    REDIS_PASSWORD), and give the password to all clients and probes at the same time.
     """,
     "argocli":
       "Set --auth-mode=sso or --auth-mode=client. Until then, remove the server from Ingresses and routes.",

@@ -14,9 +14,9 @@ extension Observability {
       believes every sender, so whoever reaches its port can send the name of an administrator.
       """,
     fix: """
-      If the proxy runs in Grafana's pod, set whitelist in auth.proxy to "127.0.0.1, ::1". Otherwise, \
-      add a NetworkPolicy that admits only the proxy, and the programs that call Grafana, such as \
-      Prometheus and Grafana's operator.
+      If the proxy runs in Grafana's pod, set whitelist in auth.proxy to "127.0.0.1, ::1". \
+      Otherwise, add a NetworkPolicy that admits only the proxy, and the programs that call \
+      Grafana, such as Prometheus and Grafana's operator. Then test that other pods are refused.
       """,
     examples: """
       # fails

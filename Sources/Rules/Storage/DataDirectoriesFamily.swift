@@ -64,7 +64,10 @@ extension Storage {
       return .passes
     }
     return .fails(
-      "writes to \(directory), but its volume is at \(first.text ?? "")", at: first.location)
+      "writes to \(directory), but its volume is at \(first.text ?? "")", at: first.location,
+      fix: Fix(
+        "Dump the database first, because this change restarts it without its data. Then mount the volume at \(directory), and restore the dump. If an overlay sets the image, change the mount in that overlay."
+      ))
   }
 
   /// From the Dockerfiles of the projects' own images. etcd creates NAME.etcd in its working
