@@ -147,6 +147,14 @@ import Text
       Instructions(files).appliedFiles(in: tree).contains { $0.hasSuffix("a.yaml") } == isApplied)
   }
 
+  @Test func aLongPipeKeepsFewFiles() {
+    let text = String(repeating: "cat a | kubectl apply -f - | ", count: 500) + "true"
+    let script = SourceFile(path: "deploy.sh", text: text)
+    let commands = KubectlCommand.all(
+      in: script, of: InputTree([script], named: ["."], outside: nil))
+    #expect(commands.count == 500 && commands.allSatisfy { $0.files.count < 10 })
+  }
+
   @Test func anApplicationThatTheListLeavesOutIsOff() {
     let names = ["a", "b", "c", "d", "e"]
     let files = names.flatMap {

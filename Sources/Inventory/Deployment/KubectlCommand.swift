@@ -32,6 +32,9 @@ struct KubectlCommand {
     written.flatMap { path in folders.compactMap { TreePath.join($0, String(path)) } }
   }
 
+  /// Each command of a pipe keeps the files read so far, so without a limit memory grows quadratically.
+  private static let mostFilesOfPipe = 8
+
   static func all(in file: SourceFile, of tree: InputTree) -> [KubectlCommand] {
     let own = TreePath.parent(tree.path(of: file))
     var current = own
@@ -43,7 +46,7 @@ struct KubectlCommand {
       var read: [Substring] = []
       for command in pipe.text.pieces("|") {
         let words = command.pieces(atAnyOf: " `\"';")
-        read += values(of: ["<", "cat"], in: words)
+        read = Array((read + values(of: ["<", "cat"], in: words)).suffix(mostFilesOfPipe))
         for target in values(of: [">"], in: words) { origins[target] = read }
         if let path = words.drop(while: { $0 != "cd" }).dropFirst().first {
           current = TreePath.join(own, String(path)) ?? own
