@@ -98,12 +98,16 @@ extension ChartRelease {
   }
 
   /// An object that stands for the chart: it has a name and a place, and no more.
-  static func standIn(_ kind: String, of apiVersion: String, named name: String, at place: Location)
-    -> Object?
-  {
-    let isPlain = name.utf8.allSatisfy { $0 > 0x20 && $0 != 0x22 && $0 != 0x5C }
+  static func standIn(
+    _ kind: String, of apiVersion: String, named name: String, in namespace: String? = nil,
+    at place: Location
+  ) -> Object? {
+    let isPlain = (name + (namespace ?? "")).utf8.allSatisfy {
+      $0 > 0x20 && $0 != 0x22 && $0 != 0x5C
+    }
     guard isPlain else { return nil }
-    let text = "{apiVersion: \(apiVersion), kind: \(kind), metadata: {name: \"\(name)\"}}"
+    let more = namespace.map { ", namespace: \"\($0)\"" } ?? ""
+    let text = "{apiVersion: \(apiVersion), kind: \(kind), metadata: {name: \"\(name)\"\(more)}}"
     let source = SourceFile(path: place.file.path, bytes: Array(text.utf8), enclosing: place)
     return Stream(reading: source).documents.first.flatMap { Object($0, in: source) }
   }

@@ -2,7 +2,7 @@ public import Kubernetes
 public import Text
 public import YAML
 
-/// A chart that Flux, Argo CD, Fleet or k3s installs with Helm, as its object tells it.
+/// A chart that Flux, Argo CD, Fleet, k3s or a command installs with Helm.
 ///
 /// Nothing is rendered: the chart, its version and its values are plain data.
 public struct ChartRelease: Sendable {
@@ -203,7 +203,7 @@ extension Object {
     case ("helm.fluxcd.io", "HelmRelease"), ("flux.weave.works", "HelmRelease"): true
     case ("argoproj.io", "Application"), ("argoproj.io", "ApplicationSet"): !chartSources.isEmpty
     case ("helm.sh", "Chart"), ("fleet.cattle.io", "Bundle"): true
-    case ("kustomize.config.k8s.io", "HelmChart"): true
+    case ("kustomize.config.k8s.io", "HelmChart"), ("cli.helm.sh", "Release"): true
     default: false
     }
   }

@@ -65,8 +65,9 @@ enum LocalCharts {
   }
 
   /// Whether the file has the releases of a helmfile, whatever it is called.
-  private static func listsReleases(_ file: SourceFile) -> Bool {
-    guard file.path.hasSuffix(".yaml"), file.bytes.holds("\nreleases:"), file.bytes.holds("chart:")
+  static func listsReleases(_ file: SourceFile) -> Bool {
+    guard file.path.hasSuffix(".yaml"), file.bytes.holds("chart:"),
+      file.bytes.holds("\nreleases:") || file.bytes.starts(with: "releases:".utf8)
     else { return false }
     return !file.bytes.holds("apiVersion:")
   }

@@ -18,6 +18,9 @@ extension ClusterReader {
         !found.destinations.isForAnotherCluster($0)
       }
       + ChartRelease.ofFleet(in: found.files, with: values)
+    let scripted = ScriptedReleases(
+      in: found, besides: draft.releases + draft.kustomizedCharts, with: values)
+    draft.releases += scripted.releases
     let reported = Set(draft.inputs.unreadable.map(\.location.path))
     for error in values.errors where !reported.contains(error.location.path) {
       draft.inputs.unreadable.append(.init(message: error.message, location: error.location))
@@ -37,8 +40,7 @@ extension ClusterReader {
     let charts = LocalCharts.missing(in: found.files)
     draft.inputs.deployment.missing += DeployedCharts.missing(among: draft.objects, charts: charts)
     draft.inputs.deployment.missing += charts
-    draft.inputs.deployment.missing += ScriptedReleases.missing(
-      in: found, besides: draft.releases + draft.kustomizedCharts)
+    draft.inputs.deployment.missing += scripted.missing
     let deployed = DeployedValues(draft.objects, values)
     draft.chartDefaults = ChartRelease.defaults(
       in: found.files, besides: draft.releases + draft.kustomizedCharts, with: deployed)

@@ -1,0 +1,71 @@
+import Kubernetes
+import Text
+import YAML
+
+/// A chart of another repository that a command, Terraform or a helmfile installs.
+struct HelmInstallation {
+  /// As it is written: `bitnami/redis`, `redis` or `oci://registry.example/redis`.
+  let reference: Substring
+  let place: Location
+  var name: Substring?
+  var namespace: Substring?
+  var repository: Substring?
+  var version: Substring?
+  /// The documents of values, of which later ones win; nil for each that is not in the input.
+  var values: [Node?] = []
+  /// What `--set` gives, which wins over these: `a.b=c`.
+  var settings: [Substring] = []
+
+  /// The name of the chart; nil for a folder, a variable, or a chart of definitions, which runs nothing.
+  var chart: String? {
+    let chart = reference.lastPiece("/").prefix { $0 != ":" }
+    let isName = !chart.isEmpty && chart.allSatisfy { $0.isLowercase || $0.isNumber || $0 == "-" }
+    return isName && !chart.holds("crd") && !["$", ".", "/"].contains(where: reference.hasPrefix)
+      ? String(chart) : nil
+  }
+
+  /// The URL of the repository or registry, if the input tells it.
+  var source: Substring? { reference.hasPrefix("oci://") ? reference : repository }
+
+  /// nil unless the input has the values that win over the others.
+  var release: ChartRelease? {
+    let known: [Node] = values.reversed().prefix { $0 != nil }.reversed().compactMap(\.self)
+    guard let chart, let last = known.last, last.isMapping,
+      let object = ChartRelease.standIn(
+        "Release", of: "cli.helm.sh/v3", named: Self.literal(name) ?? chart,
+        in: Self.literal(namespace), at: last.entries.first?.keyLocation ?? last.location)
+    else { return nil }
+    let changes: [Node?] = settings.prefix(64).map(document)
+    let isPartial = known.count < values.count
+    return ChartRelease(
+      object: object, chart: chart,
+      repository: Self.literal(source),
+      version: Self.literal(version).flatMap { node("\"\($0)\"") }, choosesVersion: false,
+      documents: known + changes.compactMap(\.self),
+      hasOtherValues: isPartial || changes.count < settings.count || changes.contains { $0 == nil },
+      hasUnknownValues: isPartial
+        || ChartRelease.mayDecide(settings.map { String($0.prefix { $0 != "=" }) }),
+      location: object.location)
+  }
+
+  private static func literal(_ word: Substring?) -> String? {
+    word.map(String.init).flatMap { $0.isPlainWord ? $0 : nil }
+  }
+
+  /// `{a: {b: true}}` for `a.b=true`. Other values than switches and counts may be secrets, and
+  /// become placeholders.
+  private func document(for setting: Substring) -> Node? {
+    let path = setting.prefix { $0 != "=" && $0 != "[" }
+    let keys = path.pieces(".")
+    guard String(path).isPlainWord, keys.count <= 16 else { return nil }
+    let value = setting.dropFirst(path.count + 1)
+    let isShown = value == "true" || value == "false" || value.count < 3 && Int(value) != nil
+    return node(
+      keys.reversed().reduce(isShown ? String(value) : "\"${value}\"") { "{\"\($1)\": \($0)}" })
+  }
+
+  private func node(_ text: String) -> Node? {
+    Stream(reading: SourceFile(path: place.file.path, bytes: Array(text.utf8), enclosing: place))
+      .documents.first
+  }
+}

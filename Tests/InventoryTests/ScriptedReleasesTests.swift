@@ -1,0 +1,85 @@
+import Kubernetes
+import Testing
+import Text
+import YAML
+
+@testable import Inventory
+
+/// The values with which commands, Terraform and helmfiles install charts.
+@Suite struct ScriptedReleasesTests: ReadsRepository {
+  private static let values = ("db/values.yaml", "auth: {enabled: false, password: a}\nsize: 1\n")
+
+  private func releases(_ files: (String, String)...) throws -> [ChartRelease] {
+    try #require(clusters(files + [Self.values, ("web.yaml", Self.deployment("web", 2))])[""])
+      .releases
+  }
+
+  @Test(arguments: [
+    ("db/install.sh", "helm upgrade -i db bitnami/mongodb -n shop -f values.yaml --version 1.2.3"),
+    (
+      "deploy.sh",
+      "helm -n shop install db acme/mongodb \\\n --values=$DIR/db/values.yaml --version=1.2.3"
+    ),
+    (
+      "db/README.md",
+      "Run `helm install --name db --namespace shop --version 1.2.3 -f values.yaml stable/mongodb`."
+    ),
+    (
+      "db/main.tf",
+      """
+      resource "helm_release" "a" {
+        name      = "db"
+        namespace = "shop"
+        chart     = "mongodb"
+        version   = "1.2.3"
+        values    = [file("${path.module}/values.yaml")]
+      }
+      """
+    ),
+    (
+      "helmfile.yaml",
+      """
+      repositories: [{name: acme, url: "https://charts.example"}]
+      releases:
+      - {name: db, namespace: shop, chart: acme/mongodb, version: 1.2.3, values: [db/values.yaml]}
+      """
+    ),
+  ])
+  func aReleaseIsRead(_ path: String, _ text: String) throws {
+    let found = try releases((path, text))
+    #expect(found.map(\.object.title) == ["shop/Release/db"])
+    let release = try #require(found.first)
+    #expect(release.chart == "mongodb" && release.version?.text == "1.2.3")
+    #expect(release.values["auth"]["enabled"].node?.bool == false && release.showsAllValues)
+    #expect(release.location.path == "db/values.yaml")
+  }
+
+  @Test(arguments: [
+    ("install.sh", "helm install db acme/mongodb -f db/values.yaml -f private.yaml"),
+    ("install.sh", "helm install db acme/mongodb -f db/values.yaml $FLAGS"),
+    ("install.sh", "helm diff upgrade db acme/mongodb -f db/values.yaml"),
+    ("install.sh", "helm install db ./mongodb -f db/values.yaml"),
+    ("install-staging.sh", "helm install db acme/mongodb -f db/values.yaml"),
+    ("db/cache/install.sh", "helm install cache acme/redis -f values.yaml"),
+    ("README.md", "helm install db bitnami/mongodb"),
+  ])
+  func otherCommandsShowNoValues(_ path: String, _ text: String) throws {
+    #expect(try releases((path, text)).isEmpty)
+  }
+
+  @Test func settingsWinOverFilesAndKeepNoSecret() throws {
+    let command = "helm install db acme/mongodb --set auth.enabled=true,auth.password=s3cret"
+    let values = try #require(releases(("a.sh", command + " -f db/values.yaml")).first).values
+    #expect(values["auth"]["enabled"].node?.bool == true)
+    #expect(values["auth"]["password"].node.isUnknown)
+    #expect(values["size"].node?.int == 1)
+  }
+
+  @Test func aFileOfValuesCountsOnce() throws {
+    let command = "db acme/mongodb -f db/values.yaml"
+    let found = try releases(
+      ("README.md", "helm install \(command) --version 1.0.0"),
+      ("deploy.sh", "helm upgrade \(command) --version 2.0.0"))
+    #expect(found.map(\.version?.text) == ["2.0.0"])
+  }
+}
