@@ -226,4 +226,57 @@ import Text
     let cluster = try #require(clusters([("a.yaml", manifest), ("deploy.sh", command)])[""])
     #expect(cluster.inputs.unreadable.count == mistakes)
   }
+
+  @Test(arguments: [("deploy-production", true), ("deploy-qa", false)])
+  func aJobSetsImagesInItsOwnEnvironment(_ job: String, _ isSet: Bool) throws {
+    let workflow = """
+      jobs:
+        \(job):
+          run: kubectl set image deployment/web a=a:$TAG
+        check-production:
+          run: make check
+      """
+    let cluster = try #require(clusters(Self.web + [(".github/workflows/a.yml", workflow)])[""])
+    let web = try #require(cluster.workloads.first)
+    #expect(web.template.containers.map { cluster.isSetByPipeline($0, of: web) } == [isSet])
+  }
+
+  @Test(arguments: [
+    ("shop", false, true), ("blog", false, false), ("${{ inputs.app }}", true, true),
+    ("${{ inputs.app }}", false, false),
+  ])
+  func aWorkflowReleasesToAnOverlay(_ folder: String, _ hasProject: Bool, _ isJudged: Bool) {
+    let project = "apiVersion: argoproj.io/v1alpha1\nkind: AppProject\nmetadata: {name: shop}\n"
+    let files = [
+      ("app.yaml", Self.application("tools", "tools")), ("tools/a.yaml", Self.map("tools")),
+      ("tools/kustomization.yaml", "resources: [a.yaml]"),
+      ("shop/overlays/prod/kustomization.yaml", "resources: [a.yaml]\nimages: [{name: a}]"),
+      ("shop/overlays/prod/a.yaml", Self.map("shop")),
+      (".github/workflows/a.yml", "cd \(folder)/overlays/prod\nkustomize edit set image a=a:$TAG"),
+    ]
+    let found = read(files + (hasProject ? [("project.yaml", project)] : []))
+    #expect(found.clusters[""] == (isJudged ? ["shop", "tools"] : ["tools"]))
+  }
+
+  @Test func aChartOfApplicationsTellsWhatIsDeployedAndWhere() throws {
+    let files = (0..<10).flatMap { index in
+      let spec = "  destination:\n    namespace: n\(index)\n  source:\n    path: app\(index)\n"
+      return [
+        ("apps/templates/\(index).yaml", "kind: Application\nspec:\n  project: {{ .a }}\n" + spec),
+        ("app\(index)/a.yaml", Self.map("a")),
+      ].map { ($0, $0.hasPrefix("apps/") ? "apiVersion: argoproj.io/v1alpha1\n" + $1 : $1) }
+    }
+    let others = [("apps/Chart.yaml", "name: apps"), ("spare/a.yaml", Self.map("spare"))]
+    let cluster = try #require(clusters(files + others)[""])
+    #expect(cluster.objects("ConfigMap").map(\.namespace) == (0..<10).map { "n\($0)" })
+  }
+
+  @Test func filesOfKptAreNoManifests() {
+    let local = "metadata: {name: a, annotations: {config.kubernetes.io/local-config: \"true\"}}"
+    let files = [
+      ("web/Kptfile", "apiVersion: kpt.dev/v1\nkind: Kptfile\nmetadata: {name: a}"),
+      ("web/setters.yaml", "apiVersion: v1\nkind: ConfigMap\n" + local),
+    ]
+    #expect(read(Self.web + files).notes.unlisted.isEmpty)
+  }
 }

@@ -231,6 +231,7 @@ extension Deployment {
     }
     guard hasGitOps || built.contains(TreePath.parent(path)) else { return plain.append(file) }
     if object.kind == "ArtifactGenerator"
+      || objects.allSatisfy({ $0.annotations["config.kubernetes.io/local-config"] == "true" })
       || ["kind.x-k8s.io", "backstage.io"].contains(object.group)
     {
       return

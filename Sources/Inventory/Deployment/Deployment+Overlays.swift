@@ -78,10 +78,12 @@ extension Deployment {
     return outline.onlyLists && !ranks.contains(.unknown) && Set(ranks).count > 1
   }
 
-  /// The kustomizations that no GitOps object leads to, because instructions tell people to apply them.
-  mutating func appliedByHand() -> [BuiltRoot] {
+  /// The kustomizations that no GitOps object leads to, because instructions tell people to apply them,
+  /// or because their Applications are kept elsewhere.
+  mutating func appliedByHand(among overlays: [String]) -> [BuiltRoot] {
     if notes.forgotten.isEmpty { return [] }
-    return Set(applied.map(overlay(meantBy:))).sorted().compactMap { folder in
+    return Set(applied.map(overlay(meantBy:)) + released(among: overlays)).sorted().compactMap {
+      folder in
       guard let title = tree.kustomization(in: folder).map({ TreePath.parent($0.path) }),
         notes.forgotten.contains(title),
         EnvironmentRank(TreePath.lastPart(folder)) <= .unknown,
@@ -90,6 +92,26 @@ extension Deployment {
       notes.forgotten.removeAll { $0 == title }
       built.root.cluster = ""
       return built
+    }
+  }
+
+  /// The overlays for production into which a workflow writes each release. Where a variable names the
+  /// application, a project without Applications must show that the input lacks some.
+  private func released(among overlays: [String]) -> [String] {
+    let own = overlays.filter { TreePath.lastPart($0).isCalledProduction }
+    guard !own.isEmpty, instructions.mention("edit set image") else { return [] }
+    let applications = found.files.filter { $0.names(kind: "Application") }
+    let projects = found.files.filter { $0.names(kind: "AppProject") }
+      .flatMap { Stream(reading: $0).documents }.filter { $0["kind"]?.text == "AppProject" }
+    let hasUnused =
+      !applications.contains { $0.bytes.holds("project: {{") }
+      && projects.prefix(50).compactMap { $0["metadata"]["name"]?.text }.contains { name in
+        !applications.contains { $0.bytes.firstRange(of: Array("project: \(name)".utf8)) != nil }
+      }
+    return own.filter { folder in
+      tree.kustomization(in: folder).map {
+        notes.forgotten.contains(TreePath.parent($0.path)) && $0.bytes.holds("images:")
+      } == true && instructions.release(to: folder, orAny: hasUnused)
     }
   }
 

@@ -108,7 +108,7 @@ struct Deployment {
         notes.isTemplate = isTemplate
         notes.isGitOps = true
         let unchanged = gitOps.unchangedFolders.intersection(found.flatMap(\.folders))
-        roots += appliedByHand().filter { !onlyLists(unchanged, $0) }
+        roots += appliedByHand(among: overlays).filter { !onlyLists(unchanged, $0) }
       } else {
         notes.missing += gitOps.notes.missing.filter { $0.kind == .repository }
       }

@@ -126,34 +126,6 @@ extension GitOps {
     }?.file
   }
 
-  /// The paths that the Applications of a chart deploy, as far as its templates and values spell them out.
-  func paths(ofApplicationsIn chart: String) -> [String] {
-    guard tree.hasFile(chart + "/Chart.yaml") else { return [] }
-    let files = tree.files(below: chart)
-    let templates = files.filter { $0.file.names(kind: "Application") }
-    if templates.isEmpty { return [] }
-    // Of the values for several environments, those nearest to production count.
-    let values = files.filter { $0.path.dropFirst(chart.count).hasPrefix("/values") }
-    func rank(_ path: String) -> EnvironmentRank {
-      EnvironmentRank(String(path.dropFirst(chart.count)))
-    }
-    let nearest = values.map { rank($0.path) }.min()
-    let used = values.filter { $0.path == chart + "/values.yaml" || rank($0.path) == nearest }
-    let documents = (templates + used).flatMap {
-      String(decoding: $0.file.bytes, as: UTF8.self).pieces(around: "\n---")
-    }
-    return documents.flatMap { document in
-      let paths = document.pieces("\n").compactMap { line -> Substring? in
-        let words = line.pieces(atAnyOf: " \r\"'").filter { $0 != "-" }
-        return words.count > 1 && words[0] == "path:" ? words[1] : nil
-      }
-      let written = paths.filter { $0.first?.isLetter == true }
-      // If no source has a generated path, a generator only finds the folders with values.
-      let findsValues = document.holds("$values/") && !paths.contains { $0.holds("{{") }
-      return written.filter { !findsValues || !$0.contains("*") }.map(String.init)
-    }
-  }
-
   /// Builds a kustomization; what kustomize refuses is noted and left out.
   mutating func build(_ folder: String, _ finish: Finish?, _ step: inout Step) {
     guard let file = tree.kustomization(in: folder) else { return }

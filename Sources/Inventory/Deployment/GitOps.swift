@@ -20,7 +20,7 @@ struct GitOps {
     var restoresObjects = false
     var next: [String] = []
     /// What the Applications deploy, where it is a chart of them.
-    var paths: [String] = []
+    var paths: [ChartTarget] = []
     /// What kustomize refuses, so that its controller cannot deploy it.
     var mistakes: [DeploymentNotes.Note] = []
     var unfollowed: [DeploymentNotes.Note] = []
@@ -149,7 +149,9 @@ struct GitOps {
       }
     }
     for start in leading { follow(start.key) }
-    guard leading.contains(where: { !(steps[$0.key]?.next.isEmpty ?? true) }) else { return nil }
+    let charts = files.map(\.path).filter { $0.hasSuffix("/Chart.yaml") }.map(TreePath.parent)
+    guard leading.contains(where: { !(steps[$0.key]?.next.isEmpty ?? true) }) || areLeading(charts)
+    else { return nil }
     let followedStarts = Set(leading.map(\.key))
     for start in starts where !followedStarts.contains(start.key) { follow(start.key) }
     // People install a chart of Applications by hand, too.
@@ -263,15 +265,19 @@ struct GitOps {
           }
         }
       }
-      for folder in step.paths.flatMap({ folders($0, below: tops) }) where "\(folder)|chart" != key
-      {
-        let next = "\(folder)|chart"
-        if steps[next] == nil {
-          steps[next] = deployed(folder, by: nil)
-          steps[next]?.destination = step.destination
-          pending.append(next)
+      for target in step.paths {
+        for folder in folders(target.path, below: tops) where "\(folder)|chart" != key {
+          let next = "\(folder)|chart"
+          if steps[next] == nil {
+            steps[next] = deployed(folder, by: nil)
+            steps[next]?.destination = step.destination
+            steps[next]?.namespace = target.namespace
+            pending.append(next)
+          } else if steps[next]?.namespace != target.namespace {
+            steps[next]?.namespace = nil
+          }
+          step.next.append(next)
         }
-        step.next.append(next)
       }
       steps[key] = step
     }

@@ -109,8 +109,15 @@ struct Instructions {
     var found: Set<String> = []
     for file in texts where !file.path.hasSuffix(".md") && file.bytes.holds("set image") {
       if EnvironmentRank(TreePath.lastPart(file.path)) > .unknown { continue }
-      for line in Self.commands(in: file) where line.holds("kubectl") && !line.holds("#") {
-        guard let rest = line.pieces(around: "set image ").dropFirst().first else { continue }
+      let lines = Self.commands(in: file)
+      let hasProduction = lines.contains { Self.rank(ofJob: $0) == .production }
+      var job = EnvironmentRank.unknown
+      for line in lines where !line.holds("#") {
+        job = Self.rank(ofJob: line) ?? job
+        // What only the job for staging sets stays as it is in production.
+        guard line.holds("kubectl"), !hasProduction || job <= .unknown || line.holds("--local"),
+          let rest = line.pieces(around: "set image ").dropFirst().first
+        else { continue }
         // `${{ vars.REGISTRY }}` of GitHub is one word.
         let words: [Substring] = String(rest).replacing("{{ ", with: "").replacing(" }}", with: "")
           .pieces(atAnyOf: " \t\r|").map { $0.filter { $0 != "\"" && $0 != "'" }[...] }
@@ -130,6 +137,30 @@ struct Instructions {
       }
     }
     return found
+  }
+
+  /// The environment of the job that begins at a line of a workflow; nil for other lines.
+  private static func rank(ofJob line: Substring) -> EnvironmentRank? {
+    guard line.hasPrefix("  "), line.dropFirst(2).first?.isLetter == true,
+      line.pieces(atAnyOf: " \r").count == 1, line.holds(":")
+    else { return nil }
+    return EnvironmentRank(String(line))
+  }
+
+  /// Whether a workflow gives the kustomization in a folder its new images; with `orAny`, also one that
+  /// does so for the overlay of this name below a folder that a variable names.
+  func release(to folder: String, orAny: Bool) -> Bool {
+    let end = folder.pieces("/").suffix(3)
+    let paths = [end] + (orAny ? [["}"] + end.dropFirst()] : [])
+    return texts.contains { file in
+      file.path.holds(".github/workflows/") && file.bytes.holds("edit set image")
+        && Self.commands(in: file).contains { line in
+          !line.holds("#")
+            && line.pieces(atAnyOf: " \r\"'").contains { word in
+              paths.contains { word.hasSuffix($0.joined(separator: "/")) }
+            }
+        }
+    }
   }
 
   /// Whether a script installs a chart or names CRDs; those that validate manifests fetch their schemas.

@@ -177,6 +177,8 @@ struct DocumentReader {
     // `.fluxschema.yml` configures a plugin of the `flux` command.
     // Gatekeeper's gator reads test suites.
     if ["schema.plugin.fluxcd.io", "test.gatekeeper.sh"].contains(object.group) { return true }
+    // kpt's packages, and the settings of their functions.
+    if object.kind == "Kptfile" || object.group == "fn.kpt.dev" { return true }
     if object.apiVersion == "v1alpha1", KindNames.versions(of: object.kind).isEmpty { return true }
     if object.apiVersion == "v1", object.metadata["name"] == nil,
       !KindNames.isKnown("v1", object.kind)

@@ -181,6 +181,9 @@ extension Images {
     let isAlways = use.container.node["imagePullPolicy"]?.text == "Always"
     if image.tag == nil, use.isOfChart { return .notApplicable }
     if let tag = image.tag, !moves(tag) { return .passes }
+    if cluster.isSetByPipeline(use.container, of: use.workload, beforeApply: true) {
+      return .notApplicable
+    }
     let isSet = cluster.isSetByPipeline(use.container, of: use.workload)
     var fix = image.baseName == "actions-runner" ? fixForRunners : isAlways ? fixForAlways : nil
     if image.registry == "docker.io", image.repository.hasPrefix("bitnami/") {
