@@ -20,6 +20,7 @@ enum InstallerDocuments {
   static let kubicorn = "KubicornState"
   static let rke = "RKEClusterConfiguration"
   static let omni = "OmniClusterTemplate"
+  static let hetznerK3s = "HetznerK3sConfiguration"
 
   /// The kind by which the document is known here; nil when it is none of an installer's.
   static func kind(of node: Node, path: String) -> String? {
@@ -36,6 +37,7 @@ enum InstallerDocuments {
     }
     if ListedControlPlane.isOfRKE(node) { return rke }
     if ListedControlPlane.isOfOmni(node) { return omni }
+    if ListedControlPlane.isOfHetznerK3s(node) { return hetznerK3s }
     if isTalosPatch(node) { return talosPatch }
     if path.holds("talos"), node["machine"]?.isMapping ?? node["cluster"]?.isMapping ?? false {
       return talosPatch
@@ -108,6 +110,7 @@ extension Object {
     case InstallerDocuments.k3sAnsible:
       field = K3sAnsible.variables(in: node, path: file.path)["k3s_version"]
     case InstallerDocuments.rke: field = node["kubernetes_version"]
+    case InstallerDocuments.hetznerK3s: field = node["k3s_version"]
     case InstallerDocuments.omni: field = node["kubernetes"]["version"]
     case InstallerDocuments.kubespray: field = node["kube_version"]
     default: field = node["kubernetesVersion"] ?? spec["kubernetesVersion"]

@@ -4,7 +4,9 @@ import YAML
 
 /// The control-plane hosts in the configuration of an installer whose settings are not read.
 public struct ListedControlPlane: Sendable {
-  public enum Tool: Sendable { case k0sctl, rke, omni, k3sAnsible, rke2Ansible, otherAnsible }
+  public enum Tool: Sendable {
+    case k0sctl, rke, omni, hetznerK3s, k3sAnsible, rke2Ansible, otherAnsible
+  }
 
   /// Where the API servers keep their data.
   public enum Datastore: Sendable {
@@ -39,7 +41,8 @@ public struct ListedControlPlane: Sendable {
       || isOfAnsible && self.hosts.contains { $0.hasPrefix("$") || hasPlaceholder($0) }
   }
 
-  /// From a `k0sctl.yaml`, a `cluster.yml` of RKE, a cluster template of Omni or an inventory in YAML.
+  /// From a `k0sctl.yaml`, a `cluster.yml` of RKE, a cluster template of Omni, a configuration of
+  /// hetzner-k3s or an inventory in YAML.
   init?(_ document: Node) {
     if document["apiVersion"]?.text?.hasPrefix("k0sctl.k0sproject.io/") == true {
       let spec = document["spec"]
@@ -70,6 +73,12 @@ public struct ListedControlPlane: Sendable {
         hosts = Array(repeating: (nil, size.location), count: min(count, 100))
       }
       self.init(.omni, hosts, .etcd(members: hosts.count))
+    } else if Self.isOfHetznerK3s(document), let size = document["masters_pool"]["instance_count"],
+      let count = size.int, count > 0
+    {
+      self.init(
+        .hetznerK3s, Array(repeating: (nil, size.location), count: min(count, 100)),
+        document["datastore"]["mode"]?.text == "external" ? .unknown : .etcd(members: count))
     } else if Self.groups.contains(where: {
       (document[$0] ?? document["all"]["children"][$0]) != nil
     }) {
@@ -124,6 +133,11 @@ public struct ListedControlPlane: Sendable {
     document["nodes"].items.contains { node in
       node["address"] != nil && node["role"].items.contains { $0.text == "controlplane" }
     }
+  }
+
+  /// github.com/vitobotta/hetzner-k3s, docs/Creating_a_cluster.md
+  static func isOfHetznerK3s(_ document: Node) -> Bool {
+    document["masters_pool"] != nil && document["k3s_version"] != nil
   }
 
   /// The documents `Cluster` and `ControlPlane` of a cluster template, which have no apiVersion.

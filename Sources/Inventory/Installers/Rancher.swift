@@ -242,7 +242,9 @@ extension Object {
     guard kind == "Plan", group == "upgrade.cattle.io",
       let image = spec["upgrade"]["image"]?.text,
       image.holds("k3s-upgrade") || image.holds("rke2-upgrade"),
-      let node = spec["version"], let version = node.text.flatMap({ Version($0) })
+      // A channel such as `…/channels/v1.25` stays with its minor version.
+      let node = spec["version"] ?? spec["channel"],
+      let version = node.text.flatMap({ Version($0.lastPiece("/")) })
     else { return nil }
     return (version, node.location)
   }

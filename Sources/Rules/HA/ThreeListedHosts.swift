@@ -115,6 +115,10 @@ extension HA {
       kind: ClusterConfig
       metadata: {name: k0s}
       spec: {storage: {type: kine, kine: {dataSource: "postgres://db/k0s"}}}
+      # fails: hetzner-k3s
+      -- cluster.yaml --
+      k3s_version: v1.35.2+k3s1
+      masters_pool: {instance_type: cx23, instance_count: ↓1}
       """,
     judging: listedHosts
   ) { subject, _ in
@@ -165,6 +169,11 @@ extension HA {
       """
       Raise the machines or the machineClass.size of the ControlPlane to three, and run omnictl cluster \
       template sync -f FILE.
+      """
+    case .hetznerK3s:
+      """
+      Take an etcd snapshot. Raise masters_pool.instance_count to 3, give each master an entry in \
+      locations, and run hetzner-k3s create again.
       """
     case .k3sAnsible:
       """

@@ -107,6 +107,12 @@ extension Versions {
       resource "aws_eks_cluster" "main" {
         version = "↓1.33"
       }
+      # fails: the channel keeps k3s at one minor version
+      -- plan.yaml --
+      apiVersion: upgrade.cattle.io/v1
+      kind: Plan
+      metadata: {name: server, namespace: system-upgrade}
+      spec: {channel: ↓"https://update.k3s.io/v1-release/channels/v1.25", upgrade: {image: rancher/k3s-upgrade}}
       """,
     judging: minorsToSupport
   ) { running, cluster in
