@@ -40,6 +40,13 @@ public enum Verdict: Sendable {
     return .fails(failure)
   }
 
+  /// The verdict; after a failure, these rules have nothing more to say about the same object.
+  public func leading(_ rules: [String]) -> Verdict {
+    guard case .fails(var failure) = self else { return self }
+    failure.leads += rules
+    return .fails(failure)
+  }
+
   /// The verdict, or "not assessed" if a value that it was compared with is a placeholder. The engine does
   /// the same for the value that a finding points to.
   public func relying(on values: [Node?]) -> Verdict {
@@ -58,7 +65,7 @@ public struct Failure: Sendable {
   public fileprivate(set) var fix: Fix?
   /// The rules, or whole areas such as `workloads/`, whose findings about the same object have the same
   /// cause, or would be pointless to fix.
-  public let leads: [String]
+  public var leads: [String]
   /// Whether it is the fault that there is a value, not what it is.
   public let isOfAnyValue: Bool
   /// What in the input shows that it hurts less than usual, as it reads after "because".

@@ -131,6 +131,13 @@ public struct BackupCoverage {
     return taken.isEmpty || taken.contains { $0 == "*" || $0 == "pods" || claims.contains($0) }
   }
 
+  /// Whether a plan is for the objects of a namespace besides its own, or leaves them out on purpose.
+  public static func isMeant(_ namespace: String, by plan: BackupPlan) -> Bool {
+    guard plan.tool == .velero else { return plan.tool == .everywhere }
+    let included = plan.object.spec["template"]["includedNamespaces"].items
+    return included.isEmpty || included.contains { matches($0, namespace) }
+  }
+
   private static func includes(_ template: Node, _ namespace: String) -> Bool {
     let included = template["includedNamespaces"].items
     return (included.isEmpty || included.contains { matches($0, namespace) })

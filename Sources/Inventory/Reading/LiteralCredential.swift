@@ -115,6 +115,8 @@ public enum LiteralCredential {
     }
     // Rails derives all its keys from it.
     if words.suffix(3) == ["secret", "key", "base"] { return .key }
+    // `tlsSecret` names a Secret, and so does `AVP_SECRET` for Argo CD's plugin for Vault.
+    if last == "secret", ["tls", "avp"].contains(words.dropLast().last) { return nil }
     // `input_cost_per_token`
     if words.dropLast().last == "per" { return nil }
     if ["token", "secret", "apikey", "secretkey", "clientsecret", "accesskey"].contains(last) {

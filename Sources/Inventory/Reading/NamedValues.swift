@@ -54,8 +54,10 @@ enum NamedValues {
   }
 
   /// Whether a program gives the word a value shortly before, as in `const token = …; password: token`.
-  private static func isVariable(_ word: Range<Int>, in bytes: [UInt8], from start: Int) -> Bool {
-    guard !isQuote(bytes[word.lowerBound - 1]), word.count <= longestName,
+  private static func isVariable(_ value: Range<Int>, in bytes: [UInt8], from start: Int) -> Bool {
+    // As the last argument of a call, it ends at the bracket.
+    let word = bytes[value].prefix { $0 != UInt8(ascii: ")") }.indices
+    guard !word.isEmpty, !isQuote(bytes[word.lowerBound - 1]), word.count <= longestName,
       bytes[word].allSatisfy({ $0 >= 0x41 && isNameByte($0) })
     else { return false }
     let before = Array(bytes[max(start, word.lowerBound - 4096)..<word.lowerBound])

@@ -98,4 +98,12 @@ extension Workload {
     "flux-system", "prow",
     "prow-monitoring", "tekton-pipelines", "tekton-ci", "renovate", "falco", "kubernetes-dashboard",
   ]
+
+  /// Whether it is the official image of nginx without files or settings.
+  var servesWelcomePage: Bool {
+    guard name.holds("nginx"), let only = template.containers.first, template.containers.count == 1
+    else { return false }
+    return ["nginx", "library/nginx"].contains(only.image?.repository) && only.volumeMounts.isEmpty
+      && only.arguments.isEmpty
+  }
 }

@@ -89,6 +89,11 @@ extension TrafficFacts {
     }
     if workload.keepsData, let role = sideRole(ofDatabase: workload.object) { return role }
     if let role = sideRole(ofLogin: workload) { return role }
+    if workload.servesWelcomePage, entrances.allSatisfy({ $0.kind == "Service" }),
+      cluster.longRunningWorkloads.count > 5
+    {
+      return .accessory
+    }
     if onlyRedirects(workload), hasApplication { return .accessory }
     // The backend of a console for administrators has no other clients.
     if workload.isNamedForAdministrators, !workload.keepsData, hasApplication,

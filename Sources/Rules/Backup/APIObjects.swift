@@ -30,13 +30,31 @@ extension Backup {
       -- Node cp-1 --
       -- policy.yaml --
       {apiVersion: config.kio.kasten.io/v1alpha1, kind: Policy, metadata: {name: a}, spec: {actions: [{action: report}]}}
+      # fails, complete: the only schedule is for another namespace
+      -- Deployment --
+      -- Schedule velero/↓nightly --
+      spec: {schedule: 0 1 * * *, template: {includedNamespaces: [bank]}}
       """,
     judging: \.savedObjects
   ) { _, cluster in
-    if cluster.backups.plans.contains(where: { !$0.isForVolumes }) { return .passes }
-    return cluster.isWhole
-      ? .fails("are not backed up on a schedule")
-      : .notAssessed(missing: .wholeCluster)
+    let plans = cluster.backups.plans.filter { !$0.isForVolumes }
+    let own = Set(plans.compactMap(\.object.namespace))
+    let left = Set(cluster.workloads.compactMap(\.namespace)).subtracting(own).filter { name in
+      !["kube-", "openshift"].contains(where: name.hasPrefix)
+        && !plans.contains { BackupCoverage.isMeant(name, by: $0) }
+    }.sorted()
+    if !plans.isEmpty, left.isEmpty { return .passes }
+    guard cluster.isWhole else { return .notAssessed(missing: .wholeCluster) }
+    guard let plan = plans.first, let first = left.first else {
+      return .fails("are not backed up on a schedule")
+    }
+    let more = left.count > 1 ? " and \(left.count - 1) more" : ""
+    return .fails(
+      "are backed up only in some namespaces, and not in \(first)\(more)", at: plan.object.location,
+      fix: """
+        Add the other namespaces to a schedule. If you restore them from Git, waive the finding (see \
+        kready explain backup/api-objects).
+        """)
   }
 }
 

@@ -119,8 +119,11 @@ extension Disruption {
     if budget.allowedDisruptions(of: pods) > 0 { return .passes }
     let count = counted(pods, "pod")
     let names = coverage.workloads.map(\.title).joined(separator: ", ")
+    let isScaled = coverage.workloads.contains { cluster.mostReplicas(of: $0) ?? 0 > pods }
+    let claim =
+      isScaled ? "allows no eviction at the minimum of the autoscaler" : "never allows an eviction"
     return .fails(
-      "never allows an eviction (\(described(budget)) for \(count) of \(names))",
+      "\(claim) (\(described(budget)) for \(count) of \(names))",
       at: coverage.limitLocation,
       related: coverage.workloads.map { Related("a workload that it covers", at: $0.location) },
       fix: fixOfBudget(over: coverage.workloads, in: cluster))

@@ -55,6 +55,7 @@ extension Etcd {
       "https://10.0.2.11:2379", "health": true, "took": "2ms"},{"endpoint": \
       "https://10.0.3.11:2379", "health": false, "took": "2ms", "error": "context deadline \
       exceeded"}]
+      # not assessed: the list of members says nothing about a leader
       """,
     judging: \.etcd.observations
   ) { etcd, _ in
@@ -81,7 +82,11 @@ extension Etcd {
     for statuses in etcd.simultaneous {
       if let verdict = disagreement(statuses, etcd) { return verdict }
     }
-    return .passes
+    // Any member answers `member list` from its own copy.
+    let isShown = etcd.members.contains {
+      $0.status != nil || $0.healths.contains(where: \.isHealthy)
+    }
+    return isShown ? .passes : .notAssessed(missing: .etcdState)
   }
 
   private static func disagreement(_ statuses: [EtcdStatus], _ etcd: EtcdObservation) -> Verdict? {

@@ -34,6 +34,9 @@ extension Etcd {
       # passes: one member names the default quota
       etcd-1$ etcd --name=etcd-1 --quota-backend-bytes=2147483648
       etcd-2$ etcd --name=etcd-2 --heartbeat-interval=100
+      # passes: both are one hour
+      etcd-1$ etcd --name=etcd-1 --auto-compaction-retention=1
+      etcd-2$ etcd --name=etcd-2 --auto-compaction-retention=1h
       """,
     judging: \.sharedEtcdOptions
   ) { shared, _ in shared.verdict }
@@ -57,8 +60,11 @@ extension Cluster {
           // server/storage/quota.go: 0 means 2 GiB.
           let isDefault = name == "quota-backend-bytes" && option.int == 0
           let text = isDefault ? "2147483648" : option.value ?? ""
+          // server/embed/etcd.go, `parseCompactionRetention`: a number alone means hours.
+          let isInHours = name == "auto-compaction-retention" && Int(text) != nil
           return SharedOption.Value(
-            component: process, isSet: true, key: text, words: text.isEmpty ? "not set" : text,
+            component: process, isSet: true, key: isInHours ? text + "h" : text,
+            words: text.isEmpty ? "not set" : text,
             location: option.location)
         }
         guard let first = values.first else { return nil }

@@ -118,8 +118,18 @@ extension Images {
         at: use.container.imageLocation, fix: "Remove the spaces or the line break.")
     }
     guard let flaw = flaw(of: image) else { return .passes }
-    return .fails("uses \(text), which has an invalid \(flaw)", at: use.container.imageLocation)
+    let isOfList =
+      use.container.imageLocation.path.lastPiece("/").hasPrefix("kustomization")
+    return .fails(
+      "uses \(text), which has an invalid \(flaw)", at: use.container.imageLocation,
+      fix: isOfList && flaw.hasPrefix("name") ? fixForKustomizations : nil)
   }
+
+  /// With the old name, the entry of `images` would no longer match, and its tag would be lost.
+  private static let fixForKustomizations: Fix = """
+    Write the repository in lower case and without spaces, both under images of the kustomization \
+    and in the manifest.
+    """
 
   /// The invalid part, by the grammar of github.com/distribution/reference, `regexp.go`.
   private static func flaw(of image: ImageReference) -> String? {

@@ -184,7 +184,9 @@ extension Input {
           "Remove the dash, so that name and value are one item. Put a number or a boolean in quotes.",
         leading: ["input/quoted-texts"])
     }
-    let refusal = verdict(on: fields, adding: misspelling(in: fields)) {
+    let typo = misspelling(in: fields)
+    let isOnlyTypo = !typo.isEmpty && fields.problems?.count(where: \.isUnknown) == 1
+    let refusal = verdict(on: fields, adding: typo) {
       if $0.kind != .missing { return false }
       // Patches for all objects of Flux add these, also where the input does not show how.
       let isPatched =
@@ -195,7 +197,7 @@ extension Input {
       }
       // `commonLabels` and `labels` of a kustomization in any folder can add the selector.
       return $0.name != "selector" || !cluster.mayBeKustomizedLater(fields.object)
-    }
+    }.leading(isOnlyTypo ? ["input/known-fields"] : [])
     let lacksPathType = fields.problems?.first { $0.kind == .missing }?.name == "pathType"
     return (lacksPathType ? refusal.advising(fixForPathType) : refusal).mitigated(
       by: addsToChart(fields.object, in: cluster)

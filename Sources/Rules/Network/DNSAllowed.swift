@@ -132,6 +132,11 @@ extension Network {
         containers: [{name: web, image: "registry.k8s.io/dns/k8s-dns-node-cache:1.25.0"}]
       -- NetworkPolicy dns --
       spec.egress: [{ports: [{port: 53, protocol: UDP}], to: [{namespaceSelector: {}}]}]
+      # not assessed: only a public server is allowed
+      -- Deployment --
+      -- NetworkPolicy egress --
+      spec.podSelector.matchLabels: {app: web}
+      spec.egress: [{to: [{ipBlock: {cidr: 8.8.8.8/32}}], ports: [{port: 53, protocol: UDP}]}]
       """,
     judging: \.egressPolicies
   ) { egress, cluster in

@@ -63,6 +63,11 @@ extension Network {
       spec.template.spec:
         nodeSelector: {kubernetes.io/os: linux}
         containers: [{name: agent, ports: [{containerPort: 80, hostPort: 9100}]}]
+      # fails: the first takes the port on all addresses
+      -- DaemonSet agents/↓metrics --
+      spec.template.spec.containers:
+      - name: agent
+        ports: [{containerPort: 80, hostPort: 9100, hostIP: 127.0.0.1}]
       """,
     judging: \.hostPortDaemons
   ) { daemon, _ in
@@ -86,7 +91,7 @@ struct HostPortDaemon: Subject {
 
 extension Cluster {
   fileprivate var hostPortDaemons: [HostPortDaemon] {
-    var owners: [String: Workload] = [:]
+    var owners: [String: [String: Workload]] = [:]
     return workloads.compactMap { workload -> HostPortDaemon? in
       let spec = workload.template.spec
       guard workload.isDaemon,
@@ -105,9 +110,13 @@ extension Cluster {
         let shown = "\(number)/\(port["protocol"].given?.text ?? "TCP")"
         first = first ?? shown
         let scope = isWhole ? "" : String(workload.object.folder)
-        let key = "\(scope)\n\(shown)\n\(port["hostIP"]?.text ?? "")"
-        guard let owner = owners[key] else {
-          owners[key] = workload
+        // kube-scheduler, `HostPortInfo.CheckConflict`: no address is 0.0.0.0, which takes all.
+        let (key, all) = ("\(scope)\n\(shown)", "0.0.0.0")
+        let address = port["hostIP"]?.text.flatMap { $0.isEmpty ? nil : $0 } ?? all
+        guard
+          let owner = address == all ? owners[key]?[""] : owners[key]?[address] ?? owners[key]?[all]
+        else {
+          owners[key, default: ["": workload]][address] = workload
           continue
         }
         let isSame =

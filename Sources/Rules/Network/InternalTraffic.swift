@@ -26,6 +26,9 @@ extension Network {
       # fails
       -- Deployment --
       spec.replicas: 2
+      # not assessed: clients on the other nodes would be dropped
+      -- DaemonSet --
+      spec.template.spec.nodeSelector: {pool: edge}
       """,
     judging: \.services
   ) { service, cluster in
@@ -33,7 +36,15 @@ extension Network {
       !service.isHeadless
     else { return .notApplicable }
     let workloads = cluster.workloads(of: service)
-    if workloads.contains(where: \.isDaemon) { return .passes }
+    let daemons = workloads.filter(\.isDaemon)
+    if !daemons.isEmpty {
+      let isEverywhere = daemons.contains { daemon in
+        daemon.template.spec["nodeSelector"].entries.allSatisfy {
+          $0.key.hasSuffix("kubernetes.io/os")
+        }
+      }
+      return isEverywhere ? .passes : .notAssessed(missing: .other("the nodes of its clients"))
+    }
     if cluster.nodes.isEmpty { return .notAssessed(missing: .nodes) }
     // Pods on all nodes need DNS.
     let nodes = cluster.nodes.count { $0.taints.isEmpty || service.name == "kube-dns" }

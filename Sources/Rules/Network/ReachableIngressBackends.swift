@@ -84,6 +84,12 @@ extension Network {
       # not assessed: the controller may be in the mesh
       -- NetworkPolicy --
       spec.ingress: [{from: [{namespaceSelector: {}}], ports: [{port: 15008}]}]
+      # fails, complete: the policy admits another controller than that of the class
+      -- Deployment nginx/controller --
+      spec.template.spec.containers: [{name: a, image: "registry.k8s.io/ingress-nginx/controller:v1.14.0"}]
+      -- NetworkPolicy --
+      spec.ingress:
+      - from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: nginx}}}]
       """,
     judging: \.routedIngresses
   ) { routed, cluster in
@@ -183,7 +189,15 @@ extension Cluster {
         else { return nil }
         return (service, port)
       }
-      return RoutedIngress(object: ingress, backends: backends, controllers: controllers)
+      // Of several controllers, the class names the program that serves the Ingress.
+      let own = controllers.filter { controller in
+        let programs: [StaticString] = ["nginx", "traefik", "haproxy", "kong"]
+        return programs.contains {
+          kind.holds($0) && controller.program?.repository.holds($0) == true
+        }
+      }
+      return RoutedIngress(
+        object: ingress, backends: backends, controllers: own.isEmpty ? controllers : own)
     }
   }
 }

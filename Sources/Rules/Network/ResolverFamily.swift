@@ -50,16 +50,33 @@ struct ClusterResolver: Sendable {
       }
   }
 
+  /// Whether an ipBlock has addresses that clusters use, and excepts none of their ranges as a whole.
+  private static func mayHoldServers(_ block: Node) -> Bool {
+    guard let range = block["cidr"]?.text.flatMap({ CIDR($0) }), range.isIPv4 else { return true }
+    return inner.contains(where: range.overlaps)
+      && !block["except"].items.contains {
+        $0.text.flatMap { CIDR($0) }.map(inner.prefix(3).contains) == true
+      }
+  }
+
+  /// RFC 1918, 6598 and 3927.
+  private static let inner: [CIDR] = [
+    "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "169.254.0.0/16",
+  ].compactMap { CIDR($0) }
+
   /// Whether an egress rule for port 53 or 5353 lets the queries through; nil when that is not known.
   func isReached(by rule: Node, of policy: Object, in cluster: Cluster) -> Bool? {
     let isUsual = Self.hasPort(53, rule)
     if !isUsual, port == 53 { return false }
     let peers = rule["to"].items
-    if peers.isEmpty || rule.holdsUnknown || peers.contains(where: { $0["ipBlock"].given != nil }) {
+    let blocks = peers.compactMap { $0["ipBlock"].given }
+    if peers.isEmpty || rule.holdsUnknown || blocks.contains(where: Self.mayHoldServers) {
       return true
     }
-    if isCachedOnNodes { return cacheAddress == nil ? nil : false }
+    if isCachedOnNodes { return cacheAddress == nil || !blocks.isEmpty ? nil : false }
     let answers: [Bool?] = peers.flatMap { (peer: Node) -> [Bool?] in
+      // The pods may have been given this server, or the cluster may have public addresses.
+      if peer["ipBlock"].given != nil { return [nil] }
       if !servers.isEmpty {
         return servers.map { cluster.traffic.peer(peer, of: policy, matches: $0) }
       }

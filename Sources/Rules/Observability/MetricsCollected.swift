@@ -1,6 +1,7 @@
 import Inventory
 import Kubernetes
 import Text
+import YAML
 
 extension Observability {
   static let metricsCollected = Rule(
@@ -31,15 +32,29 @@ extension Observability {
       # fails, complete: this agent collects no metrics
       -- ↓Deployment --
       spec.template.spec.containers: [{name: agent, image: "portainer/agent:2.33.0"}]
+      # fails, complete: the collector only takes what applications send
+      -- ↓Deployment --
+      -- traces.yaml --
+      apiVersion: opentelemetry.io/v1beta1
+      kind: OpenTelemetryCollector
+      metadata: {name: traces}
+      spec: {config: {receivers: {otlp: {}}}}
       """,
     judging: \.observedCluster
   ) { _, cluster in
     if kinds.contains(where: { !cluster.objects($0).isEmpty }) { return .passes }
+    let isScraped = cluster.objects("OpenTelemetryCollector").contains { collector in
+      let config = collector.spec["config"]
+      return mayScrape(config?.text.map { [$0] } ?? config["receivers"].entries.map(\.key))
+    }
+    if isScraped { return .passes }
     // Their images are named agent too, as those of Datadog and Grafana are.
     let others: [StaticString] = ["portainer/", "buildkite/"]
     let collects = cluster.workloads.contains { workload in
       workload.runs(collectors)
         && !others.contains(where: (workload.program?.repository ?? "").holds)
+        && (workload.program?.baseName.hasPrefix("opentelemetry") != true
+          || mayScrape(cluster.mountedTexts(of: workload)))
     }
     if collects { return .passes }
     return cluster.isWhole
@@ -47,9 +62,18 @@ extension Observability {
       : .notAssessed(missing: .wholeCluster)
   }
 
+  /// Whether the configuration of an OpenTelemetry Collector is unknown, or has a receiver for the
+  /// cluster. Many only pass on the traces of applications.
+  private static func mayScrape(_ texts: [String]) -> Bool {
+    let receivers: [StaticString] = [
+      "prometheus", "kubelet", "hostmetrics", "host_metrics", "k8s_cluster", "receiver_creator",
+    ]
+    return texts.isEmpty || texts.contains { receivers.contains(where: $0.holds) }
+  }
+
   private static let kinds = [
     "Prometheus", "PrometheusAgent", "VMAgent", "VMSingle", "VMCluster", "DatadogAgent", "DynaKube",
-    "OpenTelemetryCollector", "PodMonitoring", "ClusterPodMonitoring", "GrafanaAgent",
+    "PodMonitoring", "ClusterPodMonitoring", "GrafanaAgent",
     "AmazonCloudWatchAgent", "Alloy",
   ]
 

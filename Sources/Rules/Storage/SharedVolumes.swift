@@ -239,8 +239,8 @@ extension Storage {
           doubt == nil
             ? "can hang in a rolling update, because the old pod still uses claim \(name)"
             : "shares claim \(name) between two pods in a rolling update, which works only on one node",
-          at: reference.location, related: related,
-          fix: fixOfStrategy(workload, cluster)
+          at: reference.location, related: related, fix: fixOfStrategy(workload, cluster),
+          leading: doubt == nil ? ["workloads/readiness-probe"] : []
         ).relying(on: [workload.spec["strategy"]])
           .mitigated(by: doubt)
           .mitigated(

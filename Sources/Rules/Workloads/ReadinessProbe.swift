@@ -193,6 +193,15 @@ extension Workloads {
       - {name: a, image: "nginx-exporter:1", ports: [{containerPort: 9113}], readinessProbe: {tcpSocket: {port: 9113}}}
       -- Service --
       spec.ports: [{name: web, port: 8080}, {name: stats, port: 9113}]
+      # fails, mitigated: beside real workloads, nginx only shows its welcome page
+      -- Deployment app-{1..5} --
+      spec.template.metadata.labels: {app: other}
+      -- Deployment nginx --
+      spec.replicas: 2
+      spec.template.metadata.labels: {app: web}
+      spec.template.spec.containers: [↓{name: web, image: "nginx:1.29"}]
+      -- Service --
+      spec.ports: [{port: 80}]
       """,
     judging: probedContainers, where: concerns
   ) { subject, cluster in

@@ -6,7 +6,16 @@ import YAML
 extension Workloads {
   /// What to do about one replica, with all that a second one needs; nil for the fix of the rule.
   static func fixForOneReplica(of workload: Workload, in cluster: Cluster) -> Fix? {
-    let fix = fixForSecondPod(of: workload, in: cluster)
+    var fix = fixForSecondPod(of: workload, in: cluster)
+    if cluster.limitOfOneNode != nil, fix != nil || mustBeReplicated(workload, cluster) {
+      let text = (fix ?? fixForStateless(hasBudget: false)).text
+      if text.holds("maxUnavailable: 1") {
+        fix = Fix(
+          "First add a second node; with only one, a PodDisruptionBudget blocks each drain."
+        )
+        .adding(text)
+      }
+    }
     guard sharesReplicas(workload, in: cluster), fix != nil || mustBeReplicated(workload, cluster)
     else { return fix }
     return (fix ?? fixForStateless(hasBudget: false)).adding(

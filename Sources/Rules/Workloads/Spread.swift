@@ -125,6 +125,15 @@ extension Workloads {
         maxSkew: ↓2
         whenUnsatisfiable: DoNotSchedule
         labelSelector: {matchLabels: {app: web}}
+      # fails, complete: the cluster has one region
+      -- Node w-{1..3} --
+      -- Deployment --
+      spec.replicas: 2
+      spec.template.spec.topologySpreadConstraints:
+      - topologyKey: ↓topology.kubernetes.io/region
+        maxSkew: 1
+        whenUnsatisfiable: ScheduleAnyway
+        labelSelector: {matchLabels: {app: web}}
       """,
     judging: \.workloads, where: concerns
   ) { workload, cluster in
@@ -146,6 +155,14 @@ extension Workloads {
         return .notApplicable
       }
       return .fails("is spread only over zones, but no node has a zone label", at: key.location)
+    }
+    if let key = terms.first?["topologyKey"],
+      terms.allSatisfy({ $0["topologyKey"]?.text == "topology.kubernetes.io/region" })
+    {
+      if unknownNodes(cluster) != nil { return .notAssessed(missing: .nodes) }
+      if Set(cluster.nodes.map { $0.labels["topology.kubernetes.io/region"] }).count <= 1 {
+        return .fails("is spread only over regions, but all nodes are in one", at: key.location)
+      }
     }
     if let list = terms.first?["namespaces"], terms.allSatisfy({ looksElsewhere($0, workload) }) {
       return .fails(
