@@ -230,7 +230,9 @@ extension DeploymentNotes {
     let first = commands.first.map { command in
       "; to \(command.hasPrefix("kubectl") ? "audit what runs" : "include one"): \(command)"
     }
-    return words.joined(separator: ", ") + (first ?? "")
+    // The values of releases are judged.
+    return (kinds.first == .chart ? "the objects of " : "") + words.joined(separator: ", ")
+      + (first ?? "")
   }
 }
 

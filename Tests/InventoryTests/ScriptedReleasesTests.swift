@@ -9,6 +9,10 @@ import YAML
 @Suite struct ScriptedReleasesTests: ReadsRepository {
   private static let values = ("db/values.yaml", "auth: {enabled: false, password: a}\nsize: 1\n")
 
+  private static func terraform(_ lines: String) -> String {
+    "resource \"helm_release\" \"a\" {\n  chart = \"mongodb\"\n  \(lines)\n}\n"
+  }
+
   private func releases(_ files: (String, String)...) throws -> [ChartRelease] {
     try #require(clusters(files + [Self.values, ("web.yaml", Self.deployment("web", 2))])[""])
       .releases
@@ -62,6 +66,12 @@ import YAML
     ("install-staging.sh", "helm install db acme/mongodb -f db/values.yaml"),
     ("db/cache/install.sh", "helm install cache acme/redis -f values.yaml"),
     ("README.md", "helm install db bitnami/mongodb"),
+    ("README.md", "## Local development\nhelm install db acme/mongodb -f db/values.yaml"),
+    ("Makefile", "db:\n\thelm install db acme/mongodb -n dev -f db/values.yaml"),
+    ("db/install.sh", "cd prod\nhelm install db acme/mongodb -f values.yaml"),
+    ("install.sh", "helm install cache acme/redis; cat -f db/values.yaml"),
+    ("db/a.tf", terraform("values = [file(\"values.yaml\"), var.more]")),
+    ("db/a.tf", terraform("values = [file(\"values.yaml\")]\n  dynamic \"set\" {\n  }")),
   ])
   func otherCommandsShowNoValues(_ path: String, _ text: String) throws {
     #expect(try releases((path, text)).isEmpty)
@@ -81,5 +91,28 @@ import YAML
       ("README.md", "helm install \(command) --version 1.0.0"),
       ("deploy.sh", "helm upgrade \(command) --version 2.0.0"))
     #expect(found.map(\.version?.text) == ["2.0.0"])
+  }
+
+  @Test func aFurtherFileIsForProduction() throws {
+    let command = "helm install db acme/mongodb -f db/values.yaml"
+    let found = try releases(
+      ("README.md", "\(command)\n\(command) -f prod.yaml\nhelm install a acme/redis -f prod.yaml"),
+      ("prod.yaml", "size: 3"))
+    #expect(found.map(\.chart) == ["mongodb", "redis"])
+    #expect(found.map { $0.values["size"].node?.int } == [3, 3])
+  }
+
+  @Test(arguments: ["--password s3cret", "--set 'a=b s3cret'", "--set a=$(cat s3cret | tr a b)"])
+  func theValueOfAFlagIsNoName(_ flag: String) throws {
+    let found = try releases(("a.sh", "helm install \(flag) acme/mongodb -g -f db/values.yaml"))
+    #expect(found.map(\.object.name) == ["mongodb"])
+  }
+
+  @Test(arguments: [
+    "set = [{ name = \"size\", value = 3 }]", "set {\n    name = \"size\"\n    value = 3\n  }",
+  ])
+  func settingsOfTerraformWin(_ setting: String) throws {
+    let text = Self.terraform("values = [\"${file(\"values.yaml\")}\"]\n  " + setting)
+    #expect(try #require(releases(("db/a.tf", text)).first).values["size"].node.isUnknown)
   }
 }

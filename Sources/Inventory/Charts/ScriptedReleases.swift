@@ -18,7 +18,6 @@ struct ScriptedReleases {
       found.files.filter { $0.path.hasSuffix("/Chart.yaml") }.map {
         String($0.path.folder.lastPiece("/"))
       })
-    var seen: Set<Location> = []
     var unread: [(chart: String, place: Location)] = []
     for (tool, installation) in Self.installations(in: found, with: files) {
       guard let chart = installation.chart, !known.contains(chart) else { continue }
@@ -26,7 +25,7 @@ struct ScriptedReleases {
       if !found.deployment.isGitOps || tool == .terraform, let release = installation.release,
         Self.isForProduction(release.location.path, in: found)
       {
-        if seen.insert(release.location.outermost).inserted { releases.append(release) }
+        add(release, isCommand: tool == .shell || tool == .readme)
       } else if tool.showsUse(of: installation) {
         unread.append((chart, installation.place))
       }
@@ -35,6 +34,22 @@ struct ScriptedReleases {
     for (chart, place) in unread where known.insert(chart).inserted {
       missing.append(.init(kind: .chart, name: chart, place: place))
     }
+  }
+
+  /// The same values count once. Of two commands for one release, that with a further file counts.
+  private mutating func add(_ release: ChartRelease, isCommand: Bool) {
+    func files(_ one: ChartRelease) -> [Location] {
+      one.documents.map(\.location).filter { $0.file.enclosing == nil }
+    }
+    let own = files(release)
+    for index in releases.indices.suffix(64) where releases[index].chart == release.chart {
+      let other = files(releases[index])
+      if other == own { return }
+      guard isCommand, releases[index].object.name == release.object.name else { continue }
+      if own.starts(with: other) { releases[index] = release }
+      if own.starts(with: other) || other.starts(with: own) { return }
+    }
+    releases.append(release)
   }
 
   /// Whether it is a workflow that deploys charts. One that only installs them is a test.
@@ -56,38 +71,56 @@ struct ScriptedReleases {
     var all: [(Tool, HelmInstallation)] = []
     for file in found.files {
       guard let tool = Tool(of: file), isForProduction(file.path, in: found) else { continue }
-      func read(_ written: Substring) -> Node? { values(at: written, beside: file, in: files) }
+      func read(_ path: Substring) -> Node? { values(at: path, beside: file, in: files) }
       let own: [HelmInstallation] =
         switch tool {
         case .shell, .readme:
-          HelmInstallation.lines(of: file).filter { $0.words.contains("helm") }.compactMap {
-            HelmInstallation(
-              command: $0, repositories: repositories.value { added(in: found.files) }, values: read
-            )
+          HelmCommand.all(in: file).compactMap { command in
+            HelmInstallation(command, repositories: repositories.value { added(in: found.files) }) {
+              values(at: $0, after: command.folder, beside: file, in: files)
+            }
           }
-        case .terraform: HelmInstallation.ofTerraform(file, values: read)
+        case .terraform:
+          TerraformBlock.all(in: file).compactMap { HelmInstallation($0, values: read) }
         case .helmfile: HelmInstallation.ofHelmfile(file, values: read)
         case .ansible:
-          HelmInstallation.lines(of: file).filter { $0.words.dropLast() == ["chart_ref:"] }
-            .map { HelmInstallation(reference: $0.words[1], place: $0.place) }
+          Instructions.commands(in: file).map { $0.pieces(atAnyOf: " \r\"'") }
+            .filter { $0.dropLast() == ["chart_ref:"] }
+            .map { HelmInstallation(reference: $0[1], place: file.location()) }
         }
       all += own.map { (tool, $0) }
     }
     return all.filter { $0.0 != .readme } + all.filter { $0.0 == .readme }
   }
 
-  /// A path begins at the file or at a folder above it, which a variable may stand for.
-  private static func values(at written: Substring, beside file: SourceFile, in files: ValueFiles)
-    -> Node?
-  {
-    let path = written.hasPrefix("$") ? written.drop { $0 != "/" }.dropFirst() : written
-    guard String(path).isPlainWord else { return nil }
-    // Above the file, a name alone is that of other values.
-    let steps = path.dropFirst(2).holds("/") ? 0..<6 : 0..<1
-    return steps.lazy.compactMap { step in
-      files.values(
-        at: Fragment.joined(String(file.path.folder), String(repeating: "../", count: step) + path))
-    }.first { $0["sops"] == nil }
+  /// A path begins at the file, or at a folder above it. Where a variable or `cd` names the folder, it
+  /// must be the only one that ends so.
+  private static func values(
+    at written: Substring, after folder: Substring? = nil, beside file: SourceFile,
+    in files: ValueFiles
+  ) -> Node? {
+    let isOwn = ["$(dirname", "${path.module}", "${BASH_SOURCE", "SCRIPT_DIR", "script_dir"]
+      .contains(
+        where: (written.hasPrefix("$") ? written : folder ?? "").holds)
+    var path = String(written.hasPrefix("$") ? written.drop { $0 != "/" }.dropFirst() : written)
+    guard path.isPlainWord else { return nil }
+    var found: Node?
+    if !isOwn, written.hasPrefix("$") || folder?.holds("$") == true {
+      found = files.values(endingIn: ("/" + Fragment.joined("", path))[...])
+    } else {
+      if !isOwn, let folder { path = "\(folder)/\(path)" }
+      // Above the file, a name alone is that of other values.
+      for step in 0..<(path.dropFirst(2).holds("/") ? 6 : 1) where found == nil {
+        let up = String(repeating: "../", count: step)
+        found = files.values(at: Fragment.joined(String(file.path.folder), up + path))
+      }
+    }
+    // Helm merges further documents.
+    guard let found, found["sops"] == nil,
+      found.location.file.bytes.firstPlace(
+        of: "\n---", in: found.location.offset..<found.location.file.bytes.count) == nil
+    else { return nil }
+    return found
   }
 
   private enum Tool {
@@ -128,9 +161,9 @@ struct ScriptedReleases {
     var urls: [Substring: Substring] = [
       "bitnami": "https://charts.bitnami.com/bitnami", "stable": "https://charts.helm.sh/stable",
     ]
-    for line in files.filter({ $0.bytes.holds(" repo add ") }).flatMap(HelmInstallation.lines) {
-      let words = line.words.drop { $0 != "repo" }.dropFirst(2).filter { !$0.hasPrefix("-") }
-      if let name = words.first { urls[name] = words.dropFirst().first ?? "" }
+    for command in files.filter({ $0.bytes.holds(" repo add ") }).flatMap(HelmCommand.all) {
+      let words = command.parsed.arguments
+      if words.count > 3, words.starts(with: ["repo", "add"]) { urls[words[2]] = words[3] }
     }
     return urls
   }

@@ -23,7 +23,7 @@ struct ValueImage {
       let first = pending.count
       for item in part.items where item.text == nil { pending.append((item, path)) }
       for entry in part.entries {
-        if isImage(entry.key) {
+        if isImage(entry.key), !entry.value.isOff {
           let image = ValueImage(entry.value, beside: part, path: path, global: global)
           if let image {
             found.append(image)

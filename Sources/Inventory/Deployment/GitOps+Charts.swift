@@ -30,7 +30,9 @@ extension GitOps {
         let words = line.pieces(atAnyOf: " \r\"'").filter { $0 != "-" }
         return words.count > 1 && words[0] == "path:" ? words[1] : nil
       }
-      let written = paths.filter { $0.first?.isLetter == true }
+      let written = paths.map { $0.hasPrefix("./") ? $0.dropFirst(2) : $0 }.filter {
+        $0.first?.isLetter == true
+      }
       // If no source has a generated path, a generator only finds the folders with values.
       let findsValues = document.holds("$values/") && !paths.contains { $0.holds("{{") }
       let namespace = Self.namespace(ofDestinationIn: document)
@@ -49,9 +51,14 @@ extension GitOps {
     return String(words[1])
   }
 
-  /// Whether such charts alone tell what is deployed: they lead to many folders of the input.
+  /// Whether such charts alone tell what is deployed: they lead to many folders of the input, and no
+  /// path is computed.
   func areLeading(_ charts: [String]) -> Bool {
     let targets = charts.flatMap(paths(ofApplicationsIn:))
-    return Set(targets.flatMap { folders($0.path, below: tops) }).count >= 10
+    guard Set(targets.flatMap { folders($0.path, below: tops) }).count >= 10 else { return false }
+    let templates = charts.flatMap(tree.files).map(\.file).filter { $0.names(kind: "Application") }
+    return !templates.flatMap(Instructions.commands).contains {
+      $0.holds(" path: ") && $0.holds("{{")
+    }
   }
 }

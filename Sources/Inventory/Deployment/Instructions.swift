@@ -115,7 +115,10 @@ struct Instructions {
       for line in lines where !line.holds("#") {
         job = Self.rank(ofJob: line) ?? job
         // What only the job for staging sets stays as it is in production.
-        guard line.holds("kubectl"), !hasProduction || job <= .unknown || line.holds("--local"),
+        let isOfOwnFile =
+          line.holds("--local")
+          && line.pieces(" ").contains { $0.holds("/") && EnvironmentRank(String($0)) > .unknown }
+        guard line.holds("kubectl"), !hasProduction || job <= .unknown || isOfOwnFile,
           let rest = line.pieces(around: "set image ").dropFirst().first
         else { continue }
         // `${{ vars.REGISTRY }}` of GitHub is one word.

@@ -21,6 +21,11 @@ struct TerraformBlock {
   /// Whether `support_type = "STANDARD"` stands in it, at any depth.
   private(set) var hasStandardSupport = false
 
+  /// Of a `helm_release`, the lines without comments and texts of several lines.
+  private(set) var code: [UInt8] = []
+
+  var isRelease: Bool { labels.starts(with: ["resource", "helm_release"]) }
+
   /// The module that the block belongs to.
   var folder: String { TreePath.parent(file.path) }
 
@@ -54,6 +59,7 @@ struct TerraformBlock {
         blocks.append(TerraformBlock(labels: head.pieces(atAnyOf: " \t\""), file: file))
       }
       let index = depth == 0 && !isHead ? 0 : blocks.count - 1
+      if blocks[index].isRelease { blocks[index].code += code.filter { $0 >= 0x20 } + [0x0A] }
       if words.suffix(2) == ["support_type", "STANDARD"] {
         blocks[index].hasStandardSupport = true
       }

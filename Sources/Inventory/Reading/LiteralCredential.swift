@@ -76,6 +76,10 @@ public enum LiteralCredential {
       {
         return false
       }
+      // So do `tlsSecret: shopTlsSecret`, and `AVP_SECRET=argocd:vault` of Argo CD's plugin for Vault.
+      if name == "AVP_SECRET" || words.suffix(2) == ["tls", "secret"] && value.hasSuffix("Secret") {
+        return false
+      }
       // `--token=TOKEN` waits for somebody, too.
       return value.utf8.count >= 8 && !isName(value)
         && words.joined() != Self.words(of: value).joined()
@@ -115,8 +119,6 @@ public enum LiteralCredential {
     }
     // Rails derives all its keys from it.
     if words.suffix(3) == ["secret", "key", "base"] { return .key }
-    // `tlsSecret` names a Secret, and so does `AVP_SECRET` for Argo CD's plugin for Vault.
-    if last == "secret", ["tls", "avp"].contains(words.dropLast().last) { return nil }
     // `input_cost_per_token`
     if words.dropLast().last == "per" { return nil }
     if ["token", "secret", "apikey", "secretkey", "clientsecret", "accesskey"].contains(last) {

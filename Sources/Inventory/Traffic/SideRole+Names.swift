@@ -103,7 +103,8 @@ extension Workload {
   var servesWelcomePage: Bool {
     guard name.holds("nginx"), let only = template.containers.first, template.containers.count == 1
     else { return false }
-    return ["nginx", "library/nginx"].contains(only.image?.repository) && only.volumeMounts.isEmpty
+    return ["nginx", "library/nginx"].contains(only.image?.repository)
+      && only.image?.registry == "docker.io" && only.volumeMounts.isEmpty
       && only.arguments.isEmpty
   }
 }

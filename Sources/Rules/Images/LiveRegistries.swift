@@ -137,6 +137,7 @@ extension Images {
 
   static func adviceOnBitnami(for use: WorkloadContainer) -> Fix {
     if use.isOfChart {
+      if use.container.image?.repository == "bitnamilegacy/kubectl" { return fixForTasks }
       return use.container.image?.repository.hasPrefix("bitnamilegacy") == true
         ? fixForLegacyCharts : fixForCharts
     }

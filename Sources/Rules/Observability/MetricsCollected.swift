@@ -67,6 +67,7 @@ extension Observability {
   private static func mayScrape(_ texts: [String]) -> Bool {
     let receivers: [StaticString] = [
       "prometheus", "kubelet", "hostmetrics", "host_metrics", "k8s_cluster", "receiver_creator",
+      "containerinsight",
     ]
     return texts.isEmpty || texts.contains { receivers.contains(where: $0.holds) }
   }
