@@ -323,4 +323,18 @@ import Text
     let found = audit(proxy, application("api"), others).findings
     #expect(found.first { $0.object?.name == "api" }?.severity == severity)
   }
+
+  @Test(arguments: [
+    ("StatefulSet", "bitnami", true), ("StatefulSet", "acme", false),
+    ("Deployment", "bitnami", false),
+  ])
+  func aFixWarnsOfAnImageThatCannotBePulled(_ kind: String, _ owner: String, _ warns: Bool) throws {
+    let text = application("web").replacing("Deployment", with: kind)
+      .replacing("image: a", with: "image: \"\(owner)/nginx:1.25.3\"")
+    let result = audit(text) {
+      $0.selection = Selection(included: ["quotas/requests", "images/live-registries"])
+    }
+    let finding = try #require(result.findings.first { $0.rule.id == "quotas/requests" })
+    #expect(finding.fix.contains("replace its image") == warns)
+  }
 }

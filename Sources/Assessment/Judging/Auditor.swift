@@ -76,7 +76,7 @@ public enum Auditor {
       return (
         outcome: outcome,
         findings: Self.findings(
-          result.rule, judgements, cluster, book, owners, mitigations, below: options.root)
+          result.rule, judgements, cluster, book, owners, mitigations, leads, below: options.root)
       )
     }
     let outcomes = judged.map(\.outcome)
@@ -104,7 +104,7 @@ public enum Auditor {
 
   private static func findings(
     _ rule: Rule, _ judgements: [Judgement], _ cluster: Cluster, _ book: WaiverBook,
-    _ owners: OwnerFinder, _ mitigations: Mitigations, below root: String?
+    _ owners: OwnerFinder, _ mitigations: Mitigations, _ leads: Leads, below root: String?
   ) -> [Finding] {
     guard judgements.contains(where: { $0.failure != nil }) else { return [] }
     let failed = inOrder(judgements.filter { $0.failure != nil })
@@ -157,7 +157,8 @@ public enum Auditor {
         message: failure.message + note,
         advice: Advice(
           (failure.fix ?? rule.fix).adding(
-            Advice.caution(aboutChangesTo: judgement, rule, in: cluster)), in: cluster,
+            Advice.caution(aboutChangesTo: judgement, rule, in: cluster)
+              ?? leads.caution(about: judgement, rule)), in: cluster,
           program: judgement.configured,
           reason: Advice.comment(on: judgement, of: rule)),
         idsOfCopies: writtenWaivers[shown] != nil

@@ -1,16 +1,24 @@
 import Engine
 import Inventory
 import Kubernetes
+import YAML
 
 /// Which findings about an object another finding about it makes pointless, so that one cause is
 /// reported once: nobody needs a second replica of what has to be removed.
 struct Leads {
   private let rules: [ObjectIdentifier: [String]]
+  /// The objects with an image that no node can pull any more.
+  private var withLostImages: Set<ObjectIdentifier> = []
 
   /// A finding that is waived leads no others.
   init(_ results: [RuleResult], _ book: WaiverBook) {
     var rules: [ObjectIdentifier: [String]] = [:]
     for result in results {
+      if result.rule.id == Self.ruleOfLostImages {
+        withLostImages = Set(
+          result.judgements.filter { $0.failure != nil && book.waiver(for: result.rule, $0) == nil }
+            .compactMap(\.object).map(ObjectIdentifier.init))
+      }
       for judgement in result.judgements {
         guard let leads = judgement.failure?.leads, !leads.isEmpty, let object = judgement.object,
           book.waiver(for: result.rule, judgement) == nil
@@ -19,6 +27,21 @@ struct Leads {
       }
     }
     self.rules = rules
+  }
+
+  private static let ruleOfLostImages = "images/live-registries"
+
+  /// The warning for a fix that replaces a pod which then cannot start. A rolling update of a stateless
+  /// workload only hangs, with the old pods still running.
+  func caution(about judgement: Judgement, _ rule: Rule) -> String? {
+    guard let object = judgement.object, withLostImages.contains(ObjectIdentifier(object)),
+      rule.id != Self.ruleOfLostImages, !rule.traits.contains(.replicas),
+      ["workloads", "pods", "quotas", "storage", "images", "rbac"].contains(rule.area),
+      let workload = Workload(object), workload.isLongRunning,
+      workload.kind != "Deployment" || workload.keepsData || workload.hasPersistentVolumes
+        || workload.spec["strategy"]["type"]?.text == "Recreate"
+    else { return nil }
+    return "Also replace its image in the same change, or the new pod may not start."
   }
 
   /// The judgements of a rule without those that another finding leads.
