@@ -53,7 +53,8 @@ import YAML
     let found = try releases((path, text))
     #expect(found.map(\.object.title) == ["shop/Release/db"])
     let release = try #require(found.first)
-    #expect(release.chart == "mongodb" && release.version?.text == "1.2.3")
+    #expect(release.chart == "mongodb")
+    #expect(release.version?.text == (path.hasSuffix(".md") ? nil : "1.2.3"))
     #expect(release.values["auth"]["enabled"].node?.bool == false && release.showsAllValues)
     #expect(release.location.path == "db/values.yaml")
   }
@@ -70,6 +71,17 @@ import YAML
     ("Makefile", "db:\n\thelm install db acme/mongodb -n dev -f db/values.yaml"),
     ("db/install.sh", "cd prod\nhelm install db acme/mongodb -f values.yaml"),
     ("install.sh", "helm install cache acme/redis; cat -f db/values.yaml"),
+    ("install.sh", "helm install db acme/mongodb -f db/values.yaml --verify -f private.yaml"),
+    ("README.md", "## Testing\n### Database\nhelm install db acme/mongodb -f db/values.yaml"),
+    (
+      ".github/workflows/a.yml",
+      "run: >\n  helm upgrade db acme/mongodb -f db/values.yaml\n  -f b.yaml"
+    ),
+    (
+      ".github/workflows/a.yml",
+      "  staging:\n    run: helm upgrade db acme/mongodb -f db/values.yaml"
+    ),
+    ("db/a.tf", terraform("values = [file(var.a ? \"values.yaml\" : \"b.yaml\")]")),
     ("db/a.tf", terraform("values = [file(\"values.yaml\"), var.more]")),
     ("db/a.tf", terraform("values = [file(\"values.yaml\")]\n  dynamic \"set\" {\n  }")),
   ])
@@ -114,5 +126,14 @@ import YAML
   func settingsOfTerraformWin(_ setting: String) throws {
     let text = Self.terraform("values = [\"${file(\"values.yaml\")}\"]\n  " + setting)
     #expect(try #require(releases(("db/a.tf", text)).first).values["size"].node.isUnknown)
+  }
+
+  @Test func commandsThatDisagreeProveNeitherValue() throws {
+    let command = "db acme/mongodb -f db/values.yaml --version"
+    let found = try releases(
+      ("install.sh", "helm install \(command) 1.0.0"),
+      ("upgrade.sh", "helm upgrade \(command) 2.0.0 --set auth.enabled=true"))
+    #expect(found.map(\.version?.text) == [nil])
+    #expect(found.map(\.values["auth"]["enabled"].node.isUnknown) == [true])
   }
 }

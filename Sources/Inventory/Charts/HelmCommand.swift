@@ -5,47 +5,67 @@ struct HelmCommand {
   /// From `helm` on, without quotes.
   let words: [Substring]
   let place: Location
-  /// The last heading of a text, or target of a Makefile, above it.
-  let section: String
-  /// The argument of the last `cd` in its section.
+  /// The headings of a text that it stands under, its target of a Makefile, or its job of a workflow.
+  let sections: [String]
+  /// The argument of the last `cd` in its section; a variable if that is not known.
   let folder: Substring?
 
   /// Without those that are comments or are only printed.
   static func all(in file: SourceFile) -> [HelmCommand] {
-    let isText = file.path.hasSuffix(".md")
+    let (isText, isWorkflow) = (file.path.hasSuffix(".md"), file.path.holds(".github/workflows/"))
+    let home: Substring? = file.bytes.holds("working-directory:") ? "$" : nil
     var found: [HelmCommand] = []
-    var (section, isFenced) = ("", false)
-    var folder: Substring?
-    var line: [UInt8] = []
-    var start: Int?
-    for bytes in file.bytes.split(separator: UInt8(ascii: "\n")) {
-      line += bytes.filter { $0 != UInt8(ascii: "\r") }
-      start = start ?? bytes.firstIndex { $0 > 0x20 }
-      if line.last == UInt8(ascii: "\\") {
-        line[line.count - 1] = 0x20
-        continue
-      }
+    var sections: [String] = []
+    var (folder, isFenced) = (home, false)
+    for (line, offset) in lines(of: file, isFolded: isWorkflow) {
       if line.holds("```") { isFenced.toggle() }
-      let name = line.prefix { $0 > 0x20 }
-      if isText
-        ? !isFenced && name.first == UInt8(ascii: "#")
-        : file.path.hasSuffix("Makefile") && name.last == UInt8(ascii: ":")
-      {
-        (section, folder) = (String(decoding: isText ? line[...] : name, as: UTF8.self), nil)
+      let text = String(decoding: line, as: UTF8.self)
+      let depth = isText && !isFenced ? line.prefix { $0 == UInt8(ascii: "#") }.count : 0
+      let isTarget =
+        file.path.hasSuffix("Makefile") && text.first?.isLetter == true && line.holds(":")
+        && !line.holds(":=")
+      if depth > 0 || isTarget || isWorkflow && Instructions.rank(ofJob: text[...]) != nil {
+        // The title of a text names the project.
+        sections.removeAll { $0.prefix { $0 == "#" }.count >= depth }
+        if depth != 1 { sections.append(String(text.prefix { $0 != ":" })) }
+        folder = home
       }
-      for words in line.holds("helm") || line.holds("cd ") ? split(line, isText: isText) : [] {
-        if words.dropLast().last == "cd" { folder = words.last }
-        guard let index = words.firstIndex(where: { $0 == "helm" || $0 == "@helm" }),
-          !words[..<index].contains(where: { $0.hasSuffix("echo") })
-        else { continue }
+      guard ["helm", "cd ", "pushd ", "popd"].contains(where: line.holds) else { continue }
+      for words in split(line, isText: isText)
+      where !words.contains(where: { $0.hasSuffix("echo") }) {
+        if ["cd", "pushd"].contains(words.dropLast().last) { folder = words.last }
+        if words.last == "popd" || folder == "-" { folder = "$" }
+        // What `ssh` or `eval` runs has its files elsewhere.
+        let inner = words.first { $0.holds("helm ") }.flatMap {
+          split(Array("helm \($0.pieces(around: "helm ").last ?? "") $".utf8), isText: false).first
+        }
+        let own = words.drop { $0 != "helm" && $0 != "@helm" }
+        guard let command = own.isEmpty ? inner : Array(own) else { continue }
         found.append(
           HelmCommand(
-            words: Array(words[index...]), place: file.location(at: start ?? 0), section: section,
-            folder: folder))
+            words: command, place: file.location(at: offset), sections: sections, folder: folder))
       }
-      (line, start) = ([], nil)
     }
     return found
+  }
+
+  /// The lines, joined where a backslash continues them or, in a folded text of YAML, a flag does.
+  private static func lines(of file: SourceFile, isFolded: Bool) -> [(line: [UInt8], offset: Int)] {
+    var lines: [(line: [UInt8], offset: Int)] = []
+    for bytes in file.bytes.split(separator: UInt8(ascii: "\n")) {
+      let own = bytes.drop { $0 <= 0x20 }
+      let line = bytes.filter { $0 != UInt8(ascii: "\r") }
+      let isFlag = own.first == UInt8(ascii: "-") && own.dropFirst().first ?? 0 > 0x20
+      if let last = lines.indices.last,
+        lines[last].line.last == UInt8(ascii: "\\") || isFolded && isFlag
+      {
+        if lines[last].line.last == UInt8(ascii: "\\") { lines[last].line.removeLast() }
+        lines[last].line += [0x20] + line
+      } else {
+        lines.append((line, own.startIndex))
+      }
+    }
+    return lines
   }
 
   /// The words of each command in a line. What stands in quotes, `$(…)` or `${{ … }}` is one word.
@@ -55,7 +75,7 @@ struct HelmCommand {
     var quote: UInt8?
     var depth = 0
     for byte in line + [0x0A] {
-      let isOpen = quote != nil || depth > 0
+      let isOpen = quote != nil || depth > 0 || word.last == UInt8(ascii: "\\")
       // Texts put each command between backticks.
       let isEnd = byte == 0x0A || isText && byte == UInt8(ascii: "`")
       if isEnd || !isOpen && (byte <= 0x20 || ";|&>".utf8.contains(byte)) {
@@ -91,8 +111,7 @@ struct HelmCommand {
       let name = word.prefix { $0 != "=" }
       if !word.hasPrefix("-") {
         arguments.append(word)
-      } else if name != word || Self.switches.contains(name) || rest.first?.hasPrefix("--") == true
-      {
+      } else if name != word || Self.switches.contains(name) || rest.first?.hasPrefix("-") == true {
         flags.append((name, word.dropFirst(name.count + 1)))
       } else {
         flags.append((name, rest.popFirst() ?? ""))
@@ -101,11 +120,18 @@ struct HelmCommand {
     return (arguments, flags)
   }
 
+  /// Whether the flag is known to have a value.
+  static func takesValue(_ flag: Substring) -> Bool {
+    flag.hasPrefix("--set")
+      || "-f -n --values --name --namespace --version --timeout --repo --username --password --kube-context --kubeconfig"
+        .pieces(" ").contains(flag)
+  }
+
   private static let switches = Set(
     """
     -i --install -g --generate-name --create-namespace --wait --wait-for-jobs --atomic --debug \
     --force --devel --cleanup-on-fail --reuse-values --reset-values --reset-then-reuse-values \
     --no-hooks --skip-crds --dependency-update --replace --rollback-on-failure --take-ownership \
-    --dry-run --force-update
+    --dry-run --force-update --insecure-skip-tls-verify --skip-schema-validation
     """.pieces(" "))
 }

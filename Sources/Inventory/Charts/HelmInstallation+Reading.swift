@@ -3,8 +3,8 @@ import Text
 import YAML
 
 extension HelmInstallation {
-  /// `helm -n shop upgrade --install cache bitnami/redis -f conf/values.yaml`, unless it is for
-  /// development. `repositories` has the URL for each name.
+  /// `helm -n shop upgrade --install cache bitnami/redis -f conf/values.yaml`; `repositories` has the URL
+  /// for each name.
   init?(
     _ command: HelmCommand, repositories: [Substring: Substring], values read: (Substring) -> Node?
   ) {
@@ -12,14 +12,15 @@ extension HelmInstallation {
     func given(_ names: Substring...) -> [Substring] {
       flags.filter { names.contains($0.name) }.map(\.value)
     }
-    let places = given("-n", "--namespace", "--kube-context").map(String.init) + [command.section]
-    guard all.first == "install" || all.first == "upgrade", given("--dry-run").isEmpty,
-      places.allSatisfy({ EnvironmentRank($0) <= .unknown })
-    else { return nil }
-    let arguments = Array(all.dropFirst())
+    // The plugin `secrets` adds encrypted values.
+    let words = all.drop { $0 == "secrets" }
+    guard words.first == "install" || words.first == "upgrade", given("--dry-run").isEmpty else {
+      return nil
+    }
+    let arguments = Array(words.dropFirst())
     let url = given("--repo").last
     let index: Int? =
-      arguments.prefix(2).lastIndex { word in
+      arguments.lastIndex { word in
         word.hasPrefix("oci://")
           || word.pieces("/").count == 2 && !word.holds(".") && !word.holds("$")
       } ?? (url != nil && arguments.count == 2 ? 1 : nil)
@@ -35,7 +36,12 @@ extension HelmInstallation {
     values += given("-f", "--values").flatMap { $0.pieces(",") }.prefix(32).map(read)
     settings = flags.filter { $0.name.hasPrefix("--set") }.flatMap { $0.value.pieces(",") }
     // A variable may hold further flags.
-    if arguments.dropFirst(index + 1).contains(where: { $0.holds("$") }) { values.append(nil) }
+    let isOpen =
+      index > 1 || words.count < all.count
+      || arguments.dropFirst(index + 1).contains { $0.holds("$") }
+      || flags.contains { $0.value.hasPrefix("$") && !HelmCommand.takesValue($0.name) }
+    let places = given("--kube-context").map(String.init) + command.sections
+    if isOpen || places.contains(where: { EnvironmentRank($0) > .unknown }) { values.append(nil) }
   }
 
   /// https://registry.terraform.io/providers/hashicorp/helm/latest/docs/resources/release
@@ -56,7 +62,7 @@ extension HelmInstallation {
     let code = String(decoding: block.code, as: UTF8.self).replacing(" ", with: "")
     values = Self.items(ofListAfter: "\nvalues=", in: code).prefix(32).map { item in
       let call = item.drop { "\"${".contains($0) }
-      guard call.hasPrefix("file(") || call.hasPrefix("templatefile(") else { return nil }
+      guard call.hasPrefix("file(\"") || call.hasPrefix("templatefile(\"") else { return nil }
       return call.pieces("\"").dropFirst().first.flatMap(read)
     }
     for rest in code.pieces(around: "\nset").dropFirst() {
@@ -64,7 +70,11 @@ extension HelmInstallation {
         $0.dropFirst(5)
       }
       settings += names.map { $0.dropFirst().dropLast() }
-      if names.isEmpty || names.contains(where: { !$0.hasPrefix("\"") }) { values.append(nil) }
+      let start = rest.drop { $0.isLetter || $0 == "_" }
+      let isLiteral =
+        (start.hasPrefix("{") || start.hasPrefix("=[")) && names.allSatisfy { $0.hasPrefix("\"") }
+        && !["\"name\"", "name:"].contains(where: rest.holds)
+      if names.isEmpty || !isLiteral { values.append(nil) }
     }
     if code.holds("\ndynamic\"set") { values.append(nil) }
   }

@@ -2,6 +2,11 @@ import Kubernetes
 import Text
 import YAML
 
+extension ChartRelease {
+  /// Whether it stands for a `HelmInstallation`.
+  var isOfScript: Bool { object.group == "cli.helm.sh" }
+}
+
 /// A chart of another repository that a command, Terraform or a helmfile installs.
 struct HelmInstallation {
   /// As it is written: `bitnami/redis`, `redis` or `oci://registry.example/redis`.
@@ -27,10 +32,37 @@ struct HelmInstallation {
   /// The URL of the repository or registry, if the input tells it.
   var source: Substring? { reference.hasPrefix("oci://") ? reference : repository }
 
-  /// nil unless the input has the values that win over the others.
+  /// What the commands for one release have in common.
+  var identity: String { "\(chart ?? "") \(name ?? "")" }
+
+  /// What is certain beside the other commands for the release; nil if one of them adds a file to the
+  /// same values. Those that begin with another file are for another cluster.
+  func reconciled(with others: ArraySlice<HelmInstallation>) -> HelmInstallation? {
+    func first(_ one: HelmInstallation) -> Location? {
+      one.values.compactMap { $0?.location }.first
+    }
+    var own = self
+    for other in others where first(other) == nil || first(other) == first(self) {
+      if let namespace, namespace != other.namespace ?? namespace { continue }
+      if first(other) != nil, other.values.count > values.count { return nil }
+      if other.version != version { own.version = nil }
+      // What only one of them sets is not known.
+      own.settings += other.settings.filter { !settings.contains($0) }.map {
+        $0.prefix { $0 != "=" }
+      }
+      own.settings += settings.filter { !other.settings.contains($0) }.map {
+        $0.prefix { $0 != "=" }
+      }
+      if first(other) == nil, !other.values.isEmpty { own.values.insert(nil, at: 0) }
+    }
+    return own
+  }
+
+  /// nil unless the input has the values that win over the others, and it may be for production.
   var release: ChartRelease? {
     let known: [Node] = values.reversed().prefix { $0 != nil }.reversed().compactMap(\.self)
     guard let chart, let last = known.last, last.isMapping,
+      EnvironmentRank(String(namespace ?? "")) <= .unknown,
       let object = ChartRelease.standIn(
         "Release", of: "cli.helm.sh/v3", named: Self.literal(name) ?? chart,
         in: Self.literal(namespace), at: last.entries.first?.keyLocation ?? last.location)

@@ -10,7 +10,8 @@ struct ScriptedReleases {
   /// Each of the other charts once.
   private(set) var missing: [DeploymentNotes.Missing] = []
 
-  init(in found: FoundInputs, besides others: [ChartRelease], with files: ValueFiles) {
+  /// `isDump` says that the input has what really runs.
+  init(in found: FoundInputs, besides others: [ChartRelease], isDump: Bool) {
     // Scripts install Argo CD and the network plugin once, before a release takes them over.
     var known = Set(others.flatMap { [$0.object.name, String(($0.chart ?? "").lastPiece("/"))] })
     // Those of the input are named by their Chart.yaml.
@@ -18,14 +19,22 @@ struct ScriptedReleases {
       found.files.filter { $0.path.hasSuffix("/Chart.yaml") }.map {
         String($0.path.folder.lastPiece("/"))
       })
+    // A file that cannot be read may be filled in first, so its errors are not reported.
+    let all = Self.installations(in: found, with: ValueFiles(found.files))
+    let commands = Dictionary(grouping: all.filter(\.0.isOfCommands).map(\.1), by: \.identity)
+    var seen: Set<String> = []
     var unread: [(chart: String, place: Location)] = []
-    for (tool, installation) in Self.installations(in: found, with: files) {
+    for (tool, installation) in all {
       guard let chart = installation.chart, !known.contains(chart) else { continue }
+      let paths = installation.values.compactMap { $0?.location.path }
+      let others = tool.isOfCommands ? commands[installation.identity, default: []] : []
       // Beside GitOps objects, commands tell how the cluster began.
-      if !found.deployment.isGitOps || tool == .terraform, let release = installation.release,
-        Self.isForProduction(release.location.path, in: found)
+      if !isDump, !found.deployment.isGitOps || tool == .terraform,
+        paths.allSatisfy({ Self.isForProduction($0, in: found) }),
+        let release = installation.reconciled(with: others.prefix(64))?.release
       {
-        add(release, isCommand: tool == .shell || tool == .readme)
+        let key = "\(installation.identity) \(installation.namespace ?? "") \(paths)"
+        if seen.insert(key).inserted { releases.append(release) }
       } else if tool.showsUse(of: installation) {
         unread.append((chart, installation.place))
       }
@@ -34,22 +43,6 @@ struct ScriptedReleases {
     for (chart, place) in unread where known.insert(chart).inserted {
       missing.append(.init(kind: .chart, name: chart, place: place))
     }
-  }
-
-  /// The same values count once. Of two commands for one release, that with a further file counts.
-  private mutating func add(_ release: ChartRelease, isCommand: Bool) {
-    func files(_ one: ChartRelease) -> [Location] {
-      one.documents.map(\.location).filter { $0.file.enclosing == nil }
-    }
-    let own = files(release)
-    for index in releases.indices.suffix(64) where releases[index].chart == release.chart {
-      let other = files(releases[index])
-      if other == own { return }
-      guard isCommand, releases[index].object.name == release.object.name else { continue }
-      if own.starts(with: other) { releases[index] = release }
-      if own.starts(with: other) || other.starts(with: own) { return }
-    }
-    releases.append(release)
   }
 
   /// Whether it is a workflow that deploys charts. One that only installs them is a test.
@@ -63,7 +56,8 @@ struct ScriptedReleases {
     return SetAside.folder(in: own) == nil && EnvironmentRank(String(own)) <= .unknown
   }
 
-  /// Those of READMEs come last: what runs is more often up to date.
+  /// A README counts only for charts that nothing else installs, and without its version: what runs is
+  /// more often up to date.
   private static func installations(in found: FoundInputs, with files: ValueFiles)
     -> [(Tool, HelmInstallation)]
   {
@@ -90,7 +84,10 @@ struct ScriptedReleases {
         }
       all += own.map { (tool, $0) }
     }
-    return all.filter { $0.0 != .readme } + all.filter { $0.0 == .readme }
+    let scripted = Set(all.filter { $0.0 != .readme }.map(\.1.chart))
+    all.removeAll { $0.0 == .readme && scripted.contains($0.1.chart) }
+    for index in all.indices where all[index].0 == .readme { all[index].1.version = nil }
+    return all
   }
 
   /// A path begins at the file, or at a folder above it. Where a variable or `cd` names the folder, it
@@ -115,8 +112,11 @@ struct ScriptedReleases {
         found = files.values(at: Fragment.joined(String(file.path.folder), up + path))
       }
     }
-    // Helm merges further documents.
+    // Helm merges further documents. Beside a Chart.yaml, values are the defaults of that chart.
     guard let found, found["sops"] == nil,
+      !found.location.path.hasSuffix("values.yaml")
+        || files.values(at: Fragment.joined(String(found.location.path.folder), "Chart.yaml"))
+          == nil,
       found.location.file.bytes.firstPlace(
         of: "\n---", in: found.location.offset..<found.location.file.bytes.count) == nil
     else { return nil }
@@ -125,6 +125,8 @@ struct ScriptedReleases {
 
   private enum Tool {
     case shell, readme, helmfile, terraform, ansible
+
+    var isOfCommands: Bool { self == .shell || self == .readme }
 
     /// Whether the chart is worth naming without its values. A text may tell of one that somebody could
     /// install, `deploy/shop` may be a folder, and a helmfile is named as a whole.

@@ -66,7 +66,10 @@ extension Cluster {
     }
     if made != nil || reference.isByConvention { return made != nil }
     let isOfChart =
-      !isRelease && releases.contains { $0.mayMake(reference) && (!byName || $0.isNamesake(name)) }
+      !isRelease
+      && releases.contains {
+        $0.mayMake(reference) && (!byName && !$0.isOfScript || $0.isNamesake(name))
+      }
     if isOfChart { return true }
     return inputs.deployment.missing.contains { missing in
       let isBeside = missing.place.outermost.path.folder == source.sourceFolder

@@ -143,7 +143,7 @@ struct Instructions {
   }
 
   /// The environment of the job that begins at a line of a workflow; nil for other lines.
-  private static func rank(ofJob line: Substring) -> EnvironmentRank? {
+  static func rank(ofJob line: Substring) -> EnvironmentRank? {
     guard line.hasPrefix("  "), line.dropFirst(2).first?.isLetter == true,
       line.pieces(atAnyOf: " \r").count == 1, line.holds(":")
     else { return nil }

@@ -65,7 +65,9 @@ struct TerraformBlock {
       }
       // A block of one line has one attribute: `variable "a" { default = "1" }`.
       let attribute = words.dropFirst(isHead ? blocks[index].labels.count : 0)
-      if let sign, let name = attribute.first, depth <= (index == 0 ? 0 : 1) {
+      if let sign, let name = attribute.first, depth <= (index == 0 ? 0 : 1),
+        code.first(where: { $0 > 0x20 }) != UInt8(ascii: "{")
+      {
         let start = code[(sign + 1)...].firstIndex { $0 > 0x20 && $0 != UInt8(ascii: "\"") }
         // Of an expression, it is only known that it is there.
         let isPlain = attribute.count == 2 && !code[sign...].contains(UInt8(ascii: "["))

@@ -19,7 +19,8 @@ extension ClusterReader {
       }
       + ChartRelease.ofFleet(in: found.files, with: values)
     let scripted = ScriptedReleases(
-      in: found, besides: draft.releases + draft.kustomizedCharts, with: values)
+      in: found, besides: draft.releases + draft.kustomizedCharts,
+      isDump: draft.objects.contains { $0.isFromCluster && $0.template != nil })
     draft.releases += scripted.releases
     let reported = Set(draft.inputs.unreadable.map(\.location.path))
     for error in values.errors where !reported.contains(error.location.path) {
