@@ -8,14 +8,14 @@ extension APIServer {
     problem: "Service account signing keys are not set",
     severity: .high,
     why: """
-      Without a key file for service account tokens, each API server uses its own TLS key and \
-      rejects tokens that other hosts accept. With --service-account-lookup=false, tokens of \
-      deleted service accounts stay valid.
+      Without a key file for service account tokens, an API server does not start; before \
+      Kubernetes 1.20, it used its own TLS key and rejected tokens that other hosts accept. With \
+      --service-account-lookup=false, tokens of deleted service accounts stay valid.
       """,
     fix: Fix(
       """
       On every host, first set --service-account-key-file to all keys that have signed tokens; \
-      without this flag, the TLS key is used. Then give all hosts the same key in \
+      before Kubernetes 1.20, the TLS key may be one of them. Then give all hosts the same key in \
       --service-account-signing-key-file, and the same --service-account-issuer. Keep an issuer \
       that is in use, so that existing tokens stay valid.
       """,

@@ -159,6 +159,13 @@ extension Images {
     fixes, so then migrate to a chart or operator that is maintained.
     """
 
+  /// Whether Bitnami has removed its version tags. Two images keep theirs (bitnami/sealed-secrets issue
+  /// 1785).
+  static func hasLostTags(_ image: ImageReference) -> Bool {
+    image.registry == "docker.io" && image.repository.hasPrefix("bitnami/")
+      && !image.baseName.hasPrefix("sealed-secrets") && image.baseName != "minideb"
+  }
+
   /// Whether the container only runs a client for a while, and keeps no data.
   private static func isTask(_ use: WorkloadContainer) -> Bool {
     ["Job", "CronJob"].contains(use.workload.kind)
@@ -192,9 +199,7 @@ extension Images {
   private static func flaw(of use: WorkloadContainer, _ image: ImageReference) -> String? {
     let project = image.repository.pieces("/").first ?? ""
     switch image.registry {
-    case "docker.io" where project == "bitnami" && image.digest == nil:
-      // bitnami/sealed-secrets issue 1785: these stay where they are.
-      if image.baseName.hasPrefix("sealed-secrets") || image.baseName == "minideb" { return nil }
+    case "docker.io" where hasLostTags(image) && image.digest == nil:
       // bitnami/containers issue 83267: version tags were moved to bitnamilegacy.
       // Charts take the tag of a version where the values have none.
       let tag = image.tag ?? (use.isOfChart ? "a version" : "latest")

@@ -186,7 +186,7 @@ extension Images {
     }
     let isSet = cluster.isSetByPipeline(use.container, of: use.workload)
     var fix = image.baseName == "actions-runner" ? fixForRunners : isAlways ? fixForAlways : nil
-    if image.registry == "docker.io", image.repository.hasPrefix("bitnami/") {
+    if hasLostTags(image) {
       fix =
         "Bitnami publishes no version tags any more, so pin the digest, or migrate to the official image."
     }

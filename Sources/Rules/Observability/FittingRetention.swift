@@ -13,9 +13,9 @@ extension Observability {
       compacts. On a full volume it stops storing samples.
       """,
     fix: """
-      If the volume has been expanded, write its real size in volumeClaimTemplate. Set \
-      retentionSize to at most 85 % of that size; in this field, GB means GiB. Prometheus deletes \
-      the oldest data above the new limit.
+      If the volume has been expanded, write its real size in volumeClaimTemplate; this restarts \
+      all replicas at once. Set retentionSize to at most 85 % of that size; in this field, GB \
+      means GiB. Prometheus deletes the oldest data above the new limit.
       """,
     examples: """
       # passes

@@ -14,9 +14,9 @@ extension TLS {
       takes time to plan.
       """,
     fix: """
-      Plan a rotation of the CA. If the installer has a command for it, use that and do not \
-      replace the files yourself: k3s or rke2 certificate rotate-ca, talosctl rotate-ca, or kops \
-      create keypair and promote keypair. Otherwise, see \
+      Plan a rotation of the CA. If the installer has a guide for it, follow all its steps, and do \
+      not replace the files yourself: k3s or rke2 certificate rotate-ca, talosctl rotate-ca (only \
+      the CAs of the APIs), or Rotating keypairs of kops. Otherwise, see \
       https://kubernetes.io/docs/tasks/tls/manual-rotation-of-ca-certificates.
       """,
     needs: [.certificates],

@@ -15,9 +15,9 @@ extension TLS {
       """,
     fix: """
       First create a Secret with the certificate, for example with a cert-manager Certificate. \
-      Then add the host and the Secret to spec.tls. Clients that use http:// are then redirected \
-      to port 443, so change them too. If a load balancer or CDN terminates TLS, switch it to \
-      HTTPS in the same change; otherwise the ingress controller can cause a redirect loop.
+      Then add the host and the Secret to spec.tls. Change the clients to https://: ingress-nginx \
+      then redirects HTTP, but Traefik does not. If a load balancer or CDN terminates TLS, switch \
+      it to HTTPS in the same change; otherwise the ingress controller can cause a redirect loop.
       """,
     aliases: [
       "tlsSettingsMissing", "C-0263", "require-ingress-https", "ingress-host-match-tls", "NET003",

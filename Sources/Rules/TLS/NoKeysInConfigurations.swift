@@ -15,10 +15,10 @@ extension TLS {
       file can issue certificates for an administrator or add a node to the cluster.
       """,
     fix: """
-      If others could read the file or its history, rotate the CAs (Talos: talosctl rotate-ca) and \
-      tokens in it: encrypting it later does not take them back. Keep the old encryption key, \
-      because stored Secrets need it. Encrypt the new file with SOPS, or keep it outside the \
-      repository.
+      If others could read the file or its history, rotate the CAs, keys and tokens in it. On \
+      Talos, talosctl rotate-ca leaves out the CAs of etcd and the aggregator, and the service \
+      account key. Keep the old encryption key, because stored Secrets need it. Encrypt the new \
+      file with SOPS, or keep it outside the repository.
       """,
     traits: [.leak],
     examples: """

@@ -17,8 +17,8 @@ extension Workloads {
     fix: """
       Add lifecycle.preStop.sleep with seconds: 10 to every container that requests pass through \
       (before Kubernetes 1.30, use an exec hook that runs sleep 10). If a hook stops the server, \
-      begin its command with sleep 10 instead. Keep terminationGracePeriodSeconds at least 20 \
-      seconds longer than the sleep.
+      change it to sh -c "sleep 10; COMMAND" instead. Keep terminationGracePeriodSeconds at least \
+      20 seconds longer than the sleep.
       """,
     aliases: ["lifecycle-container-prestop"],
     needs: [.manifests],
