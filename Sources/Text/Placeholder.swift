@@ -2,7 +2,7 @@
 /// is encrypted, so that its final value is unknown.
 ///
 /// These are `${NAME}`, `$(NAME)` and `$NAME` (envsubst, Flux, kustomize, OpenShift templates),
-/// `{{ name }}` and `[[ name ]]` (Jinja, Helm, gomplate), `{name}`, `#{name}#`, `((name))`,
+/// `{{ name }}` and `[[ name ]]` (Jinja, Helm, gomplate), `{name}`, `{KIND:name}`, `#{name}#`, `((name))`,
 /// `<name>`, `%NAME%`, `@NAME@`, `~vault:name~` and `__NAME__` (build systems and people), `ENC[…]` (SOPS) and
 /// `$ANSIBLE_VAULT;…`.
 public func hasPlaceholder(_ text: some StringProtocol) -> Bool {
@@ -45,7 +45,11 @@ private func begins(at index: Int, in text: UnsafeBufferPointer<UInt8>) -> Bool 
   case UInt8(ascii: "$"):
     return next == UInt8(ascii: "{") || next == UInt8(ascii: "(") || isWord(next, first: true)
   case UInt8(ascii: "{"):
-    return next == mark || isWord(from: index + 1, to: UInt8(ascii: "}"), in: text)
+    if next == mark || isWord(from: index + 1, to: UInt8(ascii: "}"), in: text) { return true }
+    // `{IMAGE:shop}`
+    let name = text[(index + 1)...].prefix { (0x41...0x5A).contains($0) || "-_".utf8.contains($0) }
+    return name.count > 2 && text[name.endIndex...].first == UInt8(ascii: ":")
+      && isWord(from: name.endIndex + 1, to: UInt8(ascii: "}"), in: text)
   case UInt8(ascii: "["):
     return next == mark || index >= 3 && text[(index - 3)..<index].elementsEqual("ENC".utf8)
   case UInt8(ascii: "("): return next == mark

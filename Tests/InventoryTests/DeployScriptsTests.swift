@@ -279,4 +279,13 @@ import Text
     ]
     #expect(read(Self.web + files).notes.unlisted.isEmpty)
   }
+
+  @Test func aFolderForDevelopersWithTheStemOfProductionIsNotPartOfIt() {
+    let overlays = ["shop-prd", "shop-test"].flatMap {
+      [("\($0)/kustomization.yaml", "resources: [a.yaml]"), ("\($0)/a.yaml", Self.map("a"))]
+    }
+    let found = read(
+      overlays + [("shop-dev/b.yaml", Self.map("b")), ("dev-portal/c.yaml", Self.map("c"))])
+    #expect(found.clusters == ["shop-prd": ["a", "c"], "shop-test": ["a", "b", "c"]])
+  }
 }

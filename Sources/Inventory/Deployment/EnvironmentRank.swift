@@ -73,7 +73,7 @@ enum EnvironmentRank: Int, Comparable {
     "dev", "develop", "development", "test", "testing", "local", "kind", "minikube",
     "sandbox", "sbox", "sbx", "tst", "ci", "e2e", "demo", "example", "preview", "review",
     "devnet",
-    "vagrant", "dummy",
+    "vagrant", "dummy", "lcl",
   ]
 
   static func < (one: EnvironmentRank, other: EnvironmentRank) -> Bool {

@@ -74,8 +74,13 @@ struct LooseFiles {
     }
     guard ranks[cluster] == .production else { return own }
     // `integration` and `demo` are also names of applications.
-    let plain: Set<Substring> = ["dev", "staging", "stage", "preprod", "uat", "qa"]
-    let others = plain.filter { ranks.contains(EnvironmentRank(String($0))) }
+    let plain: Set<Substring> = ["dev", "staging", "stage", "preprod", "uat", "qa", "lcl"]
+    // Beside `shop-prd`, so is `shop-dev`.
+    let stems = [""] + marks[cluster].map { $0.dropLast($0.lastPiece("-").count) }
+    let others = Set(
+      plain.filter { ranks.contains(EnvironmentRank(String($0))) }.flatMap { name in
+        stems.map { $0 + name }
+      })
     return own.filter { file in
       let folders = tree.folders(of: file)
       return !folders.contains(where: others.contains) || !marks(in: file.path).isEmpty

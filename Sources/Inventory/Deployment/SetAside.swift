@@ -177,7 +177,9 @@ enum SetAside {
     if name == "example" || name == "sample" { return "sample" }
     if name.hasPrefix("quick-start-") { return "quick-start" }
     // `sed -ie` leaves the last two.
-    if ["-old.yaml", ".old.yaml", "-old.yml", ".yamle", ".yaml-e"].contains(where: name.hasSuffix) {
+    if ["-old.yaml", ".old.yaml", "-old.yml", ".yaml.original", ".yamle", ".yaml-e"].contains(
+      where: name.hasSuffix)
+    {
       return "old"
     }
     // chart-testing installs a chart with these.

@@ -88,6 +88,9 @@ extension Images {
       spec.template.spec.containers:
       - name: web
         image: ↓bob:Xk29qwLp7@registry.example/web:1.4
+      # not applicable: a script fills in the tag
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: "registry.example/web:{IMAGEID:web}"}]
       """,
     judging: \.imageUses
   ) { use, cluster in

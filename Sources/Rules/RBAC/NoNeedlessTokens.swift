@@ -13,7 +13,8 @@ extension RBAC {
       An attacker in the container can use the mounted token to authenticate to the Kubernetes \
       API. Programs that do not call the API do not need it.
       """,
-    fix: "Set automountServiceAccountToken: false in the pod spec or on the ServiceAccount.",
+    fix:
+      "If the program does not call the Kubernetes API, set automountServiceAccountToken: false in the pod spec.",
     aliases: [
       "CIS 5.1.6", "CKV_K8S_38", "CKV_K8S_41", "C-0034", "C-0190", "C-0261", "KSV-0036",
       "asat", "AutomountServiceAccountToken", "automountServiceAccountToken",
@@ -79,6 +80,12 @@ extension RBAC {
       -- Deployment --
       spec.template.spec.containers:
       - {name: a, image: "registry.k8s.io/kube-state-metrics/kube-state-metrics:v2.17.0"}
+      # fails, complete: the pods do not name the account that is meant for them
+      -- Deployment ↓web --
+      -- ServiceAccount web --
+      -- RoleBinding web --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
+      subjects: [{kind: ServiceAccount, name: web, namespace: shop}]
       """,
     judging: \.workloads
   ) { workload, cluster in
@@ -112,6 +119,17 @@ extension RBAC {
     }
     // rbac/existing-service-accounts reports a binding that is meant for it.
     if cluster.access.namesOfMissingAccounts.contains(name) { return .notApplicable }
+    // The account that was written for it may only be missing in its spec.
+    if name != workload.name,
+      cluster.referenced("ServiceAccount", workload.name, from: workload.object) != nil
+    {
+      return .fails(
+        "runs as service account \(name), although there is one of its own name",
+        fix: """
+          If the program calls the Kubernetes API, set serviceAccountName to the account of its name. \
+          Otherwise, set automountServiceAccountToken: false in the pod spec.
+          """)
+    }
     return .fails("mounts the token of service account \(name), which has no role bindings")
   }
 

@@ -102,6 +102,11 @@ extension Workloads {
       kind: Cluster
       metadata: {name: ↓db}
       spec: {storage: {size: 10Gi}}
+      # not applicable: it is hibernated
+      apiVersion: postgresql.cnpg.io/v1
+      kind: Cluster
+      metadata: {name: db, annotations: {cnpg.io/hibernation: "on"}}
+      spec: {instances: 1}
       """,
     judging: operatedDatabases
   ) { database, cluster in
@@ -119,7 +124,9 @@ extension Workloads {
     if instances == nil, !hasDefault, sets.isEmpty { return .notApplicable }
     let standby = database.spec["standby"]
     let isStandby = standby.given != nil && standby["enabled"]?.bool != false
-    if isStandby || instances?.int == 0 || database.spec["shutdown"]?.bool == true {
+    if isStandby || instances?.int == 0 || database.spec["shutdown"]?.bool == true
+      || database.annotations["cnpg.io/hibernation"] == "on"
+    {
       return .notApplicable
     }
     if database.spec["replica"]["enabled"]?.bool == true { return .notApplicable }
