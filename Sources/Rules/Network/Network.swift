@@ -19,7 +19,7 @@ enum Network: Area {
     soundCorefile, kubeProxyMode, strictMesh, requiredTokens, agreeingMeshTls, localTraffic,
     effectiveAffinity,
     outsideNames, noDNSLoop,
-    noOpenServers, guardedConsoles, enforcedIngressLimits, clusterDomain, calledPorts,
+    noOpenServers, kafkaLogins, guardedConsoles, enforcedIngressLimits, clusterDomain, calledPorts,
     calledServices, allowedCalls,
     reachableDNS,
     reachableLoadBalancers, reachableAPIServer, internalTraffic, listeningAddresses,

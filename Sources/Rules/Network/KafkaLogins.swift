@@ -1,0 +1,91 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Network {
+  static let kafkaLogins = Rule(
+    "network/kafka-logins",
+    title: "External listeners of Kafka ask for a login",
+    problem: "Kafka is exposed without a login",
+    severity: .high,
+    why: """
+      A listener without authentication accepts every client. Unless the cluster has \
+      authorization, anyone who can connect can read, write and delete all topics.
+      """,
+    fix: """
+      Add another listener with tls: true and authentication, and create a KafkaUser for each \
+      client. Move the clients to it, and then remove the open listener. If only pods use it, \
+      remove it after moving them to an internal listener. Each change restarts the brokers one at \
+      a time.
+      """,
+    examples: """
+      # fails
+      -- kafka.yaml --
+      apiVersion: kafka.strimzi.io/v1beta2
+      kind: Kafka
+      metadata: {name: events}
+      spec: {kafka: {listeners: [{name: out, port: 9094, type: ↓route, tls: true}]}}
+      # passes
+      -- kafka.yaml --
+      apiVersion: kafka.strimzi.io/v1beta2
+      kind: Kafka
+      metadata: {name: events}
+      spec: {kafka: {listeners: [{name: out, port: 9094, type: route, tls: true, authentication: {type: tls}}]}}
+      # fails, mitigated: the nodes may have no public address
+      -- kafka.yaml --
+      apiVersion: kafka.strimzi.io/v1beta2
+      kind: Kafka
+      metadata: {name: events}
+      spec: {kafka: {listeners: [{name: out, port: 9094, type: ↓nodeport, tls: false}]}}
+      # not assessed: ACLs decide what the user ANONYMOUS may do
+      -- kafka.yaml --
+      apiVersion: kafka.strimzi.io/v1beta2
+      kind: Kafka
+      metadata: {name: events}
+      spec: {kafka: {authorization: {type: simple}, listeners: [{name: out, port: 9094, type: route, tls: true}]}}
+      # not applicable
+      -- kafka.yaml --
+      apiVersion: kafka.strimzi.io/v1beta2
+      kind: Kafka
+      metadata: {name: events}
+      spec: {kafka: {listeners: [{name: plain, port: 9092, type: internal, tls: false}]}}
+      """,
+    judging: kafkas
+  ) { kafka, _ in
+    // strimzi.io, "GenericKafkaListener schema reference"
+    let external = kafka.spec["kafka"]["listeners"].items.filter {
+      ["route", "ingress", "loadbalancer", "nodeport"].contains($0["type"]?.text)
+    }
+    if external.isEmpty { return .notApplicable }
+    let open = external.filter { $0["authentication"].given == nil }
+    guard let worst = open.first(where: { limit(ofListener: $0) == nil }) ?? open.first else {
+      return .passes
+    }
+    if kafka.spec["kafka"]["authorization"].given != nil {
+      return .notAssessed(missing: .other("the ACLs of Kafka"))
+    }
+    return .fails(
+      "accepts external clients without a login on listener \(worst["name"]?.text ?? "")",
+      at: worst["type"]?.location
+    ).mitigated(by: limit(ofListener: worst))
+  }
+
+  private static func kafkas(_ cluster: Cluster) -> [Object] {
+    cluster.objects("Kafka", group: "kafka.strimzi.io")
+  }
+
+  /// Why the listener may not be open to the internet.
+  private static func limit(ofListener listener: Node) -> String? {
+    if listener["type"]?.text == "nodeport" { return "only those who can reach a node can connect" }
+    let settings = listener["configuration"]
+    let words = settings["bootstrap"]["annotations"].entries.flatMap {
+      [$0.key, $0.value.text ?? ""]
+    }
+    let isLimited =
+      listener["networkPolicyPeers"].given != nil
+      || !settings["loadBalancerSourceRanges"].items.isEmpty
+      || (words + [settings["class"]?.text ?? ""]).contains { $0.lowercased().holds("internal") }
+    return isLimited ? "its settings limit who can connect" : nil
+  }
+}
