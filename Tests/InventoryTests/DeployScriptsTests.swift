@@ -234,7 +234,7 @@ import Text
         \(job):
           run: kubectl set image deployment/web a=a:$TAG
         check-production:
-          run: make check
+          run: kubectl apply -f web
       """
     let cluster = try #require(clusters(Self.web + [(".github/workflows/a.yml", workflow)])[""])
     let web = try #require(cluster.workloads.first)

@@ -37,11 +37,15 @@ struct Leads {
     guard let object = judgement.object, withLostImages.contains(ObjectIdentifier(object)),
       rule.id != Self.ruleOfLostImages, !rule.traits.contains(.replicas),
       ["workloads", "pods", "quotas", "storage", "images", "rbac"].contains(rule.area),
-      let workload = Workload(object), workload.isLongRunning,
-      workload.kind != "Deployment" || workload.keepsData || workload.hasPersistentVolumes
-        || workload.spec["strategy"]["type"]?.text == "Recreate"
+      Workload(object).map(Self.stopsForChanges) ?? object.isChartRelease
     else { return nil }
-    return "Also replace its image in the same change, or the new pod may not start."
+    return "Also fix \(Self.ruleOfLostImages) in the same change, or the new pod may not start."
+  }
+
+  private static func stopsForChanges(_ workload: Workload) -> Bool {
+    workload.isLongRunning
+      && (workload.kind != "Deployment" || workload.keepsData || workload.hasPersistentVolumes
+        || workload.spec["strategy"]["type"]?.text == "Recreate")
   }
 
   /// The judgements of a rule without those that another finding leads.

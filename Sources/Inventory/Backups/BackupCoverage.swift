@@ -135,7 +135,7 @@ public struct BackupCoverage {
   public static func isMeant(_ namespace: String, by plan: BackupPlan) -> Bool {
     guard plan.tool == .velero else { return plan.tool == .everywhere }
     let included = plan.object.spec["template"]["includedNamespaces"].items
-    return included.isEmpty || included.contains { matches($0, namespace) }
+    return included.isEmpty || included.contains { $0.isUnknown || matches($0, namespace) }
   }
 
   private static func includes(_ template: Node, _ namespace: String) -> Bool {

@@ -110,15 +110,16 @@ struct Instructions {
     for file in texts where !file.path.hasSuffix(".md") && file.bytes.holds("set image") {
       if EnvironmentRank(TreePath.lastPart(file.path)) > .unknown { continue }
       let lines = Self.commands(in: file)
-      let hasProduction = lines.contains { Self.rank(ofJob: $0) == .production }
-      var job = EnvironmentRank.unknown
-      for line in lines where !line.holds("#") {
-        job = Self.rank(ofJob: line) ?? job
+      var jobs: [EnvironmentRank] = []
+      for line in lines { jobs.append(Self.rank(ofJob: line) ?? jobs.last ?? .unknown) }
+      let commands = zip(lines, jobs).filter { $0.0.holds("kubectl") && !$0.0.holds("#") }
+      let nearest = max(commands.map(\.1).min() ?? .unknown, .unknown)
+      for (line, job) in commands {
         // What only the job for staging sets stays as it is in production.
         let isOfOwnFile =
           line.holds("--local")
           && line.pieces(" ").contains { $0.holds("/") && EnvironmentRank(String($0)) > .unknown }
-        guard line.holds("kubectl"), !hasProduction || job <= .unknown || isOfOwnFile,
+        guard job <= nearest || isOfOwnFile,
           let rest = line.pieces(around: "set image ").dropFirst().first
         else { continue }
         // `${{ vars.REGISTRY }}` of GitHub is one word.
@@ -145,9 +146,11 @@ struct Instructions {
   /// The environment of the job that begins at a line of a workflow; nil for other lines.
   static func rank(ofJob line: Substring) -> EnvironmentRank? {
     guard line.hasPrefix("  "), line.dropFirst(2).first?.isLetter == true,
-      line.pieces(atAnyOf: " \r").count == 1, line.holds(":")
+      case let code = line.prefix(while: { $0 != "#" }), code.pieces(atAnyOf: " \r").count == 1,
+      code.holds(":")
     else { return nil }
-    return EnvironmentRank(String(line))
+    // `test-and-deploy` names no environment.
+    return code.holds("-and-") ? .unknown : EnvironmentRank(String(code))
   }
 
   /// Whether a workflow gives the kustomization in a folder its new images; with `orAny`, also one that

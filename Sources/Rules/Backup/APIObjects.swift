@@ -40,7 +40,7 @@ extension Backup {
     let plans = cluster.backups.plans.filter { !$0.isForVolumes }
     let own = Set(plans.compactMap(\.object.namespace))
     let left = Set(cluster.workloads.compactMap(\.namespace)).subtracting(own).filter { name in
-      !["kube-", "openshift"].contains(where: name.hasPrefix)
+      !["kube-", "openshift", "flux-system", "argocd"].contains(where: name.hasPrefix)
         && !plans.contains { BackupCoverage.isMeant(name, by: $0) }
     }.sorted()
     if !plans.isEmpty, left.isEmpty { return .passes }

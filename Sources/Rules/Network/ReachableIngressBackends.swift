@@ -192,9 +192,10 @@ extension Cluster {
       // Of several controllers, the class names the program that serves the Ingress.
       let own = controllers.filter { controller in
         let programs: [StaticString] = ["nginx", "traefik", "haproxy", "kong"]
-        return programs.contains {
-          kind.holds($0) && controller.program?.repository.holds($0) == true
-        }
+        return controller.declaredReplicas != 0
+          && programs.contains {
+            kind.holds($0) && controller.program?.repository.holds($0) == true
+          }
       }
       return RoutedIngress(
         object: ingress, backends: backends, controllers: own.isEmpty ? controllers : own)

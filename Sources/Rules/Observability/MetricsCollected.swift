@@ -54,7 +54,7 @@ extension Observability {
       workload.runs(collectors)
         && !others.contains(where: (workload.program?.repository ?? "").holds)
         && (workload.program?.baseName.hasPrefix("opentelemetry") != true
-          || mayScrape(cluster.mountedTexts(of: workload)))
+          || mayScrape(cluster.mountedTexts(of: workload).filter { $0.holds("receivers") }))
     }
     if collects { return .passes }
     return cluster.isWhole

@@ -16,9 +16,9 @@ extension Workloads {
       """,
     fix: """
       Add lifecycle.preStop.sleep with seconds: 10 to every container that requests pass through \
-      (before Kubernetes 1.30, use an exec hook that runs sleep 10). If a hook stops the server, \
-      change it to sh -c "sleep 10; COMMAND" instead. Keep terminationGracePeriodSeconds at least \
-      20 seconds longer than the sleep.
+      (before Kubernetes 1.30, use an exec hook that runs sleep 10). If a hook stops the server or \
+      removes what it needs, change it to sh -c "sleep 10; COMMAND" instead. Keep \
+      terminationGracePeriodSeconds at least 20 seconds longer than the sleep.
       """,
     aliases: ["lifecycle-container-prestop"],
     needs: [.manifests],
