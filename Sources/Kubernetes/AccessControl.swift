@@ -41,7 +41,7 @@ public struct PolicyRule: Sendable {
   public func covers(_ resource: String, in group: String = "") -> Bool {
     guard apiGroups.contains(group) || apiGroups.contains("*") else { return false }
     if resources.contains(resource) || resources.contains("*") { return true }
-    guard let slash = resource.firstIndex(of: "/") else { return false }
+    guard let slash = resource.utf8.firstIndex(of: UInt8(ascii: "/")) else { return false }
     return resources.contains("*" + resource[slash...])
   }
 }

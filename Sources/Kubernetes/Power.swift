@@ -166,11 +166,9 @@ extension PolicyRule {
   private func grant(_ wanted: [String], on resources: [String], in group: String = "")
     -> String?
   {
+    guard let resource = resources.first(where: { covers($0, in: group) }) else { return nil }
     let verbs = granted(wanted)
-    guard !verbs.isEmpty, let resource = resources.first(where: { covers($0, in: group) }) else {
-      return nil
-    }
-    return "\(verbs.joined(separator: ", ")) on \(resource)"
+    return verbs.isEmpty ? nil : "\(verbs.joined(separator: ", ")) on \(resource)"
   }
 
   private var escalation: String? {

@@ -18,6 +18,8 @@ public final class Workload: Sendable {
   public let others: Int
   /// What it does for its node, which many rules ask.
   let agent = Once<NodeAgent?>()
+  let knownToKeepData = Once<Bool>()
+  let knownToRunOnce = Once<Bool>()
 
   /// nil when the object's kind makes no pods, or it has no pod spec.
   public convenience init?(_ object: Object) { self.init(object, others: 0) }

@@ -10,7 +10,9 @@ extension Workload {
 
   /// Whether it runs a database or something like it, whose replicas differ unless the program
   /// replicates its data.
-  public var keepsData: Bool {
+  public var keepsData: Bool { knownToKeepData.value { runsStore } }
+
+  private var runsStore: Bool {
     template.running.contains { container in
       if container.servesDatabase { return true }
       guard let image = container.image else { return false }

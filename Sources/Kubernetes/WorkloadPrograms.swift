@@ -61,7 +61,9 @@ extension Workload {
   /// - A server of Minecraft (port 25565) is one world.
   /// - Velero (velero-io/velero#9062) and ExternalDNS elect no leader.
   /// - Programs for the home keep their state in SQLite or in memory, and act on devices.
-  public var runsOnce: Bool {
+  public var runsOnce: Bool { knownToRunOnce.value { runsSingleton } }
+
+  private var runsSingleton: Bool {
     isExporter || isLoadGenerator
       || template.running.contains { container in
         [

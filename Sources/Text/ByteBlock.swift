@@ -18,4 +18,9 @@ extension SIMDMask<SIMD16<Int8>> {
     let halves = unsafeBitCast(self, to: SIMD2<UInt64>.self)
     return halves.x | halves.y != 0
   }
+
+  /// The lowest bit of each lane that is set, on a little-endian processor.
+  @inline(__always) var lanes: UInt128 {
+    unsafeBitCast(self, to: UInt128.self) & 0x0101_0101_0101_0101_0101_0101_0101_0101
+  }
 }

@@ -134,7 +134,7 @@ extension RandomAccessCollection<UInt8> where Index == Int {
   }
 }
 
-/// Looks at 16 places at once for the first and the last byte of the word.
+/// Looks at many places at once for the first and the last byte of the word.
 private func search(
   _ bytes: UnsafeBufferPointer<UInt8>, _ range: Range<Int>, for word: UnsafeBufferPointer<UInt8>
 ) -> Int? {
@@ -147,14 +147,28 @@ private func search(
   let distance = word.count - 1
   let end = range.upperBound - distance
   var start = range.lowerBound
-  while start &+ ByteBlock.scalarCount <= end {
-    let heads = ByteBlock(bytes, at: start).matches(first)
-    if (heads .& ByteBlock(bytes, at: start &+ distance).matches(last)).hasAny {
-      for at in start..<start &+ ByteBlock.scalarCount where bytes[at] == first && stands(at: at) {
-        return at
-      }
+  let step = ByteBlock.scalarCount
+  @inline(__always) func candidates(at start: Int) -> SIMDMask<SIMD16<Int8>> {
+    ByteBlock(bytes, at: start).matches(first)
+      .& ByteBlock(bytes, at: start &+ distance).matches(last)
+  }
+  while start &+ step <= end {
+    if start &+ 4 &* step <= end,
+      !(candidates(at: start) .| candidates(at: start &+ step)
+        .| candidates(at: start &+ 2 &* step) .| candidates(at: start &+ 3 &* step)).hasAny
+    {
+      start &+= 4 &* step
+      continue
     }
-    start &+= ByteBlock.scalarCount
+    for _ in 0..<4 where start &+ step <= end {
+      var lanes = candidates(at: start).lanes
+      while lanes != 0 {
+        let at = start &+ lanes.trailingZeroBitCount / 8
+        if stands(at: at) { return at }
+        lanes &= lanes &- 1
+      }
+      start &+= step
+    }
   }
   while start < end {
     if bytes[start] == first, stands(at: start) { return start }

@@ -53,7 +53,20 @@ extension StringProtocol {
 extension Substring {
   @usableFromInline @inline(never) @_semantics("optimize.no.crossmodule")
   func cut(where isSeparator: (Character) -> Bool) -> [Substring] {
-    split(whereSeparator: isSeparator)
+    var text = self
+    let parts = text.withUTF8 { bytes -> [Substring]? in
+      // Otherwise, one character can have several bytes.
+      guard bytes.allSatisfy({ $0 < 0x80 && $0 != UInt8(ascii: "\r") }) else { return nil }
+      var parts: [Substring] = []
+      var start = 0
+      for at in bytes.indices where isSeparator(Character(Unicode.Scalar(bytes[at]))) {
+        if start < at { parts.append(part(start..<at)) }
+        start = at + 1
+      }
+      if start < bytes.count { parts.append(part(start..<bytes.count)) }
+      return parts
+    }
+    return parts ?? split(whereSeparator: isSeparator)
   }
 
   @usableFromInline func cut(at signs: ASCIISet, _ most: Int, _ keepsEmpty: Bool) -> [Substring] {
@@ -85,6 +98,25 @@ extension Substring {
     let start = base.utf8.index(startIndex, offsetBy: bytes.lowerBound)
     return base[start..<base.utf8.index(start, offsetBy: bytes.count)]
   }
+}
+
+extension ArraySlice<Substring> {
+  /// As that of the standard library, which appends each part through protocols.
+  public func joined(separator: String) -> String {
+    var bytes: [UInt8] = []
+    var separator = separator
+    for index in indices {
+      if index > startIndex { separator.withUTF8 { bytes += $0 } }
+      var part = self[index]
+      part.withUTF8 { bytes += $0 }
+    }
+    return String(decoding: bytes, as: UTF8.self)
+  }
+}
+
+extension [Substring] {
+  /// As that of a slice.
+  public func joined(separator: String) -> String { self[...].joined(separator: separator) }
 }
 
 extension StringProtocol where SubSequence == Substring {

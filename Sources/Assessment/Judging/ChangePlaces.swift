@@ -38,12 +38,21 @@ extension SourceFile {
     ]
     // These write a first version, which people edit.
     let starters: [StaticString] = ["by kubeadm", "by kubectl", "by kompose"]
-    var rest = bytes.prefix(1_500)
-    while let first = rest.first, "#-/\n".utf8.contains(first) {
-      let line = Array(rest.prefix { $0 != UInt8(ascii: "\n") })
-      if signs.contains(where: line.holds), !starters.contains(where: line.holds) { return true }
+    func holds(_ word: StaticString, in range: Range<Int>) -> Bool {
+      bytes.firstPlace(of: word, in: range) != nil
+    }
+    let head = 0..<min(bytes.count, 1_500)
+    let found = signs.filter { holds($0, in: head) }
+    var rest = bytes[head]
+    while !found.isEmpty, let first = rest.first, "#-/\n".utf8.contains(first) {
+      let line = rest.prefix { $0 != UInt8(ascii: "\n") }.indices
+      if found.contains(where: { holds($0, in: line) }),
+        !starters.contains(where: { holds($0, in: line) })
+      {
+        return true
+      }
       rest = rest.dropFirst(line.count + 1)
     }
-    return bytes.firstPlace(of: "controller-gen.kubebuilder.io/version", in: 0..<500) != nil
+    return holds("controller-gen.kubebuilder.io/version", in: 0..<500)
   }
 }

@@ -102,10 +102,11 @@ public struct AreaScore: Sendable {
     self.title = title
     self.score = score.uncapped
     coverage = score.coverage
-    passed = outcomes.count { $0.status == .passed }
-    failed = outcomes.count { $0.status == .failed }
-    notAssessed = outcomes.count { $0.status == .notAssessed }
-    notApplicable = outcomes.count { $0.status == .notApplicable }
+    let statuses = outcomes.map(\.status)
+    passed = statuses.count { $0 == .passed }
+    failed = statuses.count { $0 == .failed }
+    notAssessed = statuses.count { $0 == .notAssessed }
+    notApplicable = statuses.count { $0 == .notApplicable }
     var worst: Rule?
     var counts: [Severity: Int] = [:]
     for outcome in outcomes where outcome.failed > 0 {

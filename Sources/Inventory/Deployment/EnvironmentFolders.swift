@@ -183,10 +183,12 @@ enum EnvironmentFolders {
   /// The positions of the files in such folders, by the folder above and the name.
   static func candidates(among files: [SourceFile]) -> [Substring: [Substring: [Int]]] {
     var found: [Substring: [Substring: [Int]]] = [:]
+    let names = Set(Set(files.map { TreePath.parent($0.path) }).flatMap { $0.pieces("/") })
+    let ranked = names.filter { EnvironmentRank(String($0)) != .unknown }
     for (folder, positions) in Dictionary(
       grouping: files.indices, by: { TreePath.parent(files[$0].path) })
     {
-      for name in folder.pieces("/") where EnvironmentRank(String(name)) != .unknown {
+      for name in folder.pieces("/") where ranked.contains(name) {
         found[folder[..<name.startIndex], default: [:]][name, default: []] += positions
       }
     }
