@@ -7,8 +7,11 @@ public struct ClusterNode: Sendable {
   public let nodeInfo: Node?
   public let isControlPlane: Bool
 
+  /// nil for other kinds, and for what a kustomization only adds to a node, such as labels and taints.
   public init?(_ object: Object) {
-    guard object.kind == "Node", object.group.isEmpty else { return nil }
+    guard object.kind == "Node", object.group.isEmpty,
+      object.file.origins == nil || object.node["status"].given != nil
+    else { return nil }
     self.object = object
     nodeInfo = object.node["status"]["nodeInfo"]
     let labels = object.labels

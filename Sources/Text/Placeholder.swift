@@ -52,7 +52,11 @@ private func begins(at index: Int, in text: UnsafeBufferPointer<UInt8>) -> Bool 
       && isWord(from: name.endIndex + 1, to: UInt8(ascii: "}"), in: text)
   case UInt8(ascii: "["):
     return next == mark || index >= 3 && text[(index - 3)..<index].elementsEqual("ENC".utf8)
-  case UInt8(ascii: "("): return next == mark
+  case UInt8(ascii: "("):
+    // Not `((a && b) || c)` of an expression.
+    guard next == mark else { return false }
+    let rest = text[(index + 2)...].drop { $0 != mark && $0 != UInt8(ascii: ")") }
+    return rest.starts(with: "))".utf8)
   case UInt8(ascii: "<"):
     guard next == UInt8(ascii: "%") || isWord(next, first: true) else { return false }
     return text[(index + 1)...].contains(UInt8(ascii: ">"))

@@ -99,6 +99,21 @@ import Text
     #expect(waived(audit(plain.replacing("name: web", with: "name: 'kready:waive x'"))) == [])
   }
 
+  @Test func aCommentAboveACommandWaivesItsContinuedLines() {
+    let file = SourceFile(path: "install.sh", text: "helm install \\\n  --set a=b\nhelm install\n")
+    func state(at offset: Int) -> [Finding.State] {
+      let verdict = Verdict.fails("is bad", at: file.location(at: offset))
+      let waiver = Waiver(
+        rule: "one/a", reason: "so", until: nil, location: file.location(),
+        scope: .line(path: file.path, number: 1))
+      return Made.audit([Made.rule("one/a", .medium, [(Thing("thing"), verdict)])]) {
+        $0.waivers = [waiver]
+      }.findings.map(\.state)
+    }
+    #expect(state(at: 20) == [.waived])
+    #expect(state(at: 30) == [.open])
+  }
+
   @Test func annotationsCanBeSwitchedOff() {
     let text = pod(annotated: "kready.dev/waive.pods.no-privileged: until=2027-03-31 because")
     #expect(waived(audit(text) { $0.readsAnnotations = false }) == [])

@@ -18,6 +18,14 @@ import Text
     #expect(found.clusters == ["prod": ["a"], "staging": ["a", "b"]])
   }
 
+  @Test func productionDoesNotMissTheRemoteBasesOfStaging() {
+    let staging = "resources: [../../base, https://example.org/tools.yaml]"
+    let found = clusters(
+      Self.overlays.dropLast() + [("overlays/staging/kustomization.yaml", staging)])
+    #expect(found["prod"]?.inputs.deployment.missing.count == 0)
+    #expect(found["staging"]?.inputs.deployment.missing.count == 1)
+  }
+
   @Test func aPatchThatIsCommentedOutIsNoVariant() {
     let found = read([
       ("app/kustomization.yaml", "resources: [a.yaml]\n# patches:\n# - path: b.yaml\n"),

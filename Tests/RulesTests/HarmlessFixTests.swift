@@ -44,7 +44,7 @@ import Text
       """
     #expect(
       try fix("pods/namespace-level", text).hasPrefix(
-        "Change the release a to meet baseline, or move") == isAgent)
+        "Change the release a to meet baseline. If that") == isAgent)
   }
 
   @Test(arguments: [

@@ -97,7 +97,21 @@ extension Timestamp {
 extension Location {
   fileprivate func isOn(_ line: Int, of path: String) -> Bool {
     let place = outermost
-    return place.file.path == path && place.file.position(at: place.offset).line == line
+    guard place.file.path == path else { return false }
+    return place.file.position(at: place.offset).line == line
+      || place.file.position(at: place.startOfCommand).line == line
+  }
+
+  /// Where the first of the lines begins that backslashes join with this one. No comment can stand between.
+  private var startOfCommand: Int {
+    var end = min(offset, file.bytes.count)
+    // Without a limit, each finding in a very long line would read it again.
+    let bytes = file.bytes[..<end].suffix(8_192)
+    while let lineBreak = bytes[..<end].lastIndex(of: UInt8(ascii: "\n")) {
+      guard bytes[..<lineBreak].suffix(2).elementsEqual(" \\".utf8) else { return lineBreak + 1 }
+      end = lineBreak
+    }
+    return bytes.startIndex == 0 ? 0 : offset
   }
 }
 

@@ -55,9 +55,9 @@ public enum Auditor {
     let results = chosen.judge(cluster)
     let copies = Copies(files: cluster.inputs.copies)
     let annotations = options.readsAnnotations ? InlineWaivers.annotations(in: cluster) : []
-    let rated = Dictionary(chosen.map { ($0.id, $0) }) { first, _ in first }
+    let waivers = options.waivers + annotations
     let book = WaiverBook(
-      options.waivers + annotations, rules: rules.map { rated[$0.id] ?? $0 }, now: cluster.now)
+      waivers, rules: waivers.isEmpty ? [] : rated(rules, as: chosen), now: cluster.now)
     let owners = OwnerFinder(options.owners, in: cluster)
     let leads = Leads(results, book)
     let mitigations = Mitigations(cluster, options)
@@ -95,6 +95,12 @@ public enum Auditor {
     return audit
   }
 
+  /// All rules, each with the severity that it has among the chosen ones.
+  private static func rated(_ rules: [Rule], as chosen: [Rule]) -> [Rule] {
+    let byID = Dictionary(chosen.map { ($0.id, $0) }) { first, _ in first }
+    return rules.map { byID[$0.id] ?? $0 }
+  }
+
   private static func each<Item: Sendable, Value: Sendable>(
     _ items: [Item], of cluster: Cluster, _ body: @Sendable (Item) -> Value
   ) -> [Value] {
@@ -128,7 +134,7 @@ public enum Auditor {
         worst.count == 1 ? [] : worst.filter { failed[$0].object?.isMarkedForProduction == true }
       let production = marked.count < worst.count ? marked.first : nil
       let real = worst.filter { worst.count == 1 || !isForDevelopment(failed[$0]) }
-      let plain = real.first { failed[$0].object?.name.hasSuffix("-dev") != true }
+      let plain = real.first { failed[$0].object?.isNamedAsTrial != true }
       let shown: Int = production ?? plain ?? real.first ?? worst[0]
       return (all: all, same: same, shown: shown)
     }

@@ -50,6 +50,20 @@ struct ScriptedReleases {
     file.path.holds(".github/workflows/") && file.bytes.holds("helm upgrade")
   }
 
+  /// Whether neither its path nor its commands say that a script is for tests or developers.
+  static func installsProduction(_ script: SourceFile, in found: FoundInputs) -> Bool {
+    isForProduction(script.path, in: found) && !makesClusterForTests(script)
+  }
+
+  private static func makesClusterForTests(_ file: SourceFile) -> Bool {
+    let signs: [StaticString] = [
+      "kind create cluster", "minikube start", "k3d cluster create", "kind-action", "setup-kind",
+      "setup-minikube", "k3d-action", "action-k3s", "use-context docker-desktop",
+      "use-context minikube", "use-context kind-",
+    ]
+    return signs.contains(where: file.bytes.holds)
+  }
+
   private static func isForProduction(_ path: String, in found: FoundInputs) -> Bool {
     let path = SetAside.part(of: path, below: found.named)
     let own = path.hasPrefix(".github/workflows/") ? path.lastPiece("/") : path
@@ -137,13 +151,9 @@ struct ScriptedReleases {
     /// nil if the file installs no chart, or does so in a cluster for tests.
     init?(of file: SourceFile) {
       let (path, bytes) = (file.path, file.bytes)
-      let trials: [StaticString] = [
-        "kind create cluster", "minikube start", "k3d cluster create", "kind-action", "setup-kind",
-        "setup-minikube", "k3d-action", "action-k3s",
-      ]
       let isText = path.hasSuffix("README.md")
       if isText || path.hasSuffix(".sh") || path.hasSuffix("Makefile") || isWorkflow(file),
-        bytes.holds("helm "), !trials.contains(where: bytes.holds)
+        bytes.holds("helm "), !makesClusterForTests(file)
       {
         self = isText ? .readme : .shell
       } else if path.hasSuffix(".tf"), bytes.holds("\"helm_release\"") {

@@ -85,6 +85,13 @@ extension Deployment {
         let folder = TreePath.parent(tree.path(of: note.place.file))
         return judged.contains(folder) && !folders.contains(folder)
       }
+      // Such as the add-ons of an overlay for minikube.
+      own.missing.removeAll { missing in
+        guard missing.kind == .remote else { return false }
+        let folder = TreePath.parent(tree.path(of: missing.place.file))
+        return judged.contains(folder) && !folders.contains(folder)
+          && EnvironmentRank(tree.folders(of: missing.place.file).joined(separator: "/")) > .unknown
+      }
       own = own.withoutRepetitions
       own.builds = cluster.roots.map(\.path)
       own.replacedSecrets = replacedSecrets(in: folders)

@@ -117,6 +117,8 @@ public struct DeploymentNotes: Sendable {
   var possiblePatches: [SourceFile] = []
   /// The remote resources of the kustomizations that this cluster is built from.
   public var remoteResources: [Missing] = []
+  /// The manifests that scripts apply from a URL.
+  public var scriptedManifests: [Missing] = []
   /// What the kustomizations of this cluster merge into objects from elsewhere.
   var strayPatches: [SourceFile] = []
   /// By `FluxContent.key(of:)`.

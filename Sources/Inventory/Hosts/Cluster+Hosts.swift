@@ -51,7 +51,7 @@ extension Cluster {
     }
     guard controlPlaneHosts.count == 1, hosts.count == 1 else { return nil }
     let plans = configurations(InstallerDocuments.talhelper)
-    let count = nodes.isEmpty ? plans.flatMap { $0.node["nodes"].items }.count : nodes.count
+    let count = nodes.isEmpty ? TalhelperReader.countOfMachines(in: plans) : nodes.count
     return count == 1 ? "the cluster has only one node" : nil
   }
 

@@ -13,8 +13,25 @@ enum TalhelperReader {
       draft.configurations.map(\.node)
       + draft.possibleTalosPatches.filter { !known.contains($0.location) }
     return all.flatMap { object in
-      object.node["nodes"].items.compactMap { setup(of: $0, in: object, documents) }
+      object.node["nodes"].items.flatMap { node in
+        hosts(of: node).compactMap { setup(of: node, on: $0, in: object, documents) }
+      }
     }
+  }
+
+  static func countOfMachines(in plans: [Object]) -> Int {
+    plans.flatMap { $0.node["nodes"].items }.flatMap(hosts).count
+  }
+
+  /// The machines of an entry of `nodes`. With several addresses, it stands for one machine for each
+  /// (`Node.GetIPAddresses`).
+  private static func hosts(of node: Node) -> [String] {
+    let addresses = (node["ipAddress"]?.text ?? "").pieces(atAnyOf: ", ").map(String.init)
+    // An entry for an installation image has an address, because talhelper asks for one.
+    if addresses.first?.hasPrefix("127.") == true { return [] }
+    if addresses.count > 1, !node["ipAddress"].isUnknown { return Array(addresses.prefix(256)) }
+    let hostname = node["hostname"].isUnknown ? nil : node["hostname"]?.text
+    return [hostname ?? node["ipAddress"]?.text].compactMap(\.self)
   }
 
   /// Whether it sets parts of a machine configuration, or is a list of JSON patch operations.
@@ -25,14 +42,10 @@ enum TalhelperReader {
 
   /// What the node gets. A patch that cannot be read could set anything.
   private static func setup(
-    of node: Node, in object: Object, _ files: [Node]
+    of node: Node, on host: String, in object: Object, _ files: [Node]
   ) -> TalosReader.Setup? {
     let isControlPlane = node["controlPlane"]?.bool == true
-    let hostname = node["hostname"].isUnknown ? nil : node["hostname"]?.text
-    // An entry for an installation image has an address, because talhelper asks for one.
-    if node["ipAddress"]?.text?.hasPrefix("127.") == true { return nil }
-    guard let host = hostname ?? node["ipAddress"]?.text,
-      let main = made(of: object, isControlPlane: isControlPlane, at: node.location),
+    guard let main = made(of: object, isControlPlane: isControlPlane, at: node.location),
       let machine = main["machine"], let cluster = main["cluster"]
     else { return nil }
     // The patches of the group come first, those for all nodes last (pkg/generate/config.go).

@@ -18,9 +18,13 @@ extension ClusterReader {
         !found.destinations.isForAnotherCluster($0)
       }
       + ChartRelease.ofFleet(in: found.files, with: values)
+    let isDump = draft.objects.contains { $0.isFromCluster && $0.template != nil }
     let scripted = ScriptedReleases(
-      in: found, besides: draft.releases + draft.kustomizedCharts,
-      isDump: draft.objects.contains { $0.isFromCluster && $0.template != nil })
+      in: found, besides: draft.releases + draft.kustomizedCharts, isDump: isDump)
+    // Beside GitOps objects, scripts tell how the cluster began.
+    if !isDump, !found.deployment.isGitOps {
+      draft.inputs.deployment.scriptedManifests = RemoteManifests.applied(in: found)
+    }
     draft.releases += scripted.releases
     let reported = Set(draft.inputs.unreadable.map(\.location.path))
     for error in values.errors where !reported.contains(error.location.path) {

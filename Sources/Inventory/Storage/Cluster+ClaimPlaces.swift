@@ -75,9 +75,8 @@ extension Cluster {
   /// Why all pods with the claim probably run on one node, where they can share it.
   public func whyOnOneNode(_ claim: Object) -> String? {
     if mountsOnce(claim) { return nil }
-    let machines = configurations(InstallerDocuments.talhelper).flatMap { $0.node["nodes"].items }
-    // One entry of talhelper may have several addresses.
-    let isOne = machines.count == 1 && machines.first["ipAddress"]?.text?.holds(",") != true
+    let isOne =
+      TalhelperReader.countOfMachines(in: configurations(InstallerDocuments.talhelper)) == 1
     if isOne || isWhole && nodes.count == 1 && !placement.addsNodes {
       return "the cluster has only one node for now"
     }

@@ -214,6 +214,12 @@ extension Object {
     }
   }
 
+  /// Whether its name ends as those of copies for tests do. It only decides which of several copies a
+  /// report names.
+  public var isNamedAsTrial: Bool {
+    ["dev", "test", "preview", "demo", "canary"].contains(name.lastPiece("-"))
+  }
+
   /// Whether its namespace ends as those of tests do. Without a counterpart in production that proves
   /// nothing, so it only decides which objects a report names first.
   public var isInTestNamespace: Bool {

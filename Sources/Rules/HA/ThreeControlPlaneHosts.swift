@@ -50,6 +50,11 @@ extension HA {
       cp-1
       w-1
       w-2
+      # passes: one entry of talhelper stands for three machines
+      -- talconfig.yaml --
+      clusterName: shop
+      endpoint: https://10.0.1.10:6443
+      nodes: [{hostname: cp, ipAddress: "10.0.1.11, 10.0.1.12,10.0.1.13", controlPlane: true, ignoreHostname: true}]
       """,
     judging: \.controlPlane
   ) { _, cluster in

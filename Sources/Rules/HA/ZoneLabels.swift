@@ -30,6 +30,17 @@ extension HA {
       -- Node w-3 --
       # not applicable: a single node
       -- Node minikube --
+      # not assessed: these only add labels to the nodes
+      -- kustomization.yaml --
+      resources: [nodes.yaml]
+      -- nodes.yaml --
+      apiVersion: v1
+      kind: Node
+      metadata: {name: w-1, labels: {role: ingress}}
+      ---
+      apiVersion: v1
+      kind: Node
+      metadata: {name: w-2, labels: {role: ingress}}
       """,
     judging: \.nodesTogether
   ) { _, cluster in

@@ -181,7 +181,7 @@ extension Images {
   private static let fixForBitnami: Fix = """
     Migrate to the official image of the program. It has other variables, paths and users, so a \
     new name alone breaks the container. If a bitnami/ image cannot be pulled, use the same tag in \
-    bitnamilegacy/ until then.
+    bitnamilegacy/ until then; images/updated-registries reports that these images get no fixes.
     """
 
   private static let fixForIngressNginx: Fix = """

@@ -1,7 +1,8 @@
 /// The end-of-life dates of the releases in official images.
 ///
-/// From endoflife.date (its repository, `products`, August 2026); for Debian, the end of LTS. A
-/// major version alone stands for its last minor version, and follows the minor versions.
+/// From endoflife.date (its repository, `products`, August 2026); for Debian, the end of LTS; for
+/// Elasticsearch before 6, from elastic.co/support/eol. A major version alone stands for its last minor
+/// version, and follows the minor versions.
 enum OfficialReleases {
   static let ends = ReleaseEnds(
     """
@@ -76,7 +77,7 @@ enum OfficialReleases {
     rabbitmq: 3.0=2013-11-30 3.1=2014-04-30 3.2=2014-10-31 3.3=2015-03-31 3.4=2015-10-31
     rabbitmq: 3.5=2016-10-31 3.6=2018-05-31 3.7=2020-09-30 3.8=2022-07-31 3.9=2023-01-31
     rabbitmq: 3.10=2022-09-28 3.11=2023-06-01 3.12=2024-02-21 3.13=2024-09-17 3=2024-09-17
-    elasticsearch: 6=2022-02-10 7=2026-01-15
+    elasticsearch: 1=2017-01-16 2=2018-02-28 5=2019-03-11 6=2022-02-10 7=2026-01-15
     """)
 
   /// Whether the tag belongs to the release: `3.9-slim` of `3.9`, but not `3.90`.

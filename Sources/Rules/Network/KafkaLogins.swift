@@ -50,6 +50,12 @@ extension Network {
       kind: Kafka
       metadata: {name: events}
       spec: {kafka: {listeners: [{name: plain, port: 9092, type: internal, tls: false}]}}
+      # fails: the range has all addresses
+      -- kafka.yaml --
+      apiVersion: kafka.strimzi.io/v1beta2
+      kind: Kafka
+      metadata: {name: events}
+      spec: {kafka: {listeners: [{name: out, port: 9094, type: ↓loadbalancer, tls: true, configuration: {loadBalancerSourceRanges: [0.0.0.0/0]}}]}}
       """,
     judging: kafkas
   ) { kafka, _ in
@@ -59,8 +65,10 @@ extension Network {
     }
     if external.isEmpty { return .notApplicable }
     let open = external.filter { $0["authentication"].given == nil }
-    guard let worst = open.first(where: { limit(ofListener: $0) == nil }) ?? open.first else {
-      return .passes
+    guard let worst = open.first(where: { limit(ofListener: $0, of: kafka) == nil }) ?? open.first
+    else {
+      return external.contains { $0["authentication"]["type"]?.text == "custom" }
+        ? .notAssessed(missing: .other("a manual review of the login of Kafka")) : .passes
     }
     if kafka.spec["kafka"]["authorization"].given != nil {
       return .notAssessed(missing: .other("the ACLs of Kafka"))
@@ -68,7 +76,7 @@ extension Network {
     return .fails(
       "accepts external clients without a login on listener \(worst["name"]?.text ?? "")",
       at: worst["type"]?.location
-    ).mitigated(by: limit(ofListener: worst))
+    ).mitigated(by: limit(ofListener: worst, of: kafka))
   }
 
   private static func kafkas(_ cluster: Cluster) -> [Object] {
@@ -76,16 +84,18 @@ extension Network {
   }
 
   /// Why the listener may not be open to the internet.
-  private static func limit(ofListener listener: Node) -> String? {
+  private static func limit(ofListener listener: Node, of kafka: Object) -> String? {
     if listener["type"]?.text == "nodeport" { return "only those who can reach a node can connect" }
     let settings = listener["configuration"]
-    let words = settings["bootstrap"]["annotations"].entries.flatMap {
-      [$0.key, $0.value.text ?? ""]
-    }
+    let template = kafka.spec["kafka"]["template"]["externalBootstrapService"]["metadata"]
+    let ranges = settings["loadBalancerSourceRanges"].items.compactMap(\.text)
     let isLimited =
       listener["networkPolicyPeers"].given != nil
-      || !settings["loadBalancerSourceRanges"].items.isEmpty
-      || (words + [settings["class"]?.text ?? ""]).contains { $0.lowercased().holds("internal") }
+      || !ranges.isEmpty && !ranges.contains { $0.hasSuffix("/0") }
+      || [settings["bootstrap"], template].contains { arePrivate($0["annotations"]) }
+      || [settings["class"], settings["bootstrap"]["loadBalancerIP"]].contains {
+        soundsPrivate($0?.text ?? "")
+      }
     return isLimited ? "its settings limit who can connect" : nil
   }
 }

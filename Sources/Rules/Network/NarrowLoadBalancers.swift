@@ -134,10 +134,25 @@ extension Network {
       else { continue }
       return .fails(
         "exposes port \(number) (\(name)) to all IP addresses", at: port["port"]?.location,
-        fix: service.ports.contains { $0["port"]?.int == 443 || $0["port"]?.int == 80 }
-          && number != 80 && number != 443 ? fixBesideWeb : nil)
+        fix: fix(forPort: number, of: service))
     }
     return .passes
+  }
+
+  /// Source ranges hold for all ports of a Service. nil if it has no others that may be public.
+  private static func fix(forPort number: Int, of service: Service) -> Fix? {
+    let others = service.ports.filter { $0["name"]?.text?.holds("metrics") != true }
+      .compactMap { $0["port"]?.int }
+      .filter { $0 != number && guarded[$0] == nil && databasePorts[$0] == nil }
+    if others.contains(80) || others.contains(443) { return fixBesideWeb }
+    guard let other = others.first else { return nil }
+    return Fix(
+      """
+      If another port of this Service has to stay public, such as \(other), move port \(number) to a \
+      Service of its own; it gets another address, so move the clients before you remove the old \
+      port. Set loadBalancerSourceRanges of the Service with port \(number) to the networks of the \
+      clients.
+      """)
   }
 
   /// The database that listens behind a port; brokers and object stores are often meant to be public.

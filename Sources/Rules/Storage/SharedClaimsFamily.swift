@@ -69,7 +69,7 @@ extension Storage {
   }
 
   private static let sharedClaimFix: Fix = """
-    Give each workload a claim of its own. If they must share files, use a ReadWriteMany volume, \
-    or keep them on one node with a required podAffinity.
+    Give each workload a claim of its own. If they must share files, copy these to a new \
+    ReadWriteMany claim, or keep them on one node with a required podAffinity.
     """
 }

@@ -15,8 +15,8 @@ extension Storage {
       """,
     fix: """
       Use a StatefulSet with volumeClaimTemplates if each replica needs its own data, as in a \
-      database. If the replicas can share files, use a ReadWriteMany volume. Or run one replica \
-      with strategy Recreate, no autoscaler, and no PodDisruptionBudget that blocks its eviction.
+      database. If the replicas can share files, copy them to a new ReadWriteMany claim. Or run one \
+      replica with strategy Recreate, no autoscaler, and no PodDisruptionBudget that blocks its eviction.
       """,
     aliases: ["dobs-pod-owner"],
     needs: [.manifests],

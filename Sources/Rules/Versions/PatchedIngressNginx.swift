@@ -108,6 +108,29 @@ extension Versions {
       -- kustomization.yaml --
       helmCharts: [{name: ingress-nginx, version: 4.10.1}]
       images: [{name: registry.k8s.io/ingress-nginx/controller, newTag: v1.12.1}]
+      # fails: a script applies the manifests of an old release
+      -- install.sh --
+      kubectl apply -f ↓https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.7.0/deploy/static/provider/do/deploy.yaml
+      # not applicable: another script applies a newer one
+      -- install.sh --
+      kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.7.0/deploy/static/provider/do/deploy.yaml
+      -- upgrade.sh --
+      kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.13.0/deploy/static/provider/do/deploy.yaml
+      # not applicable: the cluster is for tests
+      -- install.sh --
+      kind create cluster
+      kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.7.0/deploy/static/provider/do/deploy.yaml
+      # not applicable: the commands are only printed
+      -- install.sh --
+      warn "Run: kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.7.0/deploy/static/provider/do/deploy.yaml"
+      cat <<EOF
+      kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.7.0/deploy/static/provider/do/deploy.yaml
+      EOF
+      # not applicable: Helm has taken over
+      -- install.sh --
+      kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.7.0/deploy/static/provider/do/deploy.yaml
+      -- upgrade.sh --
+      helm upgrade --install ingress-nginx ingress-nginx/ingress-nginx --version 4.13.0
       """,
     judging: \.ingressControllers
   ) { controller, _ in
@@ -164,7 +187,7 @@ extension Cluster {
       "bitnamilegacy/nginx-ingress-controller",
       "kubernetes-ingress-controller/nginx-ingress-controller",
     ]
-    return imageUses.compactMap { use in
+    let own: [Versioned<IngressController>] = imageUses.compactMap { use in
       guard let image = use.container.image, let tag = image.tag else { return nil }
       if use.workload.object.group == "kustomize.config.k8s.io",
         inputs.deployment.mayPatch("ValidatingWebhookConfiguration", "ingress-nginx-admission")
@@ -188,14 +211,21 @@ extension Cluster {
             && $0.value.hasPrefix("/usr/local/certificates/")
         }
       return Versioned(use, controller)
-    } + remoteControllers
+    }
+    let all = own + controllers(in: inputs.deployment.missing)
+    // What a script applies may be out of date, if the input has another installation.
+    return all.isEmpty && !releases.contains { $0.chart?.lastPiece("/") == "ingress-nginx" }
+      ? controllers(in: inputs.deployment.scriptedManifests) : all
   }
 
   /// The manifests of the project, which have the webhook, by the tag in their URL.
-  private var remoteControllers: [Versioned<IngressController>] {
+  private func controllers(in remote: [DeploymentNotes.Missing]) -> [Versioned<IngressController>] {
     var seen: Set<String> = []
-    return inputs.deployment.missing.compactMap { base in
-      let changes: [StaticString] = ["image:", "newTag", "ValidatingWebhookConfiguration"]
+    return remote.compactMap { base in
+      let changes: [StaticString] = [
+        "image:", "newTag", "ValidatingWebhookConfiguration", "validatingwebhookconfiguration",
+        "set image",
+      ]
       guard base.kind == .remote, base.name.holds("kubernetes/ingress-nginx"),
         !changes.contains(where: base.place.file.bytes.holds),
         let tag = base.name.pieces(atAnyOf: "/=&").first(where: { $0.hasPrefix("controller-v") }),

@@ -101,6 +101,9 @@ extension Versions {
       # fails
       -- Deployment --
       spec.template.spec.containers: [{name: a, image: ↓"grafana/grafana:7.1.0"}]
+      # fails: a script applies the manifests of an old release
+      -- install.sh --
+      kubectl apply -f ↓https://github.com/cert-manager/cert-manager/releases/download/v1.8.0/cert-manager.yaml
       """,
     judging: \.datedAddOns
   ) { use, cluster in
@@ -163,10 +166,23 @@ extension Cluster {
     return workload.object.labels["app.kubernetes.io/version"].flatMap { Version($0) }
   }
 
+  /// What a script applies may be out of date, if the input has another installation.
+  private var scriptedAddOns: [DeploymentNotes.Missing] {
+    inputs.deployment.scriptedManifests.filter { manifest in
+      guard let (name, image) = AddOnReleases.installed(by: manifest.name) else { return false }
+      return !inputs.deployment.remoteResources.contains {
+        AddOnReleases.installed(by: $0.name)?.name == name
+      } && !imageUses.contains { $0.container.image.map { AddOn.isName(image, of: $0) } == true }
+        && !releases.contains { release in
+          manifest.name.pieces("/").prefix(4).last == release.chart?.lastPiece("/")
+        }
+    }
+  }
+
   /// The manifests of the projects, by the tag in their URL.
   private var remoteAddOns: [DatedAddOn] {
     var seen: Set<String> = []
-    return inputs.deployment.remoteResources.compactMap { base in
+    return (inputs.deployment.remoteResources + scriptedAddOns).compactMap { base in
       let steps = base.name.pieces(atAnyOf: "/=&?")
       guard let (name, image) = AddOnReleases.installed(by: base.name),
         !inputs.deployment.mayReplace(image: image),

@@ -20,8 +20,9 @@ extension Versioned {
       place: use.container.imageLocation, value: value)
   }
 
-  /// For the manifests of a project that a kustomization takes from a URL.
+  /// For the manifests of a project that a kustomization or a script takes from a URL.
   init(remote name: String, at location: Location, _ value: Value) {
-    self.init(title: "the remote base for \(name)", location: location, value: value)
+    let source = location.path.hasSuffix(".sh") ? "script" : "remote base"
+    self.init(title: "the \(source) for \(name)", location: location, value: value)
   }
 }

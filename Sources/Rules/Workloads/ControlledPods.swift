@@ -37,14 +37,31 @@ extension Workloads {
       spec.containers: [{name: web, command: [sleep, infinity]}]
       """,
     judging: \.longRunningWorkloads
-  ) { workload, _ in
+  ) { workload, cluster in
     guard workload.kind == "Pod", !workload.isOwned else { return .passes }
     let annotations = workload.object.annotations
     let isHook = annotations.pairs.contains {
       $0.key == "helm.sh/hook" || $0.key == "argocd.argoproj.io/hook"
     }
     if isHook || workload.isControlPlanePart { return .notApplicable }
-    return .fails("is a bare Pod, so nothing replaces it when its node fails")
-      .mitigated(by: workload.template.running.allSatisfy(\.rests) ? "it only sleeps" : nil)
+    return .fails(
+      "is a bare Pod, so nothing replaces it when its node fails",
+      fix: fix(forPod: workload, in: cluster)
+    ).mitigated(by: workload.template.running.allSatisfy(\.rests) ? "it only sleeps" : nil)
+  }
+
+  /// nil if a controller with its defaults is enough.
+  private static func fix(forPod pod: Workload, in cluster: Cluster) -> Fix? {
+    if pod.template.takesHostPorts || pod.hasPersistentVolumes {
+      return """
+        Run it as a Deployment with the strategy Recreate, because a second pod may not get its volume \
+        or host port. Delete the old Pod first. If it runs to completion, use a Job.
+        """
+    }
+    return cluster.traffic.isServed(pod)
+      ? """
+      Run it as a Deployment with a readinessProbe, and with two replicas if it is stateless and runs \
+      no scheduled tasks. Then delete the old Pod.
+      """ : nil
   }
 }

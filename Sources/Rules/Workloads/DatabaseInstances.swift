@@ -107,24 +107,55 @@ extension Workloads {
       kind: Cluster
       metadata: {name: db, annotations: {cnpg.io/hibernation: "on"}}
       spec: {instances: 1}
+      # fails
+      apiVersion: database.arangodb.com/v1
+      kind: ArangoDeployment
+      metadata: {name: db}
+      spec: {mode: ↓Single}
+      # fails
+      apiVersion: moco.cybozu.com/v1beta2
+      kind: MySQLCluster
+      metadata: {name: db}
+      spec: {replicas: ↓1}
+      # passes
+      apiVersion: mysql.oracle.com/v2
+      kind: InnoDBCluster
+      metadata: {name: db}
+      spec: {instances: 3}
+      # not assessed
+      apiVersion: mysql.oracle.com/v2
+      kind: InnoDBCluster
+      metadata: {name: db}
+      spec: {instances: "${INSTANCES}"}
+      # fails
+      apiVersion: pgv2.percona.com/v2
+      kind: PerconaPGCluster
+      metadata: {name: db}
+      spec: {instances: [{name: a, replicas: ↓1}]}
       """,
     judging: operatedDatabases
   ) { database, cluster in
+    if database.kind == "ArangoDeployment" { return Self.instances(ofArangoDB: database, cluster) }
     let isMariaDB = database.kind == "MariaDB"
+    let isMOCO = database.kind == "MySQLCluster"
     let sets = database.spec["instances"].items
     if sets.count > 1 { return .passes }
     // cloudnative-pg.io, "Kubernetes Upgrade and Maintenance"; zalando/postgres-operator, issue 2988.
     var instances: Node? = database.spec["instances"] ?? database.spec["numberOfInstances"]
-    // MariaDB and each set of Crunchy's operator have one replica by default.
-    if isMariaDB { instances = database.spec["replicas"] }
+    // MariaDB, MOCO and each set of Crunchy's operator have one replica by default.
+    if isMariaDB || isMOCO { instances = database.spec["replicas"] }
     if let only = sets.first { instances = only["replicas"] }
     // So has CloudNativePG, but without storage, this is only a part of a Cluster.
     let hasDefault =
       isMariaDB || database.kind == "Cluster" && database.spec["storage"].given != nil
+      || isMOCO && database.spec["podTemplate"].given != nil
     if instances == nil, !hasDefault, sets.isEmpty { return .notApplicable }
     let standby = database.spec["standby"]
-    let isStandby = standby.given != nil && standby["enabled"]?.bool != false
-    if isStandby || instances?.int == 0 || database.spec["shutdown"]?.bool == true
+    let isStandby =
+      standby.given != nil && standby["enabled"]?.bool != false
+      || database.spec["replicationSourceSecretName"].given != nil
+    if isStandby || instances?.int == 0
+      || ["shutdown", "pause", "offline"].contains(where: { database.spec[$0]?.bool == true })
       || database.annotations["cnpg.io/hibernation"] == "on"
     {
       return .notApplicable
@@ -132,22 +163,59 @@ extension Workloads {
     if database.spec["replica"]["enabled"]?.bool == true { return .notApplicable }
     if let instances {
       guard let count = instances.int else { return .notAssessed(missing: .finalValues) }
+      // workloads/operated-quorums reports that these two need each other.
+      if count == 2, database.kind == "InnoDBCluster" { return .notApplicable }
       if count > 1 { return .passes }
       if isMeantToBeAlone(instances) { return .notApplicable }
     }
+    let isMySQL = isMOCO || database.kind == "InnoDBCluster"
+    return alone(
+      database, of: isMariaDB ? "MariaDB" : isMySQL ? "MySQL" : "PostgreSQL", at: instances,
+      fix: isMariaDB ? fixForMariaDB : isMySQL ? fixForMySQL : nil, cluster)
+  }
+
+  private static func alone(
+    _ database: Object, of product: String, at place: Node?, fix: Fix?, _ cluster: Cluster
+  ) -> Verdict {
     if cluster.isForDevelopment(database) { return .notApplicable }
-    let product = isMariaDB ? "MariaDB" : "PostgreSQL"
-    return .fails(
-      "has only one \(product) instance", at: instances?.location,
-      fix: isMariaDB ? fixForMariaDB : nil
-    ).mitigated(
+    return .fails("has only one \(product) instance", at: place?.location, fix: fix).mitigated(
       by: cluster.traffic.sideRole(ofDatabase: database)?.reason ?? cluster.limitOfOneNode)
   }
 
-  private static func operatedDatabases(_ cluster: Cluster) -> [Object] {
-    let crunchy = cluster.objects("PostgresCluster", group: "postgres-operator.crunchydata.com")
-    return cluster.postgresClusters + crunchy + cluster.objects("MariaDB", group: "k8s.mariadb.com")
+  /// arangodb.github.io/kube-arangodb, "ArangoDeployment V1": `spec.mode` cannot be changed.
+  private static func instances(ofArangoDB database: Object, _ cluster: Cluster) -> Verdict {
+    let mode = database.spec["mode"]
+    // In a cluster, each collection has a replication factor of its own.
+    guard mode?.text == "Single" else { return .notApplicable }
+    return alone(database, of: "ArangoDB", at: mode, fix: fixForArangoDB, cluster)
   }
+
+  private static func operatedDatabases(_ cluster: Cluster) -> [Object] {
+    let kinds = [
+      ("PostgresCluster", "postgres-operator.crunchydata.com"),
+      ("PerconaPGCluster", "pgv2.percona.com"), ("MariaDB", "k8s.mariadb.com"),
+      ("MySQLCluster", "moco.cybozu.com"), ("InnoDBCluster", "mysql.oracle.com"),
+      ("ArangoDeployment", "database.arangodb.com"),
+    ]
+    // Percona's operator makes a PostgresCluster of each of its own.
+    return cluster.postgresClusters
+      + kinds.flatMap { cluster.objects($0, group: $1) }.filter { database in
+        !database.metadata["ownerReferences"].items.contains {
+          $0["kind"]?.text == "PerconaPGCluster"
+        }
+      }
+  }
+
+  private static let fixForMySQL: Fix = """
+    Run three instances on different nodes; two cannot fail over. The operator copies the data to \
+    the new ones, which need volumes of the same size.
+    """
+
+  private static let fixForArangoDB: Fix = """
+    The mode cannot be changed. Create a second ArangoDeployment with mode: Cluster, stop the \
+    writes, and move the data with arangodump and arangorestore --replication-factor 2. Then point \
+    the clients to it.
+    """
 
   private static let fixForMariaDB: Fix = """
     Back up the data, and restore it into a MariaDB that enables replication and has at least two \

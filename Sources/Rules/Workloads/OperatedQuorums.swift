@@ -84,6 +84,11 @@ extension Workloads {
       spec:
         chart: {spec: {chart: vault}}
         values: {server: {ha: {enabled: true, replicas: 2}}}
+      # fails
+      apiVersion: mysql.oracle.com/v2
+      kind: InnoDBCluster
+      metadata: {name: db}
+      spec: {instances: ↓2}
       """,
     judging: \.operatedQuorums
   ) { quorum, cluster in
@@ -155,12 +160,17 @@ extension Cluster {
     let galera = objects("PerconaXtraDBCluster", group: "pxc.percona.com").map {
       OperatedQuorum($0, "Galera member", [$0.spec["pxc"]["size"]])
     }
+    // workloads/database-instances reports a single instance.
+    let groups = objects("InnoDBCluster", group: "mysql.oracle.com")
+      .filter { $0.spec["instances"]?.int != 1 }
+      .map { OperatedQuorum($0, "MySQL member", [$0.spec["instances"]]) }
     let sets = objects("PerconaServerMongoDB", group: "psmdb.percona.com").compactMap(smallestSet)
     let vaults =
       releases(ofChart: "vault", making: "StatefulSet", "vault")
       + releases(ofChart: "openbao", making: "StatefulSet", "openbao")
     let kafkas = objects("Kafka", group: "kafka.strimzi.io").map(voters(ofKafka:))
-    return queues + mongo + galera + sets + kafkas + vaults.compactMap(voters(ofVault:))
+    let all = [queues, mongo, galera, groups, sets, kafkas, vaults.compactMap(voters(ofVault:))]
+    return all.flatMap(\.self)
   }
 
   /// Members in other clusters may vote too.

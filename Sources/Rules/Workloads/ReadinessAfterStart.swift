@@ -53,9 +53,17 @@ extension Workloads {
       ? .fails("has no readinessProbe")
       : .fails(
         "has a startupProbe, but no readinessProbe",
-        fix: Fix("Add a readinessProbe that makes the same request as the startupProbe.").adding(
+        fix: fixAfterStartupProbe(of: subject.container).adding(
           subject.container.livenessProbe == nil
             ? nil : "Give it a lower failureThreshold than the livenessProbe."))
+  }
+
+  /// The commands of RabbitMQ start a virtual machine each time (rabbitmq.com/docs/monitoring, "Health
+  /// Checks as Readiness Probes").
+  private static func fixAfterStartupProbe(of container: Container) -> Fix {
+    container.image?.baseName == "rabbitmq"
+      ? "Add a readinessProbe with tcpSocket on the port of AMQP."
+      : "Add a readinessProbe with the same request and timeoutSeconds as the startupProbe."
   }
 
   private static func concerns(_ subject: WorkloadContainer, in cluster: Cluster) -> Bool {

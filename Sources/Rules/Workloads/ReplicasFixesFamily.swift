@@ -90,7 +90,9 @@ extension Workloads {
     if workload.program?.isCache == true, evictsAnyKey(workload, cluster) {
       return """
         Do not just raise replicas: each pod would have its own keys. If its clients keep working \
-        while the cache is down or empty, waive the finding. Otherwise, add a replica with Sentinel.
+        while the cache is down or empty, waive the finding. Otherwise, add a replica and three \
+        Sentinels, with readiness probes and a PodDisruptionBudget. Clients must then ask Sentinel \
+        for the primary, because a replica rejects writes.
         """
     }
     if workload.runs(["nats"]) {

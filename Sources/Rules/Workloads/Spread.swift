@@ -134,12 +134,34 @@ extension Workloads {
         maxSkew: 1
         whenUnsatisfiable: ScheduleAnyway
         labelSelector: {matchLabels: {app: web}}
+      # fails: the affinity overrules the constraint
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: blog}
+      spec:
+        replicas: 2
+        selector: {matchLabels: {app: blog}}
+        template:
+          metadata: {labels: {app: blog}}
+          spec:
+            containers: [{name: blog, image: blog:1.0}]
+            affinity:
+              podAffinity:
+                requiredDuringSchedulingIgnoredDuringExecution:
+                - {labelSelector: {matchLabels: {app: blog}}, topologyKey: ↓kubernetes.io/hostname}
+            topologySpreadConstraints:
+            - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway, labelSelector: {matchLabels: {app: blog}}}
       """,
     judging: \.workloads, where: concerns
   ) { workload, cluster in
     let pod = workload.template
     let own = pod.spreadSelectors
     if pod.takesHostPorts { return .passes }
+    if let tie = tieToOwnPods(of: workload, in: cluster) {
+      return .fails(
+        "has a required podAffinity that keeps its replicas on one node", at: tie.location,
+        fix: fixForTiedPods)
+    }
     let terms = pod.spreadTerms.filter {
       LabelSelector($0["labelSelector"])?.matches(pod.labels) == true
     }
@@ -181,7 +203,8 @@ extension Workloads {
           "Set maxSkew to 1. Use ScheduleAnyway if pods have to start while a node or zone is down."
       )
     }
-    if !terms.isEmpty { return .passes }
+    // No term can spread pods that name their node.
+    if !terms.isEmpty { return pod.namesItsNode ? .notApplicable : .passes }
     // workloads/even-spread covers constraints that select other pods.
     if !pod.spec["topologySpreadConstraints"].items.isEmpty { return .notApplicable }
     guard let first = own.first else {
@@ -200,14 +223,32 @@ extension Workloads {
       on: own.compactMap(LabelSelector.init).flatMap { $0.values(comparedWith: pod.labels) })
   }
 
+  /// The `topologyKey` of a required term that selects the pods themselves, as the workload does. One that
+  /// asks for fewer labels may also select other pods, on other nodes.
+  private static func tieToOwnPods(of workload: Workload, in cluster: Cluster) -> Node? {
+    let own = Labels(workload.spec["selector"]["matchLabels"]).pairs
+    return workload.template.tiesToPods.first { term in
+      let wanted = Labels(term["labelSelector"]["matchLabels"])
+      guard term["namespaces"].given == nil, term["namespaceSelector"].given == nil, !own.isEmpty,
+        own.allSatisfy({ wanted[$0.key] == $0.value }),
+        let selector = LabelSelector(term["labelSelector"])
+      else { return false }
+      return cluster.workloads(selectedBy: selector, of: workload.object).map(\.name) == [
+        workload.name
+      ]
+    }?["topologyKey"]
+  }
+
   private static let fixForTiedPods: Fix = """
-    The pods are tied to a node or to other pods. First give them storage that other nodes can mount, \
-    and remove the tie. Then add topologySpreadConstraints for kubernetes.io/hostname.
+    The pods are tied to a node or to other pods. If that is for a volume, first copy its data to a new \
+    claim that other nodes can mount. Then remove the tie, and add topologySpreadConstraints for \
+    kubernetes.io/hostname.
     """
 
   private static let fixForSharedDisks: Fix = """
-    The pods share a ReadWriteOnce volume, so they cannot start on different nodes. First give them a \
-    ReadWriteMany volume, or one each. Then add topologySpreadConstraints for kubernetes.io/hostname.
+    The pods share a ReadWriteOnce volume, so they cannot start on different nodes. First copy the data \
+    to a new ReadWriteMany claim, or to one for each pod; the access modes of a claim cannot be changed. \
+    Then add topologySpreadConstraints for kubernetes.io/hostname.
     """
 
   private static func sharesDisk(_ workload: Workload, _ cluster: Cluster) -> Bool {
@@ -247,10 +288,15 @@ extension PodTemplate {
   }
 
   /// Whether the pods must all run on one node.
-  var sharesOneNode: Bool {
-    let terms = spec["affinity"]["podAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]
-    return spec["nodeName"].given != nil || spec["nodeSelector"]["kubernetes.io/hostname"] != nil
-      || terms.items.contains { $0["topologyKey"]?.text == "kubernetes.io/hostname" }
+  var sharesOneNode: Bool { namesItsNode || !tiesToPods.isEmpty }
+
+  fileprivate var namesItsNode: Bool {
+    spec["nodeName"].given != nil || spec["nodeSelector"]["kubernetes.io/hostname"] != nil
+  }
+
+  fileprivate var tiesToPods: [Node] {
+    spec["affinity"]["podAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"].items
+      .filter { $0["topologyKey"]?.text == "kubernetes.io/hostname" }
   }
 
   /// Whether two of the pods can never run on one node, because both use the same host port.

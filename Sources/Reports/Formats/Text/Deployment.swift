@@ -90,10 +90,9 @@ extension DeploymentNotes {
     var texts: [String] = []
     let refused = refused.filter { !$0.isBuilt }
     if let first = refused.first {
-      let number = Set(refused.map(\.subject)).count
-      let (count, whose) = (counted(number, "kustomization"), number == 1 ? "its" : "their")
+      let count = counted(Set(refused.map(\.subject)).count, "kustomization")
       texts.append(
-        "\(count) that cannot be built (see \(first.subject)); readable files are audited without \(whose) changes"
+        "\(count) that cannot be built (see \(first.subject)); readable files are audited, but some changes to them may be missing"
       )
     }
     if let first = forgotten.first {
