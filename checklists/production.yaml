@@ -130,6 +130,7 @@ items:
       - workloads/time-to-start
       - workloads/startup-probe
       - workloads/probe-timeouts
+      - workloads/probe-variables
       - workloads/spread-over-zones
       - workloads/no-fixed-zone
       - workloads/leaves-lost-nodes
@@ -193,6 +194,7 @@ items:
       - input/acyclic-dependencies
       - input/decrypted-secrets
       - input/earlier-definitions
+      - input/installed-flux-controllers
       - input/effective-patches
       - input/followed-names
       - input/listed-manifests
@@ -258,6 +260,7 @@ items:
       - objects/usable-sources
       - objects/ordered-syncs
       - objects/permitted-applications
+      - objects/permitted-kinds
       - objects/resolved-references
       - objects/no-trailing-newlines
       - objects/mounted-keys

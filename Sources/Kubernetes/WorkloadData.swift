@@ -105,7 +105,7 @@ extension ImageReference {
   public var isDatabase: Bool {
     if Self.databases.contains(programOfCollection ?? baseName) { return true }
     // `postgres-ha` and `mysql-server` are databases, `postgres-exporter` is not.
-    let words = baseName.pieces("-").map(String.init)
+    let words = baseName.pieces("-").map(String.init).drop { $0 == "helm" || $0 == "docker" }
     guard let first = words.first, Self.databases.contains(first) else { return false }
     return words.dropFirst().allSatisfy { Self.editions.contains($0) || Int($0) != nil }
   }

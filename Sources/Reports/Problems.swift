@@ -65,7 +65,9 @@ extension Location {
 extension Finding {
   /// `shop/Deployment/web has only one replica`.
   fileprivate var sentence: String {
-    subject == location.path.shownPath ? "\(subject): \(message)" : "\(subject) \(message)"
+    guard subject == location.path.shownPath else { return "\(subject) \(message)" }
+    // A long path would fill the line, and the place of the finding has all of it.
+    return "\(subject.utf8.count > 60 ? subject.lastPiece("/") : subject[...]): \(message)"
   }
 
   /// `shop/web`, or the name of what has no namespace.

@@ -90,7 +90,7 @@ extension OwnConfiguration {
       closes: ["apiserver/profiling", "nodes/pod-pids-limit", "nodes/graceful-node-shutdown"]
     ) { settings in
       func part(_ start: String, _ map: String) -> String {
-        document(start, settings.filter { $0.document == "the ConfigMap \(map) of kube-system" })
+        document(start, settings.filter { $0.document == "the \(map) ConfigMap in kube-system" })
       }
       let parts = [
         part(

@@ -31,6 +31,31 @@ import Testing
     #expect(found.decisive == ["berlin", "tokyo"])
   }
 
+  @Test(arguments: [
+    ("clusters: {}", ["berlin": ["a-berlin"], "tokyo": ["a-tokyo", "b-tokyo"]]),
+    ("list: {elements: [{name: berlin}]}", ["": ["a-berlin"]]),
+  ])
+  func aFolderWithTheNameOfAClusterGoesToItAlone(_ generator: String, _ all: [String: [String]]) {
+    let set = """
+      apiVersion: argoproj.io/v1alpha1
+      kind: ApplicationSet
+      metadata: {name: apps}
+      spec:
+        generators:
+        - matrix: {generators: [{\(generator)}, {git: {directories: [{path: apps/*}]}}]}
+        template:
+          spec: {source: {path: "{{path}}/{{name}}"}, destination: {server: "{{server}}"}}
+      """
+    let files = ["a/berlin", "a/tokyo", "b/base", "b/tokyo"].map {
+      ("apps/\($0)/map.yaml", Self.map($0.split(separator: "/").joined(separator: "-")))
+    }
+    #expect(read(files + [("apps.yaml", set)]).clusters == all)
+    // Argo CD runs in one of them.
+    let own = Self.application("own", "own}, destination: {name: in-cluster")
+    let more = [("apps.yaml", set + "\n---\n" + own), ("own/a.yaml", Self.map("own"))]
+    if all.count > 1 { #expect(read(files + more).clusters == all.mapValues { $0 + ["own"] }) }
+  }
+
   @Test func firstApplicationsOfDifferentNamesShareACluster() {
     let found = read(cluster("shop", root: "shop") + cluster("blog", root: "blog"))
     #expect(found.clusters == ["": ["blog", "shop"]])

@@ -36,6 +36,12 @@ import Text
     #expect(all.first?.found.files.map(\.path) == ["api/prod/a.yaml", "web/prod/a.yaml"])
   }
 
+  @Test(arguments: [("web-deploy-preview-1405", true), ("link-preview-2", false)])
+  func aPreviewHasTheNumberOfItsPullRequest(_ name: String, _ isCopy: Bool) throws {
+    let cluster = try #require(clusters([("a.yaml", Self.deployment(name, 1))])[""])
+    #expect(cluster.objects.contains(where: cluster.isForDevelopment) == isCopy)
+  }
+
   @Test func aFileForStagingNeedsItsTwin() {
     let files = ["web/app-prod", "web/app-staging", "etl/load-staging"].enumerated().map {
       SourceFile(path: "\($1).yaml", text: Self.deployment("web\($0)", 1))

@@ -12,8 +12,8 @@ import Testing
   @Test(arguments: [
     (
       Installer.kubeadm,
-      "With kubeadm, set audit-log-maxage: \"30\" in apiServer.extraArgs of the ConfigMap "
-        + "kubeadm-config of kube-system. Then run kubeadm init phase control-plane apiserver --config "
+      "With kubeadm, set audit-log-maxage: \"30\" in apiServer.extraArgs of the "
+        + "kubeadm-config ConfigMap in kube-system. Then run kubeadm init phase control-plane apiserver --config "
         + "FILE on one host at a time, where FILE has that configuration and the host's "
         + "InitConfiguration."
     ),
@@ -44,7 +44,7 @@ import Testing
 
   @Test func kubeletsAreSetByFieldsWhereTheirFileIs() throws {
     let kubeadm = try #require(setting(.kubeadm, "read-only-port", "0", of: .kubelet))
-    #expect(kubeadm.hasPrefix("With kubeadm, set readOnlyPort: 0 in the ConfigMap kubelet-config"))
+    #expect(kubeadm.hasPrefix("With kubeadm, set readOnlyPort: 0 in the kubelet-config ConfigMap"))
     let clusterAPI = try #require(setting(.clusterAPI, "read-only-port", "0", of: .kubelet))
     #expect(clusterAPI.hasPrefix("With Cluster API, set read-only-port: \"0\" in kubeletExtraArgs"))
   }
@@ -57,7 +57,7 @@ import Testing
   @Test func whatIsTakenAwayIsNamed() throws {
     let kubeadm = try #require(Installer.kubeadm.setting([.remove("max-pods")], of: .kubelet))
     #expect(
-      kubeadm.hasPrefix("With kubeadm, remove maxPods from the ConfigMap kubelet-config of kube-"))
+      kubeadm.hasPrefix("With kubeadm, remove maxPods from the kubelet-config ConfigMap in kube-"))
     let kubespray = try #require(
       Installer.kubespray.setting([.remove("token-auth-file")], of: .kubeAPIServer))
     #expect(kubespray.hasPrefix("With Kubespray, set kube_token_auth: false in group_vars"))

@@ -13,6 +13,21 @@ import YAML
     "resource \"helm_release\" \"a\" {\n  chart = \"mongodb\"\n  \(lines)\n}\n"
   }
 
+  private static func task(_ more: String) -> String {
+    "kubernetes.core.helm: {name: db, release_namespace: shop, chart_ref: acme/mongodb, chart_version: 1.2.3, \(more)}\n"
+  }
+
+  @Test(arguments: [
+    (task("values: {size: 1}"), 1), (task("values: {size: 1}") + "  when: wanted", 0),
+    (task("values: {size: 1}") + "- " + task("values: {size: 3}"), 0),
+    ("hosts: staging\n  tasks:\n  - " + task("values: {size: 1}"), 0),
+    (task("values: {size: 1}, state: absent"), 0), (task("values: '{{ chosen }}'"), 0),
+    (task("values: \"{{ lookup('file', 'db/values.yaml') | from_yaml | combine(more) }}\""), 0),
+  ])
+  func onlyCertainTasksAreJudged(_ task: String, _ count: Int) throws {
+    #expect(try releases(("roles/db/tasks/main.yml", "- " + task)).count == count)
+  }
+
   private func releases(_ files: (String, String)...) throws -> [ChartRelease] {
     try #require(clusters(files + [Self.values, ("web.yaml", Self.deployment("web", 2))])[""])
       .releases
@@ -47,6 +62,11 @@ import YAML
       releases:
       - {name: db, namespace: shop, chart: acme/mongodb, version: 1.2.3, values: [db/values.yaml]}
       """
+    ),
+    ("db/playbook.yml", "- tasks:\n  - " + task("values_files: [values.yaml]")),
+    (
+      "db/playbook.yml",
+      "- block:\n  - " + task("values: \"{{ lookup('file', 'values.yaml') | from_yaml }}\"")
     ),
   ])
   func aReleaseIsRead(_ path: String, _ text: String) throws {

@@ -36,6 +36,17 @@ import Text
     #expect((clusters([("kubeadm.yaml", text)])[""]?.limitOfOneNode != nil) == isOne)
   }
 
+  @Test func clustersOnALaptopAreOneMachine() {
+    let files = ["prod", "minikube"].flatMap {
+      [
+        ("overlays/\($0)/kustomization.yaml", "resources: [a.yaml]"),
+        ("overlays/\($0)/a.yaml", Self.deployment("web", 1)),
+      ]
+    }
+    #expect(
+      clusters(files).mapValues { $0.limitOfOneNode != nil } == ["prod": false, "minikube": true])
+  }
+
   @Test func eachTemplateOfOmniIsACluster() {
     let files = ["red", "blue"].flatMap { name in
       let template =

@@ -23,6 +23,24 @@ import Text
     #expect(try versions(("eks.tf", eks(value))) == ["1.29 eks.tf:2"])
   }
 
+  @Test(arguments: [("git.example/modules//aws/eks?ref=v2", 1), ("git.example/eks//nodes", 0)])
+  func anotherModuleForEKSIsRead(_ source: String, _ count: Int) throws {
+    let text = "module \"main\" {\n  source = \"\(source)\"\n  cluster_version = \"1.22\"\n}\n"
+    #expect(try versions(("main.tf", text)).count == count)
+  }
+
+  @Test func theLatestPatchOfAPrefixIsRead() throws {
+    let text = """
+      data "digitalocean_kubernetes_versions" "ours" {
+        version_prefix = "1.25."
+      }
+      resource "digitalocean_kubernetes_cluster" "main" {
+        version = data.digitalocean_kubernetes_versions.ours.latest_version
+      }
+      """
+    #expect(try versions(("main.tf", text)) == ["1.25 main.tf:2"])
+  }
+
   @Test(arguments: [
     "var.new ? \"1.35\" : \"1.29\"", "data.aws_eks_cluster_versions.all.latest", "null",
     "var.absent", "\"1.${var.minor}\"", "[\"1.29\"]", "local.loop",

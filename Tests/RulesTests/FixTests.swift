@@ -72,7 +72,7 @@ import Text
     ("tls/verified-kubelets", "on one node"),
     ("tls/encrypted-components", "--use-service-account-credentials"),
     ("nodes/graceful-node-shutdown", "shutdownGracePeriod: 30s"),
-    ("ha/three-control-plane-hosts", "certificate of the API server"),
+    ("ha/three-control-plane-hosts", "API server's certificate"),
     ("etcd/durable-data", "while that directory is empty"),
     ("etcd/distinct-identities", "which all hosts share"),
     ("etcd/reachable-addresses", "which all hosts share"),
@@ -258,7 +258,7 @@ import Text
       try fix("versions/current-custom-apis", text)
         == "If the installed release does not serve the new API version yet, upgrade it first, "
         + "if possible to one that serves both versions. "
-        + "Set apiVersion to cert-manager.io/v1, move acme to the solvers of the issuer "
+        + "Set apiVersion to cert-manager.io/v1, move acme to the issuer's solvers "
         + "and rename keySize to privateKey.size.")
   }
 
@@ -278,7 +278,7 @@ import Text
       + "spec: {nodeName: w-1, containers: [{name: a, image: a}]}}"
     #expect(
       try Judged.failures("objects/finished-deletions", text).first?.message.hasSuffix(
-        "the kubelet of w-1 has not stopped it") == true)
+        "the kubelet on w-1 has not stopped it") == true)
   }
 
   @Test func whatHasNoNamespaceIsTitledWithoutOne() throws {

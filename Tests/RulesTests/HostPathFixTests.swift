@@ -10,7 +10,7 @@ import Testing
       "pods/no-sensitive-host-paths", "/etc/kubernetes", "{name: a, readOnly: true}",
       "readOnly does not"
     ),
-    ("pods/no-sensitive-host-paths", "/etc/kubernetes", "{name: a}", "If the program needs"),
+    ("pods/no-sensitive-host-paths", "/etc/kubernetes", "{name: a}", "If the application needs"),
   ]) func adviceFitsTheMount(rule: String, path: String, mount: String, start: String) throws {
     let text = """
       apiVersion: v1

@@ -91,16 +91,18 @@ struct ScriptedReleases {
         case .terraform:
           TerraformBlock.all(in: file).compactMap { HelmInstallation($0, values: read) }
         case .helmfile: HelmInstallation.ofHelmfile(file, values: read)
-        case .ansible:
-          Instructions.commands(in: file).map { $0.pieces(atAnyOf: " \r\"'") }
-            .filter { $0.dropLast() == ["chart_ref:"] }
-            .map { HelmInstallation(reference: $0[1], place: file.location()) }
+        case .ansible: HelmInstallation.ofPlaybook(file, values: read)
         }
       all += own.map { (tool, $0) }
     }
     let scripted = Set(all.filter { $0.0 != .readme }.map(\.1.chart))
     all.removeAll { $0.0 == .readme && scripted.contains($0.1.chart) }
     for index in all.indices where all[index].0 == .readme { all[index].1.version = nil }
+    // Which of several tasks for a release runs last depends on the inventory.
+    let tasks = Dictionary(grouping: all.indices.filter { all[$0].0 == .ansible }) {
+      all[$0].1.identity
+    }
+    for index in tasks.values.filter({ $0.count > 1 }).joined() { all[index].1.values.append(nil) }
     return all
   }
 
@@ -158,7 +160,9 @@ struct ScriptedReleases {
         self = isText ? .readme : .shell
       } else if path.hasSuffix(".tf"), bytes.holds("\"helm_release\"") {
         self = .terraform
-      } else if path.holds("tasks/") || path.holds("playbook"), bytes.holds("chart_ref:") {
+      } else if path.holds("tasks/") || path.holds("playbook"), bytes.holds("chart_ref:"),
+        !path.holds("molecule/")
+      {
         self = .ansible
       } else if LocalCharts.listsReleases(file) {
         self = .helmfile

@@ -1,4 +1,4 @@
-import Kubernetes
+public import Kubernetes
 import Kustomize
 public import Text
 
@@ -107,6 +107,8 @@ public struct DeploymentNotes: Sendable {
   var restoredFiles: Set<String> = []
   /// By the path of a file that is deployed as it is, the GitOps objects that take it.
   public var sourcesOfFiles: [String: Set<String>] = [:]
+  /// By `key(of:)` an Application, the paths of the files and kustomizations that it deploys.
+  public var filesOfApplications: [String: Set<String>] = [:]
   /// The namespaces that Argo CD creates for the folders that it deploys, with their labels.
   var createdNamespaces: [String: Labels] = [:]
   /// What the whole repository says about the objects of Flux.
@@ -221,6 +223,11 @@ extension DeploymentNotes {
     .lostPatch:
       "Check that the patch is still wanted, then put a line with --- before its first line.",
   ]
+
+  /// What tells an Application from its namesakes. Its namespace may be set only when it is deployed.
+  public static func key(of application: Object) -> String {
+    "\(application.name) \(application.location.outermost.description)"
+  }
 
   /// Keeps what a build tells beside its objects.
   mutating func add(_ build: Build) {

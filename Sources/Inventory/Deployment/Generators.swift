@@ -45,6 +45,18 @@ enum Generators {
     return names.compactMapValues { $0.count == 1 ? $0.first : nil }.filter { !$0.value.holds("*") }
   }
 
+  /// Whether the path ends in the name of the cluster to which a cluster generator deploys it, as
+  /// `{{path}}/{{name}}` does with the destination `{{server}}`.
+  static func endsInCluster(_ template: String, to cluster: String, _ generators: [Node]) -> Bool {
+    let all = generators.flatMap { $0["matrix"] == nil ? [$0] : $0["matrix"]["generators"].items }
+    // Lists and files may have a parameter of the same name.
+    guard all.contains(where: { $0["clusters"] != nil }),
+      all.allSatisfy({ $0["clusters"] != nil || $0["git"]["directories"] != nil })
+    else { return false }
+    let own = ["name": "/", "nameNormalized": "/", "server": "/"]
+    return filled(cluster, own) == "/" && filled(String(template.lastPiece("/")), own) == "/"
+  }
+
   /// The parameters of the Applications, by the path that each deploys.
   static func byPath(_ template: String, _ generators: [Node], _ files: Files) -> [String:
     [Parameters]]

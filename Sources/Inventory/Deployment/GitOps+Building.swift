@@ -35,10 +35,18 @@ extension GitOps {
       return folders(path, below: above)
     }
     if object.isElsewhere { return [] }
-    let (found, excluded) = (
-      folders(path, below: tops, with: object.markerFiles), object.excludedFolders
-    )
+    var found = folders(path, below: tops, with: object.markerFiles)
+    let excluded = object.excludedFolders
     if let folder = found.first, isForeign(path, of: object, at: folder) { return [] }
+    if object.hasFolderPerCluster {
+      let overlays = found.compactMap(tree.kustomization)
+      found.removeAll { folder in
+        let name = TreePath.lastPart(folder)
+        return ["base", "bases", "components"].contains(name)
+          || ["common", "shared"].contains(name)
+            && overlays.contains { $0.bytes.holds("../common") || $0.bytes.holds("../shared") }
+      }
+    }
     guard path.holds("*"), !excluded.isEmpty else { return found }
     // argo-cd, `applicationset/generators/git.go`: patterns match the whole path from the top.
     let depth = path.pieces("/").count { $0 != "." }

@@ -162,6 +162,12 @@ extension GitOps {
       root.root.cluster = GitOpsObject.ownCluster
       roots.append(root)
     }
+    // Any of these may be the one in which Argo CD runs.
+    if !clustersOfFolders.isEmpty, !clustersOfFolders.contains(GitOpsObject.ownCluster) {
+      for index in roots.indices where roots[index].root.cluster == GitOpsObject.ownCluster {
+        roots[index].root.cluster = ""
+      }
+    }
     for var note in lost {
       note.doubt = "the object may be left over"
       let folder = Root(title: note.place.path).clusterFolder

@@ -65,6 +65,8 @@ struct GitOps {
   private var needed: [(step: String, path: NeededPath)] = []
   /// The places of the objects that have led to a folder.
   private var followed: Set<Location> = []
+  /// The clusters that are known only by the names of their folders.
+  private(set) var clustersOfFolders: Set<String> = []
   var notes = DeploymentNotes()
   /// The paths in the tree of all files that something deploys as they are.
   var taken: Set<String> = []
@@ -214,7 +216,8 @@ struct GitOps {
     if isNew {
       variants[subject, default: []].append(changes)
       var step = deployed(folder, by: object)
-      (step.subject, step.destination) = (subject, object.destination(of: path))
+      (step.subject, step.destination) = (subject, object.destination(of: folder, at: path))
+      if object.hasFolderPerCluster { clustersOfFolders.insert(TreePath.lastPart(folder)) }
       step.mistakes += object.refusedVariables
       step.namespace = namespace
       step.labelsOfNamespace = object.labelsOfCreatedNamespace
@@ -224,6 +227,10 @@ struct GitOps {
       // The templates of a chart have conditions.
       for file in step.files where file.origins == nil && !file.path.holds("templates/") {
         notes.sourcesOfFiles[file.path, default: []].insert(subject)
+      }
+      if object.object.kind == "Application" {
+        notes.filesOfApplications[DeploymentNotes.key(of: object.object), default: []].formUnion(
+          step.files.map(\.path))
       }
       steps[key] = step
     }

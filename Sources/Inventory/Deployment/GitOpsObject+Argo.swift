@@ -17,6 +17,28 @@ extension GitOpsObject {
     return level.holds("{{") || hasPlaceholder(level) ? Labels(nil) : labels
   }
 
+  /// The folders for which an ApplicationSet makes no Application, although another pattern has them.
+  var excludedFolders: [Glob] {
+    // Each generator has its own exceptions, and another one may take the folder.
+    let generators = gitGenerators
+    guard generators.count == 1 else { return [] }
+    return generators[0]["directories"].items.filter { $0["exclude"]?.bool == true }
+      .compactMap { $0["path"]?.string.map { Glob($0.utf8) } }
+  }
+
+  private var gitGenerators: [Node] {
+    let generators = object.spec["generators"].items
+    let inner = generators.flatMap { ($0["matrix"] ?? $0["merge"])["generators"].items }
+    return (generators + inner).compactMap { $0["git"] }
+  }
+
+  /// The names of the files for each of which an ApplicationSet makes an Application.
+  var markerFiles: [Glob] {
+    gitGenerators.flatMap { $0["files"].items }.compactMap { file in
+      file["path"]?.string.map { Glob($0.lastPiece("/").utf8) }
+    }
+  }
+
   /// Whether its controller creates a deleted object again without a commit: Flux always does, Argo CD
   /// with `selfHeal`.
   var restoresObjects: Bool {

@@ -42,6 +42,8 @@ struct GitOpsObject {
   private var pathOfTemplate: String?
   /// The clusters of the paths that an ApplicationSet makes for one cluster each.
   private var destinations: [String: String] = [:]
+  /// Whether each folder that it deploys has the name of its cluster.
+  private(set) var hasFolderPerCluster = false
   /// The parameters for each of the `paths`, where the namespace is made of them.
   private var parameters: [String: [Generators.Parameters]] = [:]
 
@@ -52,9 +54,10 @@ struct GitOpsObject {
   /// one after the other, nil for Flux.
   var destination: String? { writtenDestination.map(Self.cluster) }
 
-  /// The same for one of the `paths`.
-  func destination(of path: String) -> String? {
-    destinations[path].map(Self.cluster) ?? destination
+  /// The same for a folder of one of the `paths`.
+  func destination(of folder: String, at path: String) -> String? {
+    if hasFolderPerCluster { return TreePath.lastPart(folder) }
+    return destinations[path].map(Self.cluster) ?? destination
   }
 
   /// The namespace in which Argo CD puts the objects of a folder that name none; nil if it
@@ -125,28 +128,6 @@ struct GitOpsObject {
 
   /// Whether its paths are made for each of many clusters.
   var isTemplate: Bool { object.kind == "ApplicationSet" }
-
-  /// The folders for which an ApplicationSet makes no Application, although another pattern has them.
-  var excludedFolders: [Glob] {
-    // Each generator has its own exceptions, and another one may take the folder.
-    let generators = gitGenerators
-    guard generators.count == 1 else { return [] }
-    return generators[0]["directories"].items.filter { $0["exclude"]?.bool == true }
-      .compactMap { $0["path"]?.string.map { Glob($0.utf8) } }
-  }
-
-  private var gitGenerators: [Node] {
-    let generators = object.spec["generators"].items
-    let inner = generators.flatMap { ($0["matrix"] ?? $0["merge"])["generators"].items }
-    return (generators + inner).compactMap { $0["git"] }
-  }
-
-  /// The names of the files for each of which an ApplicationSet makes an Application.
-  var markerFiles: [Glob] {
-    gitGenerators.flatMap { $0["files"].items }.compactMap { file in
-      file["path"]?.string.map { Glob($0.lastPiece("/").utf8) }
-    }
-  }
 
   var title: String { "\(object.kind)/\(object.name)" }
 
@@ -281,6 +262,7 @@ struct GitOpsObject {
     if path.holds("{{") { paths = Generators.paths(of: path, generators, files) }
     if let cluster = writtenDestination, cluster.holds("{{") {
       destinations = Generators.destinations(of: path, to: cluster, generators, files)
+      hasFolderPerCluster = Generators.endsInCluster(path, to: cluster, generators)
     }
     if application["destination"]["namespace"]?.string?.holds("{{") == true {
       parameters = Generators.byPath(path, generators, files)

@@ -27,18 +27,18 @@ enum Kubeadm: InstallerFacts {
     case .etcd: step = "run \(phase) etcd local --config FILE \(oneByOne)"
     case .kubelet:
       return OptionMapping(
-        "the ConfigMap kubelet-config of kube-system", arguments: .init("", .fields),
+        "the kubelet-config ConfigMap in kube-system", arguments: .init("", .fields),
         step: "run kubeadm upgrade node phase kubelet-config and restart the kubelet on each node")
     case .kubeProxy:
       return OptionMapping(
-        "the ConfigMap kube-proxy of kube-system", arguments: .init("", .fields),
+        "the kube-proxy ConfigMap in kube-system", arguments: .init("", .fields),
         step: "run kubectl -n kube-system rollout restart daemonset kube-proxy")
     case .cloudControllerManager: return nil
     }
     // Arguments are a map up to v1beta3.
     let hasPairs = configurations.contains { $0.apiVersion == "kubeadm.k8s.io/v1beta4" }
     return options(
-      of: program, in: "the ConfigMap kubeadm-config of kube-system", step: step,
+      of: program, in: "the kubeadm-config ConfigMap in kube-system", step: step,
       hasPairs ? .pairs : .strings)
   }
 

@@ -70,8 +70,10 @@ struct TerraformBlock {
       {
         let start = code[(sign + 1)...].firstIndex { $0 > 0x20 && $0 != UInt8(ascii: "\"") }
         // Of an expression, it is only known that it is there.
+        // The address of a module may end in `?ref=v1`.
+        let hasQuery = name == "source" && attribute.dropFirst().first?.holds("?") == true
         let isPlain = attribute.count == 2 && !code[sign...].contains(UInt8(ascii: "["))
-        let text = isPlain ? attribute.last ?? "" : ""
+        let text = isPlain || hasQuery ? attribute.dropFirst().first ?? "" : ""
         blocks[index].values[name] = Value(
           text: text,
           location: file.location(at: bytes.startIndex + (start ?? sign), length: text.utf8.count))

@@ -23,6 +23,8 @@ struct TerraformClusters {
   private struct Module {
     var locals: [Substring: Value] = [:]
     var defaults: [Substring: Value] = [:]
+    /// The `version_prefix` of each data source, by the expression for its latest version.
+    var prefixes: [Substring: Value] = [:]
     /// The attributes of the `.tfvars` files in the folder and in those below that are no modules.
     var assignments: [TerraformBlock] = []
     /// The blocks that call it.
@@ -53,7 +55,8 @@ struct TerraformClusters {
     let files = found.files.filter {
       [".tf", ".tofu", ".tfvars"].contains(where: $0.path.hasSuffix)
     }
-    guard files.contains(where: { $0.bytes.holds("_cluster\"") || $0.bytes.holds("-modules/") })
+    guard
+      files.contains(where: { ["_cluster\"", "-modules/", "/eks"].contains(where: $0.bytes.holds) })
     else { return }
     knowsAllVersions = !found.files.contains {
       $0.path.hasSuffix(".tfvars.json") || $0.path.hasSuffix(".tf.json")
@@ -61,6 +64,11 @@ struct TerraformClusters {
     for file in files { ranks[file.path] = rank(of: file.path) }
     let blocks = files.sorted { $0.path < $1.path }.flatMap(TerraformBlock.all)
     for block in Self.overridden(blocks.filter { !$0.labels.isEmpty }) { add(block) }
+    // Beside a cluster that is certainly one, a module called `eks` may only add to it.
+    if !clusters.allSatisfy(\.callsOtherEKS), clusters.contains(where: \.callsOtherEKS) {
+      clusters.removeAll(where: \.callsOtherEKS)
+      knowsAllVersions = false
+    }
     for block in blocks where block.file.path.hasSuffix(".tfvars") && block.labels.isEmpty {
       let above = TreePath.folders(above: block.file.path)
       if let folder = above.first(where: { modules[$0] != nil }) {
@@ -101,6 +109,10 @@ struct TerraformClusters {
       modules[block.folder]?.locals.merge(block.values) { _, new in new }
     } else if block.labels.first == "variable", let name = block.labels.last {
       modules[block.folder]?.defaults[name] = block.values["default"]
+    } else if block.labels.first == "data", let prefix = block.values["version_prefix"] {
+      let latest = block.labels.joined(separator: ".") + ".latest_version"
+      modules[block.folder]?.prefixes[latest[...]] = Value(
+        text: prefix.text.dropLast(prefix.text.hasSuffix(".") ? 1 : 0), location: prefix.location)
     }
     let source = block.source
     if source.hasPrefix("."), let folder = TreePath.join(block.folder, String(source)) {
@@ -109,7 +121,7 @@ struct TerraformClusters {
     let isModule =
       (source.holds("/eks/aws") || source.holds("/kubernetes-engine/"))
       && (source.holds("-cluster") || !source.holds("//"))
-    if isModule || Self.resources[block.resourceType] != nil {
+    if isModule || block.callsEKS || Self.resources[block.resourceType] != nil {
       clusters.append(block)
     } else if !source.hasPrefix("."),
       block.values["cluster_version"] ?? block.values["kubernetes_version"] != nil
@@ -121,8 +133,7 @@ struct TerraformClusters {
   private mutating func findVersions(for names: (own: String, all: [String])) {
     var found: [TerraformVersion] = []
     for cluster in clusters where mayBeForProduction(cluster) {
-      let isOfEKS =
-        cluster.source.hasSuffix("/eks/aws") || cluster.resourceType == "aws_eks_cluster"
+      let isOfEKS = cluster.callsEKS || cluster.resourceType == "aws_eks_cluster"
       let values = cluster.versionThatStays(Self.resources).map {
         literals(of: $0, in: cluster.folder)
       }
@@ -189,8 +200,9 @@ struct TerraformClusters {
   {
     let name = value.text.lastPiece(".")
     guard spend(depth), let module = modules[folder] else { return [(value, false)] }
-    if value.text == "local.\(name)", let local = module.locals[name] {
-      return literals(of: local, in: folder, depth: depth + 1)
+    if let next = value.text == "local.\(name)" ? module.locals[name] : module.prefixes[value.text]
+    {
+      return literals(of: next, in: folder, depth: depth + 1)
     }
     guard value.text == "var.\(name)" else { return [(value, false)] }
     let usual = module.defaults[name] ?? value
@@ -232,6 +244,13 @@ extension TerraformBlock {
   /// The module that the block calls; empty for other blocks.
   fileprivate var source: Substring { labels.first == "module" ? values["source"]?.text ?? "" : "" }
 
+  fileprivate var callsEKS: Bool { source.hasSuffix("/eks/aws") || callsOtherEKS }
+
+  /// Whether it calls a module named `eks` in another repository.
+  fileprivate var callsOtherEKS: Bool {
+    !source.hasPrefix(".") && source.prefix { $0 != "?" }.hasSuffix("/eks")
+  }
+
   /// Whether it may create nothing.
   fileprivate var isConditional: Bool {
     values["count"].map { $0.text != "1" } ?? false || values["for_each"] != nil
@@ -248,8 +267,7 @@ extension TerraformBlock {
     if hasChannel || hasStandardSupport { return nil }
     // Version 21 of the module for EKS has renamed its variable.
     let names: [Substring] =
-      source.hasSuffix("/eks/aws")
-      ? ["cluster_version", "kubernetes_version"] : [attributes[resourceType] ?? ""]
+      callsEKS ? ["cluster_version", "kubernetes_version"] : [attributes[resourceType] ?? ""]
     guard let name = names.first(where: { values[$0] != nil }),
       ignored.isDisjoint(with: [name, "all"])
     else { return nil }

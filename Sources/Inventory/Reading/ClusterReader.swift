@@ -53,7 +53,8 @@ public enum ClusterReader {
       draft.inputs.unreadable.append(.init(message: error.reason, location: file.location()))
     }
     // Sorted by path, so that the order of the arguments does not matter.
-    readFiles(found.files.sorted { $0.path < $1.path }, found.memory, into: &draft)
+    readFiles(
+      found.files.sorted { $0.path < $1.path }, named: found.named, found.memory, into: &draft)
     DumpedObjects.removeCopies(from: &draft.objects)
     ScriptMarkers.findTemplates(among: found.files, in: &draft)
     attachFiles(found, to: &draft)
@@ -69,7 +70,8 @@ public enum ClusterReader {
     let readme = Readme(in: found)
     draft.inputs.isHomeLab = readme?.describesHomeLab == true
     draft.inputs.isOneMachine =
-      readme?.describesOneNode == true || draft.configurations.contains(where: NodeRemarks.isAlone)
+      NodeRemarks.isOnLaptop(found) || readme?.describesOneNode == true
+      || draft.configurations.contains(where: NodeRemarks.isAlone)
       || found.speaksOfOneNode && !found.deployment.hasOtherClusters
         && readme?.tellsOfMoreNodes != true
     draft.inputs.unusedCertificates = ForgottenCertificates.places(in: draft, among: found.files)
@@ -148,12 +150,12 @@ public enum ClusterReader {
   }
 
   static func readFiles(
-    _ files: [SourceFile], _ memory: ReadMemory, into draft: inout Draft
+    _ files: [SourceFile], named: [String] = [], _ memory: ReadMemory, into draft: inout Draft
   ) {
     var documents: [(stream: Stream, file: SourceFile)] = []
     var copies = FolderCopies()
     var read: [SourceFile] = []
-    let templates = YAMLTemplates(among: files)
+    let templates = YAMLTemplates(among: files, named: named)
     for file in files {
       readPath(of: file, into: &draft)
       // kubeadm upgrade keeps the former manifests and configurations there.

@@ -7,12 +7,15 @@ struct YAMLTemplates {
   /// The folders of which ytt reads all files. Overlays also change those without instructions.
   private var folders: Set<Substring> = []
 
-  init(among files: [SourceFile]) {
-    let signs: [StaticString] = ["#@overlay/match", "#@data/values"]
+  init(among files: [SourceFile], named: [String]) {
+    // Indented, they may be the text of a Secret, as for Carvel's packages.
+    let signs: [StaticString] = ["\n#@overlay/match", "\n#@data/values"]
     for file in files where Self.isOfYtt(file) {
-      guard signs.contains(where: { file.bytes.holds($0) }) else { continue }
+      guard signs.contains(where: ([0x0A] + file.bytes).holds) else { continue }
       // In the folder that the user named, there is more than one project.
-      if let folder = Self.parent(of: file.path[...]), folder.utf8.contains(UInt8(ascii: "/")) {
+      if let folder = Self.parent(of: file.path[...]),
+        SetAside.part(of: file.path, below: named).holds("/")
+      {
         folders.insert(folder)
       }
     }

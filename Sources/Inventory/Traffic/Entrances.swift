@@ -102,7 +102,7 @@ extension Labels {
 
 /// Whether a rule of Traefik matches only clients from some addresses.
 public func admitsKnownAddresses(_ rule: String) -> Bool {
-  rule.holds("ClientIP(") && !["||", "!ClientIP", "/0`"].contains(where: rule.holds)
+  rule.holds("ClientIP(") && !["||", "!ClientIP", "!(", "/0`"].contains(where: rule.holds)
 }
 
 /// What the extension in a filter of Gateway API does stands in its name, or nowhere here.
@@ -119,7 +119,8 @@ private func checksClients(_ filter: Node) -> Bool {
     || !checks.isDisjoint(with: words) && others.isDisjoint(with: words)
 }
 
-private func areNarrow(_ ranges: [Substring]) -> Bool {
+/// Whether there are address ranges, and none of them is half of the internet or more.
+public func areNarrow(_ ranges: [Substring]) -> Bool {
   !ranges.isEmpty && !ranges.contains { $0.hasSuffix("/0") || $0.hasSuffix("/1") }
 }
 

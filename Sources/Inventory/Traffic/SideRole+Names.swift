@@ -1,6 +1,6 @@
 public import Kubernetes
 import Text
-import YAML
+public import YAML
 
 // What names, images and classes say about the role of a workload.
 extension Object {
@@ -23,12 +23,23 @@ extension Object {
             $0.text.map { String($0.lastPiece("/")) }
           }
     return !ways.isEmpty && annotations["tailscale.com/funnel"] != "true"
-      && ways.allSatisfy { way in
-        way == "ts"
-          || (way ?? "").pieces("-").contains {
-            ["internal", "private", "tailscale", "vpn", "lan"].contains($0)
-          }
-      }
+      && ways.allSatisfy { soundsPrivate($0 ?? "") }
+  }
+}
+
+/// Whether it is a private address, or a name such as `nginx-internal`.
+public func soundsPrivate(_ text: String) -> Bool {
+  text == "ts" || TrafficFacts.isPrivate(address: text)
+    || text.lowercased().pieces { !$0.isLetter }.contains { word in
+      word == "lan" || ["internal", "private", "tailscale", "vpn"].contains(where: word.hasSuffix)
+    }
+}
+
+/// Whether one of the annotations asks for a load balancer in a private network.
+public func arePrivate(_ annotations: Node?) -> Bool {
+  annotations.entries.contains {
+    let value = $0.value.text ?? ""
+    return soundsPrivate(value) || soundsPrivate($0.key) && value != "false"
   }
 }
 

@@ -98,9 +98,10 @@ struct DevelopmentCopies: Sendable {
   /// What the copies of an object in several namespaces have in common.
   private static func source(of object: Object) -> String { "\(object.kind)/\(object.name)" }
 
-  /// Whether the pull request generator of Argo CD fills its number into the name.
+  /// Whether the name has the number of a pull request, or Argo CD's generator fills one in.
   private static func isOfPullRequest(_ name: String) -> Bool {
-    name.holds("{{")
+    if name.holds("deploy-preview-"), Int(name.lastPiece("-")) != nil { return true }
+    return name.holds("{{")
       && ["{{number}}", "{{.number}}"].contains(where: name.replacing(" ", with: "").holds)
   }
 

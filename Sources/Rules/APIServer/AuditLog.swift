@@ -29,12 +29,12 @@ extension APIServer {
         // Every release mounts this directory (docs/cluster_spec.md, "Audit Logging").
         .kops: """
         Add an audit policy to spec.fileAssets of the Cluster, without roles and with path: \
-        /srv/kubernetes/kube-apiserver/audit/policy-config.yaml. In spec.kubeAPIServer, \
-        set auditPolicyFile to that path, auditLogPath to /var/log/kube-apiserver-audit.log, \
-        auditLogMaxAge: 30, auditLogMaxBackups: 10 and auditLogMaxSize: 100. To \
-        use a webhook instead of a log file, set auditWebhookConfigFile to a file in the directory \
-        of the policy. Then run kops update cluster --yes and kops rolling-update cluster --yes. \
-        nodeup mounts both directories.
+        /srv/kubernetes/kube-apiserver/audit/policy-config.yaml. In spec.kubeAPIServer, set \
+        auditPolicyFile to that path, auditLogPath to /var/log/kube-apiserver-audit.log, \
+        auditLogMaxAge: 30, auditLogMaxBackups: 10 and auditLogMaxSize: 100. To use a webhook \
+        instead of a log file, set auditWebhookConfigFile to a file in the policy's directory. \
+        Then run kops update cluster --yes and kops rolling-update cluster --yes. nodeup mounts \
+        both directories.
         """,
         // kubespray roles/kubernetes/control-plane/defaults/main/main.yml.
         .kubespray: """
@@ -88,7 +88,7 @@ extension APIServer {
       if cluster.installer == .rke2, server.source == .installer, cluster.auditPolicies.isEmpty,
         policy.location.offset == server.location.offset
       {
-        return .notAssessed(missing: .other("the audit policy of RKE2"))
+        return .notAssessed(missing: .other("the RKE2 audit policy"))
       }
       return .passes
     case (true, nil):

@@ -15,7 +15,7 @@ extension APIServer {
       matching rule are not recorded.
       """,
     fix: """
-      Use level: None only for certain system users and health checks, and end the policy with a \
+      Use level: None only for specific system users and health checks, and end the policy with a \
       rule that contains only level: Metadata.
       """,
     aliases: ["CIS 3.2.2", "C-0161", "audit_profile_set"],

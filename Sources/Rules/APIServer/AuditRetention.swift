@@ -9,8 +9,8 @@ extension APIServer {
     problem: "Bad audit log retention",
     severity: .low,
     why: """
-      Intrusions are often found weeks later, when a short audit log is already deleted. A log \
-      that is never deleted fills the disk of the control-plane host, which stops etcd.
+      Intrusions are often found weeks later, after a short-lived audit log is gone. A log that is \
+      never deleted fills the disk of the control-plane host, which stops etcd.
       """,
     fix: Fix(
       """

@@ -13,12 +13,12 @@ extension APIServer {
     why: """
       Anyone who can create Services can set any address in externalIPs and receive the traffic \
       that nodes and pods send to it (CVE-2020-8554). Some tools wrongly recommend disabling the \
-      plugin DenyServiceExternalIPs.
+      DenyServiceExternalIPs plugin.
       """,
     fix: Fix(
       """
       Add DenyServiceExternalIPs to --enable-admission-plugins if no Service needs externalIPs. \
-      Otherwise, allow only certain addresses with a ValidatingAdmissionPolicy on spec.externalIPs.
+      Otherwise, allow only specific addresses with a ValidatingAdmissionPolicy on spec.externalIPs.
       """,
       .set("enable-admission-plugins")),
     aliases: ["CIS 1.2.3", "C-0115", "C-0283", "KCV-0003"],
@@ -52,7 +52,7 @@ extension APIServer {
     let fix: Fix? =
       server.isBefore(21)
       ? """
-      Reject Services with externalIPs with an admission webhook. Kubernetes 1.20 and older have \
+      Use an admission webhook to reject Services with externalIPs. Kubernetes 1.20 and older have \
       no plugin for it.
       """ : server.fix(adding: "DenyServiceExternalIPs")
     return server.verdictOnAbsence(

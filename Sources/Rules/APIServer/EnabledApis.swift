@@ -13,8 +13,8 @@ extension APIServer {
       """,
     fix: """
       Remove the entry from --runtime-config. To turn off unstable APIs, use api/alpha=false. Add \
-      api/beta=false only from Kubernetes 1.29 on: before, API priority and fairness needs a beta \
-      API.
+      api/beta=false only from Kubernetes 1.29 on: before that, API priority and fairness needs a \
+      beta API.
       """,
     needs: [.apiServer],
     examples: """

@@ -15,9 +15,9 @@ extension APIServer {
       """,
     fix: """
       Add an entry for configmaps with the same providers as for secrets, but identity first, on \
-      all control-plane hosts. A kms provider needs another name there. When all API servers use \
-      it, move identity to the end and rewrite the ConfigMaps: \
-      kubectl get configmaps -A -o json | kubectl replace -f -.
+      all control-plane hosts. A kms provider needs a different name there. When all API servers \
+      use it, move identity to the end and rewrite the ConfigMaps: kubectl get configmaps -A -o \
+      json | kubectl replace -f -.
       """,
     examples: """
       # passes

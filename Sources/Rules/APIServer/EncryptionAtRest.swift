@@ -27,10 +27,10 @@ extension APIServer {
         // roles/kubernetes/control-plane/templates/secrets_encryption.yaml.j2 has identity last.
         .kubespray: """
         Set kube_encrypt_secret_data: true in group_vars, and run ansible-playbook \
-        upgrade-cluster.yml with the current kube_version. Change no Secrets until it ends: an API \
-        server that is not yet changed cannot read new ones. Then rewrite the Secrets: kubectl get \
-        secrets -A -o json | kubectl replace -f -. Keep a copy of the key, which is in the folder \
-        credentials of the inventory. Keep that folder out of Git.
+        upgrade-cluster.yml with the current kube_version. Do not change Secrets until it ends: an \
+        API server not yet updated cannot read new ones. Then rewrite the Secrets: kubectl get \
+        secrets -A -o json | kubectl replace -f -. Keep a copy of the key, which is in the \
+        inventory's credentials folder. Keep that folder out of Git.
         """,
         // docs.k3s.io/cli/secrets-encrypt, "Enable Secrets Encryption on an Existing Cluster"
         .k3s: """

@@ -80,7 +80,7 @@ extension APIServer {
         at: slip.location,
         fix: """
           Add an entry for secrets with identity first and an encrypting provider second, on all \
-          hosts. A kms provider needs another name there. When all API servers use it, move \
+          hosts. A kms provider needs a different name there. When all API servers use it, move \
           identity to the end, and restart them one at a time. Then rewrite the Secrets: kubectl \
           get secrets -A -o json | kubectl replace -f -.
           """

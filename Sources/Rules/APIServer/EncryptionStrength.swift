@@ -10,7 +10,7 @@ extension APIServer {
     problem: "Cipher needs frequent key rotation",
     severity: .medium,
     why: """
-      After 200,000 writes with the same aesgcm key, anyone with a backup of etcd may be able to \
+      After 200,000 writes with the same aesgcm key, anyone with an etcd backup may be able to \
       decrypt Secrets and forge others. Nonces can then repeat, and Kubernetes does not count the \
       writes.
       """,

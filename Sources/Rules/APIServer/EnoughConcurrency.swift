@@ -5,7 +5,7 @@ extension APIServer {
   static let enoughConcurrency = Rule(
     "apiserver/enough-concurrency",
     title: "The API server handles enough requests at once",
-    problem: "Limit for concurrent requests is too low",
+    problem: "Limit on concurrent requests is too low",
     severity: .high,
     why: """
       Controllers, kubelets and leader elections share these requests. With only a few, they wait \

@@ -16,7 +16,7 @@ extension APIServer {
     fix: Fix(
       """
       Enable EventRateLimit only if you have had floods of events. Add it to \
-      --enable-admission-plugins, and set its limits in the file of --admission-control-config-file.
+      --enable-admission-plugins, and set its limits in the --admission-control-config-file.
       """,
       .set("enable-admission-plugins"),
       .set("admission-control-config-file")),

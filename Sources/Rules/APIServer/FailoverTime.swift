@@ -9,8 +9,8 @@ extension APIServer {
     severity: .low,
     why: """
       Pods stay on a failed node until their toleration time ends, which is 300 seconds by \
-      default. A longer time extends the outage of workloads with one replica. A few seconds move \
-      all pods of a node during a short network failure.
+      default. A longer time extends the outage of workloads with one replica. With only a few \
+      seconds, a brief network failure evicts all pods from a node.
       """,
     fix: Fix(
       """

@@ -49,7 +49,7 @@ extension APIServer {
     }
     guard let policy = plugin["configuration"]["imagePolicy"] else {
       return .notAssessed(
-        missing: .other("the configuration file of the ImagePolicyWebhook plugin"))
+        missing: .other("the ImagePolicyWebhook plugin's configuration file"))
     }
     guard let allow = policy["defaultAllow"], allow.bool == true else { return .passes }
     return .fails("allows every image while the webhook is unavailable", at: allow.location)

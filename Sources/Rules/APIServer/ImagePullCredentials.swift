@@ -8,9 +8,9 @@ extension APIServer {
     problem: "Cached private images are open to every pod",
     severity: .info,
     why: """
-      A pod can use a private image that is already on its node without credentials for the \
-      registry. Kubelets check these credentials from 1.35 on. AlwaysPullImages, which benchmarks \
-      recommend, prevents it too, but then no pod can start while the registry is down.
+      A pod can use a private image that is already on its node without registry credentials. \
+      Kubelets check these credentials from 1.35 on. AlwaysPullImages, which benchmarks recommend, \
+      prevents it too, but then no pod can start while the registry is down.
       """,
     fix: """
       Upgrade the cluster to 1.35, the control plane first and one minor version at a time; its \

@@ -14,7 +14,7 @@ extension APIServer {
       An API server reaches its KMS plugin through a socket on its own host. Without the plugin, it \
       can neither read nor write the encrypted resources.
       """,
-    fix: "Copy the manifest of the plugin, and the files that it mounts, to this host.",
+    fix: "Copy the plugin's manifest, and the files that it mounts, to this host.",
     examples: """
       # fails: only another host runs the plugin
       -- hosts/cp-1/etc/kubernetes/manifests/kube-apiserver.yaml --

@@ -11,8 +11,8 @@ extension APIServer {
     problem: "KMS provider uses the v1 API",
     severity: .high,
     why: """
-      Since Kubernetes 1.29, an API server with a KMS v1 provider does not start unless the \
-      feature gate KMSv1 is enabled. KMS v1 is deprecated since 1.28 and calls the KMS plugin for \
+      Since Kubernetes 1.29, an API server with a KMS v1 provider does not start unless the KMSv1 \
+      feature gate is enabled. KMS v1 has been deprecated since 1.28 and calls the KMS plugin for \
       every object.
       """,
     fix: """
@@ -20,7 +20,7 @@ extension APIServer {
       as a second provider on all control-plane hosts. When all API servers use it, put it first \
       and restart them one at a time. Rewrite all resources that the entry lists, not only \
       Secrets, before you remove the v1 provider. Until then, Kubernetes 1.29 and later need the \
-      feature gate KMSv1=true.
+      KMSv1=true feature gate.
       """,
     examples: """
       -- EncryptionConfiguration --
@@ -80,11 +80,11 @@ extension APIServer {
       }
       let reason =
         if minor < 29 || hasGate {
-          "which is deprecated since 1.28"
+          "which was deprecated in 1.28"
         } else if cluster.version == nil {
-          "which needs the feature gate KMSv1 from 1.29 on"
+          "which needs the KMSv1 feature gate from 1.29 on"
         } else {
-          "which is disabled since 1.29, so the API server does not start"
+          "which is disabled as of 1.29, so the API server does not start"
         }
       return .fails("uses KMS v1, \(reason)", at: old.location)
     }

@@ -11,8 +11,8 @@ extension APIServer {
     problem: "Long KMS timeout",
     severity: .low,
     why: """
-      While the KMS plugin is unavailable, each request for an object whose key is not cached \
-      can wait for the whole timeout, such as after a restart of the API server.
+      While the KMS plugin is unavailable, each request for an object whose key is not cached can \
+      wait for the whole timeout, such as after an API server restart.
       """,
     fix: "Remove timeout from the kms provider; its default is 3s.",
     examples: """

@@ -126,7 +126,7 @@ extension APIServer {
         mount["readOnly"]?.bool == true
       {
         return .fails(
-          "cannot start, because the volume of its audit log is read-only",
+          "cannot start, because its audit log volume is read-only",
           at: mount["readOnly"]?.location,
           fix: "Set readOnly: false for this volumeMount.")
       }

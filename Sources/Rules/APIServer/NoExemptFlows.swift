@@ -81,7 +81,7 @@ extension APIServer {
           name.hasPrefix("system:") && name != "system:authenticated"
           && name != "system:unauthenticated" && !name.hasPrefix("system:serviceaccount")
         if isSystem || name == "kube-system" { continue }
-        return .fails("exempts requests of \(name) from all limits", at: level.location)
+        return .fails("exempts requests from \(name) from all limits", at: level.location)
       }
     }
     return .passes

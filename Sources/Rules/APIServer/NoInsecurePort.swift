@@ -5,12 +5,12 @@ extension APIServer {
   static let noInsecurePort = Rule(
     "apiserver/no-insecure-port",
     title: "The API server has no insecure port",
-    problem: "Insecure port of the API server is open",
+    problem: "API server's insecure port is open",
     severity: .critical,
     why: """
       Anyone who can reach the insecure port has full access to the cluster, because it skips \
       authentication and authorization. An attacker can also reach it through server-side request \
-      forgery in a program on the host.
+      forgery in a process on the host.
       """,
     fix: Fix(
       """

@@ -10,12 +10,12 @@ extension APIServer {
     problem: "Each node watches the objects of all nodes",
     severity: .medium,
     why: """
-      Every pod of a DaemonSet that lists all pods of the cluster loads the API server, and the \
+      Every pod of a DaemonSet that lists all pods in the cluster loads the API server, and the \
       load grows with the square of the number of nodes. A rollout restarts them together, so that \
       their lists can stop the control plane, and with it DNS.
       """,
     fix: """
-      Pass spec.nodeName to each pod in an environment variable, and let it list pods with this \
+      Pass spec.nodeName to each pod in an environment variable, and have it list pods with this \
       field selector. Events, Endpoints and EndpointSlices have no such selector: watch them from \
       a Deployment. Until then, limit the service account with a FlowSchema.
       """,
@@ -72,7 +72,7 @@ extension APIServer {
       guard let (what, place) = load(of: binding, cluster) else { continue }
       if cluster.limitsRequests(of: workload) { return .passes }
       return .fails(
-        "may \(what) of the cluster from each of its \(cluster.nodes.count) nodes",
+        "may \(what) in the cluster from each of its \(cluster.nodes.count) nodes",
         related: [Related("what allows it", at: place)])
     }
     return .passes

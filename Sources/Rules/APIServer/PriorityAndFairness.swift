@@ -26,6 +26,6 @@ extension APIServer {
   ) { server, _ in
     let option = server["enable-priority-and-fairness"]
     return option.bool == false
-      ? .fails("lets all clients share one limit for requests", at: option.location) : .passes
+      ? .fails("lets all clients share one request limit", at: option.location) : .passes
   }
 }

@@ -9,8 +9,8 @@ extension APIServer {
     problem: "Profiling is on",
     severity: .info,
     why: """
-      Profiles can reveal parts of the memory of the API server, and collecting them slows it \
-      down. Only authorized users can access them, so the risk is low.
+      Profiles can reveal parts of the API server's memory, and collecting them slows it down. \
+      Only authorized users can access them, so the risk is low.
       """,
     fix: Fix("Set --profiling=false.", .set("profiling", to: "false")),
     aliases: ["CIS 1.2.15", "C-0129", "KCV-0018", "CKV_K8S_90"],

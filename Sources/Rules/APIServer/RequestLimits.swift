@@ -5,11 +5,11 @@ extension APIServer {
   static let requestLimits = Rule(
     "apiserver/request-limits",
     title: "The API server limits concurrent requests",
-    problem: "No limit for concurrent requests",
+    problem: "No limit on concurrent requests",
     severity: .low,
     why: """
-      Without a limit, a burst of requests from one broken controller can use all memory of the \
-      API server and stop it for everyone.
+      Without a limit, a burst of requests from one broken controller can exhaust the API server's \
+      memory and stop it for everyone.
       """,
     fix: Fix(
       """

@@ -5,11 +5,11 @@ extension APIServer {
   static let securePort = Rule(
     "apiserver/secure-port",
     title: "The API server has a secure port",
-    problem: "Secure port of the API server is off",
+    problem: "API server's secure port is off",
     severity: .critical,
     why: """
       An API server with --secure-port=0 does not start. Since Kubernetes 1.20, the secure port is \
-      the only port of the API.
+      the only API port.
       """,
     fix: Fix("Set --secure-port=6443, or remove the flag.", .set("secure-port", to: "6443")),
     aliases: ["C-0128", "KCV-0017", "CKV_K8S_89"],

@@ -8,8 +8,8 @@ extension APIServer {
     problem: "Pod tokens are valid for a year",
     severity: .info,
     why: """
-      By default, the API server extends the tokens of pods from one hour to one year, so a stolen \
-      token works for much longer. It does this for old clients that read their token only once.
+      By default, the API server extends pod tokens from one hour to one year, so a stolen token \
+      works for much longer. It does this for old clients that read their token only once.
       """,
     fix: Fix(
       """

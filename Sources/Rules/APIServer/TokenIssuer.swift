@@ -9,8 +9,8 @@ extension APIServer {
     severity: .low,
     why: """
       Cloud providers and vaults can verify service account tokens only if the issuer is an HTTPS \
-      URL, because they download the public keys from it. Otherwise, each program needs its own \
-      credentials for them.
+      URL, because they download the public keys from it. Otherwise, each application needs its \
+      own credentials for them.
       """,
     fix: Fix(
       """

@@ -202,7 +202,7 @@ extension APIServer {
       else { continue }
       return .fails(
         "has two KMS plugins named \(text), so the API server does not start", at: name.location,
-        fix: "Give another name to the plugin that has not encrypted any data yet.")
+        fix: "Rename the plugin that has not encrypted any data yet.")
     }
     return .passes
   }
@@ -255,7 +255,7 @@ extension APIServer {
     if keys.isEmpty { return .fails("has no keys for \(provider.kind)", at: settings.location) }
     for key in keys {
       guard let name = key["name"], let secret = key["secret"] else {
-        return .fails("has a key without name or secret", at: key.location)
+        return .fails("has a key without a name or secret", at: key.location)
       }
       if !names.insert("\(provider.kind)/\(name.text ?? "")").inserted {
         return .fails("has two keys named \(name.text ?? "")", at: name.location)

@@ -6,12 +6,12 @@ import YAML
 extension Backup {
   static let databaseBackups = Rule(
     "backup/database-backups",
-    title: "Databases of CloudNativePG are backed up on a schedule",
+    title: "CloudNativePG databases are backed up on a schedule",
     problem: "Database is not backed up",
     severity: .medium,
     why: """
-      A standby repeats every mistake, such as a dropped table, and the operator takes no backup unless \
-      it is asked to. Archived WAL files cannot be restored without a base backup.
+      A standby replicates every mistake, such as a dropped table, and the operator takes no \
+      backup unless it is asked to. Archived WAL files cannot be restored without a base backup.
       """,
     fix: """
       Configure an object store with the Barman Cloud plugin, or volume snapshots, and create a \
@@ -160,7 +160,7 @@ extension Backup {
       let methods = Set(active.map { $0.spec["method"]?.text ?? "barmanObjectStore" })
       if hasPlugin, builtIn.isEmpty, methods == ["barmanObjectStore"] {
         return .fails(
-          "has a plugin for backups that its schedule does not use, so its scheduled backups fail",
+          "has a backup plugin that its schedule does not use, so its scheduled backups fail",
           fix: "Set method: plugin and pluginConfiguration.name in the ScheduledBackup.")
       }
       // cloudnative-pg.io, "Labels and annotations".

@@ -6,12 +6,12 @@ import YAML
 extension Backup {
   static let databaseSchedules = Rule(
     "backup/database-schedules",
-    title: "Databases of the MariaDB, Percona and Crunchy operators have a backup schedule",
+    title: "Databases run by the MariaDB, Percona and Crunchy operators have a backup schedule",
     problem: "Database has no backup schedule",
     severity: .medium,
     why: """
-      These operators take no regular backups by default. Replicas are no backup: they repeat a deleted \
-      table or a bad migration at once.
+      These operators take no regular backups by default. Replicas are not backups: they copy a \
+      dropped table or a bad migration at once.
       """,
     fix: """
       Add a backup schedule with storage outside the cluster. Some operators restart the database for \

@@ -11,7 +11,7 @@ extension Backup {
     problem: "etcd snapshots are not encrypted",
     severity: .medium,
     why: """
-      An etcd snapshot contains every Secret of the cluster, and anyone who has the file can read \
+      An etcd snapshot contains every Secret in the cluster, and anyone who has the file can read \
       them.
       """,
     fix: """
@@ -125,7 +125,7 @@ extension Backup {
   }
 
   private static let storageEncryption = Need.other(
-    "evidence that the storage of the snapshots is encrypted (item G-32)")
+    "evidence that the snapshot storage is encrypted (item G-32)")
 }
 
 extension Cluster {

@@ -11,7 +11,7 @@ extension Backup {
     severity: .medium,
     why: """
       A backup contains data and often Secrets. Without TLS and a verified certificate, an \
-      attacker on the network can read the backup and the credentials of the storage.
+      attacker on the network can read the backup and the storage credentials.
       """,
     fix: """
       If the storage has a certificate from a private CA, first make the tool trust it \
@@ -49,7 +49,7 @@ extension Backup {
       config["insecureSkipTLSVerify"]
       ?? place.object.spec["locationSpec"]["objectStore"]["skipSSLVerify"]
     if let skips, skips.text == "true" {
-      return .fails("does not verify the certificate of the storage", at: skips.location)
+      return .fails("does not verify the storage certificate", at: skips.location)
     }
     guard let address = place.address, address.text?.hasPrefix("http://") == true else {
       return .passes
@@ -60,8 +60,9 @@ extension Backup {
   }
 
   private static let fixForArchives: Fix = """
-    Check that the storage serves TLS, then use an https:// endpointURL. For a private CA, set endpointCA. \
-    Watch the condition ContinuousArchiving afterwards: WAL files that cannot be archived fill the volume.
+    Check that the storage serves TLS, then use an https:// endpointURL. For a private CA, set \
+    endpointCA. Watch the ContinuousArchiving condition afterwards: WAL files that cannot be \
+    archived fill the volume.
     """
 }
 

@@ -77,7 +77,7 @@ extension Backup {
     }
     if cluster.backups.mayHaveSnapshotScript {
       return .notAssessed(
-        missing: .other("the script that backs up etcd, in the folder of its host"))
+        missing: .other("the script that backs up etcd, in its host's folder"))
     }
     return .fails("has no snapshot job")
   }

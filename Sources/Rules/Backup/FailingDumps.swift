@@ -14,8 +14,8 @@ extension Backup {
       valid, empty archive, and the job succeeds.
       """,
     fix: """
-      Run the script with bash, and begin it with set -eo pipefail. The sh of Alpine also has \
-      this option, but that of Debian may exit with an error.
+      Run the script with bash, and begin it with set -eo pipefail. Alpine's sh also has this \
+      option, but Debian's may exit with an error.
       """,
     needs: [.manifests],
     examples: """

@@ -9,8 +9,8 @@ extension Backup {
     problem: "Backups can be deleted from the cluster",
     severity: .info,
     why: """
-      An attacker who controls the cluster also has the credentials of the backup storage, and can \
-      delete the backups first. With object lock, the storage keeps them for a fixed time.
+      An attacker who controls the cluster also has the backup storage credentials, and can delete \
+      the backups first. With object lock, the storage keeps them for a fixed time.
       """,
     fix: "Enable object lock on the bucket, and set protectionPeriod in the profile.",
     aliases: ["kasten-immutable-location-profile"],

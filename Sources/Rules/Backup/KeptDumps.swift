@@ -14,8 +14,8 @@ extension Backup {
       time, but there is no backup to restore.
       """,
     fix: """
-      Upload the dump to an object store, or write it to a PersistentVolumeClaim that is not on the \
-      disk of the database. Then test a restore.
+      Upload the dump to an object store, or write it to a PersistentVolumeClaim that is not on \
+      the database's disk. Then test a restore.
       """,
     needs: [.manifests],
     examples: """

@@ -6,7 +6,7 @@ import YAML
 extension Backup {
   static let matchingAnnotations = Rule(
     "backup/matching-annotations",
-    title: "Annotations for Velero name containers and volumes of their pod",
+    title: "Velero annotations name containers and volumes in their pod",
     problem: "Backup annotation names nothing",
     severity: .high,
     why: """
@@ -14,8 +14,8 @@ extension Backup {
       fails. The data is missing from the backup, or inconsistent.
       """,
     fix: """
-      Use the name from containers or volumes of the pod, not that of the claim. Separate names \
-      with a comma and no space.
+      Use the name from the pod's containers or volumes, not the claim name. Separate names with a \
+      comma and no space.
       """,
     needs: [.manifests],
     examples: """

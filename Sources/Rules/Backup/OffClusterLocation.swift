@@ -9,11 +9,11 @@ extension Backup {
     title: "Backups are stored outside the cluster",
     problem: "Backups are stored in the cluster itself",
     severity: .high,
-    why: "If the cluster is lost, a backup storage that runs in it is lost too.",
+    why: "If the cluster is lost, backup storage that runs in it is lost too.",
     fix: """
       Move all schedules to a new location outside the cluster. In Velero, then set the old one to \
-      accessMode: ReadOnly. If the bucket is replicated to the outside, waive the finding (see \
-      kready explain backup/off-cluster-location).
+      accessMode: ReadOnly. If the bucket is replicated externally, waive the finding (see kready \
+      explain backup/off-cluster-location).
       """,
     aliases: ["kasten-3-2-1-backup"],
     examples: """
@@ -80,13 +80,13 @@ extension Backup {
         $0.group.isEmpty && $0.spec["selector"].given == nil
           && (parts.count == 1 || $0.namespace == String(parts[1]))
       }
-      if leadsOut { return .notAssessed(missing: .other("where the Service \(host) leads")) }
+      if leadsOut { return .notAssessed(missing: .other("where the Service \(host) points")) }
       // The search domains of the nodes complete a name that no Service has.
       if parts.count == 1, cluster.objects("Service", named: String(host)).isEmpty,
         cluster.isWhole || !host.holds("minio"),
         !cluster.releases.contains(where: { (host + "-").hasPrefix($0.object.name + "-") })
       {
-        return .notAssessed(missing: .other("where the name \(host) leads"))
+        return .notAssessed(missing: .other("where the name \(host) points"))
       }
       return failure("in the cluster itself, at \(host)")
     }
@@ -100,7 +100,7 @@ extension Backup {
 
   private static let fixForOwnArchives: Fix = """
     Archive to a store outside the cluster, and take a new backup at once: the old ones cannot be \
-    restored with the WAL files of the new store. If the bucket is replicated to the outside, waive \
+    restored with the WAL files of the new store. If the bucket is replicated externally, waive \
     the finding.
     """
 }

@@ -10,12 +10,12 @@ extension Backup {
     problem: "Snapshot job cannot reach etcd",
     severity: .high,
     why: """
-      A job that connects to localhost finds etcd only in the network of a host that runs a \
+      A job that connects to localhost finds etcd only on the network of a host that runs a \
       member. Anywhere else it fails, and there is no backup.
       """,
     fix: """
       Set hostNetwork: true and a nodeSelector for node-role.kubernetes.io/control-plane, and \
-      tolerate the taint of these nodes.
+      tolerate the taint on those nodes.
       """,
     examples: """
       -- Node --

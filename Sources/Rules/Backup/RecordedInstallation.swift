@@ -13,9 +13,9 @@ extension Backup {
       no one knows all the steps.
       """,
     fix: """
-      Keep the units and the configuration of the hosts in version control. Then build a new \
-      cluster with kubeadm, kops, Kubespray, Talos or Cluster API, and move the workloads to it. \
-      Do not run an installer on the present hosts.
+      Keep the units and the host configuration in version control. Then build a new cluster with \
+      kubeadm, kops, Kubespray, Talos or Cluster API, and move the workloads to it. Do not run an \
+      installer on the existing hosts.
       """,
     needs: [.controlPlane],
     examples: """
@@ -44,7 +44,7 @@ extension Backup {
     else {
       return .notAssessed(
         missing: .other(
-          "the configuration of the installer (kubeadm-config.yaml, a kops Cluster, …)"))
+          "the installer configuration (kubeadm-config.yaml, a kops Cluster, …)"))
     }
     return .fails(
       "has no installer configuration, only \(sign.evidence)", at: sign.location)

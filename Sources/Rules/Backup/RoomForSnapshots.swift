@@ -6,15 +6,15 @@ import YAML
 extension Backup {
   static let roomForSnapshots = Rule(
     "backup/room-for-snapshots",
-    title: "Snapshot jobs have room for the database of etcd",
-    problem: "Snapshot does not fit into its volume",
+    title: "Snapshot jobs have room for the etcd database",
+    problem: "Snapshot does not fit in its volume",
     severity: .high,
     why: """
       A snapshot is as large as the database. The kubelet evicts a pod whose emptyDir exceeds its \
       sizeLimit.
       """,
     fix: """
-      Raise sizeLimit to the --quota-backend-bytes of etcd.
+      Raise sizeLimit to etcd's --quota-backend-bytes.
       """,
     examples: """
       -- snapshot-status.json --
@@ -52,6 +52,6 @@ extension Backup {
     }
     return size <= limit.units
       ? .passes
-      : .fails("has room for \(limit), but a snapshot has \(size >> 20)Mi", at: node.location)
+      : .fails("has room for \(limit), but a snapshot needs \(size >> 20)Mi", at: node.location)
   }
 }

@@ -14,7 +14,8 @@ extension Backup {
       more data than was agreed.
       """,
     fix: """
-      Run the backups more often, or correct the objective if the business agreed to another one.
+      Run the backups more often, or correct the objective if the business agreed to a different \
+      one.
       """,
     aliases: ["kasten-hourly-rpo"],
     examples: """
@@ -140,7 +141,7 @@ extension Backup {
         || cluster.backups.plans.contains { $0.tool != .velero }
       return cluster.isWhole && !hasOthers
         ? .fails("is \(hours(objective.seconds)), but no backup is scheduled")
-        : .notAssessed(missing: .other("the schedules of the backups"))
+        : .notAssessed(missing: .other("the backup schedules"))
     }
     if worst.gap <= objective.seconds { return .passes }
     return .fails(

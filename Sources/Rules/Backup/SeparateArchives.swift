@@ -6,8 +6,8 @@ import YAML
 extension Backup {
   static let separateArchives = Rule(
     "backup/separate-archives",
-    title: "A restored database archives to another place than it is restored from",
-    problem: "Database archives to the place that it is restored from",
+    title: "A restored database does not archive to the location it is restored from",
+    problem: "Database archives to the location it is restored from",
     severity: .high,
     why: """
       CloudNativePG refuses to write into an archive that already has WAL files. When the Cluster is \
@@ -85,7 +85,7 @@ extension Backup {
       place == archive(read, server: usual)
     else { return .passes }
     return .fails(
-      "archives to the place that it is restored from, so it cannot be created again",
+      "archives to the location it is restored from, so it cannot be created again",
       at: source.location,
       related: written.map { [Related("where it archives", at: $0.location)] } ?? []
     ).relying(on: [written["serverName"], read["serverName"], skip])

@@ -6,13 +6,13 @@ import YAML
 extension Backup {
   static let sixFieldSchedules = Rule(
     "backup/six-field-schedules",
-    title: "Backup schedules of CloudNativePG have six fields",
+    title: "CloudNativePG backup schedules have six fields",
     problem: "Backup schedule is read with seconds first",
     severity: .medium,
     why: """
-      The first field of a ScheduledBackup's schedule is the second, not the minute. With five fields, \
-      every field moves by one: a daily backup runs every hour, which loads the database and fills the \
-      storage.
+      The first field of a ScheduledBackup's schedule is seconds, not minutes. With five fields, \
+      every field shifts by one: a daily backup runs every hour, which loads the database and \
+      fills the storage.
       """,
     fix: """
       Put "0 " before the schedule, so that it begins with the seconds.
@@ -55,10 +55,10 @@ extension Backup {
     let isHourly =
       Int(fields[0]) != nil && Int(fields[1]) != nil && fields[2...] == ["*", "*", "*"]
     return .fails(
-      "has the schedule \(text), whose first field is the second"
+      "has the schedule \(text), whose first field is seconds"
         + (isHourly ? ", so it runs every hour" : ""),
       at: schedule.location,
-      fix: Fix("If it is meant as in a crontab, set the schedule to \"0 \(text)\"."))
+      fix: Fix("If you meant crontab syntax, set the schedule to \"0 \(text)\"."))
   }
 
   private static func scheduledBackups(_ cluster: Cluster) -> [Object] {

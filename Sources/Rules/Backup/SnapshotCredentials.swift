@@ -6,7 +6,7 @@ import YAML
 extension Backup {
   static let snapshotCredentials = Rule(
     "backup/snapshot-credentials",
-    title: "Snapshot jobs have the address and certificates of etcd",
+    title: "Snapshot jobs have etcd's address and certificates",
     problem: "Snapshot job lacks etcd credentials",
     severity: .medium,
     why: """

@@ -5,7 +5,7 @@ import YAML
 extension Backup {
   static let snapshotDrivers = Rule(
     "backup/snapshot-drivers",
-    title: "A VolumeSnapshotClass fits the driver of the volumes",
+    title: "A VolumeSnapshotClass matches the volumes' driver",
     problem: "No snapshot class for the volumes",
     severity: .medium,
     why: """

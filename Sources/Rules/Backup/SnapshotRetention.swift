@@ -7,12 +7,12 @@ extension Backup {
   static let snapshotRetention = Rule(
     "backup/snapshot-retention",
     title: "etcd snapshots are kept for at least a week and then deleted",
-    problem: "Bad retention of etcd snapshots",
+    problem: "Bad etcd snapshot retention",
     severity: .low,
     why: """
-      Errors are often noticed only after some days, when the snapshots of the last two days \
-      already contain them. If old snapshots are never deleted, the disk becomes full and new ones \
-      are incomplete.
+      Errors are often noticed only after a few days, when the snapshots of the last two days \
+      already contain them. If old snapshots are never deleted, the disk fills up and new ones are \
+      incomplete.
       """,
     fix: """
       Delete old snapshots at the end of the job, as in find /snapshots -name '*.db' -mtime +14 \
@@ -66,7 +66,7 @@ extension Backup {
       // A copy outlives the local file; a mirror does not.
       let copies = ["s3 cp", "s3cmd put", "gsutil cp", "storage cp", "azcopy copy", "rclone copy"]
       if days < 7, copies.contains(where: script.contains) {
-        return .notAssessed(missing: .other("the retention of the bucket with the snapshots"))
+        return .notAssessed(missing: .other("the snapshot bucket's retention"))
       }
       let kept = counted(days, "day")
       return days < 7 ? .fails("keeps its snapshots for only \(kept)") : .passes

@@ -6,7 +6,7 @@ extension Backup {
   static let snapshotSchedule = Rule(
     "backup/snapshot-schedule",
     title: "etcd snapshots are taken at least daily",
-    problem: "etcd snapshots are too rare",
+    problem: "etcd snapshots are too infrequent",
     severity: .high,
     why: "A restore loses all changes since the last snapshot. A suspended job takes no snapshots.",
     fix: """

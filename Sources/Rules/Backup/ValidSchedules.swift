@@ -47,7 +47,7 @@ extension Backup {
       let seconds = GoDuration.seconds(text)
     {
       return .fails(
-        "has the ttl \(text), but Velero knows no unit above hours", at: ttl.location,
+        "has the ttl \(text), but Velero's largest unit is hours", at: ttl.location,
         fix: Fix("Set ttl: \(seconds / 3600)h."))
     }
     if let all = template["excludedNamespaces"].items.first(where: { $0.text == "*" }) {

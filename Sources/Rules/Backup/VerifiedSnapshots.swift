@@ -14,7 +14,7 @@ extension Backup {
       noticed only during a restore.
       """,
     fix: """
-      Run etcdutl snapshot status on each stored file, and let the job fail if the command fails. \
+      Run etcdutl snapshot status on each stored file, and fail the job if the command fails. \
       Regularly restore a snapshot on another machine, and record it as evidence with tried: and \
       the date.
       """,

@@ -15,7 +15,7 @@ extension Backup {
       """,
     fix: """
       Include the namespace in a Velero Schedule with volume snapshots, or use a similar tool. If \
-      a Schedule has the namespace already, check its labelSelector, excludedResources and \
+      a Schedule already includes it, check its labelSelector, excludedResources and \
       snapshotVolumes.
       """,
     aliases: [

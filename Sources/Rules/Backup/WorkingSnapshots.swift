@@ -7,7 +7,7 @@ import YAML
 extension Backup {
   static let workingSnapshots = Rule(
     "backup/working-snapshots",
-    title: "The command of a snapshot job can save a snapshot",
+    title: "A snapshot job's command can save a snapshot",
     problem: "Snapshot command does not work",
     severity: .high,
     why: """
@@ -122,7 +122,7 @@ extension Backup {
     else { return nil }
     if path.holds("$(date") {
       return .fails(
-        "has $(date) in the name of the file, but no shell to run it, so each snapshot replaces the last",
+        "has $(date) in the file name, but no shell to run it, so each snapshot replaces the last",
         at: node.location
       ).mitigated(by: "the newest snapshot is there")
     }

@@ -8,8 +8,8 @@ extension Controllers {
     problem: "API rate limit is too low for this cluster",
     severity: .low,
     why: """
-      By default, each controller sends at most 20 requests per second. With hundreds of \
-      nodes, this delays rollouts and the recovery from a zone failure by minutes.
+      By default, each controller sends at most 20 requests per second. With hundreds of nodes, \
+      this delays rollouts and recovery from a zone failure by minutes.
       """,
     fix: Fix(
       "Set --kube-api-qps=100 and --kube-api-burst=200 on kube-controller-manager.",

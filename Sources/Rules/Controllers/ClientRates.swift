@@ -4,15 +4,15 @@ import Inventory
 extension Controllers {
   static let clientRates = Rule(
     "controllers/client-rates",
-    title: "Kubelets and controllers may send as many requests as by default",
-    problem: "API client is limited more than by default",
+    title: "Kubelets and controllers keep at least their default API rate limits",
+    problem: "API client rate limit is below the default",
     severity: .low,
     why: """
       A component that reaches its limit delays its own requests, without an error. A kubelet then \
       reports pods as running or ended minutes later, and pods wait for their volumes and tokens.
       """,
     fix: """
-      Remove the setting to use the default. Before Kubernetes 1.27, the defaults of the kubelet are \
+      Remove the setting to use the default. Before Kubernetes 1.27, the kubelet's defaults are \
       lower: set kubeAPIQPS: 50 and kubeAPIBurst: 100.
       """,
     examples: """

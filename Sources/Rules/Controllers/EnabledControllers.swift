@@ -9,7 +9,7 @@ extension Controllers {
     problem: "Essential controller is disabled",
     severity: .high,
     why: """
-      Nothing replaces a disabled controller: pods of failed nodes are not replaced, deleted \
+      Nothing replaces a disabled controller: pods on failed nodes are not replaced, deleted \
       objects are not cleaned up, or Services have no endpoints.
       """,
     fix: Fix(
@@ -70,7 +70,7 @@ extension Controllers {
       !cluster.controllerManagers.contains(where: { $0.has("service-account-private-key-file") })
     else { return nil }
     return Verdict.fails(
-      "has no --service-account-private-key-file, so Secrets of service accounts get no token",
+      "has no --service-account-private-key-file, so service account Secrets get no token",
       fix: Fix(
         "Set --service-account-private-key-file to the key that the API servers sign with (sa.key).",
         .set("service-account-private-key-file"))

@@ -8,7 +8,7 @@ extension Controllers {
     problem: "Bad eviction rate for failed nodes",
     severity: .medium,
     why: """
-      With an eviction rate of 0, pods of failed nodes are never replaced. If most nodes of a zone \
+      With an eviction rate of 0, pods on failed nodes are never replaced. If most nodes of a zone \
       seem to have failed, the cause is probably the network. The lower secondary rate then \
       prevents all pods from moving at once.
       """,

@@ -8,8 +8,8 @@ extension Controllers {
     problem: "Insecure port is open",
     severity: .medium,
     why: """
-      Anyone who can reach the ports 10251 and 10252 can read metrics, and profiles if profiling \
-      is enabled, without authentication. The flag for these ports was removed in Kubernetes 1.24.
+      Anyone who can reach ports 10251 and 10252 can read metrics, and profiles if profiling is \
+      enabled, without authentication. The flag for these ports was removed in Kubernetes 1.24.
       """,
     fix: Fix(
       """

@@ -8,8 +8,8 @@ extension Controllers {
     problem: "Profiling is on",
     severity: .info,
     why: """
-      Profiles can reveal parts of the memory of the process, and collecting them slows it down. \
-      Only users that the API server authorizes can access them, so the risk is low.
+      Profiles can reveal parts of the process's memory, and collecting them slows it down. Only \
+      users that the API server authorizes can access them, so the risk is low.
       """,
     fix: Fix(
       "Set --profiling=false, or enableProfiling: false in the KubeSchedulerConfiguration.",

@@ -5,12 +5,12 @@ import Text
 extension Controllers {
   static let nodeFailureDetection = Rule(
     "controllers/node-failure-detection",
-    title: "Failed nodes are detected in reasonable time",
+    title: "Failed nodes are detected in a reasonable time",
     problem: "Bad timings for node failure detection",
     severity: .medium,
     why: """
       If the grace period is too short, one late heartbeat takes the pods of a healthy node out of \
-      their Services. If it is too long, pods of failed nodes are not replaced for many minutes. \
+      their Services. If it is too long, pods on failed nodes are not replaced for many minutes. \
       Kubelets renew their lease after a quarter of its duration, every 10s by default.
       """,
     fix: Fix(
@@ -18,7 +18,7 @@ extension Controllers {
       If kubelets have a nodeLeaseDurationSeconds above 40, remove it first, or healthy nodes can \
       become NotReady. Then remove --node-monitor-grace-period (default 50s since 1.32, 40s \
       before) and --node-monitor-period. If you need other values, keep the grace period at least \
-      as long as the nodeLeaseDurationSeconds of the kubelets.
+      as long as the kubelets' nodeLeaseDurationSeconds.
       """,
       .remove("node-monitor-grace-period"),
       .remove("node-monitor-period")),
@@ -82,7 +82,7 @@ extension Controllers {
         "marks nodes as failed after \(Int(graceSeconds))s, but \(kubelet.title) reports only "
           + "every \(Int(interval))s",
         at: grace.isSet ? grace.location : nil,
-        related: [Related("the interval of the kubelet", at: lease.location)])
+        related: [Related("the kubelet's interval", at: lease.location)])
     }
     if grace.isSet, graceSeconds > 300 {
       return .fails("marks nodes as failed only after \(grace.value ?? "")", at: grace.location)

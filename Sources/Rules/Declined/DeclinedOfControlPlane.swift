@@ -13,14 +13,14 @@ extension Catalog {
         """),
     DeclinedCheck(
       ["api_server_api_priority_flowschema_catch_all"],
-      asks: "The FlowSchema catch-all exists",
+      asks: "The catch-all FlowSchema exists",
       reason: "The API server restores its mandatory FlowSchemas automatically."),
     DeclinedCheck(
       ["host_filesystem_performance"],
-      asks: "The disk of etcd is fast enough",
+      asks: "The etcd disk is fast enough",
       reason: """
-        The latency metrics of etcd cover the whole time since it started, not the current state. \
-        This check requires a query over a time range, or a benchmark on the host.
+        etcd's latency metrics cover the whole time since it started, not the current state. This \
+        check requires a query over a time range, or a benchmark on the host.
         """),
     DeclinedCheck(
       ["CIS 5.4.2", "C-0208", "C-0234", "secrets_consider_external_storage"],

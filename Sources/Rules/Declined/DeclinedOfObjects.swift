@@ -13,7 +13,7 @@ extension Catalog {
         """),
     DeclinedCheck(
       ["access-control-ipc-lock-capability-check"],
-      asks: "Containers do not add the capability IPC_LOCK",
+      asks: "Containers do not add the IPC_LOCK capability",
       reason: """
         IPC_LOCK allows a process to lock memory up to the limit of its container, but not to \
         escape from it. If the namespace enforces a Pod Security level, \
@@ -68,7 +68,7 @@ extension Catalog {
         """),
     DeclinedCheck(
       ["volumeclaimtemplates"],
-      asks: "Volume claim templates have a certain annotation",
+      asks: "Volume claim templates have a specific annotation",
       reason: "Each organization uses different annotations."),
     DeclinedCheck(
       ["sorted-keys", "forbidden-annotation", "restrict-annotations"],
@@ -79,10 +79,10 @@ extension Catalog {
         """),
     DeclinedCheck(
       ["expiration-for-policyexceptions"],
-      asks: "Exceptions of the policy engine expire",
+      asks: "Policy engine exceptions expire",
       reason: """
-        The cleanup policies of the engine can do this, and no tool can know which exceptions \
-        should expire.
+        The engine's cleanup policies can do this, and no tool can know which exceptions should \
+        expire.
         """),
   ]
 }

@@ -121,7 +121,7 @@ extension Disruption {
     let names = coverage.workloads.map(\.title).joined(separator: ", ")
     let isScaled = coverage.workloads.contains { cluster.mostReplicas(of: $0) ?? 0 > pods }
     let claim =
-      isScaled ? "allows no eviction at the minimum of the autoscaler" : "never allows an eviction"
+      isScaled ? "allows no eviction at the autoscaler's minimum" : "never allows an eviction"
     return .fails(
       "\(claim) (\(described(budget)) for \(count) of \(names))",
       at: coverage.limitLocation,

@@ -5,12 +5,12 @@ import YAML
 extension Disruption {
   static let countablePods = Rule(
     "disruption/countable-pods",
-    title: "PodDisruptionBudgets of pods without replicas use an absolute minAvailable",
+    title: "PodDisruptionBudgets for pods without replicas use an absolute minAvailable",
     problem: "PodDisruptionBudget cannot count its pods",
     severity: .medium,
     why: """
-      maxUnavailable and percentages are calculated from the replicas of the controller. Bare pods, \
-      Jobs and DaemonSets have none, so such a budget allows no eviction.
+      maxUnavailable and percentages are calculated from the controller's replica count. Bare \
+      pods, Jobs and DaemonSets have none, so such a budget allows no eviction.
       """,
     fix: """
       Run the pods with a controller such as a Deployment. Or remove maxUnavailable, and set \
@@ -72,7 +72,7 @@ extension Disruption {
           "allows no eviction while it selects pods of \(other.title)", at: coverage.limitLocation,
           related: [Related("a workload without replicas", at: other.location)], fix: fix
         ).mitigated(
-          by: isShared && other.kind != "Job" ? nil : "these pods may be there only for a time")
+          by: isShared && other.kind != "Job" ? nil : "these pods may be only temporary")
       }
       return .fails(
         "never allows an eviction, because Pod \(coverage.workloads[0].name) has no controller",

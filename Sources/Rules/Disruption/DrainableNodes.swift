@@ -8,8 +8,8 @@ extension Disruption {
     problem: "Node cannot be drained without an outage",
     severity: .high,
     why: """
-      An upgrade drains one node after the other and stops at the first pod that cannot be \
-      evicted. Pods that fit on no other node stay down until the node is back.
+      An upgrade drains nodes one at a time and stops at the first pod that cannot be evicted. \
+      Pods that fit on no other node stay down until the node is back.
       """,
     fix: """
       Repair the pods that are not ready, or change the PodDisruptionBudget so that it allows an \

@@ -10,8 +10,8 @@ extension Disruption {
     problem: "PodDisruptionBudget selects no pods",
     severity: .medium,
     why: """
-      A budget whose selector matches no pods protects nothing. Often the labels of the pods were \
-      changed, but the selector was not.
+      A budget whose selector matches no pods protects nothing. Often the pod labels were changed, \
+      but the selector was not.
       """,
     fix: """
       If the pods have no other budget, copy their labels into the selector. If minAvailable is not \

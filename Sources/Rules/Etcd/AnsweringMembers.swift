@@ -8,15 +8,14 @@ extension Etcd {
     problem: "etcd member does not respond",
     severity: .high,
     why: """
-      An etcd member that is down reduces the fault tolerance: with one of three members down, the \
-      next failure stops the Kubernetes API. In the output of etcdctl endpoint status, the line of \
-      such a member is missing.
+      An etcd member that is down reduces fault tolerance: with one of three members down, the \
+      next failure stops the Kubernetes API. In the output of etcdctl endpoint status, the line \
+      for such a member is missing.
       """,
     fix: """
-      Check the log and the disk of the member, and restart it. If its data is lost, stop it, run \
-      etcdctl member remove ID and member add, and empty its data directory. Start it with the \
-      printed --initial-cluster and --initial-cluster-state=existing, or it can start a new, empty \
-      cluster.
+      Check the member's log and disk, and restart it. If its data is lost, stop it, run etcdctl \
+      member remove ID and member add, and empty its data directory. Start it with the printed \
+      --initial-cluster and --initial-cluster-state=existing, or it can start a new, empty cluster.
       """,
     aliases: ["etcdMembersDown"],
     needs: [.etcd, .etcdState],
@@ -101,7 +100,7 @@ extension Etcd {
 
   /// etcd.io, "Runtime reconfiguration"
   private static let fixWithoutQuorum: Fix = """
-    Check the log and the disk of the member, and restart it. Keep its data directory: without a quorum, \
+    Check the member's log and disk, and restart it. Keep its data directory: without a quorum, \
     members cannot be removed or added (see kready explain etcd/agreed-leader).
     """
 }

@@ -19,7 +19,7 @@ extension Etcd {
       if the member's disk is too slow.
       """,
     fix: """
-      Check the disk and the network of the member: the 99th percentile of \
+      Check the member's disk and network: the 99th percentile of \
       etcd_disk_wal_fsync_duration_seconds should be below 10 ms, and the round-trip time to the \
       leader below the heartbeat interval.
       """,

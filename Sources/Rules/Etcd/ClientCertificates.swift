@@ -10,7 +10,7 @@ extension Etcd {
     severity: .critical,
     why: """
       TLS alone does not authenticate clients: without client certificates, anyone who can reach \
-      port 2379 can read every Secret and become cluster administrator.
+      port 2379 can read every Secret and become a cluster administrator.
       """,
     fix: Fix(
       """

@@ -8,13 +8,12 @@ extension Etcd {
     problem: "etcd corruption checks are off",
     severity: .medium,
     why: """
-      Without corruption checks, no one notices when the data of the members differs and clients \
-      get different answers. etcd can compare the data whenever a member starts, and also while it \
-      runs.
+      Without corruption checks, no one notices when the members' data diverges and clients get \
+      different answers. etcd can compare the data whenever a member starts, and also while it runs.
       """,
     fix: """
-      Check the version first, because etcd does not start with a flag that it does not know. With \
-      3.4 and 3.5, set --experimental-initial-corrupt-check=true. From 3.6 on, set \
+      Check the version first, because etcd does not start with an unknown flag. With 3.4 and 3.5, \
+      set --experimental-initial-corrupt-check=true. From 3.6 on, set \
       --feature-gates=InitialCorruptCheck=true,CompactHashCheck=true. Restart one member at a time.
       """,
     needs: [.etcd],

@@ -12,8 +12,8 @@ extension Etcd {
     severity: .critical,
     why: """
       etcd data in an emptyDir, in the container's file system or in /tmp is lost when the pod is \
-      recreated or the host restarts. If that happens to more than half of the members, the data \
-      of the cluster is lost. The usual directory is /var/lib/etcd, which a pod mounts from a \
+      recreated or the host restarts. If that happens to more than half of the members, the \
+      cluster's data is lost. The usual directory is /var/lib/etcd, which a pod mounts from a \
       hostPath or a PersistentVolumeClaim.
       """,
     fix: Fix(

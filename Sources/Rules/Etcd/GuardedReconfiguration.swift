@@ -13,7 +13,7 @@ extension Etcd {
       returns.
       """,
     fix: Fix(
-      "Remove the flag: both checks are on by default since etcd 3.5.",
+      "Remove the flag: both checks have been on by default since etcd 3.5.",
       .remove("strict-reconfig-check"),
       .remove("pre-vote")),
     needs: [.etcd],

@@ -10,8 +10,8 @@ extension Etcd {
     severity: .high,
     why: """
       Some etcd releases can lose or corrupt data, and this is often noticed too late. In 3.5.0 to \
-      3.5.2 the data of the members can differ after a crash, in later releases after a \
-      defragmentation or an upgrade to 3.6.
+      3.5.2 the members' data can diverge after a crash, in later releases after a defragmentation \
+      or an upgrade to 3.6.
       """,
     fix: Fix(
       """
@@ -21,9 +21,9 @@ extension Etcd {
       """,
       with: [
         .openShift:
-          "etcd is part of the release of OpenShift, so update the cluster with oc adm upgrade.",
+          "etcd is part of the OpenShift release, so update the cluster with oc adm upgrade.",
         .k3s: "etcd is part of k3s, so upgrade that, one server at a time.",
-        .rke2: "etcd is part of the release of RKE2, so upgrade that, one server at a time.",
+        .rke2: "etcd is part of the RKE2 release, so upgrade that, one server at a time.",
       ]),
     needs: [.etcd],
     examples: """

@@ -6,7 +6,7 @@ extension Etcd {
   static let listeners = Rule(
     "etcd/listeners",
     title: "etcd listens where its peers and API servers connect",
-    problem: "etcd does not listen where it is called",
+    problem: "etcd does not listen where others connect",
     severity: .critical,
     why: """
       The addresses that etcd listens on are set separately from those that others use. If they \

@@ -13,8 +13,8 @@ extension Etcd {
       """,
     fix: Fix(
       """
-      Remove --auto-tls, and set --cert-file and --key-file to a certificate from the CA of etcd. \
-      For peers, remove --peer-auto-tls and set --peer-cert-file, --peer-key-file and \
+      Remove --auto-tls, and set --cert-file and --key-file to a certificate from the etcd CA. For \
+      peers, remove --peer-auto-tls and set --peer-cert-file, --peer-key-file and \
       --peer-trusted-ca-file. Plan a short outage, because changed and unchanged members cannot \
       connect to each other.
       """,
@@ -55,9 +55,9 @@ extension Etcd {
 
   private static let peerFix = Fix(
     """
-    Remove --peer-auto-tls. Set --peer-cert-file and --peer-key-file to a certificate from the CA \
-    of etcd, and --peer-trusted-ca-file to this CA. Plan a short outage, because changed and unchanged \
-    members cannot connect to each other.
+    Remove --peer-auto-tls. Set --peer-cert-file and --peer-key-file to a certificate from the \
+    etcd CA, and --peer-trusted-ca-file to this CA. Plan a short outage, because changed and \
+    unchanged members cannot connect to each other.
     """,
     .remove("peer-auto-tls"),
     .set("peer-cert-file"),

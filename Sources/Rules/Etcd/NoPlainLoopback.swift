@@ -15,7 +15,7 @@ extension Etcd {
       """
       Give etcd a certificate for 127.0.0.1 in --cert-file and --key-file, if it has none. Set \
       --trusted-ca-file and --client-cert-auth=true, and use https:// on 127.0.0.1 too. At the \
-      same time, change --etcd-servers of the API server on this host to https://, and set its \
+      same time, change --etcd-servers for the API server on this host to https://, and set its \
       --etcd-cafile, --etcd-certfile and --etcd-keyfile.
       """,
       .set("trusted-ca-file"),

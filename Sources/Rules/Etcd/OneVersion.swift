@@ -11,7 +11,7 @@ extension Etcd {
     why: """
       Different etcd versions are only meant to run together during an upgrade. Until all members \
       are upgraded, etcd has only the features of the oldest version, and a bug in one version can \
-      make the data of the members differ.
+      make the members' data diverge.
       """,
     fix: "Finish the upgrade, one member at a time and one minor version at a time.",
     aliases: ["etcd-version-mix"],

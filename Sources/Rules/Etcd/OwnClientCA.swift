@@ -14,8 +14,8 @@ extension Etcd {
       """,
     fix: Fix(
       """
-      Set --trusted-ca-file to a CA that signs only certificates of etcd clients. First make sure \
-      that it signed the --etcd-certfile of every API server.
+      Set --trusted-ca-file to a CA that signs only etcd client certificates. First make sure that \
+      it signed the --etcd-certfile of every API server.
       """,
       .set("trusted-ca-file")),
     aliases: ["CIS 2.7"],
@@ -39,7 +39,7 @@ extension Etcd {
       }
       if process.names("trusted-ca-file") { return .passes }
       return .fails(
-        "accepts client certificates from every CA of the operating system (no trusted-ca-file)",
+        "accepts client certificates from every CA in the system trust store (no trusted-ca-file)",
         at: required.location)
     }
   }

@@ -13,7 +13,7 @@ extension Etcd {
       """,
     fix: Fix(
       """
-      First make sure that the --peer-cert-file of every member is signed by the CA of etcd and \
+      First make sure that the --peer-cert-file of every member is signed by the etcd CA and \
       allows clientAuth, or the members reject each other. Then set --peer-trusted-ca-file to this \
       CA, and --peer-client-cert-auth=true, on one member at a time.
       """,

@@ -7,13 +7,13 @@ extension Etcd {
     problem: "etcd metrics are exposed to the network",
     severity: .medium,
     why: """
-      Without client certificates, anyone on the network can read the metrics and the health of \
-      etcd. They show the members, the size of the database and the rate of requests.
+      Without client certificates, anyone on the network can read etcd's metrics and health. They \
+      show the members, the database size and the request rate.
       """,
     fix: Fix(
       """
-      If Prometheus scrapes this address, first let it scrape from the host, or scrape the \
-      https:// client URL with a client certificate. Otherwise, its alerts on etcd stop. Then set \
+      If Prometheus scrapes this address, first have it scrape from the host, or scrape the \
+      https:// client URL with a client certificate. Otherwise, its etcd alerts stop. Then set \
       --listen-metrics-urls=http://127.0.0.1:2381. If etcd runs in a pod, point its probes to \
       127.0.0.1.
       """,

@@ -9,7 +9,7 @@ extension Etcd {
     severity: .critical,
     why: """
       With one or two members, etcd tolerates no failure, and the Kubernetes API stops when etcd \
-      stops. If a single member loses its disk, all objects of the cluster are lost.
+      stops. If a single member loses its disk, all objects in the cluster are lost.
       """,
     fix: Fix(
       """

@@ -14,10 +14,10 @@ extension Etcd {
     fix: Fix(
       """
       Set --initial-advertise-peer-urls and --advertise-client-urls to an address of the host that \
-      the others can reach, and update --initial-cluster on all members. For a member that already \
-      runs, also run etcdctl member update ID --peer-urls=URL. With kubeadm, set \
-      localAPIEndpoint.advertiseAddress of the host, and keep these URLs out of \
-      etcd.local.extraArgs, which all hosts share.
+      the others can reach, and update --initial-cluster on all members. For a running member, \
+      also run etcdctl member update ID --peer-urls=URL. With kubeadm, set the host's \
+      localAPIEndpoint.advertiseAddress, and keep these URLs out of etcd.local.extraArgs, which \
+      all hosts share.
       """),
     needs: [.etcd],
     examples: """

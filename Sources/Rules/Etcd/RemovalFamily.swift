@@ -8,8 +8,8 @@ extension Etcd {
     let ways: [Installer: String] = [
       .kubeadm: "drain its node, run kubeadm reset on it, and delete the Node.",
       .talos: """
-      run talosctl reset --nodes ADDRESS, which also erases the disks of the machine. Then delete \
-      the Node, and its machine configuration.
+      run talosctl reset --nodes ADDRESS, which also erases the machine's disks. Then delete the \
+      Node, and its machine configuration.
       """,
       .kubespray: """
       run ansible-playbook remove-node.yml -e node=HOST, delete the host from the inventory, run \
@@ -24,7 +24,7 @@ extension Etcd {
     return Fix(
       "\(start) run etcdctl member remove ID. Then take its address out of --etcd-servers.",
       with: ways.mapValues {
-        "\(start) \($0) That is for members on control-plane nodes; remove one of an external etcd with etcdctl member remove ID."
+        "\(start) \($0) That is for members on control-plane nodes; remove an external etcd member with etcdctl member remove ID."
       })
   }
 }

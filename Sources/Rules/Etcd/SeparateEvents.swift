@@ -9,7 +9,7 @@ extension Etcd {
     severity: .low,
     why: """
       In clusters with more than 1000 nodes, events slow down all other writes to the same etcd. \
-      They are written more often than any other objects, and are the least important.
+      They are written more often than any other object, and are the least important.
       """,
     fix: Fix(
       """

@@ -9,7 +9,7 @@ extension Etcd {
     problem: "etcd version is end-of-life",
     severity: .medium,
     why: """
-      An etcd version that has reached end of life gets no fixes for security holes and data loss. \
+      An etcd version that has reached end of life gets no fixes for security or data loss bugs. \
       An upgrade cannot skip a minor version, so the upgrade path gets longer with every release.
       """,
     fix: """

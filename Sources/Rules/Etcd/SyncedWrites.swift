@@ -8,7 +8,7 @@ extension Etcd {
     severity: .critical,
     why: """
       With --unsafe-no-fsync, a member acknowledges writes before they are on disk, and a power \
-      failure loses them. The data of the members can then differ permanently.
+      failure loses them. The members' data can then diverge permanently.
       """,
     fix: Fix(
       "Remove --unsafe-no-fsync. If etcd is too slow without it, use a faster disk.",

@@ -14,8 +14,8 @@ extension HA {
       ranges and encryption.
       """,
     fix: """
-      Give every API server the value that the cluster has been running with, usually that of the \
-      majority. Restart one server at a time.
+      Give every API server the value that the cluster has been running with, usually the majority \
+      value. Restart one server at a time.
       """,
     needs: [.apiServer],
     examples: """

@@ -47,11 +47,11 @@ extension HA {
       let path = usual.component[shared.name].value, own != path, !own.contains(odd.component.host)
     else { return shared.verdict }
     return .fails(
-      "names \(own) on \(odd.component.host), which has another CA than \(path) on \(usual.component.host)",
+      "names \(own) on \(odd.component.host), whose CA differs from \(path) on \(usual.component.host)",
       at: odd.component[shared.name].location,
       related: [Related("the value on \(usual.component.host)", at: usual.location)],
       fix: Fix(
-        "Unless a rotation of the CA is under way, set the flag to a file with the same CA as \(path)."
+        "Unless a CA rotation is under way, set the flag to a file with the same CA as \(path)."
       ))
   }
 }

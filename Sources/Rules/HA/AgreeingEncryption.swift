@@ -115,12 +115,12 @@ extension HA {
           cluster.inputs.secrets.differ(usual, own)
         else { continue }
         return .fails(
-          "has another secret for the key \(b["name"]?.text ?? "") on \(other.host) than on \(first.host)",
+          "has a different secret for the key \(b["name"]?.text ?? "") on \(other.host) than on \(first.host)",
           at: own.location, related: [Related("the key on \(first.host)", at: usual.location)],
           fix: """
-            Do not replace either key: Secrets may be encrypted with both. Save etcd. Add a key with a \
-            new name on every host, then make it the first. Rewrite each Secret through the API \
-            server that can read it, and only then remove the old keys.
+            Do not replace either key: Secrets may be encrypted with both. Back up etcd. Add a key \
+            with a new name on every host, then make it the first. Rewrite each Secret through the \
+            API server that can read it, and only then remove the old keys.
             """)
       }
     }

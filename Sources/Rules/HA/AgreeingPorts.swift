@@ -5,8 +5,8 @@ import Text
 extension HA {
   static let agreeingPorts = Rule(
     "ha/agreeing-ports",
-    title: "Kubeconfigs on hosts use the port of the API",
-    problem: "Kubeconfig has another port than the others",
+    title: "Kubeconfigs on hosts use the API port",
+    problem: "Kubeconfig port differs from the others",
     severity: .high,
     why: """
       A component with a wrong port in its kubeconfig cannot connect to the API after its next \

@@ -16,8 +16,8 @@ extension HA {
       """,
     fix: """
       Put a load balancer or a virtual IP (kube-vip, keepalived) in front of the API servers, \
-      and add its address to their certificates. Then set it as controlPlaneEndpoint of kubeadm, \
-      and as server in the kubeconfig files and in the ConfigMaps kube-proxy and cluster-info.
+      and add its address to their certificates. Then set it as kubeadm's controlPlaneEndpoint, \
+      and as server in the kubeconfig files and in the kube-proxy and cluster-info ConfigMaps.
       """,
     needs: [.controlPlane],
     examples: """
@@ -98,8 +98,8 @@ extension HA {
       related: users.map { Related("\($0.user) also uses it", at: $0.location) },
       fix: shared.map {
         """
-        Set server to https://\($0.address.holds(":") ? "[\($0.address)]" : $0.address):PORT, with the port of the controlPlaneEndpoint, in \
-        these kubeconfig files, and restart their programs.
+        Set server to https://\($0.address.holds(":") ? "[\($0.address)]" : $0.address):PORT, with \
+        the controlPlaneEndpoint port, in these kubeconfig files, and restart their components.
         """
       }
     ).mitigated(by: shared != nil && endpoint.uses.count == 1 ? "only one client uses it" : nil)

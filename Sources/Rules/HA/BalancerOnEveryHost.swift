@@ -7,16 +7,15 @@ import YAML
 extension HA {
   static let balancerOnEveryHost = Rule(
     "ha/balancer-on-every-host",
-    title: "The virtual IP of the API can move to every control-plane host",
+    title: "The API's virtual IP can move to every control-plane host",
     problem: "Virtual IP manager missing on a control-plane host",
     severity: .high,
     why: """
-      The virtual IP of the API can only move to hosts that run kube-vip or keepalived. If all of \
-      these hosts fail, clients cannot reach the API, even if another API server still runs.
+      The API's virtual IP can only move to hosts that run kube-vip or keepalived. If all of these \
+      hosts fail, clients cannot reach the API, even if another API server still runs.
       """,
     fix: """
-      Add the static pod of kube-vip or keepalived (and of haproxy, if used) to every \
-      control-plane host.
+      Add the kube-vip or keepalived static pod (and haproxy, if used) to every control-plane host.
       """,
     needs: [.apiServer],
     examples: """

@@ -55,7 +55,7 @@ extension HA {
       replicas == 1 ? "has only 1 replica" : "has \(replicas) replicas",
       at: workload.spec["replicas"]?.location,
       fix: cluster.isScaledProportionally(workload)
-        ? "An autoscaler sets the replicas, so set min to 2 in its parameters, or in the values of its chart."
+        ? "An autoscaler sets the replicas, so set min to 2 in its parameters, or in its chart values."
         : workload.name == "coredns"
           ? workload.object.isFromCluster ? fixInCluster : nil
           : Fix(

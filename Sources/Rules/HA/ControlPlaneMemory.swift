@@ -10,9 +10,8 @@ extension HA {
     problem: "Low memory limit in the control plane",
     severity: .high,
     why: """
-      The memory of etcd and of the API server grows with the number of objects and with large \
-      list requests. All instances get the same load, so they reach a low limit one after the \
-      other.
+      The memory usage of etcd and the API server grows with the number of objects and with large \
+      list requests. All instances get the same load, so they reach a low limit one after the other.
       """,
     fix: """
       Remove the memory limit and keep the request, as kubeadm does.

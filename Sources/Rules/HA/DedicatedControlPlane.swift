@@ -10,7 +10,7 @@ extension HA {
     severity: .high,
     why: """
       Pods on a control-plane node compete with etcd for disk and memory. A process that escapes \
-      from its container can read the private keys of the cluster.
+      from its container can read the cluster's private keys.
       """,
     fix: """
       Run kubectl taint node NAME node-role.kubernetes.io/control-plane=:NoSchedule for each \

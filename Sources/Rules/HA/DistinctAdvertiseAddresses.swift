@@ -9,8 +9,8 @@ extension HA {
     severity: .critical,
     why: """
       The kubernetes Service sends pods to the addresses that the API servers advertise. API \
-      servers with the same address overwrite each other's endpoint, and a loopback address leads \
-      pods to themselves.
+      servers with the same address overwrite each other's endpoint, and a loopback address points \
+      pods at themselves.
       """,
     fix: Fix(
       "Set --advertise-address to an address of the host that all nodes and pods can reach.",
@@ -64,6 +64,6 @@ extension HA {
       related: [
         Related("the same address on \(first.host)", at: first["advertise-address"].location)
       ]
-    ).mitigated(by: cluster.mayBeBalancer(address) ? "it may be that of a load balancer" : nil)
+    ).mitigated(by: cluster.mayBeBalancer(address) ? "it may belong to a load balancer" : nil)
   }
 }

@@ -7,16 +7,16 @@ extension HA {
   static let dnsMemory = Rule(
     "ha/dns-memory",
     title: "Cluster DNS has enough memory for bursts",
-    problem: "Memory limit of cluster DNS is low",
+    problem: "Cluster DNS memory limit is low",
     severity: .medium,
     why: """
       CoreDNS keeps every query in memory until it is answered. A burst of queries, or slow \
-      upstream servers, then exceed a small limit in all replicas at about the same time. After a \
-      restart, the waiting clients repeat their queries and it happens again.
+      upstream servers, can then exceed a small limit in all replicas at about the same time. \
+      After a restart, the waiting clients repeat their queries and it happens again.
       """,
     fix: """
-      Set the memory limit of the DNS containers to 170Mi, the value in the manifests of \
-      Kubernetes, or more. NodeLocal DNSCache reduces the number of queries.
+      Set the memory limit of the DNS containers to 170Mi, the value in the Kubernetes manifests, \
+      or more. NodeLocal DNSCache reduces the number of queries.
       """,
     needs: [.manifests],
     examples: """

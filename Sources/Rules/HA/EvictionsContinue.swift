@@ -9,9 +9,9 @@ extension HA {
     problem: "Failure of a rack or host stops evictions",
     severity: .medium,
     why: """
-      If at least 3 nodes and 55 % of a zone fail at once, but not all of it, the node controller \
-      assumes a network fault. In a zone with up to 50 nodes, it then replaces no pods at all. Nodes \
-      without zone labels count as one zone.
+      If at least 3 nodes and 55% of a zone fail at once, but not all of it, the node controller \
+      assumes a network fault. In a zone with up to 50 nodes, it then replaces no pods at all. \
+      Nodes without zone labels count as one zone.
       """,
     fix: """
       Label the nodes with topology.kubernetes.io/zone so that each rack or host is a zone of its \

@@ -13,8 +13,8 @@ extension HA {
       balancer is down.
       """,
     fix: """
-      Use the same virtual_router_id on all hosts. Remove the weight of the check, so that a host \
-      gives up the address when the check fails.
+      Use the same virtual_router_id on all hosts. Remove the check's weight, so that a host gives \
+      up the address when the check fails.
       """,
     examples: """
       -- hosts/lb-1/etc/keepalived/keepalived.conf --
@@ -99,7 +99,7 @@ extension HA {
       ["pgrep", "pidof", "killall", "curl", "nc", "systemctl"].contains(
         check.command.first?.lastPiece("/"))
     }
-    if !isKnown { return .notAssessed(missing: .other("the check script of keepalived")) }
+    if !isKnown { return .notAssessed(missing: .other("the keepalived check script")) }
     let reason =
       others.contains(where: \.preempts)
       ? "its priority of \(left) is still the highest" : "the others have nopreempt"

@@ -37,7 +37,7 @@ extension HA {
     talosctl apply-config --insecure --nodes ADDRESS --file FILE. They join etcd automatically.
     """,
     .systemd: """
-    Take an etcd snapshot. If the present member listens on 127.0.0.1 or without TLS, first give \
+    Take an etcd snapshot. If the existing member listens on 127.0.0.1 or without TLS, first give \
     it certificates, --client-cert-auth and --peer-client-cert-auth, and only then https:// URLs \
     with the address of its host (--listen-peer-urls, then etcdctl member update ID \
     --peer-urls=URL). Then install two more control-plane hosts with certificates from the same \

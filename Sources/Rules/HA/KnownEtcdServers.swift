@@ -9,7 +9,7 @@ extension HA {
     problem: "etcd members missing from --etcd-servers",
     severity: .high,
     why: """
-      An API server that knows only one etcd member stops when this member fails, although etcd \
+      An API server that lists only one etcd member stops when this member fails, although etcd \
       itself still runs. Connections to an address without a member end in a timeout.
       """,
     fix: Fix(

@@ -10,8 +10,8 @@ extension HA {
     problem: "Critical add-on with one replica",
     severity: .high,
     why: """
-      If an ingress controller or an admission webhook has only one replica, a single node \
-      failure affects all applications. Requests or changes of objects then fail.
+      If an ingress controller or an admission webhook has only one replica, a single node failure \
+      affects all applications. Requests or changes to objects then fail.
       """,
     fix: fixForAddOns,
     needs: [.manifests],
@@ -146,7 +146,7 @@ extension Workload {
 
   private static let storage = "a storage controller"
   private static let cloud = "the cloud controller manager"
-  private static let certificates = "the webhook of cert-manager"
+  private static let certificates = "the cert-manager webhook"
   private static let ingress = "the ingress controller"
   private static let webhook = "an admission webhook"
 

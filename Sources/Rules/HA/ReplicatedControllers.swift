@@ -13,8 +13,7 @@ extension HA {
       take longer.
       """,
     fix: """
-      Run at least two replicas on different nodes. The Helm charts of the add-ons have a value \
-      for this.
+      Run at least two replicas on different nodes. The add-ons' Helm charts have a value for this.
       """,
     needs: [.manifests],
     examples: """

@@ -10,13 +10,13 @@ extension HA {
     problem: "Ingress controller with one replica",
     severity: .high,
     why: """
-      All requests from outside go through the ingress controller. The charts of ingress-nginx and Traefik \
-      run one pod by default, so a drain or the failure of its node takes every site down.
+      All requests from outside go through the ingress controller. The ingress-nginx and Traefik \
+      charts run one pod by default, so a drain or the failure of its node takes every site down.
       """,
     fix: """
-      In the values of the release, set the number of replicas to 2 or more, and spread the pods \
-      over nodes. With host ports, each pod needs a node of its own, a rollout needs one more, and \
-      a load balancer or floating address has to reach all these nodes.
+      In the release's values, set the number of replicas to 2 or more, and spread the pods over \
+      nodes. With host ports, each pod needs a node of its own, a rollout needs one more, and a \
+      load balancer or floating address has to reach all these nodes.
       """,
     traits: [.availability],
     examples: """

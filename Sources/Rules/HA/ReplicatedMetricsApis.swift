@@ -14,8 +14,7 @@ extension HA {
       Applications keep their current size, which may be too small for the load.
       """,
     fix: """
-      Run at least two replicas on different nodes. The Helm charts of the add-ons have a value \
-      for this.
+      Run at least two replicas on different nodes. The add-ons' Helm charts have a value for this.
       """,
     needs: [.manifests],
     examples: """
@@ -98,12 +97,12 @@ extension HA {
 
   static let fixForAddOns: Fix = """
     Run at least two replicas on different nodes, with topologySpreadConstraints or a preferred \
-    podAntiAffinity. The Helm charts of the add-ons have a value for this.
+    podAntiAffinity. The add-ons' Helm charts have a value for this.
     """
 
   static let fixForACME: Fix = """
     Traefik pods cannot share a volume or an ACME resolver's certificates. If you use a resolver, \
-    first let cert-manager issue the certificates, name their Secrets in the tls section of each \
+    first have cert-manager issue the certificates, name their Secrets in the tls section of each \
     route, and check that they are served. Only then remove the resolver and its volume. Run two \
     replicas on different nodes.
     """

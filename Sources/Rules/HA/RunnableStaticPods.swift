@@ -7,16 +7,15 @@ import YAML
 extension HA {
   static let runnableStaticPods = Rule(
     "ha/runnable-static-pods",
-    title: "The static pods of the control plane can run",
-    problem: "Static pod of the control plane cannot work",
+    title: "Control-plane static pods can run",
+    problem: "Control-plane static pod cannot work",
     severity: .critical,
     why: """
       The control plane has to start before there is a pod network or an API server, and has to be \
-      restarted when it stops. Its pods need the network of the host, and cannot refer to other \
-      objects.
+      restarted when it stops. Its pods need the host network, and cannot refer to other objects.
       """,
     fix: """
-      Restore the field from the manifest of another host, on one host at a time.
+      Restore the field from another host's manifest, on one host at a time.
       """,
     examples: """
       # passes

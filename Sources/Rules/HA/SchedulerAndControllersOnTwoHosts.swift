@@ -9,8 +9,8 @@ extension HA {
     problem: "Scheduler or controller manager on one host only",
     severity: .high,
     why: """
-      If the only scheduler or controller manager fails, no pods are scheduled and the pods of \
-      failed nodes are not replaced. The API still responds, so this is easy to miss.
+      If the only scheduler or controller manager fails, no pods are scheduled and pods on failed \
+      nodes are not replaced. The API still responds, so this is easy to miss.
       """,
     fix: """
       Run kube-scheduler and kube-controller-manager on every control-plane host, with leader \

@@ -8,8 +8,8 @@ extension HA {
     problem: "API server shuts down without a delay",
     severity: .low,
     why: """
-      An API server that shuts down immediately still gets requests until the next health check of \
-      the load balancer, and these requests fail. This happens on every restart of an API server.
+      An API server that shuts down immediately still gets requests until the load balancer's next \
+      health check, and these requests fail. This happens on every API server restart.
       """,
     fix: Fix(
       """

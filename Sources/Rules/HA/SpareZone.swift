@@ -13,8 +13,7 @@ extension HA {
       the same time.
       """,
     fix: """
-      Keep at least the capacity of the largest zone free, or reserve it with pods of a low \
-      priority.
+      Keep at least the capacity of the largest zone free, or reserve it with low-priority pods.
       """,
     aliases: ["POP-602", "POP-603", "POP-604", "POP-605", "WRK022", "PROM005"],
     needs: [.nodes, .wholeCluster],

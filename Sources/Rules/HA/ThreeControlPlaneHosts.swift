@@ -13,7 +13,7 @@ extension HA {
     fix: Fix(
       """
       Join control-plane hosts in separate failure domains, one at a time, until there are three. With \
-      kubeadm, first set controlPlaneEndpoint and add it to the certificate of the API server (see \
+      kubeadm, first set controlPlaneEndpoint and add it to the API server's certificate (see \
       kready explain ha/balanced-endpoint). Run kubeadm init phase upload-certs --upload-certs. \
       Then kubeadm token create --print-join-command --certificate-key KEY prints the command.
       """,

@@ -4,7 +4,7 @@ import Text
 extension HA {
   static let threeListedHosts = Rule(
     "ha/three-listed-hosts",
-    title: "The configuration of the installer lists three control-plane hosts",
+    title: "The installer configuration lists three control-plane hosts",
     problem: "Installer sets up fewer than three control-plane hosts",
     severity: .high,
     why: """
@@ -12,8 +12,8 @@ extension HA {
       no replacement of failed pods, no kubectl. Two hosts are no better if etcd needs both.
       """,
     fix: """
-      Back up the data of the cluster. Then add control-plane hosts in separate failure domains until \
-      there are three, and give the API server an address that leads to all of them.
+      Back up the cluster's data. Then add control-plane hosts in separate failure domains until \
+      there are three, and give the API server an address that reaches all of them.
       """,
     traits: [.availability],
     examples: """
@@ -139,10 +139,10 @@ extension HA {
     case .sqlite:
       return .fails(
         "keeps its data in SQLite, so no other host can join the first",
-        fix: "Set spec.storage.type to etcd. If the cluster exists already, create a new one.")
+        fix: "Set spec.storage.type to etcd. If the cluster already exists, create a new one.")
     case .unknown:
       return plan.hosts.count > 2
-        ? .passes : .notAssessed(missing: .other("the datastore of the control plane"))
+        ? .passes : .notAssessed(missing: .other("the control-plane datastore"))
     }
   }
 
@@ -156,14 +156,14 @@ extension HA {
     switch tool {
     case .k0sctl:
       """
-      Run k0sctl backup. Add controllers until there are three, set spec.api.externalAddress of k0s to a \
-      TCP load balancer for ports 6443, 8132 and 9443, and run k0sctl apply. With the role single or with \
-      SQLite, create a new cluster instead.
+      Run k0sctl backup. Add controllers until there are three, set k0s's spec.api.externalAddress \
+      to a TCP load balancer for ports 6443, 8132 and 9443, and run k0sctl apply. With the single \
+      role or with SQLite, create a new cluster instead.
       """
     case .rke:
       """
-      Take an etcd snapshot. Add nodes with the roles controlplane and etcd until there are three, and run \
-      rke up. RKE reached end of life in July 2025, so plan a migration too.
+      Take an etcd snapshot. Add nodes with the controlplane and etcd roles until there are three, \
+      and run rke up. RKE reached end of life in July 2025, so plan a migration too.
       """
     case .omni:
       """
@@ -177,10 +177,10 @@ extension HA {
       """
     case .k3sAnsible:
       """
-      Back up the data and the token of the server. If k3s uses SQLite, restart it with \
-      cluster-init, which moves the data to etcd. Add servers until there are three, and run the \
-      playbook again. Keep the existing server first in the group: a new host in that place starts \
-      an empty cluster. Then point the API endpoint to a load balancer or a virtual IP.
+      Back up the server's data and token. If k3s uses SQLite, restart it with cluster-init, which \
+      moves the data to etcd. Add servers until there are three, and run the playbook again. Keep \
+      the existing server first in the group: a new host in that place starts an empty cluster. \
+      Then point the API endpoint to a load balancer or a virtual IP.
       """
     case .otherAnsible:
       """

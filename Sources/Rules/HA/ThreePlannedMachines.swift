@@ -6,7 +6,7 @@ import YAML
 extension HA {
   static let threePlannedMachines = Rule(
     "ha/three-planned-machines",
-    title: "Control planes of Cluster API have at least three machines",
+    title: "Cluster API control planes have at least three machines",
     problem: "Cluster API creates fewer than three control-plane machines",
     severity: .high,
     why: """

@@ -9,8 +9,8 @@ extension HA {
     problem: "HAProxy cannot reach the API servers",
     severity: .critical,
     why: """
-      API servers speak only TLS, do not know the PROXY protocol, and can refuse anonymous health \
-      checks. If HAProxy expects anything else, no request gets through.
+      API servers speak only TLS, do not support the PROXY protocol, and can refuse anonymous \
+      health checks. If HAProxy expects anything else, no request gets through.
       """,
     fix: """
       Use mode tcp without send-proxy, and check the servers with: option httpchk GET /readyz, \
@@ -102,7 +102,7 @@ extension HA {
     {
       return .fails(
         "uses TLS without ca-file or verify none, so HAProxy does not start", at: backend.location,
-        fix: "Add ca-file with the CA certificate of the cluster to the servers, or verify none.")
+        fix: "Add ca-file with the cluster's CA certificate to the servers, or verify none.")
     }
     let proxied = backends.first {
       $0.options.last { $0.holds("send-proxy") }?.hasPrefix("send") == true
@@ -141,7 +141,7 @@ extension HA {
     else { return nil }
     return .fails(
       "listens on port \(port), which the API server on its host uses", at: bind.location,
-      fix: "Give HAProxy another port, such as 8443, and use that in the endpoint of the cluster.")
+      fix: "Give HAProxy another port, such as 8443, and use that in the cluster endpoint.")
   }
 
   private static func lacksAuthority(_ backend: Balancer.Backend) -> Bool {

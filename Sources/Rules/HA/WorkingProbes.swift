@@ -12,7 +12,7 @@ extension HA {
     severity: .critical,
     why: """
       The kubelet restarts a container whose liveness or startup probe fails. If the probe does \
-      not fit the flags of the component, this repeats every few minutes.
+      not match the component's flags, this repeats every few minutes.
       """,
     fix: """
       Set host, port and scheme of all probes to what the component listens on.
@@ -136,7 +136,7 @@ extension HA {
           related: [Related("the probe", at: request.location)],
           fix: """
             From Kubernetes 1.32 on, allow anonymous requests only to /livez, /readyz and /healthz \
-            in the file of --authentication-config, mount it into the pod, and remove \
+            in the --authentication-config file, mount it into the pod, and remove \
             --anonymous-auth. Before 1.32, or with --oidc-* flags, use tcpSocket probes: the API \
             server does not start with both these flags and the file.
             """)

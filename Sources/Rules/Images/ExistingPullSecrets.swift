@@ -13,8 +13,8 @@ extension Images {
       nodes they stay in ImagePullBackOff.
       """,
     fix: """
-      Create the Secret in the namespace of the pods with kubectl create secret docker-registry. \
-      The type of a Secret cannot be changed, so delete one of the wrong type first.
+      Create the Secret in the pods' namespace with kubectl create secret docker-registry. The \
+      type of a Secret cannot be changed, so delete one of the wrong type first.
       """,
     aliases: ["POP-305", "require-imagepullsecrets", "SEC028", "imagePullSecret"],
     needs: [.manifests],
@@ -90,7 +90,7 @@ extension Images {
       let secret = cluster.referenced("Secret", $0.text ?? "", from: workload.object)
       return types.contains(secret?.node["type"]?.text ?? "")
     }
-    let doubt = hasValid ? "the kubelet goes on with another of its pull Secrets" : nil
+    let doubt = hasValid ? "the kubelet falls back to another of its pull Secrets" : nil
     var isOpen = false
     for reference in references {
       guard let name = reference.text, !name.isEmpty else { continue }

@@ -154,9 +154,9 @@ extension Images {
 
   /// bitnami/charts issues 35164 and 36530.
   private static let fixForCharts: Fix = """
-    In the values of the chart, set the repository of each of its images to bitnamilegacy/ instead of \
-    bitnami/, with the same tag, and global.security.allowInsecureImages to true. These images get no \
-    fixes, so then migrate to a chart or operator that is maintained.
+    In the chart values, set the repository of each of its images to bitnamilegacy/ instead of \
+    bitnami/, with the same tag, and global.security.allowInsecureImages to true. These images get \
+    no fixes, so then migrate to a chart or operator that is maintained.
     """
 
   /// Whether Bitnami has removed its version tags. Two images keep theirs (bitnami/sealed-secrets issue
@@ -179,7 +179,7 @@ extension Images {
     """
 
   private static let fixForBitnami: Fix = """
-    Migrate to the official image of the program. It has other variables, paths and users, so a \
+    Migrate to the application's official image. It has different variables, paths and users, so a \
     new name alone breaks the container. If a bitnami/ image cannot be pulled, use the same tag in \
     bitnamilegacy/ until then; images/updated-registries reports that these images get no fixes.
     """

@@ -53,7 +53,7 @@ extension Images {
     judging: \.innerRegistries
   ) { registry, cluster in
     guard let backend = registry.backends.first else {
-      return .notAssessed(missing: .other("the workload of the registry \(registry.host)"))
+      return .notAssessed(missing: .other("the workload behind the registry \(registry.host)"))
     }
     for container in backend.template.containers
     where container.image?.registry == registry.host {

@@ -188,7 +188,7 @@ extension Images {
     var fix = image.baseName == "actions-runner" ? fixForRunners : isAlways ? fixForAlways : nil
     if hasLostTags(image) {
       fix =
-        "Bitnami publishes no version tags any more, so pin the digest, or migrate to the official image."
+        "Bitnami no longer publishes version tags, so pin the digest or migrate to the official image."
     }
     return .fails(
       "uses \(image.text) \(image.tag == nil ? "without a tag" : "instead of a version")",
@@ -197,7 +197,7 @@ extension Images {
   }
 
   private static let fixForPipelines: Fix = """
-    kubectl apply restores this image until the pipeline sets its own. Let the pipeline write the \
+    kubectl apply restores this image until the pipeline sets its own. Have the pipeline write the \
     image into the manifest before it applies it, for example with kustomize edit set image.
     """
 

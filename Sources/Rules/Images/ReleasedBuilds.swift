@@ -5,13 +5,13 @@ import Text
 extension Images {
   static let releasedBuilds = Rule(
     "images/released-builds",
-    title: "Images are releases, not builds for tests",
+    title: "Images are releases, not test builds",
     problem: "Image of an unreleased build",
     severity: .medium,
     why: """
-      Projects publish each of their builds in a staging registry before they decide on a release. These \
-      builds get no fixes, and the registry deletes them after some weeks. Then new nodes cannot start \
-      the pods.
+      Projects publish each of their builds in a staging registry before they decide on a release. \
+      These builds get no fixes, and the registry deletes them after a few weeks. Then new nodes \
+      cannot start the pods.
       """,
     fix: """
       Use a release from the registry where the project publishes them, and apply the manifests of the \

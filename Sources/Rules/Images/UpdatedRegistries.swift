@@ -60,7 +60,7 @@ extension Images {
         : flaw.hasPrefix("k8s-prow")
           ? Fix(
             "Use us-docker.pkg.dev/k8s-infra-prow/images/\(image.baseName). "
-              + "If it does not have your version, upgrade all components of Prow together, "
+              + "If it does not have your version, upgrade all Prow components together, "
               + "including the utility_images in its configuration. Read the breaking changes first "
               + "(docs.prow.k8s.io/docs/announcements)."
           )

@@ -10,7 +10,7 @@ extension Images {
     severity: .high,
     why: """
       The kubelet cannot pull an invalid image reference, so the pod stays in InvalidImageName. \
-      With white space around the reference, the pod is not even created.
+      With whitespace around the reference, the pod is not even created.
       """,
     fix: """
       Write registry/repository:tag, with the repository in lower case and without spaces or a \
@@ -117,7 +117,7 @@ extension Images {
     // kubernetes `pkg/apis/core/validation`, `validateContainerOnlyForPod`.
     if text.first?.isWhitespace == true || text.last?.isWhitespace == true {
       return .fails(
-        "has white space around its image, so the pod cannot be created",
+        "has whitespace around its image, so the pod cannot be created",
         at: use.container.imageLocation, fix: "Remove the spaces or the line break.")
     }
     guard let flaw = flaw(of: image) else { return .passes }
@@ -130,8 +130,8 @@ extension Images {
 
   /// With the old name, the entry of `images` would no longer match, and its tag would be lost.
   private static let fixForKustomizations: Fix = """
-    Write the repository in lower case and without spaces, both under images of the kustomization \
-    and in the manifest.
+    Write the repository in lower case and without spaces, both in the kustomization's images and \
+    in the manifest.
     """
 
   /// The invalid part, by the grammar of github.com/distribution/reference, `regexp.go`.

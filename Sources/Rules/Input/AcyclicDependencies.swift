@@ -6,7 +6,7 @@ import YAML
 extension Input {
   static let acyclicDependencies = Rule(
     "input/acyclic-dependencies",
-    title: "The dependencies of Flux objects have no cycle",
+    title: "Flux dependencies have no cycles",
     problem: "Circular dependsOn",
     severity: .high,
     why: """

@@ -4,12 +4,12 @@ import Text
 extension Input {
   static let buildableProduction = Rule(
     "input/buildable-production",
-    title: "The overlay for production can be built",
+    title: "The production overlay can be built",
     problem: "Production overlay cannot be built",
     severity: .high,
     why: """
       kustomize refuses the whole overlay, so production cannot be deployed or updated. Until it \
-      is corrected, the other findings are about the base, without the changes of the overlay.
+      is corrected, the other findings are about the base, without the overlay's changes.
       """,
     fix: """
       Run kubectl kustomize on the overlay, and correct each error until it builds. A listed \

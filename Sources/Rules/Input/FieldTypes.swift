@@ -11,8 +11,8 @@ extension Input {
     why: "The API server rejects an object if a field has the wrong type or a number is too large.",
     fix: Fix(
       byMessage: """
-        Change the value to the type in the message. Texts that look like numbers, true or false need \
-        quotes; numbers, true and false themselves have none.
+        Change the value to the type in the message. Quote strings that look like numbers, true or \
+        false; do not quote actual numbers or booleans.
         """),
     aliases: ["schema-validation", "kubeconform", "kubesec"],
     examples: """

@@ -9,9 +9,9 @@ extension Input {
     severity: .medium,
     why: """
       kustomize adds a hash to the names of generated ConfigMaps and Secrets, and namePrefix and \
-      nameSuffix rename Services too. It changes references to them only in fields that it knows, \
-      and few of these are in custom resources. The controller then finds no object of the old \
-      name.
+      nameSuffix rename Services too. It changes references to them only in fields that it \
+      recognizes, and few of these are in custom resources. The controller then finds no object \
+      with the old name.
       """,
     fix: """
       For a Service, set the new name in the overlay. For a generated object, add the field to \

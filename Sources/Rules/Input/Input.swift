@@ -12,6 +12,6 @@ enum Input: Area {
     followedNames,
     separatedDocuments, knownAddOnFields, buildableProduction, decryptedSecrets,
     substitutedVariables, validApplications, acyclicDependencies, knownSyncOptions,
-    earlierDefinitions, nestedValues, validDurations,
+    earlierDefinitions, installedFluxControllers, nestedValues, validDurations,
   ]
 }

@@ -4,13 +4,13 @@ import Kubernetes
 extension Input {
   static let knownAddOnFields = Rule(
     "input/known-add-on-fields",
-    title: "Objects of widespread add-ons have only known fields",
-    problem: "Field that the add-on may not know",
+    title: "Objects of common add-ons have only known fields",
+    problem: "Field that the add-on may not support",
     severity: .low,
     why: """
-      The API server drops or refuses fields that a CustomResourceDefinition does not have. kready \
-      knows recent releases of 19 add-ons, such as Argo CD, cert-manager, Flux, Gateway API, Istio \
-      and Traefik.
+      The API server drops or rejects fields that a CustomResourceDefinition does not define. \
+      kready knows recent releases of 19 add-ons, such as Argo CD, cert-manager, Flux, Gateway \
+      API, Istio and Traefik.
       """,
     fix: """
       Look the field up with kubectl explain. If your release has it, add its \

@@ -6,12 +6,12 @@ import YAML
 extension Input {
   static let knownSyncOptions = Rule(
     "input/known-sync-options",
-    title: "Sync options of Argo CD are spelt correctly",
+    title: "Argo CD sync options are spelt correctly",
     problem: "Argo CD ignores a misspelt sync option",
     severity: .medium,
     why: """
-      Argo CD compares sync options exactly, and ignores those that it does not know. The namespace is \
-      then not created, or an object that should be kept is deleted.
+      Argo CD compares sync options exactly, and ignores unknown ones. The namespace is then not \
+      created, or an object that should be kept is deleted.
       """,
     fix: """
       Correct the spelling. The option then takes effect, so check that it is still wanted.

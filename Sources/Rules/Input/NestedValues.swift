@@ -5,8 +5,8 @@ import YAML
 extension Input {
   static let nestedValues = Rule(
     "input/nested-values",
-    title: "Values of charts are not indented into labels, annotations or the image",
-    problem: "Value of a chart is indented too far",
+    title: "Chart values are not indented into labels, annotations or the image",
+    problem: "Chart value is indented too far",
     severity: .medium,
     why: """
       Helm accepts any values. A block that is indented below annotations, labels or the image is ignored, \

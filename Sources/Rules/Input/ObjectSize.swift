@@ -99,7 +99,7 @@ extension Input {
     // objects/accepted-settings reports what is above the limit.
     if bytes > Object.dataLimit { return .notApplicable }
     return bytes > 921_600
-      ? .fails("contains \(bytes / 1024) KiB of data of at most 1024 KiB") : .passes
+      ? .fails("contains \(bytes / 1024) KiB of data; the limit is 1024 KiB") : .passes
   }
 }
 

@@ -8,13 +8,12 @@ extension Input {
     problem: "Unreadable input",
     severity: .high,
     why: """
-      Neither kubectl nor a program of the cluster can use a file that it cannot read, and kready did \
+      Neither kubectl nor a cluster component can use a file that it cannot read, and kready did \
       not check its content.
       """,
     fix: """
       Correct the syntax at this line, or restore the file from its source if it is cut off or \
-      contains the messages of a command. Then run kready again, because one mistake can hide \
-      others.
+      contains a command's messages. Then run kready again, because one mistake can hide others.
       """,
     aliases: ["invalid-yaml"],
     examples: """

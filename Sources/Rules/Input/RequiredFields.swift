@@ -170,7 +170,7 @@ extension Input {
       fields.problems?.contains(where: { $0.kind == .missing && $0.name == "chart" }) == true
     {
       return .fails(
-        "has spec.chartRef, which its API version does not know, and no spec.chart",
+        "has spec.chartRef, which its API version does not support, and no spec.chart",
         at: source.location,
         fix:
           "Upgrade to Flux 2.3 or newer, and set apiVersion: helm.toolkit.fluxcd.io/v2. Until then, use spec.chart with a HelmRepository.",
@@ -201,10 +201,10 @@ extension Input {
     let lacksPathType = fields.problems?.first { $0.kind == .missing }?.name == "pathType"
     return (lacksPathType ? refusal.advising(fixForPathType) : refusal).mitigated(
       by: addsToChart(fields.object, in: cluster)
-        ? "it may only add to the workload of a chart"
-        : isPartForArgo(fields.object) ? "Argo CD may apply it as a part of an object" : nil
+        ? "it may only add to a chart's workload"
+        : isPartForArgo(fields.object) ? "Argo CD may apply it as part of an object" : nil
     ).mitigated(
-      by: looksLikePatch(fields) ? "it has neither selector nor containers, like a patch" : nil)
+      by: looksLikePatch(fields) ? "it has neither a selector nor containers, like a patch" : nil)
   }
 
   private static func looksLikePatch(_ fields: ObjectFields) -> Bool {

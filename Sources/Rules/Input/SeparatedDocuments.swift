@@ -10,10 +10,10 @@ extension Input {
     problem: "No --- between two objects",
     severity: .high,
     why: """
-      Without the line --- two objects are one document with duplicate keys, and the second one \
+      Without a --- line, two objects are one document with duplicate keys, and the second one \
       replaces the first. The first object is never created, and nothing reports it.
       """,
-    fix: "Insert a line with --- above the second object. Then check the first one, which is new.",
+    fix: "Insert a --- line above the second object. Then check the first one, which is new.",
     examples: """
       # passes
       -- two.yaml --

@@ -10,7 +10,7 @@ extension Input {
     severity: .low,
     why: """
       YAML does not recognize typographic quotes, so they become part of the value. Word \
-      processors and chat programs insert them.
+      processors and chat apps insert them.
       """,
     fix: "Replace them with straight quotes.",
     examples: """

@@ -48,6 +48,16 @@ extension Input {
       metadata:
         name: shop
         annotations: {team: "Team #ops", ↓team: "Team #dev"}
+      # fails, mitigated: a port without a name only informs
+      -- pod.yaml --
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: web}
+      spec:
+        containers:
+        - name: web
+          ports: [{containerPort: 80}]
+          ↓ports: [{containerPort: 8080}]
       """,
     judging: \.uniqueKeyInputs
   ) { input, _ in
@@ -55,7 +65,16 @@ extension Input {
     return .fails(
       "has the key \(twin.key) twice", related: [Related("first occurrence", at: twin.first)]
     ).mitigated(
-      by: twin.losesNothing ? "the second value includes the first" : nil)
+      by: twin.losesNothing ? "the second value includes the first" : nil
+    ).mitigated(by: losesOnlyNotes(twin) ? "an unnamed containerPort has no effect" : nil)
+  }
+
+  private static func losesOnlyNotes(_ twin: Stream.DuplicateKey) -> Bool {
+    let ports = twin.firstValue.items
+    return twin.key == "ports" && !ports.isEmpty
+      && ports.allSatisfy { port in
+        port["containerPort"] != nil && port["name"] == nil && port["hostPort"] == nil
+      }
   }
 }
 

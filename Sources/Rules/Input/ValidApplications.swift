@@ -7,11 +7,11 @@ extension Input {
   static let validApplications = Rule(
     "input/valid-applications",
     title: "Argo CD accepts the sources of Applications",
-    problem: "Invalid source of an Application",
+    problem: "Invalid Application source",
     severity: .high,
     why: """
-      The API server accepts the Application, but Argo CD cannot generate its manifests, so \
-      nothing of it is deployed or updated.
+      The API server accepts the Application, but Argo CD cannot generate its manifests, so none \
+      of it is deployed or updated.
       """,
     fix: """
       Correct the field as the message says.
@@ -97,7 +97,7 @@ extension Input {
       {
         return .fails(
           "has an absolute path, but it must be relative to the repository", at: path.location,
-          fix: "Remove the slash at the start. For the top of the repository, write path: .")
+          fix: "Remove the leading slash. For the repository root, write path: .")
       }
       // helm `pkg/chartutil/validate_name.go`, `ValidateReleaseName`.
       if let name = source["helm"]["releaseName"], let text = name.text,
@@ -114,7 +114,7 @@ extension Input {
         let error = Stream(reading: SourceFile(path: "values.yaml", text: text)).errors.first
       {
         return .fails(
-          "has a syntax error in line \(error.location.position.line) of helm.values",
+          "has a syntax error on line \(error.location.position.line) of helm.values",
           at: values.location)
       }
     }

@@ -7,7 +7,7 @@ import YAML
 extension Network {
   static let acceptedIngressRoutes = Rule(
     "network/accepted-ingress-routes",
-    title: "IngressRoutes fit the version and the settings of Traefik",
+    title: "IngressRoutes match Traefik's version and settings",
     problem: "Traefik does not accept the IngressRoute",
     severity: .high,
     why: """
@@ -15,7 +15,7 @@ extension Network {
       Requests get status 404.
       """,
     fix: """
-      Correct the IngressRoute, or change the values of the Traefik chart.
+      Correct the IngressRoute, or change the Traefik chart values.
       """,
     examples: """
       -- traefik.yaml --
@@ -179,7 +179,7 @@ extension Network {
       """,
     judging: ingressRoutes
   ) { route, cluster in
-    let unknown = Verdict.notAssessed(missing: .other("the settings of Traefik"))
+    let unknown = Verdict.notAssessed(missing: .other("the Traefik settings"))
     guard let release = cluster.onlyRelease(of: "traefik"), !cluster.hasOtherTraefik else {
       return unknown
     }
@@ -200,7 +200,7 @@ extension Network {
     guard values["envFrom"].items.isEmpty,
       !extras.contains(where: { text in signs.contains { text.holds($0) } })
     else { return unknown }
-    let chart = [Related("the release of Traefik", at: release.location)]
+    let chart = [Related("the Traefik release", at: release.location)]
     let usual = ["web", "websecure", "traefik", "metrics"]
     let points = route.spec["entryPoints"].items
     // One that exists is enough.
@@ -212,7 +212,7 @@ extension Network {
     {
       return .fails(
         "uses the entry point \(first.text ?? ""), which Traefik does not have", at: first.location,
-        related: chart, fix: "Use a key of ports in the values of the chart, such as websecure.")
+        related: chart, fix: "Use a key under ports in the chart values, such as websecure.")
     }
     // The chart 28 brought Traefik 3.
     let isThird =
@@ -225,7 +225,7 @@ extension Network {
         let fix = changeForThirdSyntax(match.text ?? "")
       {
         return .fails(
-          "has a rule in the syntax of Traefik 2, but Traefik 3 is installed", at: match.location,
+          "has a rule in Traefik 2 syntax, but Traefik 3 is installed", at: match.location,
           related: chart, fix: fix, whateverValue: true)
       }
       guard crosses == nil || crosses?.bool == false, release.exactVersion?.major ?? 0 >= 11,
@@ -237,12 +237,12 @@ extension Network {
       }
       if let other = places.first(where: { $0.text != own }) {
         return .fails(
-          "refers to the namespace \(other.text ?? ""), but Traefik allows no references across namespaces",
+          "refers to the namespace \(other.text ?? ""), but Traefik allows no cross-namespace references",
           at: other.location, related: chart,
           fix: """
-            Copy the Middleware to the namespace of the route, or move the route to that of its \
-            Service. Then remove namespace from the reference. If everybody who writes routes may \
-            use all Services and Middlewares, set providers.kubernetesCRD.allowCrossNamespace \
+            Copy the Middleware to the route's namespace, or move the route to its Service's \
+            namespace. Then remove namespace from the reference. If everybody who writes routes \
+            may use all Services and Middlewares, set providers.kubernetesCRD.allowCrossNamespace \
             instead.
             """)
       }

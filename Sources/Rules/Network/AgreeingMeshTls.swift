@@ -10,9 +10,9 @@ extension Network {
     problem: "Clients send plain text where mutual TLS is required",
     severity: .high,
     why: """
-      With tls.mode DISABLE, the proxies of the clients send plain text. Under a STRICT \
-      PeerAuthentication, the proxy of the server resets these connections, and every request \
-      fails with 503.
+      With tls.mode DISABLE, the client proxies send plain text. Under a STRICT \
+      PeerAuthentication, the server's proxy resets these connections, and every request fails \
+      with 503.
       """,
     fix: """
       Remove trafficPolicy.tls, so that Istio chooses the mode itself. If the pods have no proxy, \

@@ -14,8 +14,8 @@ extension Network {
       egress rule it times out.
       """,
     fix: """
-      If the client needs the connection, add an egress rule with the labels of the server and the \
-      port of its container. Otherwise, remove the client from the ingress rule.
+      If the client needs the connection, add an egress rule with the server's labels and its \
+      container port. Otherwise, remove the client from the ingress rule.
       """,
     needs: [.manifests],
     examples: """

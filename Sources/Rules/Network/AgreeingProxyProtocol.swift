@@ -10,13 +10,13 @@ extension Network {
     problem: "NGINX does not expect the PROXY protocol",
     severity: .high,
     why: """
-      NGINX takes the header for the start of a request, so it answers HTTP with 400 and fails \
+      NGINX mistakes the header for the start of a request, so it answers HTTP with 400 and fails \
       every TLS handshake.
       """,
     fix: """
-      Set use-proxy-protocol: "true" in controller.config, and proxy-real-ip-cidr to the addresses \
-      of the load balancer. On Hetzner and DigitalOcean, also set the hostname annotation of the \
-      load balancer, or pods bypass it and fail. If the site works, the load balancer ignores the \
+      Set use-proxy-protocol: "true" in controller.config, and proxy-real-ip-cidr to the load \
+      balancer's addresses. On Hetzner and DigitalOcean, also set the load balancer's hostname \
+      annotation, or pods bypass it and fail. If the site works, the load balancer ignores the \
       annotation: then only remove that.
       """,
     examples: """

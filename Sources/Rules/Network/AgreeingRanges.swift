@@ -16,10 +16,10 @@ extension Network {
       keeps node ranges apart from them, and kube-proxy recognizes pod traffic by the pod range.
       """,
     fix: """
-      Keep the Service range of the API servers. Keep the pod range that contains the podCIDR of \
-      every Node, or the controller manager exits. Correct the settings that differ. For Services, \
-      these are --service-cluster-ip-range of the controller managers and kubeadm's serviceSubnet. \
-      For pods, they are --cluster-cidr, kube-proxy's clusterCIDR and kubeadm's podSubnet.
+      Keep the API servers' Service range. Keep the pod range that contains the podCIDR of every \
+      Node, or the controller manager exits. Correct the settings that differ. For Services, these \
+      are --service-cluster-ip-range of the controller managers and kubeadm's serviceSubnet. For \
+      pods, they are --cluster-cidr, kube-proxy's clusterCIDR and kubeadm's podSubnet.
       """,
     examples: """
       # passes

@@ -13,8 +13,8 @@ extension Network {
       rule for the server. Without either, it times out.
       """,
     fix: """
-      If the workload makes this connection itself, allow it in a NetworkPolicy, with the labels \
-      of the pods and the port of the container, not that of the Service.
+      If the workload makes this connection itself, allow it in a NetworkPolicy, with the pod \
+      labels and the container port, not the Service port.
       """,
     needs: [.manifests],
     examples: """

@@ -11,11 +11,11 @@ extension Network {
     severity: .high,
     why: """
       CoreDNS starts and passes its probes with this configuration, but pods get no answers for \
-      Services or for outside names.
+      Services or for external names.
       """,
     fix: """
-      Serve the zone . on the port to which the Service kube-dns leads, on all addresses. In a \
-      hosts block, add fallthrough.
+      Serve the zone . on the target port of the kube-dns Service, on all addresses. In a hosts \
+      block, add fallthrough.
       """,
     examples: """
       # passes
@@ -95,6 +95,6 @@ extension Network {
       let own = Int(head[0].lastPiece(":")), own != target, server.template.running.count == 1
     else { return .passes }
     return .fails(
-      "listens on port \(own), but Service kube-dns leads to port \(target)", at: node.location)
+      "listens on port \(own), but Service kube-dns forwards to port \(target)", at: node.location)
   }
 }

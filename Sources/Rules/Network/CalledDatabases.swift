@@ -14,8 +14,8 @@ extension Network {
       does not resolve, so the client cannot connect.
       """,
     fix: """
-      Write NAME-rw.NAMESPACE.svc with the name and the namespace of the Cluster. If the address \
-      has -ro, keep that.
+      Write NAME-rw.NAMESPACE.svc with the Cluster's name and namespace. If the address has -ro, \
+      keep that.
       """,
     examples: """
       -- db.yaml --

@@ -13,8 +13,8 @@ extension Network {
       Connections to other ports time out.
       """,
     fix: """
-      Use the port of the Service in the address, or add this port to the Service. If the program \
-      no longer reads the setting, remove it.
+      Use the Service port in the address, or add this port to the Service. If the application no \
+      longer reads the setting, remove it.
       """,
     needs: [.manifests],
     examples: """
@@ -73,12 +73,12 @@ extension Network {
       !containers.contains(where: { targets.contains(where: $0.declares) })
     else { return nil }
     return Fix(
-      "The pods of the Service declare port \(port), too. Add it to the Service, and give each port a name. If nothing listens on the old port, remove that."
+      "The Service's pods declare port \(port), too. Add it to the Service, and give each port a name. If nothing listens on the old port, remove that."
     )
   }
 
   private static let fixForImpliedPorts: Fix = """
-    Add the port of the Service to the address. If the program takes the port from another setting \
-    or has a default for it, leave the address as it is, and waive the finding.
+    Add the Service port to the address. If the application reads the port from another setting or \
+    has a default for it, leave the address as it is, and waive the finding.
     """
 }

@@ -10,12 +10,12 @@ extension Network {
     problem: "Address of a Service that does not exist",
     severity: .high,
     why: """
-      A name without a namespace finds only Services in the namespace of the client. If the name \
-      does not resolve, every connection fails.
+      A name without a namespace finds only Services in the client's namespace. If the name does \
+      not resolve, every connection fails.
       """,
     fix: """
-      Correct the name, and add the namespace if it is another one: NAME.NAMESPACE.svc. If the \
-      program no longer reads the setting, remove it.
+      Correct the name, and add the namespace if it differs: NAME.NAMESPACE.svc. If the \
+      application no longer reads the setting, remove it.
       """,
     needs: [.manifests],
     examples: """
@@ -82,7 +82,7 @@ extension Network {
         return .fails(
           "connects to \(call.host), but the Service beside it is in \(same[0].namespace ?? "")",
           related: [Related("the Service", at: same[0].location)]
-        ).mitigated(by: "the other namespace may have one of this name")
+        ).mitigated(by: "the other namespace may have one with this name")
       }
       guard cluster.targets(of: wanted).isEmpty, let meant = cluster.lookalike(for: wanted),
         Service(meant.object).map({

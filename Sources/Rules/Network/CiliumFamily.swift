@@ -19,7 +19,7 @@ extension Network {
     let rules = parts(of: policy).flatMap { $0["egress"].items }
     if rules.contains(where: hasPortOfDNS) { return .passes }
     if ciliumMayAllowDNS(policy) {
-      return .notAssessed(missing: .other("a manual review of the peers of the policy"))
+      return .notAssessed(missing: .other("a manual review of the policy's peers"))
     }
     let isOfAll = policy.kind != "CiliumNetworkPolicy"
     let mayBeOpened = egress.openings.contains { other in
@@ -35,8 +35,8 @@ extension Network {
     return Verdict.fails(
       "limits egress, but no policy allows DNS (port 53)",
       fix: """
-        Add an egress rule to the pods of the cluster DNS for port 53 with protocol ANY. For toFQDNs, \
-        it also needs rules.dns with matchPattern: "*".
+        Add an egress rule to the cluster DNS pods for port 53 with protocol ANY. For toFQDNs, it \
+        also needs rules.dns with matchPattern: "*".
         """
     ).relying(on: parts(of: policy).map { $0["egress"] })
       .mitigated(by: cluster.isWhole ? nil : "a policy outside the input may allow it")

@@ -11,12 +11,12 @@ extension Network {
     problem: "CoreDNS does not serve the cluster domain",
     severity: .high,
     why: """
-      The kubelet writes its clusterDomain into the search path of every pod. If CoreDNS serves \
-      another domain, the short names of Services do not resolve.
+      The kubelet writes its clusterDomain into the search path of every pod. If CoreDNS serves a \
+      different domain, short Service names do not resolve.
       """,
     fix: """
       Add the domain to the kubernetes line of the Corefile. If it is this kubelet that is wrong, \
-      correct its clusterDomain and recreate the pods of the node.
+      correct its clusterDomain and recreate the node's pods.
       """,
     needs: [.kubelet],
     examples: """

@@ -18,7 +18,7 @@ struct WebConsole {
   var ingresses: [(chart: String, path: String)] = []
 
   static let traefik = WebConsole(
-    name: "the dashboard of Traefik", power: "read all routes and middlewares", image: "",
+    name: "the Traefik dashboard", power: "read all routes and middlewares", image: "",
     services: [])
 
   static let all = [

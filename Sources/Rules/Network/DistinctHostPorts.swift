@@ -15,7 +15,7 @@ extension Network {
       """,
     fix: """
       Set a different hostPort in one of them, or run them on different nodes with a nodeSelector. \
-      With hostNetwork, change containerPort and the port on which the program listens too.
+      With hostNetwork, also change containerPort and the port that the application listens on.
       """,
     needs: [.manifests],
     examples: """

@@ -6,7 +6,7 @@ extension Network {
   static let effectivePolicyRules = Rule(
     "network/effective-policy-rules",
     title: "NetworkPolicies list the directions for which they have rules",
-    problem: "Rules of a NetworkPolicy are ignored",
+    problem: "NetworkPolicy rules are ignored",
     severity: .high,
     why: """
       Only the directions in policyTypes count. Rules for the other direction neither allow nor \

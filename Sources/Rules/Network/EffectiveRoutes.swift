@@ -6,12 +6,12 @@ import YAML
 extension Network {
   static let effectiveRoutes = Rule(
     "network/effective-routes",
-    title: "Rules of HTTPRoutes send requests where they appear to",
+    title: "HTTPRoute rules send requests where they appear to",
     problem: "HTTPRoute rule does not work as written",
     severity: .medium,
     why: """
       In a path of type PathPrefix or Exact, an asterisk is an ordinary character. If all backends \
-      of a rule have the weight 0, its requests fail.
+      of a rule have weight 0, its requests fail.
       """,
     fix: """
       Remove the asterisk and use the type PathPrefix, which matches all paths below it. Give at \
@@ -55,7 +55,7 @@ extension Network {
       }
       let weights = rule["backendRefs"].items.map { $0["weight"] }
       if let first = weights.first, weights.allSatisfy({ $0?.int == 0 }) {
-        return .fails("has a rule whose backends all have the weight 0", at: first?.location)
+        return .fails("has a rule whose backends all have weight 0", at: first?.location)
       }
     }
     return .passes

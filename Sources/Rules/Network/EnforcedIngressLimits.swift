@@ -76,7 +76,7 @@ extension Network {
     if let controller, !usual.contains(where: controller.holds) {
       return .notAssessed(missing: .other("the ingress controller"))
     }
-    if subject.hasTranslator { return .notAssessed(missing: .other("the settings of Traefik")) }
+    if subject.hasTranslator { return .notAssessed(missing: .other("the Traefik settings")) }
     let others = ingress.annotations.pairs.map(\.key).filter { !$0.hasPrefix("nginx.ingress.") }
     // The Ingresses of a group share a load balancer and its limits.
     if others.contains(where: {

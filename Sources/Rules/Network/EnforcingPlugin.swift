@@ -16,7 +16,7 @@ extension Network {
     fix: """
       Review the existing policies first, because all of them take effect at once. Then add \
       kube-network-policies to flannel, set enableNetworkPolicy in the Amazon VPC CNI add-on, set \
-      --run-firewall=true in kube-router, or change to a plugin that enforces policies (Cilium, \
+      --run-firewall=true in kube-router, or switch to a plugin that enforces policies (Cilium, \
       Calico, Canal, Antrea).
       """,
     aliases: ["CIS 5.3.1", "C-0205"],
@@ -63,7 +63,7 @@ extension Network {
     if cluster.workloads.contains(where: isEnforcing) { return .passes }
     let policies = cluster.traffic.networkPolicies
     let related = policies.prefix(1).map {
-      Related("a NetworkPolicy without effect", at: $0.location)
+      Related("a NetworkPolicy with no effect", at: $0.location)
     }
     let count = policies.count == 1 ? "1 exists" : "\(policies.count) exist"
     return .fails("does not enforce NetworkPolicies, but \(count)", related: related)

@@ -6,7 +6,7 @@ import YAML
 extension Network {
   static let failClosedPolicies = Rule(
     "network/fail-closed-policies",
-    title: "Webhooks of policy engines fail closed",
+    title: "Policy engine webhooks fail closed",
     problem: "Policy webhook can be bypassed",
     severity: .info,
     why: """

@@ -6,7 +6,7 @@ import YAML
 extension Network {
   static let gatewayCertificates = Rule(
     "network/gateway-certificates",
-    title: "TLS Secrets of Gateways exist",
+    title: "Gateway TLS Secrets exist",
     problem: "TLS Secret does not exist",
     severity: .high,
     why: """

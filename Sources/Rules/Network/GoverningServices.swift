@@ -10,8 +10,8 @@ extension Network {
     severity: .medium,
     why: """
       The pods of a StatefulSet find each other by DNS names such as db-0.db, which Kubernetes \
-      promises only for a headless Service. Without them, the members of a database cannot form a \
-      cluster.
+      guarantees only for a headless Service. Without them, the members of a database cannot form \
+      a cluster.
       """,
     fix: """
       Create a Service with this name, clusterIP: None and a selector for the pods. The clusterIP \

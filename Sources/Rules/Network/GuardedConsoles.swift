@@ -10,14 +10,14 @@ extension Network {
     problem: "Console is exposed without a login",
     severity: .medium,
     why: """
-      Longhorn, Alertmanager, Prometheus, Hubble, Kafdrop and the dashboards of Tekton and Traefik ask for no login by \
-      default. Anyone who can reach the route can use them. A firewall or a login outside the cluster \
-      is not visible in these files.
+      Longhorn, Alertmanager, Prometheus, Hubble, Kafdrop and the Tekton and Traefik dashboards \
+      require no login by default. Anyone who can reach the route can use them. A firewall or a \
+      login outside the cluster is not visible in these files.
       """,
     fix: """
-      Find out which people and programs use this route. Then require a login on it, for example with \
-      oauth2-proxy, or limit it to known addresses. If something outside the cluster already does \
-      this, waive the finding (see kready explain network/guarded-consoles).
+      Find out which people and applications use this route. Then require a login on it, for \
+      example with oauth2-proxy, or limit it to known addresses. If something outside the cluster \
+      already does this, waive the finding (see kready explain network/guarded-consoles).
       """,
     examples: """
       # fails

@@ -13,8 +13,7 @@ extension Network {
       that path fails.
       """,
     fix: """
-      Set the backend to an existing Service in the namespace of the Ingress, and to a port of \
-      this Service.
+      Set the backend to an existing Service in the Ingress's namespace, and to one of its ports.
       """,
     aliases: [
       "ingress-targets-service", "dangling-ingress", "POP-1401", "POP-1402", "C-0298", "NET003",
@@ -139,7 +138,7 @@ extension Network {
           at: port.location, related: [Related("the Service", at: service.object.location)],
           fix: hasTCP
             ? nil
-            : "The Service has no TCP port. Add the port for HTTP to it or to a second Service."
+            : "The Service has no TCP port. Add the HTTP port to it or to a second Service."
         ).relying(on: services.flatMap(\.ports).map { $0[port.int == nil ? "name" : "port"] })
         guard hasClassOfNginx(ingress, in: cluster),
           services.flatMap(\.ports).contains(where: { $0["targetPort"]?.text == shown })
@@ -163,7 +162,7 @@ extension Network {
       "sends requests to the nodes, but Service \(service.name) has no node port",
       at: type.location,
       related: [Related("the Service", at: service.object.location)],
-      fix: "Set the type of the Service to NodePort. With the VPC CNI, target-type: ip works too.")
+      fix: "Set the Service type to NodePort. With the VPC CNI, target-type: ip works too.")
   }
 
   struct Backend: Sendable {

@@ -6,7 +6,7 @@ import YAML
 extension Network {
   static let ingressSecrets = Rule(
     "network/ingress-secrets",
-    title: "TLS Secrets of Ingresses exist",
+    title: "Ingress TLS Secrets exist",
     problem: "TLS Secret does not exist",
     severity: .high,
     why: """

@@ -10,7 +10,7 @@ extension Network {
     severity: .medium,
     why: """
       The items of from and to are alternatives. An empty namespaceSelector in an item of its own \
-      matches every pod of the cluster, so the podSelector beside it limits nothing.
+      matches every pod in the cluster, so the podSelector beside it limits nothing.
       """,
     fix: """
       Remove the dash between the two selectors, after checking which pods use the port today. If \
@@ -44,7 +44,7 @@ extension Network {
         })
       else { continue }
       return .fails(
-        "allows all pods of all namespaces, whatever the podSelector beside it says",
+        "allows all pods in all namespaces, whatever the podSelector beside it says",
         at: all.location)
     }
     return .passes

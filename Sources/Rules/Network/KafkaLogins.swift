@@ -6,7 +6,7 @@ import YAML
 extension Network {
   static let kafkaLogins = Rule(
     "network/kafka-logins",
-    title: "External listeners of Kafka ask for a login",
+    title: "External Kafka listeners require a login",
     problem: "Kafka is exposed without a login",
     severity: .high,
     why: """
@@ -68,10 +68,10 @@ extension Network {
     guard let worst = open.first(where: { limit(ofListener: $0, of: kafka) == nil }) ?? open.first
     else {
       return external.contains { $0["authentication"]["type"]?.text == "custom" }
-        ? .notAssessed(missing: .other("a manual review of the login of Kafka")) : .passes
+        ? .notAssessed(missing: .other("a manual review of the Kafka login")) : .passes
     }
     if kafka.spec["kafka"]["authorization"].given != nil {
-      return .notAssessed(missing: .other("the ACLs of Kafka"))
+      return .notAssessed(missing: .other("the Kafka ACLs"))
     }
     return .fails(
       "accepts external clients without a login on listener \(worst["name"]?.text ?? "")",
@@ -88,10 +88,10 @@ extension Network {
     if listener["type"]?.text == "nodeport" { return "only those who can reach a node can connect" }
     let settings = listener["configuration"]
     let template = kafka.spec["kafka"]["template"]["externalBootstrapService"]["metadata"]
-    let ranges = settings["loadBalancerSourceRanges"].items.compactMap(\.text)
+    let ranges = settings["loadBalancerSourceRanges"].items.compactMap { $0.text?[...] }
     let isLimited =
       listener["networkPolicyPeers"].given != nil
-      || !ranges.isEmpty && !ranges.contains { $0.hasSuffix("/0") }
+      || areNarrow(ranges)
       || [settings["bootstrap"], template].contains { arePrivate($0["annotations"]) }
       || [settings["class"], settings["bootstrap"]["loadBalancerIP"]].contains {
         soundsPrivate($0?.text ?? "")

@@ -8,8 +8,8 @@ extension Network {
     problem: "Deprecated kube-proxy mode",
     severity: .low,
     why: """
-      The ipvs mode is deprecated since Kubernetes 1.35 and has no active maintainers. A later \
-      version will remove it, and kube-proxy will not start with it.
+      The ipvs mode has been deprecated since Kubernetes 1.35 and has no active maintainers. A \
+      later version will remove it, and kube-proxy will not start with it.
       """,
     fix: Fix(
       """

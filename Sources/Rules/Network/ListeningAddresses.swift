@@ -6,15 +6,15 @@ import YAML
 extension Network {
   static let listeningAddresses = Rule(
     "network/listening-addresses",
-    title: "Containers listen on the address of their pod",
+    title: "Containers listen on their pod's address",
     problem: "Container listens only on localhost",
     severity: .high,
     why: """
-      Services and probes connect to the IP address of the pod. A program that listens on \
+      Services and probes connect to the pod's IP address. An application that listens on \
       localhost refuses them, although kubectl port-forward works.
       """,
     fix: """
-      Listen on 0.0.0.0, after checking that the program may be reached from other pods. If it \
+      Listen on 0.0.0.0, after checking that the application may be reached from other pods. If it \
       should stay private, remove the port from the Service and use an exec probe.
       """,
     needs: [.manifests],

@@ -14,7 +14,7 @@ extension Network {
       namespaceSelector are two list items instead of one.
       """,
     fix: """
-      Copy the labels from the pod template of the peer. Select namespaces by the label \
+      Copy the labels from the peer's pod template. Select namespaces by the label \
       kubernetes.io/metadata.name, which every namespace has. To select pods in other namespaces, \
       put podSelector and namespaceSelector into the same list item.
       """,

@@ -13,9 +13,9 @@ extension Network {
       stay open.
       """,
     fix: """
-      Set podSelector to the labels of the pods. Delete the policy only if no program creates such \
-      pods later. Check the rules first: once the policy selects pods, traffic that no rule allows \
-      is blocked.
+      Set podSelector to the pod labels. Delete the policy only if nothing creates such pods \
+      later. Check the rules first: once the policy selects pods, traffic that no rule allows is \
+      blocked.
       """,
     aliases: [
       "networkpolicy-targets-pod", "dangling-networkpolicy", "POP-1200", "C-0299", "NET023",

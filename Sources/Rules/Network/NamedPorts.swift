@@ -6,16 +6,16 @@ import YAML
 extension Network {
   static let namedPorts = Rule(
     "network/named-ports",
-    title: "Target ports of Services exist on their pods",
+    title: "Service target ports exist on their pods",
     problem: "Target port does not exist",
     severity: .high,
     why: """
       A Service port whose named targetPort exists on no pod has no endpoints, so connections to \
-      it fail. The port of the container must have the same name and the same protocol.
+      it fail. The container port must have the same name and the same protocol.
       """,
     fix: """
-      Set targetPort to the number on which the program listens, or add a container port with this \
-      number and the name that targetPort uses.
+      Set targetPort to the port that the application listens on, or add a container port with \
+      this number and the name that targetPort uses.
       """,
     aliases: ["POP-1106", "NET007", "invalid-target-ports"],
     needs: [.manifests],
@@ -180,9 +180,9 @@ extension Network {
     return .fails(
       "forwards to port \(number), but its pods listen on \(own)",
       at: (ports[0]["targetPort"].given ?? ports[0]["port"])?.location,
-      related: [Related("the port of the container", at: container.ports[0].location)],
+      related: [Related("the container port", at: container.ports[0].location)],
       fix:
-        "Set targetPort: \(own). If the program listens on \(number) too, declare that port instead.",
+        "Set targetPort: \(own). If the application listens on \(number) too, declare that port instead.",
       leading: ["network/open-service-ports"])
   }
 }

@@ -14,8 +14,8 @@ extension Network {
       LoadBalancer Service a public address.
       """,
     fix: """
-      Set loadBalancerSourceRanges to the networks of the clients, or use the cloud's annotation \
-      for an internal load balancer, which has another address. If only pods use the Service, set \
+      Set loadBalancerSourceRanges to the client networks, or use the cloud's annotation for an \
+      internal load balancer, which has a different address. If only pods use the Service, set \
       type: ClusterIP, and remove nodePort, externalTrafficPolicy and loadBalancerSourceRanges.
       """,
     aliases: ["POP-1103", "restrict-loadbalancer", "C-0256", "exposed-services", "NET002"],
@@ -148,10 +148,10 @@ extension Network {
     guard let other = others.first else { return nil }
     return Fix(
       """
-      If another port of this Service has to stay public, such as \(other), move port \(number) to a \
-      Service of its own; it gets another address, so move the clients before you remove the old \
-      port. Set loadBalancerSourceRanges of the Service with port \(number) to the networks of the \
-      clients.
+      If another port of this Service has to stay public, such as \(other), move port \(number) to \
+      a Service of its own; it gets a different address, so move the clients before you remove the \
+      old port. Set loadBalancerSourceRanges on the Service with port \(number) to the client \
+      networks.
       """)
   }
 
@@ -193,8 +193,8 @@ extension Network {
 
   private static let fixBesideWeb: Fix = """
     Move the port to a Service of its own, and set loadBalancerSourceRanges there. In this \
-    Service, the ranges would also lock out the users of HTTP and HTTPS. The new Service gets \
-    another address, so move the clients before you remove the old port.
+    Service, the ranges would also lock out HTTP and HTTPS users. The new Service gets a different \
+    address, so move the clients before you remove the old port.
     """
 
   private static let guarded = [

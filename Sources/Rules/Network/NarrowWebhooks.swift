@@ -18,7 +18,7 @@ extension Network {
       Limit the webhook's rules to the resources that it checks, without leases, events, nodes, \
       nodes/status, pods/binding, endpointslices, tokenreviews and subjectaccessreviews. If that \
       is not possible, exclude them with matchConditions: a namespaceSelector does not exclude \
-      resources without a namespace.
+      cluster-scoped resources.
       """,
     aliases: ["SEC030"],
     traits: [.design],

@@ -13,7 +13,7 @@ extension Network {
       limits of every other policy in the namespace.
       """,
     fix: """
-      Limit podSelector to the pods that need the traffic, and limit the rule to certain ports or \
+      Limit podSelector to the pods that need the traffic, and limit the rule to specific ports or \
       peers.
       """,
     aliases: [
@@ -70,11 +70,11 @@ extension Network {
     for rule in policy.spec["ingress"].items where rule["ports"].items.isEmpty {
       let peers = rule["from"].items
       if peers.isEmpty {
-        return .fails("allows all traffic to all pods of the namespace", at: rule.location)
+        return .fails("allows all traffic to all pods in the namespace", at: rule.location)
       }
       if let all = peers.first(where: isEveryPod) {
         return .fails(
-          "allows traffic from all namespaces to all pods of the namespace", at: all.location)
+          "allows traffic from all namespaces to all pods in the namespace", at: all.location)
       }
       let wide = peers.first { peer in
         let block = peer["ipBlock"]
@@ -82,7 +82,7 @@ extension Network {
       }
       if let wide {
         return .fails(
-          "allows traffic from all IP addresses to all pods of the namespace",
+          "allows traffic from all IP addresses to all pods in the namespace",
           at: wide["ipBlock"]["cidr"]?.location)
       }
     }

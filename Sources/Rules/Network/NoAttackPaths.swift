@@ -16,8 +16,8 @@ extension Network {
       (see kready explain network/no-attack-paths).
       """,
     fix: """
-      Remove the privilege or permission if the program works without it. If nobody outside needs \
-      the program, make its Service ClusterIP without nodePort and externalTrafficPolicy, and \
+      Remove the privilege or permission if the application works without it. If nobody outside \
+      needs access, make its Service ClusterIP without nodePort and externalTrafficPolicy, and \
       remove it from Ingresses and routes. If an admin tool needs privilege and exposure, check \
       its API clients, add a login or an allowlist, and waive the finding (see kready explain \
       network/no-attack-paths). Otherwise, move the privilege or token to an unexposed workload.
@@ -244,14 +244,13 @@ extension Network {
     if workload.runs(["argocd"]) {
       return """
         Argo CD needs these permissions. Limit its route, or its load balancer if that serves \
-        nothing else, to the addresses of your VPN, of your pipelines and of the webhooks of your \
-        Git provider.
+        nothing else, to the addresses of your VPN, your pipelines and your Git provider's webhooks.
         """
     }
     guard power == .nodeProxy, workload.runs(["prometheus"]) else { return nil }
     return """
       Put a login in front of Prometheus, or replace nodes/proxy with nodes/metrics in its role. \
-      If it scrapes through /api/v1/nodes/NAME/proxy, first let it scrape the kubelets directly.
+      If it scrapes through /api/v1/nodes/NAME/proxy, first have it scrape the kubelets directly.
       """
   }
 

@@ -10,11 +10,11 @@ extension Network {
     problem: "CoreDNS forwards queries to itself",
     severity: .high,
     why: """
-      A query that CoreDNS cannot answer comes back to it again and again, until its memory is full. \
-      With the plugin loop, CoreDNS detects this when it starts, and exits.
+      A query that CoreDNS cannot answer comes back to it again and again, until its memory is \
+      full. With the loop plugin, CoreDNS detects this when it starts, and exits.
       """,
     fix: """
-      Forward to the name servers outside of the cluster, by their addresses or with /etc/resolv.conf.
+      Forward to the name servers outside the cluster, by their addresses or with /etc/resolv.conf.
       """,
     examples: """
       -- Service kube-system/kube-dns --
@@ -95,7 +95,7 @@ extension Network {
           return .fails(
             "forwards queries to /etc/resolv.conf, which names CoreDNS itself without dnsPolicy: Default",
             at: pod.template.spec["dnsPolicy"]?.location ?? pod.location,
-            fix: "Set dnsPolicy: Default in the pod spec of CoreDNS.")
+            fix: "Set dnsPolicy: Default in the CoreDNS pod spec.")
         }
         let server = word.hasSuffix(":53") ? word.dropLast(3) : word
         let isLoopback = IPAddress(server).map { $0.isIPv4 && $0.bytes.first == 127 } ?? false

@@ -5,12 +5,12 @@ import YAML
 extension Network {
   static let noDatabaseNodePorts = Rule(
     "network/no-database-node-ports",
-    title: "Databases are not exposed on the ports of nodes",
+    title: "Databases are not exposed on node ports",
     problem: "Database is exposed on every node",
     severity: .medium,
     why: """
-      A NodePort is open on every node to everything that can reach it, including the internet if a node \
-      has a public address. Redis and Memcached ask for no password by default.
+      A NodePort is open on every node to everything that can reach it, including the internet if \
+      a node has a public address. Redis and Memcached require no password by default.
       """,
     fix: """
       If only pods use the database, set type: ClusterIP, and remove nodePort and \

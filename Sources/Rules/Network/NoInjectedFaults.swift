@@ -6,12 +6,12 @@ import YAML
 extension Network {
   static let noInjectedFaults = Rule(
     "network/no-injected-faults",
-    title: "VirtualServices inject no faults into the requests of users",
+    title: "VirtualServices inject no faults into user requests",
     problem: "Fault injection is on",
     severity: .high,
     why: """
       Istio fails or delays these requests on purpose, and does not retry them. A fault that is \
-      left over from a test is an outage that the logs of the application do not show.
+      left over from a test is an outage that the application logs do not show.
       """,
     fix: """
       Remove fault, or move it to a new route above this one that matches a header that only tests \

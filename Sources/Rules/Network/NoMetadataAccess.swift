@@ -10,13 +10,13 @@ extension Network {
     problem: "Cloud metadata service is reachable",
     severity: .low,
     why: """
-      A pod that can reach the cloud metadata service at 169.254.169.254 can often get the \
-      credentials of the node. An egress rule for 0.0.0.0/0 allows this address too.
+      A pod that can reach the cloud metadata service at 169.254.169.254 can often get the node's \
+      credentials. An egress rule for 0.0.0.0/0 allows this address too.
       """,
     fix: """
-      First give pods that use the credentials of the node their own identity. Then add except: \
-      [169.254.169.254/32] to the ipBlock, or remove an ipBlock of only this address. On GKE, Cloud \
-      DNS still needs this address, and so does Workload Identity with Dataplane V2.
+      First give pods that use the node's credentials their own identity. Then add except: \
+      [169.254.169.254/32] to the ipBlock, or remove an ipBlock of only this address. On GKE, \
+      Cloud DNS still needs this address, and so does Workload Identity with Dataplane V2.
       """,
     aliases: ["C-0052", "NET021", "NET022", "check_access_to_instance_profile"],
     examples: """
@@ -54,7 +54,7 @@ extension Network {
         return .fails(
           "allows all destinations, including the cloud metadata service", at: rule.location,
           fix: """
-            List the destinations that the pods need in the field to. Leave out 169.254.169.254, \
+            List the destinations that the pods need in the to field. Leave out 169.254.169.254, \
             unless they get credentials or DNS answers there.
             """)
       }

@@ -11,9 +11,9 @@ extension Network {
     problem: "NGINX snippets are allowed or in use",
     severity: .high,
     why: """
-      Anyone who can create an Ingress with a snippet can read all Secrets of the cluster \
+      Anyone who can create an Ingress with a snippet can read all Secrets in the cluster \
       (CVE-2021-25742). The snippet becomes part of the controller's configuration and can reveal \
-      the token of its service account.
+      its service account token.
       """,
     fix: """
       Replace each snippet with annotations or Gateway API filters, and test its routes. Some \
@@ -99,7 +99,7 @@ extension Network {
       guard let release = cluster.releases.first(where: { $0.object === object }),
         let value = snippetValue(release), value.text == "true" || isTrueAsText(value, release)
       else { return .passes }
-      let why = value.text == "true" ? "" : ", because the chart takes any quoted value as true"
+      let why = value.text == "true" ? "" : ", because the chart treats any quoted value as true"
       return .fails(
         "allows every Ingress to change the NGINX configuration\(why)", at: value.location
       )

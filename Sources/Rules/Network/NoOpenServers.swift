@@ -12,13 +12,13 @@ extension Network {
     why: """
       Anyone who can connect to an Argo server in auth mode server can run containers with its \
       permissions, and attackers search for such servers (GHSA-rc7p-gmvh-xfx2). Anyone can delete \
-      data through the admin API of Prometheus, or in an Elasticsearch without authentication. \
+      data through the Prometheus admin API, or in an Elasticsearch without authentication. \
       Without a login, code-server gives a shell, and Headlamp can give the permissions of its \
       service account.
       """,
     fix: """
-      Turn on the login of the server, such as --auth-mode=sso for the Argo server, or turn off \
-      its admin API. Until then, remove the server from Ingresses and routes.
+      Turn on the server's login, such as --auth-mode=sso for the Argo server, or turn off its \
+      admin API. Until then, remove the server from Ingresses and routes.
       """,
     needs: [.manifests],
     examples: """
@@ -173,7 +173,7 @@ extension Network {
     guard let server = server(of: exposed) else { return .notApplicable }
     guard let opening = opening(of: server) else {
       return showsLogin(server)
-        ? .passes : .notAssessed(missing: .other("a manual review of the login of the server"))
+        ? .passes : .notAssessed(missing: .other("a manual review of the server's login"))
     }
     return .fails(
       "accepts external requests and \(opening.message)", at: opening.location,
@@ -212,8 +212,8 @@ extension Network {
   ]
 
   private static let fixForSearch: Fix = """
-    Find out who uses this route. Then remove it, or require authentication there. Before you enable \
-    the security of the server itself, give its nodes certificates and its clients passwords.
+    Find out who uses this route. Then remove it, or require authentication there. Before you \
+    enable the server's own security, give its nodes certificates and its clients passwords.
     """
 
   @Sendable

@@ -11,12 +11,12 @@ extension Network {
     severity: .medium,
     why: """
       Everyone who can reach the proxy can reach the database. If the proxy has a public address, \
-      only a password protects the data, and Redis and Memcached ask for none by default.
+      only a password protects the data, and Redis and Memcached require none by default.
       """,
     fix: """
-      If only pods use the database, point them to its Service, and then remove the route. Otherwise, \
-      limit the port to the networks of the clients with a firewall, or with a MiddlewareTCP with \
-      ipAllowList if Traefik sees their addresses. If the proxy is private, waive the finding \
+      If only pods use the database, point them to its Service, and then remove the route. \
+      Otherwise, limit the port to the client networks with a firewall, or with a MiddlewareTCP \
+      with ipAllowList if Traefik sees their addresses. If the proxy is private, waive the finding \
       (see kready explain network/no-routed-databases).
       """,
     examples: """
@@ -84,14 +84,12 @@ extension Network {
         || !cluster.objects("TLSOption").contains(where: { $0.spec["clientAuth"].given != nil })
     else { return .notAssessed(missing: .other("a manual review of who may use the TCP routes")) }
     return .fails(
-      "leads to \(way.name) and does not limit the clients", at: way.backend["port"]?.location)
+      "routes to \(way.name) and does not restrict clients", at: way.backend["port"]?.location)
   }
 
   /// doc.traefik.io, "TCP Routers Rules & Priority"
   private static func limitsClients(_ match: String) -> Bool {
-    match.pieces(around: "||").allSatisfy {
-      $0.holds("ClientIP(") && !$0.holds("!") && !$0.holds("/0`")
-    }
+    match.pieces(around: "||").allSatisfy { admitsKnownAddresses(String($0)) }
   }
 
   private static func isInternal(_ route: Object, in cluster: Cluster) -> Bool {
@@ -108,20 +106,6 @@ extension Network {
         }
           || gateway.spec["addresses"].items.contains { soundsPrivate($0["value"]?.text ?? "") }
       }
-  }
-
-  /// Whether it is a private address, or a name such as `nginx-internal`.
-  static func soundsPrivate(_ text: String) -> Bool {
-    TrafficFacts.isPrivate(address: text)
-      || ["internal", "private", "tailscale", "vpn"].contains(where: text.lowercased().holds)
-  }
-
-  /// Whether one of the annotations asks for a load balancer in a private network.
-  static func arePrivate(_ annotations: Node?) -> Bool {
-    annotations.entries.contains {
-      let value = $0.value.text ?? ""
-      return soundsPrivate(value) || soundsPrivate($0.key) && value != "false"
-    }
   }
 
   private static func tcpRoutes(_ cluster: Cluster) -> [Object] {

@@ -139,7 +139,7 @@ extension Network {
       })
     else { return .passes }
     return .fails(
-      "also selects the pods of \(other.title), which run another program",
+      "also selects the pods of \(other.title), which run a different application",
       at: service.selector.node?.location,
       related: [Related("the other pods", at: other.location)]
     ).relying(on: [service.selector.node])

@@ -42,14 +42,14 @@ extension Network {
         let next = index + 1 < words.count ? words[index + 1].text : nil
         let mode = text == "--auth-mode" ? next : String(text.dropFirst("--auth-mode=".count))
         if mode == "server" {
-          return Opening("obeys without a login (auth mode server)", word.location)
+          return Opening("runs commands without a login (auth mode server)", word.location)
         }
       }
       // argo-workflows, docs/argo-server-auth-mode.md
       let isSet = words.contains { $0.text?.hasPrefix("--auth-mode") == true }
       let isOld = ["2.", "v2."].contains { container.image?.tag?.hasPrefix($0) == true }
       return isOld && !isSet
-        ? Opening("obeys without a login, which is the default before 3.0", container.imageLocation)
+        ? Opening("runs commands without a login (default before 3.0)", container.imageLocation)
         : nil
     case "prometheus":
       func flag(_ name: Substring) -> Node? {

@@ -14,8 +14,8 @@ extension Network {
       blocked.
       """,
     fix: """
-      Add an ingress rule for the port of the container, not for the port of the Service. List its \
-      clients in from. If it has none, remove the port from the Service.
+      Add an ingress rule for the container port, not the Service port. List its clients in from. \
+      If it has none, remove the port from the Service.
       """,
     needs: [.manifests],
     examples: """

@@ -6,11 +6,11 @@ import YAML
 extension Network {
   static let ownWorkload = Rule(
     "network/own-workload",
-    title: "Services select the workload of their own name",
+    title: "Services select the workload with the same name",
     problem: "Service selects the pods of another workload",
     severity: .high,
     why: """
-      A selector that was copied from another Service sends all requests to the wrong program, \
+      A selector that was copied from another Service sends all requests to the wrong application, \
       while the intended pods get none.
       """,
     fix: """
@@ -55,6 +55,6 @@ extension Network {
     return .fails(
       "selects the pods of \(other.title), and no Service selects those of \(own.title)",
       at: service.selector.node?.location,
-      related: [Related("the workload of its name", at: own.location)])
+      related: [Related("the same-named workload", at: own.location)])
   }
 }

@@ -11,7 +11,7 @@ extension Network {
     severity: .high,
     why: """
       A node without the network plugin never becomes Ready, and without kube-proxy its pods \
-      cannot reach Services. This often shows only when the first node with a new taint joins.
+      cannot reach Services. This often shows up only when the first node with a new taint joins.
       """,
     fix: """
       Add the toleration {operator: Exists} to the DaemonSet, and remove every nodeSelector except \
@@ -110,6 +110,12 @@ extension Network {
 }
 
 extension Cluster {
+  private func hasNoCapabilities(_ container: Container) -> Bool {
+    let capabilities = container.node["securityContext"]["capabilities"]
+    return !container.isPrivileged && capabilities["add"].items.isEmpty
+      && capabilities["drop"].items.contains { $0.text == "ALL" }
+  }
+
   /// The DaemonSets that a node needs for its network.
   var networkDaemons: [Workload] {
     let images = [
@@ -118,7 +124,9 @@ extension Cluster {
     ]
     let daemons = workloads.compactMap { workload -> (workload: Workload, plugin: String)? in
       guard workload.isDaemon else { return nil }
-      let repositories = workload.template.running.compactMap { $0.image?.upstream }
+      // Tools such as hubble come in the image of the plugin, but cannot change the network.
+      let repositories = workload.template.running.filter { !hasNoCapabilities($0) }
+        .compactMap { $0.image?.upstream }
       let plugin = images.first { name in repositories.contains { $0.hasSuffix(name) } }
       return plugin.map { (workload, $0) }
     }

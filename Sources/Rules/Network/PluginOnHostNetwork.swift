@@ -6,11 +6,11 @@ import YAML
 extension Network {
   static let pluginOnHostNetwork = Rule(
     "network/plugin-on-host-network",
-    title: "The network plugin and kube-proxy run in the network of their node",
+    title: "The network plugin and kube-proxy run on the host network",
     problem: "Network plugin or kube-proxy cannot set up its node",
     severity: .high,
     why: """
-      These programs set up the network of the node. Without hostNetwork, the plugin waits for \
+      These components set up the node's network. Without hostNetwork, the plugin waits for \
       itself, and kube-proxy writes its rules where no other pod sees them. With a wrong node \
       name, kube-proxy does not find its local endpoints.
       """,
@@ -41,6 +41,10 @@ extension Network {
         image: registry.k8s.io/kube-proxy:v1.34.1
         command: [kube-proxy, --hostname-override=$(NODE_NAME)]
         env: [{name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: ↓metadata.name}}}]
+      # not applicable: without capabilities, it is a tool from the same image
+      -- DaemonSet flows --
+      spec.template.spec.containers:
+      - {name: a, image: "quay.io/cilium/cilium:v1.18.0", securityContext: {capabilities: {drop: [ALL]}}}
       """,
     judging: \.networkDaemons
   ) { daemon, _ in
@@ -60,8 +64,8 @@ extension Network {
         "valueFrom"]["fieldRef"]["fieldPath"]
       if source?.text == "metadata.name" {
         return .fails(
-          "takes the name of its pod for that of its node", at: source?.location,
-          fix: "Take the variable from the field spec.nodeName.")
+          "uses its pod name as its node name", at: source?.location,
+          fix: "Set the variable from the spec.nodeName field.")
       }
     }
     return .passes

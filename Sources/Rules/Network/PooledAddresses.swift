@@ -6,16 +6,16 @@ import YAML
 extension Network {
   static let pooledAddresses = Rule(
     "network/pooled-addresses",
-    title: "Fixed addresses of load balancers are in an address pool",
+    title: "Fixed load balancer addresses are in an address pool",
     problem: "Requested address is in no pool",
     severity: .high,
     why: """
-      MetalLB and Cilium give a Service only addresses of their pools. A Service that asks for another one \
-      gets no external address.
+      MetalLB and Cilium give a Service only addresses from their pools. A Service that asks for \
+      another one gets no external address.
       """,
     fix: """
-      Ask for an address of a pool. Or add the address to a pool, if no host uses it and no DHCP server \
-      assigns it.
+      Request an address from a pool. Or add the address to a pool, if no host uses it and no DHCP \
+      server assigns it.
       """,
     examples: """
       -- pool.yaml --

@@ -6,7 +6,7 @@ import YAML
 extension Network {
   static let qualifiedMiddlewares = Rule(
     "network/qualified-middlewares",
-    title: "Annotations for Traefik name Middlewares with their namespace",
+    title: "Traefik annotations name Middlewares with their namespace",
     problem: "Traefik cannot find the Middleware",
     severity: .high,
     why: """
@@ -14,7 +14,7 @@ extension Network {
       drops the router, and requests get status 404.
       """,
     fix: """
-      Write NAMESPACE-NAME@kubernetescrd, with the namespace of the Middleware.
+      Write NAMESPACE-NAME@kubernetescrd, with the Middleware's namespace.
       """,
     examples: """
       -- limit.yaml --
@@ -81,7 +81,7 @@ extension Network {
         at: node.location, related: [Related("the Middleware", at: meant.location)]
       ).mitigated(
         by: isBare || name == meant.name || cluster.isWhole
-          ? nil : "the other namespace may have one of this name")
+          ? nil : "the other namespace may have one with this name")
     }
     return isUnknown ? .notAssessed(missing: .objects("Middleware")) : .passes
   }

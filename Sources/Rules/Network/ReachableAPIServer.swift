@@ -12,12 +12,12 @@ extension Network {
     severity: .high,
     why: """
       The API server is not a pod that a selector can match. Policies see its own address and \
-      port, usually 6443, not those of the Service kubernetes.
+      port, usually 6443, not those of the kubernetes Service.
       """,
     fix: """
       Add an egress rule with the addresses and the port from kubectl get endpointslice kubernetes \
-      -n default. On EKS, allow the subnets of the cluster instead, because the addresses change \
-      with each upgrade. With Cilium, use a CiliumNetworkPolicy with toEntities: [kube-apiserver].
+      -n default. On EKS, allow the cluster's subnets instead, because the addresses change with \
+      each upgrade. With Cilium, use a CiliumNetworkPolicy with toEntities: [kube-apiserver].
       """,
     needs: [.manifests],
     examples: """
@@ -84,7 +84,7 @@ extension Network {
     let fitting = openings.filter { $0.allows(usual) }
     if fitting.contains(where: \.admitsEveryAddress) { return .passes }
     if fitting.isEmpty, !openings.isEmpty {
-      return .notAssessed(missing: .other("the port of the API server"))
+      return .notAssessed(missing: .other("the API server port"))
     }
     if !openings.isEmpty {
       let addresses =
@@ -92,7 +92,7 @@ extension Network {
         + cluster.nodes.filter(\.isControlPlane).compactMap(\.internalAddresses.first)
       let isOpen = addresses.contains { address in fitting.contains { $0.hasAddress(address) } }
       return isOpen
-        ? .passes : .notAssessed(missing: .other("a check that an ipBlock has the API server"))
+        ? .passes : .notAssessed(missing: .other("a check that an ipBlock covers the API server"))
     }
     return blocked(
       "needs the API server\(known.map { " on port \($0)" } ?? ""), but no NetworkPolicy allows egress to it",

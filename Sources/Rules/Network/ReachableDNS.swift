@@ -13,7 +13,7 @@ extension Network {
       pods affects the whole cluster.
       """,
     fix: """
-      Add an ingress rule for the DNS pods with the ports 53/UDP and 53/TCP and without from.
+      Add an ingress rule for the DNS pods with ports 53/UDP and 53/TCP and without from.
       """,
     needs: [.manifests],
     examples: """
@@ -42,7 +42,7 @@ extension Network {
       service.ports.contains(where: { $0["port"]?.int == 53 })
     {
       return .fails(
-        "has no port for UDP, which resolvers use",
+        "has no UDP port, which resolvers use",
         fix: """
           Add port 53 with protocol: UDP, and give each port a name. Use kubectl apply \
           --server-side: without that flag, kubectl keeps only one port with this number.

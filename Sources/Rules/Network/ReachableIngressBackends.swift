@@ -15,9 +15,9 @@ extension Network {
       own pods does not allow it.
       """,
     fix: """
-      Allow ingress to the port of the pods from the namespace of the controller, with a \
-      namespaceSelector on kubernetes.io/metadata.name. If the controller uses hostNetwork, \
-      omit from, which allows all sources.
+      Allow ingress to the pods' port from the controller's namespace, with a namespaceSelector on \
+      kubernetes.io/metadata.name. If the controller uses hostNetwork, omit from, which allows all \
+      sources.
       """,
     needs: [.manifests],
     examples: """
@@ -125,7 +125,7 @@ extension Network {
           return .notAssessed(missing: .wholeCluster)
         }
         guard let controller = controllers.first else {
-          return .notAssessed(missing: .other("the workload of the ingress controller"))
+          return .notAssessed(missing: .other("the ingress controller's workload"))
         }
         let rule = "port \(target.shown) from \(controller.title)"
         return .fails(

@@ -58,7 +58,7 @@ extension Network {
     {
       return .fails(
         "admits only the address 0.0.0.0, which no client has", at: ranges[0].location,
-        fix: "List the networks of the clients, or write 0.0.0.0/0 for all.")
+        fix: "List the client networks, or write 0.0.0.0/0 for all.")
     }
     // With a class, the load balancer may be a pod. network/open-service-ports reports closed ports.
     guard service.type == "LoadBalancer", service.object.spec["loadBalancerClass"].given == nil,
@@ -78,7 +78,7 @@ extension Network {
     }
     if !openings.isEmpty {
       return service.object.spec["externalTrafficPolicy"]?.text == "Local"
-        ? .passes : .notAssessed(missing: .other("the source address of the clients"))
+        ? .passes : .notAssessed(missing: .other("the clients' source address"))
     }
     // The load balancer of k3s is a pod in kube-system.
     let spaces = reach.openings(.ingress).flatMap(\.peers).compactMap {

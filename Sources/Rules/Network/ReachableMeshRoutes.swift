@@ -6,15 +6,15 @@ import YAML
 extension Network {
   static let reachableMeshRoutes = Rule(
     "network/reachable-mesh-routes",
-    title: "No route of a VirtualService comes after one for all requests",
-    problem: "Route of a VirtualService is never used",
+    title: "No VirtualService route comes after a catch-all route",
+    problem: "VirtualService route is never used",
     severity: .medium,
     why: """
       Istio uses the first route that matches. After a route without conditions, or with the prefix /, no \
       other route gets a request.
       """,
     fix: """
-      Move the route for all requests to the end of the list. The other routes then take effect, so check \
+      Move the catch-all route to the end of the list. The other routes then take effect, so check \
       that they are still wanted.
       """,
     examples: """
@@ -75,7 +75,7 @@ extension Network {
     return .fails(
       "has \(counted(routes.count - first - 1, "route")) after one that matches all requests",
       at: routes[first + 1].location,
-      related: [Related("the route for all requests", at: routes[first].location)],
+      related: [Related("the catch-all route", at: routes[first].location)],
       whateverValue: true)
   }
 }

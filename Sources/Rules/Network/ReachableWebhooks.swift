@@ -95,7 +95,7 @@ extension Network {
         }
       ).mitigated(by: doubt(about: webhook, in: cluster))
     }
-    if !isSure { return .notAssessed(missing: .other("the source address of the API server")) }
+    if !isSure { return .notAssessed(missing: .other("the API server's source address")) }
     return backends.isEmpty ? .notApplicable : .passes
   }
 

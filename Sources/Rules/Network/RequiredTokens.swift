@@ -16,9 +16,9 @@ extension Network {
     fix: """
       If the application requires a token itself, waive the finding (see kready explain \
       network/required-tokens). Otherwise, add an AuthorizationPolicy with the same selector or \
-      targetRefs, and the action DENY for notRequestPrincipals: ["*"], limited to the HTTP ports \
-      of the containers, not those of the Service. Exempt public paths, OPTIONS and callers that \
-      send no token, and try it first with the annotation istio.io/dry-run: "true".
+      targetRefs, and the DENY action for notRequestPrincipals: ["*"], limited to the containers' \
+      HTTP ports, not the Service ports. Exempt public paths, OPTIONS and callers that send no \
+      token, and try it first with the annotation istio.io/dry-run: "true".
       """,
     examples: """
       -- tokens.yaml --

@@ -14,7 +14,7 @@ extension Network {
       configuration.
       """,
     fix: """
-      Exclude the namespace of the webhook and kube-system with a namespaceSelector on \
+      Exclude the webhook's namespace and kube-system with a namespaceSelector on \
       kubernetes.io/metadata.name.
       """,
     examples: """

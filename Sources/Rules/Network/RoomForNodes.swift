@@ -17,8 +17,8 @@ extension Network {
     fix: Fix(
       """
       Extend --cluster-cidr to a larger range that contains the current one and overlaps neither \
-      the Service range nor the network of the machines. Change it in kube-proxy and the network \
-      plugin too. A /16 has room for 256 nodes with a /24 each.
+      the Service range nor the node network. Change it in kube-proxy and the network plugin too. \
+      A /16 has room for 256 nodes with a /24 each.
       """,
       .set("cluster-cidr")),
     needs: [.controllerManager],
@@ -82,7 +82,7 @@ extension Network {
             $0.image?.upstream.holds("flannel") == true
           }
         return .fails(
-          "has room for \(room) in \(network) (/\(mask.length) each), and \(nodes) exist already",
+          "has room for \(room) in \(network) (/\(mask.length) each), and \(nodes) already exist",
           at: whole.location
         ).mitigated(
           by: hasOwnPools ? "the network plugin may use its own pools" : nil)

@@ -12,7 +12,7 @@ extension Network {
       Requests to a route whose Service or port does not exist fail with status 500. The same \
       happens if the Service is in another namespace without a ReferenceGrant for the route.
       """,
-    fix: "Correct backendRefs, or add a ReferenceGrant in the namespace of the Service.",
+    fix: "Correct backendRefs, or add a ReferenceGrant in the Service's namespace.",
     aliases: ["C-0302", "NET016", "NET017"],
     examples: """
       -- Service --

@@ -13,7 +13,7 @@ extension Network {
       A route whose Gateway or listener does not exist, or does not accept routes from its \
       namespace, is stored but never served.
       """,
-    fix: "Correct parentRefs of the route, or allowedRoutes of the listener.",
+    fix: "Correct the route's parentRefs or the listener's allowedRoutes.",
     aliases: ["C-0302", "NET014", "NET015", "NET014..NET017"],
     examples: """
       -- Gateway --

@@ -5,11 +5,11 @@ import Text
 extension Network {
   static let safeNodePortRange = Rule(
     "network/safe-node-port-range",
-    title: "The range of node ports leaves out the ports of the hosts",
-    problem: "Node ports can take over ports of the hosts",
+    title: "The node port range excludes ports that the hosts use",
+    problem: "Node ports can take over the hosts' ports",
     severity: .medium,
     why: """
-      A Service can get any port of the range, also at random. If that is the port of SSH, etcd, \
+      A Service can get any port in the range, even at random. If that is the port of SSH, etcd, \
       the API server or the kubelet, the Service takes its connections on every node.
       """,
     fix: """

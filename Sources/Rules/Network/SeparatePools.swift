@@ -6,8 +6,8 @@ import YAML
 extension Network {
   static let separatePools = Rule(
     "network/separate-pools",
-    title: "Address pools of MetalLB contain no address of a node",
-    problem: "Address pool contains the address of a node",
+    title: "MetalLB address pools contain no node addresses",
+    problem: "Address pool contains a node's address",
     severity: .high,
     why: """
       MetalLB can give the address to a Service. Two machines then answer for it, and the node \

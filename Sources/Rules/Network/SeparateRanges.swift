@@ -11,16 +11,16 @@ extension Network {
     problem: "Networks overlap",
     severity: .critical,
     why: """
-      Where two networks overlap, packets for a machine can end at a pod, and a Service can hide \
-      a database. Often this shows late, when the first address of the overlap is assigned. A new \
-      Service range changes every Service, the API server's flag and certificate, and the \
-      kubelets' clusterDNS.
+      Where two networks overlap, packets for a machine can end up at a pod, and a Service can \
+      hide a database. Often this shows up late, when the first address in the overlap is \
+      assigned. A new Service range changes every Service, the API server's flag and certificate, \
+      and the kubelets' clusterDNS.
       """,
     fix: """
-      Choose ranges that overlap neither each other nor the network of the machines. If the \
-      network plugin has IP pools, move the pods to a new pool first. The controller manager exits \
-      while a Node has a podCIDR outside --cluster-cidr, so such Nodes must register again. A new \
-      Service range needs downtime; follow "Kubernetes Default ServiceCIDR Reconfiguration".
+      Choose ranges that overlap neither each other nor the node network. If the network plugin \
+      has IP pools, move the pods to a new pool first. The controller manager exits while a Node \
+      has a podCIDR outside --cluster-cidr, so such Nodes must register again. A new Service range \
+      needs downtime; follow "Kubernetes Default ServiceCIDR Reconfiguration".
       """,
     examples: """
       # passes

@@ -17,8 +17,8 @@ extension Network {
     fix: """
       Remove clusterIP from the manifest, or set it to an address in --service-cluster-ip-range or \
       a ServiceCIDR. An existing Service has to be deleted and created again, which also replaces \
-      its load balancer. For the cluster DNS, keep a fixed address, and change clusterDNS of the \
-      kubelets too.
+      its load balancer. For the cluster DNS, keep a fixed address, and change the kubelets' \
+      clusterDNS too.
       """,
     needs: [.apiServer],
     examples: """

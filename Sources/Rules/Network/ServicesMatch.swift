@@ -13,7 +13,7 @@ extension Network {
       A Service whose selector matches no pods has no endpoints, so every connection to it is \
       refused. Often a label was renamed on one side only.
       """,
-    fix: "Set the selector to the labels of the pods, or delete the Service.",
+    fix: "Set the selector to the pod labels, or delete the Service.",
     aliases: [
       "service-targets-pod", "dangling-service", "POP-1100", "POP-1105", "C-0293", "NET001",
     ],
@@ -143,7 +143,7 @@ extension Network {
         at: service.object.metadata["namespace"]?.location,
         related: [Related("the \(other.kind)", at: other.location)],
         fix:
-          "A Service selects pods only in its own namespace. Move it to that of the pods, and correct the address in its clients."
+          "A Service selects pods only in its own namespace. Move it to the pods' namespace, and correct the address in its clients."
       )
     }
     // Charts give their pods the name of the release in this label.
@@ -172,7 +172,7 @@ extension Network {
       at: service.selector.node?.location,
       related: meant.map { [Related("pods with similar labels", at: $0.location)] } ?? [],
       fix: unserved.map { Fix("Set the selector to the labels of the pods of \($0.title).") }
-        ?? (cluster.isWhole ? nil : "Set the selector to the labels of the pod template.")
+        ?? (cluster.isWhole ? nil : "Set the selector to the pod template's labels.")
     ).mitigated(
       by: !isUsed
         ? "nothing in the input uses the Service" : isSure ? nil : "its pods may be in other files")

@@ -10,11 +10,11 @@ extension Network {
     problem: "Incomplete CoreDNS configuration",
     severity: .medium,
     why: """
-      CoreDNS needs the plugin kubernetes to resolve Services, health and ready for its probes, \
+      CoreDNS needs the kubernetes plugin to resolve Services, health and ready for its probes, \
       and cache to answer repeated lookups itself.
       """,
     fix: """
-      Add the missing plugins to the server block of port 53, which needs errors, health, ready, \
+      Add the missing plugins to the server block for port 53, which needs errors, health, ready, \
       kubernetes, forward, cache, loop and reload.
       """,
     aliases: ["CFG006"],

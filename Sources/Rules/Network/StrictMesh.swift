@@ -9,8 +9,8 @@ extension Network {
     problem: "Service mesh accepts plain text",
     severity: .low,
     why: """
-      In the mode PERMISSIVE, pods also accept unencrypted requests from any client, which can \
-      bypass authorization by identity. This mode is meant only for the time of a migration.
+      In PERMISSIVE mode, pods also accept unencrypted requests from any client, which can bypass \
+      authorization by identity. This mode is meant only for use during a migration.
       """,
     fix: """
       When all clients are in the mesh, set spec.mtls.mode: STRICT. For ports that must accept \

@@ -17,8 +17,8 @@ extension Network {
       """,
     fix: """
       Set proxy-real-ip-cidr to the address ranges of all proxies in front of the controller, such \
-      as the load balancer and the CDN. If one is missing, its address replaces that of the \
-      clients. If there is no such proxy, remove use-forwarded-headers and enable-real-ip.
+      as the load balancer and the CDN. If one is missing, its address replaces the client's. If \
+      there is no such proxy, remove use-forwarded-headers and enable-real-ip.
       """,
     examples: """
       # passes
@@ -63,14 +63,14 @@ extension Network {
       """,
     judging: headerSettings
   ) { subject, cluster in
-    let unused = "no allowlist of ingress-nginx in the input relies on the address"
+    let unused = "no ingress-nginx allowlist in the input relies on the address"
     guard let settings = subject.ofNginx else {
       guard let open = subject.ofTraefik.first(where: \.trustsAll) else { return .passes }
       return .fails(
         "lets Traefik trust X-Forwarded-For from every client", at: open.place, fix: fixForTraefik
       ).mitigated(
         by: allowlistsReadHeader(cluster)
-          ? nil : "no allowlist of Traefik in the input uses the header")
+          ? nil : "no Traefik allowlist in the input uses the header")
     }
     let ranges = settings["proxy-real-ip-cidr"].text ?? "0.0.0.0/0"
     guard
@@ -126,10 +126,10 @@ extension Network {
   }
 
   private static let fixForTraefik: Fix = """
-    In forwardedHeaders of the entry point, remove insecure, and set trustedIPs to the address \
-    ranges of the proxies in front of Traefik, or omit trustedIPs if there are none. Do the same in \
-    proxyProtocol. If a proxy is not listed, applications see its address, and http instead of https, \
-    which can cause redirect loops.
+    In the entry point's forwardedHeaders, remove insecure, and set trustedIPs to the address \
+    ranges of the proxies in front of Traefik, or omit trustedIPs if there are none. Do the same \
+    in proxyProtocol. If a proxy is not listed, applications see its address, and http instead of \
+    https, which can cause redirect loops.
     """
 
   /// kubernetes/ingress-nginx `rootfs/etc/nginx/template/nginx.tmpl`: either sets `real_ip_header`.

@@ -6,7 +6,7 @@ import YAML
 extension Network {
   static let uniqueBalancerAddresses = Rule(
     "network/unique-balancer-addresses",
-    title: "Each fixed address of a load balancer belongs to one Service",
+    title: "Each fixed load balancer address belongs to one Service",
     problem: "Two Services ask for the same address",
     severity: .high,
     why: """

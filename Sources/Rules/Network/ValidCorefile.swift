@@ -10,11 +10,11 @@ extension Network {
     problem: "CoreDNS will not start",
     severity: .critical,
     why: """
-      Running pods keep the last configuration that worked, so nothing seems wrong. Every new pod \
-      of CoreDNS exits.
+      Running pods keep the last configuration that worked, so nothing seems wrong. Every new \
+      CoreDNS pod exits.
       """,
     fix: """
-      Correct the Corefile. Restart one pod of CoreDNS and check that it becomes ready before you \
+      Correct the Corefile. Restart one CoreDNS pod and check that it becomes ready before you \
       restart the others.
       """,
     examples: """
@@ -133,7 +133,7 @@ extension Network {
         .contains { $0["httpGet"]["path"]?.text == "/\(plugin)" }
       if isProbed == true {
         return .fails(
-          "lacks the plugin \(plugin), so the probe of /\(plugin) fails", at: node.location,
+          "lacks the \(plugin) plugin, so the /\(plugin) probe fails", at: node.location,
           leading: ["network/sound-corefile"])
       }
     }
@@ -154,7 +154,7 @@ extension Network {
       }
       if blocks.count == 1, isFinal, let name = words.first {
         if singlePlugins.contains(name), !plugins.insert(name).inserted {
-          return .fails("uses the plugin \(name) twice in one server block", at: node.location)
+          return .fails("uses the \(name) plugin twice in one server block", at: node.location)
         }
         if name == "forward", words.count == (words.last == "{" ? 3 : 2), !hasPlaceholder(line) {
           return .fails("has forward without both a zone and a target", at: node.location)
@@ -163,10 +163,10 @@ extension Network {
       // The release notes of CoreDNS 1.5.0 and 1.7.0.
       if words.first == "proxy", blocks.count == 1, minor >= 5 {
         return .fails(
-          "uses the plugin proxy, which CoreDNS 1.5 replaced with forward", at: node.location)
+          "uses the proxy plugin, which CoreDNS 1.5 replaced with forward", at: node.location)
       }
       if words.first == "upstream", blocks.last == "kubernetes", minor >= 7 {
-        return .fails("uses the option upstream, which CoreDNS 1.7 removed", at: node.location)
+        return .fails("uses the upstream option, which CoreDNS 1.7 removed", at: node.location)
       }
       if words.first == "forward", blocks.count == 1, (1..<14).contains(minor),
         let target = words.dropFirst(2).prefix(while: { $0 != "{" }).first(where: isNoAddress)
@@ -188,7 +188,7 @@ extension Network {
     }
     // CoreDNS takes the last brace for that of the server block.
     let isClosed = blocks.isEmpty || text.last { !$0.isWhitespace } == "}"
-    return isClosed ? .passes : .fails("has a brace that is not closed", at: node.location)
+    return isClosed ? .passes : .fails("has an unclosed brace", at: node.location)
   }
 
   /// The common plugins that return `plugin.ErrOnce`.

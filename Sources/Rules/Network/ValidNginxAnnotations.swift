@@ -7,11 +7,11 @@ extension Network {
   static let validNginxAnnotations = Rule(
     "network/valid-nginx-annotations",
     title: "Annotations for ingress-nginx have valid names and values",
-    problem: "Invalid annotation for ingress-nginx",
+    problem: "Invalid ingress-nginx annotation",
     severity: .medium,
     why: """
       Depending on its version, ingress-nginx rejects an Ingress with an invalid value, or uses \
-      the default instead. It always ignores an annotation whose name it does not know.
+      the default instead. It always ignores an annotation with an unknown name.
       """,
     fix: """
       Correct the annotation as the message says, and test the change, because the setting takes \
@@ -69,7 +69,7 @@ extension Network {
     case "whitelist-source-range", "allowlist-source-range", "denylist-source-range":
       let isValid =
         text.pieces(",").allSatisfy { CIDR($0) != nil || IPAddress($0) != nil }
-      return isValid ? nil : "addresses and ranges with commas between them"
+      return isValid ? nil : "comma-separated addresses and ranges"
     default: return nil
     }
   }

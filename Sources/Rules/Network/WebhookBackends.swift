@@ -6,8 +6,8 @@ import YAML
 extension Network {
   static let webhookBackends = Rule(
     "network/webhook-backends",
-    title: "The Services of admission webhooks exist",
-    problem: "Service of the webhook does not exist",
+    title: "Admission webhook Services exist",
+    problem: "Webhook Service does not exist",
     severity: .high,
     why: """
       If the Service of a fail-closed webhook does not exist, the API server rejects every request \

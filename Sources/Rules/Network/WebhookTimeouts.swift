@@ -5,13 +5,13 @@ import YAML
 extension Network {
   static let webhookTimeouts = Rule(
     "network/webhook-timeouts",
-    title: "Webhook timeouts are shorter than those of the clients",
+    title: "Webhook timeouts are shorter than client timeouts",
     problem: "Webhook timeout is too long",
     severity: .medium,
     why: """
-      Writes wait for the webhook, even if it fails open. Leaders of the control plane give up a \
-      request to renew their lease after five seconds and stop when they lose it. Other clients \
-      time out in less than 30 seconds, so a slow webhook looks like a failed API server.
+      Writes wait for the webhook, even if it fails open. Control-plane leaders abandon a request \
+      to renew their lease after five seconds and stop when they lose it. Other clients time out \
+      in less than 30 seconds, so a slow webhook looks like a failed API server.
       """,
     fix: """
       Take leases out of the webhook's rules, or exclude them with matchConditions. Set \

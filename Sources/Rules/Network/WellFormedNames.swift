@@ -6,16 +6,16 @@ import YAML
 extension Network {
   static let wellFormedNames = Rule(
     "network/well-formed-names",
-    title: "Names in the cluster domain have the form that its DNS answers",
-    problem: "DNS name of the cluster cannot exist",
+    title: "Names in the cluster domain have a form that cluster DNS resolves",
+    problem: "Cluster DNS name cannot exist",
     severity: .high,
     why: """
       The full name of a Service is NAME.NAMESPACE.svc.cluster.local. The cluster DNS answers \
       other names in its domain with an error, so every connection fails.
       """,
     fix: """
-      Write NAME.NAMESPACE.svc.cluster.local. If the program no longer reads the setting, remove \
-      it.
+      Write NAME.NAMESPACE.svc.cluster.local. If the application no longer reads the setting, \
+      remove it.
       """,
     needs: [.manifests],
     examples: """

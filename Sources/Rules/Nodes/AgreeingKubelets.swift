@@ -10,7 +10,7 @@ extension Nodes {
     problem: "Kubelets are configured differently",
     severity: .medium,
     why: """
-      If one kubelet has other settings than the rest, pods can fail on this node only, or the \
+      If one kubelet has different settings from the rest, pods can fail on this node only, or the \
       node is less protected. The usual cause is a forgotten change, or one that was made by hand \
       during an outage.
       """,

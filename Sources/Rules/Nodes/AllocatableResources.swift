@@ -9,9 +9,9 @@ extension Nodes {
     problem: "Kubelet leaves no room for pods",
     severity: .high,
     why: """
-      A threshold is the amount that has to stay free, not the amount that may be used: with 90 \
-      %, pods are evicted from an almost empty node. A kubelet that reserves more than the node \
-      has does not start.
+      A threshold is the amount that has to stay free, not the amount that may be used: with 90%, \
+      pods are evicted from an almost empty node. A kubelet that reserves more than the node has \
+      does not start.
       """,
     fix: """
       Correct the value or its unit. The default thresholds are 100Mi of memory, 10% of nodefs \

@@ -17,8 +17,8 @@ extension Nodes {
     fix: Fix(
       """
       Drain one node at a time, set cgroupDriver: systemd in the KubeletConfiguration and \
-      SystemdCgroup = true in the configuration of containerd, and reboot the node. Restarting \
-      both is not enough, because DaemonSet pods and static pods keep their old cgroups.
+      SystemdCgroup = true in the containerd configuration, and reboot the node. Restarting both \
+      is not enough, because DaemonSet pods and static pods keep their old cgroups.
       """,
       .set("cgroup-driver", to: "systemd")),
     needs: [.kubelet],

@@ -10,14 +10,15 @@ extension Nodes {
     problem: "Graceful node shutdown is off",
     severity: .low,
     why: """
-      Without graceful node shutdown, a reboot kills all pods of the node immediately: requests \
+      Without graceful node shutdown, a reboot kills all pods on the node immediately: requests \
       are aborted, and volumes stay attached to the node.
       """,
     fix: Fix(
       """
       Set shutdownGracePeriod: 30s and shutdownGracePeriodCriticalPods: 10s in the \
-      KubeletConfiguration. For a longer period on Ubuntu or Debian, first raise InhibitDelayMaxSec \
-      of logind: unattended-upgrades sets it to 30, and the kubelet then leaves the feature off.
+      KubeletConfiguration. For a longer period on Ubuntu or Debian, first raise logind's \
+      InhibitDelayMaxSec: unattended-upgrades sets it to 30, and the kubelet then leaves the \
+      feature off.
       """,
       .set("shutdownGracePeriod", to: "30s"),
       .set("shutdownGracePeriodCriticalPods", to: "10s")),

@@ -11,7 +11,7 @@ extension Nodes {
     why: """
       A node can be Ready and still be broken, for example by a hung filesystem, a kernel deadlock \
       or a slow runtime. Node Problem Detector reports such faults as node conditions, so that \
-      other programs can react.
+      other tools can react.
       """,
     fix: """
       Run node-problem-detector as a DaemonSet, or use the health checks of your platform, such as \

@@ -17,7 +17,7 @@ extension Nodes {
     fix: Fix(
       """
       Remove metricsBindAddress to use the default, 127.0.0.1:10249. If Prometheus needs the \
-      metrics, keep the address, and allow only Prometheus in the firewall of the host.
+      metrics, keep the address, and allow only Prometheus in the host firewall.
       """,
       .remove("metrics-bind-address")),
     aliases: ["CIS 4.3.1", "C-0291"],

@@ -9,7 +9,7 @@ extension Nodes {
     severity: .critical,
     why: """
       With AlwaysAllow, every client that the kubelet accepts can run commands in all containers \
-      of the node and read their logs.
+      on the node and read their logs.
       """,
     fix: Fix(
       """

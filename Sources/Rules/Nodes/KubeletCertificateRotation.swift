@@ -20,8 +20,8 @@ extension Nodes {
     fix: Fix(
       """
       Set rotateCertificates: true in the KubeletConfiguration; the default is false. Without \
-      kubeadm, also check that the requests of kubelets are approved and signed (see kready \
-      explain nodes/kubelet-certificate-rotation).
+      kubeadm, also check that the kubelets' requests are approved and signed (see kready explain \
+      nodes/kubelet-certificate-rotation).
       """,
       .set("rotate-certificates", to: "true")),
     aliases: [

@@ -13,8 +13,8 @@ extension Nodes {
       """,
     fix: Fix(
       """
-      Set authentication.x509.clientCAFile in the KubeletConfiguration to the CA certificate of \
-      the cluster, such as /etc/kubernetes/pki/ca.crt.
+      Set authentication.x509.clientCAFile in the KubeletConfiguration to the cluster's CA \
+      certificate, such as /etc/kubernetes/pki/ca.crt.
       """,
       .set("client-ca-file")),
     aliases: ["CIS 4.2.3", "C-0070", "C-0174", "KCV-0081", "CKV_K8S_140"],

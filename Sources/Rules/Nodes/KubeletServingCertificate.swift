@@ -14,7 +14,7 @@ extension Nodes {
       """,
     fix: Fix(
       """
-      Set serverTLSBootstrap: true, and approve the certificate requests of the kubelets (kubectl \
+      Set serverTLSBootstrap: true, and approve the kubelets' certificate requests (kubectl \
       certificate approve, or an approver); until then, kubectl logs and kubectl exec fail. You \
       can also set tlsCertFile and tlsPrivateKeyFile instead.
       """,

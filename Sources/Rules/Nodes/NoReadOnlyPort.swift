@@ -4,11 +4,11 @@ import Inventory
 extension Nodes {
   static let noReadOnlyPort = Rule(
     "nodes/no-read-only-port",
-    title: "The read-only port of kubelets is closed",
-    problem: "Read-only port of the kubelet is open",
+    title: "The kubelet read-only port is closed",
+    problem: "Kubelet read-only port is open",
     severity: .high,
     why: """
-      The read-only port shows all pods of the node, with their environment variables and metrics, \
+      The read-only port shows all pods on the node, with their environment variables and metrics, \
       to anyone on the network.
       """,
     fix: Fix(

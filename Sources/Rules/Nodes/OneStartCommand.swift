@@ -5,15 +5,15 @@ import Text
 extension Nodes {
   static let oneStartCommand = Rule(
     "nodes/one-start-command",
-    title: "systemd units of components have one start command",
-    problem: "Start command of a unit is broken",
+    title: "Components' systemd units have one start command",
+    problem: "Unit's start command is broken",
     severity: .critical,
     why: """
       ExecStart in a drop-in adds a command to that of the unit, and systemd refuses a service \
       with two. The running process hides this until the next restart or reboot.
       """,
     fix: """
-      Put an empty line ExecStart= before the command in the drop-in. Run systemctl daemon-reload, \
+      Put an empty ExecStart= line before the command in the drop-in. Run systemctl daemon-reload, \
       and check the unit with systemd-analyze verify.
       """,
     examples: """

@@ -14,7 +14,7 @@ extension Nodes {
       reach the wrong one. Usually its configuration was copied from that host.
       """,
     fix: """
-      Set the option to an address of this host. Check the other options of the same file, too.
+      Set the option to an address of this host. Check the other options in the same file, too.
       """,
     needs: [.nodes],
     examples: """

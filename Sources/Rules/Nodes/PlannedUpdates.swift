@@ -6,13 +6,13 @@ import YAML
 extension Nodes {
   static let plannedUpdates = Rule(
     "nodes/planned-updates",
-    title: "Nodes are updated one after the other",
+    title: "Nodes are updated one at a time",
     problem: "Nodes update themselves",
     severity: .medium,
     why: """
       If every node installs updates on its own schedule, a faulty update reaches all nodes within \
-      hours. A restarted system service can also remove the routes of the network plug-in, on all \
-      nodes at once.
+      hours. A restarted system service can also remove the network plugin's routes, on all nodes \
+      at once.
       """,
     fix: """
       Turn off the automatic installation, and install updates node by node: drain a node, update \

@@ -8,7 +8,7 @@ extension Nodes {
     problem: "Process limit for pods is missing or too low",
     severity: .medium,
     why: """
-      Without a limit, one pod with a fork bomb or a thread leak can use all process IDs of the \
+      Without a limit, one pod with a fork bomb or a thread leak can use all process IDs on the \
       node. The kubelet and all other pods then cannot start processes.
       """,
     fix: Fix(

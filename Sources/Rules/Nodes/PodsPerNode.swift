@@ -8,7 +8,7 @@ extension Nodes {
   static let podsPerNode = Rule(
     "nodes/pods-per-node",
     title: "Nodes run at most 110 pods",
-    problem: "Pod limit of the node is too high",
+    problem: "Node's pod limit is too high",
     severity: .medium,
     why: """
       Kubernetes is designed for at most 110 pods per node; with more, health checks and restarts are \

@@ -16,8 +16,8 @@ extension Nodes {
       cluster fails when the proxy fails.
       """,
     fix: """
-      Add the networks of Services, pods and nodes, the domains .svc and .cluster.local, and the \
-      name of the API server to NO_PROXY, for example \
+      Add the Service, pod and node networks, the .svc and .cluster.local domains, and the API \
+      server's name to NO_PROXY, for example \
       10.96.0.0/12,10.244.0.0/16,10.0.0.0/16,.svc,.cluster.local,api.example.com.
       """,
     aliases: ["HTTPProxy", "HTTPProxyCIDR"],
@@ -119,7 +119,7 @@ extension Nodes {
       !servers.isEmpty && servers.allSatisfy { !$0.isLoopback && IPAddress($0.host) != nil }
     if !isOwn, hasDomain, !usesAddress {
       return .notAssessed(
-        missing: .other("a check that NO_PROXY covers the name of the API server"))
+        missing: .other("a check that NO_PROXY covers the API server's name"))
     }
     return isOwn
       ? .passes

@@ -14,9 +14,9 @@ extension Nodes {
       evicted. A node with memory, disk or PID pressure is already evicting pods.
       """,
     fix: """
-      Run kubectl describe node NAME and check the log of the kubelet. Then free memory or disk \
-      space, or replace the node. If the node is not initialized, check the log of the \
-      cloud-controller-manager instead.
+      Run kubectl describe node NAME and check the kubelet log. Then free memory or disk space, or \
+      replace the node. If the node is not initialized, check the cloud-controller-manager log \
+      instead.
       """,
     aliases: [
       "POP-701", "POP-702", "POP-703", "POP-704", "POP-706", "NODE001", "NODE002",

@@ -8,12 +8,12 @@ extension Nodes {
   static let runtimeConfiguration = Rule(
     "nodes/runtime-configuration",
     title: "containerd is configured for the kubelet",
-    problem: "containerd does not fit the kubelet",
+    problem: "containerd does not match the kubelet",
     severity: .high,
     why: """
-      The kubelet needs the CRI plugin of containerd, which the package of Docker disables. Both \
-      also have to use the systemd cgroup driver on a host with systemd, or pods restart without \
-      an apparent reason.
+      The kubelet needs containerd's CRI plugin, which the Docker package disables. Both also have \
+      to use the systemd cgroup driver on a host with systemd, or pods restart for no apparent \
+      reason.
       """,
     fix: """
       Drain the node, remove cri from disabled_plugins, set SystemdCgroup = true for runc, and \
@@ -149,9 +149,9 @@ extension Nodes {
     else { return nil }
     return .fails(
       "is set to the socket \(path), but its node runs containerd", at: socket.location,
-      related: [Related("the runtime of the node", at: running.location)],
+      related: [Related("the node's runtime", at: running.location)],
       fix:
-        "Unless you are changing the runtime, set the endpoint to the socket of containerd before the kubelet restarts."
+        "Unless you are changing the runtime, set the endpoint to the containerd socket before the kubelet restarts."
     )
   }
 }

@@ -8,14 +8,14 @@ extension Nodes {
     problem: "Pods run without a seccomp profile by default",
     severity: .low,
     why: """
-      Without a seccomp profile, a container can use all system calls of the kernel, including \
-      those with the most vulnerabilities. The kubelet can apply the runtime's default profile \
-      since Kubernetes 1.25; this is stable since 1.27.
+      Without a seccomp profile, a container can use all kernel system calls, including those with \
+      the most vulnerabilities. As of Kubernetes 1.25, the kubelet can apply the runtime's default \
+      profile; this became stable in 1.27.
       """,
     fix: Fix(
       """
       Set seccompDefault: true in the KubeletConfiguration. Start with a few nodes, because some \
-      programs need system calls that the profile blocks.
+      applications need system calls that the profile blocks.
       """,
       .set("seccomp-default", to: "true")),
     aliases: ["CIS 4.2.14"],

@@ -6,7 +6,7 @@ extension Nodes {
   static let singleStaticPods = Rule(
     "nodes/single-static-pods",
     title: "Each static pod has one manifest",
-    problem: "Second manifest of a static pod",
+    problem: "Second manifest for a static pod",
     severity: .high,
     why: """
       The kubelet reads every file in its manifests directory whose name does not begin with a \

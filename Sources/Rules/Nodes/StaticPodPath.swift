@@ -5,7 +5,7 @@ import Text
 extension Nodes {
   static let staticPodPath = Rule(
     "nodes/static-pod-path",
-    title: "Kubelets of the control plane read its static pods",
+    title: "Control-plane kubelets read their static pods",
     problem: "Kubelet does not start the control plane",
     severity: .critical,
     why: """

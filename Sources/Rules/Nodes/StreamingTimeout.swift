@@ -8,9 +8,9 @@ extension Nodes {
     problem: "Idle connections are never closed",
     severity: .info,
     why: """
-      Sessions of kubectl exec, attach and port-forward that are never closed keep connections and \
-      processes open. By default they are closed after 4 hours without traffic. The field is \
-      deprecated since Kubernetes 1.34, because the container runtime now decides.
+      kubectl exec, attach and port-forward sessions that are never closed keep connections and \
+      processes open. By default they are closed after 4 hours without traffic. The field was \
+      deprecated in Kubernetes 1.34, because the container runtime now decides.
       """,
     fix: Fix(
       "Remove streamingConnectionIdleTimeout to use the default, or set it to 4h.",

@@ -69,12 +69,12 @@ extension Nodes {
     let kubelet = node.nodeInfo["kubeletVersion"]?.text.flatMap { Version($0) }
     if name == "docker", let kubelet, kubelet < Version(major: 1, minor: 24) {
       return .fails(
-        "runs \(text) with dockershim, which is removed in Kubernetes 1.24", at: field.location,
+        "runs \(text) with dockershim, which was removed in Kubernetes 1.24", at: field.location,
         fix: """
           Drain the node, install containerd with its CRI plugin enabled, and start the kubelet \
           with --container-runtime=remote and \
           --container-runtime-endpoint=unix:///run/containerd/containerd.sock. With kubeadm, also \
-          put this socket into the annotation kubeadm.alpha.kubernetes.io/cri-socket of the Node.
+          put this socket in the Node's kubeadm.alpha.kubernetes.io/cri-socket annotation.
           """)
     }
     let isContainerd = name == "containerd"

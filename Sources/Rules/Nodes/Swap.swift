@@ -8,7 +8,7 @@ extension Nodes {
     problem: "Unlimited swap for pods",
     severity: .medium,
     why: """
-      A pod that uses swap heavily slows down all other pods of the node instead of being killed. \
+      A pod that uses swap heavily slows down all other pods on the node instead of being killed. \
       Before Kubernetes 1.28, failSwapOn: false is enough to allow this. Since 1.28 it depends on \
       swapBehavior, and 1.30 removed UnlimitedSwap.
       """,

@@ -11,7 +11,7 @@ extension Nodes {
     problem: "Cluster DNS sends queries to itself",
     severity: .high,
     why: """
-      CoreDNS forwards queries to the name servers in the resolvConf of the kubelet. In a pod, a \
+      CoreDNS forwards queries to the name servers in the kubelet's resolvConf. In a pod, a \
       loopback address such as 127.0.0.53 is the pod itself. CoreDNS detects the loop and exits, \
       so after its next restart the cluster has no DNS.
       """,

@@ -50,9 +50,9 @@ extension Objects {
     return .fails(
       refusal.message, at: refusal.location,
       fix: """
-        Take the current definition from its vendor. If it is your own, correct it as the message says, \
-        and set x-kubernetes-preserve-unknown-fields: true where the schema does not list all fields: \
-        the API server deletes the others.
+        Get the current definition from its vendor. If it is your own, correct it as the message \
+        says, and set x-kubernetes-preserve-unknown-fields: true where the schema does not list \
+        all fields: the API server deletes the others.
         """)
   }
 

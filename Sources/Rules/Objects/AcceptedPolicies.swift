@@ -9,8 +9,8 @@ extension Objects {
     problem: "API server rejects the role, quota or priority",
     severity: .high,
     why: """
-      The API server rejects the object, so the rights or limits that it describes do not exist in \
-      the cluster.
+      The API server rejects the object, so the permissions or limits that it describes do not \
+      exist in the cluster.
       """,
     fix: Fix(byMessage: "Correct the field as the message says."),
     examples: """

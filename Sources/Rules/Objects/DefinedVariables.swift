@@ -11,7 +11,7 @@ extension Objects {
     severity: .medium,
     why: """
       $(NAME) is replaced only if the variable NAME is defined earlier in the list. Otherwise the \
-      program gets the text $(NAME) itself.
+      application gets the text $(NAME) itself.
       """,
     fix: "Move the variable above those that refer to it.",
     needs: [.manifests],
@@ -151,7 +151,7 @@ extension Objects {
   }
 
   /// The names in `$(NAME)`; `$$` is an escaped `$`.
-  private static func references(in text: [UInt8]) -> [String] {
+  static func references(in text: [UInt8]) -> [String] {
     var names: [String] = []
     var at = 0
     while at + 1 < text.count {

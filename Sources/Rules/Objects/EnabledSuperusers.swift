@@ -7,7 +7,7 @@ import YAML
 extension Objects {
   static let enabledSuperusers = Rule(
     "objects/enabled-superusers",
-    title: "Superuser Secrets of CloudNativePG that pods use are enabled",
+    title: "CloudNativePG superuser Secrets that pods use are enabled",
     problem: "Superuser Secret is not created",
     severity: .high,
     why: """
@@ -15,7 +15,7 @@ extension Objects {
       enableSuperuserAccess. A pod that needs it does not start.
       """,
     fix: """
-      Use the Secret NAME-app, which is for the owner of the database. If the pod needs a superuser, set \
+      Use the Secret NAME-app, which is for the database owner. If the pod needs a superuser, set \
       enableSuperuserAccess: true in the Cluster.
       """,
     examples: """

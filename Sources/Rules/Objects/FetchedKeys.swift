@@ -6,7 +6,7 @@ import YAML
 extension Objects {
   static let fetchedKeys = Rule(
     "objects/fetched-keys",
-    title: "Templates of ExternalSecrets use only keys that are fetched",
+    title: "ExternalSecret templates use only keys that are fetched",
     problem: "Template uses a key that is not fetched",
     severity: .high,
     why: """

@@ -14,8 +14,8 @@ extension Objects {
       Their default mode, 0644, does not allow running them.
       """,
     fix: """
-      Set defaultMode of the volume to 0444, or to 0555 for scripts. If the program refuses files \
-      that everybody can read, set fsGroup in the securityContext of the pod instead.
+      Set the volume's defaultMode to 0444, or to 0555 for scripts. If the application rejects \
+      world-readable files, set fsGroup in the pod's securityContext instead.
       """,
     needs: [.manifests],
     examples: """

@@ -12,11 +12,11 @@ extension Objects {
     why: """
       An object with finalizers is deleted only after their controllers have removed them. If such \
       a controller is gone, the object and its namespace stay forever. A Pod without finalizers \
-      waits for the kubelet of its node.
+      waits for the kubelet on its node.
       """,
     fix: """
-      Repair the controller of the finalizer. Remove the finalizer by hand only if the controller \
-      is gone, because its cleanup is then skipped.
+      Repair the finalizer's controller. Remove the finalizer by hand only if the controller is \
+      gone, because its cleanup is then skipped.
       """,
     aliases: ["POP-800", "NS001"],
     examples: """
@@ -62,7 +62,7 @@ extension Objects {
     if object.kind == "Pod", object.group.isEmpty {
       let host = object.spec["nodeName"]?.text ?? ""
       return .fails(
-        "\(found): the kubelet\(host.isEmpty ? "" : " of \(host)") has not stopped it",
+        "\(found): the kubelet\(host.isEmpty ? "" : " on \(host)") has not stopped it",
         at: node.location,
         fix: """
           Check the kubelet. If the node is gone for good, delete its Node object, or delete the \

@@ -106,7 +106,7 @@ extension Objects {
           return .fails(
             "has container \(name) in \(reason.text ?? "")", at: reason.location,
             fix: reason.text?.holds("Image") == true
-              ? "Run kubectl describe pod, and check the name of the image and the pull secret."
+              ? "Run kubectl describe pod, and check the image name and the pull secret."
               : nil)
         }
         let last = container["lastState"]["terminated"]["reason"]

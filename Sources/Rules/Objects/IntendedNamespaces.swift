@@ -14,7 +14,7 @@ extension Objects {
       found by the objects that need it. Flux rejects an object without a namespace.
       """,
     fix: """
-      Use the same namespace as the other objects. If the object holds data and exists already, \
+      Use the same namespace as the other objects. If the object holds data and already exists, \
       move the data first.
       """,
     examples: """

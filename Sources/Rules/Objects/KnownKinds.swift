@@ -80,7 +80,7 @@ extension Objects {
   /// Where the kind is now or when it was removed, and what to do.
   private static func history(of object: Object) -> (reason: String, fix: Fix)? {
     if let group = openShift[object.kind], object.apiVersion == "v1" {
-      return ("use \(group)/v1 of OpenShift", setting("apiVersion", to: "\(group)/v1"))
+      return ("use OpenShift's \(group)/v1", setting("apiVersion", to: "\(group)/v1"))
     }
     switch object.kind {
     case "PodSecurityPolicy":
@@ -93,9 +93,9 @@ extension Objects {
       )
     case "Policy" where object.node["predicates"] != nil || object.node["extenders"] != nil:
       return (
-        "support for Policy files of kube-scheduler was removed in Kubernetes 1.23",
+        "support for kube-scheduler Policy files was removed in Kubernetes 1.23",
         """
-        Write a KubeSchedulerConfiguration of kubescheduler.config.k8s.io/v1, and pass it to \
+        Write a KubeSchedulerConfiguration (kubescheduler.config.k8s.io/v1), and pass it to \
         kube-scheduler with --config.
         """
       )

@@ -105,7 +105,7 @@ extension Objects {
       let isSelected = !volume.source["items"].items.isEmpty
       let fix: Fix? =
         isSelected
-        ? "If the key exists, add it to the items of the volume. Otherwise, correct the path." : nil
+        ? "If the key exists, add it to the volume's items. Otherwise, correct the path." : nil
       let holder = isSelected ? "the items of its volume select" : "\(volume.title) has"
       let content =
         "\(holder) only \(files.prefix(3).joined(separator: ", "))\(files.count > 3 ? " and others" : "")"
@@ -117,7 +117,7 @@ extension Objects {
           return .fails(
             "uses \(below.value), but with its subPath, \(folder) is the file itself",
             at: below.node.location,
-            fix: "Remove subPath, or add the name of the file to mountPath.")
+            fix: "Remove subPath, or add the file name to mountPath.")
         }
         guard lacks(path[...]) else { continue }
         let isPage = path.hasPrefix("README") || path.hasSuffix(".html") && path != "index.html"
@@ -133,7 +133,7 @@ extension Objects {
           "mounts \(volume.title) at \(folder) as a directory, not as the file of that name",
           at: mount["mountPath"]?.location, fix: Fix("Set subPath: \(last) in the mount."))
         if container.settings.contains(where: { $0.value == folder }) { return failure }
-        lesser = lesser ?? failure.mitigated(by: "the program may look inside the directory")
+        lesser = lesser ?? failure.mitigated(by: "the application may look inside the directory")
       }
       // Only the slashes differ, or one letter.
       let near = container.settings.first { setting in

@@ -10,8 +10,8 @@ extension Objects {
     problem: "Leftover debug container",
     severity: .low,
     why: """
-      Debug containers stay in a pod until it is deleted, often with tools and rights that the \
-      application does not need. A debug pod on a node can read all files of the node.
+      Debug containers stay in a pod until it is deleted, often with tools and permissions that \
+      the application does not need. A debug pod on a node can read all files on the node.
       """,
     fix: """
       Delete the debug pod, or delete the application's pod so that its controller creates a new \

@@ -9,8 +9,8 @@ extension Objects {
     problem: "Workload in a reserved namespace",
     severity: .low,
     why: """
-      kube-public is readable without authentication, and kube-node-lease is reserved for the \
-      heartbeats of the nodes. Quotas, policies and backups often exclude both.
+      kube-public is readable without authentication, and kube-node-lease is reserved for node \
+      heartbeats. Quotas, policies and backups often exclude both.
       """,
     fix: "Move the workload to its own namespace.",
     aliases: ["KSV-0037"],

@@ -13,7 +13,7 @@ extension Objects {
       While a namespace is stuck in Terminating, no objects can be created in it. Some of its \
       objects cannot be deleted.
       """,
-    fix: "Read the conditions of the Namespace. They show which objects are left and why.",
+    fix: "Read the Namespace's conditions. They show which objects are left and why.",
     aliases: ["POP-800", "NS001"],
     examples: """
       # passes

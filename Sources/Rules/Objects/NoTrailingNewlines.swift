@@ -10,7 +10,7 @@ extension Objects {
     problem: "Secret value ends in a newline",
     severity: .medium,
     why: """
-      echo adds a newline, and base64 encodes it with the value. Programs that do not strip it \
+      echo adds a newline, and base64 encodes it with the value. Applications that do not strip it \
       send a wrong password or an invalid header.
       """,
     fix: """

@@ -12,7 +12,8 @@ enum Objects: Area {
     acceptedWorkloads, acceptedTraffic, acceptedStorage, acceptedPolicies, acceptedSettings,
     guardedPruning, mountedKeys, fileModes, runnableCommands, noTrailingNewlines,
     resolvedReferences, usableSources, parsableFiles, oneSecretOwner, acceptedExtensions,
-    intendedNamespaces, permittedApplications, enabledSuperusers, fetchedKeys, permittedStores,
+    intendedNamespaces, permittedApplications, permittedKinds, enabledSuperusers, fetchedKeys,
+    permittedStores,
     existingKeys, orderedSyncs,
   ]
 }

@@ -10,9 +10,9 @@ extension Objects {
     problem: "Pod needs an object that Argo CD creates later",
     severity: .medium,
     why: """
-      Argo CD finishes each phase and wave before it begins the next. A pod that needs an object of a \
-      later one does not start, so the first sync into an empty namespace never finishes. This shows when \
-      the cluster is rebuilt.
+      Argo CD finishes each phase and wave before it begins the next. A pod that needs an object \
+      of a later one does not start, so the first sync into an empty namespace never finishes. \
+      This shows up when the cluster is rebuilt.
       """,
     fix: """
       Give the object an earlier argocd.argoproj.io/sync-wave than the workload. Make a PreSync Job a Sync \

@@ -10,8 +10,8 @@ extension Objects {
     problem: "Syntax error in a configuration file",
     severity: .high,
     why: """
-      To Kubernetes, the content of a ConfigMap is only text. The error shows when the program \
-      next starts, which may be weeks later.
+      To Kubernetes, the content of a ConfigMap is only text. The error shows up when the \
+      application next starts, which may be weeks later.
       """,
     fix: """
       Correct the file. If it is a template, give its key an extension such as .tmpl, and change \
@@ -62,7 +62,7 @@ extension Objects {
       guard let (line, words) = JSONPunctuation.mistake(in: entry.value.text ?? "") else {
         continue
       }
-      return .fails("has \(words) in line \(line) of \(entry.key)", at: entry.value.location)
+      return .fails("has \(words) on line \(line) of \(entry.key)", at: entry.value.location)
         .mitigated(
           by: map.kind == "ConfigMap" && words.hasSuffix("many") ? "some parsers accept it" : nil)
     }
@@ -84,7 +84,7 @@ extension Objects {
         continue
       }
       return .fails(
-        "has a syntax error in line \(error.location.position.line) of \(entry.key)",
+        "has a syntax error on line \(error.location.position.line) of \(entry.key)",
         at: entry.value.location)
     }
     return verdict

@@ -102,14 +102,15 @@ extension Objects {
     let unknown = Verdict.notAssessed(missing: .other("what else Argo CD adds to its projects"))
     let (destinations, patterns) = (project.destinations, project.patterns)
     let showsAll = cluster.isWhole && cluster.shows("Secret")
-    if !project.plainDestinations.contains(Project.key(of: spec["destination"])),
+    if !project.plainDestinations.contains(ArgoProject.key(of: spec["destination"])),
       let (part, node) = refusedPart(of: spec["destination"], by: destinations)
     {
       if member.widened.contains("cluster") || destinations.isEmpty { return unknown }
       return Verdict.fails(
         "deploys to \(part) \(node.text ?? ""), which AppProject \(name) does not permit",
         at: node.location,
-        related: [Related("the permitted destinations", at: project.place(of: "destinations"))]
+        related: [Related("the permitted destinations", at: project.place(of: "destinations"))],
+        fix: part == "namespace" ? fixForNamespace(besides: destinations) : nil
       ).relying(on: destinations)
         .mitigated(
           by: showsAll || part == "namespace" ? nil : "a Secret may add the cluster to the project")
@@ -129,11 +130,21 @@ extension Objects {
       return Verdict.fails(
         "takes its source from a repository that AppProject \(name) does not permit",
         at: node.location, related: [Related("the permitted repositories", at: place)],
-        fix: "Add the repoURL to sourceRepos of the AppProject, with the same protocol."
+        fix: "Add the repoURL to the AppProject's sourceRepos, with the same protocol."
       ).relying(on: project.repositories)
         .mitigated(by: showsAll ? nil : "a Secret may add the repository to the project")
     }
     return .passes
+  }
+
+  private static func fixForNamespace(besides destinations: [Node]) -> Fix? {
+    let names = Set(destinations.compactMap { $0["namespace"]?.text }).sorted()
+    if names.isEmpty || names.count > 8 || names.contains(where: { $0.hasPrefix("!") }) {
+      return nil
+    }
+    return Fix(
+      "The AppProject permits \(names.joined(separator: ", ")). If one of these is meant and no other environment runs there, correct the destination. Otherwise, add the namespace to the AppProject."
+    )
   }
 
   /// The field of a destination that the entries of a project are sure to refuse
@@ -175,101 +186,17 @@ extension Objects {
   }
 
   /// Here, `*` also matches slashes.
-  private static func fitsPattern(_ pattern: String, _ value: String) -> Bool {
+  static func fitsPattern(_ pattern: String, _ value: String) -> Bool {
     if !pattern.utf8.contains(where: "*?[\\".utf8.contains) { return pattern == value }
     let bytes = Array(value.replacing("/", with: " ").utf8)
     return Glob(Array(pattern.replacing("/", with: " ").utf8)).matches(bytes[...])
   }
 
   /// The address without what Argo CD's `NormalizeGitURL` ignores, and a little more.
-  fileprivate static func normalRepository(_ url: String) -> String {
+  static func normalRepository(_ url: String) -> String {
     var text: String = url.lowercased()
     for scheme in ["ssh://", "oci://"] { text = text.replacing(scheme, with: "") }
     for end in ["/", ".git"] where text.hasSuffix(end) { text.removeLast(end.count) }
     return text.replacing(":", with: "/")
-  }
-}
-
-/// What the AppProjects of one name permit.
-private struct Project {
-  let object: Object
-  let destinations: [Node]
-  let repositories: [Node]
-  /// The repositories in their normal form.
-  let patterns: Set<String>
-  /// By `key(of:)`; none where a pattern with `!` can overrule them.
-  let plainDestinations: Set<String>
-
-  init?(_ objects: [Object]) {
-    guard let first = objects.first else { return nil }
-    object = first
-    destinations = objects.flatMap { $0.spec["destinations"].items }
-    repositories = objects.flatMap { $0.spec["sourceRepos"].items }
-    patterns = Set(repositories.compactMap(\.text).map(Objects.normalRepository))
-    let keys: [String] = destinations.map { Self.key(of: $0) }
-    plainDestinations = keys.contains { $0.holds("!") } ? [] : Set(keys)
-  }
-
-  static func key(of destination: Node?) -> String {
-    let cluster: Node? = destination["server"] ?? destination["name"]
-    return "\(cluster?.text ?? "") \(destination["namespace"]?.text ?? "")"
-  }
-
-  func place(of field: String) -> Location { object.spec[field]?.location ?? object.location }
-}
-
-/// An Application of Argo CD.
-private struct ProjectMember: Subject {
-  let application: Object
-  let project: Project?
-  /// Of `cluster` and `repository`, those of which a project may permit more than it lists.
-  let widened: Set<String>
-
-  var title: String { application.title }
-  var location: Location { application.location }
-  var apiObject: Object? { application }
-}
-
-extension Cluster {
-  fileprivate var projectMembers: [ProjectMember] {
-    let applications = objects("Application", group: "argoproj.io")
-    if applications.isEmpty { return [] }
-    let widened = additionsToProjects
-    var projects: [String: Project] = [:]
-    return applications.map { application in
-      let name: String = application.spec["project"]?.text ?? "default"
-      if projects[name] == nil { projects[name] = Project(objects("AppProject", named: name)) }
-      return ProjectMember(application: application, project: projects[name], widened: widened)
-    }
-  }
-
-  /// Global projects, and Secrets of clusters and repositories that name a project, add to its lists
-  /// (`GetAppProjectByName` in Argo CD's `util/argo/argo.go`).
-  private var additionsToProjects: Set<String> {
-    var settings: [Node?] = objects("ConfigMap", named: "argocd-cm").map { $0.node["data"] }
-    for operand in objects("ArgoCD") { settings.append(operand.spec["extraConfig"]) }
-    var found: Set<String> = []
-    for release in releases where release.chart == "argo-cd" {
-      let values = release.values
-      settings.append(values[path: "configs.cm"].node)
-      settings.append(values[path: "server.config"].node)
-      if values[path: "configs.clusterCredentials"].node != nil { found.insert("cluster") }
-    }
-    for one in settings where one["globalProjects"] != nil { return ["cluster", "repository"] }
-    for kind in ["Secret", "SealedSecret", "ExternalSecret"] {
-      for secret in objects(kind) {
-        let template: Node? = secret.spec["template"] ?? secret.spec["target"]["template"]
-        let label = "argocd.argoproj.io/secret-type"
-        let written: String? = template["metadata"]["labels"][label]?.text
-        guard let type = written ?? secret.labels[label] else { continue }
-        let data: [Node?] = [
-          secret.node["data"], secret.node["stringData"], secret.spec["encryptedData"],
-          template["data"],
-        ]
-        let namesProject = data.contains { $0["project"] != nil }
-        if namesProject || kind == "ExternalSecret" { found.insert(type) }
-      }
-    }
-    return found
   }
 }

@@ -14,8 +14,8 @@ extension Objects {
       ExternalSecrets in other namespaces get no Secret.
       """,
     fix: """
-      If the namespace may read all secrets of the store, add it to spec.conditions. Otherwise, use \
-      another store.
+      If the namespace may read all secrets in the store, add it to spec.conditions. Otherwise, \
+      use another store.
       """,
     examples: """
       # passes

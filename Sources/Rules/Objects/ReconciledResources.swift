@@ -10,13 +10,12 @@ extension Objects {
     problem: "Controller reports a failure",
     severity: .high,
     why: """
-      What runs already keeps running, so nobody notices that a Secret is no longer fetched, a \
+      Existing workloads keep running, so nobody notices that a Secret is no longer fetched, a \
       certificate no longer issued, a release no longer deployed, or that a database no longer \
       archives its WAL, which then fills its volume.
       """,
     fix: """
-      Run kubectl describe on the object, and read the message of the condition and the log of its \
-      controller.
+      Run kubectl describe on the object, and read the condition's message and its controller's log.
       """,
     examples: """
       # passes

@@ -167,7 +167,7 @@ extension Objects {
       "\(wanted), but that is a SecretStore",
       related: [Related("the SecretStore", at: own.location)],
       fix: "Set kind: SecretStore in secretStoreRef."
-    ).mitigated(by: cluster.isWhole ? nil : "the platform may have one of this name")
+    ).mitigated(by: cluster.isWhole ? nil : "the platform may have one with this name")
   }
 
   static func port(of reference: ObjectReference, among services: [Service]) -> Verdict {

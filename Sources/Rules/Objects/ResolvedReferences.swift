@@ -14,7 +14,7 @@ extension Objects {
       answers with an error, or the release waits forever.
       """,
     fix: """
-      Use the same name and namespace in both places; most references reach only objects of their \
+      Use the same name and namespace in both places; most references reach only objects in their \
       own namespace. Correct the reference rather than rename an object that holds data. If the \
       object is created elsewhere, add its manifest to the input.
       """,
@@ -219,7 +219,7 @@ extension Objects {
       return .fails(
         "\(wanted), but that is the name of its service account",
         fix:
-          "Exchange the names in roleRef and subjects. roleRef cannot be changed, so delete the binding first."
+          "Swap the names in roleRef and subjects. roleRef cannot be changed, so delete the binding first."
       )
     }
     let elsewhere = cluster.objects(reference.kind, named: reference.name)
@@ -233,7 +233,7 @@ extension Objects {
       let isForgotten = cluster.inputs.deployment.unlisted.contains { $0.subject == path }
       return .fails(
         "\(wanted), but no kustomization lists \(path)",
-        fix: fixForUnlisted
+        fix: fixForUnlisted, leading: isForgotten ? ["objects/existing-settings"] : []
       ).mitigated(by: isForgotten ? nil : "it may be applied by hand")
     }
     if let meant, meant.name != reference.name {
@@ -259,7 +259,7 @@ extension Objects {
             ? fixForAutoscalers : cluster.isKustomized(other) ? fixForMovedObjects : nil
       ).mitigated(
         by: reference.kind == "Gateway" && meant == nil && !cluster.isWhole
-          ? "the platform may have one of this name" : nil)
+          ? "the platform may have one with this name" : nil)
     }
     if let other = strayBackend(for: reference, among: elsewhere, in: cluster) {
       return .fails(
@@ -295,13 +295,13 @@ extension Objects {
     """
 
   private static let fixForRoles: Fix = """
-    A RoleBinding can use only a Role of its own namespace. Set the binding's metadata.namespace \
+    A RoleBinding can use only a Role in its own namespace. Set the binding's metadata.namespace \
     to that of the Role. Create the Role here only if the subjects need its permissions in this \
     namespace.
     """
 
   private static let fixForMovedObjects: Fix = """
-    Use the same namespace in both places. The namespace of a kustomization replaces the one in the \
-    file of an object, but not the one in this reference.
+    Use the same namespace in both places. The namespace of a kustomization replaces the one in an \
+    object's file, but not the one in this reference.
     """
 }

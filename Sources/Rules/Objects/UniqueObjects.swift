@@ -152,7 +152,7 @@ extension Objects {
       // Bundles of one project bring the same definition, from different generators.
       if first.spec.map(Canonical.text) == object.spec.map(Canonical.text) { return .passes }
       return .fails(
-        "is also defined in \(first.location.path.shownPath), with another spec",
+        "is also defined in \(first.location.path.shownPath), with a different spec",
         related: [Related("first definition", at: first.location)], fix: fixForDefinitions)
     }
     let isByHand = [first, object].contains {
@@ -173,8 +173,9 @@ extension Objects {
   }
 
   private static let fixForDefinitions: Fix = """
-    Keep the definition of the release that runs, and remove the other from the files. Do not delete it \
-    from the cluster, and do not let a GitOps tool prune it: that deletes all objects of its kind.
+    Keep the definition of the running release, and remove the other from the files. Do not delete \
+    it from the cluster, and do not let a GitOps tool prune it: that deletes all objects of its \
+    kind.
     """
 
   /// The same object in another file that one object of Flux or Argo CD deploys as it is.

@@ -14,7 +14,7 @@ extension Objects {
       restarts again and again.
       """,
     fix:
-      "Remove the port from the container that does not listen on it. If both do, give one another port.",
+      "Remove the port from the container that does not listen on it. If both do, give one a different port.",
     aliases: ["container-ports-check", "container-port-name-format", "POP-105", "POP-108"],
     needs: [.manifests],
     examples: """

@@ -64,7 +64,7 @@ extension Objects {
         "has a URL that does not begin with \(schemes.joined(separator: " or "))", at: url.location,
         fix: object.kind == "GitRepository"
           ? Fix("Begin it with https://, or write ssh://git@HOST/PATH instead of git@HOST:PATH.")
-          : Fix("Put oci:// before the name of the registry."))
+          : Fix("Put oci:// before the registry name."))
     }
     if let url = spec["url"], let isOCI = url.text?.hasPrefix("oci://"),
       isOCI != (spec["type"]?.text == "oci")

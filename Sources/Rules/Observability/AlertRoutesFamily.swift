@@ -17,7 +17,7 @@ extension Observability {
       !receivers.contains(where: { $0["name"]?.text == "null" })
     {
       return .fails(
-        "is invalid, because the default route of the chart needs a receiver named null",
+        "is invalid, because the chart's default route needs a receiver named null",
         at: root["receiver"]?.location, fix: "Add a receiver with the name \"null\".")
     }
     // The first route that matches ends the search.

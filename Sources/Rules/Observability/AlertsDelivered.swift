@@ -10,13 +10,13 @@ extension Observability {
     problem: "Alerts are not delivered",
     severity: .high,
     why: """
-      The default receiver of Alertmanager discards all alerts, so they fire but no one is notified.
+      Alertmanager's default receiver discards all alerts, so they fire but no one is notified.
       """,
     fix: """
       Configure a receiver in Alertmanager, such as a pager, chat or email, and route the alerts \
-      to it. By default, an AlertmanagerConfig gets only the alerts of its own namespace. For all \
-      alerts, put it in the namespace of the Alertmanager and name it in \
-      alertmanagerConfiguration. It then replaces the configuration in the Secret.
+      to it. By default, an AlertmanagerConfig gets only alerts from its own namespace. For all \
+      alerts, put it in the Alertmanager's namespace and name it in alertmanagerConfiguration. It \
+      then replaces the configuration in the Secret.
       """,
     aliases: ["alert_receiver_configured"],
     examples: """
@@ -181,13 +181,13 @@ extension Observability {
         return .fails(
           "notifies only for Watchdog, and drops all other alerts",
           at: configuration.isEmbedded ? nil : rest.location,
-          fix: "Add a receiver that notifies people, and make it the receiver of the route.")
+          fix: "Add a receiver that notifies people, and make it the route's receiver.")
       }
       return .fails(
         "sends all alerts to \(unused.text ?? ""), a receiver without notifications",
         at: configuration.isEmbedded ? nil : unused.location,
         fix: Fix(
-          "Set the receiver of the route to one that notifies: \(working.sorted().firstNames)."))
+          "Set the route's receiver to one that notifies: \(working.sorted().firstNames)."))
     }
     // One of several configurations may be there to silence the alerts that it matches.
     let routes = [configuration.route] + configuration.route["routes"].items

@@ -15,7 +15,7 @@ extension Observability {
       outage.
       """,
     fix: """
-      In Alertmanager, route the alert Watchdog only to a heartbeat monitor outside the cluster. \
+      In Alertmanager, route the Watchdog alert only to a heartbeat monitor outside the cluster. \
       Then add the alert (expr: vector(1)).
       """,
     examples: """

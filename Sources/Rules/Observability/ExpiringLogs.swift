@@ -9,7 +9,7 @@ extension Observability {
   static let expiringLogs = Rule(
     "observability/expiring-logs",
     title: "Loki deletes logs after its retention period",
-    problem: "Retention period of Loki has no effect",
+    problem: "Loki's retention period has no effect",
     severity: .medium,
     why: """
       Loki ignores retention_period unless deletion is enabled too. Logs are then kept longer than \
@@ -17,9 +17,9 @@ extension Observability {
       """,
     fix: """
       Check limits_config.retention_period first, because this change deletes logs that are older. \
-      Then set compactor.retention_enabled: true (under loki in the values of the chart loki). For \
-      Loki 3, also set compactor.delete_request_store to your store, such as s3 or filesystem; it \
-      does not start without it. Old versions that use the table manager need \
+      Then set compactor.retention_enabled: true (under loki in the loki chart's values). For Loki \
+      3, also set compactor.delete_request_store to your store, such as s3 or filesystem; it does \
+      not start without it. Old versions that use the table manager need \
       table_manager.retention_deletes_enabled: true instead.
       """,
     examples: """
@@ -108,7 +108,7 @@ extension Observability {
     let compactor = loki.value("compactor", "retention_enabled")
     let tables = loki.value("table_manager", "retention_deletes_enabled")
     let unknown = Verdict.notAssessed(
-      missing: .other("the whole configuration and the flags of Loki"))
+      missing: .other("Loki's full configuration and flags"))
     if loki.enables(compactor, flag: "compactor.retention-enabled") {
       guard loki.lacksRequestStore else { return .passes }
       guard loki.isComplete else { return unknown }

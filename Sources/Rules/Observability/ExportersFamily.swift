@@ -27,9 +27,9 @@ extension Observability {
       signs: ["kube-state-metrics"]),
     Exporter(name: "the blackbox exporter", metrics: ["probe_success"], signs: ["blackbox"]),
     Exporter(
-      name: "an exporter for PostgreSQL", metrics: ["pg_up"], signs: ["postgres", "pg-", "pg_"]),
-    Exporter(name: "an exporter for MySQL", metrics: ["mysql_up"], signs: ["mysql", "mariadb"]),
-    Exporter(name: "an exporter for Redis", metrics: ["redis_up"], signs: ["redis", "valkey"]),
+      name: "a PostgreSQL exporter", metrics: ["pg_up"], signs: ["postgres", "pg-", "pg_"]),
+    Exporter(name: "a MySQL exporter", metrics: ["mysql_up"], signs: ["mysql", "mariadb"]),
+    Exporter(name: "a Redis exporter", metrics: ["redis_up"], signs: ["redis", "valkey"]),
   ]
 
   /// Those that do not run in a whole cluster, and whose metrics no rule records.

@@ -83,13 +83,13 @@ struct Query {
         if !["()", "[]", "{}"].contains((open.popLast() ?? "") + token) {
           return "\(token) has no opening bracket"
         }
-      case "&": return "conditions are joined with and, not with &"
+      case "&": return "conditions are joined with and, not with & or &&"
       case "=>", "=<", "<>": return "\(token) is not an operator"
       case "==" where open.last == "{": return "labels are compared with =, not with =="
       case "=" where isPlain && open.last != "{": return "values are compared with ==, not with ="
       case "=", "!=", "=~", "!~":
         if isPlain, open.last == "{", next.first.map("\"'`".contains) != true {
-          return "the value of a label needs quotes"
+          return "a label value needs quotes"
         }
       case "+", "-", "/", ">", "<", ">=", "<=", "==", "and", "or", "unless":
         if next.isEmpty || next == ")" { return "nothing follows \(token)" }

@@ -11,7 +11,7 @@ extension Observability {
     severity: .medium,
     why: """
       An expression that matches nothing is not an error to Prometheus. The alert looks healthy, \
-      and stays silent in the outage.
+      and stays silent during an outage.
       """,
     fix: """
       Correct the expression, and try it in Prometheus with a threshold that is met today.
@@ -157,7 +157,7 @@ extension Observability {
       ["used", "usage", "vail", "free", "working_set", "db_total"].contains(
         where: outside[0].holds), totals.contains(outside[2])
     else { return nil }
-    return "a share between 0 and 1 is compared with \(outside[4])"
+    return "a ratio between 0 and 1 is compared with \(outside[4])"
   }
 
   /// The well-known metric from which the name differs in the order of its words, or in a plural.

@@ -5,7 +5,7 @@ import YAML
 extension Observability {
   static let fittingRetention = Rule(
     "observability/fitting-retention",
-    title: "The size limit of Prometheus is below the size of its volume",
+    title: "The Prometheus size limit is below its volume size",
     problem: "Prometheus can fill its volume",
     severity: .medium,
     why: """
@@ -14,8 +14,8 @@ extension Observability {
       """,
     fix: """
       If the volume has been expanded, write its real size in volumeClaimTemplate; this restarts \
-      all replicas at once. Set retentionSize to at most 85 % of that size; in this field, GB \
-      means GiB. Prometheus deletes the oldest data above the new limit.
+      all replicas at once. Set retentionSize to at most 85% of that size; in this field, GB means \
+      GiB. Prometheus deletes the oldest data above the new limit.
       """,
     examples: """
       # passes

@@ -10,12 +10,12 @@ extension Observability {
     problem: "Any pod can log in to Grafana as any user",
     severity: .medium,
     why: """
-      With auth.proxy, Grafana takes the name of the user from an HTTP header. If whitelist is empty, it \
-      believes every sender, so whoever reaches its port can send the name of an administrator.
+      With auth.proxy, Grafana reads the user name from an HTTP header. If whitelist is empty, it \
+      trusts every sender, so whoever reaches its port can send an administrator's name.
       """,
     fix: """
       If the proxy runs in Grafana's pod, set whitelist in auth.proxy to "127.0.0.1, ::1". \
-      Otherwise, add a NetworkPolicy that admits only the proxy, and the programs that call \
+      Otherwise, add a NetworkPolicy that admits only the proxy, and the applications that call \
       Grafana, such as Prometheus and Grafana's operator. Then test that other pods are refused.
       """,
     examples: """

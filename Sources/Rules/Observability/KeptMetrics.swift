@@ -11,12 +11,12 @@ extension Observability {
     severity: .medium,
     why: """
       Prometheus, Alertmanager and Loki lose all data in an emptyDir when their pod is recreated. \
-      This includes the history that you need after an incident, and the silences of alerts.
+      This includes the history that you need after an incident, and alert silences.
       """,
     fix: """
       In spec.storage, add a volumeClaimTemplate, and remove emptyDir and ephemeral. Set \
-      securityContext.fsGroup so that the program can write to the volume. The operator then \
-      replaces all replicas at once, and their present data is lost. Prometheus can also write to \
+      securityContext.fsGroup so that the application can write to the volume. The operator then \
+      replaces all replicas at once, and their existing data is lost. Prometheus can also write to \
       a remote store, and an Alertmanager with two or more replicas copies its state between them.
       """,
     examples: """
@@ -83,9 +83,9 @@ extension Observability {
     return .fails(
       "stores its data without a persistent volume",
       fix: """
-        Mount a PersistentVolumeClaim where the program stores its data (--storage.tsdb.path of \
-        Prometheus), or write to a remote store. With a volume, set fsGroup to the group of the program \
-        (65534 for Prometheus), and the strategy of a Deployment to Recreate.
+        Mount a PersistentVolumeClaim where the application stores its data (--storage.tsdb.path \
+        for Prometheus), or write to a remote store. With a volume, set fsGroup to the \
+        application's group (65534 for Prometheus), and a Deployment's strategy to Recreate.
         """)
   }
 }

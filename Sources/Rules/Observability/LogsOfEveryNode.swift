@@ -9,11 +9,11 @@ extension Observability {
     problem: "Log agent missing on a node",
     severity: .medium,
     why: """
-      Without an agent on the control-plane nodes, the audit log and the logs of the API server \
-      and etcd are not collected.
+      Without an agent on the control-plane nodes, the audit log and the API server and etcd logs \
+      are not collected.
       """,
     fix: """
-      Let the DaemonSet of the log agent tolerate the taints of that node, such as \
+      Make the log agent's DaemonSet tolerate that node's taints, such as \
       node-role.kubernetes.io/control-plane or CriticalAddonsOnly. Check that its nodeSelector and \
       affinity allow the node.
       """,

@@ -13,7 +13,7 @@ extension Observability {
       Without metrics, full disks, expiring certificates and failing nodes are noticed only when \
       users are affected. After an incident, no data shows what happened.
       """,
-    fix: "Install Prometheus, VictoriaMetrics or the agent of a monitoring vendor.",
+    fix: "Install Prometheus, VictoriaMetrics or a monitoring vendor's agent.",
     aliases: ["PROM008", "monitoring"],
     needs: [.manifests],
     examples: """

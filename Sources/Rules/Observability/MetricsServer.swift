@@ -14,7 +14,7 @@ extension Observability {
       and kubectl top does not work.
       """,
     fix: """
-      Check that the kubelets have serving certificates of the cluster's CA; with kubeadm, set \
+      Check that the kubelets have serving certificates from the cluster's CA; with kubeadm, set \
       serverTLSBootstrap: true and approve their requests. Then install metrics-server with two \
       replicas.
       """,
@@ -46,7 +46,7 @@ extension Observability {
     if let first = conditions.first, conditions.allSatisfy({ $0["status"]?.text == "False" }) {
       return .fails(
         "has a metrics.k8s.io API that is not available", at: first["status"]?.location,
-        fix: "Repair metrics-server. The condition Available of the APIService shows the error.")
+        fix: "Repair metrics-server. The APIService's Available condition shows the error.")
     }
     if !apis.isEmpty || cluster.firstWorkload(running: ["metrics-server"]) != nil { return .passes }
     return cluster.isWhole

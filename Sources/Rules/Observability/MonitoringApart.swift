@@ -5,7 +5,7 @@ import YAML
 extension Observability {
   static let monitoringApart = Rule(
     "observability/monitoring-apart",
-    title: "Replicas of Prometheus and Alertmanager run on different nodes",
+    title: "Prometheus and Alertmanager replicas run on different nodes",
     problem: "All monitoring may run on one node",
     severity: .low,
     why: """

@@ -64,6 +64,6 @@ extension Observability {
     guard words.count == 5, words[1] == "/", words[3].hasPrefix("<"), Int(words[4]) ?? 0 > 1,
       ["vail", "free", "Free"].contains(where: words[0].holds), totals.contains(words[2])
     else { return nil }
-    return "a share between 0 and 1 is always below \(words[4])"
+    return "a ratio between 0 and 1 is always below \(words[4])"
   }
 }

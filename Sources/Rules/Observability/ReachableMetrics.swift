@@ -7,7 +7,7 @@ import YAML
 extension Observability {
   static let reachableMetrics = Rule(
     "observability/reachable-metrics",
-    title: "Prometheus can reach the metrics of the control plane",
+    title: "Prometheus can reach control-plane metrics",
     problem: "Metrics cannot be scraped",
     severity: .medium,
     why: """
@@ -17,7 +17,7 @@ extension Observability {
     fix: Fix(
       """
       Set --bind-address=0.0.0.0 for the controller manager and the scheduler, whose ports require \
-      authentication. For etcd, add the IP address of the node to --listen-metrics-urls. For \
+      authentication. For etcd, add the node's IP address to --listen-metrics-urls. For \
       kube-proxy, use 0.0.0.0:10249. Protect these two ports with a firewall.
       """,
       .set("bind-address", to: "0.0.0.0"),
@@ -82,8 +82,8 @@ extension Observability {
     case .etcd:
       Fix(
         """
-        Add http://IP:2381 with the IP address of the node to --listen-metrics-urls, and protect \
-        the port with a firewall.
+        Add http://IP:2381 with the node's IP address to --listen-metrics-urls, and protect the \
+        port with a firewall.
         """,
         .set("listen-metrics-urls"))
     case .kubeProxy:

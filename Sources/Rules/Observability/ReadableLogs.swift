@@ -13,7 +13,7 @@ extension Observability {
       /var/log/containers has only symbolic links. The files are in /var/log/pods.
       """,
     fix: """
-      Also mount /var/log/pods of the node, at the same path and read-only.
+      Also mount the node's /var/log/pods, at the same path and read-only.
       """,
     needs: [.manifests],
     examples: """

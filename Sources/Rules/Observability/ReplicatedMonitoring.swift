@@ -69,7 +69,7 @@ extension Observability {
 
   private static let fixForReceivers: Fix = """
     First make the clients that use remote write send to each replica; behind one Service, each \
-    would get a part of the samples. Then run two replicas on different nodes.
+    would get only some samples. Then run two replicas on different nodes.
     """
 }
 

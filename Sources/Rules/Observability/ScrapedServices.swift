@@ -14,7 +14,7 @@ extension Observability {
       it. Prometheus then has no target that could be down.
       """,
     fix: """
-      Copy the labels of the Service into the selector, and the name of its port into the endpoint. If the \
+      Copy the Service's labels into the selector, and its port name into the endpoint. If the \
       Service lacks the port with these metrics, add it there.
       """,
     aliases: ["dangling-servicemonitor"],

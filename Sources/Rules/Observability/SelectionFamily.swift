@@ -27,7 +27,7 @@ extension Observability {
       return ["prometheus", "monitoring"].contains(where: name.holds)
         && !["crds", "exporter", "adapter", "pushgateway"].contains(where: name.holds)
     }
-    if hasChart { return .notAssessed(missing: .other("the objects of the Prometheus chart")) }
+    if hasChart { return .notAssessed(missing: .other("the Prometheus chart's objects")) }
     let loader = loaders.first
     let selector = loader?.spec["\(field)Selector"]
     return .fails(
@@ -45,10 +45,10 @@ extension Observability {
     let answers: [Bool?] = stacks.map { selects($0, object.labels, field) }
     if answers.contains(true) { return .passes }
     guard let stack = stacks.first, !answers.contains(nil), !cluster.hasOtherPrometheus else {
-      return .notAssessed(missing: .other("the objects of the Prometheus chart"))
+      return .notAssessed(missing: .other("the Prometheus chart's objects"))
     }
     return .fails(
-      "is not selected by the Prometheus of kube-prometheus-stack",
+      "is not selected by kube-prometheus-stack's Prometheus",
       at: object.labels.node?.location,
       related: [Related("the release", at: stack.location)],
       fix: Fix(

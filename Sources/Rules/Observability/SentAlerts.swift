@@ -14,7 +14,7 @@ extension Observability {
       but no one is notified.
       """,
     fix: """
-      Set spec.alerting.alertmanagers to the Service of Alertmanager: its namespace, its name, and \
+      Set spec.alerting.alertmanagers to the Alertmanager Service: its namespace, its name, and \
       the name of its web port.
       """,
     examples: """
@@ -107,7 +107,7 @@ extension Observability {
 
   private static let unsent = "evaluates alerts, but sends them to no Alertmanager"
   private static let unheard = "sends alerts to an Alertmanager that has no replicas"
-  private static let fixForNoReplicas: Fix = "Set the replicas of Alertmanager to 2 or more."
+  private static let fixForNoReplicas: Fix = "Set Alertmanager's replicas to 2 or more."
 
   /// `templates/prometheus/prometheus.yaml` of kube-prometheus-stack.
   private static func verdict(onStack stack: ChartRelease) -> Verdict {
@@ -143,7 +143,7 @@ extension Observability {
     if let file = prometheus.prometheusFile {
       if file["alerting"]["alertmanagers"].given != nil { return .passes }
       return Verdict.fails(
-        unsent, fix: "Add the address of Alertmanager to alerting.alertmanagers in prometheus.yml."
+        unsent, fix: "Add the Alertmanager address to alerting.alertmanagers in prometheus.yml."
       ).relying(on: [file["alerting"]])
     }
     let spec = prometheus.spec
@@ -190,16 +190,16 @@ extension Observability {
     }
     if let policy = operated.lazy.compactMap({ closingPolicy(of: $0, in: cluster) }).first {
       return .fails(
-        "sends alerts to port 9093 of Alertmanager, which no NetworkPolicy allows",
+        "sends alerts to Alertmanager port 9093, which no NetworkPolicy allows",
         at: target["name"]?.location,
         related: [Related("a NetworkPolicy that isolates the pods", at: policy.location)],
-        fix: "Add an ingress rule for port 9093 from the pods of Prometheus.")
+        fix: "Add an ingress rule for port 9093 from the Prometheus pods.")
     }
     guard let port = target["port"]?.string, Int(port) == nil, !ports.contains(port) else {
       return nil
     }
     return .fails(
-      "sends alerts to the port \(port), which Service \(name) does not have",
+      "sends alerts to port \(port), which Service \(name) does not have",
       at: target["port"]?.location)
   }
 

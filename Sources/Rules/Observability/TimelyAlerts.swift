@@ -6,16 +6,16 @@ import YAML
 extension Observability {
   static let timelyAlerts = Rule(
     "observability/timely-alerts",
-    title: "Alerts for an outage of the control plane fire within an hour",
-    problem: "Alert for an outage fires late",
+    title: "Control-plane outage alerts fire within an hour",
+    problem: "Outage alert fires late",
     severity: .medium,
     why: """
-      An alert fires only when its condition has been true for the whole time in its field for. \
-      Until then, no one is notified of the outage.
+      An alert fires only when its condition has been true for the whole duration in its for \
+      field. Until then, no one is notified of the outage.
       """,
     fix: """
-      Set for to a few minutes. For an alert that escalates a long outage, add a quicker one with \
-      the same expression.
+      Set the for field to a few minutes. For an alert that escalates a long outage, add a quicker \
+      one with the same expression.
       """,
     examples: """
       # passes

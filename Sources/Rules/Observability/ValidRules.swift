@@ -89,7 +89,7 @@ extension Observability {
       if rule["annotations"].entries.map(\.value).contains(where: usesLabel) {
         // At the template itself, the finding would count as one about a placeholder.
         return .fails(
-          "cannot be loaded: in \(name), the variable of a template must be written $labels",
+          "cannot be loaded: in \(name), a template variable must be written $labels",
           at: rule["alert"]?.location)
       }
       guard let node = rule["for"].given, let text = node.text, text != "0", !text.isEmpty,

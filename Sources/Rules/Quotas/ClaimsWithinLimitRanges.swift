@@ -9,8 +9,7 @@ extension Quotas {
     problem: "Claim is outside the LimitRange",
     severity: .high,
     why: """
-      The API server refuses the claim. A StatefulSet is accepted, but cannot create its next \
-      pod.
+      The API server rejects the claim. A StatefulSet is accepted, but cannot create its next pod.
       """,
     fix: """
       Change the LimitRange, or the size of a claim that does not exist yet.
@@ -40,7 +39,7 @@ extension Quotas {
         guard let bound = Quantity(item[end]["storage"]), end == "min" ? size < bound : size > bound
         else { continue }
         return .fails(
-          "asks for \(size), but the \(end)imum is \(bound)", at: node.location,
+          "requests \(size), but the \(end)imum is \(bound)", at: node.location,
           related: [Related("the LimitRange", at: item.location)])
       }
     }

@@ -11,7 +11,7 @@ extension Quotas {
     severity: .high,
     why: """
       The API server rejects a LimitRange whose values contradict each other, so the namespace has \
-      no defaults and limits.
+      no defaults or limits.
       """,
     fix: Fix(
       byMessage:

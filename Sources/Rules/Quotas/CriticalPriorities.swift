@@ -14,8 +14,8 @@ extension Quotas {
       """,
     fix: """
       Add a ResourceQuota with a scopeSelector for the class to every namespace that may use it, \
-      including kube-system. Then restrict the class with limitedResources in the admission \
-      configuration of ResourceQuota.
+      including kube-system. Then restrict the class with limitedResources in the ResourceQuota \
+      admission configuration.
       """,
     aliases: ["allowed-pod-priorities"],
     needs: [.manifests],

@@ -9,12 +9,12 @@ extension Quotas {
     problem: "No limit for ephemeral storage",
     severity: .info,
     why: """
-      A pod without a limit can fill the disk of its node, and the kubelet then evicts other pods \
-      too. Logs, emptyDir volumes and the writable layers of containers share this disk.
+      A pod without a limit can fill its node's disk, and the kubelet then evicts other pods too. \
+      Logs, emptyDir volumes and the writable layers of containers share this disk.
       """,
     fix: """
       Set requests and limits for ephemeral-storage, or a sizeLimit for each emptyDir. The kubelet \
-      evicts a pod that exceeds its limit, so measure its use first.
+      evicts a pod that exceeds its limit, so measure its usage first.
       """,
     aliases: ["container-ephemeral-storage-request-and-limit", "WRK026"],
     needs: [.manifests],

@@ -9,8 +9,8 @@ extension Quotas {
     problem: "Pod fits on no node",
     severity: .high,
     why: """
-      A pod that requests more than any of its possible nodes has left stays Pending. DaemonSets \
-      use a part of every node.
+      A pod that requests more than any of its eligible nodes has left stays Pending. DaemonSets \
+      use part of every node.
       """,
     fix: "Lower the requests, or add larger nodes.",
     needs: [.manifests, .nodes],
@@ -88,9 +88,9 @@ extension Quotas {
     return .fails(
       tooLarge(
         group,
-        isFree ? "any of its possible nodes has left" : "any node has"),
+        isFree ? "any of its eligible nodes has left" : "any node has"),
       fix: group.cpu.units >= 100
-        ? "A CPU request without m counts whole processors: write 100m for a tenth of one." : nil)
+        ? "A CPU request without m counts whole cores: write 100m for a tenth of one." : nil)
   }
 
   private static func concerns(_ group: PodGroup, in cluster: Cluster) -> Bool {

@@ -5,8 +5,8 @@ import Text
 extension Quotas {
   static let fitsPresentNodes = Rule(
     "quotas/fits-present-nodes",
-    title: "Pods fit on a node that is there now, also with a node autoscaler",
-    problem: "Pod fits on none of the present nodes",
+    title: "Pods fit on an existing node, even with a node autoscaler",
+    problem: "Pod fits on none of the existing nodes",
     severity: .low,
     why: """
       The autoscaler can add a node for the pod only if one of its node groups has machines that \
@@ -48,14 +48,14 @@ extension Quotas {
     judging: \.placement.podGroups, where: concerns
   ) { group, cluster in
     if cluster.placement.current.nodes(for: group).isEmpty {
-      return .fails("can run on none of the \(counted(cluster.nodes.count, "present node"))")
+      return .fails("can run on none of the \(counted(cluster.nodes.count, "existing node"))")
     }
     let sizes = cluster.placement.current.sizes(for: group)
     if sizes.isEmpty { return .notAssessed(missing: .nodes) }
     if sizes.contains(where: { $0.covers(cpu: group.cpu, memory: group.memory) }) {
       return .passes
     }
-    return .fails(tooLarge(group, "any present node has left"))
+    return .fails(tooLarge(group, "any existing node has left"))
   }
 
   private static func concerns(_ group: PodGroup, in cluster: Cluster) -> Bool {

@@ -7,17 +7,17 @@ extension Quotas {
   static let heapWithinLimit = Rule(
     "quotas/heap-within-limit",
     title: "Heap and cache sizes fit within the container's memory limit",
-    problem: "Program may use more memory than its limit",
+    problem: "Application may use more memory than its limit",
     severity: .high,
     why: """
       Java, Node.js and databases free memory only when they approach their configured heap or \
-      cache size. If the memory limit of the container is lower, the kernel kills the program \
+      cache size. If the container's memory limit is lower, the kernel kills the application \
       first, which happens under load.
       """,
     fix: """
-      Raise the memory limit to about 130 % of this size, to leave room for overhead. Lower the \
-      size instead only if the program can work with less. Java does not start if -Xms is above \
-      -Xmx.
+      Raise the memory limit to about 130% of this size, to leave room for overhead. Lower the \
+      size instead only if the application can work with less. Java does not start if -Xms is \
+      above -Xmx.
       """,
     needs: [.manifests],
     traits: [.availability, .runningPods],
@@ -118,15 +118,15 @@ extension Quotas {
   }
 
   private static let fixForRedis: Fix = """
-    Raise the memory limit to about 130 % of maxmemory, to leave room for overhead. Lower \
-    maxmemory instead only if the data fits: a full Redis rejects writes or evicts keys.
+    Raise the memory limit to about 130% of maxmemory, to leave room for overhead. Lower maxmemory \
+    instead only if the data fits: a full Redis rejects writes or evicts keys.
     """
 
   // Only for options that Java gets as they are: start scripts would add an -Xmx of their own.
   private static let fixForJava: Fix = """
-    If the program needs this heap, raise the limit to about 130 % of it, because Java also needs \
-    memory outside the heap. Otherwise, replace -Xmx and any -Xms with -XX:MaxRAMPercentage=75, \
-    which makes the heap smaller.
+    If the application needs this heap, raise the limit to about 130% of it, because Java also \
+    needs memory outside the heap. Otherwise, replace -Xmx and any -Xms with \
+    -XX:MaxRAMPercentage=75, which makes the heap smaller.
     """
 
   /// What the configuration files of Redis say that the pod mounts.

@@ -8,12 +8,13 @@ extension Quotas {
     problem: "No memory limit",
     severity: .medium,
     why: """
-      A container with a memory leak and no limit can use up the memory of its node. Then the \
-      kernel or the kubelet kills other pods as well.
+      A container with a memory leak and no limit can use up its node's memory. Then the kernel or \
+      the kubelet kills other pods as well.
       """,
     fix: """
-      Set resources.limits.memory above the peak use of the container, and above the heap or cache size \
-      in its settings: a container that exceeds its limit is killed. Ideally, raise the request to the same value.
+      Set resources.limits.memory above the container's peak usage, and above the heap or cache \
+      size in its settings: a container that exceeds its limit is killed. Ideally, raise the \
+      request to the same value.
       """,
     aliases: [
       "memoryLimitsMissing", "C-0271", "C-0009", "KSV-0018", "CKV_K8S_13", "LimitsMemory",

@@ -9,10 +9,10 @@ extension Quotas {
     problem: "In-memory volume without a size limit",
     severity: .low,
     why: """
-      Without a size limit, an emptyDir with medium Memory can use up the memory of the node. With \
-      a sizeLimit above the memory limit, the container is killed before the volume is full.
+      Without a size limit, an emptyDir with medium Memory can use up the node's memory. With a \
+      sizeLimit above the memory limit, the container is killed before the volume is full.
       """,
-    fix: "Set sizeLimit of the volume below the memory limit of the containers that mount it.",
+    fix: "Set the volume's sizeLimit below the memory limit of the containers that mount it.",
     aliases: ["require-emptydir-requests-limits"],
     needs: [.manifests],
     examples: """

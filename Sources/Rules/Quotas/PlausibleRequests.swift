@@ -10,7 +10,7 @@ extension Quotas {
     severity: .medium,
     why: """
       A memory request of 512m is half a byte, and 512 is 512 bytes. The scheduler then reserves \
-      nothing and can put too many pods on a node, where the kernel stops some of them.
+      nothing and can put too many pods on a node, where the kernel kills some of them.
       """,
     fix: "Write the request as 512Mi or 1Gi.",
     needs: [.manifests],

@@ -15,7 +15,7 @@ extension Quotas {
       """,
     fix: """
       Set resources.requests.cpu and resources.requests.memory to what the container normally \
-      uses, as your monitoring or kubectl top pod --containers shows it.
+      uses, as your monitoring or kubectl top pod --containers shows.
       """,
     aliases: [
       "container-resources", "unset-cpu-requirements", "unset-memory-requirements",

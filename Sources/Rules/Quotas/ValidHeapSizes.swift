@@ -10,8 +10,8 @@ extension Quotas {
     problem: "Program cannot start with its memory setting",
     severity: .high,
     why: """
-      Java and Go have other units than Kubernetes, and exit at once on a size that they cannot \
-      read. Java also exits if its heap is a few bytes, or if it starts larger than it may become.
+      Java and Go use different units from Kubernetes, and exit at once on a size that they cannot \
+      read. Java also exits if its heap is a few bytes, or if its initial size exceeds its maximum.
       """,
     fix: """
       For Java, write a whole number with k, m or g, such as -Xmx512m, and keep -Xms at or below \
@@ -61,7 +61,7 @@ extension Quotas {
       isJudged = true
       // Go `runtime.parseByteCount`.
       if ["", "B", "KiB", "MiB", "GiB", "TiB"].contains(text.drop(while: \.isNumber)) { continue }
-      return .fails("sets GOMEMLIMIT to \(text), with which a Go program exits", at: node.location)
+      return .fails("sets GOMEMLIMIT to \(text), which makes a Go program exit", at: node.location)
     }
     for node in texts {
       let words = (node.text ?? "").pieces(atAnyOf: " \t\r\n\"'").filter {
@@ -98,6 +98,6 @@ extension Quotas {
     guard let least = words.last(where: { $0.hasPrefix("-Xms") }), bytes(least) ?? 0 > top else {
       return nil
     }
-    return "\(least) above \(most), with which Java exits"
+    return "\(least) above \(most), which makes Java exit"
   }
 }

@@ -52,7 +52,7 @@ struct AnonymousLimit {
       return """
         Upgrade to a supported version: from 1.32 on, --authentication-config can limit anonymous \
         requests to certain paths. Until then, keep them enabled: kubeadm needs them for joining \
-        hosts and for its probes. Bind no further roles to system:anonymous and \
+        hosts and for its probes. Bind no other roles to system:anonymous and \
         system:unauthenticated.
         """
     case (false, false):

@@ -7,12 +7,12 @@ extension RBAC {
   static let argocdDefaultRole = Rule(
     "rbac/argocd-default-role",
     title: "Logging in to Argo CD does not by itself allow deployments",
-    problem: "Every user of Argo CD can deploy anything",
+    problem: "Every Argo CD user can deploy anything",
     severity: .medium,
     why: """
       All users and accounts get the role in policy.default, and no rule for a user can take it away. \
-      So whoever the identity provider lets in, and every token of a pipeline, can deploy with the \
-      permissions of Argo CD.
+      So whoever the identity provider lets in, and every pipeline token, can deploy with Argo \
+      CD's permissions.
       """,
     fix: """
       First grant each group and account its role in policy.csv, such as "g, platform-team, role:admin", \

@@ -25,7 +25,7 @@ struct ArgoCDSettings: ObjectSubject {
   func judgeDefaultRole(_ failure: (Node) -> Verdict) -> Verdict {
     let role = policy["policy.default"].node
     if let role, canDeploy(role.text ?? "") { return failure(role) }
-    guard showsPolicy else { return .notAssessed(missing: .other("the default policy of Argo CD")) }
+    guard showsPolicy else { return .notAssessed(missing: .other("Argo CD's default policy")) }
     return Verdict.passes.relying(on: [role, policy["policy.csv"].node])
   }
 

@@ -6,12 +6,12 @@ import YAML
 extension RBAC {
   static let argocdLogin = Rule(
     "rbac/argocd-login",
-    title: "Argo CD makes nobody an administrator without a login",
-    problem: "Everybody is an administrator of Argo CD",
+    title: "Argo CD grants no administrator access without a login",
+    problem: "Everybody is an Argo CD administrator",
     severity: .high,
     why: """
-      Anyone who reaches argocd-server, including other pods, can deploy anything with the \
-      permissions of Argo CD. By default, these are the permissions of cluster-admin.
+      Anyone who reaches argocd-server, including other pods, can deploy anything with Argo CD's \
+      permissions. By default, these are the permissions of cluster-admin.
       """,
     fix: """
       First check that you can log in as an administrator, because the default policy also applies \
@@ -79,7 +79,7 @@ extension RBAC {
       return .fails(
         "lets everybody do everything without a login", at: open.location,
         fix:
-          "Check that you have the password of admin, or single sign-on. Then remove server.disable.auth, and restart argocd-server."
+          "Check that you have the admin password, or single sign-on. Then remove server.disable.auth, and restart argocd-server."
       )
     }
     guard let setting = argo.anonymousUsers, setting.text == "true" else { return .passes }

@@ -7,8 +7,7 @@ extension Component {
     guard has("authorization-config") else { return nil }
     return """
       Create roles and bindings for all users and programs that use the API. Then add Node and \
-      RBAC to the authorizers in the file of --authorization-config, and remove AlwaysAllow and \
-      ABAC.
+      RBAC to the authorizers in the --authorization-config file, and remove AlwaysAllow and ABAC.
       """
   }
 }

@@ -5,8 +5,8 @@ import Text
 extension RBAC {
   static let effectiveRules = Rule(
     "rbac/effective-rules",
-    title: "Rules of roles name resources that exist",
-    problem: "Rule of a role grants nothing",
+    title: "Role rules name resources that exist",
+    problem: "Role rule grants nothing",
     severity: .medium,
     why: """
       The API server does not check the names in a role. A resource in the wrong API group, or in \

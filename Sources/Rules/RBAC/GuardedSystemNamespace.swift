@@ -9,11 +9,11 @@ extension RBAC {
     problem: "Write access to kube-system",
     severity: .high,
     why: """
-      The service accounts of the controllers are in kube-system. Whoever can create pods there, \
-      or change the configuration of DNS and kube-proxy, can take over the cluster.
+      The controllers' service accounts are in kube-system. Whoever can create pods there, or \
+      change the configuration of DNS and kube-proxy, can take over the cluster.
       """,
     fix: """
-      Replace the binding with a new one to the role view, because roleRef cannot be changed. Or \
+      Replace the binding with a new one to the view role, because roleRef cannot be changed. Or \
       move what these people manage to its own namespace.
       """,
     needs: [.roles],
@@ -93,7 +93,7 @@ extension RBAC {
           If this account runs the cluster, waive the finding. Otherwise, create a RoleBinding in \
           each namespace that it works in, and then remove the account from this binding.
           """
-      ).mitigated(by: "it names single accounts, which may be those of administrators")
+      ).mitigated(by: "it names individual accounts, which may belong to administrators")
     }
     if binding.isClusterWide {
       return .fails(

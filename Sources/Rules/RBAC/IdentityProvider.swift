@@ -16,8 +16,8 @@ extension RBAC {
       """,
     fix: Fix(
       """
-      Set --authentication-config to a file with a jwt issuer, and bind roles to the groups of the \
-      identity provider. Without such a file, set --oidc-issuer-url, --oidc-client-id and \
+      Set --authentication-config to a file with a jwt issuer, and bind roles to the identity \
+      provider's groups. Without such a file, set --oidc-issuer-url, --oidc-client-id and \
       --oidc-groups-claim instead.
       """,
       .set("authentication-config")),

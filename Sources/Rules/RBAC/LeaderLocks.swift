@@ -13,8 +13,8 @@ extension RBAC {
       trying, and its pod looks healthy.
       """,
     fix: """
-      Grant get, create and update on leases in coordination.k8s.io with a Role in the namespace \
-      of the controller.
+      Grant get, create and update on leases in coordination.k8s.io with a Role in the \
+      controller's namespace.
       """,
     examples: """
       -- Deployment ↓web --

@@ -6,11 +6,11 @@ import YAML
 extension RBAC {
   static let mappedNodeRoles = Rule(
     "rbac/mapped-node-roles",
-    title: "The IAM roles of nodes are in aws-auth",
-    problem: "Nodes use an IAM role that the cluster does not know",
+    title: "Node IAM roles are in aws-auth",
+    problem: "Nodes use an IAM role that the cluster does not recognize",
     severity: .high,
     why: """
-      EKS looks up the IAM role of a node in the ConfigMap aws-auth. If the role is not there, the \
+      EKS looks up the IAM role of a node in the aws-auth ConfigMap. If the role is not there, the \
       kubelets cannot authenticate: new nodes do not join, and existing ones become NotReady. \
       Deleting the last managed node group with the same role removes its entry.
       """,
@@ -162,14 +162,14 @@ extension RBAC {
       return .fails(
         "maps the node role \(name(ofRole: arn)) with a path that EKS ignores",
         at: map.node["data"]["mapRoles"]?.location,
-        fix: "Remove the path from the ARN of the role.",
+        fix: "Remove the path from the role's ARN.",
         whateverValue: true)
     }
     let wrong = entries.filter { !$0["groups"].items.contains { $0.text == "system:nodes" } }
       .map { String(name(ofRole: $0["rolearn"]?.text ?? "")) }
     if wrong.isEmpty { return entries.isEmpty ? .notApplicable : .passes }
     return .fails(
-      "maps roles of nodes without the group system:nodes: \(wrong.firstNames)",
+      "maps node roles without the group system:nodes: \(wrong.firstNames)",
       at: map.node["data"]["mapRoles"]?.location,
       fix: "Add system:nodes to the groups of each.",
       whateverValue: true)

@@ -6,7 +6,7 @@ import Text
 extension RBAC {
   static let noAdminsOnWorkers = Rule(
     "rbac/no-admins-on-workers",
-    title: "Worker nodes have no kubeconfig of an administrator",
+    title: "Worker nodes have no administrator kubeconfig",
     problem: "Administrator kubeconfig on a worker node",
     severity: .high,
     why: """
@@ -15,7 +15,7 @@ extension RBAC {
       """,
     fix: """
       Check that the kubelet does not use this file, and give other programs that use it an account of \
-      their own. Then delete it from the node. If it may have been read, replace the CA of the cluster.
+      their own. Then delete it from the node. If it may have been read, replace the cluster CA.
       """,
     examples: """
       cp-1$ kube-apiserver --secure-port=6443
@@ -46,10 +46,10 @@ extension RBAC {
     for user in kubeconfig.users {
       guard let group = user.administratorGroup else { continue }
       return .fails(
-        "on worker \(host.name) has a client certificate of the group \(group)",
+        "on worker \(host.name) has a client certificate for the group \(group)",
         at: user.certificateLocation,
         fix: kubeconfig.fileName.hasSuffix("kubelet.conf")
-          ? "Drain the node and join it again, so that the kubelet gets a certificate of its own. If the file may have been read, replace the CA of the cluster."
+          ? "Drain the node and join it again, so that the kubelet gets a certificate of its own. If the file may have been read, replace the cluster CA."
           : nil)
     }
     return .passes

@@ -13,7 +13,7 @@ extension RBAC {
       """,
     fix: """
       Move only this permission to a separate role, and leave the other resources of the rule \
-      where they are. Grant that role with RoleBindings in the namespaces that the program \
+      where they are. Grant that role with RoleBindings in the namespaces that the application \
       manages, or list the bindings in its resourceNames. A cluster-wide controller needs the \
       permission. In that case, let only administrators create pods in its namespace.
       """,

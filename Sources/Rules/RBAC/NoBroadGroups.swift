@@ -6,7 +6,7 @@ import YAML
 extension RBAC {
   static let noBroadGroups = Rule(
     "rbac/no-broad-groups",
-    title: "All users or all service accounts as a group have only the default permissions",
+    title: "Groups of all users or all service accounts have only the default permissions",
     problem: "Permissions for a whole group of users or service accounts",
     severity: .high,
     why: """
@@ -162,7 +162,7 @@ extension RBAC {
       broad.name == "system:authenticated"
       ? "every user and pod"
       : broad.name == usersOfOpenShift
-        ? "every user who logs in" : namespace.isEmpty ? "every pod" : "every pod of \(namespace)"
+        ? "every user who logs in" : namespace.isEmpty ? "every pod" : "every pod in \(namespace)"
     let isOfOneNamespace = broad.name.hasPrefix("system:serviceaccounts:")
     let readsNodes =
       role?.rules.allSatisfy {

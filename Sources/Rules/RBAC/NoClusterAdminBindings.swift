@@ -12,8 +12,8 @@ extension RBAC {
     why: """
       cluster-admin can read every Secret and run any program on every node. An attacker needs \
       only the laptop or token of one user with this role, or one compromised pod that has it, to \
-      take over the whole cluster. A binding cannot change its roleRef, so another role needs a \
-      new binding.
+      take over the whole cluster. A binding cannot change its roleRef, so a different role needs \
+      a new binding.
       """,
     fix: """
       Keep cluster-admin for one small group of administrators, or a tool that deploys the whole \

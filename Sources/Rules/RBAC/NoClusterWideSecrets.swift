@@ -4,7 +4,7 @@ import Kubernetes
 extension RBAC {
   static let noClusterWideSecrets = clusterWideGrant(
     "rbac/no-cluster-wide-secrets", of: .secrets,
-    title: "No role reads the Secrets of all namespaces",
+    title: "No role reads Secrets in all namespaces",
     problem: "Role can read all Secrets",
     severity: .medium,
     why: """
@@ -14,8 +14,9 @@ extension RBAC {
     fix: """
       If this is a controller that serves all namespaces, keep the permission, let only \
       administrators create pods in its namespace, and waive the finding (see kready explain \
-      rbac/no-cluster-wide-secrets). Otherwise, first limit the program to its namespaces. Then \
-      move the access to Secrets to a separate role, and add a RoleBinding for it in each of them.
+      rbac/no-cluster-wide-secrets). Otherwise, first limit the application to its namespaces. \
+      Then move the access to Secrets to a separate role, and add a RoleBinding for it in each of \
+      them.
       """,
     aliases: [
       "CIS 5.1.2", "access-to-secrets", "C-0015", "C-0186", "KSV-0041", "KSV-0113",
@@ -97,14 +98,14 @@ extension RBAC {
 
   private static let fixForWildcard: Fix = """
     RBAC cannot exclude secrets from "*". Replace "*" with the resources that are used, without \
-    secrets; the ClusterRole view reads most namespaced resources, but no Secrets. If a controller \
+    secrets; the view ClusterRole reads most namespaced resources, but no Secrets. If a controller \
     needs all Secrets, let only administrators create pods in its namespace, and waive the finding \
     (see kready explain rbac/no-cluster-wide-secrets).
     """
 
   private static let fixForGet: Fix = """
     Move secrets from this rule to a rule of its own, with resourceNames for the Secrets that \
-    the program reads. Or move it to a separate role, and bind that with RoleBindings in the \
+    the application reads. Or move it to a separate role, and bind that with RoleBindings in the \
     namespaces of those Secrets.
     """
 }

@@ -8,14 +8,14 @@ extension RBAC {
     problem: "Role can change Service endpoints",
     severity: .low,
     why: """
-      Anyone who can write Endpoints or EndpointSlices can send the traffic of a Service to any \
+      Anyone who can write Endpoints or EndpointSlices can send a Service's traffic to any \
       address. This gives access to other namespaces and bypasses NetworkPolicies (CVE-2021-25740).
       """,
     fix: """
-      If the program keeps the endpoints of a Service up to date, as prometheus-operator does \
-      for the kubelets, grant that with a Role in the namespace of this Service. If it elects a \
-      leader with them, switch it to Leases. Then remove create, update, patch and delete on \
-      endpoints and endpointslices from this role.
+      If the application keeps the endpoints of a Service up to date, as prometheus-operator does \
+      for the kubelets, grant that with a Role in that Service's namespace. If it elects a leader \
+      with them, switch it to Leases. Then remove create, update, patch and delete on endpoints \
+      and endpointslices from this role.
       """,
     aliases: [
       "KSV-0056", "restrict-edit-for-endpoints",

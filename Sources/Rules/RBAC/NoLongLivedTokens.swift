@@ -55,7 +55,7 @@ extension RBAC {
         "workflows.argoproj.io/rbac-rule"] != nil
     if isForArgo { return .notApplicable }
     return .fails(
-      "contains a token of service account \(account) that never expires",
+      "contains a token for service account \(account) that never expires",
       at: secret.node["type"]?.location)
   }
 }

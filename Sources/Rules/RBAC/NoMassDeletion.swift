@@ -9,13 +9,13 @@ extension RBAC {
     severity: .low,
     why: """
       One request to delete a namespace, CustomResourceDefinition or PersistentVolume can destroy \
-      all data in it, without confirmation. A bug in a program with this role is enough.
+      all data in it, without confirmation. A bug in an application with this role is enough.
       """,
     fix: """
-      If the program deletes such objects as part of its work, as operators do with those that \
-      they create, keep delete, and waive the finding (see kready explain \
-      rbac/no-mass-deletion). Otherwise, remove delete and deletecollection on these resources. \
-      If the role has all verbs (*), list those that the program uses instead.
+      If the application deletes such objects as part of its work, as operators do with those that \
+      they create, keep delete, and waive the finding (see kready explain rbac/no-mass-deletion). \
+      Otherwise, remove delete and deletecollection on these resources. If the role has all verbs \
+      (*), list those that the application uses instead.
       """,
     aliases: [
       "risky-any-resource-delete*",

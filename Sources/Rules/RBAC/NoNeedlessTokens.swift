@@ -11,10 +11,10 @@ extension RBAC {
     severity: .low,
     why: """
       An attacker in the container can use the mounted token to authenticate to the Kubernetes \
-      API. Programs that do not call the API do not need it.
+      API. Applications that do not call the API do not need it.
       """,
     fix:
-      "If the program does not call the Kubernetes API, set automountServiceAccountToken: false in the pod spec.",
+      "If the application does not call the Kubernetes API, set automountServiceAccountToken: false in the pod spec.",
     aliases: [
       "CIS 5.1.6", "CKV_K8S_38", "CKV_K8S_41", "C-0034", "C-0190", "C-0261", "KSV-0036",
       "asat", "AutomountServiceAccountToken", "automountServiceAccountToken",
@@ -124,10 +124,10 @@ extension RBAC {
       cluster.referenced("ServiceAccount", workload.name, from: workload.object) != nil
     {
       return .fails(
-        "runs as service account \(name), although there is one of its own name",
+        "runs as service account \(name), although one with its own name exists",
         fix: """
-          If the program calls the Kubernetes API, set serviceAccountName to the account of its name. \
-          Otherwise, set automountServiceAccountToken: false in the pod spec.
+          If the application calls the Kubernetes API, set serviceAccountName to the account with \
+          its name. Otherwise, set automountServiceAccountToken: false in the pod spec.
           """)
     }
     return .fails("mounts the token of service account \(name), which has no role bindings")

@@ -8,7 +8,7 @@ extension RBAC {
     problem: "Role grants access to the kubelet API",
     severity: .medium,
     why: """
-      With nodes/proxy, even the verb get is enough to run commands in any pod through the kubelet \
+      With nodes/proxy, even the get verb is enough to run commands in any pod through the kubelet \
       API. Admission control and the audit log do not see these commands.
       """,
     fix: fixOfNodeProxy,

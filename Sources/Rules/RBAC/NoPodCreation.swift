@@ -9,11 +9,11 @@ extension RBAC {
     severity: .low,
     why: """
       Anyone who can create pods in a namespace can use all of its service accounts and Secrets. \
-      In kube-system, this includes the service accounts of the controllers.
+      In kube-system, this includes the controllers' service accounts.
       """,
     fix: """
       Move only this permission to a separate role, and grant that with RoleBindings where the \
-      program has to create workloads. Leave the other resources and verbs of the rule where \
+      application has to create workloads. Leave the other resources and verbs of the rule where \
       they are. A cluster-wide controller needs the permission. In that case, keep it, and let \
       only administrators create pods in its namespace.
       """,

@@ -4,7 +4,7 @@ import Kubernetes
 extension RBAC {
   static let noPodExec = clusterWideGrant(
     "rbac/no-pod-exec", of: .exec,
-    title: "No role allows exec into the pods of all namespaces",
+    title: "No role allows exec into pods in all namespaces",
     problem: "Role allows exec into all pods",
     severity: .medium,
     why: """

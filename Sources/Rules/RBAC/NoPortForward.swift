@@ -4,7 +4,7 @@ import Kubernetes
 extension RBAC {
   static let noPortForward = clusterWideGrant(
     "rbac/no-port-forward", of: .portForward,
-    title: "No role allows port-forward to the pods of all namespaces",
+    title: "No role allows port-forward to pods in all namespaces",
     problem: "Role allows port-forward to all pods",
     severity: .low,
     why: """

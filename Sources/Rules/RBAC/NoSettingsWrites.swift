@@ -4,7 +4,7 @@ import Kubernetes
 extension RBAC {
   static let noSettingsWrites = clusterWideGrant(
     "rbac/no-settings-writes", of: .settings,
-    title: "No role changes the ConfigMaps of all namespaces",
+    title: "No role changes ConfigMaps in all namespaces",
     problem: "Role can change all ConfigMaps",
     severity: .low,
     why: """
@@ -13,10 +13,10 @@ extension RBAC {
       (aws-auth).
       """,
     fix: """
-      If the program is an operator that writes ConfigMaps in any namespace, waive the finding \
+      If the application is an operator that writes ConfigMaps in any namespace, waive the finding \
       (see kready explain rbac/no-settings-writes). Otherwise, grant update and patch on \
-      configmaps with a Role in each namespace where it writes, and then take only these verbs \
-      on configmaps out of this rule. Keep its other resources and verbs. Use Leases for leader \
+      configmaps with a Role in each namespace where it writes, and then take only these verbs on \
+      configmaps out of this rule. Keep its other resources and verbs. Use Leases for leader \
       election.
       """,
     aliases: [

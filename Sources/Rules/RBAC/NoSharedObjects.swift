@@ -9,7 +9,7 @@ extension RBAC {
     severity: .low,
     why: """
       Every user and every pod can change the ConfigMap, or send requests to the Service without \
-      regard to NetworkPolicies. One attacked pod is enough to mislead all others that use it.
+      regard to NetworkPolicies. One compromised pod is enough to mislead all others that use it.
       """,
     fix: """
       Bind the role to the groups or service accounts that need it. If the software needs the binding \

@@ -11,7 +11,7 @@ extension RBAC {
     problem: "system:masters is in use",
     severity: .medium,
     why: """
-      Members of system:masters bypass authorization, so no change of roles or bindings can limit \
+      Members of system:masters bypass authorization, so no change to roles or bindings can limit \
       their access. A client certificate with this group cannot be revoked before it expires.
       """,
     fix: """

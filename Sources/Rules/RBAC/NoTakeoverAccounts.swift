@@ -182,16 +182,17 @@ extension RBAC {
   private static let fixOfBuiltInRole: Fix = """
     If the pod does not use the Kubernetes API, set automountServiceAccountToken: false. Otherwise, \
     give it its own service account and a ClusterRole with only what it uses. Remove the old \
-    binding when no other pod needs it. If the program needs every permission, waive the finding.
+    binding when no other pod needs it. If the application needs every permission, waive the \
+    finding.
     """
 
   /// Prometheus often scrapes `/api/v1/nodes/NAME/proxy/metrics`, which needs the permission.
   static let fixOfNodeProxy: Fix = """
-    If the program reads metrics through the API server (/api/v1/nodes/NAME/proxy/metrics), let it \
-    read them from the kubelets (port 10250) with the permission nodes/metrics (nodes/stats for \
-    /stats/summary). Check that this works: by default, kubelets have self-signed certificates. If \
-    the program also lists the pods of a kubelet, add nodes/pods, which needs Kubernetes 1.33. \
-    Then remove nodes/proxy from the role.
+    If the application reads metrics through the API server (/api/v1/nodes/NAME/proxy/metrics), \
+    let it read them from the kubelets (port 10250) with the nodes/metrics permission (nodes/stats \
+    for /stats/summary). Check that this works: by default, kubelets have self-signed \
+    certificates. If the application also lists the pods of a kubelet, add nodes/pods, which needs \
+    Kubernetes 1.33. Then remove nodes/proxy from the role.
     """
 
   private static let controlPlane: Set<String> = [

@@ -12,8 +12,8 @@ extension RBAC {
       Standards do not prevent this, because the pod refers only to a claim.
       """,
     fix: """
-      If the program provisions volumes itself, keep the permission, and waive the finding (see \
-      kready explain rbac/no-volume-creation). Otherwise, remove create on persistentvolumes \
+      If the application provisions volumes itself, keep the permission, and waive the finding \
+      (see kready explain rbac/no-volume-creation). Otherwise, remove create on persistentvolumes \
       from the role, and let a StorageClass provision the volumes.
       """,
     aliases: [

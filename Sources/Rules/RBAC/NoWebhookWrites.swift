@@ -15,9 +15,10 @@ extension RBAC {
       webhook can turn off its checks.
       """,
     fix: """
-      If the program creates its webhook configurations when it runs, as Kyverno does, it needs the \
-      permission: waive the finding (see kready explain rbac/no-webhook-writes). If they are among \
-      its manifests, remove create, and limit update, patch and delete to them with resourceNames.
+      If the application creates its webhook configurations at runtime, as Kyverno does, it needs \
+      the permission: waive the finding (see kready explain rbac/no-webhook-writes). If they are \
+      among its manifests, remove create, and limit update, patch and delete to them with \
+      resourceNames.
       """,
     aliases: [
       "CIS 5.1.12", "C-0281", "KSV-0114", "CKV_K8S_155", "control_webhooks",
@@ -101,7 +102,7 @@ extension RBAC {
   private static func registersItself(_ bindings: [Binding]) -> String? {
     bindings.flatMap(\.subjects).allSatisfy {
       $0.isServiceAccount && ($0.name.hasPrefix("kyverno") || $0.name == "kubevirt-operator")
-    } ? "the program registers its own webhooks" : nil
+    } ? "the application registers its own webhooks" : nil
   }
 
   /// Programs write their CA into their own webhook. Validating webhooks can change no object, and a
@@ -128,7 +129,7 @@ extension RBAC {
     return areOwners ? ownWebhook : nil
   }
 
-  private static let ownWebhook = "the program has a webhook of its own to update"
+  private static let ownWebhook = "the application has a webhook of its own to update"
 
   private static func servesMutatingWebhook(_ bindings: [Binding], _ cluster: Cluster) -> Bool {
     let servers = cluster.traffic.admissionWebhooks

@@ -9,7 +9,7 @@ extension RBAC {
     problem: "view or edit is widened by aggregation",
     severity: .high,
     why: """
-      Everyone with the role view or edit also gets the permissions of ClusterRoles with the label \
+      Everyone with the view or edit role also gets the permissions of ClusterRoles with the label \
       aggregate-to-view or aggregate-to-edit, although no binding shows it. view must not read \
       Secrets or change anything, and edit must not give permissions to others.
       """,
@@ -84,16 +84,16 @@ extension RBAC {
     let isViewed = role.aggregates(to: "view")
     for rule in role.rules {
       if isViewed, rule.covers("secrets"), rule.allows("get") || rule.allows("list") {
-        return .fails("adds read access to Secrets to the role view", at: rule.location)
+        return .fails("adds read access to Secrets to the view role", at: rule.location)
       }
       if isViewed, let execution = rule.grant(of: .exec) ?? rule.grant(of: .nodeProxy) {
-        return .fails("adds \(execution) to the role view", at: rule.location)
+        return .fails("adds \(execution) to the view role", at: rule.location)
       }
       if isViewed, let verb = rule.granted(writing).first, !rule.resources.isEmpty {
         // Access reviews are sent with the verb create and change nothing.
         if rule.resources.allSatisfy({ $0.hasSuffix("reviews") }) { continue }
         let resource = rule.resources.first ?? ""
-        return .fails("adds \(verb) on \(resource) to the role view", at: rule.location)
+        return .fails("adds \(verb) on \(resource) to the view role", at: rule.location)
       }
       guard isViewed || role.aggregates(to: "edit") else { continue }
       let bindings = ["rolebindings", "clusterrolebindings", "roles", "clusterroles"].first {
@@ -101,7 +101,7 @@ extension RBAC {
       }
       if let bindings, let verb = rule.granted(writing + ["bind", "escalate"]).first {
         return .fails(
-          "adds \(verb) on \(bindings) to the role edit", at: rule.location, fix: fixForEditors)
+          "adds \(verb) on \(bindings) to the edit role", at: rule.location, fix: fixForEditors)
       }
     }
     return .passes
@@ -109,7 +109,7 @@ extension RBAC {
 
   private static let fixForEditors: Fix = """
     Remove the label, and bind the role only to those who manage access. Until then, everyone with the \
-    role edit can give others the permissions that they have themselves.
+    edit role can give others the permissions that they have themselves.
     """
 
   private static let writing = ["create", "update", "patch", "delete", "deletecollection"]

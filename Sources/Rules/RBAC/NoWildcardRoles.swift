@@ -1,6 +1,7 @@
 import Inventory
 import Kubernetes
 import Text
+import YAML
 
 extension RBAC {
   static let noWildcardRoles = Rule(
@@ -14,11 +15,10 @@ extension RBAC {
       create new roles.
       """,
     fix: """
-      If this is the role of your administrators, keep it and waive the finding (see kready \
-      explain rbac/no-wildcard-roles). Otherwise, replace the wildcards with the API groups, \
-      resources and verbs that are used, with one rule for each API group. Take them from the \
-      documentation of the program or the audit log, because any request that you leave out is \
-      denied.
+      If this is your administrators' role, keep it and waive the finding (see kready explain \
+      rbac/no-wildcard-roles). Otherwise, replace the wildcards with the API groups, resources and \
+      verbs that are used, with one rule for each API group. Take them from the application's \
+      documentation or the audit log, because any request that you leave out is denied.
       """,
     aliases: [
       "CIS 5.1.3", "wildcard-in-rules", "C-0187", "KSV-0044", "KSV-0045", "KSV-0046",
@@ -119,6 +119,17 @@ extension RBAC {
       -- ClusterRole shop-admins --
       rules:
       - ↓{apiGroups: ["*"], resources: ["*"], verbs: ["*"]}
+      # fails, mitigated: the bindings of its file are for other roles
+      -- chart.yaml --
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: ClusterRole
+      metadata: {name: spare}
+      rules: [↓{apiGroups: ["*"], resources: ["*"], verbs: ["*"]}]
+      ---
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: ClusterRoleBinding
+      metadata: {name: tool}
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
       """,
     judging: \.access.ownRoles
   ) { role, cluster in
@@ -161,10 +172,21 @@ extension RBAC {
         by: bindings.isEmpty && role.object.name.hasSuffix("-admins")
           ? "it is named for administrators, and nothing in the input is bound to it" : nil
       )
+      .mitigated(by: bindings.isEmpty && isSpare(role, cluster) ? "nothing is bound to it" : nil)
       .mitigated(
         by: isOfTeam
-          ? "it is bound only to people and pipelines, in \(role.isClusterRole ? "single namespaces" : "this namespace")"
+          ? "it is bound only to people and pipelines, in \(role.isClusterRole ? "individual namespaces" : "this namespace")"
           : nil)
+  }
+
+  /// Whether its file binds other roles, as a rendered chart does, and no label can aggregate it.
+  private static func isSpare(_ role: Role, _ cluster: Cluster) -> Bool {
+    let path = role.object.location.path
+    let aggregates = cluster.objects("ClusterRole").contains { $0.node["aggregationRule"] != nil }
+    return !role.object.isFromCluster
+      && !role.object.labels.pairs.contains { aggregates || $0.key.holds("aggregate") }
+      && cluster.objects("RBACDefinition").isEmpty
+      && cluster.bindings.contains { $0.object.location.path == path }
   }
 
   /// Whether the name of an account says that it deploys, and no pod runs with it.

@@ -9,11 +9,11 @@ extension RBAC {
     problem: "Default service account mounts a token",
     severity: .info,
     why: """
-      Pods that do not specify a service account mount the token of default, although most do not \
-      need it. An attacker in such a pod can use the token to authenticate to the API server.
+      Pods that do not specify a service account mount the default account's token, although most \
+      do not need it. An attacker in such a pod can use the token to authenticate to the API server.
       """,
     fix: """
-      Set automountServiceAccountToken: false on the ServiceAccount default. Before that, give \
+      Set automountServiceAccountToken: false on the default ServiceAccount. Before that, give \
       pods that use the Kubernetes API their own service account.
       """,
     aliases: [

@@ -69,8 +69,8 @@ extension RBAC {
   }
 
   private static let fixInNamespace: Fix = """
-    If the program does not need this permission, remove it from the role. Otherwise, keep other \
-    applications and their Secrets out of the namespace.
+    If the application does not need this permission, remove it from the role. Otherwise, keep \
+    other applications and their Secrets out of the namespace.
     """
 
   private static let noteOnWildcard = """

@@ -16,7 +16,7 @@ extension RBAC {
       """,
     fix: """
       Compare the roles and bindings with the manifests of this release. The subject of a binding \
-      needs the name and the namespace of the service account.
+      needs the service account's name and namespace.
       """,
     needs: [.manifests],
     examples: """

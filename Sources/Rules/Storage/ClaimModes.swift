@@ -9,8 +9,8 @@ extension Storage {
     problem: "PersistentVolumeClaim without an access mode",
     severity: .high,
     why: """
-      The API server rejects a new claim without an access mode. If the claim exists already, the \
-      manifest cannot create it again after a loss.
+      The API server rejects a new claim without an access mode. If the claim already exists, the \
+      manifest cannot recreate it if it is lost.
       """,
     fix: """
       Set spec.accessModes, such as [ReadWriteOnce]. If the claim exists in the cluster, copy its \

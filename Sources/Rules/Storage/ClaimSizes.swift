@@ -56,7 +56,7 @@ extension Storage {
         "has no storage request, because a patch replaces the whole list of claims",
         at: spec?.location,
         fix:
-          "Repeat resources, accessModes and the other fields of each claim of the base in the patch.",
+          "Repeat resources, accessModes and the other fields of each base claim in the patch.",
         leading: ["storage/claim-modes"])
     }
     return .fails("has no storage request", at: spec?.location)

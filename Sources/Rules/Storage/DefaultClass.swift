@@ -5,7 +5,7 @@ extension Storage {
   static let defaultClass = Rule(
     "storage/default-class",
     title: "There is exactly one default StorageClass",
-    problem: "No or several default StorageClasses",
+    problem: "No default StorageClass, or more than one",
     severity: .medium,
     why: """
       Without a default StorageClass, a claim that sets no class stays Pending forever. With two \

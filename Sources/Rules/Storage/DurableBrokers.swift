@@ -6,7 +6,7 @@ import YAML
 extension Storage {
   static let durableBrokers = Rule(
     "storage/durable-brokers",
-    title: "Kafka of Strimzi keeps its data on persistent volumes",
+    title: "Strimzi Kafka keeps its data on persistent volumes",
     problem: "Kafka loses its data with its pods",
     severity: .high,
     why: """
@@ -15,7 +15,7 @@ extension Storage {
       are replaced at the same time.
       """,
     fix: """
-      The type of storage cannot be changed. Add a KafkaNodePool with persistent-claim, move all \
+      The storage type cannot be changed. Add a KafkaNodePool with persistent-claim, move all \
       partitions to it, and then remove the old pool.
       """,
     traits: [.availability],
@@ -70,15 +70,16 @@ extension Storage {
   }
 
   private static let fixForMetadata: Fix = """
-    The type of storage of controllers and of ZooKeeper cannot be changed. Create a new Kafka with \
+    The storage type of controllers and ZooKeeper cannot be changed. Create a new Kafka with \
     persistent-claim for all its parts, and move the data and the clients with MirrorMaker 2.
     """
 
   /// strimzi.io, "Migrating existing Kafka clusters to use Kafka node pools"
   private static let fixWithoutPools: Fix = """
-    The type of storage cannot be changed. First create a KafkaNodePool named kafka with the present \
-    replicas and storage, and then enable node pools; with another name, Strimzi deletes the brokers. \
-    Add a second pool with persistent-claim, move all partitions to it, and remove the first.
+    The storage type cannot be changed. First create a KafkaNodePool named kafka with the current \
+    replicas and storage, and then enable node pools; with another name, Strimzi deletes the \
+    brokers. Add a second pool with persistent-claim, move all partitions to it, and remove the \
+    first.
     """
 
   private static func brokers(_ cluster: Cluster) -> [Object] {

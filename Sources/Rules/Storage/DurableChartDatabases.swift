@@ -6,11 +6,11 @@ import YAML
 extension Storage {
   static let durableChartDatabases = Rule(
     "storage/durable-chart-databases",
-    title: "Databases of Helm releases have persistence enabled",
-    problem: "Persistence of a database is disabled",
+    title: "Databases in Helm releases have persistence enabled",
+    problem: "Database persistence is disabled",
     severity: .high,
     why: """
-      With persistence.enabled: false, the charts of databases put the data in an emptyDir. It is lost \
+      With persistence.enabled: false, database charts put the data in an emptyDir. It is lost \
       when the pod is deleted, as in each upgrade and each drain of its node.
       """,
     fix: fixForPersistence("persistence.enabled"),

@@ -45,7 +45,7 @@ extension Storage {
     }
     // EBS encrypts by default only if the AWS account is configured to.
     return provisioner == "ebs.csi.aws.com" || provisioner == "kubernetes.io/aws-ebs"
-      ? .notAssessed(missing: .other("the EBS encryption default of the AWS account"))
+      ? .notAssessed(missing: .other("the AWS account's EBS encryption default"))
       : .notApplicable
   }
 }

@@ -9,7 +9,7 @@ extension Storage {
     problem: "PersistentVolumeClaim does not exist",
     severity: .high,
     why: "A pod whose PersistentVolumeClaim does not exist stays Pending.",
-    fix: "Create the PersistentVolumeClaim in the namespace of the pod, or correct claimName.",
+    fix: "Create the PersistentVolumeClaim in the pod's namespace, or correct claimName.",
     needs: [.manifests],
     examples: """
       -- Deployment db --

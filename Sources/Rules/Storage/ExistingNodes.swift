@@ -9,12 +9,12 @@ extension Storage {
     problem: "Volume is on a node that does not exist",
     severity: .high,
     why: """
-      A pod with a local volume can run only on the node of that volume. If the node was renamed \
-      or removed, the pod stays Pending.
+      A pod with a local volume can run only on that volume's node. If the node was renamed or \
+      removed, the pod stays Pending.
       """,
     fix: """
       If the disk still exists, first set the reclaim policy to Retain. Then stop the pods, delete \
-      the claim and the PersistentVolume, and create both again: the volume for the right node and \
+      the claim and the PersistentVolume, and recreate both: the volume for the right node and \
       without claimRef, the claim with volumeName. Otherwise restore the data to a new claim.
       """,
     examples: """

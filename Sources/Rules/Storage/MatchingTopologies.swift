@@ -7,14 +7,14 @@ extension Storage {
   static let matchingTopologies = Rule(
     "storage/matching-topologies",
     title: "StorageClasses allow the zones in which their pods must run",
-    problem: "StorageClass does not allow the zones of the pods",
+    problem: "StorageClass does not allow the pods' zones",
     severity: .high,
     why: """
       A pod runs only in a zone where its volume is. If allowedTopologies leaves out the zones \
       that its nodes or its spread constraints require, a pod with a new volume stays Pending.
       """,
     fix: """
-      Add the missing zones to allowedTopologies of the StorageClass, if the storage system serves \
+      Add the missing zones to the StorageClass's allowedTopologies, if the storage system serves \
       them. Otherwise, change the node selection or the spread constraints of the pods. Existing \
       volumes stay in their zones.
       """,

@@ -5,16 +5,16 @@ import YAML
 extension Storage {
   static let matchingVolumes = Rule(
     "storage/matching-volumes",
-    title: "Claims fit the volume that they name",
+    title: "Claims match the volume that they name",
     problem: "Claim cannot bind to its volume",
     severity: .high,
     why: """
-      A claim binds to the volume in volumeName only if class, access modes and size fit. \
+      A claim binds to the volume in volumeName only if class, access modes and size match. \
       Otherwise it stays Pending, and its pods do not start.
       """,
     fix: """
-      Create the claim again with the values of the volume, unless it is already bound. Change \
-      the PersistentVolume only if its storage really offers the size or the access mode.
+      Recreate the claim with the volume's values, unless it is already bound. Change the \
+      PersistentVolume only if its storage really offers the size or the access mode.
       """,
     examples: """
       -- PersistentVolume --
@@ -77,7 +77,7 @@ extension Storage {
     func differs(_ node: Node, from other: Node?, _ what: String) -> Verdict {
       let has = other?.text ?? other.items.compactMap(\.text).joined(separator: ", ")
       return .fails(
-        "asks for the \(what) \"\(node.text ?? "")\", but PersistentVolume \(name) has \"\(has)\"",
+        "requests the \(what) \"\(node.text ?? "")\", but PersistentVolume \(name) has \"\(has)\"",
         at: node.location,
         related: [Related("the volume", at: other?.location ?? volume.location)]
       ).relying(on: [other])

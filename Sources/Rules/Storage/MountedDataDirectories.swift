@@ -180,7 +180,7 @@ extension Storage {
       ? image.baseName != "postgres" || !variables.isPartial
       : variable?.value != nil && !hasPlaceholder(directory)
     guard isVariableKnown, !mayConfigureDirectory(container) else {
-      return .notAssessed(missing: .other("the data directory of the database"))
+      return .notAssessed(missing: .other("the database's data directory"))
     }
     return .fails(
       "needs its volume at \(directory.isInside(declared) ? declared : directory), but mounts it at \(first.text ?? "")",

@@ -5,17 +5,17 @@ import YAML
 extension Storage {
   static let noCephCleanup = Rule(
     "storage/no-ceph-cleanup",
-    title: "Rook is not set to wipe the disks of Ceph",
+    title: "Rook is not set to wipe Ceph's disks",
     problem: "Ceph is ready to be destroyed",
     severity: .high,
     why: """
       The confirmation is meant for the moment before a cluster is removed. With it, Rook stops \
       applying changes to the cluster, and wipes its disks as soon as the CephCluster is deleted, \
-      also by mistake or by pruning.
+      even by mistake or by pruning.
       """,
     fix: """
-      Set cleanupPolicy.confirmation to an empty text. Rook then applies the changes that were \
-      made since, so read these first.
+      Set cleanupPolicy.confirmation to an empty string. Rook then applies the changes that were \
+      made in the meantime, so review them first.
       """,
     examples: """
       # passes

@@ -9,8 +9,8 @@ extension Storage {
     problem: "Default StorageClass uses local disks",
     severity: .medium,
     why: """
-      Claims without a class get the default one, so their data is lost when the node of the \
-      volume fails. Their pods can run only on this node.
+      Claims without a class get the default one, so their data is lost when the volume's node \
+      fails. Their pods can run only on this node.
       """,
     fix: """
       Make a StorageClass with replicated or network storage the default, and set the annotation \

@@ -15,10 +15,9 @@ extension Storage {
       """,
     fix: """
       Stop all writes and back up the data. Then mount a PersistentVolumeClaim whose StorageClass \
-      is not node-local where this image keeps its data (for PostgreSQL, above the folder in \
-      PGDATA), and restore the data. In a StatefulSet, add volumeClaimTemplates; this requires \
-      recreating the StatefulSet. In a Deployment, also set strategy: {type: Recreate}. Set \
-      fsGroup if the pod does not start as root.
+      is not node-local at the image's data directory, and restore the data. In a StatefulSet, add \
+      volumeClaimTemplates; this requires recreating the StatefulSet. In a Deployment, also set \
+      strategy: {type: Recreate}. Set fsGroup if the pod does not start as root.
       """,
     aliases: ["SEC013"],
     needs: [.manifests],
@@ -161,7 +160,7 @@ extension Storage {
         "runs \(image.baseName) \(storage)", at: placeOfData(workload),
         fix: workload.carriesDatabase
           ? fixBesideClient
-          : ["postgres": fixForPostgres, "rabbitmq": fixForRabbitMQ][image.baseName],
+          : fixes[image.baseName],
         leading: second
       ).mitigated(
         by: isScratch(workload, in: cluster)
@@ -187,6 +186,11 @@ extension Storage {
     workload.kind == "Deployment" && workload.carriesDatabase && cluster.keepsSeveral(workload)
   }
 
+  private static let fixes = [
+    "postgres": fixForPostgres, "postgis": fixForPostgres, "pgvector": fixForPostgres,
+    "rabbitmq": fixForRabbitMQ,
+  ]
+
   private static let fixBesideClient: Fix = """
     If the data has to outlive the pod, back it up, move the database to a StatefulSet with \
     volumeClaimTemplates, a password and a Service, and restore the data. Then point the client at \
@@ -200,14 +204,14 @@ extension Storage {
     volumeClaimTemplates of a StatefulSet, with a StorageClass that provisions volumes and is not \
     node-local, and restore the data. An existing StatefulSet must be deleted and recreated for \
     this change. Mount the volume at /var/lib/postgresql from PostgreSQL 18 on. Before 18, mount \
-    it at /var/lib/postgresql/data and set PGDATA to a folder in it. Set fsGroup if the pod does \
+    it at /var/lib/postgresql/data and set PGDATA to a subdirectory. Set fsGroup if the pod does \
     not start as root.
     """
 
   private static let fixForRabbitMQ: Fix = """
-    Export the definitions and let the queues run empty. Then run RabbitMQ as a StatefulSet with \
-    volumeClaimTemplates, and import the definitions. In a Deployment, a volume is not enough: the folder \
-    of the data has the name of the pod.
+    Export the definitions and let the queues drain. Then run RabbitMQ as a StatefulSet with \
+    volumeClaimTemplates, and import the definitions. In a Deployment, a volume is not enough: the \
+    data directory is named after the pod.
     """
 
   /// The volume with the data, if a name tells which one this is.
@@ -227,7 +231,8 @@ extension Storage {
       || container.image?.baseName == "minio"
         && container.arguments.contains { $0.text?.pieces(" ").contains("gateway") == true }
       || container.environment.contains {
-        $0["name"]?.text == "node.roles" && $0["value"]?.text == "[]"
+        ["node.roles=[]", "PROXY=true"].contains(
+          "\($0["name"]?.text ?? "")=\($0["value"]?.text ?? "")")
       }
   }
 

@@ -15,7 +15,7 @@ extension Storage {
     fix: """
       Back up the data that you need, then delete the PersistentVolume and its disk. To use the \
       volume again for a claim of the same name, remove spec.claimRef.uid. Without spec.claimRef, \
-      a claim of any namespace can get the volume and its data.
+      a claim in any namespace can get the volume and its data.
       """,
     aliases: ["POP-1000", "POP-1001", "POP-1002", "unused-pv", "PV001"],
     examples: """

@@ -14,9 +14,9 @@ extension Storage {
       Pending, and its pods do not start.
       """,
     fix: """
-      Give each claim a PersistentVolume of its own, and create the Pending claim again: \
-      volumeName cannot be changed. To share files, let the pods use the same claim, or create a \
-      second PersistentVolume for the same share, with another volumeHandle if it has one.
+      Give each claim a PersistentVolume of its own, and recreate the Pending claim: volumeName \
+      cannot be changed. To share files, let the pods use the same claim, or create a second \
+      PersistentVolume for the same share, with a different volumeHandle if it has one.
       """,
     examples: """
       # passes, complete

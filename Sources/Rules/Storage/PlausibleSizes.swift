@@ -5,7 +5,7 @@ import YAML
 extension Storage {
   static let plausibleSizes = Rule(
     "storage/plausible-sizes",
-    title: "Claims ask for enough storage to be of use",
+    title: "Claims request enough storage to be useful",
     problem: "Claim is too small",
     severity: .medium,
     why: """
@@ -13,9 +13,9 @@ extension Storage {
       restores is not provisioned.
       """,
     fix: """
-      Add a unit such as Gi. For a restore, ask for at least the restoreSize of the snapshot. A \
-      Pending claim cannot be resized, so create it again. To change volumeClaimTemplates, delete \
-      the StatefulSet with --cascade=orphan first.
+      Add a unit such as Gi. For a restore, request at least the snapshot's restoreSize. A Pending \
+      claim cannot be resized, so recreate it. To change volumeClaimTemplates, delete the \
+      StatefulSet with --cascade=orphan first.
       """,
     examples: """
       # passes
@@ -44,11 +44,11 @@ extension Storage {
       spec["volumeName"].given == nil
     else { return .notApplicable }
     if size.thousandths > 0, size.thousandths < 1000 {
-      return .fails("asks for less than a byte", at: node.location, fix: "Use the unit Mi or Gi.")
+      return .fails("requests less than a byte", at: node.location, fix: "Use the unit Mi or Gi.")
     }
     // Claims for file systems without a size ask for 1.
     if (2..<1000).contains(size.units) {
-      return .fails("asks for \(size.units) bytes", at: node.location)
+      return .fails("requests \(size.units) bytes", at: node.location)
     }
     let snapshot = spec["dataSource"]["name"]?.text.flatMap {
       cluster.referenced("VolumeSnapshot", $0, from: claim.object)
@@ -56,6 +56,6 @@ extension Storage {
     guard let needed = Quantity(snapshot?.node["status"]["restoreSize"]), needed > size else {
       return .passes
     }
-    return .fails("asks for \(size), but its snapshot needs \(needed)", at: node.location)
+    return .fails("requests \(size), but its snapshot needs \(needed)", at: node.location)
   }
 }

@@ -10,8 +10,8 @@ extension Storage {
     problem: "Ceph cannot lose a node",
     severity: .high,
     why: """
-      Ceph serves requests only while most of its monitors are up, so with one or two, the loss of one \
-      stops every volume. A pool with one copy loses data with any of its disks.
+      Ceph serves requests only while a majority of its monitors is up, so with one or two, the \
+      loss of one stops every volume. A pool with one copy loses data if any of its disks fails.
       """,
     fix: """
       Set mon.count to 3. Each monitor needs a node of its own.

@@ -16,7 +16,7 @@ extension Storage {
     fix: """
       Check that other nodes have room for the copies. Set numberOfReplicas to "2" or "3", and \
       delete and recreate the StorageClass, whose parameters cannot be changed; its volumes are \
-      not affected. For the class longhorn, change the ConfigMap longhorn-storageclass instead. \
+      not affected. For the longhorn class, change the longhorn-storageclass ConfigMap instead. \
       Then raise the replica count of each existing volume in Longhorn.
       """,
     traits: [.availability],
@@ -56,7 +56,7 @@ extension Storage {
       return item.isCertain ? .passes : .notAssessed(missing: .other("the rendered chart"))
     }
     return .fails(
-      "keeps only one copy of the volumes of the default class", at: item.copies.location,
+      "keeps only one copy of volumes in the default class", at: item.copies.location,
       fix: item.object.kind == "StorageClass" ? nil : fixForLonghornChart
     ).mitigated(by: cluster.limitOfOneNode)
   }

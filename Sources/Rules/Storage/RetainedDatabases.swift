@@ -6,11 +6,11 @@ import YAML
 extension Storage {
   static let retainedDatabases = Rule(
     "storage/retained-databases",
-    title: "The volumes of databases are kept when their claim is deleted",
-    problem: "Data of a database is deleted with its claim",
+    title: "Database volumes are kept when their claim is deleted",
+    problem: "A database's data is deleted with its claim",
     severity: .low,
     why: """
-      With the reclaim policy Delete, the disk of a database is deleted with its claim, for example \
+      With the reclaim policy Delete, a database's disk is deleted with its claim, for example \
       when its namespace is deleted or a GitOps tool prunes the claim. Only a backup is left then.
       """,
     fix: """
@@ -183,7 +183,7 @@ private struct VolumeIndex: Sendable {
         "stores its data on PersistentVolume \(volume.name), which is deleted with its claim",
         related: [Related("has the reclaim policy Delete", at: volume.location)],
         fix: volume.metadata["uid"] == nil
-          ? "Set persistentVolumeReclaimPolicy: Retain in the manifest of the PersistentVolume; this needs no restart. The next apply would undo a kubectl patch."
+          ? "Set persistentVolumeReclaimPolicy: Retain in the PersistentVolume manifest; this needs no restart. The next apply would undo a kubectl patch."
           : nil)
     }
     if !bound.isEmpty { return .passes }

@@ -62,9 +62,10 @@ extension Storage {
     let namespace = workload.namespace.map { " -n \($0)" } ?? ""
     return Fix(
       """
-      Set strategy: {type: Recreate}, which stops the old pod first. Flux cannot remove the present \
-      rollingUpdate, so before you push the change, run kubectl\(namespace) patch deployment \
-      \(workload.name) -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'.
+      Set strategy: {type: Recreate}, which stops the old pod first. Flux cannot remove the \
+      existing rollingUpdate, so before you push the change, run kubectl\(namespace) patch \
+      deployment \(workload.name) -p \
+      '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'.
       """)
   }
 

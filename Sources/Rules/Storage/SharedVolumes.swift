@@ -227,7 +227,7 @@ extension Storage {
       let doubt = mayShareNode ? cluster.whyOnOneNode(claim) : nil
       if let replicas = cluster.mostReplicas(of: workload), replicas > 1 {
         let scaled =
-          replicas == workload.declaredReplicas ? "" : " at the maximum of its autoscaler"
+          replicas == workload.declaredReplicas ? "" : " at its autoscaler's maximum"
         return .fails(
           "mounts claim \(name) in \(replicas) replicas\(scaled), but only one node can attach it",
           at: reference.location,

@@ -11,12 +11,12 @@ extension Storage {
     severity: .high,
     why: """
       A volume in Block mode has no file system to mount, and one in Filesystem mode is not a \
-      device: the pod does not start. A new volume that can only be read stays empty, and many \
-      drivers refuse to create it.
+      device: the pod does not start. A new volume that is read-only stays empty, and many drivers \
+      refuse to create it.
       """,
     fix: """
       Use volumeMounts for a file system and volumeDevices for a block device. The modes of a \
-      claim cannot be changed, so a wrong claim has to be created again; save its data first.
+      claim cannot be changed, so a wrong claim has to be recreated; save its data first.
       """,
     needs: [.manifests],
     examples: """
@@ -79,9 +79,9 @@ extension Storage {
         })
       {
         return .fails(
-          "creates \(name ?? "") as an empty volume that can only be read", at: modes[0].location,
+          "creates \(name ?? "") as an empty read-only volume", at: modes[0].location,
           fix:
-            "Set accessModes: [ReadWriteOnce]. Create the StatefulSet again, and delete its claims if they are Pending. Bound claims can hold data."
+            "Set accessModes: [ReadWriteOnce]. Recreate the StatefulSet, and delete its claims if they are Pending. Bound claims can hold data."
         )
       }
     }

@@ -7,11 +7,11 @@ extension TLS {
   static let allowedPeers = Rule(
     "tls/allowed-peers",
     title: "etcd allows the common names of its peer certificates",
-    problem: "etcd rejects the certificate of a peer",
+    problem: "etcd rejects a peer's certificate",
     severity: .critical,
     why: """
       With --peer-cert-allowed-cn, a member accepts only peers whose certificate has this common \
-      name. Connections that exist stay, so the quorum is lost when members restart.
+      name. Existing connections stay open, so the quorum is lost when members restart.
       """,
     fix: """
       Give the peer certificates of all members the allowed common name, or remove \

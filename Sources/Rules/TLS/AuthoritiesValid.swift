@@ -16,7 +16,7 @@ extension TLS {
     fix: """
       Plan a rotation of the CA. If the installer has a guide for it, follow all its steps, and do \
       not replace the files yourself: k3s or rke2 certificate rotate-ca, talosctl rotate-ca (only \
-      the CAs of the APIs), or Rotating keypairs of kops. Otherwise, see \
+      the API CAs), or the kops guide Rotating keypairs. Otherwise, see \
       https://kubernetes.io/docs/tasks/tls/manual-rotation-of-ca-certificates.
       """,
     needs: [.certificates],

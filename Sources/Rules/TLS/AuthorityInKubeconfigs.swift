@@ -4,7 +4,7 @@ import Text
 extension TLS {
   static let authorityInKubeconfigs = Rule(
     "tls/authority-in-kubeconfigs",
-    title: "Component kubeconfigs contain the CA of the API server",
+    title: "Component kubeconfigs contain the API server's CA",
     problem: "Kubeconfig has no CA",
     severity: .medium,
     why: """
@@ -14,7 +14,7 @@ extension TLS {
       """,
     fix: """
       Set certificate-authority or certificate-authority-data in the component's kubeconfig to the \
-      CA certificate of the cluster (ca.crt).
+      cluster CA certificate (ca.crt).
       """,
     needs: [.kubeconfigs],
     examples: """

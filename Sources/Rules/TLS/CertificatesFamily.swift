@@ -218,8 +218,8 @@ extension TLS {
       use,
       """
       \(host) \(command) to renew \(file), and kubeadm certs check-expiration to see the others. \
-      Then restart the static pods of the control plane, one host at a time: move their manifests \
-      out of /etc/kubernetes/manifests for 20 seconds.
+      Then restart the control-plane static pods, one host at a time: move their manifests out of \
+      /etc/kubernetes/manifests for 20 seconds.
       """, .run(command))
   }
 
@@ -250,7 +250,7 @@ extension TLS {
             --kubernetes=false.
             """,
             .kops:
-              "Rotate the CA with kops create keypair and kops promote keypair, as the documentation of kops describes.",
+              "Rotate the CA with kops create keypair and kops promote keypair, as the kops documentation describes.",
           ])
     }
     let path = use.location.path
@@ -275,7 +275,7 @@ extension TLS {
     -> Fix
   {
     let host = use.host.map { "On \($0), run" } ?? "On the host, run"
-    let start = "which renews the certificates that end within three months"
+    let start = "which renews the certificates that expire within three months"
     return Fix(
       text, steps,
       with: [
@@ -284,15 +284,15 @@ extension TLS {
         .rke2:
           "\(host) systemctl restart rke2-server (rke2-agent on workers), \(start). Copy the new kubeconfig afterwards.",
         .talos: """
-        Talos renews the certificates of its machines, those of the kubelet only when it restarts. \
-        For a kubeconfig, run talosctl kubeconfig. For a talosconfig, run talosctl config new; if \
-        it has expired, talosctl gen config --with-secrets.
+        Talos renews the certificates of its machines, the kubelet's only when it restarts. For a \
+        kubeconfig, run talosctl kubeconfig. For a talosconfig, run talosctl config new; if it has \
+        expired, talosctl gen config --with-secrets.
         """,
         .kops: """
         Run kops rolling-update cluster --force --yes: kops issues new certificates when it \
         replaces a node. If the API server is down, first run it with \
-        --instance-group-roles=control-plane --cloudonly. For your own kubeconfig, only run \
-        kops export kubeconfig --admin.
+        --instance-group-roles=control-plane --cloudonly. For your own kubeconfig, just run kops \
+        export kubeconfig --admin.
         """,
       ])
   }

@@ -61,7 +61,7 @@ extension TLS {
       if let reason = personalCopy(subject, in: cluster) {
         return subject.fails(
           "has a certificate that expired \(ago), on \(certificate.notAfter.date)",
-          fix: "Get a new kubeconfig, and check whether the certificates of the cluster are as old."
+          fix: "Get a new kubeconfig, and check whether the cluster's certificates are just as old."
         ).mitigated(by: reason)
       }
       return subject.fails(

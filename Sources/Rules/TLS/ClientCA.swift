@@ -12,7 +12,7 @@ extension TLS {
       controller manager and administrators then need tokens, or are treated as anonymous users.
       """,
     fix: Fix(
-      "Set --client-ca-file to the CA certificate of the cluster.",
+      "Set --client-ca-file to the cluster CA certificate.",
       .set("client-ca-file")),
     aliases: ["CIS 1.2.25", "C-0139", "KCV-0028", "CKV_K8S_101", "api_server_client_ca"],
     needs: [.apiServer],

@@ -8,12 +8,12 @@ extension TLS {
     problem: "Expired certificate in a bundle",
     severity: .high,
     why: """
-      The other certificates of the file still work, so nobody may notice. Whoever uses the expired one \
-      cannot connect.
+      The other certificates in the file still work, so nobody may notice. Whoever uses the \
+      expired one cannot connect.
       """,
     fix: """
-      Replace the certificate in the file from which the bundle is made, and make the bundle again. \
-      Remove it if nobody uses it any more.
+      Replace the certificate in the bundle's source file, and rebuild the bundle. Remove it if \
+      nobody uses it any more.
       """,
     examples: """
       # passes

@@ -191,10 +191,10 @@ extension TLS {
 
   /// kubernetes-sigs.github.io/aws-load-balancer-controller, "Ingress annotations".
   private static let fixForALB: Fix = """
-    An Application Load Balancer reads no Secret. Issue a certificate in AWS Certificate Manager, \
-    and set the annotation alb.ingress.kubernetes.io/certificate-arn. Set \
+    An Application Load Balancer does not read Secrets. Issue a certificate in AWS Certificate \
+    Manager, and set the annotation alb.ingress.kubernetes.io/certificate-arn. Set \
     alb.ingress.kubernetes.io/listen-ports to [{"HTTP": 80}, {"HTTPS": 443}], and test HTTPS. Only \
-    then set alb.ingress.kubernetes.io/ssl-redirect to "443": it applies to all Ingresses of the \
+    then set alb.ingress.kubernetes.io/ssl-redirect to "443": it applies to all Ingresses in the \
     group, and loops behind a CDN that still connects over HTTP.
     """
 

@@ -116,7 +116,7 @@ extension TLS {
       return Verdict.fails(
         "does not contain \(address), which the API server advertises",
         related: [Related("advertised address", at: option.location)]
-      ).mitigated(by: "pods connect to the address of the Service")
+      ).mitigated(by: "pods connect to the Service address")
     }
     return .fails(
       "does not contain \(missing.joined(separator: ", "))",

@@ -8,7 +8,7 @@ extension TLS {
     problem: "Insecure connection from the API server to etcd",
     severity: .critical,
     why: """
-      etcd contains all Secrets of the cluster and does not check Kubernetes permissions. Over a \
+      etcd contains all Secrets in the cluster and does not check Kubernetes permissions. Over a \
       plain connection, anyone on the network path can read and change the data. Without client \
       certificates, etcd cannot tell the API server from other clients.
       """,

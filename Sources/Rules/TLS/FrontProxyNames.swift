@@ -7,7 +7,7 @@ extension TLS {
   static let frontProxyNames = Rule(
     "tls/front-proxy-names",
     title: "Only the front proxy may set request headers for other users",
-    problem: "Allowed names of the front proxy are missing or wrong",
+    problem: "The front proxy's allowed names are missing or wrong",
     severity: .medium,
     why: """
       Without --requestheader-allowed-names, every client with a certificate from the front proxy \

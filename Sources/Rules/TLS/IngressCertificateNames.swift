@@ -15,7 +15,7 @@ extension TLS {
       then serve their own default certificate, which browsers reject too.
       """,
     fix: """
-      Issue a certificate for all hosts of the tls entry, or set secretName to the Secret with the \
+      Issue a certificate for all hosts in the tls entry, or set secretName to the Secret with the \
       right certificate.
       """,
     examples: """

@@ -6,16 +6,16 @@ import YAML
 extension TLS {
   static let issuerSecrets = Rule(
     "tls/issuer-secrets",
-    title: "Secrets of ClusterIssuers are in the namespace of cert-manager",
-    problem: "Secret of a ClusterIssuer is in another namespace",
+    title: "ClusterIssuer Secrets are in cert-manager's namespace",
+    problem: "ClusterIssuer Secret is in another namespace",
     severity: .high,
     why: """
-      A ClusterIssuer reads Secrets only from the cluster resource namespace, which is that of \
-      cert-manager unless it is set. Without them, no certificate is issued or renewed.
+      A ClusterIssuer reads Secrets only from the cluster resource namespace, which is \
+      cert-manager's namespace by default. Without them, no certificate is issued or renewed.
       """,
     fix: """
-      Copy the Secret to the cluster resource namespace. That is the namespace of cert-manager, \
-      unless clusterResourceNamespace names another.
+      Copy the Secret to the cluster resource namespace. That is cert-manager's namespace, unless \
+      clusterResourceNamespace names another.
       """,
     examples: """
       -- cert-manager.yaml --
@@ -82,7 +82,7 @@ extension TLS {
       }),
       let home = [release.values["clusterResourceNamespace"].text, release.targetNamespace]
         .compactMap(\.self).first(where: { !$0.isEmpty })
-    else { return .notAssessed(missing: .other("the settings of cert-manager")) }
+    else { return .notAssessed(missing: .other("cert-manager's settings")) }
     for node in names {
       let name = node.text ?? ""
       let found = cluster.objects("Secret", named: name) + cluster.writers(ofSecret: name)

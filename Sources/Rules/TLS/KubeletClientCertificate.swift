@@ -13,8 +13,8 @@ extension TLS {
       """,
     fix: Fix(
       """
-      Set --kubelet-client-certificate and --kubelet-client-key to a certificate from the client \
-      CA of the kubelets, and its key. First bind the user of the certificate to the ClusterRole \
+      Set --kubelet-client-certificate and --kubelet-client-key to a certificate from the \
+      kubelets' client CA, and its key. First bind the certificate's user to the ClusterRole \
       system:kubelet-api-admin.
       """,
       .set("kubelet-client-certificate"),

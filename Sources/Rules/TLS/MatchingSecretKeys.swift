@@ -9,12 +9,12 @@ extension TLS {
     problem: "Key and certificate of a Secret do not match",
     severity: .high,
     why: """
-      A server cannot use the pair. Ingress controllers then show their default certificate, and \
+      A server cannot use the pair. Ingress controllers then serve their default certificate, and \
       clients refuse the connection.
       """,
     fix: """
-      Create the Secret again with the key of this certificate. In tls.crt, the certificate of \
-      the server has to come before those of the CAs.
+      Recreate the Secret with this certificate's key. In tls.crt, the server certificate must \
+      come before the CA certificates.
       """,
     examples: """
       # passes

@@ -14,8 +14,8 @@ extension TLS {
       """,
     fix: """
       Limit access to the API server to known addresses, and remove the file from the repository. \
-      If it was ever pushed, replace the CA of the cluster: renewing the certificate leaves the \
-      old one valid.
+      If it was ever pushed, replace the cluster CA: renewing the certificate leaves the old one \
+      valid.
       """,
     traits: [.leak],
     examples: """
@@ -77,7 +77,7 @@ extension TLS {
         .mitigated(
           by: user.administratorGroup == nil
             ? "it may have few permissions"
-            : isLocal ? "it does not name the address of the cluster" : nil)
+            : isLocal ? "it does not name the cluster's address" : nil)
     }
     return .passes
   }

@@ -71,7 +71,7 @@ extension TLS {
     if isOfProgram(kubeconfig) { return .notApplicable }
     let token = kubeconfig.users.first { $0.token != nil }
     guard let token, let place = token.token else { return .passes }
-    return .fails("contains a token of user \(token.name)", at: place)
+    return .fails("contains a token for user \(token.name)", at: place)
   }
 
   /// Whether a program uses the file: bootstrapping, network plugins, webhooks, agents.

@@ -7,18 +7,18 @@ import YAML
 extension TLS {
   static let noKeysInConfigurations = Rule(
     "tls/no-keys-in-configurations",
-    title: "Configuration files of installers contain no keys in clear text",
-    problem: "Keys of the cluster in a configuration file",
+    title: "Installer configuration files contain no keys in clear text",
+    problem: "Cluster keys in a configuration file",
     severity: .high,
     why: """
-      The configuration of a machine contains CA keys and join tokens. Anyone with a copy of the \
-      file can issue certificates for an administrator or add a node to the cluster.
+      A machine configuration contains CA keys and join tokens. Anyone with a copy of the file can \
+      issue certificates for an administrator or add a node to the cluster.
       """,
     fix: """
       If others could read the file or its history, rotate the CAs, keys and tokens in it. On \
-      Talos, talosctl rotate-ca leaves out the CAs of etcd and the aggregator, and the service \
-      account key. Keep the old encryption key, because stored Secrets need it. Encrypt the new \
-      file with SOPS, or keep it outside the repository.
+      Talos, talosctl rotate-ca leaves out the etcd and aggregator CAs, and the service account \
+      key. Keep the old encryption key, because stored Secrets need it. Encrypt the new file with \
+      SOPS, or keep it outside the repository.
       """,
     traits: [.leak],
     examples: """
@@ -89,7 +89,7 @@ extension TLS {
       !(1...7 * 86400).contains($0["ttl"]?.text.flatMap(GoDuration.seconds) ?? 86400)
     }
     return verdict.advising(
-      "Remove the values from the file. If they are real and others could read them, run kubeadm token delete ID, and delete the Secret kubeadm-certs in kube-system."
+      "Remove the values from the file. If they are real and others could read them, run kubeadm token delete ID, and delete the kubeadm-certs Secret in kube-system."
     ).mitigated(by: neverExpires ? nil : "kubeadm lets them expire by default")
   }
 }

@@ -13,8 +13,9 @@ extension TLS {
       cluster. If somebody applies it, it can replace a valid one.
       """,
     fix: """
-      If a program loads the whole folder, or something outside the repository uses the certificate, \
-      replace it with a valid one. Otherwise, delete it, and its private key if that is there too.
+      If a program loads the whole directory, or something outside the repository uses the \
+      certificate, replace it with a valid one. Otherwise, delete it, and its private key if that \
+      is there too.
       """,
     needs: [.certificates],
     examples: """

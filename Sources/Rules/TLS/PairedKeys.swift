@@ -14,7 +14,7 @@ extension TLS {
       process hides the mistake until its next restart.
       """,
     fix: """
-      Set the flag for the key to the key of the certificate that the component uses.
+      Set the key flag to the key of the certificate that the component uses.
       """,
     needs: [.certificates],
     examples: """

@@ -92,10 +92,10 @@ extension TLS {
     let days = seen.days(since: moment)
     if days < 1 {
       return cluster.dumpTime == nil && cluster.now.days(since: moment) >= 1
-        ? .notAssessed(missing: .other("the present status of the Certificate")) : .passes
+        ? .notAssessed(missing: .other("the Certificate's current status")) : .passes
     }
     return .fails(
-      "is \(counted(days, "day")) late for its renewal, and is valid until \(end.date)",
+      "is \(counted(days, "day")) overdue for renewal, and is valid until \(end.date)",
       at: due.location, fix: lateRenewal
     ).mitigated(by: end.days(since: cluster.now) < 30 ? nil : "at least 30 days are left")
   }

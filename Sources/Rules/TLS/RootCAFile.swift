@@ -4,8 +4,8 @@ import Inventory
 extension TLS {
   static let rootCAFile = Rule(
     "tls/root-ca-file",
-    title: "Pods receive the CA of the API server",
-    problem: "Pods do not receive the CA of the API server",
+    title: "Pods receive the API server's CA",
+    problem: "Pods do not receive the API server's CA",
     severity: .medium,
     why: """
       Without --root-ca-file, pods can get a wrong or empty CA (kube-root-ca.crt), so they cannot \
@@ -14,7 +14,7 @@ extension TLS {
       """,
     fix: Fix(
       """
-      Set --root-ca-file of kube-controller-manager to the CA certificate of the cluster (ca.crt).
+      Set --root-ca-file on kube-controller-manager to the cluster CA certificate (ca.crt).
       """,
       .set("root-ca-file")),
     aliases: ["CIS 1.3.5", "C-0148", "KCV-0037", "CKV_K8S_111", "controller_service_account_ca"],

@@ -17,8 +17,8 @@ extension TLS {
       """
       Create a separate CA for the front proxy, and issue a client certificate from it, with a \
       common name that --requestheader-allowed-names lists. Put it in new files, because other \
-      flags may name the present ones. Then set --proxy-client-cert-file, \
-      --proxy-client-key-file and --requestheader-client-ca-file together.
+      flags may name the existing ones. Then set --proxy-client-cert-file, --proxy-client-key-file \
+      and --requestheader-client-ca-file together.
       """,
       .set("requestheader-client-ca-file"), .set("proxy-client-cert-file"),
       .set("proxy-client-key-file")),

@@ -15,8 +15,8 @@ extension TLS {
       round. This often shows only when the process restarts.
       """,
     fix: """
-      First check that the flag of the peer names the right CA file. If it does, restore that \
-      file or issue a new certificate from this CA.
+      First check that the peer's flag names the right CA file. If it does, restore that file or \
+      issue a new certificate from this CA.
       """,
     needs: [.certificates],
     examples: """
@@ -51,7 +51,7 @@ extension TLS {
     let certificate = leaf.use.certificate
     if case .forged(let issuer) = cluster.trust.issuance(of: certificate) {
       return .fails(
-        "names \(certificate.issuer) as its issuer, but is signed with another key",
+        "names \(certificate.issuer) as its issuer, but is signed with a different key",
         related: [Related("CA certificate", at: issuer.location)])
     }
     if leaf.verifiers.isEmpty { return .notApplicable }

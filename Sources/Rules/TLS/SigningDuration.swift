@@ -10,12 +10,12 @@ extension TLS {
     severity: .medium,
     why: """
       A stolen certificate works until it expires, because Kubernetes does not check revocation \
-      lists. A certificate that is valid for less than an hour expires during a short outage of \
-      the control plane, before the kubelet can renew it.
+      lists. A certificate that is valid for less than an hour expires during a short control \
+      plane outage, before the kubelet can renew it.
       """,
     fix: Fix(
       """
-      Set --cluster-signing-duration of kube-controller-manager to 8760h (one year) or less, but \
+      Set --cluster-signing-duration on kube-controller-manager to 8760h (one year) or less, but \
       to at least 1h.
       """,
       .set("cluster-signing-duration", to: "8760h")),

@@ -9,9 +9,8 @@ extension TLS {
     problem: "Insecure cipher suites are allowed",
     severity: .medium,
     why: """
-      Without forward secrecy, an attacker who steals the key of a server can decrypt recorded \
-      traffic; RC4 and 3DES are broken altogether. Insecure suites usually come from lists in old \
-      guides.
+      Without forward secrecy, an attacker who steals a server's key can decrypt recorded traffic; \
+      RC4 and 3DES are broken altogether. Insecure suites usually come from lists in old guides.
       """,
     fix: Fix(
       """

@@ -8,9 +8,9 @@ extension TLS {
     problem: "Certificate has a weak signature",
     severity: .high,
     why: """
-      Go rejects certificates that are signed with MD5 or SHA-1 (since Go 1.18), so the components \
-      and clients of Kubernetes cannot connect. An attacker can transfer such a signature to a \
-      forged certificate.
+      Go rejects certificates that are signed with MD5 or SHA-1 (since Go 1.18), so Kubernetes \
+      components and clients cannot connect. An attacker can transfer such a signature to a forged \
+      certificate.
       """,
     fix: "Issue a new certificate that is signed with SHA-256.",
     needs: [.certificates],

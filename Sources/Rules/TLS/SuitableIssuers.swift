@@ -6,12 +6,12 @@ import YAML
 extension TLS {
   static let suitableIssuers = Rule(
     "tls/suitable-issuers",
-    title: "Issuers can give the certificates that are asked of them",
-    problem: "Issuer cannot give a usable certificate",
+    title: "Issuers can issue the requested certificates",
+    problem: "Issuer cannot issue a usable certificate",
     severity: .high,
     why: """
       cert-manager accepts the object and reports the failure only in events. Clients then get \
-      the default certificate of the ingress controller, or one that they do not trust.
+      the ingress controller's default certificate, or one that they do not trust.
       """,
     fix: """
       Correct the name and the kind of the issuer: a ClusterIssuer needs kind: ClusterIssuer, or \
@@ -189,16 +189,16 @@ extension TLS {
         && own.allSatisfy { $0["dns01"].given == nil }
     }) {
       return .fails(
-        "asks for a wildcard, but \(name) has no dns01 solver for it", at: wildcard.location,
+        "requests a wildcard, but \(name) has no dns01 solver for it", at: wildcard.location,
         fix: "Add a dns01 solver to the issuer, or list the names one by one.")
     }
     if let name = use.names.first(where: { name in
       !solvers.isEmpty && !solvers.contains { maySolve(name, with: $0["selector"]) }
     }) {
       return .fails(
-        "asks for \(name.text ?? ""), which no solver of \(use.issuer.text ?? "") selects",
+        "requests \(name.text ?? ""), which no solver of \(use.issuer.text ?? "") selects",
         at: name.location, related: [Related("the issuer", at: issuers[0].location)],
-        fix: "Add the zone to dnsZones of a solver whose credentials can change that zone.")
+        fix: "Add the zone to the dnsZones of a solver whose credentials can change that zone.")
     }
     let servers = issuers.map { $0.spec["acme"]["server"]?.text ?? "" }
     if servers.allSatisfy({ $0.holds("letsencrypt.org") }),
@@ -217,7 +217,7 @@ extension TLS {
       cluster.isWhole || name.holds("prod"), !use.title.holds("stag"), !use.title.holds("test")
     {
       return .fails(
-        "uses the staging server of Let's Encrypt, which no client trusts", at: use.issuer.location,
+        "uses the Let's Encrypt staging server, which no client trusts", at: use.issuer.location,
         related: [Related("the issuer", at: issuers[0].location)],
         fix: "Use an issuer with the server https://acme-v02.api.letsencrypt.org/directory.")
     }

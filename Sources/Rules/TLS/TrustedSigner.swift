@@ -4,7 +4,7 @@ import Inventory
 extension TLS {
   static let trustedSigner = Rule(
     "tls/trusted-signer",
-    title: "The controller manager signs client certificates with the CA for clients",
+    title: "The controller manager signs client certificates with the client CA",
     problem: "Kubelets cannot renew their certificates",
     severity: .high,
     why: """
@@ -13,11 +13,10 @@ extension TLS {
       renewal.
       """,
     fix: """
-      Set --cluster-signing-cert-file and --cluster-signing-key-file to the CA of the cluster, \
-      which is in --client-ca-file of the API server. If \
-      --cluster-signing-kubelet-client-cert-file is set, change it and its key file instead: the \
-      two kinds of flags cannot be combined. Join nodes again that have already renewed their \
-      certificate.
+      Set --cluster-signing-cert-file and --cluster-signing-key-file to the cluster CA, which is \
+      in the API server's --client-ca-file. If --cluster-signing-kubelet-client-cert-file is set, \
+      change it and its key file instead: the two kinds of flags cannot be combined. Rejoin any \
+      nodes that have already renewed their certificate.
       """,
     needs: [.controllerManager],
     examples: """
@@ -47,7 +46,7 @@ extension TLS {
       return .notApplicable
     }
     return .fails(
-      "signs with the CA of the front proxy, not with that for clients", at: signer.location)
+      "signs with the front proxy CA, not the client CA", at: signer.location)
   }
 
   /// Since 1.19, there is no default (`cmd/kube-controller-manager/app/certificates.go`).
@@ -64,9 +63,9 @@ extension TLS {
       "has no CA to sign with, so kubelets that rotate their certificates get no new ones",
       fix: Fix(
         """
-        If the key of the CA is kept outside on purpose, check that something else signs the requests \
-        of kubelets, and waive the finding. Otherwise, set \(flag)-cert-file and \(flag)-key-file to \
-        the CA in --client-ca-file of the API server.
+        If the CA key is kept elsewhere on purpose, check that something else signs the kubelets' \
+        requests, and waive the finding. Otherwise, set \(flag)-cert-file and \(flag)-key-file to \
+        the CA in the API server's --client-ca-file.
         """)
     ).mitigated(by: "another program may sign them")
   }

@@ -12,9 +12,9 @@ extension TLS {
       credentials and can forge the responses.
       """,
     fix: """
-      Remove insecure-skip-tls-verify, and set certificate-authority-data to the base64-encoded CA \
-      certificate of the cluster. If the certificate of the API server lacks the address in \
-      server, also set tls-server-name to a name that it has.
+      Remove insecure-skip-tls-verify, and set certificate-authority-data to the base64-encoded \
+      cluster CA certificate. If the API server certificate lacks the address in server, also set \
+      tls-server-name to a name that it contains.
       """,
     needs: [.kubeconfigs],
     examples: """

@@ -16,7 +16,7 @@ extension TLS {
       Run an approver such as kubelet-csr-approver (by default, it needs node names in DNS). Set \
       serverTLSBootstrap: true in the kubelet configuration on one node, restart the kubelet, and \
       check that kubectl logs works there. Then set it on the others, and for new nodes (kubeadm: \
-      the ConfigMap kubelet-config). Only then set --kubelet-certificate-authority to the CA that \
+      the kubelet-config ConfigMap). Only then set --kubelet-certificate-authority to the CA that \
       signs these certificates, usually ca.crt; otherwise kubectl logs and exec fail.
       """,
       .set("kubelet-certificate-authority")),
@@ -44,7 +44,7 @@ extension TLS {
   private static let fixWithKops: Fix = """
     Set spec.kubeAPIServer.kubeletCertificateAuthority: /srv/kubernetes/ca.crt in the Cluster \
     (kops edit cluster). Then run kops update cluster --yes and kops rolling-update cluster --yes. \
-    The kubelets of kops already have certificates from this CA.
+    With kops, kubelets already have certificates from this CA.
     """
 
   /// talos internal/app/machined/pkg/controllers/k8s/control_plane_static_pod.go: the CA is in the

@@ -7,17 +7,17 @@ import YAML
 extension TLS {
   static let verifiedNodeMetrics = Rule(
     "tls/verified-node-metrics",
-    title: "metrics-server verifies the certificates of kubelets",
+    title: "metrics-server verifies kubelet certificates",
     problem: "metrics-server does not verify kubelets",
     severity: .low,
     why: """
-      With --kubelet-insecure-tls, metrics-server sends its token to whoever answers at the address of a \
-      node, and autoscalers act on whatever that program reports.
+      With --kubelet-insecure-tls, metrics-server sends its token to whoever answers at a node's \
+      address, and autoscalers act on whatever that program reports.
       """,
     fix: """
-      First give the kubelets serving certificates of the cluster's CA (serverTLSBootstrap: true, with \
-      something that approves their requests). Then remove the flag. Without such certificates, metrics \
-      and autoscaling stop.
+      First give the kubelets serving certificates from the cluster CA (serverTLSBootstrap: true, \
+      with something that approves their requests). Then remove the flag. Without such \
+      certificates, metrics and autoscaling stop.
       """,
     examples: """
       # fails

@@ -6,12 +6,12 @@ import YAML
 extension TLS {
   static let verifyingClients = Rule(
     "tls/verifying-clients",
-    title: "No environment variable turns off the verification of certificates",
+    title: "No environment variable turns off certificate verification",
     problem: "Certificate verification is turned off",
     severity: .medium,
     why: """
       A client that accepts any certificate sends its credentials to anyone who can redirect its \
-      connections, and trusts the answers.
+      connections, and trusts the responses.
       """,
     fix: """
       Check that the certificate of each server is valid for the name that the client uses. If it is from a \

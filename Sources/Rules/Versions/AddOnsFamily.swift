@@ -122,7 +122,7 @@ struct AddOn: Sendable {
     // kubernetes-sigs/nfs-subdir-external-provisioner issue 25.
     AddOn(
       name: "nfs-client-provisioner", images: ["nfs-client-provisioner"],
-      works: Version(major: 4, minor: 0), since: 20, need: "the field selfLink",
+      works: Version(major: 4, minor: 0), since: 20, need: "the selfLink field",
       successor: "nfs-subdir-external-provisioner 4.0"),
   ]
 }

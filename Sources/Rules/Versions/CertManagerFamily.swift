@@ -15,9 +15,9 @@ enum CertManagerFields {
     case "Issuer", "ClusterIssuer":
       let acme = object.spec["acme"]
       let old = ["http01", "dns01"].filter { acme?[$0] != nil }.map { "acme.\($0)" }
-      return old.isEmpty ? [] : ["move \(old.joined(separator: " and ")) to the list acme.solvers"]
+      return old.isEmpty ? [] : ["move \(old.joined(separator: " and ")) to the acme.solvers list"]
     case "Certificate":
-      let moved = object.spec["acme"] == nil ? [] : ["move acme to the solvers of the issuer"]
+      let moved = object.spec["acme"] == nil ? [] : ["move acme to the issuer's solvers"]
       return moved + renamed(certificate, in: object)
     case "CertificateRequest": return renamed([("csr", "request")], in: object)
     default: return []

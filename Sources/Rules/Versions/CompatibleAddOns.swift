@@ -7,7 +7,7 @@ import YAML
 extension Versions {
   static let compatibleAddOns = Rule(
     "versions/compatible-add-ons",
-    title: "Add-ons work with the version of the cluster",
+    title: "Add-ons work with the cluster version",
     problem: "Add-on is too old for Kubernetes",
     severity: .high,
     why: """
@@ -111,7 +111,7 @@ extension Versions {
         CVE-2025-1974 is fixed in 1.11.5 and 1.12.1. Then plan its replacement: \(addOn.name) was \
         retired in March 2026 and gets no more fixes.
         """
-        : "Upgrade to \(better) or later, in a release that supports the version of the cluster. Read its upgrade notes first, and take its roles from that release too."
+        : "Upgrade to \(better) or later, in a release that supports the cluster version. Read its upgrade notes first, and take its roles from that release too."
     )
   }
 

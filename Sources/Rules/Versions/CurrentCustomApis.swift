@@ -7,7 +7,7 @@ extension Versions {
   static let currentCustomApis = Rule(
     "versions/current-custom-apis",
     title: "Custom resources use API versions that are still served",
-    problem: "Version of the custom resource was removed",
+    problem: "Custom resource version was removed",
     severity: .medium,
     why: """
       The API server rejects a custom resource in a version that the installed extension no longer \
@@ -198,7 +198,7 @@ struct CustomEnds {
       isSameKind: false)
   ]
   private static let mixer = [
-    CustomEnds(since: "Istio 1.8", replacement: "an extension of Envoy", isSameKind: false)
+    CustomEnds(since: "Istio 1.8", replacement: "an Envoy extension", isSameKind: false)
   ]
 
   /// kubernetes-sigs/gateway-api `config/crd` of both channels, `CHANGELOG/0.x-CHANGELOG.md` (0.6,

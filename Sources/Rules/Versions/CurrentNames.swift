@@ -94,7 +94,7 @@ extension Versions {
     guard let first = found.first else { return .passes }
     if first.new == "spec.ingressClassName", object.spec["ingressClassName"].given != nil {
       return .fails(
-        "has \(first.old) beside \(first.new)", at: first.location,
+        "has \(first.old) alongside \(first.new)", at: first.location,
         fix: "Remove the annotation, if your ingress controller reads the field and both name it.")
     }
     return .fails(

@@ -53,7 +53,7 @@ extension Versions {
         !isReplaced(entry.key, by: field, in: template)
       else { continue }
       let message =
-        "has the annotation \(entry.key), which has no effect since Kubernetes 1.\(end); "
+        "has the annotation \(entry.key), which has had no effect since Kubernetes 1.\(end); "
         + "use \(field)"
       found.append((message, entry.value.location))
     }

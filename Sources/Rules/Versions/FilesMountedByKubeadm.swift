@@ -11,14 +11,13 @@ extension Versions {
     problem: "File is not mounted into the API server",
     severity: .high,
     why: """
-      kubeadm mounts only the directories with certificates into the pod of the API server. If a flag \
+      kubeadm mounts only the directories with certificates into the API server pod. If a flag \
       names a file elsewhere, the API server does not start after kubeadm init, join or upgrade.
       """,
     fix: """
       Add the file (pathType: File), or a directory with only such files, to \
-      apiServer.extraVolumes, with name, hostPath and mountPath. The directory of the audit log \
-      must be writable. For a running cluster, also add it in the ConfigMap kubeadm-config of \
-      kube-system.
+      apiServer.extraVolumes, with name, hostPath and mountPath. The audit log directory must be \
+      writable. For a running cluster, also add it to the kubeadm-config ConfigMap in kube-system.
       """,
     examples: """
       # fails
@@ -97,7 +96,7 @@ extension Versions {
         !mounted.contains(where: ($0.value.text ?? "").isInside)
       })
     else { return .passes }
-    if cluster.hasKubeadmPatches { return .notAssessed(missing: .other("the patches of kubeadm")) }
+    if cluster.hasKubeadmPatches { return .notAssessed(missing: .other("the kubeadm patches")) }
     return .fails(
       "sets --\(flag) to \(value.text ?? ""), but that path is not mounted into the API server's pod",
       at: value.location

@@ -6,7 +6,7 @@ import YAML
 extension Versions {
   static let fixedRemoteBases = Rule(
     "versions/fixed-remote-bases",
-    title: "Remote resources of kustomizations name a tag or commit",
+    title: "Remote resources in kustomizations name a tag or commit",
     problem: "Remote resource follows a branch",
     severity: .medium,
     why: """
@@ -14,8 +14,8 @@ extension Versions {
       version or a moved file, reaches the cluster or stops the build without a commit of yours.
       """,
     fix: """
-      Find the version that runs now, and name its tag or commit: in ?ref= for a repository, or in place \
-      of the branch in the URL of a file. An older version would downgrade it.
+      Find the version that is running, and name its tag or commit: in ?ref= for a repository, or \
+      in place of the branch in the URL of a file. An older version would downgrade it.
       """,
     traits: [.severalInOneFile],
     examples: """

@@ -8,8 +8,8 @@ extension Versions {
   static let flagsKeptByKubeadm = Rule(
     "versions/flags-kept-by-kubeadm",
     title:
-      "Encryption, authentication and audit flags of the API server are in kubeadm's configuration",
-    problem: "kubeadm upgrade will remove flags of the API server",
+      "The API server's encryption, authentication and audit flags are in kubeadm's configuration",
+    problem: "kubeadm upgrade will remove API server flags",
     severity: .high,
     why: """
       kubeadm upgrade regenerates the static pod manifests from the ClusterConfiguration, and \
@@ -17,9 +17,9 @@ extension Versions {
       Secrets; without those for authentication, users cannot log in.
       """,
     fix: """
-      Add the flags to apiServer.extraArgs and their files to apiServer.extraVolumes, in the ConfigMap \
-      kubeadm-config of kube-system. Check the result with kubeadm upgrade diff. If you keep them in \
-      patches, pass --patches to every upgrade.
+      Add the flags to apiServer.extraArgs and their files to apiServer.extraVolumes, in the \
+      kubeadm-config ConfigMap in kube-system. Check the result with kubeadm upgrade diff. If you \
+      keep them in patches, pass --patches to every upgrade.
       """,
     examples: """
       # fails
@@ -106,15 +106,15 @@ extension Versions {
     }
     let lost = vitalFlags.filter { serverLosing($0) != nil }
     guard let first = lost.first, let server = serverLosing(first) else { return .passes }
-    if cluster.hasKubeadmPatches { return .notAssessed(missing: .other("the patches of kubeadm")) }
-    let mitigation = first.hasPrefix("audit-") ? "it is only about the audit log" : nil
+    if cluster.hasKubeadmPatches { return .notAssessed(missing: .other("the kubeadm patches")) }
+    let mitigation = first.hasPrefix("audit-") ? "it only affects the audit log" : nil
     if let other = kept.first(where: { $0.flag == first }) {
       return .fails(
-        "has another value for --\(first) than \(server.host), so the next kubeadm upgrade changes it",
+        "has a different value for --\(first) than \(server.host), so the next kubeadm upgrade changes it",
         at: server[first].location,
         related: [Related("the value in the ClusterConfiguration", at: other.value.location)],
         fix:
-          "Decide which value is right, and use it both in the manifests and in the ConfigMap kubeadm-config of kube-system."
+          "Decide which value is right, and use it both in the manifests and in the kubeadm-config ConfigMap in kube-system."
       ).mitigated(by: mitigation)
     }
     return .fails(

@@ -12,12 +12,12 @@ extension Versions {
     severity: .high,
     why: """
       Kubernetes 1.24 removes the label node-role.kubernetes.io/master from nodes, and 1.25 the \
-      taint of the same name. A selector that names it then matches no node: network plug-ins lose \
+      taint of the same name. A selector that names it then matches no node: network plugins lose \
       their routes, and pods stay Pending.
       """,
     fix: """
-      Use node-role.kubernetes.io/control-plane instead. Nodes of Kubernetes 1.20 and later have \
-      this label already; add the new toleration beside the old one.
+      Use node-role.kubernetes.io/control-plane instead. Nodes on Kubernetes 1.20 and later \
+      already have this label; add the new toleration alongside the old one.
       """,
     examples: """
       -- Node cp-1 --

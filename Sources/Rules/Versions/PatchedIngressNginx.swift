@@ -12,7 +12,8 @@ extension Versions {
     severity: .critical,
     why: """
       The admission webhook of older releases runs code that any pod can send to it, without a login. \
-      The controller can read all Secrets of the cluster, so this usually means control of the cluster.
+      The controller can read all Secrets in the cluster, so this usually means control of the \
+      cluster.
       """,
     fix: """
       Upgrade to the latest release (the fix is in 1.11.5 and 1.12.1), then plan a replacement: \
@@ -141,7 +142,7 @@ extension Versions {
       || version.minor == 11 && version >= Version(major: 1, minor: 11, patch: 5)
     if isFixed || !controller.value.hasWebhook { return .passes }
     return .fails(
-      "runs ingress-nginx \(version), whose admission webhook lets any pod run code in it (CVE-2025-1974)",
+      "\(controller.runs("ingress-nginx", version)), whose admission webhook lets any pod run code in it (CVE-2025-1974)",
       at: controller.place, fix: controller.apiObject?.isChartRelease == true ? fixForCharts : nil
     ).mitigated(by: controller.value.isCustom ? "a custom build may have the patch" : nil)
       .mitigated(

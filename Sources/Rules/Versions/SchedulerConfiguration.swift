@@ -15,9 +15,9 @@ extension Versions {
       Pending. Kubernetes 1.28 and 1.29 removed the beta versions.
       """,
     fix: """
-      Change the configuration to kubescheduler.config.k8s.io/v1, and remove the plugin \
-      SelectorSpread, which PodTopologySpread replaces. On Kubernetes 1.23 and 1.24, use v1beta3 \
-      instead, and on 1.19 to 1.22, v1beta1.
+      Change the configuration to kubescheduler.config.k8s.io/v1, and remove the SelectorSpread \
+      plugin, which PodTopologySpread replaces. On Kubernetes 1.23 and 1.24, use v1beta3 instead, \
+      and on 1.19 to 1.22, v1beta1.
       """,
     examples: """
       # passes
@@ -67,7 +67,7 @@ extension Versions {
     }
     if document.apiVersion == "kubescheduler.config.k8s.io/v1", minor < 25 {
       return .fails(
-        "uses \(document.apiVersion), which exists only since Kubernetes 1.25", at: place)
+        "uses \(document.apiVersion), which was introduced in Kubernetes 1.25", at: place)
     }
     return .passes
   }

@@ -172,7 +172,7 @@ extension Versions {
     let distance = abs(minors(part.version, over: kubelet.version))
     guard distance > min(allowance(part), allowance(kubelet)) else { return nil }
     return .fails(
-      "runs \(part.version), \(distance) minor versions apart from "
+      "runs \(part.version), \(distance) minor versions away from "
         + "\(part.isKubelet ? "another" : "the") kubelet (\(kubelet.version))",
       related: [Related("kubelet", at: kubelet.location)])
   }

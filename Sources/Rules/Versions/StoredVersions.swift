@@ -10,11 +10,11 @@ extension Versions {
     severity: .high,
     why: """
       The API server cannot read objects that etcd stores in a version that the definition no \
-      longer has. It also rejects a change of the definition that drops a stored version.
+      longer has. It also rejects a change to the definition that drops a stored version.
       """,
     fix: """
-      Add the missing version to spec.versions again, with served: false. Write all objects again \
-      in the storage version, and only then remove the old one from status.storedVersions and \
+      Add the missing version to spec.versions again, with served: false. Rewrite all objects in \
+      the storage version, and only then remove the old one from status.storedVersions and \
       spec.versions.
       """,
     aliases: ["observability-crd-status", "operator-crd-versioning", "operator-crd-*"],

@@ -197,8 +197,7 @@ extension Versions {
   private static let withTalos: Fix = """
     Upgrade Kubernetes one minor version at a time with talosctl upgrade-k8s. Before each step, \
     fix the findings of versions/next-apis and versions/starts-after-upgrade, and check the \
-    support matrix of Talos: if your release does not support the next version, upgrade Talos \
-    first.
+    Talos support matrix: if your release does not support the next version, upgrade Talos first.
     """
 }
 

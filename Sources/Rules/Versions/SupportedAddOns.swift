@@ -16,8 +16,8 @@ extension Versions {
       Kubernetes. The longer you wait, the more releases you have to upgrade through.
       """,
     fix: """
-      Upgrade to a supported release. Read the upgrade notes of each minor version between, because \
-      many add-ons must not skip one.
+      Upgrade to a supported release. Read the upgrade notes of each minor version in between, \
+      because many add-ons must not skip one.
       """,
     examples: """
       # fails
@@ -119,7 +119,7 @@ extension Versions {
     let time = "\(isOlder ? "before" : "in") \(end.prefix(7))"
     let ended = ends.last { Timestamp($0.end).map { $0 < cluster.now } ?? false }?.release
     return .fails(
-      "runs \(addOn.name) \(version), which reached end of life \(time)",
+      "\(use.runs(addOn.name, version)), which reached end of life \(time)",
       at: use.place,
       fix: Fix(
         "Upgrade \(addOn.name) to a release newer than \(ended ?? version.release.description); if that needs a newer Kubernetes, upgrade the two alternately. Read the upgrade notes of each minor version "

@@ -15,9 +15,9 @@ extension Versions {
       in-tree volume plugins, and not all of them have a CSI driver that takes over.
       """,
     fix: """
-      Install the CSI driver of the storage, and create a new StorageClass for it. New pods cannot \
-      mount the old volumes, so define CSI volumes for the same storage, or copy the data outside \
-      Kubernetes. The fields of a StorageClass or PersistentVolume cannot be changed.
+      Install the CSI driver for the storage, and create a new StorageClass for it. New pods \
+      cannot mount the old volumes, so define CSI volumes for the same storage, or copy the data \
+      outside Kubernetes. The fields of a StorageClass or PersistentVolume cannot be changed.
       """,
     examples: """
       # passes

@@ -9,12 +9,12 @@ extension Versions {
     severity: .critical,
     why: """
       A component does not start if a flag or a field of its configuration file has an invalid \
-      value, or if two settings exclude each other. A running process hides the mistake until its \
-      next restart.
+      value, or if two settings conflict. A running process hides the mistake until its next \
+      restart.
       """,
     fix: """
-      Correct the value, or add the setting if it is missing. If two settings exclude each other, \
-      keep one of them.
+      Correct the value, or add the setting if it is missing. If two settings conflict, keep one \
+      of them.
       """,
     examples: """
       # passes

@@ -1,3 +1,4 @@
+import Flags
 import Inventory
 import Kubernetes
 import Text
@@ -11,6 +12,12 @@ struct Versioned<Value: Sendable>: Subject {
   /// Where the version is set.
   var place: Location?
   let value: Value
+  var isRemote = false
+
+  /// The start of a message. The title of a remote one already has the name.
+  func runs(_ name: String, _ version: Version) -> String {
+    isRemote ? "installs version \(version)" : "runs \(name) \(version)"
+  }
 }
 
 extension Versioned {
@@ -23,6 +30,6 @@ extension Versioned {
   /// For the manifests of a project that a kustomization or a script takes from a URL.
   init(remote name: String, at location: Location, _ value: Value) {
     let source = location.path.hasSuffix(".sh") ? "script" : "remote base"
-    self.init(title: "the \(source) for \(name)", location: location, value: value)
+    self.init(title: "the \(source) for \(name)", location: location, value: value, isRemote: true)
   }
 }

@@ -11,7 +11,7 @@ extension Workloads {
     severity: .high,
     why: """
       A container that fails its readiness probe gets no requests, and one that fails its liveness \
-      probe is restarted again and again.
+      probe is restarted repeatedly.
       """,
     fix: """
       Check whether the port serves HTTP or HTTPS, and use that scheme in all its probes. The \
@@ -50,8 +50,8 @@ extension Workloads {
       return .fails(
         "only sleeps, so nothing answers its probes", at: command.location,
         fix: """
-          Remove the command and any args that belong to it, so that the program of the image \
-          runs. To debug a pod, use kubectl debug.
+          Remove the command and any args that belong to it, so that the image's own command runs. \
+          To debug a pod, use kubectl debug.
           """)
     }
     let requests = probes.compactMap { $0.node["httpGet"].given }

@@ -10,10 +10,10 @@ extension Workloads {
     problem: "No request for the scaled resource",
     severity: .high,
     why: """
-      The autoscaler cannot compute utilization when a container of the pods has no request, so it \
+      The autoscaler cannot compute utilization when a container in the pods has no request, so it \
       does not scale on that metric. It reports FailedGetResourceMetric.
       """,
-    fix: "Set resources.requests for each scaled resource in every container of the pods.",
+    fix: "Set resources.requests for each scaled resource in every container in the pods.",
     aliases: ["WRK010"],
     examples: """
       -- HorizontalPodAutoscaler ↓web --
@@ -96,7 +96,7 @@ extension Workloads {
         "scales on \(name) utilization, but \(bare.named) \(have) no \(name) request",
         related: bare.map { Related("container \($0.name)", at: $0.location) },
         fix: Set(resources.map(\.resource)) == ["cpu", "memory"]
-          ? "Set resources.requests for CPU and memory in every container of the pods." : nil
+          ? "Set resources.requests for CPU and memory in every container in the pods." : nil
       ).mitigated(
         by: cluster.inputs.isAutopilot
           ? "GKE Autopilot sets a default request"

@@ -16,7 +16,7 @@ extension Workloads {
     fix: Fix(
       """
       Set minReplicas to 2 or more, and keep maxReplicas above it. First check that the application \
-      can run more than once at the same time.
+      can run as multiple instances.
       """, .write("spec.minReplicas", as: "2")),
     aliases: [
       "horizontalpodautoscaler-replicas", "hpa-minimum-three-replicas", "hpaMinAvailability",
@@ -156,7 +156,7 @@ extension Workloads {
       fix: Fix(
         """
         Set minReplicaCount to 2 or more, and keep maxReplicaCount above it. First check that the \
-        application can run more than once at the same time.
+        application can run as multiple instances.
         """, .write("spec.minReplicaCount", as: "2")))
   }
 }

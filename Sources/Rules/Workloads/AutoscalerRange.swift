@@ -12,7 +12,7 @@ extension Workloads {
       An autoscaler whose minReplicas equals maxReplicas never changes the number of pods.
       """,
     fix: """
-      Set the maximum higher than the minimum. Or set spec.replicas of the workload to this number, \
+      Set the maximum higher than the minimum. Or set the workload's spec.replicas to this number, \
       and then delete the autoscaler.
       """,
     aliases: ["hpaMaxAvailability"],
@@ -58,7 +58,7 @@ extension Workloads {
       return .fails(
         "cannot scale: \(lower) and \(upper) are both \(most)", at: written.location,
         fix: most == 1
-          ? "If the application can run more than once, raise both numbers, and keep the maximum above the minimum. Otherwise, delete the autoscaler."
+          ? "If the application can run as multiple instances, raise both numbers, and keep the maximum above the minimum. Otherwise, delete the autoscaler."
           : nil)
     }
     // objects/accepted-policies reports a HorizontalPodAutoscaler that the API server rejects.

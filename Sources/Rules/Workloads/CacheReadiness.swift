@@ -9,7 +9,7 @@ extension Workloads {
     severity: .medium,
     why: """
       Without a readiness probe, clients try a cache that does not answer yet and wait for a timeout. \
-      A rollout also goes on while the new pods do not work.
+      A rollout also continues while the new pods do not work.
       """,
     fix: """
       Add a readinessProbe that fails while the cache does not answer, such as tcpSocket with its port.

@@ -54,8 +54,8 @@ extension Workloads {
   private static func fix(forPod pod: Workload, in cluster: Cluster) -> Fix? {
     if pod.template.takesHostPorts || pod.hasPersistentVolumes {
       return """
-        Run it as a Deployment with the strategy Recreate, because a second pod may not get its volume \
-        or host port. Delete the old Pod first. If it runs to completion, use a Job.
+        Run it as a Deployment with the Recreate strategy, because a second pod may not get its \
+        volume or host port. Delete the old Pod first. If it runs to completion, use a Job.
         """
     }
     return cluster.traffic.isServed(pod)

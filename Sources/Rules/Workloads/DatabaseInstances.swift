@@ -168,10 +168,12 @@ extension Workloads {
       if count > 1 { return .passes }
       if isMeantToBeAlone(instances) { return .notApplicable }
     }
+    let hasNoBudget = database.spec["enablePDB"]?.bool == false
     let isMySQL = isMOCO || database.kind == "InnoDBCluster"
     return alone(
       database, of: isMariaDB ? "MariaDB" : isMySQL ? "MySQL" : "PostgreSQL", at: instances,
-      fix: isMariaDB ? fixForMariaDB : isMySQL ? fixForMySQL : nil, cluster)
+      fix: isMariaDB ? fixForMariaDB : isMySQL ? fixForMySQL : hasNoBudget ? fixWithoutBudget : nil,
+      cluster)
   }
 
   private static func alone(
@@ -182,7 +184,7 @@ extension Workloads {
       by: cluster.traffic.sideRole(ofDatabase: database)?.reason ?? cluster.limitOfOneNode)
   }
 
-  /// arangodb.github.io/kube-arangodb, "ArangoDeployment V1": `spec.mode` cannot be changed.
+  /// `ResetImmutableFields` in kube-arangodb's `deployment_spec.go` undoes a change of `spec.mode`.
   private static func instances(ofArangoDB database: Object, _ cluster: Cluster) -> Verdict {
     let mode = database.spec["mode"]
     // In a cluster, each collection has a replication factor of its own.
@@ -205,6 +207,11 @@ extension Workloads {
         }
       }
   }
+
+  private static let fixWithoutBudget: Fix = """
+    Run at least two instances. The standby needs a volume of the same size on another node. Once \
+    it has caught up, remove enablePDB: false, so that a drain waits for a switchover.
+    """
 
   private static let fixForMySQL: Fix = """
     Run three instances on different nodes; two cannot fail over. The operator copies the data to \

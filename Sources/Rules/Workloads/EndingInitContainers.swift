@@ -5,8 +5,8 @@ import YAML
 extension Workloads {
   static let endingInitContainers = Rule(
     "workloads/ending-init-containers",
-    title: "Init containers come to an end",
-    problem: "Init container never ends",
+    title: "Init containers run to completion",
+    problem: "Init container never exits",
     severity: .high,
     why: """
       The other containers start only after every init container has exited, unless it is a \

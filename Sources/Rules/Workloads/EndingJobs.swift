@@ -6,17 +6,17 @@ import YAML
 extension Workloads {
   static let endingJobs = Rule(
     "workloads/ending-jobs",
-    title: "All containers of a Job come to an end",
+    title: "All containers in a Job run to completion",
     problem: "Job never completes",
     severity: .high,
     why: """
-      A Job is complete only when all of its containers have exited. With a proxy beside it, the \
-      pod runs on, and later runs of a CronJob pile up or are skipped.
+      A Job is complete only when all of its containers have exited. With a proxy alongside, the \
+      pod keeps running, and later runs of a CronJob pile up or are skipped.
       """,
     fix: """
       Move the container to initContainers with restartPolicy: Always (Kubernetes 1.29 and later). \
       The containers of an existing Job cannot change, so delete the Jobs that hang. A Job that is \
-      created again repeats its work.
+      recreated repeats its work.
       """,
     needs: [.manifests],
     examples: """

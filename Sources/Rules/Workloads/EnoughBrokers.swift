@@ -10,12 +10,12 @@ extension Workloads {
     problem: "Replication factor exceeds the number of brokers",
     severity: .high,
     why: """
-      Each replica of a partition needs its own broker. Strimzi refuses a Kafka with a higher replication \
-      factor, and cannot create such a topic.
+      Each replica of a partition needs its own broker. Strimzi rejects a Kafka with a higher \
+      replication factor, and cannot create such a topic.
       """,
     fix: """
       Add brokers until there are as many as the replication factor; with node pools, in a pool \
-      that has only the role broker. A lower factor works too, but survives fewer failures.
+      that has only the broker role. A lower factor works too, but survives fewer failures.
       """,
     examples: """
       -- brokers.yaml --

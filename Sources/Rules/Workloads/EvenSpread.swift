@@ -10,8 +10,8 @@ extension Workloads {
     problem: "Topology spread constraint does not work",
     severity: .medium,
     why: """
-      A spread constraint does nothing if its labelSelector does not match the pods of the \
-      workload. With DoNotSchedule and a topologyKey that no node has as a label, no pod starts.
+      A spread constraint does nothing if its labelSelector does not match the workload's pods. \
+      With DoNotSchedule and a topologyKey that no node has as a label, no pod starts.
       """,
     fix: """
       Set topologyKey to kubernetes.io/hostname or topology.kubernetes.io/zone, and labelSelector \

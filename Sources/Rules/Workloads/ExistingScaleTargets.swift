@@ -15,8 +15,8 @@ extension Workloads {
       """,
     fix: """
       First check minReplicas and maxReplicas, because they apply at once. Then correct \
-      apiVersion, kind and name in scaleTargetRef. The target must be in the namespace of the \
-      autoscaler. If it cannot be scaled, delete the autoscaler.
+      apiVersion, kind and name in scaleTargetRef. The target must be in the autoscaler's \
+      namespace. If it cannot be scaled, delete the autoscaler.
       """,
     aliases: [
       "horizontalpodautoscaler-has-target", "dangling-horizontalpodautoscaler", "POP-600",

@@ -7,7 +7,7 @@ import YAML
 extension Workloads {
   static let existingSchedulers = Rule(
     "workloads/existing-schedulers",
-    title: "Pods name a scheduler that runs",
+    title: "Pods name a running scheduler",
     problem: "Scheduler does not exist",
     severity: .high,
     why: """
@@ -49,7 +49,7 @@ extension Workloads {
     guard cluster.isWhole, !cluster.schedulers.isEmpty,
       !cluster.schedulers.contains(where: { $0.lacksConfigFile || $0.has("scheduler-name") })
     else { return .notAssessed(missing: .wholeCluster) }
-    return .fails("names the scheduler \(name), which does not run", at: node?.location)
+    return .fails("names the scheduler \(name), which is not running", at: node?.location)
   }
 
   private static func namesScheduler(_ workload: Workload, in _: Cluster) -> Bool {

@@ -6,16 +6,16 @@ import YAML
 extension Workloads {
   static let gracefulShutdown = Rule(
     "workloads/graceful-shutdown",
-    title: "Pods have a grace period to stop",
-    problem: "No grace period to stop",
+    title: "Pods have a termination grace period",
+    problem: "No termination grace period",
     severity: .medium,
     why: """
       A process without time to stop is killed before it can finish its requests and save its \
       state. With a grace period of 0, a replacement can even start while the old pod still runs.
       """,
     fix: """
-      Set terminationGracePeriodSeconds to the preStop sleep plus the time that the program needs \
-      to stop, and to at least 30, which is the default.
+      Set terminationGracePeriodSeconds to the preStop sleep plus the time that the application \
+      needs to stop, and to at least 30, which is the default.
       """,
     aliases: ["K8S007", "POD012", "mutate-large-termination-gps", "lifecycle-container-prestop"],
     needs: [.manifests],

@@ -7,11 +7,11 @@ extension Workloads {
   static let jobsRunOnce = Rule(
     "workloads/jobs-run-once",
     title: "Jobs that Flux or Argo CD deploys run only once",
-    problem: "Job runs again and again",
+    problem: "Job runs repeatedly",
     severity: .medium,
     why: """
       With ttlSecondsAfterFinished, Kubernetes deletes a finished Job. Flux, and Argo CD with selfHeal, \
-      find it missing and create it again. A migration or an import then runs over and over.
+      find it missing and recreate it. A migration or an import then runs over and over.
       """,
     fix: """
       Remove ttlSecondsAfterFinished. Most fields of a Job cannot change, so give it a new name whenever \
@@ -62,7 +62,7 @@ extension Workloads {
   ) { job, _ in
     guard let time = job.spec["ttlSecondsAfterFinished"].given else { return .passes }
     return .fails(
-      "is deleted when it has finished (ttlSecondsAfterFinished), and then created again",
+      "is deleted when it has finished (ttlSecondsAfterFinished), and then recreated",
       at: time.location)
   }
 

@@ -6,16 +6,16 @@ import YAML
 extension Workloads {
   static let listeningPorts = Rule(
     "workloads/listening-ports",
-    title: "Containers are told to listen on the port that their probes use",
-    problem: "Container is set to another port than its probes use",
+    title: "Containers are configured to listen on the port that their probes use",
+    problem: "Container is set to a different port than its probes use",
     severity: .medium,
     why: """
-      If the port is changed in the settings of the program but not in its probes and its Service, \
-      they connect to a closed port. The pod never becomes ready, or is restarted again and again.
+      If the port is changed in the application's settings but not in its probes and its Service, \
+      they connect to a closed port. The pod never becomes ready, or is restarted repeatedly.
       """,
     fix: """
-      Use the same port in the setting, containerPort, the probes and the targetPort of the \
-      Service. If the setting is about another port, list that in ports, too.
+      Use the same port in the setting, containerPort, the probes and the Service's targetPort. If \
+      the setting is for a different port, list that in ports, too.
       """,
     needs: [.manifests],
     examples: """
@@ -81,7 +81,7 @@ extension Workloads {
       "is set to listen on port \(port), but is probed on port \(declared)",
       at: settings[0].node.location
     ).mitigated(
-      by: settings[0].name.hasSuffix("PORT") ? "the program may not read this variable" : nil)
+      by: settings[0].name.hasSuffix("PORT") ? "the application may not read this variable" : nil)
   }
 
   private static let portSettings: Set<Substring> = [

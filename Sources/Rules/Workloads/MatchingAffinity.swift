@@ -10,8 +10,8 @@ extension Workloads {
     problem: "Required pod affinity matches no pods",
     severity: .high,
     why: """
-      A pod that must run beside others stays Pending while no pod has their labels. Pods that run \
-      already are not affected, so this shows at the next rollout or drain.
+      A pod that must run alongside others stays Pending while no pod has their labels. Running \
+      pods are not affected, so this shows at the next rollout or drain.
       """,
     fix: """
       Copy the labels of the other pods into labelSelector. If they run in another namespace, list \
@@ -56,7 +56,7 @@ extension Workloads {
       if isMade { return .notAssessed(missing: .objects("Pod")) }
       guard cluster.isWhole else { return .notAssessed(missing: .wholeCluster) }
       return .fails(
-        "must run beside pods that do not exist in its namespace", at: selector.node.location)
+        "must run alongside pods that do not exist in its namespace", at: selector.node.location)
     }
     for term in terms
     where term["namespaces"].given != nil || term["namespaceSelector"].given != nil {

@@ -14,7 +14,7 @@ extension Workloads {
       does not scale on it. Often the container was renamed, but the metric was not.
       """,
     fix: """
-      Set container to the name of a container of the pods. To rename a container, list a metric \
+      Set container to the name of a container in the pods. To rename a container, list a metric \
       for both names until the rollout ends.
       """,
     needs: [.manifests],

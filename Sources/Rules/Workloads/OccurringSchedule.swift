@@ -10,8 +10,8 @@ extension Workloads {
     problem: "Schedule never occurs",
     severity: .medium,
     why: """
-      A date such as February 31 starts no run. Many choose it for a job that people start by hand, \
-      but nobody else can tell it from a mistake.
+      A date such as February 31 never triggers a run. It is often used for a job that is started \
+      by hand, but nobody else can tell it from a mistake.
       """,
     fix: "Set suspend: true if people start the job by hand. Otherwise, correct the date.",
     examples: """

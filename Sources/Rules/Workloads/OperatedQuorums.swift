@@ -153,7 +153,7 @@ extension Cluster {
     let mongo = objects("MongoDBCommunity", group: "mongodbcommunity.mongodb.com").map {
       var quorum = OperatedQuorum(mongoDB: $0, $0.spec["members"], arbiters: $0.spec["arbiters"])
       if $0.spec["memberConfig"].items.contains(where: { $0["votes"]?.int == 0 }) {
-        quorum.missing = .other("a manual review of the members that vote")
+        quorum.missing = .other("a manual review of the voting members")
       }
       return quorum
     }
@@ -198,8 +198,8 @@ extension Cluster {
     var quorum = OperatedQuorum(kafka, "KRaft controller", pools.map { $0.spec["replicas"] })
     if quorum.sizes.isEmpty { quorum.missing = .objects("KafkaNodePool") }
     quorum.fix = """
-      For a new Kafka, give three nodes the role controller. Do not change the number in a running one \
-      unless your version of Strimzi supports that: create a new Kafka, and move the data with \
+      For a new Kafka, give three nodes the controller role. Do not change the number in a running \
+      one unless your version of Strimzi supports that: create a new Kafka, and move the data with \
       MirrorMaker 2.
       """
     return quorum

@@ -69,8 +69,9 @@ extension Workloads {
         "has a livenessProbe on /actuator/health, which fails when its database is down",
         at: path.location,
         fix: """
-          Use /actuator/health/liveness, which Spring Boot serves since 2.3, and check that it needs no \
-          login. If the database is excluded from the health of the application, waive the finding.
+          Use /actuator/health/liveness, which Spring Boot has served since 2.3, and check that it \
+          needs no login. If the database is excluded from the application's health check, waive \
+          the finding.
           """)
     }
     guard let probe = subject.container.livenessProbe,

@@ -6,16 +6,16 @@ import YAML
 extension Workloads {
   static let plausibleUnits = Rule(
     "workloads/plausible-units",
-    title: "Times and sizes of pods have the intended unit",
-    problem: "Time or size in the wrong unit",
+    title: "Durations and sizes in pods have the intended unit",
+    problem: "Duration or size in the wrong unit",
     severity: .medium,
     why: """
-      Kubernetes counts these times in seconds, so 5000 is more than an hour and not five seconds. \
-      In a size, m is a thousandth of a byte, and a pod that exceeds the size is evicted.
+      Kubernetes measures these durations in seconds, so 5000 is more than an hour and not five \
+      seconds. In a size, m is a thousandth of a byte, and a pod that exceeds the size is evicted.
       """,
     fix: """
-      Write times in seconds, and sizes with Mi or Gi. Before you shorten a time of a \
-      livenessProbe, add a startupProbe that leaves the program enough time to start.
+      Write durations in seconds, and sizes with Mi or Gi. Before you shorten a livenessProbe \
+      duration, add a startupProbe that leaves the application enough time to start.
       """,
     needs: [.manifests],
     examples: """

@@ -114,13 +114,13 @@ extension Workloads {
         "is probed on port \(number), where it does not listen, so it restarts after the initial delay",
         at: probe.port?.location,
         fix:
-          "If the restarts are intended, waive the finding. Otherwise, set the port of the probe to \(own)."
-      ).mitigated(by: "the probe seems to be a timer for restarts")
+          "If the restarts are intended, waive the finding. Otherwise, set the probe's port to \(own)."
+      ).mitigated(by: "the probe seems to be a restart timer")
     }
     return .fails(
       "is probed on port \(number), the port of its Service, but listens on \(own)",
       at: probe.port?.location,
-      fix: "Set the port of the probe to \(own).")
+      fix: "Set the probe's port to \(own).")
   }
 
   private static func concerns(_ subject: WorkloadContainer, in _: Cluster) -> Bool {

@@ -93,7 +93,7 @@ extension Workloads {
       // The CMD of both Dockerfiles.
       guard ["hashicorp/vault", "hashicorp/consul"].contains(subject.container.image?.upstream)
       else {
-        return .notAssessed(missing: .other("the command of the image"))
+        return .notAssessed(missing: .other("the image's command"))
       }
       return .fails(
         "has no args, so its image starts with -dev", at: subject.container.imageLocation,

@@ -9,12 +9,12 @@ extension Workloads {
     problem: "Autoscaler does not follow the load",
     severity: .high,
     why: """
-      An autoscaler adds pods when their average use exceeds the target. If a pod can never use \
+      An autoscaler adds pods when their average usage exceeds the target. If a pod can never use \
       that much, it never scales up. If every pod does, it stays at its maximum.
       """,
     fix: """
-      Set a target below the limit of the pods. averageUtilization is a percentage of the \
-      request; averageValue is an amount, such as 700m or 400Mi.
+      Set a target below the pods' limit. averageUtilization is a percentage of the request; \
+      averageValue is an amount, such as 700m or 400Mi.
       """,
     examples: """
       -- Deployment --
@@ -87,7 +87,7 @@ extension Workloads {
       {
         if name == "memory", amount.units < 1 << 20 {
           return .fails(
-            "aims at \(node.text ?? "") bytes of memory, so it stays at maxReplicas",
+            "targets \(node.text ?? "") bytes of memory, so it stays at maxReplicas",
             at: node.location)
         }
         if limit.map({ amount >= $0 }) ?? (name == "cpu" && amount.units >= 50) {
@@ -100,7 +100,7 @@ extension Workloads {
         (1..<10).contains(share)
       {
         return .fails(
-          "aims at only \(share) % of the \(name) request, so even idle pods scale it up",
+          "targets only \(share)% of the \(name) request, so even idle pods scale it up",
           at: node.location,
           fix:
             "Set the target to the percentage of the request that pods should use, such as 70."
@@ -112,7 +112,7 @@ extension Workloads {
       {
         failures.append(
           .fails(
-            "scales up above \(share) % of the \(name) request, but the limit is \(limit)",
+            "scales up above \(share)% of the \(name) request, but the limit is \(limit)",
             at: node.location))
       }
     }

@@ -62,7 +62,7 @@ extension Workloads {
   /// Checks as Readiness Probes").
   private static func fixAfterStartupProbe(of container: Container) -> Fix {
     container.image?.baseName == "rabbitmq"
-      ? "Add a readinessProbe with tcpSocket on the port of AMQP."
+      ? "Add a readinessProbe with tcpSocket on the AMQP port."
       : "Add a readinessProbe with the same request and timeoutSeconds as the startupProbe."
   }
 

@@ -9,7 +9,7 @@ extension Workloads {
       return nil
     }
     return """
-      Add a readinessProbe to the container that listens on the port of the Service. No container \
+      Add a readinessProbe to the container that listens on the Service's port. No container \
       declares that port, so check which one it is.
       """
   }
@@ -25,6 +25,7 @@ extension Workloads {
   static func fixForPeers(of workload: Workload, in cluster: Cluster) -> Fix? {
     let service = cluster.services(of: workload).first { service in
       service.isHeadless && service.object.spec["publishNotReadyAddresses"]?.bool != true
+        && (workload.keepsData || cluster.traffic.entrances(of: service).isEmpty)
     }
     guard let service, workload.kind == "StatefulSet" || workload.keepsData,
       workload.declaredReplicas ?? 2 > 1

@@ -58,7 +58,7 @@ extension Workloads {
     }
     let hasOwnData =
       !workload.spec["volumeClaimTemplates"].items.isEmpty || cluster.usesSQLite(workload)
-    if hasOwnData || writesToNode { return "a stateful program may not support a second pod" }
+    if hasOwnData || writesToNode { return "a stateful application may not support a second pod" }
     return workload.neverOverlaps ? "Recreate suggests that two pods must not run at once" : nil
   }
 

@@ -99,7 +99,7 @@ extension Workloads {
       return """
         Do not just raise replicas: clients of different pods would not see each other's messages. \
         First configure the routes of a NATS cluster, as the official chart does. Back up any \
-        JetStream streams before, because a server that joins a cluster can delete its own.
+        JetStream streams beforehand, because a server that joins a cluster can delete its own.
         """
     }
     if let fix = fixForData(of: workload) { return fix }
@@ -107,13 +107,15 @@ extension Workloads {
       $0.holds("k8s_cluster:") || $0.holds("k8sobjects:")
     }) {
       return
-        "Two collectors would each report the whole cluster. First move the receivers k8s_cluster and k8sobjects to a collector of their own, or waive the finding."
+        "Two collectors would each report the whole cluster. First move the k8s_cluster and k8sobjects receivers to a collector of their own, or waive the finding."
     }
     if workload.runs(["eclipse-mosquitto", "emqx"]) { return fixForDatabases }
     if cluster.usesSQLite(workload) {
       return "First move the data from SQLite to a database server. Then set replicas: 2."
     }
-    if let name = ["dex", "anubis"].first(where: { workload.runs([$0]) }) {
+    if let name = ["dex", "anubis"].first(where: { workload.runs([$0]) }),
+      !cluster.mountedTexts(of: workload).contains(where: { $0.holds("type: kubernetes") })
+    {
       return Fix(
         "If \(name) keeps its state in memory, first configure a store that all pods share, or logins fail. Then set replicas: 2."
       )
@@ -133,8 +135,9 @@ extension Workloads {
     }
     if workload.neverOverlaps {
       return """
-        With the strategy Recreate, every update is an outage too. If the program must run alone, \
-        waive the finding. Otherwise, change the strategy to RollingUpdate, and set replicas: 2.
+        With the Recreate strategy, every update is an outage too. If the application must run \
+        alone, waive the finding. Otherwise, change the strategy to RollingUpdate, and set \
+        replicas: 2.
         """
     }
     if workload.leaderElectionFlag == true { return fixForLeaders }
@@ -193,8 +196,8 @@ extension Workloads {
     """
 
   private static let fixForLeaders: Fix = """
-    The program has leader election, so only one of its pods works at a time, and the other takes \
-    over. Set replicas: 2.
+    The application uses leader election, so only one of its pods works at a time, and the other \
+    takes over. Set replicas: 2.
     """
 
   /// What to do if a second pod would have other data than the first; nil if it would not.
@@ -214,7 +217,7 @@ extension Workloads {
 
   private static let fixForDatabases: Fix = """
     Do not just raise replicas: each pod would have its own data. Set up replication with \
-    automatic failover; use an operator if the program has one, and turn on its backups. If the \
-    downtime is acceptable, waive the finding.
+    automatic failover; use an operator if the application has one, and turn on its backups. If \
+    the downtime is acceptable, waive the finding.
     """
 }

@@ -16,7 +16,7 @@ extension Workloads {
       """,
     fix: """
       Run at least three brokers, and use a replication factor of 3 with min.insync.replicas: 2. \
-      The factor applies only to new topics: add replicas to existing ones, also to \
+      The factor applies only to new topics: add replicas to existing ones, including \
       __consumer_offsets, with kafka-reassign-partitions.sh, and then change their KafkaTopics. \
       Only then raise min.insync.replicas, or writes to them fail.
       """,
@@ -114,9 +114,9 @@ extension Workloads {
   }
 
   private static let fixForOneBroker: Fix = """
-    Add two brokers; with node pools, in a pool that has only the role broker. Then add replicas to all \
-    topics with kafka-reassign-partitions.sh, and set the replication factors to 3. Only then set \
-    min.insync.replicas to 2.
+    Add two brokers; with node pools, in a pool that has only the broker role. Then add replicas \
+    to all topics with kafka-reassign-partitions.sh, and set the replication factors to 3. Only \
+    then set min.insync.replicas to 2.
     """
 
   private static func replication(ofTopic topic: Object, _ config: Node?) -> Verdict {
@@ -172,8 +172,8 @@ extension Workloads {
       at: place?.location,
       fix: """
         Keep min.insync.replicas and transaction.state.log.min.isr below the replication factors: \
-        2 of 3, or 1 of 2. With 1, a confirmed write can be lost with one disk, so prefer three \
-        replicas.
+        2 of 3, or 1 of 2. With 1, an acknowledged write can be lost with one disk, so prefer \
+        three replicas.
         """)
   }
 }

@@ -80,7 +80,7 @@ extension Workloads {
         "sets restartPolicy in \(container.mention), but Kubernetes 1.\(minor) allows it only in init "
           + "containers", at: policy.location,
         fix: """
-          Remove it. To run the container beside the others only until they finish, move it to \
+          Remove it. To run the container alongside the others only until they finish, move it to \
           initContainers with restartPolicy: Always.
           """)
     }

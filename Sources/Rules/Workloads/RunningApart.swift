@@ -122,9 +122,9 @@ extension Workloads {
       return nil
     }
     return """
-      Check that the volumes of the pods can be attached to other nodes and zones; a pod cannot leave \
-      its volume. Then add an anti-affinity or a spread constraint to the resource of the operator, \
-      which restarts the pods one at a time.
+      Check that the pods' volumes can be attached to other nodes and zones; a pod cannot leave \
+      its volume. Then add an anti-affinity or a spread constraint to the operator's custom \
+      resource, which restarts the pods one at a time.
       """
   }
 

@@ -10,12 +10,13 @@ extension Workloads {
     problem: "Elasticsearch cannot lose a node",
     severity: .medium,
     why: """
-      Elasticsearch elects its master by a majority. With two or fewer master-eligible nodes, all of \
+      Elasticsearch elects its master by majority. With two or fewer master-eligible nodes, all of \
       them must stay up, so a drain or a node failure can stop the whole cluster.
       """,
     fix: """
-      Raise count until three nodes have the role master, and spread them over different hosts. Each \
-      needs its own memory and volume. To survive the loss of a data node, indices need replicas too.
+      Raise count until three nodes have the master role, and spread them over different hosts. \
+      Each needs its own memory and volume. To survive the loss of a data node, indices need \
+      replicas too.
       """,
     traits: [.availability],
     examples: """

@@ -16,9 +16,9 @@ extension Workloads {
     fix: """
       Keep one replica if only one instance may run at a time, for example because it uses SQLite: \
       a second pod would damage the data. Plan the downtime, and test that backups can be \
-      restored. If the downtime is not acceptable, use a program that keeps its data in a \
+      restored. If the downtime is not acceptable, use an application that keeps its data in a \
       replicated database or in object storage. If several pods may share a ReadWriteMany volume, \
-      use the strategy RollingUpdate and two replicas.
+      use the RollingUpdate strategy and two replicas.
       """,
     needs: [.manifests, .controllers],
     examples: """
@@ -100,7 +100,7 @@ extension Workloads {
     case true?:
       let volume = workload.template.volumes.first { holdsOwnData($0, of: workload) }
       let outage = workload.stopsFirst ? "during each update" : "during each drain"
-      let cause = workload.neverOverlaps ? "its volume and the strategy Recreate" : "its volume"
+      let cause = workload.neverOverlaps ? "its volume and the Recreate strategy" : "its volume"
       return .fails(
         "is limited to one pod by \(cause), so it is down \(outage)", at: volume?.location)
     }

@@ -10,7 +10,7 @@ extension Workloads {
     problem: "Writes stop when one instance is down",
     severity: .medium,
     why: """
-      With synchronous replication, CloudNativePG by default lets every commit wait for its \
+      With synchronous replication, CloudNativePG by default makes every commit wait for its \
       standbys. If it needs all of them, writes stop during each drain, update or failure of one \
       instance.
       """,
@@ -43,7 +43,7 @@ extension Workloads {
       return .passes
     }
     return Verdict.fails(
-      "lets each commit wait for \(counted(number, "standby")), and has only \(instances) instances",
+      "waits for \(counted(number, "standby")) on each commit, and has only \(instances) instances",
       at: written.location
     ).relying(on: [synchronous["dataDurability"]])
   }

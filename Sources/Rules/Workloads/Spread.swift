@@ -188,8 +188,8 @@ extension Workloads {
     }
     if let list = terms.first?["namespaces"], terms.allSatisfy({ looksElsewhere($0, workload) }) {
       return .fails(
-        "has a podAntiAffinity that only counts the pods of other namespaces", at: list.location,
-        fix: "Remove namespaces from the term, so that it counts the pods of its own namespace.")
+        "has a podAntiAffinity that only counts pods in other namespaces", at: list.location,
+        fix: "Remove namespaces from the term, so that it counts pods in its own namespace.")
     }
     // With ScheduleAnyway, the scheduler prefers emptier nodes whatever the skew is.
     if let skew = terms.first?["maxSkew"], let pods = cluster.leastReplicas(of: workload),

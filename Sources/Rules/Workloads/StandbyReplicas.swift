@@ -12,8 +12,8 @@ extension Workloads {
       leader election, a second pod can take over at once.
       """,
     fix: """
-      Set replicas: 2 if leader election is turned on, or if the program can share its work. If \
-      only one instance may run at a time, waive the finding (see kready explain \
+      Set replicas: 2 if leader election is turned on, or if the application can share its work. \
+      If only one instance may run at a time, waive the finding (see kready explain \
       workloads/standby-replicas).
       """,
     needs: [.manifests, .controllers],

@@ -10,12 +10,12 @@ extension Workloads {
     problem: "Stateful pods stay on failed nodes",
     severity: .low,
     why: """
-      Kubernetes does not replace the pod of a StatefulSet while its node is unreachable, because \
-      the pod may still run there. For the same reason, a ReadWriteOnce volume stays attached to \
-      the failed node. Both wait until the node returns, or until somebody confirms that it is off.
+      Kubernetes does not replace a StatefulSet pod while its node is unreachable, because the pod \
+      may still run there. For the same reason, a ReadWriteOnce volume stays attached to the \
+      failed node. Both wait until the node returns, or until somebody confirms that it is off.
       """,
     fix: """
-      Write the steps down for the people on call: if the machine is surely off, run kubectl taint \
+      Document the steps for on-call staff: if the machine is definitely off, run kubectl taint \
       node NAME node.kubernetes.io/out-of-service=nodeshutdown:NoExecute. Remove the taint when \
       the node has recovered. Or let an operator handle failed nodes, with a NodeHealthCheck or a \
       MachineHealthCheck.

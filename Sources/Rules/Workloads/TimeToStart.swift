@@ -6,15 +6,15 @@ extension Workloads {
   static let timeToStart = Rule(
     "workloads/time-to-start",
     title: "Liveness probes allow containers enough time to start",
-    problem: "Liveness probe can interrupt the start",
+    problem: "Liveness probe can interrupt startup",
     severity: .medium,
     why: """
       A liveness probe that gives up before the readiness probe starts can restart a slow \
       container before it is up. The container may then restart in a loop.
       """,
     fix: """
-      Add a startupProbe that allows the slowest start, or set initialDelaySeconds of the liveness \
-      probe higher than that of the readiness probe.
+      Add a startupProbe that allows for the slowest start, or set initialDelaySeconds higher on \
+      the liveness probe than on the readiness probe.
       """,
     needs: [.manifests],
     examples: """
@@ -65,7 +65,7 @@ extension Workloads {
       \(readiness.initialDelay) s
       """, at: liveness.location, related: [Related("readinessProbe", at: readiness.location)],
       fix: readiness.initialDelay >= 1000
-        ? "Lower initialDelaySeconds of the readinessProbe: it counts seconds, not milliseconds."
+        ? "Lower the readinessProbe's initialDelaySeconds: it is in seconds, not milliseconds."
         : nil)
   }
 
@@ -75,9 +75,9 @@ extension Workloads {
     let end = probe.initialDelay + probe.patience - probe.period + probe.timeout
     if end >= 10 { return .passes }
     return .fails(
-      "is restarted if its start takes more than \(end) s", at: probe.location,
+      "is restarted if startup takes more than \(end) s", at: probe.location,
       fix:
-        "Raise failureThreshold of the startupProbe, so that it allows the slowest start, such as one after a crash."
+        "Raise the startupProbe's failureThreshold, so that it allows for the slowest start, such as one after a crash."
     ).relying(on: probe.node.entries.map(\.value).filter { !$0.isMapping })
   }
 

@@ -126,7 +126,7 @@ extension Workloads {
         "restarts pods only with \(needed) or more replicas, but \(found.title) has \(least)",
         at: mode?.location,
         fix:
-          "Set updatePolicy.minReplicas: 1 if a restart of the only pod is acceptable, or run two replicas if the program allows it. If your platform runs the updater with --min-replicas=1, waive the finding."
+          "Set updatePolicy.minReplicas: 1 if a restart of the only pod is acceptable, or run two replicas if the application allows it. If your platform runs the updater with --min-replicas=1, waive the finding."
       )
     }
     if let rival = cluster.autoscaler(of: found),

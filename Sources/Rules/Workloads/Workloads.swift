@@ -9,7 +9,7 @@ enum Workloads: Area {
     rollback,
     rolloutDeadline, spreadOverZones, leavesLostNodes, evictable, matchingSelector,
     restartPolicy, readinessProbe, livenessProbe, distinctProbes, probeTiming, probePorts,
-    ownLiveness, timeToStart, startupProbe, probeTimeouts,
+    ownLiveness, timeToStart, startupProbe, probeTimeouts, probeVariables,
     gracefulShutdown, autoscalerFloor, autoscalerRange, autoscaledByRequests,
     existingScaleTargets, oneAutoscaler, replicasLeftToAutoscaler, servedMetrics, autoscalerCeiling,
     verticalAutoscalers, quorumMembers, controlledPods, noFixedNode, matchingNodes,

@@ -7,7 +7,7 @@ extension Workloads {
   static let writableDirectories = Rule(
     "workloads/writable-directories",
     title: "Containers with a read-only root have the directories that they write to",
-    problem: "Program cannot start with a read-only root",
+    problem: "Application cannot start with a read-only root",
     severity: .high,
     why: """
       These images create a PID file, a socket or temporary files when they start, and exit if \

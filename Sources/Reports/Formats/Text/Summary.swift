@@ -178,7 +178,7 @@ extension Paper {
       text += "\(names.joined(separator: ", and ")) (--show missing)"
       // With charts that are not rendered, much would count as missing.
       if needs.contains(where: \.isWholeCluster), audit.context.inputs.deployment.missing.isEmpty,
-        locked == 0
+        locked == 0, audit.context.gap == nil
       {
         text += ". If this is the whole cluster, add --complete."
       }
