@@ -49,7 +49,7 @@ struct Flag: Sendable {
     },
     Flag(
       names: ["--exclude-path"], value: "GLOB",
-      help: "do not read these files and folders (syntax of .gitignore); can be repeated",
+      help: "do not read these files and folders (.gitignore syntax); can be repeated",
       group: .input, commands: reading
     ) { request, text throws(UsageError) in
       request.excludedPaths.append(text)
@@ -129,7 +129,7 @@ struct Flag: Sendable {
     },
     Flag(
       names: ["--min-severity"], value: "SEVERITY",
-      help: "hide findings below this severity, without effect on score and gates", group: .rules,
+      help: "hide findings below this severity, without affecting score or gates", group: .rules,
       commands: reporting
     ) { request, text throws(UsageError) in
       request.minSeverity = try severity(text)
@@ -182,7 +182,7 @@ struct Flag: Sendable {
     },
     toggle(["--no-color"], "same as --color never", printing) { $0.color = .never },
     Flag(
-      names: ["--width"], value: "N", help: "columns of the report (default: terminal width)",
+      names: ["--width"], value: "N", help: "report width in columns (default: terminal width)",
       group: .output, commands: printing
     ) { request, text throws(UsageError) in
       request.width = try number(text, in: 80...200)

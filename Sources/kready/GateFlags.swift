@@ -20,7 +20,7 @@ extension Flag {
     },
     Flag(
       names: ["--min-coverage"], value: "PCT",
-      help: "exit 1 if the coverage in percent is lower", group: .gate,
+      help: "exit 1 if the coverage percentage is lower", group: .gate,
       commands: auditing
     ) { request, text throws(UsageError) in
       request.gate.minCoverage = try number(text, in: 0...100)

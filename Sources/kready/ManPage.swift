@@ -15,7 +15,7 @@ enum ManPage {
     page.section("Commands")
     for command in Command.all { page.command(command) }
     page.section("Options")
-    page.line("They are for audit and checklist, if no other commands are named in brackets.")
+    page.line("They apply to audit and checklist, unless other commands are named in brackets.")
     for group in Flag.Group.allCases {
       page.subsection(group.rawValue)
       for flag in Flag.all where flag.group == group { page.flag(flag) }
@@ -30,10 +30,10 @@ enum ManPage {
   }()
 
   private static let variables = [
-    ("KREADY_CONFIG", "the configuration file; --config comes first"),
+    ("KREADY_CONFIG", "the configuration file; --config takes precedence"),
     ("NO_COLOR", "if it is not empty, print no colors"),
-    ("CLICOLOR_FORCE, FORCE_COLOR", "if it is not 0, print colors where no terminal reads them"),
-    ("SOURCE_DATE_EPOCH", "the time of the audit, in seconds since 1970; --now comes first"),
+    ("CLICOLOR_FORCE, FORCE_COLOR", "if it is not 0, print colors even without a terminal"),
+    ("SOURCE_DATE_EPOCH", "the time of the audit, in seconds since 1970; --now takes precedence"),
   ]
 }
 

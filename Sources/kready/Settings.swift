@@ -24,7 +24,7 @@ extension Request {
       #
       #   kready audit PATH --config THIS-FILE     or     KREADY_CONFIG=THIS-FILE
       #
-      # Paths begin at this file. What the command line sets replaces what is set here.
+      # Paths are relative to this file. The command line overrides these settings.
       apiVersion: kready/v1
       kind: Config
 

@@ -99,7 +99,7 @@ import Text
     for source in ["javascript:alert(1)", "'https://example.com/)<b>'"] {
       #expect(
         problems(item("{to: Reddit, year: 2023, what: it broke, source: \(source)}"))
-          == ["own.yaml:8:58: source must be the https address of the report"])
+          == ["own.yaml:8:58: source must be the https URL of the report"])
     }
   }
 

@@ -13,7 +13,7 @@ import Text
       options: ReadingOptions(now: Timestamp(seconds: 0)))
     let advice = Advice(.option("client-cert-auth", "true"), in: cluster, program: .etcd)
     #expect(
-      advice.setting == "In the environment file of etcd, write instead: ETCD_CLIENT_CERT_AUTH=true"
+      advice.setting == "In etcd's environment file, write instead: ETCD_CLIENT_CERT_AUTH=true"
     )
   }
 }

@@ -66,11 +66,11 @@ import Text
   @Test(arguments: [
     (
       "kready.dev/waive.pods.no-privileged: needs the device",
-      "a waiver for a high rule needs an end"
+      "a waiver for a high rule needs an expiry"
     ),
     ("kready.dev/waive.pods.no-privileged: until=2027-03-31", "no reason"),
     ("kready.dev/waive.pods.no-privileged: until=2026-11-19 because", "expired on 2026-11-19"),
-    ("kready.dev/waive.pods.read-only-root: until=2026-3-31 because", "the end must be a date"),
+    ("kready.dev/waive.pods.read-only-root: until=2026-3-31 because", "the expiry date must"),
     ("kready.dev/waive.pods.no-such: until=2027-03-31 because", "unknown rule"),
   ])
   func whatIsIncompleteWaivesNothing(_ annotation: String, _ problem: String) {

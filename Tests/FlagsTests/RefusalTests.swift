@@ -23,7 +23,7 @@ import Text
       Program.kubeAPIServer, "enable-admission-plugins=NodeRestriction, AlwaysPullImages",
       "without spaces"
     ),
-    (.kubeAPIServer, "enable-admission-plugins=nodeRestriction", "in their own case"),
+    (.kubeAPIServer, "enable-admission-plugins=nodeRestriction", "case-sensitive"),
     (.kubeAPIServer, "feature-gates=AllBeta=yes", "Name=true"),
     (.kubeAPIServer, "service-cluster-ip-range=10.96.0.0/12,10.0.0.0/16", "same address family"),
     (.kubeScheduler, "tls-private-key-file=a.key", "requires --tls-cert-file"),
@@ -64,7 +64,7 @@ import Text
     (.kubelet, "register-with-taints=dedicated=gpu", "key=value:NoSchedule"),
     (.kubelet, "eviction-hard=memory.available=100Mi", "memory.available<500Mi"),
     (.kubelet, "cgroups-per-qos=false", "requires enforceNodeAllocatable"),
-    (.kubelet, "reserved-cpus=1-0", "numbers of CPUs"),
+    (.kubelet, "reserved-cpus=1-0", "CPU numbers"),
     (.kubelet, "node-ip=10.0.0.1,10.0.0.2", "the same family"),
     (.etcd, "listen-client-urls=http://10.0.0.1:2379", "requires --advertise-client-urls"),
     (.etcd, "listen-peer-urls=http://0.0.0.0:2380,http://127.0.0.1:2380", "already takes"),

@@ -71,7 +71,7 @@ import Text
     #expect(try timeless("p-256-sha256", by: ["p-256-other", "p-256"]) == .trusted)
     #expect(
       try timeless("p-256-sha256", by: ["p-256-other"])
-        == .refused("it is signed with another key than that of CN=p-256"))
+        == .refused("it is signed with a key other than that of CN=p-256"))
     #expect(
       try timeless("p-256-sha256", by: ["p-384"])
         == .refused("it is signed by another CA"))

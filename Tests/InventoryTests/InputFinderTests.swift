@@ -63,7 +63,7 @@ import Text
 
   @Test(arguments: [
     (#"[{"apiVersion": "v1", "kind": "Namespace"}]"#, "an array;"),
-    (#"{"kubeletconfig": {}}"#, "the configz"), ("\u{1B}[1m{}", "has color codes;"),
+    (#"{"kubeletconfig": {}}"#, "a kubelet's"), ("\u{1B}[1m{}", "has color codes;"),
     ("apiVersion: v1\nitems: []\nkind: List\n", "an empty list;"),
   ])
   func otherOutputGetsAdvice(text: String, advice: String) throws {

@@ -57,7 +57,7 @@ struct BuildTests {
     ),
     (
       "resources: [a.yaml]\nreplicas: [{name: x, count: 2}]",
-      "sets the replicas of x, which is no workload here"
+      "sets the replicas of x, which is not a workload here"
     ),
     ("resources: [../bsae]", "names ../bsae, which does not exist"),
     ("configMapGenerator: [{name: a, literals: [x]}]", "has the literal x, which is not KEY=VALUE"),
@@ -67,7 +67,7 @@ struct BuildTests {
     ),
     (
       "resources: [a.yaml]\npatches: [{target: {name: '*'}, patch: '[]'}]",
-      "has the target name *, which is no valid regular expression"
+      "has the target name *, which is not a valid regular expression"
     ),
     ("", "is empty"),
   ])

@@ -144,7 +144,7 @@ import Text
       let results = text.split(separator: "\n").filter { $0.contains("\"ruleId\"") }
       #expect(results.count == 5000)
       #expect(results.allSatisfy { $0.contains("\"rank\": 95") })
-      #expect(text.contains("25000 more findings found no room here"))
+      #expect(text.contains("25000 more findings did not fit here"))
     case "github":
       #expect(text.split(separator: "\n").count == 11)
       #expect(text.contains("::notice title=kready::29990 more findings in the report\n"))

@@ -35,7 +35,7 @@ import YAML
       "kubelet", "shutdownGracePeriod: 30s, shutdownGracePeriodByPodPriority: [{priority: 0}]",
       "may not be set with"
     ),
-    ("cluster", "featureGates: {IPv6DualStack: true}", "not a feature gate of kubeadm"),
+    ("cluster", "featureGates: {IPv6DualStack: true}", "not a kubeadm feature gate"),
     ("audit", "rules: [{level: None, namespaces: [a], nonResourceURLs: [/a]}]", "in one rule"),
     (
       "authn", "jwt: [{\(issuer), claimMappings: {username: {claim: sub}}}]",
@@ -69,7 +69,7 @@ import YAML
     ("future", "maxPods: 110", "must be kubelet.config.k8s.io/v1beta1"),
     ("cluster", "kubernetesVersion: v1.34", "such as v1.34.0"),
     (
-      "cluster", "networking: {podSubnet: '10.0.0.0/16,10.1.0.0/16'}", "one of IPv4 and one of IPv6"
+      "cluster", "networking: {podSubnet: '10.0.0.0/16,10.1.0.0/16'}", "one IPv4 and one IPv6 range"
     ),
     ("cluster", "apiServer: {certSANs: ['api:6443']}", "must consist of"),
     ("join", "discovery: {bootstrapToken: {apiServerEndpoint: api}}", "with a port"),

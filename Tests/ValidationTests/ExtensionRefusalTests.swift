@@ -83,7 +83,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("has(object.a", "without its end"), ("object.a == 'b", "a string without an end"),
+    ("has(object.a", "is not closed"), ("object.a == 'b", "an unterminated string"),
     ("variables.unknown in [1]", "variables.unknown, which is not defined"), ("web", "uses web"),
     ("object.a = 1", "compare with =="), ("object.a === 1", "compare with =="),
     ("object.a and object.b", "&& in CEL"), ("not has(object.a)", "! in CEL"),

@@ -76,7 +76,7 @@ import Testing
       "spec: {rules: [{http: {paths: [{pathType: Prefix}]}}]}", "when pathType is Prefix"
     ),
     ("v1, kind: ConfigMap", "data: {a b: c}", "has the key \"a b\""),
-    ("v1, kind: Namespace", "spec: {finalizers: [keep]}", "must have a domain in front"),
+    ("v1, kind: Namespace", "spec: {finalizers: [keep]}", "must have a domain prefix"),
     ("v1, kind: LimitRange", "spec: {limits: [{type: Pod, min: {cpu: 2}, max: {cpu: 1}}]}", "max"),
     ("v1, kind: ResourceQuota", "spec: {hard: {pods: 500m}}", "must be a whole number"),
     ("batch/v1, kind: CronJob", "spec: {schedule: '@daily', timeZone: CEST}", "IANA"),

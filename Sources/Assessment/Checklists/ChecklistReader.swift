@@ -91,7 +91,7 @@ public struct ChecklistReader {
       source.pieces(atAnyOf: "()<>[]|\"") == [source[...]]
     else {
       keys.problem(
-        "source must be the https address of the report",
+        "source must be the https URL of the report",
         at: node["source"]?.location ?? node.location)
       return nil
     }

@@ -31,7 +31,7 @@ public enum EvidenceField: String, Sendable, CaseIterable {
   /// An example value with a comment, for templates.
   public var example: String {
     switch self {
-    case .rto: "4h  # maximum time for the recovery"
+    case .rto: "4h  # maximum recovery time"
     case .rpo: "1h  # maximum time span of lost data"
     case .tried: "2026-10-01  # date of the last test"
     case .result: "passed  # passed, or what went wrong"

@@ -42,10 +42,10 @@ struct WaiverBook {
     }
     guard let until = waiver.until else {
       if waiver.isInline, waiver.reason.holds("until=") {
-        return "the end must be a date before the reason: until=2027-03-31"
+        return "the expiry date must come before the reason: until=2027-03-31"
       }
       return rule.severity >= .high
-        ? "a waiver for a \(rule.severity.rawValue) rule needs an end: until=2027-03-31" : nil
+        ? "a waiver for a \(rule.severity.rawValue) rule needs an expiry: until=2027-03-31" : nil
     }
     return until.daysLeft(at: now) < 0 ? "expired on \(until.date)" : nil
   }

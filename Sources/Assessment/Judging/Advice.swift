@@ -114,7 +114,7 @@ public struct Advice: Sendable {
       return Options.etcdVariable(forFlag: name) + (value.map { "=\($0)" } ?? "")
     }
     return lines.isEmpty
-      ? nil : "In the environment file of etcd, write instead: " + lines.joined(separator: ", ")
+      ? nil : "In etcd's environment file, write instead: " + lines.joined(separator: ", ")
   }
 
   /// kubeadm mounts only its own folders into the pod of the API server, and extraArgs replace its own

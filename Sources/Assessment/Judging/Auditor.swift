@@ -227,7 +227,7 @@ public enum Auditor {
     if !cluster.showsOnlyApplications, !hasOnlyCharts {
       let isManaged = cluster.installer?.isManaged == true
       if cluster.apiServers.isEmpty, !isManaged {
-        return "The API servers of the cluster are not in the input (kready collect control-plane)."
+        return "The cluster's API servers are not in the input (kready collect control-plane)."
       }
       if absent.isEmpty { return nil }
     }
@@ -244,7 +244,7 @@ public enum Auditor {
       let advice =
         unreached > 0 && !cluster.workloads.isEmpty
         ? "No Flux object leads to the other manifests; --all-files audits them."
-        : cluster.inputs.deployment.adviceOnSubmodules ?? "Add the manifests of the applications."
+        : cluster.inputs.deployment.adviceOnSubmodules ?? "Add the application manifests."
       return "The input contains no \(which). \(advice)"
     }
     if absent.contains(where: { $0.kind == .chart }),

@@ -25,8 +25,8 @@ public struct Headline: Sendable {
   static func sentences(_ audit: Audit) -> [Headline] {
     if audit.readiness == .notAudited {
       let text = """
-        The input contains nothing that kready can audit. Name a folder with manifests or files of hosts, \
-        or ask a running cluster: kubectl get all -A -o yaml | kready audit -
+        The input contains nothing that kready can audit. Name a folder with manifests or host \
+        files, or query a running cluster: kubectl get all -A -o yaml | kready audit -
         """
       return ([text] + reasons(audit.context.inputs)).map { Headline(text: $0, rule: nil) }
     }
@@ -61,7 +61,7 @@ public struct Headline: Sendable {
       return "All findings are known or waived."
     }
     return switch worst {
-    case .info: "The open findings are only for information."
+    case .info: "The open findings are informational only."
     case .low: "There are no critical, high or medium findings."
     default: "There are no critical or high findings."
     }

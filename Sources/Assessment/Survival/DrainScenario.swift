@@ -31,7 +31,7 @@ extension Scenario {
     var notes = NodeNotes()
     for domain in prospects.domains where domain.kind == "node" && !domain.machines.isEmpty {
       guard let outage = prospects.lose(domain).outage else { continue }
-      notes.add(Event(nil, "the API is away while the node restarts: \(outage)"), domain.name)
+      notes.add(Event(nil, "the API is down while the node restarts: \(outage)"), domain.name)
     }
     guard prospects.hasPods else {
       events = notes.events + [Self.unknown]
@@ -72,7 +72,7 @@ extension Scenario {
   }
 
   private static let unknown = Event(
-    nil, "whether its pods can go is not known: they are not in the input")
+    nil, "whether its pods can be evicted is unknown: they are not in the input")
 
   /// What keeps pods on a node that is drained, or without another one.
   private static func obstacles(to drain: Drain, _ prospects: Prospects) -> [Event] {
@@ -107,7 +107,7 @@ extension Scenario {
       let demand = state.demands[group.demand]
       let name = Timeline.name(demand.workload)
       if demand.successor == .none {
-        events.append(Event(nil, "\(name) is gone: no controller makes another pod"))
+        events.append(Event(nil, "\(name) is gone: no controller recreates the pod"))
       } else {
         let word = group.pending.lowerBound > 0 ? "has" : "may have"
         let pods = counted(group.pending.upperBound, "pod")

@@ -81,7 +81,7 @@ extension HostLadder.Step {
   fileprivate func state(hosts: Int, serving: Int, _ split: [Int]) -> String {
     let members = split.map(String.init).joined(separator: " + ")
     return switch self {
-    case .oneMember: "one host without spare parts of the control plane"
+    case .oneMember: "one host without redundant control-plane components"
     case .severalMembers: "one host with \(members) etcd members"
     case .severalServers: "one host with several API servers and \(members) etcd members"
     case .twoHosts: "two hosts, but only one has an API server"

@@ -48,7 +48,7 @@ enum LossSentence {
     }
     if !open.isEmpty {
       parts.append(
-        (parts.isEmpty ? "What a loss does is not known for " : "not known for ")
+        (parts.isEmpty ? "The effect of a loss is not known for " : "not known for ")
           + open.joined(separator: " and "))
     }
     if !may.isEmpty, let interruption { parts.insert(interruption, at: 1) }

@@ -45,8 +45,8 @@ struct Prospects {
     if isPlaneAssumed {
       plane = ControlPlane(assumedOn: cluster.controlPlaneNodes)
       assumptions.append(
-        "Each control-plane node is taken to have an API server and an etcd member: the input does not"
-          + " show them."
+        "Each control-plane node is assumed to have an API server and an etcd member: the input"
+          + " does not show them."
       )
     }
     if state.nodes.isEmpty, plane == nil { return nil }
@@ -54,7 +54,7 @@ struct Prospects {
       assumptions.append("The input does not show all API servers.")
     }
     if let plane, plane.members == nil {
-      assumptions.append("The input does not show the members of etcd.")
+      assumptions.append("The input does not show the etcd members.")
     }
     if !state.pods.contains(where: { $0.node != nil }) {
       guard let plane else { return nil }
@@ -62,7 +62,7 @@ struct Prospects {
       assumptions.append("The input has no running pods, so only \(judged) is judged.")
     }
     if state.nodes.contains(where: { $0.allocatable == nil }) {
-      assumptions.append("Nodes that do not tell their size are taken to have room for every pod.")
+      assumptions.append("Nodes of unknown size are assumed to have room for every pod.")
     }
     self.state = state
     self.plane = plane

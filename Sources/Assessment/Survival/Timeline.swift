@@ -77,7 +77,7 @@ struct Timeline {
     for lock in loss.locks {
       add(
         0...0,
-        "the webhook \(lock.name) is gone, and without it no pod is created, its own neither",
+        "the webhook \(lock.name) is gone, and without it no pod is created, not even its own",
         fix: "exclude its own namespace in its namespaceSelector")
     }
     let dead = workloads.filter(\.isDown)
@@ -93,7 +93,7 @@ struct Timeline {
     }
     let partly = workloads.filter { !$0.isDown && $0.lost > 0 }
     if !partly.isEmpty {
-      add(0...0, "some requests to \(names(partly)) hang: part of the pods is gone")
+      add(0...0, "some requests to \(names(partly)) hang: some of the pods are gone")
     }
     guard loss.outage == nil else {
       add(
@@ -108,7 +108,7 @@ struct Timeline {
     if !workloads.isEmpty {
       add(
         prospects.clock.noticed,
-        "the loss is noticed, and Services stop sending there"
+        "the loss is noticed, and Services stop routing there"
           + (partly.isEmpty
             ? ""
             : "; \(names(partly)) \(partly.count == 1 ? "answers" : "answer") every request again"))
@@ -168,20 +168,20 @@ extension Impact.Stay {
   /// Why a pod has no successor, and what gives it one.
   fileprivate var reason: (text: String, fix: String?) {
     switch self {
-    case .isSingle: ("no controller makes another pod", "run it in a Deployment")
+    case .isSingle: ("no controller recreates the pod", "run it in a Deployment")
     case .ofSameName:
       (
-        "a StatefulSet waits until its lost pod is surely gone",
-        "when the machine is surely off, kubectl delete node NODE"
+        "a StatefulSet waits until its lost pod is confirmed gone",
+        "once the machine is confirmed off, kubectl delete node NODE"
       )
     case .disk:
       (
         "its disk is still attached to the lost node",
-        "when the machine is surely off, kubectl taint node NODE"
+        "once the machine is confirmed off, kubectl taint node NODE"
           + " node.kubernetes.io/out-of-service=:NoExecute"
       )
     case .tolerates:
-      ("its pods tolerate the loss of their node for ever", "set tolerationSeconds")
+      ("its pods tolerate the loss of their node forever", "set tolerationSeconds")
     case .admission:
       (
         "a webhook that is down itself has to admit its pods",
@@ -190,7 +190,7 @@ extension Impact.Stay {
     case .evictionsStop:
       (
         "so much of the zone is gone that the controllers evict nothing",
-        "when the machines are surely off, kubectl delete node NODE"
+        "once the machines are confirmed off, kubectl delete node NODE"
       )
     case .spread:
       ("its spread still counts the lost nodes", "set nodeTaintsPolicy: Honor in the constraint")

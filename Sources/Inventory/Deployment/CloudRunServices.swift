@@ -18,7 +18,7 @@ enum CloudRunServices {
       paths.insert(object.file.path)
       return true
     }
-    return paths.sorted().map { .init(path: $0, reason: "a service of Cloud Run") }
+    return paths.sorted().map { .init(path: $0, reason: "a Cloud Run service") }
   }
 
   private static func isAnnotated(_ object: Object) -> Bool {

@@ -279,7 +279,7 @@ extension Deployment {
       its values: it would overwrite the Secret in the cluster.
       """
     let fixForTwins = """
-      Objects of the same kinds and names are deployed already. If this is another version of them, \
+      Objects of the same kinds and names are already deployed. If this is another version of them, \
       delete it or move it to a folder such as examples. List it only if it is for another namespace.
       """
     notes.unlisted.append(

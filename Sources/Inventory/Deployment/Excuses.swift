@@ -52,7 +52,7 @@ struct Excuses {
   func doubt(about error: BuildError, in folder: String) -> String? {
     if error.missingFile != nil, !isMistyped(error) { return "a pipeline may add the file" }
     switch error.kind {
-    case .outsideFolder: return "a flag of kustomize allows it"
+    case .outsideFolder: return "a kustomize flag allows it"
     case .emptyKustomization: return "it may be a placeholder"
     case .emptyPatch: return "kustomize 5.8.1 accepts it"
     case .plainPatchPath, .policyWithImages: return Self.olderVersions

@@ -26,13 +26,6 @@ enum NodeRemarks {
     } >= leastFiles
   }
 
-  /// Whether the cluster is named after a tool that makes one node, and no file asks it for more.
-  static func isOnLaptop(_ found: FoundInputs) -> Bool {
-    let signs: [StaticString] = ["k3d.io/", "role: worker", "--nodes", "--agents"]
-    return ["kind", "minikube", "k3d", "docker-desktop"].contains(found.deployment.names.own)
-      && !found.files.contains { signs.contains(where: $0.bytes.holds) }
-  }
-
   /// Whether a comment says so where kubeadm is told to let pods run on the control plane.
   static func isAlone(_ configuration: Object) -> Bool {
     guard configuration.kind == "InitConfiguration",

@@ -84,7 +84,7 @@ extension GitOpsObject {
       .init(
         object.title, "has the variable \(name), whose name Flux refuses",
         at: place ?? object.location,
-        fix: "Use only letters, digits and _ in the names of variables, and no digit at the start.")
+        fix: "Use only letters, digits and _ in variable names, and do not start with a digit.")
     ]
   }
 }

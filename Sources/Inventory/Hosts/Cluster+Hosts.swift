@@ -41,13 +41,19 @@ extension Cluster {
     return self.host(named: host)?.isControlPlane == true
   }
 
+  /// The name of the cluster, if it is that of a tool which runs all nodes on a developer's machine.
+  var toolOfLaptop: String? {
+    ["kind", "minikube", "k3d", "docker-desktop"].first { $0 == inputs.deployment.names.own }
+  }
+
   /// Why a second pod would not survive the loss of a node, as it reads after "because": the cluster
   /// has one machine for everything. nil if it may have more.
   public var limitOfOneNode: String? {
+    if let name = toolOfLaptop { return "\(name) runs on one machine" }
     if inputs.isOneMachine, nodes.isEmpty, hosts.count < 2,
       configurations(InstallerDocuments.talhelper).isEmpty
     {
-      return "the repository describes a cluster of one node"
+      return "the repository describes a single-node cluster"
     }
     guard controlPlaneHosts.count == 1, hosts.count == 1 else { return nil }
     let plans = configurations(InstallerDocuments.talhelper)

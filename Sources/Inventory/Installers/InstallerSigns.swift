@@ -14,10 +14,10 @@ enum InstallerSigns {
   static func installer(ofDocument object: Object) -> (Installer, what: String)? {
     if object.kind == InstallerDocuments.rancher {
       return object.file.path.holds("/rancher/rke2/")
-        ? (.rke2, "a config.yaml of RKE2") : (.k3s, "a config.yaml of k3s")
+        ? (.rke2, "an RKE2 config.yaml") : (.k3s, "a k3s config.yaml")
     }
     if object.kind == InstallerDocuments.talosPatch, InstallerDocuments.isTalosPatch(object.node) {
-      return (.talos, "a patch for a machine configuration of Talos")
+      return (.talos, "a Talos machine configuration patch")
     }
     return documents.first { $0.mark.key == object.kind }.map { ($0.installer, $0.mark.value) }
   }

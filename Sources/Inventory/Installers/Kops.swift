@@ -8,7 +8,7 @@ import YAML
 enum Kops: InstallerFacts {
   static let name = "kops"
   static let marks = InstallerMarks(
-    groups: ["kops.k8s.io"], documents: [InstallerDocuments.nodeup: "a configuration of nodeup"],
+    groups: ["kops.k8s.io"], documents: [InstallerDocuments.nodeup: "a nodeup configuration"],
     nodeKeys: ["kops.k8s.io/"], images: ["etcdadm/etcd-manager", "kops/"],
     values: ["/srv/kubernetes/kube-apiserver/", "/srv/kubernetes/server.cert"],
     paths: ["/kubernetes/kops-controller/"])

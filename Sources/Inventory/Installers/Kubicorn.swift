@@ -5,7 +5,7 @@ import Kubernetes
 enum Kubicorn: InstallerFacts {
   static let name = "kubicorn"
   static let marks = InstallerMarks(
-    documents: [InstallerDocuments.kubicorn: "the state of kubicorn"])
+    documents: [InstallerDocuments.kubicorn: "kubicorn state"])
 
   static func options(of program: Program, in _: [Object] = []) -> OptionMapping? {
     Kubeadm.options(of: program)

@@ -7,7 +7,7 @@ enum K3s: InstallerFacts {
   static let name = "k3s"
   static let marks = InstallerMarks(
     groups: ["k3s.cattle.io"],
-    documents: [InstallerDocuments.k3sAnsible: "variables of Ansible for k3s"],
+    documents: [InstallerDocuments.k3sAnsible: "Ansible variables for k3s"],
     nodeKeys: ["k3s.io/"], nodeInfo: ["+k3s"],
     values: ["/rancher/k3s/"], commands: ["k3s"], paths: ["/etc/rancher/k3s/"])
 

@@ -9,8 +9,8 @@ enum Talos: InstallerFacts {
   static let name = "Talos Linux"
   static let marks = InstallerMarks(
     documents: [
-      InstallerDocuments.talos: "a machine configuration of Talos",
-      InstallerDocuments.talhelper: "a talconfig.yaml of talhelper",
+      InstallerDocuments.talos: "a Talos machine configuration",
+      InstallerDocuments.talhelper: "a talhelper talconfig.yaml",
     ],
     nodeKeys: ["talos.dev/"], nodeInfo: ["Talos ("], podKeys: ["talos.dev/"],
     values: ["/system/secrets/kubernetes/"])

@@ -70,8 +70,7 @@ public enum ClusterReader {
     let readme = Readme(in: found)
     draft.inputs.isHomeLab = readme?.describesHomeLab == true
     draft.inputs.isOneMachine =
-      NodeRemarks.isOnLaptop(found) || readme?.describesOneNode == true
-      || draft.configurations.contains(where: NodeRemarks.isAlone)
+      readme?.describesOneNode == true || draft.configurations.contains(where: NodeRemarks.isAlone)
       || found.speaksOfOneNode && !found.deployment.hasOtherClusters
         && readme?.tellsOfMoreNodes != true
     draft.inputs.unusedCertificates = ForgottenCertificates.places(in: draft, among: found.files)
@@ -160,7 +159,7 @@ public enum ClusterReader {
       readPath(of: file, into: &draft)
       // kubeadm upgrade keeps the former manifests and configurations there.
       if file.path.holds("etc/kubernetes/tmp/kubeadm-") {
-        draft.inputs.unrecognised.append(.init(path: file.path, reason: "a backup of kubeadm"))
+        draft.inputs.unrecognised.append(.init(path: file.path, reason: "a kubeadm backup"))
         continue
       }
       let kind = memory.kind(of: file)

@@ -103,10 +103,10 @@ enum CommandOutput {
     if error(in: bytes) != nil { return failed }
     if bytes.holds("\u{1B}[") { return "has color codes; run the command without colors" }
     if bytes.holds("MachineConfigs.config.talos.dev") {
-      return "a resource of talosctl; pipe it through yq -r .spec"
+      return "a talosctl resource; pipe it through yq -r .spec"
     }
     if bytes.holds("\"kubeletconfig\":") {
-      return "the configz of a kubelet; collect it with kready collect cluster"
+      return "a kubelet's configz; collect it with kready collect cluster"
     }
     guard bytes.holds("apiVersion") else { return nil }
     if bytes.holds("\"manifest\":") { return "a Helm release; pipe it through jq -r .manifest" }

@@ -80,11 +80,11 @@ extension Cluster {
     if isOne || isWhole && nodes.count == 1 && !placement.addsNodes {
       return "the cluster has only one node for now"
     }
-    if inputs.isOneMachine, let limit = limitOfOneNode { return limit }
-    return mayBeOnLocalPath(claim) ? "the default class of k3s keeps all pods on one node" : nil
+    if inputs.isOneMachine || toolOfLaptop != nil, let limit = limitOfOneNode { return limit }
+    return mayBeOnLocalPath(claim) ? "the k3s default class keeps all pods on one node" : nil
   }
 
-  /// Whether the claim gets the default class of k3s, as far as the input shows.
+  /// Whether the claim gets the k3s default class, as far as the input shows.
   private func mayBeOnLocalPath(_ claim: Object) -> Bool {
     claim.spec["storageClassName"].given == nil && claim.spec["volumeName"].given == nil
       && (installer == .k3s || objects("HelmChartConfig").contains { $0.name == "traefik" })

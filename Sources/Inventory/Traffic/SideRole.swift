@@ -33,7 +33,7 @@ public enum SideRole: Sendable {
     case .tooling: "it builds, deploys or monitors applications"
     case .dataOfTool: "it seems to be the database of an internal tool"
     case .administration: "it seems to be a tool for administrators"
-    case .personal: "it seems to be the desktop or editor of one person"
+    case .personal: "it seems to be one person's desktop or editor"
     case .forStaff: "only internal routes lead to it"
     case .ownWebhooks: "its webhooks cover only custom resources or its own settings"
     case .controlOfProxies: "running proxies keep serving without it"

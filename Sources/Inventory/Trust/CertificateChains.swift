@@ -144,7 +144,7 @@ private struct ChainWalk {
       where parent.subject == current.issuer && next == nil {
         switch chains.check(current, by: parent.publicKey) {
         case .invalid:
-          reason = "it is signed with another key than that of \(parent.subject)"
+          reason = "it is signed with a key other than that of \(parent.subject)"
           continue
         case .notVerified(let why):
           guard current.claimsIssuer(parent) else { continue }

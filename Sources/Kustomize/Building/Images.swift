@@ -105,7 +105,7 @@ extension Layer {
     func set(_ image: inout Value) throws(BuildError) {
       if image.isNull { return }
       guard let text = image.text else {
-        throw BuildError("has an image that is no text", at: image.place)
+        throw BuildError("has an image that is not a string", at: image.place)
       }
       guard let new = change.apply(to: text) else { return }
       isUsed = true

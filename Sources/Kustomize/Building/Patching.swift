@@ -272,7 +272,7 @@ extension Layer {
       }
       object = try patch.apply(to: object)
       guard let name = object["metadata"]?["name"]?.text, !name.isEmpty else {
-        throw BuildError("removes metadata.name by a patch", at: object.place)
+        throw BuildError("removes metadata.name with a patch", at: object.place)
       }
     }
   }
@@ -281,11 +281,11 @@ extension Layer {
   mutating func patchJSON() throws(BuildError) {
     for entry in fields.list("patchesJson6902") {
       guard let target = entry.fields("target"), target.text("name") != nil else {
-        throw BuildError("has an entry of patchesJson6902 without a target name", at: entry.place)
+        throw BuildError("has a patchesJson6902 entry without a target name", at: entry.place)
       }
       let (file, place) = try text(of: entry)
       guard let patch = try PatchText.operations(in: file), !patch.isEmpty else {
-        throw BuildError("has an entry of patchesJson6902 that is no JSON patch", at: place)
+        throw BuildError("has a patchesJson6902 entry that is not a JSON patch", at: place)
       }
       let selector = try Selector(target)
       var isUsed = false

@@ -62,13 +62,13 @@ extension Layer {
       return value
     }
     guard let text = value.text else {
-      throw BuildError("has a delimiter for a value that is no text", at: options.place)
+      throw BuildError("has a delimiter for a value that is not a string", at: options.place)
     }
     let parts = TextParts.split(text, delimiter.text)
     let index = options["index"]?.int ?? 0
     guard parts.indices.contains(index) else {
       throw BuildError(
-        "has the index \(index) for a text of \(parts.count) parts", at: options.place)
+        "has the index \(index) for a string with \(parts.count) parts", at: options.place)
     }
     value = Value(text: parts[index], at: value.place)
     return value
@@ -125,7 +125,7 @@ extension Layer {
     var value = value
     if let options, let delimiter = options.text("delimiter") {
       guard let text = old.text, let new = value.text else {
-        throw BuildError("has a delimiter for a value that is no text", at: options.place)
+        throw BuildError("has a delimiter for a value that is not a string", at: options.place)
       }
       var parts = TextParts.split(text, delimiter.text)
       switch options["index"]?.int ?? 0 {

@@ -28,7 +28,7 @@ struct Selector {
       }
       guard let pattern = Pattern("^(?:\(text.text))$") else {
         throw BuildError(
-          "has the target \(field) \(text.text), which is no valid regular expression",
+          "has the target \(field) \(text.text), which is not a valid regular expression",
           at: text.place)
       }
       return .pattern(pattern)

@@ -190,7 +190,7 @@ extension Layer {
       }
     }
     if !isFound {
-      try missing("sets the replicas of \(name), which is no workload here", at: place)
+      try missing("sets the replicas of \(name), which is not a workload here", at: place)
     }
   }
 }

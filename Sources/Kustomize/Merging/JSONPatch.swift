@@ -25,7 +25,7 @@ struct JSONPatch: Sendable {
     var operations: [Operation] = []
     for item in list.items {
       guard item.isMapping else {
-        throw BuildError("has a JSON patch whose items are no operations", at: item.place)
+        throw BuildError("has a JSON patch whose items are not operations", at: item.place)
       }
       operations.append(
         Operation(

@@ -60,7 +60,7 @@ struct StrategicMerge {
       return walkScalar(old, patch)
     default:
       throw BuildError(
-        "has \(name.isEmpty ? "a value" : name) of another kind than the object that it patches",
+        "has \(name.isEmpty ? "a value" : name) of a different type from the object it patches",
         at: (patch ?? old)?.place ?? Location(file: SourceFile(path: "", bytes: []), offset: 0))
     }
   }

@@ -87,7 +87,7 @@ extension Value {
     }
     guard isMapping || isNull else {
       throw BuildError(
-        "has a replacement through \(part), where no mapping is", at: place)
+        "has a replacement through \(part), whose parent is not a mapping", at: place)
     }
     if isNull { return false }
     return try self.change(part) { (value: inout Value?) throws(BuildError) in
@@ -117,7 +117,7 @@ extension Value {
   ) throws(BuildError) -> Bool {
     guard case .list(var items) = content else {
       if isNull { return false }
-      throw BuildError("has a replacement through \(part), where no list is", at: place)
+      throw BuildError("has a replacement through \(part), where no list exists", at: place)
     }
     content = .null(isWritten: true)
     defer { content = .list(items) }

@@ -17,7 +17,7 @@ extension Value {
     case .null: return
     case .scalar:
       throw BuildError(
-        "cannot write to \(path.joined(separator: ".")), because a single value stands on the way",
+        "cannot write to \(path.joined(separator: ".")), because a single value is in the way",
         at: self.place)
     case .list(var items):
       content = .null(isWritten: true)
@@ -59,7 +59,7 @@ extension Value {
       return overwrite(text: text, at: place)
     }
     guard isMapping else {
-      throw BuildError("cannot add \(key) to what is no mapping", at: self.place)
+      throw BuildError("cannot add \(key) to a value that is not a mapping", at: self.place)
     }
     change(key) { value in
       guard value == nil else {

@@ -7,7 +7,7 @@ extension Format {
   ///
   /// https://docs.github.com/en/actions/reference/workflows-and-actions/workflow-commands
   public static let github = Format(
-    name: "github", summary: "annotations from a job of GitHub Actions"
+    name: "github", summary: "annotations for a GitHub Actions job"
   ) { audit, style, out in
     if audit.readiness == .notAudited {
       for headline in audit.headlines { out += "::error title=\(Product.name)::\(headline.text)\n" }

@@ -7,7 +7,7 @@ extension Format {
   ///
   /// https://docs.gitlab.com/ci/testing/unit_test_reports/#file-format-and-size-limits
   public static let junit = Format(
-    name: "junit", summary: "JUnit XML, for test reports of GitLab and Jenkins"
+    name: "junit", summary: "JUnit XML, for GitLab and Jenkins test reports"
   ) { audit, style, out in
     let findings = audit.findings(style)
     // GitLab refuses 30 MB.
@@ -24,7 +24,7 @@ extension Format {
     // Skipped tests alone would look like a success.
     if audit.readiness == .notAudited { general += audit.headlines.map { TestCase($0.text) } }
     let rest = findings.count - most
-    if rest > 0 { general.append(TestCase("\(counted(rest, "more finding")) found no room here.")) }
+    if rest > 0 { general.append(TestCase("\(counted(rest, "more finding")) did not fit here.")) }
     var writer = XMLWriter()
     writer.element("testsuites", ["name": Product.name]) { xml in
       if !general.isEmpty { xml.suite(Product.name, general, audit.context.now) }

@@ -11,7 +11,7 @@ extension Format {
   /// cluster. Names follow prometheus.io/docs/practices/naming. No label holds the name of an
   /// object, so that their number stays small.
   public static let prometheus = Format(
-    name: "prometheus", summary: "metrics for the textfile collector of node_exporter"
+    name: "prometheus", summary: "metrics for node_exporter's textfile collector"
   ) { audit, _, out in
     var metrics = MetricsWriter()
     metrics.report(audit.named)
@@ -39,7 +39,7 @@ extension MetricsWriter {
       "kready_coverage_ratio", unit: "ratio", "Share of the applicable checks that could run.",
       samples { [Sample([], ratio(percent: $0.score.coverage))] })
     gauge(
-      "kready_findings", "Findings by area, severity and state; only open ones count for the gate.",
+      "kready_findings", "Findings by area, severity and state; only open ones affect the gate.",
       samples(\.findingSamples))
     gauge(
       "kready_gate_passed", "1 if the audit passed all its gates, 0 if not.",
@@ -60,7 +60,7 @@ extension MetricsWriter {
       "kready_last_run_timestamp_seconds", unit: "seconds", "When the cluster was audited.",
       one { $0.context.now.seconds })
     gauge(
-      "kready_build_info", "The version of kready that made the audit.",
+      "kready_build_info", "The version of kready that ran the audit.",
       samples { _ in [Sample([("version", Product.version)], "1")] })
     end()
   }

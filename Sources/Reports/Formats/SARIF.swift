@@ -175,7 +175,7 @@ extension JSONWriter {
           if leftOut > 0 {
             json.row { json in
               json.string("level", "warning")
-              json.text("message", "\(counted(leftOut, "more finding")) found no room here.")
+              json.text("message", "\(counted(leftOut, "more finding")) did not fit here.")
             }
           }
           for (need, rules) in Unchecked(audit, withHosts: false).groups {

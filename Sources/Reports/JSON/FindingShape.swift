@@ -24,7 +24,7 @@ extension Shape<PlacedFinding> {
         $0.finding.rule.isMitigated
       },
       .text("area") { $0.finding.rule.area },
-      .choice("state", "only open findings count for the gate") { $0.finding.state },
+      .choice("state", "only open findings affect the gate") { $0.finding.state },
       .optionalObject("waiver", "why the finding was accepted", .reason) { $0.finding.waiver },
       .text("subject") { $0.finding.subject },
       .optionalObject("object", .object) { $0.finding.object },
@@ -69,7 +69,7 @@ extension Shape<Location> {
       .number("endColumn", "where it ends on its first line, exclusive", from: 1) {
         Place($0, Style()).end.column
       },
-      .sometimes("template", "the template of a Helm chart that the text was rendered from") {
+      .sometimes("template", "the Helm chart template that the text was rendered from") {
         $0.template.map { $0 }
       },
     ])
@@ -108,7 +108,7 @@ extension Shape<Waiver> {
     nil, nil,
     [
       .text("reason") { $0.reason },
-      .optionalText("until", "the last day on which it holds, such as 2027-03-31") {
+      .optionalText("until", "the last day on which it applies, such as 2027-03-31") {
         $0.until?.date
       },
       .optionalText("owner") { $0.owner },
@@ -126,7 +126,7 @@ extension Shape<WaiverUse> {
       .optionalNumber("daysLeft", "negative if it has expired", from: nil) { $0.daysLeft },
       .optionalText("owner") { $0.waiver.owner },
       .number("findings", "how many findings it accepts") { $0.findings },
-      .optionalText("problem", "why it accepts nothing, such as an end that has passed") {
+      .optionalText("problem", "why it waives nothing, such as a past expiry date") {
         $0.problem
       },
       .object("location", .location) { $0.waiver.location },

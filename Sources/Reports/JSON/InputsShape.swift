@@ -38,7 +38,7 @@ extension Shape<Audit.Context> {
       .texts("variants", "folders and files left out, since others have the same objects") {
         $0.inputs.deployment.variants.map(\.shownPath)
       },
-      .flag("onlyExamples", "whether there is nothing but examples, which were judged therefore") {
+      .flag("onlyExamples", "whether there is nothing but examples, which were therefore audited") {
         $0.inputs.deployment.showsOnlyExamples
       },
       .number("setAside", "manifests in folders of examples and test data") {

@@ -21,8 +21,8 @@ extension Shape<HostLadder> {
       .number("step", "from 1") { $0.step },
       .number("steps", "how many steps there are") { _ in HostLadder.steps },
       .text("state") { $0.state },
-      .optionalText("next", "what the next step takes") { $0.next },
-      .optionalText("reason", "why the hosts that there are cannot do better") { $0.reason },
+      .optionalText("next", "what the next step requires") { $0.next },
+      .optionalText("reason", "why the existing hosts cannot do better") { $0.reason },
     ])
 }
 
@@ -31,7 +31,7 @@ extension Shape<Outlook.Column> {
     nil, nil,
     [
       .text("name", "API, DNS, ingress, or a workload") { $0.name },
-      .text("now", "what runs, and what is to run") { $0.now },
+      .text("now", "what runs, and what should run") { $0.now },
     ])
 }
 
@@ -48,7 +48,7 @@ extension Shape<Outlook.Row> {
       .text("back", "what comes back by itself, and when") { $0.back },
       .optionalText(
         "survives",
-        "yes if everything runs on or comes back by itself; null if that depends on what is not known"
+        "yes if everything keeps running or comes back by itself; null if that depends on unknowns"
       ) { $0.survives.map { $0 ? "yes" : "no" } },
     ])
 }

@@ -26,7 +26,7 @@ extension Shape<Audit> {
       .object("gate", .gate) { $0 },
       .objects("areas", .area) { $0.areas },
       .objects(
-        "problems", "what has to be fixed, in the order in which it hurts; only open findings",
+        "problems", "what has to be fixed, in order of impact; only open findings",
         .problem
       ) { $0.problems },
       .objects("rules", .rule) { $0.outcomes },
@@ -74,7 +74,7 @@ extension Shape<Audit> {
     [
       .flag("passed") { $0.exitCode == .passed },
       .texts("failed", "the flags whose condition is not met") { $0.gateFailures },
-      .optionalText("failOn", "the least severity that fails; null for none") {
+      .optionalText("failOn", "the lowest severity that fails; null for none") {
         $0.gate.failOn?.rawValue
       },
       .object("counts", "the open findings, which are those that count", .counts) { $0.openCounts },
@@ -104,7 +104,7 @@ extension Shape<Audit.Context> {
       .optionalText("kubernetesVersion") { $0.kubernetesVersion },
       .optionalText("installer", "the tool that installed the cluster") { $0.installer },
       .flag("whole", "whether the input contains all objects of the cluster") { $0.isWhole },
-      .flag("applicationsOnly", "whether the input is of applications, without a control plane") {
+      .flag("applicationsOnly", "whether the input has only applications and no control plane") {
         $0.isOfApplications
       },
       .optionalText("gap", "why the inputs show too little for a verdict") { $0.gap },

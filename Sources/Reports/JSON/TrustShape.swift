@@ -22,7 +22,7 @@ extension Shape<CertificateRow> {
       .texts("usages") { $0.usages },
       .texts("usedBy") { $0.usedBy },
       .objects(
-        "components", "what uses it on which host, in words that are alike in every cluster",
+        "components", "what uses it on which host, worded the same in every cluster",
         .component
       ) { $0.components.sorted { ($0.name, $0.host ?? "") < ($1.name, $1.host ?? "") } },
       .texts("hosts") { $0.hosts },

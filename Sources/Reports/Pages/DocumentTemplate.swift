@@ -1,13 +1,13 @@
 /// Templates for documents that people write: valid as they are and when they are uncommented.
 public enum DocumentTemplate {
   public static let waivers = """
-    # Waivers: findings that somebody accepts for a while. Reports keep showing them.
+    # Waivers: findings that are temporarily accepted. Reports keep showing them.
     # They count only when this file is named:
     #
     #   kready audit PATH --waivers THIS-FILE
     #
-    # The rule and a reason are required, and for high and critical findings an end. All that is in
-    # match has to fit; names can contain * and ?, and without match all findings of the rule are
+    # The rule and a reason are required, and for high and critical findings an expiry. Every field
+    # in match must apply; names can contain * and ?. Without match, all findings of the rule are
     # waived. kready explain RULE shows how to waive a finding beside the object instead.
     apiVersion: kready/v1
     kind: Waivers

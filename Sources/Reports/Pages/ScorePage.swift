@@ -11,7 +11,7 @@ public enum ScorePage {
       """
       The score begins at 100, and each failed rule takes a share of what is left, by the severity of \
       the rule and by the share of its subjects, such as pods or hosts, that fail. A critical rule \
-      counts whole. All subjects together take at most:
+      counts in full. All subjects together take at most:
       """, indent: 2)
     paper.line()
     for severity in Severity.allCases where severity.loss > 0 {
@@ -24,14 +24,14 @@ public enum ScorePage {
     paper.line()
     paper.paragraph(
       """
-      Rules that fail for one cause count once. How tidy files are does not count. A finding that \
+      Rules that fail for the same cause count once. File tidiness does not count. A finding that \
       is less severe than its rule counts by its own severity. 100 means that everything passed.
       """, indent: 2)
     paper.line()
     paper.paragraph(
       """
       Coverage is the percentage of the applicable checks, by weight, that could run. A check \
-      without its input lowers the coverage, and does not count for the score. An area in which no check could run has no \
+      without its input lowers the coverage, and does not affect the score. An area in which no check could run has no \
       score (n/a). With a coverage below \(Readiness.leastCoverage) percent, or without what matters \
       for the kind of input, such as the API servers of a cluster, the verdict is INCOMPLETE at best. \
       Copies of a file count once.

@@ -80,7 +80,7 @@ extension Shape<ScenarioReport> {
     [
       .constant("apiVersion", Product.reportVersion),
       .constant("kind", "Survival"),
-      .flag("survives", "whether everything asked for runs on or comes back by itself") {
+      .flag("survives", "whether everything requested keeps running or recovers by itself") {
         $0.survives
       },
       .objects("scenarios", nil, .scenario) { $0.scenarios },
@@ -98,12 +98,12 @@ extension Shape<Scenario> {
       .optionalText("survives", "yes or no; null if that depends on what is not known") {
         $0.survives.map { $0 ? "yes" : "no" }
       },
-      .text("conclusion", "the end of it in a sentence; empty if the events say it") {
+      .text("conclusion", "the outcome in a sentence; empty if the events say it") {
         $0.conclusion
       },
       .texts("down", "what does not come back by itself") { $0.down },
       .objects("events", nil, .event) { $0.events },
-      .objects("timeline", "how long each part is away; empty for drains", .track) { $0.tracks },
+      .objects("timeline", "how long each part is down; empty for drains", .track) { $0.tracks },
     ])
 }
 

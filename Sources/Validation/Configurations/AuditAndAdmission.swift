@@ -25,7 +25,7 @@ extension Review {
       for url in urls.items {
         guard let text = url.string, text != "*", !text.hasPrefix("/") || text.dropLast().holds("*")
         else { continue }
-        refuse(url, "must begin with '/', and may have '*' only at its end")
+        refuse(url, "must begin with '/', and may have '*' only at the end")
       }
     }
   }

@@ -91,7 +91,7 @@ extension Review {
       form(.domainPath, key)
       beUnique(key, among: &keys)
       if let key, let text = key.string, text != text.lowercased() {
-        refuse(key, "must be in lower case")
+        refuse(key, "must be lowercase")
       }
       expression(require("valueExpression", in: extra))
     }

@@ -18,7 +18,7 @@ extension Review {
       // The first two were kubeadm's own once; the gates of components belong in their arguments.
       for name in ["IPv6DualStack", "CoreDNS", "RotateKubeletServerCertificate"] {
         guard let gates = node["featureGates"], gates[name] != nil else { continue }
-        refuseKey(name, of: gates, "is not a feature gate of kubeadm")
+        refuseKey(name, of: gates, "is not a kubeadm feature gate")
       }
     }
     durations(["timeoutForControlPlane"], in: node["apiServer"])
@@ -128,7 +128,7 @@ extension Review {
     let parts = text.pieces(",")
     let ranges = parts.compactMap { CIDR(CIDR.withoutLeadingZeros($0.filter { $0 != " " })) }
     if ranges.count < parts.count || Set(ranges.map(\.isIPv4)).count < ranges.count {
-      refuse(node, "must be a range such as 10.96.0.0/12, or one of IPv4 and one of IPv6")
+      refuse(node, "must be a range such as 10.96.0.0/12, or one IPv4 and one IPv6 range")
     } else if ranges.contains(where: { $0.freeBits < leastBits }) {
       refuse(node, "must have at least \(1 << leastBits) addresses")
     } else if ranges.contains(where: { $0.freeBits > mostBits }) {

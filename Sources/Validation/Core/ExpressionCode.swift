@@ -56,13 +56,13 @@ struct ExpressionCode {
     tokens.append("'")
     while !rest.starts(with: quote) {
       guard let next = rest.popFirst(), next != "\n" || quote.count == 3 else {
-        problem = "has a string without an end"
+        problem = "has an unterminated string"
         break
       }
       if next == "\\", !isRaw, let escaped = rest.popFirst(),
         !"abfnrtv\"'\\?`xXuU0123".unicodeScalars.contains(escaped)
       {
-        problem = "has an escape that CEL does not know; double the backslash, or write r'...'"
+        problem = "has an escape that CEL does not support; double the backslash, or write r'...'"
         break
       }
     }

@@ -40,7 +40,7 @@ extension Review {
         return "has a '\(character)' too many"
       }
     }
-    return open.last.map { "has a '\($0)' without its end" }
+    return open.last.map { "has a '\($0)' that is not closed" }
   }
 
   private static func problem(_ code: String, isCondition: Bool) -> String? {

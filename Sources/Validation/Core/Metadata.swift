@@ -111,7 +111,7 @@ extension Review {
     } else if !text.utf8.contains(UInt8(ascii: "/")), KindNames.isBuiltIn(object.apiVersion),
       !["kubernetes", "orphan", "foregroundDeletion"].contains(text)
     {
-      refuse(node, "must have a domain in front, such as example.com/\(text)")
+      refuse(node, "must have a domain prefix, such as example.com/\(text)")
     }
   }
 }

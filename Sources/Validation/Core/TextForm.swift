@@ -83,7 +83,7 @@ enum TextForm {
     case .domainPath:
       let parts = bytes.split(separator: UInt8(ascii: "/"), maxSplits: 1)
       guard parts.count == 2, Self.subdomainProblem(Array(parts[0])) == nil else {
-        return "must be a path with a domain in front, such as acme.io/foo"
+        return "must be a path with a domain prefix, such as acme.io/foo"
       }
       return nil
     case .sysctl:

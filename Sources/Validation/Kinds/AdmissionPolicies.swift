@@ -28,7 +28,7 @@ extension Review {
       if let name = variable["name"],
         ["namespace", "package", "function", "import"].contains(name.text)
       {
-        refuse(name, "is a reserved word of CEL")
+        refuse(name, "is a reserved word in CEL")
       }
       expression(require("expression", in: variable))
       variables?.insert(variable["name"]?.text ?? "")

@@ -108,18 +108,18 @@ extension Review {
       beUnique(type, among: &seen)
       if filter.field(field) == nil { refuse(type, "needs the field \(field)") }
       if name == "RequestRedirect", !rule["backendRefs"].items.isEmpty {
-        refuse(type, "may not stand in a rule with backendRefs")
+        refuse(type, "may not be used in a rule with backendRefs")
       } else if ["RequestRedirect", "URLRewrite"].contains(name),
         seen.isSuperset(of: ["RequestRedirect", "URLRewrite"])
       {
-        refuse(type, "may not stand in a rule that both redirects and rewrites")
+        refuse(type, "may not be used in a rule that both redirects and rewrites")
       }
       let matches = rule["matches"].items
       if let change = filter[field]["path"]["type"], change.text == "ReplacePrefixMatch",
         matches.count > 1
           || ["Exact", "RegularExpression"].contains(matches.first["path"]["type"]?.text)
       {
-        refuse(change, "needs a rule with exactly one match, of the type PathPrefix")
+        refuse(change, "needs a rule with exactly one match, of type PathPrefix")
       }
     }
   }

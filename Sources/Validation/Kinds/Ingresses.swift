@@ -168,7 +168,7 @@ extension Review {
   private mutating func block(_ block: Node) {
     guard let range = require("cidr", in: block), let text = range.string else { return }
     guard let network = CIDR(server.address(text)) else {
-      refuse(range, "must be a range of addresses, such as 10.9.8.0/24")
+      refuse(range, "must be a CIDR range, such as 10.9.8.0/24")
       return
     }
     noHostBits(range, text)

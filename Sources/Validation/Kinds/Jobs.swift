@@ -97,7 +97,7 @@ extension Review {
     }
     jobSpec(job)
     if let selector = job.field("selector") {
-      refuse(selector, "may not be set, because Kubernetes makes the selector of each Job")
+      refuse(selector, "may not be set, because Kubernetes generates each Job's selector")
     }
     if let manual = job["manualSelector"], manual.bool == true {
       refuse(manual, "may not be true in a CronJob")
@@ -108,7 +108,7 @@ extension Review {
   private mutating func timeZone(_ spec: Node) {
     guard let zone = spec.field("timeZone"), let name = zone.string else { return }
     if !name.isEmpty, name.lowercased() != "local", !TimeZones.isKnown(name) {
-      refuse(zone, "must be a time zone of the IANA database, such as Europe/Berlin")
+      refuse(zone, "must be an IANA time zone, such as Europe/Berlin")
     }
   }
 
@@ -191,7 +191,7 @@ extension Review {
       guard ends.count <= 2, let first = ends.first ?? nil, let end = ends.last ?? nil,
         first > last, end >= first, end < completions
       else {
-        refuse(list, "must be rising numbers and ranges below completions, such as 0,2-4")
+        refuse(list, "must be ascending numbers and ranges below completions, such as 0,2-4")
         return
       }
       last = end
@@ -231,7 +231,7 @@ extension Review {
     let operation = require("operator", in: codes)
     choose(operation, ["In", "NotIn"])
     if let name = codes.field("containerName"), let text = name.text, !containers.contains(text) {
-      refuse(name, "must be the name of a container of the template")
+      refuse(name, "must be the name of a container in the template")
     }
     let values = codes["values"].items
     if values.isEmpty { miss("values", in: codes) }
@@ -242,7 +242,7 @@ extension Review {
     }
     let numbers = values.compactMap(\.int)
     if let list = codes["values"], zip(numbers, numbers.dropFirst()).contains(where: { $0 > $1 }) {
-      refuse(list, "must be in rising order")
+      refuse(list, "must be in ascending order")
     }
   }
 }

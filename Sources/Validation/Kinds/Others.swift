@@ -151,7 +151,7 @@ extension Review {
       guard let text = url.string, text != "*", text.holds("*"), !text.hasSuffix("/*") else {
         continue
       }
-      refuse(url, "may have '*' only at its end, after a '/'")
+      refuse(url, "may have '*' only at the end, after a '/'")
     }
   }
 

@@ -40,7 +40,7 @@ extension Review {
     }
     let text = metadata["description"].flatMap { $0.isBlank ? nil : $0 }
     if let node = others.first?.value ?? text {
-      refuse(node, "may not be set: of metadata, a schema may only restrict name and generateName")
+      refuse(node, "may not be set: in metadata, a schema may only restrict name and generateName")
     }
   }
 

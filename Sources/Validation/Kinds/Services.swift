@@ -183,7 +183,7 @@ extension Review {
     guard let text else { return }
     let words = text.pieces(" ")
     if words.count != 1 || CIDR(server.address(String(words[0]))) == nil {
-      refuse(node, "must be a range of addresses, such as 10.9.8.0/24")
+      refuse(node, "must be a CIDR range, such as 10.9.8.0/24")
     } else {
       noHostBits(node, String(words[0]))
     }

@@ -12,7 +12,7 @@ extension Review {
       if let size = require("storage", in: capacity) { positive(size) }
       for entry in capacity.entries
       where entry.key != "storage" && capacity["storage"] != nil && !entry.value.isNull {
-        refuseKey(entry.key, of: capacity, "may not be set beside storage")
+        refuseKey(entry.key, of: capacity, "may not be set with storage")
       }
     }
     choose(spec["persistentVolumeReclaimPolicy"], ["Delete", "Recycle", "Retain"])
@@ -92,7 +92,7 @@ extension Review {
     if let source, let reference,
       ["apiGroup", "kind", "name"].contains(where: { source[$0]?.text != reference[$0]?.text })
     {
-      refuse(reference, "must say the same as dataSource")
+      refuse(reference, "must match dataSource")
     }
   }
 

@@ -87,11 +87,11 @@ extension Review {
       if text == "*/*", names.count > 1 {
         refuse(resource, "may have nothing beside it")
       } else if text == last, text != "*", names.contains("*") {
-        refuse(resource, "may not stand beside '*'")
+        refuse(resource, "may not be combined with '*'")
       } else if parts.count == 2, parts[1] != "*", earlier.contains("\(parts[0])/*") {
-        refuse(resource, "may not stand beside '\(parts[0])/*'")
+        refuse(resource, "may not be combined with '\(parts[0])/*'")
       } else if parts.count == 2, parts[0] != "*", earlier.contains("*/\(parts[1])") {
-        refuse(resource, "may not stand beside '*/\(parts[1])'")
+        refuse(resource, "may not be combined with '*/\(parts[1])'")
       }
     }
   }

@@ -6,10 +6,10 @@ extension Command {
     name: .completion, aliases: [], synopsis: "bash|zsh|fish",
     summary: "Print a script that completes commands, flags and values in a shell.",
     examples: [
-      ("source <(kready completion bash)", "complete in this bash; add the line to ~/.bashrc"),
+      ("source <(kready completion bash)", "enable completion in bash; add the line to ~/.bashrc"),
       (
         "kready completion zsh > \"${fpath[1]}/_kready\"",
-        "complete in zsh; needs autoload -U compinit; compinit in ~/.zshrc"
+        "enable it in zsh; needs autoload -U compinit; compinit in ~/.zshrc"
       ),
       ("kready completion fish > ~/.config/fish/completions/kready.fish", "complete in fish"),
     ]

@@ -22,7 +22,7 @@ extension Command {
       Result { () throws(UsageError) in
         let file = try SavedReports.file(paths[index])
         guard let outline = ReportOutline(file) else {
-          throw UsageError("\(visible(paths[index])) is not a report of kready audit -o json")
+          throw UsageError("\(visible(paths[index])) is not a report from kready audit -o json")
         }
         return outline
       }

@@ -11,7 +11,7 @@ extension Command {
     examples: [
       ("kready init config > .kready.yaml", "flags and severities for every run"),
       ("kready init waivers > waivers.yaml", "accepted findings, with reason and expiry"),
-      ("kready init evidence > evidence.yaml", "what no file of a cluster can show"),
+      ("kready init evidence > evidence.yaml", "what a cluster's files cannot show"),
       ("kready init evidence running-in-production", "the evidence for one checklist"),
       ("kready init topology > topology.yaml", "which hosts fail together"),
       ("kready init checklist > checklist.yaml", "your own requirements"),

@@ -10,7 +10,7 @@ extension Command {
     summary: "List the rules with their severity.",
     examples: [
       ("kready rules", "list all rules"), ("kready rules etcd tls", "list the rules of two areas"),
-      ("kready rules probe", "list the rules about something"),
+      ("kready rules probe", "list the rules on a topic"),
       ("kready rules -o json", "print the rules with all details for programs"),
     ]
   ) { request in

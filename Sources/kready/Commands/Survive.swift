@@ -51,7 +51,7 @@ extension Flag {
   static let questions: [Flag] = [
     Flag(
       names: ["--lose"], value: "KIND=NAME",
-      help: "what fails, several with commas: node, host, zone, a declared kind or a node label",
+      help: "what fails, comma-separated: node, host, zone, a declared kind or a node label",
       group: .input, commands: [.survive]
     ) { request, text throws(UsageError) in
       let parts = text.pieces("=", atMost: 2).map(String.init)
@@ -66,7 +66,7 @@ extension Flag {
     },
     Flag(
       names: ["--drain"], value: "NODE|all",
-      help: "which nodes are drained, each alone; all: an upgrade, one node after the other",
+      help: "which nodes to drain, each separately; all: an upgrade, one node after the other",
       group: .input, commands: [.survive]
     ) { request, text throws(UsageError) in
       let list = text.hasPrefix("node=") ? text.dropFirst(5) : text[...]

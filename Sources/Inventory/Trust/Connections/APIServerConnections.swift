@@ -71,7 +71,7 @@ extension ConnectionTable {
     let encrypted: Answer
     if plain.isSet, let port = plain.int, port > 0 {
       encrypted = .no(
-        "also serves port \(port) without TLS and authentication", at: plain.location)
+        "also serves port \(port) without TLS or authentication", at: plain.location)
     } else {
       encrypted = .yes("always", at: server.location)
     }

@@ -30,7 +30,7 @@ extension ConnectionTable {
     }
     let reason = port.isSet ? "" : ", which is the default without --config"
     return .no(
-      "also serves port \(number) without TLS and authentication\(reason)", at: port.location)
+      "also serves port \(number) without TLS or authentication\(reason)", at: port.location)
   }
 
   private func verified(_ kubelet: Component) -> Answer {

@@ -95,7 +95,7 @@ extension ConnectionTable {
     }
     if let injector = Self.injector(of: object) {
       if object.metadata["uid"] != nil, object.metadata["resourceVersion"] != nil {
-        return .no("has not got its caBundle from \(injector)", at: object.location)
+        return .no("has not received its caBundle from \(injector)", at: object.location)
       }
       return .yes("against the CA that \(injector) injects", short: injector, at: object.location)
     }

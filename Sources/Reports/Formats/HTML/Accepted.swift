@@ -33,7 +33,7 @@ extension HTMLWriter {
     }
     section("Waived") { html in
       html.element(
-        .p, "\(counted(findings.count, "finding")), accepted for a while and ignored by the gate.")
+        .p, "\(counted(findings.count, "finding")), temporarily accepted and ignored by the gate.")
       html.table(["Finding", "Reason", "Owner", "Ends on"]) { html in
         for (_, group) in sorted { html.waiver(group, now) }
       }

@@ -17,7 +17,7 @@ extension HTMLWriter {
       }
       html.element(.p, ["class": "note"]) { html in
         html.write(
-          "The bars show the checks of each area: those of the block failed, those of the line passed, and the hatched ones could not run."
+          "The bars show each area's checks: a block for failed, a line for passed, and hatching for those that could not run."
         )
       }
     }

@@ -102,7 +102,7 @@ extension HTMLWriter {
     ]
     element(.svg, attributes) { html in
       html.element(
-        .title, "\(summary) Each mark is a row of the table; authorities are squares.")
+        .title, "\(summary) Each mark is a row in the table; CAs are squares.")
       html.element(.line, ["x2": "100%", "y1": "\(base)", "y2": "\(base)"])
       for (index, tick) in Axis.ticks.enumerated() {
         let x = percent(Axis.first + index * Axis.step, of: 1000)

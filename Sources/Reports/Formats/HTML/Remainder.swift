@@ -97,7 +97,7 @@ extension HTMLWriter {
       element(.details) { html in
         html.element(
           .summary,
-          "\(counted(names.count, kind.rawValue, plural: kind.plural)) not judged, because not in the input"
+          "\(counted(names.count, kind.rawValue, plural: kind.plural)) not judged: not in the input"
         )
         if let command = missing.first?.command { html.command(command) }
         html.element(.ul) { html in

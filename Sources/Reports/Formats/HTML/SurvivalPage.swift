@@ -50,7 +50,7 @@ extension HTMLWriter {
     let height = 22 + min(tracks.count, most) * 26
     element(.div, ["class": "timeline"]) { html in
       html.element(.svg, ["width": "100%", "height": "\(height)", "role": "img"]) { html in
-        html.element(.title, "How long each part is away; the table below says the same.")
+        html.element(.title, "How long each part is down; the table below shows the same.")
         for minute in axis.ticks {
           let x = axis.place(minute * 60)
           html.element(.line, ["x1": x, "x2": x, "y1": "16", "y2": "\(height)"])
@@ -79,7 +79,7 @@ extension HTMLWriter {
       html.element(.span, ["class": "medium"], "■")
       html.write(" some requests get no answer   ")
       html.element(.span, ["class": "soft"], "■")
-      html.write(" fewer pods than wanted. A bar up to the edge ends only when somebody acts.")
+      html.write(" fewer pods than wanted. A bar that reaches the edge lasts until someone acts.")
     }
   }
 }

@@ -57,7 +57,7 @@ extension HTMLWriter {
   mutating func clusters(_ audit: Audit) {
     if audit.others.isEmpty { return }
     section("Clusters") { html in
-      html.element(.p, "This report is about the first; the findings below are those of all.")
+      html.element(.p, "This report is about the first; the findings below cover all of them.")
       html.table(["Cluster", "Verdict", "Score", "Critical", "High"], hasNumbers: true) { html in
         for (name, each) in audit.named {
           html.element(.tr) { html in

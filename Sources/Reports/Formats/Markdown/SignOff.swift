@@ -126,7 +126,7 @@ extension MarkdownWriter {
     let unknown = results.count { $0.status == .notAssessed }
     if unknown > 0 {
       paragraph(
-        "\(counted(unknown, "item")) could not be assessed. Who signs accepts this as a risk.")
+        "\(counted(unknown, "item")) could not be assessed. By signing, you accept this risk.")
     }
   }
 

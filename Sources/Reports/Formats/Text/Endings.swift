@@ -102,7 +102,7 @@ extension Paper {
 
   /// The calculation of the score, rule by rule.
   mutating func arithmetic(_ audit: Audit) {
-    line(ink(" SCORE CALCULATION", .bold) + "    what each failed rule takes of the rest")
+    line(ink(" SCORE CALCULATION", .bold) + "    each failed rule's share of the rest")
     for outcome in audit.outcomes where outcome.share > 0 {
       let share = outcome.share
       let percent =

@@ -72,7 +72,7 @@ extension HostLadder {
   /// `Availability of the control plane, level 5 of 8: API servers on two hosts. Next: a third host.`
   var sentence: String {
     let parts = [
-      "Availability of the control plane, level \(step) of \(Self.steps): \(state).", reason,
+      "Control-plane availability, level \(step) of \(Self.steps): \(state).", reason,
     ]
     return (parts + [next.map { "Next: \($0)." }]).compactMap { $0 }.joined(separator: " ")
   }
