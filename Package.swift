@@ -96,9 +96,12 @@ let package = Package(
 /// out, of functions that are the same one is kept, and texts share their ends.
 var staticExecutable: LinkerSetting {
   var options = ["--icf=all", "-s", "-O2"]
-  // Nothing asks for the name of a Unicode character, and their table fills 550 KB.
-  let names = "_swift_stdlib_getScalarName"
-  options += ["--wrap=\(names)", "--defsym=__wrap_\(names)=abort"]
+  // Nothing asks for the name or age of a Unicode character, and only regular expressions ask for its
+  // script or case folding. Their tables fill 590 KB.
+  for table in ["ScalarName", "NameAlias", "Age", "Script", "ScriptExtensions", "CaseMapping"] {
+    let lookup = "_swift_stdlib_get" + table
+    options += ["--wrap=\(lookup)", "--defsym=__wrap_\(lookup)=abort"]
+  }
   #if arch(x86_64)
     options += [
       "--no-eh-frame-hdr", "--script=\(Context.packageDirectory)/.ci/no-unwind-tables.ld",

@@ -8,8 +8,11 @@ import Testing
 
   @Test func nothingTrapsOnInput() throws {
     // Spelt in two parts, so that this file does not find itself. Releases are linked without the
-    // names of Unicode characters.
-    let banned = ["try" + "! ", " as" + "! ", "fatal" + "Error(", ".properties" + ".name"]
+    // names and ages of Unicode characters.
+    let banned = [
+      "try" + "! ", " as" + "! ", "fatal" + "Error(", ".properties" + ".name",
+      ".properties" + ".age",
+    ]
     for file in Self.sources {
       let text = try House.text(file)
       for word in banned { #expect(!text.contains(word), "\(file) has \(word)") }
