@@ -58,8 +58,7 @@ struct Instructions {
   /// The lines of a file, with those joined that a backslash continues.
   static func commands(in file: SourceFile) -> [Substring] {
     let text = String(decoding: file.bytes, as: UTF8.self)
-    return text.replacing("\\\r\n", with: " ").pieces(around: "\\\n").joined(separator: " ").pieces(
-      "\n")
+    return text.replacing("\\\r\n", with: " ").replacing("\\\n", with: " ").pieces("\n")
   }
 
   /// Whether a script or a workflow writes a file whose path ends so.

@@ -7,7 +7,7 @@ extension ClusterReader {
   static func readCharts(_ found: FoundInputs, into draft: inout Draft) {
     if !found.destinations.files.isEmpty {
       var other = Draft(now: draft.now)
-      readFiles(found.destinations.files, found.memory, into: &other)
+      readFiles(found.destinations.files, named: found.named, found.memory, into: &other)
       draft.objects += other.objects.filter(found.destinations.brings)
     }
     let values = ValueFiles(found.files)

@@ -149,7 +149,7 @@ public enum ClusterReader {
   }
 
   static func readFiles(
-    _ files: [SourceFile], named: [String] = [], _ memory: ReadMemory, into draft: inout Draft
+    _ files: [SourceFile], named: [String], _ memory: ReadMemory, into draft: inout Draft
   ) {
     var documents: [(stream: Stream, file: SourceFile)] = []
     var copies = FolderCopies()

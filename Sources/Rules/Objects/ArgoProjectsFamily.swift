@@ -51,12 +51,13 @@ extension Cluster {
     let applications = objects("Application", group: "argoproj.io")
     if applications.isEmpty { return [] }
     let widened = additionsToProjects
-    let byFile = Dictionary(grouping: objects, by: \.file.path)
+    let files = inputs.deployment.filesOfApplications
+    let byFile = Dictionary(grouping: files.isEmpty ? [] : objects, by: \.file.path)
     var projects: [String: ArgoProject] = [:]
     return applications.map { application in
       let name: String = application.spec["project"]?.text ?? "default"
       if projects[name] == nil { projects[name] = ArgoProject(objects("AppProject", named: name)) }
-      let paths = inputs.deployment.filesOfApplications[DeploymentNotes.key(of: application)] ?? []
+      let paths = files[DeploymentNotes.key(of: application)] ?? []
       return ProjectMember(
         application: application, project: projects[name],
         deployed: paths.sorted().flatMap { byFile[$0] ?? [] }, widened: widened)

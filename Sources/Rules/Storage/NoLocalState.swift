@@ -125,6 +125,12 @@ extension Storage {
       # passes: people attach to a shell for the client
       -- Deployment --
       spec.template.spec.containers: [{name: psql, image: "postgres:18", command: [bash], stdin: true}]
+      # passes: a proxy of RethinkDB has no data
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: "helm-rethinkdb:2", env: [{name: PROXY, value: "true"}]}]
+      # fails: to other programs, the variable means something else
+      -- Deployment ↓web --
+      spec.template.spec.containers: [{name: a, image: "docker-mysql:8", env: [{name: PROXY, value: "true"}]}]
       """,
     judging: \.longRunningReplicated
   ) { workload, cluster in
@@ -227,13 +233,15 @@ extension Storage {
 
   /// Whether the image of a database runs a part of it that holds no data.
   static func onlyForwards(_ container: Container) -> Bool {
-    ["mongos", "connect-distributed.sh"].contains(container.arguments.first?.text?.lastPiece("/"))
+    func sets(_ name: String, to value: String) -> Bool {
+      container.environment.contains { $0["name"]?.text == name && $0["value"]?.text == value }
+    }
+    return ["mongos", "connect-distributed.sh"].contains(
+      container.arguments.first?.text?.lastPiece("/"))
       || container.image?.baseName == "minio"
         && container.arguments.contains { $0.text?.pieces(" ").contains("gateway") == true }
-      || container.environment.contains {
-        ["node.roles=[]", "PROXY=true"].contains(
-          "\($0["name"]?.text ?? "")=\($0["value"]?.text ?? "")")
-      }
+      || sets("node.roles", to: "[]")
+      || container.image?.baseName.holds("rethinkdb") == true && sets("PROXY", to: "true")
   }
 
   private static func runsCache(_ container: Container) -> Bool {
