@@ -47,7 +47,7 @@ extension HA {
       let path = usual.component[shared.name].value, own != path, !own.contains(odd.component.host)
     else { return shared.verdict }
     return .fails(
-      "names \(own) on \(odd.component.host), whose CA differs from \(path) on \(usual.component.host)",
+      "names \(own) on \(odd.component.host), a file whose CA differs from the one in \(path) on \(usual.component.host)",
       at: odd.component[shared.name].location,
       related: [Related("the value on \(usual.component.host)", at: usual.location)],
       fix: Fix(

@@ -10,7 +10,7 @@ extension Images {
     severity: .medium,
     why: """
       Projects publish each of their builds in a staging registry before they decide on a release. \
-      These builds get no fixes, and the registry deletes them after a few weeks. Then new nodes \
+      These builds get no fixes, and the registry deletes them after some weeks. Then new nodes \
       cannot start the pods.
       """,
     fix: """

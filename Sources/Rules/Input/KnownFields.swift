@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import YAML
 
 extension Input {
   static let knownFields = Rule(
@@ -190,9 +191,21 @@ extension Input {
     let isLost =
       fields.problems?.contains { isOwn($0) && $0.losesSetting(of: fields.object) } == true
     let found = verdict(on: fields, isOwn)
+    if fields.object.apiVersion == "apiextensions.k8s.io/v1",
+      fields.problems?.first(where: isOwn)?.path == "spec", fields.object.spec["version"] != nil,
+      fields.object.spec["versions"] == nil
+    {
+      return found.advising(fixForOldDefinitions)
+    }
     return isLost
       ? found.advising(fixForLostSetting) : found.mitigated(by: "the field may just be a leftover")
   }
+
+  /// kubernetes.io, "Deprecated API Migration Guide", CustomResourceDefinition.
+  private static let fixForOldDefinitions = Fix(
+    byMessage:
+      "This definition still has the fields of v1beta1. List the version in spec.versions, with name, served: true, storage: true and a schema, and move its columns and subresources there. Fields that the schema lacks are dropped from objects, unless it sets x-kubernetes-preserve-unknown-fields: true."
+  )
 
   private static let fixForLostSetting = Fix(
     byMessage:

@@ -13,7 +13,8 @@ extension Network {
       that path fails.
       """,
     fix: """
-      Set the backend to an existing Service in the Ingress's namespace, and to one of its ports.
+      Set the backend to an existing Service in the Ingress's namespace, and to one of that \
+      Service's ports.
       """,
     aliases: [
       "ingress-targets-service", "dangling-ingress", "POP-1401", "POP-1402", "C-0298", "NET003",

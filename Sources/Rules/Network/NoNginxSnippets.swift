@@ -19,8 +19,9 @@ extension Network {
       Replace each snippet with annotations or Gateway API filters, and test its routes. Some \
       annotations need more: custom-headers answers 503 unless global-allowed-response-headers \
       lists the headers, and proxy-ssl-name needs other annotations to work. Move fixed responses \
-      and redirects (return) to the backend or to permanent-redirect. Check that no Ingress has a \
-      snippet left, not even modsecurity-snippet. Then set allow-snippet-annotations: "false" in \
+      and redirects (return) to the backend or to permanent-redirect. Keep an auth-snippet while \
+      auth-signin uses its variables. Check that no Ingress in the cluster has a snippet left, not \
+      even modsecurity-snippet; charts add some too. Then set allow-snippet-annotations: "false" in \
       the controller's ConfigMap. In the chart, set controller.allowSnippetAnnotations: false, \
       without quotes.
       """,
@@ -101,7 +102,8 @@ extension Network {
       else { return .passes }
       let why = value.text == "true" ? "" : ", because the chart treats any quoted value as true"
       return .fails(
-        "allows every Ingress to change the NGINX configuration\(why)", at: value.location
+        "allows every Ingress to change the NGINX configuration\(why)", at: value.location,
+        related: snippetsInValues(cluster)
       )
       .mitigated(
         by: rejectsRisks(release)
@@ -111,7 +113,9 @@ extension Network {
       guard let node = object.node["data"]["allow-snippet-annotations"], node.text == "true" else {
         return .passes
       }
-      return .fails("allows every Ingress to change the NGINX configuration", at: node.location)
+      return .fails(
+        "allows every Ingress to change the NGINX configuration", at: node.location,
+        related: snippetsInValues(cluster))
     }
     let prefix = "nginx.ingress.kubernetes.io/"
     // Nothing replaces this one, and without it the firewall is off: the controller's setting decides.
@@ -134,6 +138,20 @@ extension Network {
       ).mitigated(by: worst == nil ? "it runs no code and reads no files" : nil)
     }
     return object.annotations[firewall] == nil ? .passes : .notApplicable
+  }
+
+  /// These get no findings of their own, but their Ingresses stop working without the setting.
+  private static func snippetsInValues(_ cluster: Cluster) -> [Related] {
+    var found: [Related] = []
+    for part in cluster.chartsWithValues.flatMap(\.values.activeParts) where found.count < 50 {
+      for (key, value) in part.entries
+      where key.hasPrefix("nginx.ingress.kubernetes.io/") && key.hasSuffix("-snippet") {
+        if let place = value.node?.location {
+          found.append(Related("a snippet in values", at: place))
+        }
+      }
+    }
+    return found
   }
 
   /// The only controller, if it does not allow snippets, as is the default from chart 4.8 on.

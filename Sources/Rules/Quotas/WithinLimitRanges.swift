@@ -116,7 +116,7 @@ extension Quotas {
     }
     guard request * Int(clamping: ratio.thousandths) < limit * 1000 else { return nil }
     return
-      "has a \(resource) limit of \(limit), more than \(entry.value.text ?? "") times its request of \(request)"
+      "has a limit of \(limit) for \(resource), more than \(entry.value.text ?? "") times its request of \(request)"
   }
 
   private static func concerns(_ subject: WorkloadContainer, in cluster: Cluster) -> Bool {

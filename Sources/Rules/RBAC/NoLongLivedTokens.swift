@@ -17,7 +17,9 @@ extension RBAC {
       In pods, use the token and ca.crt that Kubernetes mounts for their service account, or project \
       both into a volume. Use kubectl create token for people and pipelines. Delete the Secret only \
       when no ServiceMonitor, ScrapeConfig or other client uses it or a copy of it. Its label \
-      kubernetes.io/legacy-token-last-used shows the last use at the API server.
+      kubernetes.io/legacy-token-last-used shows the last use at the API server. If a client can \
+      only store a fixed token, rotate it regularly, and waive the finding (see kready explain \
+      rbac/no-long-lived-tokens).
       """,
     aliases: [
       "deny-secret-service-account-token-type", "check-serviceaccount-secrets",

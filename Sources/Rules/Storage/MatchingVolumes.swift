@@ -9,7 +9,8 @@ extension Storage {
     problem: "Claim cannot bind to its volume",
     severity: .high,
     why: """
-      A claim binds to the volume in volumeName only if class, access modes and size match. \
+      A claim binds to the volume in volumeName only if the volume has the same class, the \
+      requested access modes and at least the requested size. \
       Otherwise it stays Pending, and its pods do not start.
       """,
     fix: """

@@ -14,8 +14,9 @@ extension Storage {
       moves to another node, for example during a drain.
       """,
     fix: """
-      Stop all writes and back up the data. Then mount a PersistentVolumeClaim whose StorageClass \
-      is not node-local at the image's data directory, and restore the data. In a StatefulSet, add \
+      Stop all writes and back up the data. Then mount a PersistentVolumeClaim where the image \
+      keeps its data (for PostgreSQL, above the directory in PGDATA), and restore the data. Its \
+      StorageClass must not be node-local. In a StatefulSet, add \
       volumeClaimTemplates; this requires recreating the StatefulSet. In a Deployment, also set \
       strategy: {type: Recreate}. Set fsGroup if the pod does not start as root.
       """,

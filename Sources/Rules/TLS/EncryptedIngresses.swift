@@ -13,12 +13,7 @@ extension TLS {
       Over plain HTTP, anyone on the network path can read and change passwords, cookies and \
       content. Browsers also warn the users.
       """,
-    fix: """
-      First create a Secret with the certificate, for example with a cert-manager Certificate. \
-      Then add the host and the Secret to spec.tls. Change the clients to https://: ingress-nginx \
-      then redirects HTTP, but Traefik does not. If a load balancer or CDN terminates TLS, switch \
-      it to HTTPS in the same change; otherwise the ingress controller can cause a redirect loop.
-      """,
+    fix: fixForSecrets,
     aliases: [
       "tlsSettingsMissing", "C-0263", "require-ingress-https", "ingress-host-match-tls", "NET003",
       "routes_protected_by_tls",
@@ -185,9 +180,21 @@ extension TLS {
 
   private static func fix(for ingress: Object, in cluster: Cluster) -> Fix? {
     if ingress.ingressClass == "alb" { return fixForALB }
-    return ingress.mayBeForIngressNginx && nginxHasCertificate(cluster)
-      ? fixForDefaultCertificate : nil
+    let fix =
+      ingress.mayBeForIngressNginx && nginxHasCertificate(cluster) ? fixForDefaultCertificate : nil
+    guard ingress.annotations["nginx.ingress.kubernetes.io/ssl-redirect"] == "false" else {
+      return fix
+    }
+    return (fix ?? fixForSecrets).adding(
+      "Also remove ssl-redirect: \"false\" once HTTPS works, or plain HTTP stays open.")
   }
+
+  private static let fixForSecrets: Fix = """
+    First create a Secret with the certificate, for example with a cert-manager Certificate. \
+    Then add the host and the Secret to spec.tls. Change the clients to https://: ingress-nginx \
+    then redirects HTTP, but Traefik does not. If a load balancer or CDN terminates TLS, switch \
+    it to HTTPS in the same change; otherwise the ingress controller can cause a redirect loop.
+    """
 
   /// kubernetes-sigs.github.io/aws-load-balancer-controller, "Ingress annotations".
   private static let fixForALB: Fix = """

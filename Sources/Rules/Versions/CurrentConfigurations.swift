@@ -11,7 +11,7 @@ extension Versions {
     severity: .medium,
     why: """
       A component does not start with a removed version of its configuration file, and kubeadm \
-      stops the upgrade. Each program reads an old version for only a few releases.
+      stops the upgrade. Each program reads an old version for a limited number of releases.
       """,
     fix: Fix(
       byMessage: """

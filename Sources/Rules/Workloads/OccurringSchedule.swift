@@ -11,7 +11,7 @@ extension Workloads {
     severity: .medium,
     why: """
       A date such as February 31 never triggers a run. It is often used for a job that is started \
-      by hand, but nobody else can tell it from a mistake.
+      by hand, but a reader cannot tell it from a mistake.
       """,
     fix: "Set suspend: true if people start the job by hand. Otherwise, correct the date.",
     examples: """
