@@ -412,11 +412,12 @@ items:
       - network/trusted-proxies
       - network/agreeing-proxy-protocol
   - id: K-39
-    says: Credentials are stored only in Secrets, bootstrap tokens expire, and users log in through an identity provider
+    says: Credentials are stored only in Secrets or a Vault with TLS, bootstrap tokens expire, and users log in through an identity provider
     decided-by:
       - pods/no-credentials-in-config-maps
       - pods/no-credentials-in-values
       - pods/no-credentials-in-resources
+      - tls/encrypted-vault
       - pods/no-secrets-in-files
       - pods/no-issued-tokens
       - pods/no-private-keys

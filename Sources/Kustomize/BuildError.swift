@@ -14,7 +14,7 @@ public struct BuildError: Error, Sendable {
   public let place: Location
   /// The file that is named but does not exist.
   public let missingFile: String?
-  /// What to do, where the place shown cannot be corrected.
+  /// What to do, where the general advice does not fit.
   public let fix: String?
 
   init(

@@ -55,19 +55,21 @@ extension Location {
   var templateNote: String { template.map { " (\(visible($0)))" } ?? "" }
 
   /// The place, with its path from the folder that the user named.
-  func description(below root: String?) -> String {
-    let text = description
-    guard let root, text.hasPrefix(root + "/") else { return text }
-    return String(text.dropFirst(root.count + 1))
-  }
+  func description(below root: String?) -> String { description.path(below: root) }
 }
 
 extension Finding {
-  /// `shop/Deployment/web has only one replica`.
-  fileprivate var sentence: String {
+  /// `shop/Deployment/web has only one replica`. If the subject is a file, it is named by `path`.
+  func sentence(naming path: String) -> String {
     guard subject == location.path.shownPath else { return "\(subject) \(message)" }
+    // The messages of parsers are no predicates: "unexpected text".
+    return path + (rule.id == "input/readable" ? ": " : " ") + message
+  }
+
+  fileprivate func sentence(below root: String?) -> String {
+    let path = subject.path(below: root)
     // A long path would fill the line, and the place of the finding has all of it.
-    return "\(subject.utf8.count > 60 ? subject.lastPiece("/") : subject[...]): \(message)"
+    return sentence(naming: path.utf8.count > 60 ? String(path.lastPiece("/")) : path)
   }
 
   /// `shop/web`, or the name of what has no namespace.
@@ -86,10 +88,7 @@ extension Finding {
   /// The shortest name that tells the subject from the others of a problem.
   fileprivate func shortName(below root: String?) -> String {
     if let object { return object.name.isEmpty ? object.kind : object.name }
-    guard let host else {
-      guard let root, subject.hasPrefix(root + "/") else { return subject }
-      return String(subject.dropFirst(root.count + 1))
-    }
+    guard let host else { return subject.path(below: root) }
     // The name without its domain, but the whole of an address.
     return host.first?.isLetter == true ? String(host.prefix { $0 != "." }) : host
   }
@@ -178,24 +177,24 @@ extension Problem {
   /// `shop/Deployment/web has only one replica`, or `Only one replica: web, shop, cart and 3 more`.
   func sentence(below root: String? = nil) -> String {
     if let finding = findings.first, findings.count == 1 || rule.fix.needsMessage {
-      let more = findings.count - 1
-      if more == 0 { return finding.sentence }
+      let (sentence, more) = (finding.sentence(below: root), findings.count - 1)
+      if more == 0 { return sentence }
       let files = Set(findings.map(\.location.path)).count
       let rest = counted(more, "similar finding") + (files > 1 ? "; \(files) files in all" : "")
       var others = Names()
       for other in findings.dropFirst() {
-        if other.message != finding.message { return "\(finding.sentence) (and \(rest))" }
+        if other.message != finding.message { return "\(sentence) (and \(rest))" }
         others.add(other.shortName(below: root))
       }
       return others.list == [finding.shortName(below: root)]
-        ? "\(finding.sentence) (and \(rest))" : "\(finding.sentence) (also \(others.text(3)))"
+        ? "\(sentence) (and \(rest))" : "\(sentence) (also \(others.text(3)))"
     }
     var names = Names()
     for name in self.names(below: root) { names.add(name) }
     guard names.list.count == 1, let first = findings.first else {
       return "\(rule.problem): \(names.text(4))"
     }
-    return "\(first.sentence) (and \(counted(findings.count - 1, "similar finding")))"
+    return "\(first.sentence(below: root)) (and \(counted(findings.count - 1, "similar finding")))"
   }
 
   /// `This also causes: One zone holds the etcd quorum and 2 more.`
@@ -230,11 +229,13 @@ extension DeploymentNotes {
       counted(Set(grouped[kind, default: []].map(\.name)).count, kind.rawValue, plural: kind.plural)
     }
     let first = commands.first.map { command in
-      "; to \(command.hasPrefix("kubectl") ? "audit what runs" : "include one"): \(command)"
+      if command.hasPrefix("kubectl") { return "; to audit what runs: \(command)" }
+      return "; \(kinds.first == .unbuilt ? "once its files exist" : "to include one"): \(command)"
     }
-    // The values of releases are judged.
-    return (kinds.first == .chart ? "the objects of " : "") + words.joined(separator: ", ")
-      + (first ?? "")
+    // The values of releases are judged, and so are the manifests that a kustomization does have.
+    let part =
+      kinds.first == .chart ? "the objects of " : kinds.first == .unbuilt ? "parts of " : ""
+    return part + words.joined(separator: ", ") + (first ?? "")
   }
 }
 

@@ -94,6 +94,8 @@ extension Location {
       guard line.first == sign else { break }
       // A waiver gives a reason to the report, not to whoever fixes what is open again.
       let words = line.drop { $0 == sign }
+      // What stands above YAML that is commented out is about that.
+      if !text.isEmpty, isCode(words) { break }
       if !words.drop(while: { $0 == 0x20 }).starts(with: "kready:".utf8) {
         text = Array(words) + text
       }
@@ -103,6 +105,14 @@ extension Location {
       if count >= mostLines, isStart { break }
     }
     return whole.isEmpty ? nil : checked(whole[...])
+  }
+
+  /// Whether it looks like `- name: A`, or like an indented `value: b`; `ref: URL` is part of a remark.
+  private static func isCode(_ comment: ArraySlice<UInt8>) -> Bool {
+    let words = String(decoding: comment, as: UTF8.self).pieces(" ")
+    let pair = words.drop { $0 == "-" }
+    return pair.count == 2 && pair.first?.hasSuffix(":") == true && pair.last?.holds("://") != true
+      && (pair.count < words.count || comment.starts(with: "  ".utf8))
   }
 
   /// The end of the line before, or the start of the file; nil if it is too far away for a remark.

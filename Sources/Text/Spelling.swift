@@ -4,7 +4,9 @@ public func nearest(to word: String, among candidates: some Sequence<String>) ->
   let limit = max(1, min(3, wanted.count / 3))
   var best: (distance: Int, candidate: String)?
   for candidate in candidates {
-    let distance = editDistance(wanted, Array(candidate.lowercased().utf8))
+    let other = Array(candidate.lowercased().utf8)
+    if abs(other.count - wanted.count) > limit { continue }
+    let distance = editDistance(wanted, other)
     if distance <= limit, distance < best?.distance ?? Int.max { best = (distance, candidate) }
   }
   return best?.candidate

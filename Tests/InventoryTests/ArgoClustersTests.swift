@@ -25,6 +25,26 @@ import Testing
     "apps/all/kustomization.yaml", "resources:\n- ../a\n- ../b\n- ../c\n# - ../d/\n"
   )
 
+  @Test(arguments: [("dev", ["staging"]), ("prod", []), ("berlin", [])])
+  func withoutProductionTheReportSaysSo(_ other: String, _ named: [String]) {
+    let overlays = ["staging", other].map {
+      ("overlays/\($0)/kustomization.yaml", "resources: [../../base]")
+    }
+    let base = [("base/kustomization.yaml", "resources: [a.yaml]"), ("base/a.yaml", Self.map("a"))]
+    let noted = clusters(base + overlays).filter { _, cluster in
+      cluster.inputs.notices.contains { $0.hasPrefix("no cluster here is named as production") }
+    }
+    #expect(noted.keys.sorted() == named)
+  }
+
+  @Test func aLaptopDoesNotStandInForProduction() {
+    let overlays = ["local-kind", "eks-dev"].map {
+      ("overlays/\($0)/kustomization.yaml", "resources: [../../base]")
+    }
+    let base = [("base/kustomization.yaml", "resources: [a.yaml]"), ("base/a.yaml", Self.map("a"))]
+    #expect(read(base + overlays).decisive == ["eks-dev"])
+  }
+
   @Test func foldersWithTheSameFirstApplicationAreClusters() {
     let found = read(cluster("berlin") + cluster("tokyo"))
     #expect(found.clusters == ["berlin": ["berlin"], "tokyo": ["tokyo"]])

@@ -28,6 +28,31 @@ import YAML
     #expect(try releases(("roles/db/tasks/main.yml", "- " + task)).count == count)
   }
 
+  @Test(arguments: [
+    ("roles: [{role: db, when: wanted}, {name: db}]", 1),
+    ("roles: [{role: db, when: wanted | default(true)}]", 1),
+    ("tasks: [{include_tasks: chart.yml, when: wanted}]", 1), ("roles: [db]", 1),
+    ("roles: [{role: db, when: wanted}]", 0),
+    ("roles: [{role: db, when: wanted}, {role: db}]", 1), ("roles: [{role: d, when: wanted}]", 1),
+    ("tasks: [{when: wanted, block: [{include_role: {name: db}}]}]", 0),
+    ("tasks: [{include_tasks: roles/db/tasks/chart.yml, when: wanted}]", 0),
+  ])
+  func aConditionOnARoleCounts(_ play: String, _ count: Int) throws {
+    let task = ("roles/db/tasks/chart.yml", "- " + Self.task("values: {size: 1}"))
+    #expect(try releases(task, ("site.yml", "- hosts: all\n  \(play)")).count == count)
+  }
+
+  @Test(arguments: [
+    ("definition: {kind: Deployment, spec: {selector: {}}}", 1),
+    ("definition: {kind: Deployment, spec: {selector: {}}}, state: absent", 0),
+    ("definition: {kind: Deployment, spec: {replicas: 0}}", 0), ("definition: {kind: Service}", 0),
+  ])
+  func workloadsInTasksAreNamed(_ module: String, _ count: Int) throws {
+    let task = ("roles/db/tasks/main.yml", "- kubernetes.core.k8s: {\(module)}")
+    let cluster = try #require(clusters([task, ("web.yaml", Self.deployment("web", 2))])[""])
+    #expect(cluster.inputs.deployment.missing.count { $0.kind == .tasks } == count)
+  }
+
   private func releases(_ files: (String, String)...) throws -> [ChartRelease] {
     try #require(clusters(files + [Self.values, ("web.yaml", Self.deployment("web", 2))])[""])
       .releases

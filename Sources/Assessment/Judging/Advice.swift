@@ -30,14 +30,20 @@ public struct Advice: Sendable {
   }
 
   /// `program` is the program whose options the fix changes, and `reason` a comment beside the setting
-  /// that says why it is so.
+  /// that says why it is so. `exemption` names the check of another tool that an annotation turns off.
   public init(
-    _ fix: Fix, in cluster: Cluster? = nil, program: Program? = nil, reason: String? = nil
+    _ fix: Fix, in cluster: Cluster? = nil, program: Program? = nil, reason: String? = nil,
+    exemption: String? = nil
   ) {
-    // No program may act against a reason.
-    steps = reason == nil ? fix.steps : []
+    // No program may act against a decision.
+    steps = reason == nil && exemption == nil ? fix.steps : []
     func withReason(_ text: String) -> String {
-      guard let reason else { return text }
+      guard let reason else {
+        return exemption.map {
+          "An annotation turns off \($0). If that decision covers all of this finding, waive it too. "
+            + Self.asAlternative(text)
+        } ?? text
+      }
       let quoted = reason.hasSuffix(".") ? reason.dropLast() : reason[...]
       return
         "A comment in the file says: “\(quoted)”. If this reason still applies, keep the setting and waive the finding. "

@@ -3,6 +3,7 @@ import Flags
 public import Inventory
 import Kubernetes
 import Text
+import YAML
 
 /// The options of an audit.
 public struct AuditOptions: Sendable {
@@ -166,7 +167,8 @@ public enum Auditor {
             Advice.caution(aboutChangesTo: judgement, rule, in: cluster)
               ?? leads.caution(about: judgement, rule)), in: cluster,
           program: judgement.configured,
-          reason: Advice.comment(on: judgement, of: rule)),
+          reason: Advice.comment(on: judgement, of: rule),
+          exemption: Advice.exemption(of: judgement, from: rule)),
         idsOfCopies: writtenWaivers[shown] != nil
           ? [] : all.map { ids.value { Fingerprint.ids(rule, failed, below: root) }[$0] })
     }
@@ -240,6 +242,12 @@ public enum Auditor {
       if !absent.isEmpty {
         return
           "No \(which) is in the input: they come from charts, templates or other repositories."
+      }
+      if let custom = cluster.objects.first(where: {
+        $0.group.holds(".") && $0.spec["image"] != nil
+      }) {
+        return
+          "The input contains no \(which): an operator creates them from its \(custom.kind) objects. Audit what runs (kubectl get all -A -o yaml | kready audit -)."
       }
       let advice =
         unreached > 0 && !cluster.workloads.isEmpty

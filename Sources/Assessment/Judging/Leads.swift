@@ -9,16 +9,20 @@ struct Leads {
   private let rules: [ObjectIdentifier: [String]]
   /// The objects with an image that no node can pull any more.
   private var withLostImages: Set<ObjectIdentifier> = []
+  /// The databases that lose their data with their pod.
+  private var withoutVolumes: Set<ObjectIdentifier> = []
 
   /// A finding that is waived leads no others.
   init(_ results: [RuleResult], _ book: WaiverBook) {
     var rules: [ObjectIdentifier: [String]] = [:]
     for result in results {
-      if result.rule.id == Self.ruleOfLostImages {
-        withLostImages = Set(
+      func failing() -> Set<ObjectIdentifier> {
+        Set(
           result.judgements.filter { $0.failure != nil && book.waiver(for: result.rule, $0) == nil }
             .compactMap(\.object).map(ObjectIdentifier.init))
       }
+      if result.rule.id == Self.ruleOfLostImages { withLostImages = failing() }
+      if result.rule.id == Self.ruleOfLostData { withoutVolumes = failing() }
       for judgement in result.judgements {
         guard let leads = judgement.failure?.leads, !leads.isEmpty, let object = judgement.object,
           book.waiver(for: result.rule, judgement) == nil
@@ -30,16 +34,26 @@ struct Leads {
   }
 
   private static let ruleOfLostImages = "images/live-registries"
+  private static let ruleOfLostData = "storage/no-local-state"
 
-  /// The warning for a fix that replaces a pod which then cannot start. A rolling update of a stateless
-  /// workload only hangs, with the old pods still running.
+  /// The warning for a fix that replaces a pod which then cannot start, or has lost its data. A rolling
+  /// update of a stateless workload only hangs, with the old pods still running.
   func caution(about judgement: Judgement, _ rule: Rule) -> String? {
-    guard let object = judgement.object, withLostImages.contains(ObjectIdentifier(object)),
-      rule.id != Self.ruleOfLostImages, !rule.traits.contains(.replicas),
-      ["workloads", "pods", "quotas", "storage", "images", "rbac"].contains(rule.area),
-      Workload(object).map(Self.stopsForChanges) ?? object.isChartRelease
+    guard let object = judgement.object, !rule.traits.contains(.replicas),
+      ["workloads", "pods", "quotas", "storage", "images", "rbac"].contains(rule.area)
     else { return nil }
-    return "Also fix \(Self.ruleOfLostImages) in the same change, or the new pod may not start."
+    var warnings: [String] = []
+    if withoutVolumes.contains(ObjectIdentifier(object)), rule.id != Self.ruleOfLostData {
+      warnings.append(
+        "Also fix \(Self.ruleOfLostData), and back up first: a new pod may start without the data.")
+    }
+    if withLostImages.contains(ObjectIdentifier(object)), rule.id != Self.ruleOfLostImages,
+      Workload(object).map(Self.stopsForChanges) ?? object.isChartRelease
+    {
+      warnings.append(
+        "Also fix \(Self.ruleOfLostImages) in the same change, or the new pod may not start.")
+    }
+    return warnings.isEmpty ? nil : warnings.joined(separator: " ")
   }
 
   private static func stopsForChanges(_ workload: Workload) -> Bool {

@@ -17,10 +17,20 @@ extension ChartRelease {
         return name != "values.yaml" && name.holds("values")
           && ["repository:", "egistry:"].contains(where: file.bytes.holds)
       }.map { TreePath.parent($0.path) })
+    // So may `values/production.yaml`, in the chart or beside it.
+    let near = Dictionary(
+      grouping: files.filter {
+        $0.path.folder.lastPiece("/") == "values"
+          && ["repository:", "egistry:"].contains(where: $0.bytes.holds)
+      }
+    ) { $0.path.folder.folder }
     return charts.flatMap { file, values in
-      dependencies(
-        of: file, values: values, deployed: deployed.values(for: file),
-        isReplaced: replaced.contains(TreePath.parent(file.path)))
+      let folder = file.path.folder
+      let others = (near[folder, default: []] + near[folder.folder, default: []]).prefix(32)
+      return dependencies(of: file, values: values, deployed: deployed.values(for: file)) { name in
+        replaced.contains(TreePath.parent(file.path))
+          || others.contains { ([0x0A] + $0.bytes).firstRange(of: Array("\n\(name):".utf8)) != nil }
+      }
     }
   }
 
@@ -60,7 +70,7 @@ extension ChartRelease {
   }
 
   private static func dependencies(
-    of file: SourceFile, values: SourceFile?, deployed: [Node], isReplaced: Bool
+    of file: SourceFile, values: SourceFile?, deployed: [Node], isReplaced: (String) -> Bool
   )
     -> [ChartRelease]
   {
@@ -80,7 +90,7 @@ extension ChartRelease {
         object: object, chart: text, repository: item["repository"]?.text,
         version: item["version"], choosesVersion: false,
         documents: own, hasOtherValues: false,
-        hasUnknownValues: isReplaced
+        hasUnknownValues: isReplaced(item["alias"]?.text ?? text)
           || values.contains { $0["global"]["imageRegistry"].given != nil },
         location: name.location)
     }

@@ -6,26 +6,12 @@ extension HelmInstallation {
   /// The releases that the tasks of a playbook or a role install. The values of those with a condition
   /// or a loop count as unknown.
   static func ofPlaybook(_ file: SourceFile, values read: (Substring) -> Node?) -> [Self] {
-    var found: [Self] = []
-    func visit(_ task: Node, isCertain: Bool, depth: Int) {
-      if EnvironmentRank(task["hosts"]?.text ?? "") > .unknown { return }
-      let isCertain =
-        isCertain
-        && !task.entries.contains {
-          $0.key == "when" || $0.key == "loop" || $0.key.hasPrefix("with_")
-        }
-      for key in ["pre_tasks", "tasks", "post_tasks", "block", "always"] where depth < 8 {
-        for inner in task[key].items { visit(inner, isCertain: isCertain, depth: depth + 1) }
-      }
-      let module = task.entries.first { $0.key.lastPiece(".") == "helm" }?.value
-      guard var own = Self(module: module, values: read) else { return }
-      if !isCertain { own.values.append(nil) }
-      found.append(own)
+    Playbook.tasks(in: file).compactMap { step in
+      let module = step.task.entries.first { $0.key.lastPiece(".") == "helm" }?.value
+      var own = Self(module: module, values: read)
+      if !step.isCertain { own?.values.append(nil) }
+      return own
     }
-    for document in Redaction.cleanedValues(file).documents {
-      for task in document.items { visit(task, isCertain: true, depth: 0) }
-    }
-    return found
   }
 
   private init?(module: Node?, values read: (Substring) -> Node?) {

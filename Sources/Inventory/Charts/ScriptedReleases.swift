@@ -7,7 +7,7 @@ import YAML
 struct ScriptedReleases {
   /// Those whose values are in the input, each once.
   private(set) var releases: [ChartRelease] = []
-  /// Each of the other charts once.
+  /// Each of the other charts once, and the files in which Ansible tasks define workloads.
   private(set) var missing: [DeploymentNotes.Missing] = []
 
   /// `isDump` says that the input has what really runs.
@@ -42,6 +42,10 @@ struct ScriptedReleases {
     known.formUnion(releases.compactMap(\.chart))
     for (chart, place) in unread where known.insert(chart).inserted {
       missing.append(.init(kind: .chart, name: chart, place: place))
+    }
+    for file in found.files
+    where !isDump && Playbook.definesWorkloads(file) && Self.isForProduction(file.path, in: found) {
+      missing.append(.init(kind: .tasks, name: file.path, place: file.location()))
     }
   }
 
@@ -102,7 +106,12 @@ struct ScriptedReleases {
     let tasks = Dictionary(grouping: all.indices.filter { all[$0].0 == .ansible }) {
       all[$0].1.identity
     }
-    for index in tasks.values.filter({ $0.count > 1 }).joined() { all[index].1.values.append(nil) }
+    let optional = Playbook.OptionalParts(among: tasks.isEmpty ? [] : found.files)
+    for same in tasks.values {
+      for index in same where same.count > 1 || optional.contain(all[index].1.place.path) {
+        all[index].1.values.append(nil)
+      }
+    }
     return all
   }
 
@@ -160,9 +169,7 @@ struct ScriptedReleases {
         self = isText ? .readme : .shell
       } else if path.hasSuffix(".tf"), bytes.holds("\"helm_release\"") {
         self = .terraform
-      } else if path.holds("tasks/") || path.holds("playbook"), bytes.holds("chart_ref:"),
-        !path.holds("molecule/")
-      {
+      } else if Playbook.mayHaveTasks(path), bytes.holds("chart_ref:") {
         self = .ansible
       } else if LocalCharts.listsReleases(file) {
         self = .helmfile

@@ -54,7 +54,15 @@ extension Deployment {
     let isFirstInFolder = ranks.indices.contains { ranks[$0] == ranks.min() && haveFolders[$0] }
     let judged = folders(of: environments.clusters.flatMap(\.roots), built)
     let areLikely = environments.clusters.map { EnvironmentRank.suggestsProduction($0.name ?? "") }
-    let first = ranks.firstIndex { $0 == ranks.min() } ?? 0
+    // A laptop stands in for production only if no other cluster is as near to it.
+    let nearest = ranks.indices.filter { ranks[$0] == ranks.min() }
+    let real = nearest.filter { index in
+      ranks[index] != .development
+        || Set((environments.clusters[index].name ?? "").pieces("-"))
+          .isDisjoint(with: ["kind", "minikube"])
+    }
+    let leading = real.isEmpty ? nearest : real
+    let first = leading.first ?? 0
     /// Not what each cluster deploys for itself, but what all get because nothing says whose it is.
     func sharedFiles(of index: Int) -> Set<String> {
       if index == first { return [] }
@@ -111,11 +119,15 @@ extension Deployment {
       own.buildsProduction = cluster.roots.contains {
         $0.title.holds("prod") && EnvironmentRank($0.title) == .production
       }
+      let named = Set(cluster.roots.compactMap(\.clusterFolder))
+      if notes.isGitOps, named.count == 1 {
+        own.standInForProduction = named.first { EnvironmentRank($0) >= .staging }
+      }
       inputs.deployment = own
       inputs.destinations = ChartDestinations(for: cluster.name, among: environments.clusters)
       // Argo CD has the credentials of all other clusters in its own.
       let isDecisive =
-        ranks[index] == ranks.min() || cluster.name == GitOpsObject.ownCluster
+        leading.contains(index) || cluster.name == GitOpsObject.ownCluster
         || !isFirstInFolder && haveFolders[index] && ranks[index] == .unknown
         // Without production, an overlay with a name of its own may be that of one person.
         || !notes.isGitOps && ranks.min() == .unknown && ranks[index] == .staging

@@ -23,7 +23,7 @@ extension Deployment {
     for (each, more) in errors {
       var note = DeploymentNotes.Note(
         each.place.path, each.message + more, at: each.place,
-        fix: each.missingFile == nil ? nil : Self.fixForMissingFile)
+        fix: each.missingFile == nil ? each.fix : Self.fixForMissingFile)
       note.doubt = excuses.doubt(about: each, in: folder)
       note.overlay = tree.kustomization(in: folder)?.path
       note.stopsProduction =

@@ -18,9 +18,13 @@ extension Deployment {
     let tests = Dictionary(grouping: files.filter { $0.path.hasSuffix("_test.go") }) {
       TreePath.parent($0.path)
     }
+    let ofKind = foldersOfKind(among: files)
     let stock = ClusterFolders.stockInventories(in: found)
     for (path, file) in files where !stock.contains(where: { file.path.hasPrefix($0) }) {
-      let old = releases.parent(ofOlder: file.path).map { $0 + "/v*" }
+      let old = releases.parent(ofOlder: file.path).map { parent in
+        let whole = file.path.hasPrefix("/") && !parent.hasPrefix("/") ? "/" + parent : parent
+        return String(SetAside.part(of: whole + "/v*", below: found.named))
+      }
       let folder = TreePath.parent(path)
       func isForTests() -> Bool {
         let name = Array(TreePath.lastPart(path).utf8)
@@ -29,7 +33,7 @@ extension Deployment {
       }
       guard
         let reason = old ?? SetAside.folder(of: file, named: found.named)
-          ?? (isForTests() ? "test" : nil),
+          ?? (isForTests() ? "test" : ofKind.contains(folder) ? TreePath.lastPart(folder) : nil),
         // Many of them show what can be chosen.
         !(reason.hasPrefix("example") && joining.contains(folder) && joining.count < 3),
         // Evidence for people may lie beside the texts, and so may what users install.
@@ -68,6 +72,22 @@ extension Deployment {
     let (whole, bases) = withoutBases(kept, of: aside)
     setAside = aside + bases
     return whole
+  }
+
+  /// Folders such as `dev` with plain manifests and the configuration of a kind cluster, unless nothing
+  /// else runs. One beside a folder `prod` is an environment.
+  private func foldersOfKind(among files: [(path: String, file: SourceFile)]) -> Set<String> {
+    let configurations = files.filter {
+      SetAside.configuresKind($0.file) && !tree.folders(of: $0.file).isEmpty
+    }
+    let folders = Set(configurations.map { TreePath.parent($0.path) }).filter { folder in
+      tree.kustomization(in: folder) == nil
+        && !["/prod", "/production"].contains { tree.hasFolder(TreePath.parent(folder) + $0) }
+    }
+    let hasOthers =
+      !folders.isEmpty
+      && files.contains { !folders.contains(TreePath.parent($0.path)) && Manifests.mayRun($0.file) }
+    return hasOthers ? folders : []
   }
 
   /// Whether the examples are called just that, and nothing in the input tells of production. `recipes`,

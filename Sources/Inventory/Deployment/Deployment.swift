@@ -33,6 +33,7 @@ struct Deployment {
       && !found.files.contains { file in
         isKustomization(file) || SetAside.folder(of: file, named: found.named) != nil
           || GitOpsObject.mayStand(in: file) || SetAside.isExpected(file.path)
+          || SetAside.configuresKind(file)
       }
     if isPlain {
       found.deployment.replacedContainers = Instructions(found.files).replacedContainers

@@ -9,7 +9,7 @@ public struct DeploymentNotes: Sendable {
     public let subject: String
     public let message: String
     public let place: Location
-    /// What to do, where the place cannot be corrected.
+    /// What to do, where the fix of the rule is too general.
     public internal(set) var fix: String?
     /// Whether it keeps the overlay for production from being built, whatever a pipeline adds first.
     public internal(set) var stopsProduction = false
@@ -38,6 +38,7 @@ public struct DeploymentNotes: Sendable {
       case generator = "Jsonnet, CUE or Dhall file"
       case template = "OpenShift template"
       case resourceSet = "Flux ResourceSet"
+      case tasks = "Ansible file with workloads"
       case remote = "remote base"
       case unbuilt = "incomplete kustomization"
       case plugin = "kustomize plugin"
@@ -45,14 +46,18 @@ public struct DeploymentNotes: Sendable {
 
       /// `remote bases` and so on.
       public var plural: String {
-        self == .repository ? "paths outside the input" : "\(rawValue)s"
+        switch self {
+        case .repository: "paths outside the input"
+        case .tasks: "Ansible files with workloads"
+        default: "\(rawValue)s"
+        }
       }
 
       /// The command that gives kready what is missing.
       var command: String? {
         switch self {
         // The values of a release are in its object, where Helm does not find them.
-        case .chart, .generator, .resourceSet: "kubectl get all -A -o yaml | kready audit -"
+        case .chart, .generator, .resourceSet, .tasks: "kubectl get all -A -o yaml | kready audit -"
         case .localChart: "helm template NAME CHART -f values.yaml | kready audit -"
         case .helmfile: "helmfile template | kready audit -"
         case .template: "oc process --local -f FILE -p NAME=VALUE | kready audit -"
@@ -86,6 +91,8 @@ public struct DeploymentNotes: Sendable {
   /// The name of this cluster, and those of all clusters in the order of the report; `all` is empty if
   /// the input has only one.
   var names: (own: String, all: [String]) = ("", [])
+  /// The name of this environment, if it decides the verdict although it is for staging or development.
+  var standInForProduction: String?
   /// The paths of the files that name no environment, and that the first cluster has too.
   var sharedFiles: Set<String> = []
   /// Whether GitOps objects tell what is deployed.

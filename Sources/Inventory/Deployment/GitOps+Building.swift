@@ -248,7 +248,9 @@ extension GitOps {
         "\(folder)/\(line.pieces("/").joined(separator: "/"))/"
       }
     }
-    let unpacked = tree.hasFile(folder + "/Chart.yaml") ? ignored ?? [] : []
+    var unpacked = tree.hasFile(folder + "/Chart.yaml") ? ignored ?? [] : []
+    // Helm renders nothing of these.
+    if usesHelm { unpacked += ["tests", "test", "ci", "examples"].map { "\(folder)/\($0)/" } }
     // Helm skips the manifests beside `Chart.yaml`, unless a template reads them.
     let takesTop =
       !usesHelm || files.contains { $0.file.bytes.holds(".Files") }

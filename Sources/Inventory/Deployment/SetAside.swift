@@ -63,6 +63,13 @@ enum SetAside {
     return place < comment.last?.endIndex ?? 0
   }
 
+  /// Whether it is the configuration of a kind cluster, in a folder for developers.
+  static func configuresKind(_ file: SourceFile) -> Bool {
+    (file.path.holds("dev/") || file.path.holds("local/")) && file.path.hasSuffix("ml")
+      && ["dev", "local"].contains(file.path.folder.lastPiece("/"))
+      && file.bytes.holds("apiVersion: kind.x-k8s.io/")
+  }
+
   /// Whether it is a Secret that people fill in before they apply it: its values are plain words.
   static func isForm(_ object: Object) -> Bool {
     let values = object.node["data"].entries.map { $0.value.text ?? "" }

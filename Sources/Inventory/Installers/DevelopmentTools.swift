@@ -2,10 +2,15 @@ import Kubernetes
 import Text
 import YAML
 
-/// The programs that run a cluster on a laptop or in CI, as its nodes show them.
+/// What shows that a cluster is not for production: its name, or nodes that run on a laptop or in CI.
 enum DevelopmentTools {
   /// One sentence for the report, or none.
   static func notice(about draft: Draft) -> [String] {
+    if let name = draft.inputs.deployment.standInForProduction,
+      !draft.inputs.deployment.buildsProduction
+    {
+      return ["no cluster here is named as production, so \(name) is judged as if it were"]
+    }
     let tools = draft.objects.filter { $0.kind == "Node" }.map(tool)
     guard let tool = tools.first ?? nil, !tools.contains(nil) else { return [] }
     return ["this cluster runs on \(tool), which is made for development, not for production"]

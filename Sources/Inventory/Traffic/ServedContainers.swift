@@ -151,7 +151,7 @@ extension TrafficFacts {
     [port["name"]?.text, port["targetPort"]?.text, port["port"]?.text].contains { text in
       guard let text else { return false }
       return text.holds("metrics") || text.holds("exporter") || text.hasPrefix("prom")
-        || text.hasSuffix("servicemonitor")
+        || text.hasSuffix("-prom") || text.hasSuffix("servicemonitor")
         || text.hasSuffix("profiling") || text == "debug" || text == "probes" || text == "healthz"
         || text == "pprof" || text.hasSuffix("placeholder") || text == "dummy"
         // The Prometheus exporter of OpenTelemetry.

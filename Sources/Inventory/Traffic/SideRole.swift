@@ -196,7 +196,10 @@ extension TrafficFacts {
   /// nil unless the namespace or the name says that the database belongs to a tool. A console beside it
   /// says nothing, because pgAdmin stands beside the databases of applications.
   public func sideRole(ofDatabase object: Object) -> SideRole? {
-    let tools: [Substring?] = ["grafana", "unleash", "sonarqube", "librenms", "sentry"]
+    let tools: [Substring?] = [
+      "grafana", "unleash", "sonarqube", "librenms", "sentry", "dependencytrack",
+      "dependency-track",
+    ]
     let isOfTool =
       tools.contains(object.namespace?[...]) || tools.contains(object.name.pieces("-").first)
     return isOfTool && hasApplication ? .dataOfTool : nil

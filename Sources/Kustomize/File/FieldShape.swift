@@ -1,3 +1,4 @@
+import Text
 import YAML
 
 /// What a field of a kustomization may hold; kustomize refuses anything else.
@@ -37,9 +38,13 @@ indirect enum FieldShape: Sendable {
       for entry in node.entries {
         guard let field = known.first(where: { Self.isSame($0.key, entry.key) }) else {
           let place = name.isEmpty ? "" : " in \(name)"
+          let meant = nearest(to: entry.key, among: known.keys.sorted().filter { node[$0] == nil })
           throw BuildError(
             "has the unknown field \(entry.key)\(place), which kustomize refuses",
-            at: entry.keyLocation)
+            at: entry.keyLocation,
+            fix: meant.map {
+              "If you meant \($0), correct the name; otherwise, remove the field. Then run kubectl kustomize, and check the result before you apply it."
+            })
         }
         try field.value.check(entry.value, name: field.key)
       }

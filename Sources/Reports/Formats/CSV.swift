@@ -18,7 +18,8 @@ extension Format {
         finding.severity.rawValue, finding.state.rawValue, finding.rule.id, finding.rule.problem,
         cluster ?? audit.named.first?.name ?? "", finding.subject, finding.object?.kind ?? "",
         finding.object?.namespace ?? "", finding.object?.name ?? "", finding.host ?? "",
-        place.path, "\(place.start.line)", "\(place.start.column)", finding.sentence(at: place),
+        place.path, "\(place.start.line)", "\(place.start.column)",
+        finding.sentence(naming: place.path),
         finding.fix.replacing("\n", with: " "), finding.owner ?? "", finding.waiver?.reason ?? "",
         finding.waiver?.until?.date ?? "", finding.waiver?.owner ?? "", finding.id,
       ])

@@ -49,7 +49,7 @@ extension HTMLWriter {
         html.notChecked(audit, style)
         if style.showsChecklists { html.checklists(audit) }
         html.evidence(audit.statements)
-        html.inputs(audit.context)
+        html.inputs(audit.context, style)
       }
       html.element(.footer) { $0.colophon(audit) }
     }

@@ -62,7 +62,7 @@ private struct TestCase {
     let count = names[name, default: 0] + 1
     names[name] = count
     self.name = count == 1 ? name : "\(name) (\(count))"
-    let sentence = clipped(visible(finding.sentence(at: place)), 200)
+    let sentence = clipped(visible(finding.sentence(naming: place.path)), 200)
     if let excuse = finding.excuse {
       result = .skipped
       text = "\(clipped(excuse, 300)): \(sentence)"

@@ -109,7 +109,10 @@ extension Paper {
     let (known, waived) = (audit.count(.baseline), audit.count(.waived))
     if known > 0 { words.append("\(known) known") }
     if waived > 0 { words.append("\(waived) waived") }
-    words.append("coverage \(audit.score.coverage) %")
+    // The coverage leaves out checks that have nothing to judge.
+    if audit.readiness != .incomplete || audit.context.gap == nil {
+      words.append("coverage \(audit.score.coverage) %")
+    }
     let gates = audit.gateFailures.joined(separator: ", ")
     words.append("exit \(audit.exitCode.rawValue)" + (gates.isEmpty ? "" : " (\(gates))"))
     line(

@@ -45,7 +45,7 @@ struct Annotation {
     let more = others > 0 ? " (and \(others) more)" : ""
     let rest = clusters.count > 3 ? " and \(clusters.count - 3) more" : ""
     let names = clusters.isEmpty ? "" : ", in \(clusters.prefix(3).joined(separator: ", "))\(rest)"
-    let text = visible(first.sentence(at: place)) + first.location.templateNote
+    let text = visible(first.sentence(naming: place.path)) + first.location.templateNote
     return clipped(text, 400) + more + clipped(visible(names), 200)
   }
 
@@ -99,11 +99,6 @@ extension Audit {
 }
 
 extension Finding {
-  /// `shop/Deployment/web has only one replica`; a file is named as its place is.
-  func sentence(at place: Place) -> String {
-    subject == location.path.shownPath ? "\(place.path): \(message)" : "\(subject) \(message)"
-  }
-
   /// The complete advice, with its lines.
   var visibleFix: String {
     fix.pieces("\n", keepingEmpty: true).map { visible($0) }

@@ -21,7 +21,7 @@ struct Place {
 
 extension String {
   /// The path from a folder, if it is below, without a leading `./`.
-  fileprivate func path(below folder: String?) -> String {
+  func path(below folder: String?) -> String {
     var path = self[...]
     if let folder {
       let start = folder.hasSuffix("/") ? folder : folder + "/"

@@ -43,6 +43,14 @@ extension Input {
       {apiVersion: image.toolkit.fluxcd.io/v1, kind: ImageRepository, metadata: {name: web}}
       ---
       {apiVersion: fluxcd.controlplane.io/v1, kind: FluxInstance, metadata: {name: flux}}
+      # not assessed: the object may go to another cluster
+      -- edge/images.yaml --
+      {apiVersion: image.toolkit.fluxcd.io/v1, kind: ImageRepository, metadata: {name: web}}
+      ---
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: edge}
+      spec: {kubeConfig: {secretRef: {name: edge}}, sourceRef: {kind: Bucket, name: edge}, path: edge}
       """,
     judging: firstImageObjects
   ) { object, cluster in
@@ -60,7 +68,13 @@ extension Input {
         $0.chart?.holds("flux") == true && $0.chart?.holds("influx") != true
       }
       || cluster.inputs.deployment.missing.contains { $0.name.holds("fluxcd/") }
-    if hasOtherSource { return .notAssessed(missing: .wholeCluster) }
+    // With kubeConfig, Flux applies the objects to another cluster.
+    let hasOtherTarget = cluster.objects("Kustomization").contains { sync in
+      let folders = (sync.spec["path"]?.text ?? "").pieces("/").filter { $0 != "." }
+      return sync.spec["kubeConfig"] != nil && !folders.isEmpty
+        && ("/" + object.location.path).contains("/\(folders.joined(separator: "/"))/")
+    }
+    if hasOtherSource || hasOtherTarget { return .notAssessed(missing: .wholeCluster) }
     return .fails(
       "is of a kind that gotk-components.yaml does not define", at: object.node["kind"]?.location,
       related: [Related("the installed definitions", at: bundle.location)])

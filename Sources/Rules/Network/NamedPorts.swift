@@ -14,7 +14,7 @@ extension Network {
       it fail. The container port must have the same name and the same protocol.
       """,
     fix: """
-      Set targetPort to the port that the application listens on, or add a container port with \
+      Set targetPort to the port number that the application listens on, or add a container port with \
       this number and the name that targetPort uses.
       """,
     aliases: ["POP-1106", "NET007", "invalid-target-ports"],
@@ -87,6 +87,11 @@ extension Network {
       -- no Service --
       -- Service metrics-server --
       spec: {selector: {app: web}, ports: [{port: 443, targetPort: ↓https}]}
+      # fails: a proxy uses the port
+      -- Service --
+      spec.ports: [{name: http, port: 80, targetPort: http}, {name: mail, port: 587, targetPort: ↓mail}]
+      -- ConfigMap --
+      data: {nginx.conf: "server web:587;"}
       """,
     judging: \.services
   ) { service, cluster in
@@ -150,7 +155,16 @@ extension Network {
           $0.port?.text.map(own.contains) ?? true && $0.kind == "Service"
         }
     }
-    return !isRouted && cluster.traffic.clients(of: service).isEmpty
+    if isRouted || !cluster.traffic.clients(of: service).isEmpty { return false }
+    // A proxy has `mail:587` or `mail.shop.svc:587` in its configuration.
+    let texts = cluster.objects("ConfigMap", group: "").flatMap { $0.node["data"].entries }
+    return !texts.contains { entry in
+      guard let text = entry.value.text, text.contains(service.name) else { return false }
+      return text.pieces(atAnyOf: " \t\r\n;,/\"'=@").contains {
+        $0.prefix { $0 != "." && $0 != ":" } == service.name[...]
+          && $0.lastPiece(":") == own.first?[...]
+      }
+    }
   }
 
   private static func isForMetrics(_ port: Node) -> Bool {

@@ -70,6 +70,10 @@ extension Network {
       - name: a
         image: quay.io/prometheus/prometheus:v3.5.0
         command: [sh, -c, ↓"exec prometheus --web.enable-admin-api"]
+      # fails
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: a, image: "quay.io/prometheus/prometheus:v3.5.0", args: [↓--web.enable-remote-write-receiver]}
       # fails, mitigated: visitors can only restart the server
       -- Deployment --
       spec.template.spec.containers:
@@ -191,8 +195,9 @@ extension Network {
 
   private static let fixesForServers: [String: Fix] = [
     "prometheus": """
-    Require authentication in front of Prometheus. Or remove --web.enable-admin-api and \
-    --web.enable-lifecycle, if no tool or configuration reloader needs them.
+    Give each client outside the cluster a password, then require it in front of Prometheus. Or \
+    remove --web.enable-admin-api, --web.enable-lifecycle and the flags for receivers, if no tool, \
+    agent or configuration reloader needs them.
     """,
     "code-server":
       "Set --auth=password with HASHED_PASSWORD from a Secret, or require a login on the route.",

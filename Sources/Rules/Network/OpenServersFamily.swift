@@ -42,14 +42,14 @@ extension Network {
         let next = index + 1 < words.count ? words[index + 1].text : nil
         let mode = text == "--auth-mode" ? next : String(text.dropFirst("--auth-mode=".count))
         if mode == "server" {
-          return Opening("runs commands without a login (auth mode server)", word.location)
+          return Opening("requires no login (auth mode server)", word.location)
         }
       }
       // argo-workflows, docs/argo-server-auth-mode.md
       let isSet = words.contains { $0.text?.hasPrefix("--auth-mode") == true }
       let isOld = ["2.", "v2."].contains { container.image?.tag?.hasPrefix($0) == true }
       return isOld && !isSet
-        ? Opening("runs commands without a login (default before 3.0)", container.imageLocation)
+        ? Opening("requires no login (the default before 3.0)", container.imageLocation)
         : nil
     case "prometheus":
       func flag(_ name: Substring) -> Node? {
@@ -60,6 +60,10 @@ extension Network {
       return flag("--web.enable-admin-api").map {
         Opening("lets everyone delete its data", $0.location)
       }
+        // prometheus.io/docs/prometheus/latest/querying/api/#remote-write-receiver
+        ?? (flag("--web.enable-remote-write-receiver") ?? flag("--web.enable-otlp-receiver")).map {
+          Opening("lets everyone write metrics, which can fill its memory", $0.location)
+        }
         // prometheus.io/docs/prometheus/latest/management_api
         ?? flag("--web.enable-lifecycle").map {
           Opening(

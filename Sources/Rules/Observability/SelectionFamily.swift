@@ -24,7 +24,7 @@ extension Observability {
     // The Prometheus of a chart selects the rules with the label of its release.
     let hasChart = cluster.inputs.deployment.missing.contains { missing in
       let name = missing.name.lowercased()
-      return ["prometheus", "monitoring"].contains(where: name.holds)
+      return missing.kind != .tasks && ["prometheus", "monitoring"].contains(where: name.holds)
         && !["crds", "exporter", "adapter", "pushgateway"].contains(where: name.holds)
     }
     if hasChart { return .notAssessed(missing: .other("the Prometheus chart's objects")) }

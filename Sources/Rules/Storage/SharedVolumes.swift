@@ -221,23 +221,22 @@ extension Storage {
         ).relying(on: [workload.spec["strategy"]])
       }
       let related = [Related("the PersistentVolumeClaim", at: claim.location)]
+      let harm = overlapsOnData(workload) ? "hang or damage its data" : "hang"
       let mayShareNode =
         !workload.template.running.contains(where: ownsFiles)
         && !requires("podAntiAffinity", workload)
       let doubt = mayShareNode ? cluster.whyOnOneNode(claim) : nil
       if let replicas = cluster.mostReplicas(of: workload), replicas > 1 {
-        let scaled =
-          replicas == workload.declaredReplicas ? "" : " at its autoscaler's maximum"
+        let scaled = replicas == workload.declaredReplicas ? "" : " at its autoscaler's maximum"
         return .fails(
           "mounts claim \(name) in \(replicas) replicas\(scaled), but only one node can attach it",
-          at: reference.location,
-          related: related
+          at: reference.location, related: related
         ).mitigated(by: doubt)
       }
       if surges(workload) {
         return .fails(
           doubt == nil
-            ? "can hang in a rolling update, because the old pod still uses claim \(name)"
+            ? "can \(harm) in a rolling update, because the old pod still uses claim \(name)"
             : "shares claim \(name) between two pods in a rolling update, which works only on one node",
           at: reference.location, related: related, fix: fixOfStrategy(workload, cluster),
           leading: doubt == nil ? ["workloads/readiness-probe"] : []

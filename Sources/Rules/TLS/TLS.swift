@@ -11,7 +11,7 @@ enum TLS: Area {
     kubeconfigAuthority, tokenKeysMatch, matchingKeys, noAuthorityKeys, versionThree, strongKeys,
     strongSignatures, verifiedKubeconfigs, authorityInKubeconfigs, encryptedKubeconfigs,
     encryptedComponents, encryptedTunnels, verifiedWebhooks, verifyingClients,
-    verifiedAggregatedAPIs,
+    verifiedAggregatedAPIs, encryptedVault,
     noEmbeddedPasswords, encryptedIngresses, ingressCertificateNames, shortLivedLeaves,
     frontProxyNames, rootCAFile, signingDuration, readableBundles, readableSecrets,
     renewableCertificates,

@@ -137,7 +137,9 @@ extension ChartRelease {
     let isExternal = ["global", "injector"].contains {
       values[$0]["externalVaultAddr"].node.given != nil
     }
-    let isOff = part.isOff || values["global"].isOff && part["enabled"].text != "true"
+    let isOff =
+      part["enabled"].text == "false" || part.isOff
+      || values["global"].isOff && part["enabled"].text != "true"
     return !isOff && !isExternal
   }
 }

@@ -87,7 +87,8 @@ extension Workloads {
     {
       return "Each Varnish fills its own cache, so send purges to every pod. Set replicas: 2."
     }
-    if workload.program?.isCache == true, evictsAnyKey(workload, cluster) {
+    if workload.program?.isCache == true, evictsAnyKey(workload, cluster) || keepsNothing(workload)
+    {
       return """
         Do not just raise replicas: each pod would have its own keys. If its clients keep working \
         while the cache is down or empty, waive the finding. Otherwise, add a replica and three \
@@ -147,6 +148,14 @@ extension Workloads {
     return isTimed && !["web", "ui", "pwa", "frontend"].contains(workload.name.lastPiece("-"))
       ? "First check that a second pod would not make each task run twice. Only then set replicas: 2."
       : nil
+  }
+
+  /// Whether it is a Redis with nothing to back up.
+  private static func keepsNothing(_ workload: Workload) -> Bool {
+    let words = workload.template.running.flatMap(\.arguments).compactMap(\.text).joined()
+    return workload.runs(["redis", "valkey"]) && !workload.carriesDatabase
+      && !workload.hasPersistentVolumes && !workload.template.volumes.contains(where: holdsData)
+      && !words.holds("appendonly") && !words.holds("noeviction")
   }
 
   /// The variable by which the members of Schema Registry or Kafka Connect find each other, if it is the

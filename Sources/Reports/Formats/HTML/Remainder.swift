@@ -50,7 +50,7 @@ extension HTMLWriter {
   }
 
   /// What was read, and what was not.
-  mutating func inputs(_ context: Audit.Context) {
+  mutating func inputs(_ context: Audit.Context, _ style: Style) {
     let inputs = context.inputs
     section("What was read") { html in
       html.element(
@@ -59,7 +59,7 @@ extension HTMLWriter {
           + (context.hosts.isEmpty ? "." : " of \(counted(context.hosts.count, "host"))."))
       for notice in inputs.notices { html.element(.p, notice) }
       html.missing(inputs.deployment)
-      for text in inputs.deployment.textsOnLeftOut { html.element(.p, text) }
+      for text in inputs.deployment.textsOnLeftOut(below: style.root) { html.element(.p, text) }
       let unreadable = inputs.unreadable.map { "\($0.location): \($0.message)" }
       html.files(unreadable, "could not be read")
       html.files(

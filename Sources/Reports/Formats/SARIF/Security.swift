@@ -28,6 +28,7 @@ extension Rule {
     "nodes/no-allowed-sysctls",
     "tls/authorities-may-sign", "tls/authorities-not-shown", "tls/encrypted-components",
     "tls/encrypted-ingresses", "tls/encrypted-kubeconfigs", "tls/encrypted-tunnels",
+    "tls/encrypted-vault",
     "tls/front-proxy-names", "tls/minimum-version", "tls/no-authority-keys",
     "tls/no-embedded-passwords", "tls/no-keys-in-configurations", "tls/separate-front-proxy-ca",
     "tls/strong-keys", "tls/strong-signatures", "tls/verified-aggregated-apis",

@@ -67,7 +67,7 @@ extension Paper {
 
   /// What was left out, because nothing deploys it; whether there is any.
   mutating func leftOut(_ notes: DeploymentNotes) -> Bool {
-    let texts = notes.textsOnLeftOut
+    let texts = notes.textsOnLeftOut(below: style.root)
     for text in texts { paragraph(visible(text), indent: 3, lead: " ") }
     return !texts.isEmpty
   }
@@ -83,30 +83,40 @@ extension DeploymentNotes.Missing {
 
 extension DeploymentNotes {
   /// What was left out, because nothing deploys it.
-  var textsOnLeftOut: [String] {
+  func textsOnLeftOut(below root: String?) -> [String] {
+    func shown(_ path: String) -> String {
+      path.isEmpty || path == root || path == "."
+        ? "the top folder" : path.shownPath.path(below: root)
+    }
     func naming(_ first: String, of all: [String]) -> String {
-      (all.count == 1 ? ": " : ", such as ") + (first.isEmpty ? "." : first.shownPath)
+      (all.count == 1 ? ": " : ", such as ") + shown(first)
     }
     var texts: [String] = []
     let refused = refused.filter { !$0.isBuilt }
     if let first = refused.first {
       let count = counted(Set(refused.map(\.subject)).count, "kustomization")
       texts.append(
-        "\(count) that cannot be built (see \(first.subject)); readable files are audited, but some changes to them may be missing"
+        "\(count) that cannot be built (see \(shown(first.subject))); readable files are audited, but some changes to them may be missing"
       )
     }
+    // The Kustomizations in the template of a ResourceSet are not followed.
+    let unused =
+      missing.contains {
+        $0.kind == .resourceSet && $0.place.file.bytes.holds("resourcesTemplate:")
+      }
+      ? "that only a ResourceSet may deploy" : "that nothing deploys"
     if let first = forgotten.first {
       let count = counted(forgotten.count, "kustomization")
       texts.append(
-        "\(count) that nothing deploys\(naming(first, of: forgotten)) (--all-files)")
+        "\(count) \(unused)\(naming(first, of: forgotten)) (--all-files)")
     }
     if let first = undeployed.first {
       let count = counted(undeployed.count, "manifest")
-      texts.append("\(count) that nothing deploys\(naming(first, of: undeployed)) (--all-files)")
+      texts.append("\(count) \(unused)\(naming(first, of: undeployed)) (--all-files)")
     }
     if let first = variants.first {
       let count = counted(variants.count, "variant")
-      let judged = judgedInstead[first].map { $0.isEmpty ? "." : $0.shownPath } ?? "other files"
+      let judged = judgedInstead[first].map(shown) ?? "other files"
       let reason =
         overlaysOfFleet.contains(first)
         ? "which Fleet applies only to other clusters"

@@ -64,8 +64,7 @@ extension Paper {
       for headline in audit.headlines { paragraph(visible(headline.text), indent: 0) }
       line()
     } else if let gap = audit.context.gap {
-      // The score is of a small part only.
-      paragraph(visible(gap), indent: 0)
+      paragraph(visible(gap) + " The figures above cover only what was audited.", indent: 0)
       line()
     }
   }
@@ -168,7 +167,9 @@ extension Paper {
     let owners = audit.owners
     if !owners.isEmpty { row("Owners", owners, "--group-by owner") }
     if let absent = audit.context.inputs.deployment.absent { row("Not judged", absent, "--all") }
-    for text in audit.context.inputs.deployment.textsOnLeftOut { row("Left out", text) }
+    for text in audit.context.inputs.deployment.textsOnLeftOut(below: style.root) {
+      row("Left out", text)
+    }
     let locked = audit.context.inputs.encrypted.count { $0.reason == "git-crypt" }
     let missing = audit.missingInputs
     if audit.score.coverage < 100, !missing.isEmpty, audit.readiness != .notAudited {

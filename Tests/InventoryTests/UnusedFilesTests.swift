@@ -1,0 +1,35 @@
+import Kubernetes
+import Testing
+
+@testable import Inventory
+
+/// Files beside the manifests of production that are not deployed with them.
+@Suite struct UnusedFilesTests: ReadsRepository {
+  private func workloads(_ files: (String, String)...) throws -> [String] {
+    try #require(clusters(files)[""]).workloads.map(\.name).sorted()
+  }
+
+  @Test(arguments: [("dev", ["web"]), ("shop", ["kafka", "web"])])
+  func aFolderForKindIsLeftOut(_ folder: String, _ judged: [String]) throws {
+    let found = try workloads(
+      ("\(folder)/cluster.yaml", "kind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\n"),
+      ("\(folder)/kafka.yaml", Self.deployment("kafka", 1)), ("web.yaml", Self.deployment("web", 2))
+    )
+    #expect(found == judged)
+  }
+
+  @Test(arguments: [("[NAMESPACE]", ["a.yaml"]), ("[shop]", [])])
+  func aBlankMakesATemplate(_ namespace: String, _ templates: [String]) throws {
+    let text = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n  namespace: \(namespace)\n"
+    #expect(try #require(clusters([("a.yaml", text)])[""]).inputs.templates == templates)
+  }
+
+  @Test(arguments: [("redis", true), ("other", false)])
+  func valuesBesideAChartMayReplaceItsImages(_ key: String, _ isUnknown: Bool) throws {
+    let files = [
+      ("ops/shop/Chart.yaml", "name: shop\ndependencies: [{name: redis, version: 1.0.0}]\n"),
+      ("ops/values/production.yaml", "\(key):\n  image: {repository: acme/redis}\n"),
+    ]
+    #expect(try #require(clusters(files)[""]).releases.map(\.hasUnknownValues) == [isUnknown])
+  }
+}
