@@ -30,7 +30,8 @@ import YAML
 
   @Test(arguments: [
     ("roles: [{role: db, when: wanted}, {name: db}]", 1),
-    ("roles: [{role: db, when: wanted | default(true)}]", 1),
+    ("roles: [{role: db, when: wanted | default(true) | bool}]", 1),
+    ("roles: [{role: db, when: inventory_hostname == groups.masters.0}]", 1),
     ("tasks: [{include_tasks: chart.yml, when: wanted}]", 1), ("roles: [db]", 1),
     ("roles: [{role: db, when: wanted}]", 0),
     ("roles: [{role: db, when: wanted}, {role: db}]", 1), ("roles: [{role: d, when: wanted}]", 1),

@@ -18,17 +18,20 @@ import Testing
     #expect(found == judged)
   }
 
-  @Test(arguments: [("[NAMESPACE]", ["a.yaml"]), ("[shop]", [])])
-  func aBlankMakesATemplate(_ namespace: String, _ templates: [String]) throws {
-    let text = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n  namespace: \(namespace)\n"
-    #expect(try #require(clusters([("a.yaml", text)])[""]).inputs.templates == templates)
+  @Test func aFolderForKindIsJudgedIfOnlyTestsAreBesideIt() throws {
+    let found = try workloads(
+      ("dev/cluster.yaml", "apiVersion: kind.x-k8s.io/v1alpha4\nkind: Cluster\n"),
+      ("dev/web.yaml", Self.deployment("web", 1)), ("tests/a.yaml", Self.deployment("a", 1)))
+    #expect(found == ["web"])
   }
 
-  @Test(arguments: [("redis", true), ("other", false)])
-  func valuesBesideAChartMayReplaceItsImages(_ key: String, _ isUnknown: Bool) throws {
+  @Test(arguments: [("prod", "redis", true), ("prod", "web", false), ("dev", "redis", false)])
+  func valuesBesideAChartMayReplaceItsImages(_ name: String, _ key: String, _ isUnknown: Bool)
+    throws
+  {
     let files = [
       ("ops/shop/Chart.yaml", "name: shop\ndependencies: [{name: redis, version: 1.0.0}]\n"),
-      ("ops/values/production.yaml", "\(key):\n  image: {repository: acme/redis}\n"),
+      ("ops/values/\(name).yaml", "\(key):\n  image: {repository: acme/redis}\n"),
     ]
     #expect(try #require(clusters(files)[""]).releases.map(\.hasUnknownValues) == [isUnknown])
   }

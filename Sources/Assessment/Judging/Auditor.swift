@@ -244,7 +244,7 @@ public enum Auditor {
           "No \(which) is in the input: they come from charts, templates or other repositories."
       }
       if let custom = cluster.objects.first(where: {
-        $0.group.holds(".") && $0.spec["image"] != nil
+        ["Application", "App"].contains($0.kind) && $0.spec["image"] != nil
       }) {
         return
           "The input contains no \(which): an operator creates them from its \(custom.kind) objects. Audit what runs (kubectl get all -A -o yaml | kready audit -)."

@@ -16,13 +16,15 @@ struct Leads {
   init(_ results: [RuleResult], _ book: WaiverBook) {
     var rules: [ObjectIdentifier: [String]] = [:]
     for result in results {
-      func failing() -> Set<ObjectIdentifier> {
-        Set(
-          result.judgements.filter { $0.failure != nil && book.waiver(for: result.rule, $0) == nil }
-            .compactMap(\.object).map(ObjectIdentifier.init))
+      func failing(orMitigated: Bool) -> Set<ObjectIdentifier> {
+        let failed = result.judgements.filter {
+          $0.failure != nil && (orMitigated || $0.failure?.mitigation == nil)
+            && book.waiver(for: result.rule, $0) == nil
+        }
+        return Set(failed.compactMap(\.object).map(ObjectIdentifier.init))
       }
-      if result.rule.id == Self.ruleOfLostImages { withLostImages = failing() }
-      if result.rule.id == Self.ruleOfLostData { withoutVolumes = failing() }
+      if result.rule.id == Self.ruleOfLostImages { withLostImages = failing(orMitigated: true) }
+      if result.rule.id == Self.ruleOfLostData { withoutVolumes = failing(orMitigated: false) }
       for judgement in result.judgements {
         guard let leads = judgement.failure?.leads, !leads.isEmpty, let object = judgement.object,
           book.waiver(for: result.rule, judgement) == nil

@@ -18,18 +18,21 @@ extension ChartRelease {
           && ["repository:", "egistry:"].contains(where: file.bytes.holds)
       }.map { TreePath.parent($0.path) })
     // So may `values/production.yaml`, in the chart or beside it.
-    let near = Dictionary(
-      grouping: files.filter {
-        $0.path.folder.lastPiece("/") == "values"
-          && ["repository:", "egistry:"].contains(where: $0.bytes.holds)
+    var near: [Substring: Set<String>] = [:]
+    for file in files
+    where file.path.folder.lastPiece("/") == "values"
+      && EnvironmentRank(TreePath.lastPart(file.path)) <= .unknown
+    {
+      for entry in Redaction.cleanedValues(file).documents.first.entries
+      where (entry.value["image"]["repository"] ?? entry.value["image"]["registry"]) != nil {
+        near[file.path.folder.folder, default: []].insert(entry.key)
       }
-    ) { $0.path.folder.folder }
+    }
     return charts.flatMap { file, values in
       let folder = file.path.folder
-      let others = (near[folder, default: []] + near[folder.folder, default: []]).prefix(32)
       return dependencies(of: file, values: values, deployed: deployed.values(for: file)) { name in
         replaced.contains(TreePath.parent(file.path))
-          || others.contains { ([0x0A] + $0.bytes).firstRange(of: Array("\n\(name):".utf8)) != nil }
+          || [folder, folder.folder].contains { near[$0]?.contains(name) == true }
       }
     }
   }

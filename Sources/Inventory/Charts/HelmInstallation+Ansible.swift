@@ -7,8 +7,7 @@ extension HelmInstallation {
   /// or a loop count as unknown.
   static func ofPlaybook(_ file: SourceFile, values read: (Substring) -> Node?) -> [Self] {
     Playbook.tasks(in: file).compactMap { step in
-      let module = step.task.entries.first { $0.key.lastPiece(".") == "helm" }?.value
-      var own = Self(module: module, values: read)
+      var own = Self(module: step["helm"], values: read)
       if !step.isCertain { own?.values.append(nil) }
       return own
     }

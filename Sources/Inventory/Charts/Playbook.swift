@@ -15,10 +15,9 @@ enum Playbook {
     guard mayHaveTasks(file.path), file.path.hasSuffix("ml"), file.bytes.holds("k8s:") else {
       return false
     }
-    return tasks(in: file).flatMap(\.task.entries).contains { entry in
-      let module = entry.value
+    return tasks(in: file).compactMap { $0["k8s"] }.contains { module in
       let definition = module["definition"] ?? module["resource_definition"]
-      return entry.key.lastPiece(".") == "k8s" && module["state"]?.text ?? "present" == "present"
+      return module["state"]?.text ?? "present" == "present"
         && ([definition] + definition.items).contains {
           ["Deployment", "StatefulSet", "DaemonSet", "CronJob"].contains($0["kind"]?.text)
             && ($0["spec"]["selector"] ?? $0["spec"]["jobTemplate"]) != nil
@@ -38,27 +37,23 @@ enum Playbook {
         && !file.bytes.holds("\napiVersion:") && !file.bytes.starts(with: "apiVersion:".utf8)
       {
         for step in tasks(in: file) {
-          for part in Self.parts(of: step, in: file) {
-            isCertain[part] = step.isCertain || isCertain[part] == true
-          }
+          guard let part = Self.part(of: step, in: file) else { continue }
+          isCertain[part] = step.isCertain || isCertain[part] == true
         }
       }
     }
 
-    private static func parts(of step: Step, in file: SourceFile) -> [String] {
-      let task = step.task
-      var roles: [Node?] = step.isRole ? [task["role"] ?? task["name"] ?? task] : []
-      var parts: [String] = []
-      for entry in task.entries {
-        let module = entry.key.lastPiece(".")
-        if ["include_role", "import_role"].contains(module) { roles.append(entry.value["name"]) }
-        if ["include_tasks", "import_tasks"].contains(module),
-          let path = (entry.value["file"] ?? entry.value).text, path.utf8.count < 200
-        {
-          parts.append(Fragment.joined(String(file.path.folder), path))
-        }
+    private static func part(of step: Step, in file: SourceFile) -> String? {
+      var role = step.isRole ? (step.task["role"] ?? step.task["name"] ?? step.task).text : nil
+      if let include = step["include_role"] ?? step["import_role"], include["tasks_from"] == nil {
+        // The short form is `include_role: name=db`.
+        role = include["name"]?.text ?? include.text.map { String($0.suffix(200).lastPiece("=")) }
       }
-      return parts + roles.compactMap { $0?.text?.suffix(200) }.map { "role:\($0.lastPiece("/"))" }
+      if let role { return "role:\(role.suffix(200).lastPiece("/"))" }
+      let include = step["include_tasks"] ?? step["import_tasks"]
+      guard let path = (include["file"] ?? include)?.text, path.utf8.count < 200, path != "main.yml"
+      else { return nil }
+      return Fragment.joined(String(file.path.folder), path)
     }
 
     func contain(_ path: String) -> Bool {
@@ -99,10 +94,18 @@ enum Playbook {
     return found
   }
 
-  /// `when: wanted | default(true)` only lets somebody opt out.
+  /// `when: wanted | default(true)` only lets somebody opt out, and `inventory_hostname ==` picks a host.
   private static func isCondition(_ key: String, _ value: Node) -> Bool {
     guard key == "when" else { return key == "loop" || key.hasPrefix("with_") }
-    let words = (value.text ?? "").prefix(100).pieces(atAnyOf: " |")
-    return words.count != 2 || words[1] != "default(true)"
+    let words = (value.text ?? "").prefix(100).pieces(atAnyOf: " |").filter { $0 != "bool" }
+    return !(words.count == 2 && words[1] == "default(true)")
+      && !(words.count == 3 && words.starts(with: ["inventory_hostname", "=="]))
+  }
+}
+
+extension Playbook.Step {
+  /// The arguments of a module, whatever its collection: `helm` is also `kubernetes.core.helm`.
+  subscript(module: Substring) -> Node? {
+    task.entries.first { $0.key.utf8.count < 100 && $0.key.lastPiece(".") == module }?.value
   }
 }

@@ -64,6 +64,7 @@ final class AnswerCache: Sendable {
   let hasApplication = Once<Bool>()
   let callers = Once<[Substring: [Object]]>()
   let calls = Once<[ServiceCall]>()
+  let addressesInConfigMaps = Once<Set<Substring>>()
   let references = Once<[ObjectReference]>()
   let unused = Once<[String: [Lookalike]]>()
   let webhooks = Once<[String: [AdmissionWebhook]]>()

@@ -58,8 +58,8 @@ extension Deployment {
     let nearest = ranks.indices.filter { ranks[$0] == ranks.min() }
     let real = nearest.filter { index in
       ranks[index] != .development
-        || Set((environments.clusters[index].name ?? "").pieces("-"))
-          .isDisjoint(with: ["kind", "minikube"])
+        || Set((environments.clusters[index].name ?? "").pieces { !$0.isLetter })
+          .isDisjoint(with: ["kind", "minikube", "local", "desktop", "vagrant", "ci", "gha"])
     }
     let leading = real.isEmpty ? nearest : real
     let first = leading.first ?? 0

@@ -23,7 +23,8 @@ extension Deployment {
     for (path, file) in files where !stock.contains(where: { file.path.hasPrefix($0) }) {
       let old = releases.parent(ofOlder: file.path).map { parent in
         let whole = file.path.hasPrefix("/") && !parent.hasPrefix("/") ? "/" + parent : parent
-        return String(SetAside.part(of: whole + "/v*", below: found.named))
+        let own = SetAside.part(of: whole + "/v*", below: found.named)
+        return own.holds("/") ? String(own) : whole + "/v*"
       }
       let folder = TreePath.parent(path)
       func isForTests() -> Bool {
@@ -86,7 +87,10 @@ extension Deployment {
     }
     let hasOthers =
       !folders.isEmpty
-      && files.contains { !folders.contains(TreePath.parent($0.path)) && Manifests.mayRun($0.file) }
+      && files.contains { path, file in
+        !folders.contains(TreePath.parent(path)) && Manifests.mayRun(file)
+          && SetAside.folder(of: file, named: found.named) == nil && !SetAside.isForTests(file)
+      }
     return hasOthers ? folders : []
   }
 

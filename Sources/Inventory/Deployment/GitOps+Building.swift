@@ -249,11 +249,10 @@ extension GitOps {
       }
     }
     var unpacked = tree.hasFile(folder + "/Chart.yaml") ? ignored ?? [] : []
-    // Helm renders nothing of these.
-    if usesHelm { unpacked += ["tests", "test", "ci", "examples"].map { "\(folder)/\($0)/" } }
-    // Helm skips the manifests beside `Chart.yaml`, unless a template reads them.
+    // Helm skips the manifests beside `Chart.yaml` and those for tests, unless a template reads them.
     let takesTop =
       !usesHelm || files.contains { $0.file.bytes.holds(".Files") }
+    if !takesTop { unpacked += ["tests", "test", "ci", "examples"].map { "\(folder)/\($0)/" } }
     for (path, file) in files where !unpacked.contains(where: path.hasPrefix) {
       let own = TreePath.parent(path)
       if own == folder ? !takesTop : !filter.isRecursive { continue }

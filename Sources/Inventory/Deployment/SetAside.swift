@@ -67,7 +67,8 @@ enum SetAside {
   static func configuresKind(_ file: SourceFile) -> Bool {
     (file.path.holds("dev/") || file.path.holds("local/")) && file.path.hasSuffix("ml")
       && ["dev", "local"].contains(file.path.folder.lastPiece("/"))
-      && file.bytes.holds("apiVersion: kind.x-k8s.io/")
+      && (file.bytes.holds("\napiVersion: kind.x-k8s.io/")
+        || file.bytes.starts(with: "apiVersion: kind.x-k8s.io/".utf8))
   }
 
   /// Whether it is a Secret that people fill in before they apply it: its values are plain words.

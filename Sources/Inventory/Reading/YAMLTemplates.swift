@@ -22,7 +22,7 @@ struct YAMLTemplates {
   }
 
   func hold(_ file: SourceFile) -> Bool {
-    if Self.isOfYtt(file) || Self.isOfEmrichen(file) || Self.hasBlank(file) { return true }
+    if Self.isOfYtt(file) || Self.isOfEmrichen(file) { return true }
     if folders.isEmpty { return false }
     var path = file.path[...]
     while let folder = Self.parent(of: path) {
@@ -30,15 +30,6 @@ struct YAMLTemplates {
       path = folder
     }
     return false
-  }
-
-  /// `namespace: [NAMESPACE]` in the metadata, for people to fill in.
-  private static func hasBlank(_ file: SourceFile) -> Bool {
-    let mark: StaticString = "\n  namespace: ["
-    guard let place = file.bytes.firstPlace(of: mark, in: file.bytes.indices) else { return false }
-    let rest = file.bytes.dropFirst(place + mark.utf8CodeUnitCount)
-    let word = rest.prefix { (0x41...0x5A).contains($0) || $0 == UInt8(ascii: "_") }
-    return word.count > 3 && rest.dropFirst(word.count).first == UInt8(ascii: "]")
   }
 
   private static func isOfYtt(_ file: SourceFile) -> Bool {

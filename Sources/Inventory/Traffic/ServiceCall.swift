@@ -29,6 +29,21 @@ extension TrafficFacts {
     }
   }
 
+  /// The words with a colon in the files of ConfigMaps, such as `mail:587` in that of a proxy.
+  public var addressesInConfigMaps: Set<Substring> {
+    cluster.cache.addressesInConfigMaps.value {
+      var found: Set<Substring> = []
+      for entry in cluster.objects("ConfigMap", group: "").flatMap({ $0.node["data"].entries }) {
+        for line in (entry.value.text ?? "").pieces("\n") where line.holds(":") {
+          let words = line.prefix { $0 != "#" }.pieces(atAnyOf: " \t\r;,\"'=@[]")
+          // Of a URL the host counts, and of an image such as `acme/web:587` the owner.
+          found.formUnion(words.compactMap { $0.pieces("/").first { !$0.hasSuffix(":") } })
+        }
+      }
+      return found.filter { $0.holds(":") }
+    }
+  }
+
   func calls(of workload: Workload) -> [ServiceCall] {
     workload.template.containers.flatMap { calls(of: $0, in: workload) }
   }

@@ -70,12 +70,12 @@ extension Paper {
     if rule.severity == .critical {
       paragraph("Critical findings can be waived only in a file for --waivers:", indent: 2)
     } else {
-      paragraph("In the annotations of an object, for all its findings of this rule:", indent: 2)
+      paragraph("To waive this rule for an object, add an annotation:", indent: 2)
       let name = rule.id.replacing("/", with: ".")
       line("    kready.dev/waive.\(name): \"\(until)REASON\"")
-      paragraph("In a comment on the line of a finding, above it, or above an object:", indent: 2)
+      paragraph("Or add a comment on or above the reported line, or above the object:", indent: 2)
       line("    # kready:waive \(rule.id) \(until)REASON")
-      paragraph("Or in a file for --waivers:", indent: 2)
+      paragraph("Or add an entry to the --waivers file:", indent: 2)
     }
     line("    - rule: \(rule.id)")
     let isOfHosts = rule.needs.contains(where: \.isOfHosts)

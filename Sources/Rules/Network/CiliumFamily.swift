@@ -35,8 +35,8 @@ extension Network {
     return Verdict.fails(
       "limits egress, but no policy allows DNS (port 53)",
       fix: """
-        Add an egress rule to the cluster DNS pods for port 53 with protocol ANY. For toFQDNs, it \
-        also needs rules.dns with matchPattern: "*".
+        Add an egress rule that allows traffic to the cluster DNS pods on port 53 with protocol ANY. \
+        If you use toFQDNs, this rule also needs rules.dns with matchPattern: "*".
         """
     ).relying(on: parts(of: policy).map { $0["egress"] })
       .mitigated(by: cluster.isWhole ? nil : "a policy outside the input may allow it")

@@ -156,14 +156,9 @@ extension Network {
         }
     }
     if isRouted || !cluster.traffic.clients(of: service).isEmpty { return false }
-    // A proxy has `mail:587` or `mail.shop.svc:587` in its configuration.
-    let texts = cluster.objects("ConfigMap", group: "").flatMap { $0.node["data"].entries }
-    return !texts.contains { entry in
-      guard let text = entry.value.text, text.contains(service.name) else { return false }
-      return text.pieces(atAnyOf: " \t\r\n;,/\"'=@").contains {
-        $0.prefix { $0 != "." && $0 != ":" } == service.name[...]
-          && $0.lastPiece(":") == own.first?[...]
-      }
+    let long = "\(service.name).\(service.namespace ?? "default")"
+    return ![service.name, long, long + ".svc", long + ".svc.cluster.local"].contains {
+      cluster.traffic.addressesInConfigMaps.contains("\($0):\(own.first ?? "")")
     }
   }
 

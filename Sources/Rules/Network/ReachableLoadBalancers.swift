@@ -5,17 +5,18 @@ import YAML
 extension Network {
   static let reachableLoadBalancers = Rule(
     "network/reachable-load-balancers",
-    title: "NetworkPolicies and source ranges let the clients of a load balancer in",
+    title: "NetworkPolicies and source ranges allow load balancer clients",
     problem: "Clients of a load balancer are blocked",
     severity: .high,
     why: """
-      podSelector and namespaceSelector match only pods. Clients of a load balancer arrive with \
-      their own address or with that of a node.
+      podSelector and namespaceSelector match only pods. Traffic from a load balancer has the \
+      source address of the client or of a node.
       """,
     fix: """
       If only pods should connect, set type: ClusterIP, and remove nodePort, externalTrafficPolicy \
-      and loadBalancerSourceRanges. Otherwise, add an ingress rule for the port: without from if \
-      the service is public, or with an ipBlock for the clients. To keep their addresses, set \
+      and loadBalancerSourceRanges. Otherwise, add an ingress rule for the port. If the service is \
+      public, omit the from field. If not, list the clients in an ipBlock. To preserve client \
+      addresses, set \
       externalTrafficPolicy: Local.
       """,
     needs: [.manifests],

@@ -46,7 +46,7 @@ extension Network {
         return .fails(
           "has the unknown annotation \(name); did you mean \(meant)?", at: entry.keyLocation,
           fix: meant.hasSuffix("-snippet")
-            ? "The annotation has no effect. Do what it was meant to do without a snippet, and delete it: from ingress-nginx 1.9 on, snippets are rejected by default."
+            ? "The annotation has no effect. Configure the intended behavior without a snippet, and delete the annotation. ingress-nginx 1.9 and later rejects snippets by default."
             : nil)
       }
       guard let text = entry.value.text?.filter({ !$0.isWhitespace }), !text.isEmpty,

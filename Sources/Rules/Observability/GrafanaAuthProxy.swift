@@ -15,7 +15,7 @@ extension Observability {
       """,
     fix: """
       If the proxy runs in Grafana's pod, set whitelist in auth.proxy to "127.0.0.1, ::1". \
-      Otherwise, add a NetworkPolicy that admits only the proxy, and the applications that call \
+      Otherwise, add a NetworkPolicy that allows traffic only from the proxy and from applications that call \
       Grafana, such as Prometheus and Grafana's operator. Then test that other pods are refused.
       """,
     examples: """

@@ -6,7 +6,7 @@ import YAML
 extension RBAC {
   static let noWebhookWrites = clusterWideGrant(
     "rbac/no-webhook-writes", of: .webhooks,
-    title: "No role changes arbitrary admission webhooks or policies",
+    title: "No role can change arbitrary admission webhooks or policies",
     problem: "Role can change admission webhooks or policies",
     severity: .high,
     why: """
@@ -16,9 +16,9 @@ extension RBAC {
       """,
     fix: """
       If the application creates its webhook configurations at runtime, as Kyverno does, it needs \
-      the permission: waive the finding (see kready explain rbac/no-webhook-writes). If they are \
-      among its manifests, remove create, and limit update, patch and delete to them with \
-      resourceNames.
+      the permission: waive the finding (see kready explain rbac/no-webhook-writes). If its \
+      manifests include the configurations, remove the create verb, and use resourceNames to limit \
+      update, patch and delete to those configurations.
       """,
     aliases: [
       "CIS 5.1.12", "C-0281", "KSV-0114", "CKV_K8S_155", "control_webhooks",
@@ -63,7 +63,7 @@ extension RBAC {
       -- RoleBinding --
       # fails
       -- ClusterRoleBinding --
-      # fails, mitigated: it can change only validating webhooks, and the program has one
+      # fails, mitigated: the role can change only validating webhooks, and the application has its own
       -- ClusterRole --
       rules:
       - ↓apiGroups: [admissionregistration.k8s.io]
@@ -76,7 +76,7 @@ extension RBAC {
       # fails, mitigated: only Kyverno or KubeVirt has the role
       -- ClusterRoleBinding --
       subjects: [{kind: ServiceAccount, name: kyverno-admission-controller, namespace: kyverno}]
-      # fails, mitigated: it exists only while a hook of Helm runs
+      # fails, mitigated: the role exists only while a Helm hook runs
       -- ClusterRole --
       metadata.annotations: {helm.sh/hook: post-install, helm.sh/hook-delete-policy: hook-succeeded}
       rules:

@@ -47,6 +47,6 @@ extension Storage {
     }
     return .fails("has no access mode", at: spec?.location).mitigated(
       by: claim.object.annotations["hub.jupyter.org/username"] == nil
-        ? nil : "JupyterHub creates such claims, and the manifest only changes one")
+        ? nil : "JupyterHub creates this claim, and the manifest only modifies it")
   }
 }

@@ -100,8 +100,9 @@ extension TLS {
     var found: [VaultConfiguration] = []
     for map in cluster.objects("ConfigMap", group: "") {
       let files = map.node["data"].entries.filter { $0.key.hasSuffix(".hcl") }.map(\.value)
-      guard files.contains(where: { $0.text?.holds("storage \"") == true }) else { continue }
-      for file in files where file.text?.holds("listener \"tcp\"") == true {
+      let codes = files.map { code(of: $0.text ?? "") }
+      guard codes.contains(where: { $0.holds("storage \"") }) else { continue }
+      for (file, code) in zip(files, codes) where code.holds("listener \"tcp\"") {
         found.append(VaultConfiguration(object: map, text: file))
       }
     }
@@ -141,13 +142,7 @@ extension TLS {
   ///
   /// developer.hashicorp.com/vault/docs/configuration/listener/tcp
   private static func listensInPlainText(_ configuration: String) -> Bool? {
-    let lines = configuration.pieces("\n").map { line in
-      (" " + line.prefix { $0 != "#" }).pieces(around: " //").first ?? ""
-    }
-    let parts = lines.joined(separator: " ").pieces(around: "/*")
-    let code =
-      parts.prefix(1) + parts.dropFirst().flatMap { $0.pieces(around: "*/").dropFirst() }
-    let blocks = code.joined(separator: " ").pieces(around: "listener \"tcp\"").dropFirst()
+    let blocks = code(of: configuration).pieces(around: "listener \"tcp\"").dropFirst()
     var isKnown = !blocks.isEmpty
     for block in blocks {
       var depth = 1
@@ -160,9 +155,27 @@ extension TLS {
       let address = value("address") ?? "127."
       if ["127.", "localhost", "[::1]"].contains(where: address.hasPrefix) { continue }
       let isOff = value("tls_disable") ?? "0"
-      if isOff == "1" || isOff == "true" { return true }
+      if isOff == "1" || isOff == "true", !["$", "{"].contains(address.first) { return true }
       isKnown = isKnown && (isOff == "0" || isOff == "false")
     }
     return isKnown ? false : nil
+  }
+
+  /// HCL without its comments, and with one space between its words.
+  private static func code(of text: String) -> String {
+    var (rest, kept, isQuoted) = (Array(text.utf8)[...], [UInt8](), false)
+    while let byte = rest.first {
+      let isBlock = rest.starts(with: "/*".utf8)
+      if !isQuoted, isBlock || byte == UInt8(ascii: "#") || rest.starts(with: "//".utf8) {
+        let end = isBlock ? "*/" : "\n"
+        while !rest.isEmpty, !rest.starts(with: end.utf8) { rest.removeFirst() }
+        if isBlock { rest = rest.dropFirst(2) }
+        continue
+      }
+      if byte == UInt8(ascii: "\"") || byte == 0x0A { isQuoted = !isQuoted && byte != 0x0A }
+      if byte > 0x20 || kept.last != 0x20 { kept.append(max(byte, 0x20)) }
+      rest.removeFirst()
+    }
+    return String(decoding: kept, as: UTF8.self)
   }
 }

@@ -139,6 +139,7 @@ extension Versions {
     // cloudnative-pg/cloudnative-pg, pull request 11083; the removal was postponed several times.
     case "CloudNativePG":
       "By default, each upgrade of the operator restarts all its databases. If they back up with barmanObjectStore, move to the Barman Cloud Plugin before 1.31, which is planned to remove it."
+    // cert-manager.io/docs/releases/upgrading/upgrading-0.10-0.11
     case "cert-manager" where version < Version(major: 0, minor: 11):
       "From 0.11 on, certmanager.k8s.io is ignored: change it to cert-manager.io in resources and Ingress annotations, or certificates are not renewed."
     default: nil

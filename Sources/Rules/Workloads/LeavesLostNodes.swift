@@ -14,7 +14,7 @@ extension Workloads {
       deleted.
       """,
     fix: """
-      Remove the toleration, or give it effect: NoExecute and tolerationSeconds.
+      Remove the toleration, or set its effect to NoExecute and add tolerationSeconds.
       """,
     aliases: ["pod-toleration-bypass"],
     needs: [.manifests],

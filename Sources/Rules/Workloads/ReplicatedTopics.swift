@@ -168,11 +168,11 @@ extension Workloads {
     }
     if least < copies { return .passes }
     return .fails(
-      "needs \(least) in-sync replicas of \(copies) (\(key)), so writes fail while one broker is down",
+      "requires \(least) in-sync replicas and \(key) is \(copies), so writes fail while one broker is down",
       at: place?.location,
       fix: """
         Keep min.insync.replicas and transaction.state.log.min.isr below the replication factors: \
-        2 of 3, or 1 of 2. With 1, an acknowledged write can be lost with one disk, so prefer \
+        2 of 3, or 1 of 2. With 1, one disk failure can lose an acknowledged write, so prefer \
         three replicas.
         """)
   }

@@ -27,9 +27,11 @@ extension Workloads {
     judging: \.workloads, where: concerns
   ) { workload, cluster in
     guard let limit = workload.spec["revisionHistoryLimit"], limit.int == 0 else { return .passes }
-    return .fails("keeps no old revisions (revisionHistoryLimit: 0)", at: limit.location)
-      .mitigated(
-        by: cluster.inputs.deployment.isGitOps ? "with GitOps, a rollback is a revert in Git" : nil)
+    return .fails(
+      "sets revisionHistoryLimit to 0, so it keeps no old revisions", at: limit.location
+    )
+    .mitigated(
+      by: cluster.inputs.deployment.isGitOps ? "with GitOps, a rollback is a revert in Git" : nil)
   }
 
   private static func concerns(_ workload: Workload, in _: Cluster) -> Bool {
