@@ -102,6 +102,8 @@ var staticExecutable: LinkerSetting {
     let lookup = "_swift_stdlib_get" + table
     options += ["--wrap=\(lookup)", "--defsym=__wrap_\(lookup)=abort"]
   }
+  // Only the report of a crash decodes the names of C++ symbols, which takes 44 KB.
+  options += ["--wrap=__cxa_demangle", "--defsym=__wrap___cxa_demangle=abort"]
   #if arch(x86_64)
     options += [
       "--no-eh-frame-hdr", "--script=\(Context.packageDirectory)/.ci/no-unwind-tables.ld",
