@@ -6,7 +6,7 @@ import YAML
 // The annotations with which people have told other tools to skip a check. They waive nothing, because
 // the checks are only similar, and most give no reason.
 extension Advice {
-  /// The tool and its check, such as `kube-linter's privileged-container`, if the object is exempt from
+  /// The tool and its check, such as `Checkov's check CKV_K8S_16`, if the object is exempt from
   /// one that is an alias of the rule.
   static func exemption(of judgement: Judgement, from rule: Rule) -> String? {
     guard let object = judgement.object, !rule.aliases.isEmpty, !rule.traits.contains(.leak),

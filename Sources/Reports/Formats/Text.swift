@@ -109,8 +109,8 @@ extension Paper {
     let (known, waived) = (audit.count(.baseline), audit.count(.waived))
     if known > 0 { words.append("\(known) known") }
     if waived > 0 { words.append("\(waived) waived") }
-    // The coverage leaves out checks that have nothing to judge.
-    if audit.readiness != .incomplete || audit.context.gap == nil {
+    // The coverage can be high although an essential part is missing; a gate may ask for it.
+    if audit.readiness != .incomplete || audit.context.gap == nil || !audit.gateFailures.isEmpty {
       words.append("coverage \(audit.score.coverage) %")
     }
     let gates = audit.gateFailures.joined(separator: ", ")
