@@ -70,7 +70,7 @@ extension Network {
       - name: a
         image: quay.io/prometheus/prometheus:v3.5.0
         command: [sh, -c, ↓"exec prometheus --web.enable-admin-api"]
-      # fails
+      # fails, mitigated: visitors can only add data
       -- Deployment --
       spec.template.spec.containers:
       - {name: a, image: "quay.io/prometheus/prometheus:v3.5.0", args: [↓--web.enable-remote-write-receiver]}

@@ -62,7 +62,9 @@ extension Network {
       }
         // prometheus.io/docs/prometheus/latest/querying/api/#remote-write-receiver
         ?? (flag("--web.enable-remote-write-receiver") ?? flag("--web.enable-otlp-receiver")).map {
-          Opening("lets everyone write metrics, which can fill its memory", $0.location)
+          Opening(
+            "lets everyone write metrics, which can fill its memory", $0.location,
+            mitigation: "they cannot delete stored data")
         }
         // prometheus.io/docs/prometheus/latest/management_api
         ?? flag("--web.enable-lifecycle").map {
