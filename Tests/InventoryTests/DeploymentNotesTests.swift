@@ -111,7 +111,7 @@ import Text
     let refused = read([list, ("web/a.yaml", Self.map("a"))]).notes.refused
     #expect(
       refused.map(\.message) == [
-        "names secret.yaml, which does not exist, and 1 other missing file"
+        "refers to secret.yaml, which does not exist, and 1 other missing file"
       ])
   }
 

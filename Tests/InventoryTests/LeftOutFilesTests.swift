@@ -112,7 +112,7 @@ import YAML
       ("a/kustomization.yaml", "resources: [../b]\n"),
       ("b/kustomization.yaml", "resources: [../a]\n"),
     ])
-    #expect(found.notes.refused.map(\.message).contains { $0.hasSuffix("which is a cycle") })
+    #expect(found.notes.refused.map(\.message).contains { $0.hasSuffix("which creates a cycle") })
   }
 
   /// `prod/web.yaml` is no variant of `staging/`, although both have a Deployment `web`.

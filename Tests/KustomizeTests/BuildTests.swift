@@ -40,17 +40,17 @@ struct BuildTests {
 
   @Test(arguments: [
     ("resource: [a.yaml]", "has the unknown field resource, which kustomize refuses"),
-    ("resources: [nope.yaml]", "names nope.yaml, which does not exist"),
+    ("resources: [nope.yaml]", "refers to nope.yaml, which does not exist"),
     ("resources: [a.yaml, a.yaml]", "has ConfigMap/a twice"),
     (
       "resources: [../b.yaml]",
-      "names ../b.yaml, which is outside its folder; kustomize refuses that"
+      "refers to ../b.yaml, which is outside its folder; kustomize refuses that"
     ),
     (
       "resources: [../c.yaml]",
-      "names ../c.yaml, which does not exist, and is outside its folder; kustomize refuses that"
+      "refers to ../c.yaml, which does not exist, and is outside its folder; kustomize refuses that"
     ),
-    ("resources: [.]", "names top, which is a cycle"),
+    ("resources: [.]", "refers to top, which creates a cycle"),
     (
       "resources: [a.yaml]\nnameSuffix: 2",
       "has a value for nameSuffix that is not a string; quote it"
@@ -59,7 +59,7 @@ struct BuildTests {
       "resources: [a.yaml]\nreplicas: [{name: x, count: 2}]",
       "sets the replicas of x, which is not a workload here"
     ),
-    ("resources: [../bsae]", "names ../bsae, which does not exist"),
+    ("resources: [../bsae]", "refers to ../bsae, which does not exist"),
     ("configMapGenerator: [{name: a, literals: [x]}]", "has the literal x, which is not KEY=VALUE"),
     (
       "resources: [a.yaml]\npatches: [{patch: '{apiVersion: v1, kind: Secret, metadata: {name: a}}'}]",

@@ -180,7 +180,7 @@ import Text
       words
         == "Set evictionHard to {imagefs.available: 20%, memory.available: 100Mi, "
         + "nodefs.available: 10%, nodefs.inodesFree: 5%}. Check the free disk space first: "
-        + "a node below these values evicts pods at once.")
+        + "a node below these values evicts pods immediately.")
   }
 
   @Test func levelsAreTriedBeforeTheyAreEnforced() throws {
@@ -257,7 +257,7 @@ import Text
     #expect(
       try fix("versions/current-custom-apis", text)
         == "If the installed release does not serve the new API version yet, upgrade it first, "
-        + "if possible to one that serves both versions. "
+        + "if possible to a release that serves both versions. "
         + "Set apiVersion to cert-manager.io/v1, move acme to the issuer's solvers "
         + "and rename keySize to privateKey.size.")
   }

@@ -8,7 +8,7 @@ import Testing
     ("pods/no-sensitive-host-paths", "/etc/kubernetes", "", "Remove the volume"),
     (
       "pods/no-sensitive-host-paths", "/etc/kubernetes", "{name: a, readOnly: true}",
-      "readOnly does not"
+      "A read-only mount"
     ),
     ("pods/no-sensitive-host-paths", "/etc/kubernetes", "{name: a}", "If the application needs"),
   ]) func adviceFitsTheMount(rule: String, path: String, mount: String, start: String) throws {

@@ -82,7 +82,8 @@ public final class Builder {
     guard let (file, path) = files.first else {
       let place = place ?? SourceFile(path: folder, bytes: []).location()
       throw BuildError(
-        "names the folder \(TreePath.lastPart(folder)), which has no kustomization.yaml", at: place)
+        "refers to the folder \(TreePath.lastPart(folder)), which has no kustomization.yaml",
+        at: place)
     }
     if files.count > 1 {
       throw BuildError("stands beside another kustomization file", at: files[1].file.location())
@@ -118,7 +119,7 @@ public final class Builder {
 
   private func cycle(_ folder: String, at place: Location) -> BuildError {
     BuildError(
-      "names \(folder.isEmpty ? "its own folder" : TreePath.lastPart(folder)), which is a cycle",
+      "refers to \(folder.isEmpty ? "its own folder" : TreePath.lastPart(folder)), which creates a cycle",
       at: place)
   }
 
@@ -158,16 +159,16 @@ public final class Builder {
         TreePath.join(folder, name.text).map { tree.knows($0) && tree.item(at: $0) == nil } == true
       let fault = isMissing ? "does not exist, and is outside its folder" : "is outside its folder"
       throw BuildError(
-        "names \(name.text), which \(fault); kustomize refuses that", at: name.place,
+        "refers to \(name.text), which \(fault); kustomize refuses that", at: name.place,
         kind: .outsideFolder)
     }
     switch tree.item(at: path) {
     case .file(let file): return file
     case .folder:
-      throw BuildError("names the folder \(name.text) instead of a file", at: name.place)
+      throw BuildError("refers to the folder \(name.text) instead of a file", at: name.place)
     case nil:
       throw BuildError(
-        "names \(name.text), which does not exist", at: name.place, missingFile: name.text)
+        "refers to \(name.text), which does not exist", at: name.place, missingFile: name.text)
     }
   }
 

@@ -11,7 +11,7 @@ extension Layer {
           FieldRules.builtIn.accepts(yield.rules)
         else {
           throw BuildError(
-            "names \(path.text), which contradicts the built-in rules", at: path.place)
+            "lists \(path.text), which contradicts the built-in rules", at: path.place)
         }
       }
     }
@@ -20,7 +20,7 @@ extension Layer {
       for document in stream.documents {
         guard document["kind"]?.string != "CustomResourceDefinition" else {
           throw BuildError(
-            "names the CustomResourceDefinition \(path.text) under crds, which takes OpenAPI definitions; list it under resources",
+            "lists the CustomResourceDefinition \(path.text) under crds, which takes OpenAPI definitions; list it under resources",
             at: path.place)
         }
         _ = yield.rules.merge(FieldRules(definitions: document))

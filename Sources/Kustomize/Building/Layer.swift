@@ -111,7 +111,7 @@ struct Layer {
       let other = try builder.yield(of: place, at: path.place)
       if try builder.kustomization(in: place, at: path.place).isComponent {
         throw BuildError(
-          "names the component \(path.text) under resources instead of components", at: path.place)
+          "lists the component \(path.text) under resources instead of components", at: path.place)
       }
       return try yield.append(other, at: path.place)
     }
@@ -132,11 +132,11 @@ struct Layer {
         yield.gaps.append(BuildGap(kind: .remote, name: path.text, place: path.place))
         return
       }
-      throw BuildError("names the component \(path.text), which is not a folder", at: path.place)
+      throw BuildError("lists the component \(path.text), which is not a folder", at: path.place)
     }
     guard try builder.kustomization(in: place, at: path.place).isComponent else {
       throw BuildError(
-        "names \(path.text) under components, which has another kind", at: path.place)
+        "lists \(path.text) under components, but it is not a Component", at: path.place)
     }
     yield = try builder.target(place, onto: yield, at: path.place)
   }

@@ -11,7 +11,7 @@ extension Layer {
       }
       let stream = Stream(reading: try builder.file(path, in: folder))
       guard let document = stream.documents.first else {
-        throw BuildError("names \(path.text), which has no replacements", at: path.place)
+        throw BuildError("lists \(path.text), which has no replacements", at: path.place)
       }
       for node in document.isSequence ? document.items : [document] {
         do throws(BuildError) {

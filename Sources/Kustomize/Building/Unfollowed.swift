@@ -18,8 +18,8 @@ extension Build {
             BuildRemark(
               kind: .unfollowedName,
               message:
-                "leaves \(resource.identity.title) with the \(kind) \(name), which gets a hash in "
-                + "its name",
+                "leaves \(resource.identity.title) pointing to \(kind) \(name), but kustomize adds "
+                + "a hash to that name",
               place: place))
         }
       }

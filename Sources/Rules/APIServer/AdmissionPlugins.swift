@@ -14,7 +14,8 @@ extension APIServer {
     fix: Fix(
       """
       First check the existing quotas, Pod Security labels, policies and webhooks, because they \
-      start to reject requests. Then remove the reported plugins from --disable-admission-plugins.
+      will start rejecting requests. Then remove the reported plugins from \
+      --disable-admission-plugins.
       """,
       .set("disable-admission-plugins")),
     aliases: [

@@ -11,14 +11,14 @@ extension APIServer {
     why: """
       Without an audit log, you cannot find out who deleted a namespace, read a Secret or ran a \
       command in a pod. The API server needs both a policy and a destination: with only one of \
-      them, it records nothing. Only an API server in a pod needs mounts. If it does not run as \
+      them, it records nothing. Mounts are needed only if it runs in a pod. If it does not run as \
       root, its user must own the log directory.
       """,
     fix: Fix(
       """
-      Write an audit policy; one rule with level: Metadata is a start. Mount it and a writable log \
-      directory into the API server first (kubeadm: apiServer.extraVolumes), or it does not start. \
-      Then set --audit-policy-file, --audit-log-path, --audit-log-maxage=30, \
+      Write an audit policy; one rule with level: Metadata is a start. First mount the policy and \
+      a writable log directory (kubeadm: apiServer.extraVolumes), or the API server will not \
+      start. Then set --audit-policy-file, --audit-log-path, --audit-log-maxage=30, \
       --audit-log-maxbackup=10 and --audit-log-maxsize=100.
       """,
       .set("audit-policy-file"),
@@ -28,7 +28,7 @@ extension APIServer {
         // before they know no ControlPlane (kops pkg/apis/kops/v1alpha2/conversion.go, issue 15264).
         // Every release mounts this directory (docs/cluster_spec.md, "Audit Logging").
         .kops: """
-        Add an audit policy to spec.fileAssets of the Cluster, without roles and with path: \
+        Add an audit policy to the Cluster's spec.fileAssets, without roles and with path: \
         /srv/kubernetes/kube-apiserver/audit/policy-config.yaml. In spec.kubeAPIServer, set \
         auditPolicyFile to that path, auditLogPath to /var/log/kube-apiserver-audit.log, \
         auditLogMaxAge: 30, auditLogMaxBackups: 10 and auditLogMaxSize: 100. To use a webhook \
@@ -39,7 +39,7 @@ extension APIServer {
         // kubespray roles/kubernetes/control-plane/defaults/main/main.yml.
         .kubespray: """
         Set kubernetes_audit: true and audit_log_maxbackups: 10 in group_vars. Kubespray writes a \
-        policy and mounts it and the log directory. To use your own rules, set \
+        policy and mounts it along with the log directory. To use your own rules, set \
         audit_policy_custom_rules. Then run ansible-playbook upgrade-cluster.yml with the current \
         kube_version.
         """,

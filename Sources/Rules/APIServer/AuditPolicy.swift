@@ -114,8 +114,8 @@ extension APIServer {
   private static let importantRequests: [(request: AuditedRequest, name: String)] = {
     let rbac = "rbac.authorization.k8s.io"
     var requests: [(request: AuditedRequest, name: String)] = [
-      (.init(.administrator, "delete", "deployments", group: "apps"), "requests of system:masters"),
-      (.init(.program, "create", "pods"), "requests of service accounts"),
+      (.init(.administrator, "delete", "deployments", group: "apps"), "requests by system:masters"),
+      (.init(.program, "create", "pods"), "requests by service accounts"),
     ]
     for caller in AuditedRequest.Caller.allCases {
       requests += [

@@ -6,11 +6,11 @@ extension APIServer {
   static let auditRetention = Rule(
     "apiserver/audit-retention",
     title: "Audit logs are kept for 30 days and rotated",
-    problem: "Bad audit log retention",
+    problem: "Audit log retention is too short or unlimited",
     severity: .low,
     why: """
-      Intrusions are often found weeks later, after a short-lived audit log is gone. A log that is \
-      never deleted fills the disk of the control-plane host, which stops etcd.
+      Intrusions are often discovered weeks later, so short retention loses the evidence. \
+      Unlimited retention fills the control-plane host's disk and stops etcd.
       """,
     fix: Fix(
       """

@@ -11,8 +11,8 @@ extension APIServer {
     problem: "Any Service can claim an external IP",
     severity: .low,
     why: """
-      Anyone who can create Services can set any address in externalIPs and receive the traffic \
-      that nodes and pods send to it (CVE-2020-8554). Some tools wrongly recommend disabling the \
+      Anyone who can create Services can set any address in externalIPs and intercept traffic from \
+      nodes and pods to that address (CVE-2020-8554). Some tools wrongly recommend disabling the \
       DenyServiceExternalIPs plugin.
       """,
     fix: Fix(

@@ -14,10 +14,10 @@ extension APIServer {
       yours contain none, they do not need encryption.
       """,
     fix: """
-      Add an entry for configmaps with the same providers as for secrets, but identity first, on \
-      all control-plane hosts. A kms provider needs a different name there. When all API servers \
-      use it, move identity to the end and rewrite the ConfigMaps: kubectl get configmaps -A -o \
-      json | kubectl replace -f -.
+      On all control-plane hosts, add an entry for configmaps with the same providers as for \
+      secrets, but with identity first. A kms provider needs a different name in this entry. Once \
+      all API servers have loaded it, move identity to the end and rewrite the ConfigMaps: kubectl \
+      get configmaps -A -o json | kubectl replace -f -.
       """,
     examples: """
       # passes

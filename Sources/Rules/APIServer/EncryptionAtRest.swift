@@ -15,22 +15,22 @@ extension APIServer {
       """,
     fix: Fix(
       """
-      Set --encryption-provider-config on all control-plane hosts to the same \
-      EncryptionConfiguration for secrets, with identity first and secretbox second, in a file \
-      that the API server mounts and only its user can read. Create the key with head -c 32 \
-      /dev/urandom | base64. Once all API servers use it, put secretbox first, restart them one at a time, and \
-      run kubectl get secrets -A -o json | kubectl replace -f -. Keep a copy of the key outside \
-      the cluster.
+      Write an EncryptionConfiguration for secrets, with identity first and secretbox second. On \
+      all control-plane hosts, mount this same file into the API server, make it readable only by \
+      the API server's user, and set --encryption-provider-config to it. Create the key with head \
+      -c 32 /dev/urandom | base64. Once all API servers use the file, put secretbox first, restart \
+      them one at a time, and run kubectl get secrets -A -o json | kubectl replace -f -. Keep a \
+      copy of the key outside the cluster.
       """,
       .set("encryption-provider-config"),
       with: [
         // roles/kubernetes/control-plane/templates/secrets_encryption.yaml.j2 has identity last.
         .kubespray: """
         Set kube_encrypt_secret_data: true in group_vars, and run ansible-playbook \
-        upgrade-cluster.yml with the current kube_version. Do not change Secrets until it ends: an \
-        API server not yet updated cannot read new ones. Then rewrite the Secrets: kubectl get \
-        secrets -A -o json | kubectl replace -f -. Keep a copy of the key, which is in the \
-        inventory's credentials folder. Keep that folder out of Git.
+        upgrade-cluster.yml with the current kube_version. Do not change Secrets until it \
+        finishes: API servers that are not yet updated cannot read new Secrets. Then rewrite the \
+        Secrets: kubectl get secrets -A -o json | kubectl replace -f -. Keep a copy of the key, \
+        which is in the inventory's credentials folder. Keep that folder out of Git.
         """,
         // docs.k3s.io/cli/secrets-encrypt, "Enable Secrets Encryption on an Existing Cluster"
         .k3s: """

@@ -6,13 +6,12 @@ import YAML
 extension APIServer {
   static let encryptionProviderOrder = Rule(
     "apiserver/encryption-provider-order",
-    title: "The first encryption provider for Secrets encrypts",
+    title: "The first provider for Secrets encrypts them",
     problem: "New Secrets are stored unencrypted",
     severity: .high,
     why: """
-      New Secrets are stored in plain text if identity is the first provider for them or if no \
-      entry contains secrets. Only the first provider encrypts; the others only decrypt existing \
-      data.
+      New Secrets are stored in plain text if their first provider is identity, or if no entry \
+      lists secrets. Only the first provider encrypts; the others only decrypt existing data.
       """,
     fix: """
       Add secretbox, or kms with apiVersion: v2, to the providers for secrets on all control-plane \

@@ -11,14 +11,14 @@ extension APIServer {
     severity: .medium,
     why: """
       After 200,000 writes with the same aesgcm key, anyone with an etcd backup may be able to \
-      decrypt Secrets and forge others. Nonces can then repeat, and Kubernetes does not count the \
-      writes.
+      decrypt Secrets and forge others. Nonces can repeat at that point, and Kubernetes does not \
+      count the writes.
       """,
     fix: """
       Add secretbox, or kms with apiVersion: v2, as the second provider on all control-plane \
-      hosts. When all API servers use it, put it first, and restart them one at a time. Rewrite \
-      all resources that the entry lists, not only Secrets, before you remove aesgcm. If aesgcm \
-      stays first, rotate its key with a regular job.
+      hosts. Once all API servers have loaded it, move it to first place and restart them one at a \
+      time. Rewrite all resources that the entry lists, not only Secrets, before you remove \
+      aesgcm. If aesgcm stays first, rotate its key with a scheduled job.
       """,
     aliases: ["CIS 1.2.28"],
     examples: """

@@ -15,7 +15,7 @@ extension APIServer {
       """,
     fix: Fix(
       """
-      Enable EventRateLimit only if you have had floods of events. Add it to \
+      Enable EventRateLimit only if you have had event floods. Add it to \
       --enable-admission-plugins, and set its limits in the --admission-control-config-file.
       """,
       .set("enable-admission-plugins"),

@@ -8,15 +8,14 @@ extension APIServer {
     problem: "Cached private images are open to every pod",
     severity: .info,
     why: """
-      A pod can use a private image that is already on its node without registry credentials. \
-      Kubelets check these credentials from 1.35 on. AlwaysPullImages, which benchmarks recommend, \
-      prevents it too, but then no pod can start while the registry is down.
+      A pod needs no registry credentials to use a private image that is cached on its node. Since \
+      1.35, kubelets check the credentials. AlwaysPullImages, which benchmarks recommend, also \
+      closes this gap, but then no pod can start while the registry is down.
       """,
     fix: """
-      Upgrade the cluster to 1.35, the control plane first and one minor version at a time; its \
-      kubelets check the credentials (imagePullCredentialsVerificationPolicy). Enable \
-      AlwaysPullImages only if tenants do not trust each other and the registry is highly \
-      available.
+      Upgrade the cluster to 1.35, one minor version at a time and control plane first. Kubelets \
+      then check the credentials (imagePullCredentialsVerificationPolicy). Enable AlwaysPullImages \
+      only if tenants do not trust each other and the registry is highly available.
       """,
     aliases: ["CIS 1.2.11", "C-0123", "KCV-0012", "CKV_K8S_80"],
     needs: [.apiServer],

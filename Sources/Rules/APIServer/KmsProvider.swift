@@ -16,11 +16,11 @@ extension APIServer {
       every object.
       """,
     fix: """
-      Run a plugin that supports v2, and add it with apiVersion: v2, a new name and no cachesize \
-      as a second provider on all control-plane hosts. When all API servers use it, put it first \
-      and restart them one at a time. Rewrite all resources that the entry lists, not only \
-      Secrets, before you remove the v1 provider. Until then, Kubernetes 1.29 and later need the \
-      KMSv1=true feature gate.
+      Run a plugin that supports v2, and add it as a second provider on all control-plane hosts, \
+      with apiVersion: v2, a new name and no cachesize. When all API servers use it, move it to \
+      the top of the list and restart the servers one at a time. Rewrite all resources that the \
+      entry lists, not only Secrets, before you remove the v1 provider. Until then, Kubernetes \
+      1.29 and later need the KMSv1=true feature gate.
       """,
     examples: """
       -- EncryptionConfiguration --
@@ -82,7 +82,7 @@ extension APIServer {
         if minor < 29 || hasGate {
           "which was deprecated in 1.28"
         } else if cluster.version == nil {
-          "which needs the KMSv1 feature gate from 1.29 on"
+          "which needs the KMSv1 feature gate in 1.29 and later"
         } else {
           "which is disabled as of 1.29, so the API server does not start"
         }

@@ -12,7 +12,7 @@ extension APIServer {
     severity: .low,
     why: """
       While the KMS plugin is unavailable, each request for an object whose key is not cached can \
-      wait for the whole timeout, such as after an API server restart.
+      wait for the full timeout, for example after an API server restart.
       """,
     fix: "Remove timeout from the kms provider; its default is 3s.",
     examples: """

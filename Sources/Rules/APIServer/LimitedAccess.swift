@@ -10,8 +10,8 @@ extension APIServer {
     problem: "API server or SSH is open to the internet",
     severity: .medium,
     why: """
-      If the API server or SSH is open to the internet, one unpatched vulnerability or one leaked \
-      kubeconfig is enough for an attacker anywhere.
+      If the API server or SSH is open to the internet, an attacker anywhere needs only one \
+      unpatched vulnerability or leaked kubeconfig to get in.
       """,
     fix: """
       Allow only the networks of your users and pipelines. With kops, set spec.kubernetesApiAccess \
@@ -77,7 +77,7 @@ extension APIServer {
     case (let open?, let ssh?):
       return .fails(
         "exposes the API server and SSH to the internet", at: open.location,
-        related: [Related("the setting for SSH", at: ssh.location)])
+        related: [Related("the SSH setting", at: ssh.location)])
     case (let open?, nil):
       return .fails("exposes the API server to the internet", at: open.location)
     case (nil, let ssh?):

@@ -7,8 +7,8 @@ import YAML
 extension APIServer {
   static let mountedFiles = Rule(
     "apiserver/mounted-files",
-    title: "Control-plane pods mount the files that their flags name",
-    problem: "File in a flag is not mounted",
+    title: "Control-plane pods mount the files that their flags refer to",
+    problem: "File referenced by a flag is not mounted",
     severity: .critical,
     why: """
       The API server does not start if a file that a flag refers to is not mounted into its pod. \
@@ -22,7 +22,7 @@ extension APIServer {
       """,
       with: [
         .kops: """
-        Add the file to spec.fileAssets of the Cluster, in a directory that is already mounted: \
+        Add the file to the Cluster's spec.fileAssets, in a directory that is already mounted: \
         /srv/kubernetes/kube-apiserver or the directory of auditPolicyFile. Set the field to that \
         path, then run kops update cluster --yes and kops rolling-update cluster --yes. Do not \
         edit the static pod, because nodeup overwrites it.

@@ -9,16 +9,17 @@ extension APIServer {
     problem: "Alpha APIs are enabled",
     severity: .medium,
     why: """
-      Objects of an alpha API may be unreadable after the next upgrade, and then block access to \
-      all objects of their kind. Alpha versions cannot be converted. api/all enables all alpha APIs.
+      Objects stored in an alpha version may become unreadable after the next upgrade, blocking \
+      access to all objects of their kind. Alpha versions cannot be converted. api/all enables all \
+      alpha APIs.
       """,
     fix: Fix(
       """
       Delete the objects of built-in kinds that exist only in an alpha version. Keep custom \
-      resources, which are not affected, and kinds that another version serves too. Then set \
-      api/alpha=false in --runtime-config, and remove all alpha versions, such as \
-      resource.k8s.io/v1alpha3, from it. In the same change, turn off the feature gates that need \
-      them, or the API server may not start.
+      resources, which are not affected, and kinds that are also served in another version. Then, \
+      in --runtime-config, set api/alpha=false and remove all alpha versions, such as \
+      resource.k8s.io/v1alpha3. In the same change, turn off the feature gates that need them, or \
+      the API server may not start.
       """,
       .set("runtime-config")),
     needs: [.apiServer],

@@ -10,9 +10,9 @@ extension APIServer {
     problem: "API server rejects the pods of a node agent",
     severity: .critical,
     why: """
-      Without --allow-privileged=true, the API server rejects every new privileged pod. Running \
-      pods remain, but a new node gets no network plugin or storage driver, and neither does a \
-      node whose pod is replaced.
+      Without --allow-privileged=true, the API server rejects every new privileged pod. Existing \
+      pods keep running, but network plugins and storage drivers cannot start on new nodes or when \
+      their pods are replaced.
       """,
     fix: Fix(
       "Set --allow-privileged=true. Limit privileged pods with Pod Security Admission instead.",

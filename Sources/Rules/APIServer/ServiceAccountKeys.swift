@@ -16,8 +16,8 @@ extension APIServer {
       """
       On every host, first set --service-account-key-file to all keys that have signed tokens; \
       before Kubernetes 1.20, the TLS key may be one of them. Then give all hosts the same key in \
-      --service-account-signing-key-file, and the same --service-account-issuer. Keep an issuer \
-      that is in use, so that existing tokens stay valid.
+      --service-account-signing-key-file, and the same --service-account-issuer. Keep any issuer \
+      that is already in use, so that existing tokens stay valid.
       """,
       .set("service-account-key-file"),
       .set("service-account-signing-key-file"),

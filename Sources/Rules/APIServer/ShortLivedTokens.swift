@@ -13,7 +13,7 @@ extension APIServer {
       """,
     fix: Fix(
       """
-      Set --service-account-extend-token-expiration=false when the metric \
+      Set --service-account-extend-token-expiration=false once the metric \
       serviceaccount_stale_tokens_total has not increased for a day. If you set it earlier, \
       clients that do not reload their token lose access.
       """,
@@ -45,6 +45,6 @@ extension APIServer {
     // Enabled by default since 1.20; in older versions, tokens of pods never expire.
     if server.isBefore(20) { return .notApplicable }
     return server.verdictOnAbsence(
-      .fails("extends pod token lifetimes to one year, which is the default"))
+      .fails("extends pod token lifetimes to one year (the default)"))
   }
 }

@@ -15,10 +15,10 @@ extension APIServer {
       with the second one may be unreadable.
       """,
     fix: """
-      Correct the reported field. Name each resource once, in lower case, and give each entry a \
+      Correct the reported field. List each resource once, in lowercase, and give each entry a \
       provider. Use keys of 16, 24 or 32 bytes for aescbc and aesgcm, and of 32 bytes for \
-      secretbox (head -c 32 /dev/urandom | base64). Give each key a unique name, and kms an \
-      endpoint that starts with unix://. Do not change or rename keys that have encrypted data.
+      secretbox (head -c 32 /dev/urandom | base64). Give each key a unique name. A kms endpoint \
+      must start with unix://. Do not change or rename keys already used to encrypt data.
       """,
     aliases: ["CIS 1.2.28"],
     examples: """
@@ -298,7 +298,7 @@ extension APIServer {
     }
     if version?.text == "v2", settings["name"].given?.text?.holds(":") ?? true {
       return .fails(
-        "has a KMS v2 plugin without a name, or with a colon in it",
+        "has a KMS v2 plugin whose name is missing or contains a colon",
         at: settings["name"]?.location ?? provider.location)
     }
     if let name = settings["name"], !names.insert("kms/\(name.text ?? "")").inserted {

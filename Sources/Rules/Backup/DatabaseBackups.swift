@@ -10,8 +10,8 @@ extension Backup {
     problem: "Database is not backed up",
     severity: .medium,
     why: """
-      A standby replicates every mistake, such as a dropped table, and the operator takes no \
-      backup unless it is asked to. Archived WAL files cannot be restored without a base backup.
+      A standby replicates every mistake, such as a dropped table, and the operator does not take \
+      backups by default. Archived WAL files cannot be restored without a base backup.
       """,
     fix: """
       Configure an object store with the Barman Cloud plugin, or volume snapshots, and create a \
@@ -181,10 +181,10 @@ extension Backup {
       }
       guard let method = configured.first else {
         return .fails(
-          "has no store, snapshots or plugin for backups, so its scheduled backups fail")
+          "has no backup method (object store, snapshots or plugin), so its scheduled backups fail")
       }
       return .fails(
-        "has only schedules whose method it does not configure, so its scheduled backups fail",
+        "does not configure the backup method that its schedules use, so its scheduled backups fail",
         fix: Fix(
           """
           Set method: \(method)\(method == "plugin" ? " and pluginConfiguration.name" : "") in the \
@@ -193,7 +193,7 @@ extension Backup {
     }
     if let schedule = schedules.first {
       return .fails(
-        "has only a suspended schedule for its backups", at: schedule.spec["suspend"]?.location,
+        "has only a suspended backup schedule", at: schedule.spec["suspend"]?.location,
         fix: "Find out why the ScheduledBackup was suspended, and then remove suspend: true.")
     }
     if saved.mayBeSavedOtherwise {
@@ -201,13 +201,13 @@ extension Backup {
         missing: .other("a ScheduledBackup, or a record of other backups of the database"))
     }
     if !hasMethod {
-      return .fails("has no store, snapshots or plugin for backups")
+      return .fails("has no backup method (object store, snapshots or plugin)")
     }
     guard cluster.isWhole else { return .notAssessed(missing: .objects("ScheduledBackup")) }
     return .fails(
-      "is configured for backups, but no ScheduledBackup takes one",
+      "is configured for backups, but has no ScheduledBackup",
       fix:
-        "Create a ScheduledBackup with the method of the Cluster. Its schedule has six fields, and begins with the seconds."
+        "Create a ScheduledBackup that uses the Cluster's backup method. Its schedule has six fields, starting with seconds."
     )
   }
 

@@ -10,8 +10,8 @@ extension Backup {
     problem: "Database has no backup schedule",
     severity: .medium,
     why: """
-      These operators take no regular backups by default. Replicas are not backups: they copy a \
-      dropped table or a bad migration at once.
+      These operators take no regular backups by default. Replicas are not backups: a dropped \
+      table or a bad migration is replicated immediately.
       """,
     fix: """
       Add a backup schedule with storage outside the cluster. Some operators restart the database for \

@@ -7,7 +7,7 @@ extension Backup {
   static let encryptedTransfer = Rule(
     "backup/encrypted-transfer",
     title: "Backups are transferred over verified TLS",
-    problem: "Insecure transfer of backups",
+    problem: "Insecure backup transfer",
     severity: .medium,
     why: """
       A backup contains data and often Secrets. Without TLS and a verified certificate, an \

@@ -10,11 +10,11 @@ extension Backup {
     problem: "Failed dump counts as a success",
     severity: .medium,
     why: """
-      A pipeline has the exit status of its last command. If the dump fails, gzip still writes a \
-      valid, empty archive, and the job succeeds.
+      A shell pipeline returns the exit status of its last command. If the dump fails, gzip still \
+      writes a valid, empty archive, and the job succeeds.
       """,
     fix: """
-      Run the script with bash, and begin it with set -eo pipefail. Alpine's sh also has this \
+      Run the script with bash, and begin it with set -eo pipefail. Alpine's sh also supports this \
       option, but Debian's may exit with an error.
       """,
     needs: [.manifests],

@@ -6,12 +6,12 @@ import YAML
 extension Backup {
   static let matchingAnnotations = Rule(
     "backup/matching-annotations",
-    title: "Velero annotations name containers and volumes in their pod",
-    problem: "Backup annotation names nothing",
+    title: "Velero annotations refer to containers and volumes in their pod",
+    problem: "Backup annotation refers to a missing volume or container",
     severity: .high,
     why: """
       Velero skips a volume that the pod does not have, and a hook for an unknown container \
-      fails. The data is missing from the backup, or inconsistent.
+      fails. The backup is then incomplete or inconsistent.
       """,
     fix: """
       Use the name from the pod's containers or volumes, not the claim name. Separate names with a \

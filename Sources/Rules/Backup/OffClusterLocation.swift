@@ -9,11 +9,11 @@ extension Backup {
     title: "Backups are stored outside the cluster",
     problem: "Backups are stored in the cluster itself",
     severity: .high,
-    why: "If the cluster is lost, backup storage that runs in it is lost too.",
+    why: "If the cluster is lost, any backup storage inside it is lost too.",
     fix: """
-      Move all schedules to a new location outside the cluster. In Velero, then set the old one to \
-      accessMode: ReadOnly. If the bucket is replicated externally, waive the finding (see kready \
-      explain backup/off-cluster-location).
+      Move all schedules to a new location outside the cluster. In Velero, follow up by setting \
+      the old location to accessMode: ReadOnly. If the bucket is replicated externally, waive the \
+      finding (see kready explain backup/off-cluster-location).
       """,
     aliases: ["kasten-3-2-1-backup"],
     examples: """
@@ -93,15 +93,15 @@ extension Backup {
     if let address = IPAddress(host),
       let machine = cluster.traffic.machineAddresses.first(where: { $0.address == address })
     {
-      return failure("on \(machine.host), a host of the cluster (\(host))")
+      return failure("on \(machine.host), one of the cluster's hosts (\(host))")
     }
     return .passes
   }
 
   private static let fixForOwnArchives: Fix = """
-    Archive to a store outside the cluster, and take a new backup at once: the old ones cannot be \
-    restored with the WAL files of the new store. If the bucket is replicated externally, waive \
-    the finding.
+    Archive to a store outside the cluster, and take a new backup immediately: old backups cannot \
+    be restored with the new store's WAL files. If the bucket is replicated externally, waive the \
+    finding.
     """
 }
 

@@ -13,9 +13,9 @@ extension Backup {
       no one knows all the steps.
       """,
     fix: """
-      Keep the units and the host configuration in version control. Then build a new cluster with \
-      kubeadm, kops, Kubespray, Talos or Cluster API, and move the workloads to it. Do not run an \
-      installer on the existing hosts.
+      Keep the systemd units and the host configuration in version control. Then build a new \
+      cluster with kubeadm, kops, Kubespray, Talos or Cluster API, and move the workloads to it. \
+      Do not run an installer on the existing hosts.
       """,
     needs: [.controlPlane],
     examples: """

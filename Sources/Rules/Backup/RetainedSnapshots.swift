@@ -10,13 +10,13 @@ extension Backup {
     severity: .info,
     why: """
       With deletionPolicy Delete, a volume snapshot is deleted together with its VolumeSnapshot or \
-      namespace, so it cannot restore them. The API versions v1alpha1 and v1beta1 are no longer \
-      served.
+      namespace, so you cannot use it to restore either. The API versions v1alpha1 and v1beta1 are \
+      no longer served.
       """,
     fix: """
       For backups, use a class with deletionPolicy: Retain, and delete old snapshots in the \
-      storage system. Keep Delete for temporary snapshots, such as those of VolSync, so that they \
-      do not fill the storage. Existing snapshots keep their policy.
+      storage system. Keep Delete for temporary snapshots, such as VolSync's, so that they do not \
+      fill up the storage. Existing snapshots keep their policy.
       """,
     aliases: ["invalid-volume-snapshot"],
     examples: """
@@ -56,7 +56,7 @@ extension Backup {
     if item.labels["velero.io/csi-volumesnapshot-class"] == "true" { return .passes }
     let policy = item.node["deletionPolicy"]
     return policy?.text == "Delete"
-      ? .fails("deletes a snapshot together with its VolumeSnapshot", at: policy?.location)
+      ? .fails("deletes a snapshot when its VolumeSnapshot is deleted", at: policy?.location)
       : .passes
   }
 }

@@ -7,11 +7,11 @@ extension Backup {
   static let scheduleActive = Rule(
     "backup/schedule-active",
     title: "Backup schedules are active and keep backups for a week",
-    problem: "Backup schedule is paused or keeps backups too briefly",
+    problem: "Backup schedule is paused or its retention is too short",
     severity: .medium,
     why: """
       A paused schedule creates no backups. Backups that are kept for only a day or two can be \
-      gone before anyone notices a loss.
+      gone before anyone notices that data is missing.
       """,
     fix: "Set ttl to at least 168h0m0s (a week), and longer than the time between two backups.",
     aliases: ["validate-cron-schedule", "kasten-minimum-retention"],
@@ -80,7 +80,7 @@ extension Backup {
   ) { schedule, cluster in
     if schedule.kind == "CronJob" {
       return .fails(
-        "is suspended, so it dumps no database", at: schedule.spec["suspend"]?.location,
+        "is suspended, so it creates no database dumps", at: schedule.spec["suspend"]?.location,
         fix: "Find out why the CronJob was suspended, and then remove suspend: true.")
     }
     if let paused = schedule.spec["paused"], paused.bool == true {
@@ -100,7 +100,7 @@ extension Backup {
         return .fails(
           "has an invalid schedule: \(error.message)",
           at: schedule.spec["schedule"]?.location,
-          fix: "Write five fields, such as 0 3 * * * for every night.")
+          fix: "Use five fields, such as 0 3 * * * for every night.")
       }
     }
     let week = 7 * 86_400

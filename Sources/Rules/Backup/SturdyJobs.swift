@@ -5,17 +5,16 @@ import YAML
 extension Backup {
   static let sturdyJobs = Rule(
     "backup/sturdy-jobs",
-    title: "Backup jobs recover from failed nodes and hanging runs",
-    problem: "One hanging run can stop the backups",
+    title: "Backup jobs recover from node failures and hung runs",
+    problem: "One hung run can stop the backups",
     severity: .medium,
     why: """
-      A job that can run on only one host stops when this host fails. Without a deadline, a run \
-      that hangs blocks all later runs (concurrencyPolicy Forbid), or more and more runs \
-      accumulate (Allow).
+      A job that can run on only one host stops when that host fails. Without a deadline, a hung \
+      run blocks all later runs (concurrencyPolicy Forbid), or hung runs pile up (Allow).
       """,
     fix: """
       Set spec.jobTemplate.spec.activeDeadlineSeconds and spec.concurrencyPolicy: Forbid. If the \
-      job names one host, select the control-plane nodes by their role label instead.
+      job is pinned to one host, select the control-plane nodes by their role label instead.
       """,
     examples: """
       # passes
@@ -53,7 +52,7 @@ extension Backup {
       ?? spec["activeDeadlineSeconds"]
     if deadline == nil {
       return object.spec["concurrencyPolicy"]?.text == "Replace"
-        ? .passes : .fails("has no activeDeadlineSeconds, so a run that hangs never ends")
+        ? .passes : .fails("has no activeDeadlineSeconds, so a hung run is never terminated")
     }
     return .passes
   }

@@ -10,8 +10,8 @@ extension Backup {
     problem: "etcd snapshots are not verified",
     severity: .low,
     why: """
-      A full disk or a broken connection can leave an incomplete snapshot, and this is often \
-      noticed only during a restore.
+      A full disk or a broken connection can leave an incomplete snapshot, which often goes \
+      unnoticed until a restore.
       """,
     fix: """
       Run etcdutl snapshot status on each stored file, and fail the job if the command fails. \

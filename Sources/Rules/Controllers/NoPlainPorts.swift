@@ -13,9 +13,9 @@ extension Controllers {
       """,
     fix: Fix(
       """
-      Set --port=0 up to Kubernetes 1.23, and remove the flag from 1.24 on, where it no longer \
-      exists. Before that, change probes and monitoring to the secure ports 10259 (scheduler) and \
-      10257 (controller manager).
+      First switch probes and monitoring to the secure ports 10259 (scheduler) and 10257 \
+      (controller manager). Then set --port=0 on Kubernetes 1.23 and earlier. On 1.24 and later, \
+      remove the flag, which no longer exists.
       """,
       .set("port", to: "0")),
     aliases: ["scheduler_port_is_zero", "controller_insecure_port_disabled"],

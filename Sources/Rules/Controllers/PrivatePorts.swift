@@ -15,7 +15,7 @@ extension Controllers {
     fix: Fix(
       """
       Set --bind-address=127.0.0.1 if nothing scrapes the metrics from other hosts. If you edit a \
-      static pod, also set host: 127.0.0.1 in its probes, or they fail.
+      static pod, also set host: 127.0.0.1 in its probes, or they will fail.
       """,
       .set("bind-address", to: "127.0.0.1")),
     aliases: [

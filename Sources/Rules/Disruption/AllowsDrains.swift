@@ -139,7 +139,7 @@ extension Disruption {
     guard let workload = workloads.first, workloads.count == 1 else { return nil }
     if cluster.keepsSeveral(workload) {
       return workload.votes && cluster.leastReplicas(of: workload) == 2
-        ? "First add a third member, because two lose their quorum with one. Then set maxUnavailable: 1, and remove minAvailable."
+        ? "First add a third member, because evicting one of two breaks quorum. Then set maxUnavailable: 1, and remove minAvailable."
         : "Set maxUnavailable: 1, and remove minAvailable."
     }
     let hasOwnVolumes = !workload.spec["volumeClaimTemplates"].items.isEmpty
@@ -148,8 +148,8 @@ extension Disruption {
         || cluster.hasDataOfOnePod(workload) ?? workload.hasPersistentVolumes
     else { return Workloads.pauseForSecondPod(of: workload, in: cluster).map(fixForBudgets.adding) }
     return """
-      Delete the budget, and accept a short outage in each drain. Do not just raise replicas: the pods \
-      would not share their data.
+      Delete the budget, and accept a short outage during each drain. Do not just raise replicas: \
+      the pods would not share their data.
       """
   }
 

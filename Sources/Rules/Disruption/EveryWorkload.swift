@@ -79,9 +79,10 @@ extension Disruption {
   }
 
   private static let fixForOneNode: Fix = """
-    The pods are tied to one node, so a PodDisruptionBudget could block its drain. First let them run \
-    on other nodes, with storage that those can mount. Then create one with maxUnavailable: 1. \
-    Set unhealthyPodEvictionPolicy: AlwaysAllow, unless replicas resync data while they are not ready.
+    The pods are tied to one node, so a PodDisruptionBudget could block draining it. First let the \
+    pods run on other nodes, with storage that those nodes can mount. Then create a budget with \
+    maxUnavailable: 1. Set unhealthyPodEvictionPolicy: AlwaysAllow, unless replicas resync data \
+    while they are not ready.
     """
 
   private static func concerns(_ workload: Workload, in cluster: Cluster) -> Bool {

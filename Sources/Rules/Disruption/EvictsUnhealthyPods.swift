@@ -9,8 +9,8 @@ extension Disruption {
     problem: "Unhealthy pods can block a drain",
     severity: .info,
     why: """
-      By default, a workload whose pods cannot start blocks the drain of their nodes. Pods that \
-      run but are not ready can be evicted only while the budget is met.
+      By default, a workload whose pods cannot start blocks node drains: pods that are running but \
+      not ready can be evicted only while the budget is met.
       """,
     fix: """
       Set unhealthyPodEvictionPolicy: AlwaysAllow, unless replicas resync data while they are not \

@@ -9,11 +9,11 @@ extension Etcd {
     severity: .critical,
     why: """
       Without a quorum and a leader, etcd accepts no writes and the Kubernetes API stops working. \
-      A member that is cut off can still report the last leader that it knew.
+      A member that is cut off can still report its last known leader.
       """,
     fix: """
       Restart the members that do not respond. If most members have lost their data, stop all API \
-      servers and members, and move the data directories away. On every member, run etcdutl \
+      servers and members, and move the data directories aside. On every member, run etcdutl \
       snapshot restore FILE --bump-revision 1000000000 --mark-compacted with the same snapshot, \
       the member's --name, --data-dir and --initial-advertise-peer-urls, and all members in \
       --initial-cluster. Then start etcd and the API servers.

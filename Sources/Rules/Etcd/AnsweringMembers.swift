@@ -9,13 +9,13 @@ extension Etcd {
     severity: .high,
     why: """
       An etcd member that is down reduces fault tolerance: with one of three members down, the \
-      next failure stops the Kubernetes API. In the output of etcdctl endpoint status, the line \
-      for such a member is missing.
+      next failure stops the Kubernetes API. A member that is down is missing from the output of \
+      etcdctl endpoint status.
       """,
     fix: """
       Check the member's log and disk, and restart it. If its data is lost, stop it, run etcdctl \
       member remove ID and member add, and empty its data directory. Start it with the printed \
-      --initial-cluster and --initial-cluster-state=existing, or it can start a new, empty cluster.
+      --initial-cluster and --initial-cluster-state=existing, or it may form a new, empty cluster.
       """,
     aliases: ["etcdMembersDown"],
     needs: [.etcd, .etcdState],

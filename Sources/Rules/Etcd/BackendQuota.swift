@@ -9,14 +9,14 @@ extension Etcd {
     severity: .high,
     why: """
       A negative quota turns the size limit off, and the database can grow until the disk is full. \
-      etcd recommends at most 8 GiB: with a larger database a member takes minutes to start and to \
-      catch up.
+      etcd recommends at most 8 GiB: with a larger database, a member takes minutes to start and \
+      to catch up.
       """,
     fix: Fix(
       """
       Set --quota-backend-bytes to 8589934592 (8 GiB) or less; the default is 2 GiB. If the \
-      database is larger than the new limit, compact and defragment it first: above the limit etcd \
-      rejects all writes.
+      database is larger than the new limit, compact and defragment it first: etcd rejects all \
+      writes above the limit.
       """,
       .set("quota-backend-bytes", to: "8589934592")),
     needs: [.etcd],

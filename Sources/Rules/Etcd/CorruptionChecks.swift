@@ -8,8 +8,9 @@ extension Etcd {
     problem: "etcd corruption checks are off",
     severity: .medium,
     why: """
-      Without corruption checks, no one notices when the members' data diverges and clients get \
-      different answers. etcd can compare the data whenever a member starts, and also while it runs.
+      Without corruption checks, the members' data can diverge unnoticed, and clients get \
+      inconsistent results. etcd can compare the data whenever a member starts, and also while it \
+      runs.
       """,
     fix: """
       Check the version first, because etcd does not start with an unknown flag. With 3.4 and 3.5, \

@@ -9,21 +9,21 @@ extension Etcd {
     problem: "etcd release has a known data loss bug",
     severity: .high,
     why: """
-      Some etcd releases can lose or corrupt data, and this is often noticed too late. In 3.5.0 to \
-      3.5.2 the members' data can diverge after a crash, in later releases after a defragmentation \
-      or an upgrade to 3.6.
+      Some etcd releases can lose or corrupt data, and the damage is often noticed too late. In \
+      3.5.0 to 3.5.2, members can diverge after a crash. In later releases, this can happen after \
+      defragmentation or an upgrade to 3.6.
       """,
     fix: Fix(
       """
       Upgrade to the newest patch release of the same minor version, one member at a time. Pull \
       the image first. With kubeadm, also set etcd.local.imageTag in the ClusterConfiguration. \
-      Remove it before the next minor upgrade of Kubernetes, or etcd stays at this version.
+      Remove that field before the next Kubernetes minor upgrade, or etcd stays at this version.
       """,
       with: [
         .openShift:
           "etcd is part of the OpenShift release, so update the cluster with oc adm upgrade.",
-        .k3s: "etcd is part of k3s, so upgrade that, one server at a time.",
-        .rke2: "etcd is part of the RKE2 release, so upgrade that, one server at a time.",
+        .k3s: "etcd is part of k3s, so upgrade k3s, one server at a time.",
+        .rke2: "etcd is part of the RKE2 release, so upgrade RKE2, one server at a time.",
       ]),
     needs: [.etcd],
     examples: """
@@ -61,7 +61,7 @@ extension Etcd {
     guard let bad = Releases.etcdKnownBad(version) else { return .passes }
     let image = member.component?.pod?.containers.first { $0.image?.baseName == "etcd" }
     return .fails(
-      "runs \(version), which has known bugs that \(bad.fixedIn) fixes, such as: \(bad.reason)",
+      "runs \(version), which has known bugs fixed in \(bad.fixedIn), including: \(bad.reason)",
       at: member.seen?.status?.location ?? image?.imageLocation)
   }
 }

@@ -10,7 +10,7 @@ extension Etcd {
     why: """
       While the NOSPACE alarm is active, etcd rejects every write: no pod is scheduled, no lease \
       is renewed and no object can be changed. The CORRUPT alarm means that the members hold \
-      different data, and etcd does not know which is correct.
+      different data, and etcd cannot determine which is correct.
       """,
     fix: """
       Clear NOSPACE with etcdctl compact REVISION (the current one), etcdctl defrag on one member \

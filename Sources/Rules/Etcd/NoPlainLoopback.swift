@@ -8,12 +8,12 @@ extension Etcd {
     problem: "etcd is open to every process on its host",
     severity: .medium,
     why: """
-      Through an etcd listener without TLS on 127.0.0.1, every process on the host can read all \
-      Secrets and change all objects. So can every pod that uses the host network.
+      If etcd listens on 127.0.0.1 without TLS, every process on the host can read all Secrets and \
+      change all objects. So can every pod that uses the host network.
       """,
     fix: Fix(
       """
-      Give etcd a certificate for 127.0.0.1 in --cert-file and --key-file, if it has none. Set \
+      If etcd has no certificate for 127.0.0.1, set one with --cert-file and --key-file. Set \
       --trusted-ca-file and --client-cert-auth=true, and use https:// on 127.0.0.1 too. At the \
       same time, change --etcd-servers for the API server on this host to https://, and set its \
       --etcd-cafile, --etcd-certfile and --etcd-keyfile.

@@ -8,8 +8,8 @@ extension Etcd {
     severity: .high,
     why: """
       Four members need three votes and tolerate one failure, just like three members. The fourth \
-      member only makes failures more likely and writes slower, and a network split into two \
-      halves stops both halves.
+      member only makes failures more likely and writes slower, and a two-two network partition \
+      stops both sides.
       """,
     fix: removingMembers("Run 3 or 5 voting members: add one, or remove one."),
     needs: [.etcd],

@@ -13,8 +13,8 @@ extension Etcd {
       """,
     fix: Fix(
       """
-      First make sure that the --peer-cert-file of every member is signed by the etcd CA and \
-      allows clientAuth, or the members reject each other. Then set --peer-trusted-ca-file to this \
+      First make sure that every member's --peer-cert-file is signed by the etcd CA and allows \
+      clientAuth, or the members will reject each other. Then set --peer-trusted-ca-file to this \
       CA, and --peer-client-cert-auth=true, on one member at a time.
       """,
       .set("peer-trusted-ca-file"),

@@ -7,8 +7,8 @@ extension Etcd {
     problem: "etcd metrics are exposed to the network",
     severity: .medium,
     why: """
-      Without client certificates, anyone on the network can read etcd's metrics and health. They \
-      show the members, the database size and the request rate.
+      Without client certificates, anyone on the network can read etcd's metrics and health. These \
+      reveal the members, the database size and the request rate.
       """,
     fix: Fix(
       """

@@ -7,8 +7,8 @@ extension Etcd {
     problem: "etcd member is still a learner",
     severity: .low,
     why: """
-      A learner has no vote and serves no API server, so it does not help when another member \
-      fails. It is only a temporary state of a new member.
+      A learner cannot vote or serve API servers, so it does not help when another member fails. A \
+      new member should be a learner only temporarily.
       """,
     fix: "Run etcdctl member promote ID when the learner is in sync with the leader.",
     needs: [.etcd, .etcdState],
@@ -29,6 +29,6 @@ extension Etcd {
   ) { member, _ in
     if !member.hasStarted { return .notApplicable }
     if !member.isLearner { return .passes }
-    return .fails("is still a learner and has no vote")
+    return .fails("is still a learner and cannot vote")
   }
 }

@@ -8,14 +8,14 @@ extension Etcd {
     problem: "Fewer than three etcd members",
     severity: .critical,
     why: """
-      With one or two members, etcd tolerates no failure, and the Kubernetes API stops when etcd \
-      stops. If a single member loses its disk, all objects in the cluster are lost.
+      With one or two members, etcd cannot tolerate any failure, and the Kubernetes API goes down \
+      with etcd. If the only member loses its disk, all objects in the cluster are lost.
       """,
     fix: Fix(
       """
       Run 3 members on separate hosts. Add one at a time with etcdctl member add --learner, start \
-      it, and run etcdctl member promote. Without --learner, a single member loses its quorum \
-      until the second one runs.
+      it, and run etcdctl member promote. Without --learner, a single-member cluster loses quorum \
+      until the second member is running.
       """,
       with: HA.growth),
     needs: [.etcd],
@@ -77,7 +77,7 @@ extension Etcd {
       learner.map {
         Fix(
           """
-          Promote the learner \($0.name) with etcdctl member promote ID, when it has caught up. \
+          Promote the learner \($0.name) with etcdctl member promote ID once it has caught up. \
           Continue until there are 3 voting members: with 2, the failure of either stops etcd.
           """)
       }

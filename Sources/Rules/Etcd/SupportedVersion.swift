@@ -9,13 +9,13 @@ extension Etcd {
     problem: "etcd version is end-of-life",
     severity: .medium,
     why: """
-      An etcd version that has reached end of life gets no fixes for security or data loss bugs. \
-      An upgrade cannot skip a minor version, so the upgrade path gets longer with every release.
+      An end-of-life etcd version no longer receives fixes for security or data loss bugs. An \
+      upgrade cannot skip a minor version, so the upgrade path gets longer with every release.
       """,
     fix: """
       Take a snapshot. Upgrade one member at a time, first to the newest patch release of the \
       current minor version, then to the next minor version. Before you start the new version, \
-      replace the flags that it has removed: 3.7 has no --experimental flags.
+      replace any flags that it no longer supports: 3.7 has no --experimental flags.
       """,
     aliases: ["ExternalEtcdVersion"],
     needs: [.etcd],

@@ -9,8 +9,8 @@ extension HA {
     problem: "Cluster DNS has one replica",
     severity: .high,
     why: """
-      If the only DNS pod fails or moves to another node, no application can look up Service names \
-      in the meantime.
+      While the only DNS pod is down or being rescheduled, applications cannot resolve Service \
+      names.
       """,
     fix: Fix("Set spec.replicas to 2 or more.", .write("spec.replicas", as: "2")),
     needs: [.manifests],
@@ -59,7 +59,7 @@ extension HA {
         : workload.name == "coredns"
           ? workload.object.isFromCluster ? fixInCluster : nil
           : Fix(
-            "Set replicas of \(workload.name) to 2 or more, spread them over nodes, and add a "
+            "Scale \(workload.name) to 2 or more replicas, spread them across nodes, and add a "
               + "PodDisruptionBudget. If another Deployment serves the cluster DNS, delete this one."
           )
     ).mitigated(by: cluster.limitOfOneNode)

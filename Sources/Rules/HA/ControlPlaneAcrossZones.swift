@@ -9,8 +9,8 @@ extension HA {
     problem: "One zone holds the control-plane majority",
     severity: .high,
     why: """
-      If the zone with most control-plane hosts fails, the etcd members on the other hosts have no \
-      quorum, and the API rejects every write.
+      If the zone with most control-plane hosts fails, the remaining etcd members lose quorum, and \
+      the API server rejects every write.
       """,
     fix: "Run one control-plane host in each of three zones. Move one host at a time.",
     aliases: ["control_plane_nodes_in_three_zones"],
@@ -70,7 +70,7 @@ extension HA {
       return .notAssessed(missing: .other("the zone of each etcd member"))
     }
     return .fails(
-      "has \(inside.count) of \(nodes.count) hosts in zone \(zone), and no majority without them",
+      "has \(inside.count) of \(nodes.count) hosts in zone \(zone), so a zone outage breaks quorum",
       at: inside.first?.zoneLocation,
       related: inside.dropFirst().map {
         Related("\($0.name) is also in zone \(zone)", at: $0.zoneLocation)

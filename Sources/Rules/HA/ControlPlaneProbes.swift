@@ -10,8 +10,8 @@ extension HA {
     problem: "Control-plane pod without a liveness probe",
     severity: .medium,
     why: """
-      Without a liveness probe, the kubelet does not restart a component that hangs. An API server \
-      that hangs can still get requests, and a controller manager that hangs can keep its lease.
+      Without a liveness probe, the kubelet does not restart a component that hangs. A hung API \
+      server can still receive requests, and a hung controller manager can keep its lease.
       """,
     fix: """
       Add a livenessProbe, and a startupProbe that allows 4 minutes, as kubeadm does. Probe /livez \
@@ -59,7 +59,7 @@ extension HA {
 
   private static let fixWithoutAnonymous: Fix = """
     Add a livenessProbe with tcpSocket and the secure port. Do not probe /livez: this API server \
-    rejects anonymous requests, so the kubelet would restart it again and again.
+    rejects anonymous requests, so the kubelet would restart it repeatedly.
     """
 }
 

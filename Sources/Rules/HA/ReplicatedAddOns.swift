@@ -11,7 +11,7 @@ extension HA {
     severity: .high,
     why: """
       If an ingress controller or an admission webhook has only one replica, a single node failure \
-      affects all applications. Requests or changes to objects then fail.
+      affects all applications. Incoming requests or changes to objects then fail.
       """,
     fix: fixForAddOns,
     needs: [.manifests],

@@ -6,17 +6,17 @@ import YAML
 extension HA {
   static let replicatedIngressCharts = Rule(
     "ha/replicated-ingress-charts",
-    title: "Helm releases of ingress controllers, and EnvoyProxy objects, ask for two replicas",
+    title: "Ingress controller Helm releases and EnvoyProxy objects specify two replicas",
     problem: "Ingress controller with one replica",
     severity: .high,
     why: """
-      All requests from outside go through the ingress controller. The ingress-nginx and Traefik \
-      charts run one pod by default, so a drain or the failure of its node takes every site down.
+      All external requests go through the ingress controller. The ingress-nginx and Traefik \
+      charts run one pod by default, so draining or losing that pod's node takes every site down.
       """,
     fix: """
       In the release's values, set the number of replicas to 2 or more, and spread the pods over \
-      nodes. With host ports, each pod needs a node of its own, a rollout needs one more, and a \
-      load balancer or floating address has to reach all these nodes.
+      nodes. With host ports, each pod needs its own node, and a rollout needs one spare node. A \
+      load balancer or floating IP must reach all of these nodes.
       """,
     traits: [.availability],
     examples: """

@@ -89,7 +89,7 @@ extension HA {
     }
     if cluster.isForDevelopment(object) { return .notApplicable }
     return .fails(
-      "has only one pod, because its nodeSelector names the node \(name)", at: host.location,
+      "has only one pod, because its nodeSelector pins it to node \(name)", at: host.location,
       fix:
         "Select a label that at least two nodes have, and make sure that clients can reach each of them."
     ).mitigated(by: cluster.limitOfOneNode)
@@ -108,7 +108,7 @@ extension HA {
     """
 
   private static let fixWithoutElection: Fix = """
-    First change the argument that turns off leader election, and allow the service account to \
+    First change the argument that disables leader election, and allow the service account to \
     write leases. Only then run two replicas on different nodes; otherwise, both would be active.
     """
 

@@ -8,13 +8,13 @@ extension HA {
     problem: "API server shuts down without a delay",
     severity: .low,
     why: """
-      An API server that shuts down immediately still gets requests until the load balancer's next \
-      health check, and these requests fail. This happens on every API server restart.
+      An API server that shuts down immediately is still sent requests until the load balancer's \
+      next health check, and those requests fail. This happens on every API server restart.
       """,
     fix: Fix(
       """
-      Set --shutdown-delay-duration to slightly more time than the load balancer needs to detect \
-      the shutdown; 15s is enough for most.
+      Set --shutdown-delay-duration slightly longer than the load balancer takes to detect the \
+      shutdown; 15s is usually enough.
       """,
       .set("shutdown-delay-duration")),
     needs: [.apiServer],

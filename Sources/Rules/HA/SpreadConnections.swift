@@ -8,8 +8,8 @@ extension HA {
     problem: "Client connections are never rebalanced",
     severity: .info,
     why: """
-      Clients keep their connection to an API server for days. After one API server restarts, they \
-      all stay connected to the others, and the load is uneven.
+      Clients keep their connection to an API server for days. After one API server restarts, its \
+      clients stay connected to the other servers, leaving the load uneven.
       """,
     fix: Fix(
       """

@@ -7,15 +7,17 @@ extension HA {
     problem: "Fewer than three control-plane hosts",
     severity: .critical,
     why: """
-      If the only control-plane host fails, nothing in the cluster can be changed: no scheduling, \
-      no replacement of failed pods, no kubectl. Two hosts are no better, because etcd needs both.
+      If the only control-plane host fails, you cannot change the cluster: scheduling stops, \
+      failed pods are not replaced, and kubectl does not work. Two hosts are no better, because \
+      etcd needs both.
       """,
     fix: Fix(
       """
       Join control-plane hosts in separate failure domains, one at a time, until there are three. With \
       kubeadm, first set controlPlaneEndpoint and add it to the API server's certificate (see \
       kready explain ha/balanced-endpoint). Run kubeadm init phase upload-certs --upload-certs. \
-      Then kubeadm token create --print-join-command --certificate-key KEY prints the command.
+      Then print the join command with kubeadm token create --print-join-command --certificate-key \
+      KEY.
       """,
       with: growth),
     aliases: ["POP-712", "three_control_plane_nodes", "control plane redundancy"],
@@ -71,7 +73,7 @@ extension HA {
     return .fails(
       "runs on only 2 hosts: \(loss ?? "if one is down, only one is left")",
       related: hosts.dropFirst().map { Related("the other host", at: $0.subjectLocation) }
-    ).mitigated(by: loss == nil ? "etcd keeps its quorum without either" : nil)
+    ).mitigated(by: loss == nil ? "etcd keeps quorum if either host fails" : nil)
   }
 
   /// How the failure of one of two hosts stops etcd; nil if it keeps its quorum.

@@ -13,7 +13,7 @@ extension HA {
       """,
     fix: """
       Back up the cluster's data. Then add control-plane hosts in separate failure domains until \
-      there are three, and give the API server an address that reaches all of them.
+      there are three, and give the API server an address that routes to all of them.
       """,
     traits: [.availability],
     examples: """
@@ -167,8 +167,8 @@ extension HA {
       """
     case .omni:
       """
-      Raise the machines or the machineClass.size of the ControlPlane to three, and run omnictl cluster \
-      template sync -f FILE.
+      In the ControlPlane, list three machines or set machineClass.size to 3, and run omnictl \
+      cluster template sync -f FILE.
       """
     case .hetznerK3s:
       """
@@ -179,7 +179,7 @@ extension HA {
       """
       Back up the server's data and token. If k3s uses SQLite, restart it with cluster-init, which \
       moves the data to etcd. Add servers until there are three, and run the playbook again. Keep \
-      the existing server first in the group: a new host in that place starts an empty cluster. \
+      the existing server first in the group: a new host in that position starts an empty cluster. \
       Then point the API endpoint to a load balancer or a virtual IP.
       """
     case .otherAnsible:

@@ -10,8 +10,8 @@ extension HA {
     problem: "Cluster API creates fewer than three control-plane machines",
     severity: .high,
     why: """
-      With one machine, the API of the cluster stops when this machine fails. Cluster API does not replace \
-      it, because it has the only etcd member.
+      With one machine, the Kubernetes API goes down when that machine fails. Cluster API does not \
+      replace the machine, because it runs the only etcd member.
       """,
     fix: """
       Check that the control-plane endpoint is a load balancer or a virtual IP, and not the address of the \

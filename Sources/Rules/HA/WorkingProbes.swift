@@ -7,7 +7,7 @@ import YAML
 extension HA {
   static let workingProbes = Rule(
     "ha/working-probes",
-    title: "Probes of control-plane pods can succeed",
+    title: "Control-plane pod probes can succeed",
     problem: "Control-plane probe always fails",
     severity: .critical,
     why: """
@@ -15,7 +15,7 @@ extension HA {
       not match the component's flags, this repeats every few minutes.
       """,
     fix: """
-      Set host, port and scheme of all probes to what the component listens on.
+      Set each probe's host, port and scheme to match what the component listens on.
       """,
     examples: """
       # passes
@@ -131,14 +131,14 @@ extension HA {
         let refusal = cluster.refusal(ofAnonymous: path[...], by: component)
       {
         return .fails(
-          "answers its own probe of \(path) with 401, because it refuses anonymous requests",
+          "returns 401 to its own \(path) probe, because it rejects anonymous requests",
           at: refusal,
           related: [Related("the probe", at: request.location)],
           fix: """
             From Kubernetes 1.32 on, allow anonymous requests only to /livez, /readyz and /healthz \
             in the --authentication-config file, mount it into the pod, and remove \
             --anonymous-auth. Before 1.32, or with --oidc-* flags, use tcpSocket probes: the API \
-            server does not start with both these flags and the file.
+            server does not start if those flags are combined with the file.
             """)
       }
     }

@@ -9,8 +9,8 @@ extension HA {
     severity: .medium,
     why: """
       The scheduler and storage drivers recognize failure domains only by the label \
-      topology.kubernetes.io/zone. With spread constraints for zones, pods stay pending or \
-      accumulate on nodes without this label.
+      topology.kubernetes.io/zone. Pods with zone spread constraints stay Pending or accumulate on \
+      nodes without this label.
       """,
     fix: """
       Run kubectl label node NAME topology.kubernetes.io/zone=ZONE for each node, where ZONE is \

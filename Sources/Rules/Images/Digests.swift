@@ -35,7 +35,7 @@ extension Images {
         image: ${IMAGE}
       """,
     judging: habits
-  ) { habit, _ in habit.verdict("do not all have a digest") }
+  ) { habit, _ in habit.verdict("are not all pinned by digest") }
 
   private static func habits(in cluster: Cluster) -> [Habit] {
     let uses = cluster.imageUses.filter { use in

@@ -9,12 +9,11 @@ extension Images {
     problem: "Mutable image tag",
     severity: .low,
     why: """
-      Pods of one workload can run different code when a tag such as stable or postgres:16 moves \
-      to a new image. A node that already has the tag does not pull it again.
+      Pods of the same workload can run different code when a tag such as stable or postgres:16 \
+      moves to a new image. A node that has cached the tag does not pull it again.
       """,
     fix: """
-      Use the tag of an exact version, or a digest. A tool such as Renovate can keep it up to \
-      date.
+      Use an exact version tag or a digest. A tool such as Renovate can keep it up to date.
       """,
     needs: [.manifests],
     examples: """
@@ -80,7 +79,7 @@ extension Images {
     let alwaysPulls = use.container.node["imagePullPolicy"]?.text == "Always"
     guard isMutable(tag, of: image), !alwaysPulls else { return .passes }
     return .fails(
-      "uses \(image.text), and this tag can move to another image", at: use.container.imageLocation)
+      "uses \(image.text), whose tag can move to another image", at: use.container.imageLocation)
   }
 
   private static func isMutable(_ tag: String, of image: ImageReference) -> Bool {

@@ -10,7 +10,7 @@ extension Images {
     severity: .high,
     why: """
       If the registry no longer has the image, pods start only on nodes that have it cached. The \
-      next new node or eviction causes an outage.
+      next eviction or move to a new node causes an outage.
       """,
     fix: Fix(
       byMessage: """
@@ -148,15 +148,15 @@ extension Images {
   }
 
   private static let fixForLegacyCharts: Fix = """
-    Migrate to a chart or operator whose images get fixes. Its values and volumes differ, so test the \
-    migration with a copy of the data first.
+    Migrate to a chart or operator whose images are still patched. Its values and volumes differ, \
+    so test the migration with a copy of the data first.
     """
 
   /// bitnami/charts issues 35164 and 36530.
   private static let fixForCharts: Fix = """
-    In the chart values, set the repository of each of its images to bitnamilegacy/ instead of \
-    bitnami/, with the same tag, and global.security.allowInsecureImages to true. These images get \
-    no fixes, so then migrate to a chart or operator that is maintained.
+    In the chart values, change each image repository from bitnami/ to bitnamilegacy/, keep the \
+    tags, and set global.security.allowInsecureImages to true. These images are no longer patched, \
+    so migrate to a maintained chart or operator next.
     """
 
   /// Whether Bitnami has removed its version tags. Two images keep theirs (bitnami/sealed-secrets issue
@@ -174,19 +174,20 @@ extension Images {
   }
 
   private static let fixForTasks: Fix = """
-    Use another image that contains the program. Check that it has the shell and the tools that the \
-    command of this container runs.
+    Use another image that contains the program. Check that it has the shell and tools that the \
+    container's command needs.
     """
 
   private static let fixForBitnami: Fix = """
-    Migrate to the application's official image. It has different variables, paths and users, so a \
-    new name alone breaks the container. If a bitnami/ image cannot be pulled, use the same tag in \
-    bitnamilegacy/ until then; images/updated-registries reports that these images get no fixes.
+    Migrate to the application's official image. It has different variables, paths and users, so \
+    changing only the image name breaks the container. If a bitnami/ image cannot be pulled, use \
+    the same tag in bitnamilegacy/ until then; images/updated-registries reports that these images \
+    are unpatched.
     """
 
   private static let fixForIngressNginx: Fix = """
     Move to another ingress controller. If a bitnami/ image cannot be pulled, use the same tag in \
-    bitnamilegacy/ until then. This fixes no vulnerability, such as CVE-2025-1974.
+    bitnamilegacy/ until then. That does not fix vulnerabilities such as CVE-2025-1974.
     """
 
   // kubernetes/k8s.io#6690 copied the images.
@@ -204,7 +205,7 @@ extension Images {
       // Charts take the tag of a version where the values have none.
       let tag = image.tag ?? (use.isOfChart ? "a version" : "latest")
       return tag == "latest" ? nil : "Bitnami removed its version tags in 2025"
-    case "gcr.io" where project == "kubebuilder": return "gcr.io/kubebuilder no longer has images"
+    case "gcr.io" where project == "kubebuilder": return "gcr.io/kubebuilder no longer hosts images"
     case "docker.pkg.github.com": return "ghcr.io has replaced this registry"
     default: return nil
     }

@@ -10,8 +10,8 @@ extension Images {
     problem: "Image without a version tag",
     severity: .medium,
     why: """
-      Without a version tag, pods of one workload may run different code, a restart may install an \
-      update, and a rollback may change nothing.
+      Without a version tag, pods of the same workload may run different code, a restart may \
+      install an update, and a rollback may change nothing.
       """,
     fix: """
       Pin the image to the tag or digest of the version that is currently running: see imageID in \
@@ -197,8 +197,8 @@ extension Images {
   }
 
   private static let fixForPipelines: Fix = """
-    kubectl apply restores this image until the pipeline sets its own. Have the pipeline write the \
-    image into the manifest before it applies it, for example with kustomize edit set image.
+    kubectl apply reverts to this image until the pipeline overrides it. Have the pipeline write \
+    the image into the manifest before applying it, for example with kustomize edit set image.
     """
 
   /// Whether each ImageStream of that name takes the tag from a fixed version.
@@ -225,8 +225,8 @@ extension Images {
   }
 
   private static let fixForAlways: Fix = """
-    Pin the image to the tag or digest of the version that is currently running. If releases arrive by \
-    moving the tag, make your pipeline set the new one. Then remove imagePullPolicy: Always.
+    Pin the image to the tag or digest of the version that is currently running. If you release by \
+    moving the tag, have your pipeline set a new tag instead. Then remove imagePullPolicy: Always.
     """
 
   /// actions/actions-runner-controller, issue 4242.

@@ -105,7 +105,7 @@ extension Images {
 
   private static let fixForLatest: Fix = """
     Pin the image to the version that is currently running. To keep following latest, change the \
-    pull policy to Always instead: then every restart can bring a new version.
+    pull policy to Always instead; any restart may then pull a new version.
     """
 }
 

@@ -9,11 +9,11 @@ extension Images {
     problem: "Image name without a registry",
     severity: .info,
     why: """
-      A name without a registry means Docker Hub on most nodes, but some container runtimes search \
-      other registries. Docker Hub limits anonymous pulls per IP address, so a cluster behind one \
+      Most nodes pull such an image from Docker Hub, but some container runtimes search other \
+      registries. Docker Hub limits anonymous pulls per IP address, so a cluster behind one \
       address may be unable to pull images.
       """,
-    fix: "Write the registry before the name, such as docker.io/, or pull through your own mirror.",
+    fix: "Prefix the name with its registry, such as docker.io/, or pull through your own mirror.",
     aliases: [
       "C-0001", "C-0078", "KSV-0032", "KSV-0033", "KSV-0034", "KSV-0035", "KSV-0125", "POP-113",
       "fully-qualified-image", "restrict-image-registries", "SEC014",
@@ -67,6 +67,6 @@ extension Images {
     }
     if image.registry != "docker.io" || image.text.hasPrefix("docker.io/") { return .passes }
     return .fails(
-      "uses \(image.text), which does not name a registry", at: use.container.imageLocation)
+      "uses \(image.text), which does not specify a registry", at: use.container.imageLocation)
   }
 }

@@ -6,16 +6,16 @@ extension Images {
   static let releasedBuilds = Rule(
     "images/released-builds",
     title: "Images are releases, not test builds",
-    problem: "Image of an unreleased build",
+    problem: "Image is an unreleased build",
     severity: .medium,
     why: """
-      Projects publish each of their builds in a staging registry before they decide on a release. \
-      These builds get no fixes, and the registry deletes them after some weeks. Then new nodes \
-      cannot start the pods.
+      Projects publish every build to a staging registry before choosing one to release. These \
+      builds receive no fixes and are deleted after a few weeks. New nodes then cannot start the \
+      pods.
       """,
     fix: """
-      Use a release from the registry where the project publishes them, and apply the manifests of the \
-      same release.
+      Use an image from the project's release registry, and apply the manifests from the same \
+      release.
       """,
     needs: [.manifests],
     examples: """

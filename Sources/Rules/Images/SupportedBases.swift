@@ -10,12 +10,13 @@ extension Images {
     problem: "Image contains an end-of-life release",
     severity: .medium,
     why: """
-      A release that has reached end of life gets no more security fixes, and its image is no \
-      longer rebuilt. Known vulnerabilities stay open.
+      An end-of-life release no longer receives security fixes, and its image is no longer \
+      rebuilt. Known vulnerabilities stay unpatched.
       """,
     fix: """
       Upgrade to a supported release. For a database, take a backup and follow its upgrade guide: \
-      a new major version may not start with the old data, and MongoDB and MySQL cannot skip one.
+      a new major version may not start with the old data. MongoDB and MySQL cannot skip major \
+      versions.
       """,
     aliases: ["SEC034"],
     needs: [.manifests],
@@ -155,8 +156,8 @@ extension Images {
     if product == "postgres" {
       return """
         For a server, stop all writes, dump the databases, start a supported release on an empty \
-        volume, and restore the dump; from 18 on, mount the volume at /var/lib/postgresql. For a \
-        client, only change the tag.
+        volume, and restore the dump. For 18 and later, mount the volume at /var/lib/postgresql. \
+        For a client, just change the tag.
         """
     }
     return image.isDatabase || image.isCache ? nil : "Upgrade to a supported release."

@@ -9,8 +9,8 @@ extension Images {
     problem: "Image is from a frozen registry",
     severity: .medium,
     why: """
-      A frozen registry still serves its old images, but it gets no fixes for them and may be shut \
-      down. Pods then start only on nodes that still have the image.
+      A frozen registry still serves its old images, but they are no longer patched. If the \
+      registry is shut down, pods can start only on nodes that still have the image.
       """,
     fix: """
       Use the registry where the project publishes the image today, such as registry.k8s.io \
@@ -76,10 +76,10 @@ extension Images {
     case "k8s.gcr.io": return "k8s.gcr.io has been frozen since April 2023"
     case "gcr.io" where project == "k8s-prow":
       // kubernetes/test-infra#33210
-      return "k8s-prow gets no new images: us-docker.pkg.dev/k8s-infra-prow/images has replaced it"
+      return "k8s-prow is frozen: us-docker.pkg.dev/k8s-infra-prow/images has replaced it"
     case "gcr.io", "us.gcr.io", "eu.gcr.io", "asia.gcr.io":
       return project == "google_containers" || project == "google-containers"
-        ? "\(project) gets no new images: registry.k8s.io has replaced it" : nil
+        ? "\(project) is frozen: registry.k8s.io has replaced it" : nil
     default: return nil
     }
   }

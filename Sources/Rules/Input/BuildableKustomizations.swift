@@ -12,9 +12,8 @@ extension Input {
       updated.
       """,
     fix: """
-      Run kubectl kustomize on the folder, and correct each error until it builds. A listed \
-      folder needs a kustomization.yaml, and a patch needs the kind, name and namespace of one of \
-      the resources.
+      Run kubectl kustomize on the folder, and fix the errors until it builds. Each listed folder \
+      needs a kustomization.yaml, and each patch must match a resource by kind, name and namespace.
       """,
     examples: """
       # passes

@@ -8,13 +8,12 @@ extension Input {
     problem: "Production overlay cannot be built",
     severity: .high,
     why: """
-      kustomize refuses the whole overlay, so production cannot be deployed or updated. Until it \
-      is corrected, the other findings are about the base, without the overlay's changes.
+      kustomize rejects the whole overlay, so production cannot be deployed or updated. Until it \
+      is fixed, the other findings describe the base, without the overlay's changes.
       """,
     fix: """
-      Run kubectl kustomize on the overlay, and correct each error until it builds. A listed \
-      folder needs a kustomization.yaml, and a patch needs the kind, name and namespace of one of \
-      the resources.
+      Run kubectl kustomize on the overlay, and fix the errors until it builds. Each listed folder \
+      needs a kustomization.yaml, and each patch must match a resource by kind, name and namespace.
       """,
     examples: """
       -- prod/web.yaml --

@@ -10,12 +10,12 @@ extension Input {
     problem: "Encrypted Secret without decryption",
     severity: .high,
     why: """
-      Flux refuses to apply an encrypted Secret unless its Kustomization has spec.decryption. No \
-      other change in that path reaches the cluster either.
+      Flux refuses to apply an encrypted Secret unless its Kustomization has spec.decryption. All \
+      other changes in that path are blocked too.
       """,
     fix: """
-      Add spec.decryption with provider: sops, and name the Secret that holds the key in \
-      secretRef. With a cloud KMS and workload identity, the provider is enough.
+      Add spec.decryption with provider: sops, and point secretRef to the Secret that holds the \
+      key. With a cloud KMS and workload identity, the provider is enough.
       """,
     examples: """
       -- flux/root.yaml --
@@ -50,7 +50,7 @@ extension Input {
     if kustomization.spec["decryption"].given != nil { return .passes }
     if cluster.mayPatchFlux(with: "decryption") { return .notAssessed(missing: .wholeCluster) }
     return .fails(
-      "deploys a Secret that is encrypted with SOPS, but has no spec.decryption",
+      "deploys a SOPS-encrypted Secret, but has no spec.decryption",
       at: kustomization.spec["path"]?.location, related: [Related("the Secret", at: secret)])
   }
 }

@@ -12,10 +12,10 @@ extension Input {
       """,
     fix: Fix(
       byMessage: """
-        Correct what the message names, or add the file if one is missing, until kubectl \
-        kustomize builds the path. The whole path is applied as soon as it builds, so first see \
-        what will change (flux diff kustomization, argocd app diff). Remove an entry only if its \
-        objects may be deleted from the cluster.
+        Fix the reported error or add the missing file, and check that kubectl kustomize builds \
+        the path. The whole path is applied as soon as it builds, so preview the changes first \
+        (flux diff kustomization, argocd app diff). Remove an entry only if its objects may be \
+        deleted from the cluster.
         """),
     examples: """
       -- flux/apps.yaml --

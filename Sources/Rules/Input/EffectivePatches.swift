@@ -8,12 +8,12 @@ extension Input {
     problem: "Part of a kustomization has no effect",
     severity: .medium,
     why: """
-      kustomize ignores this part of the kustomization without a warning. The deployed object is \
-      missing a port, variable, limit or image that the files seem to set.
+      kustomize silently ignores this part of the kustomization. The deployed object is missing a \
+      port, variable, limit or image that the files seem to set.
       """,
     fix: """
       Compare the output of kubectl kustomize with what you expect. A target or image name has to \
-      match an object; elements of a list are merged by their keys, such as the port and its protocol.
+      match an object; list items are merged by key, such as port and protocol.
       """,
     traits: [.severalInOneFile],
     examples: """

@@ -10,13 +10,13 @@ extension Input {
     problem: "Misplaced field",
     severity: .high,
     why: """
-      A probe, limit or security setting under a wrong name or in the wrong place has no effect. \
+      A probe, limit or security setting with the wrong name or in the wrong place has no effect. \
       The API server rejects or drops the field.
       """,
     fix: Fix(
       byMessage: """
-        Use the name or place in the message, and test the change, because the setting takes effect \
-        for the first time.
+        Use the field name or path from the message. Test the change, because the setting will \
+        take effect for the first time.
         """),
     aliases: ["schema-validation", "kubeconform", "kubesec"],
     examples: """

@@ -9,13 +9,13 @@ extension Input {
     severity: .medium,
     why: """
       kustomize adds a hash to the names of generated ConfigMaps and Secrets, and namePrefix and \
-      nameSuffix rename Services too. It changes references to them only in fields that it \
-      recognizes, and few of these are in custom resources. The controller then finds no object \
-      with the old name.
+      nameSuffix rename Services too. It updates references only in fields that it recognizes, \
+      which excludes most custom resource fields. The controller then looks for the old name and \
+      cannot find the object.
       """,
     fix: """
       For a Service, set the new name in the overlay. For a generated object, add the field to \
-      nameReference in a file that the kustomization lists in configurations, or set options: \
+      nameReference in a file listed under the kustomization's configurations, or set options: \
       {disableNameSuffixHash: true} for the generator.
       """,
     examples: """

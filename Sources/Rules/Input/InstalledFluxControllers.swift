@@ -11,9 +11,9 @@ extension Input {
     problem: "Flux has no controller for image automation",
     severity: .medium,
     why: """
-      flux bootstrap leaves out the image controllers and their definitions by default. A Kustomization \
-      with an object of an unknown kind applies nothing. If the controllers were added by hand, this \
-      shows up when the cluster is rebuilt.
+      flux bootstrap leaves out the image controllers and their CRDs by default. If a \
+      Kustomization contains an unknown kind, none of its objects are applied. If the controllers \
+      were added by hand, the problem appears when the cluster is rebuilt.
       """,
     fix: """
       Run flux bootstrap again with the same Flux version and options, and add \
@@ -76,7 +76,7 @@ extension Input {
     }
     if hasOtherSource || hasOtherTarget { return .notAssessed(missing: .wholeCluster) }
     return .fails(
-      "is of a kind that gotk-components.yaml does not define", at: object.node["kind"]?.location,
+      "has no CRD in gotk-components.yaml", at: object.node["kind"]?.location,
       related: [Related("the installed definitions", at: bundle.location)])
   }
 

@@ -9,11 +9,11 @@ extension Input {
     severity: .low,
     why: """
       The API server drops or rejects fields that a CustomResourceDefinition does not define. \
-      kready knows recent releases of 19 add-ons, such as Argo CD, cert-manager, Flux, Gateway \
-      API, Istio and Traefik.
+      kready checks against recent releases of 19 add-ons, such as Argo CD, cert-manager, Flux, \
+      Gateway API, Istio and Traefik.
       """,
     fix: """
-      Look the field up with kubectl explain. If your release has it, add its \
+      Look up the field with kubectl explain. If your release supports it, add that release's \
       CustomResourceDefinition to the input.
       """,
     examples: """

@@ -204,11 +204,11 @@ extension Input {
   /// kubernetes.io, "Deprecated API Migration Guide", CustomResourceDefinition.
   private static let fixForOldDefinitions = Fix(
     byMessage:
-      "This definition still has the fields of v1beta1. List the version in spec.versions, with name, served: true, storage: true and a schema, and move its columns and subresources there. Fields that the schema lacks are dropped from objects, unless it sets x-kubernetes-preserve-unknown-fields: true."
+      "This definition still uses v1beta1 fields. List the version in spec.versions, with name, served: true, storage: true and a schema, and move its columns and subresources there. Fields missing from the schema are dropped from objects, unless the schema sets x-kubernetes-preserve-unknown-fields: true."
   )
 
   private static let fixForLostSetting = Fix(
     byMessage:
-      "Rename or move the field as the message suggests. Test the change, because the setting takes effect for the first time."
+      "Rename or move the field as the message suggests. Test the change, because the setting will take effect for the first time."
   )
 }

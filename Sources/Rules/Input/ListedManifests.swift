@@ -8,12 +8,13 @@ extension Input {
     problem: "Kustomization leaves out a manifest",
     severity: .low,
     why: """
-      Only what a kustomization lists is deployed. A policy, PodDisruptionBudget or quota that is \
-      missing from the list has no effect.
+      A kustomization deploys only the files it lists. A policy, PodDisruptionBudget or quota that \
+      is missing from the list has no effect.
       """,
     fix: """
-      If the objects are meant to run, list the file in resources, or in patches if it is a patch. \
-      A Job then runs at once. Otherwise, delete it or move it to a folder such as examples.
+      If the objects should be deployed, list the file under resources (or patches, for a patch); \
+      any Job in it will run immediately. Otherwise, delete the file or move it to a folder such \
+      as examples.
       """,
     examples: """
       # passes

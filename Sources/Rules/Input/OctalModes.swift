@@ -10,8 +10,8 @@ extension Input {
     problem: "File mode is decimal",
     severity: .medium,
     why: """
-      A mode without a leading zero is a decimal number. 400 means 0620, which allows the group to \
-      write.
+      A mode without a leading zero is a decimal number. Decimal 400 is octal 0620, which makes \
+      the file group-writable.
       """,
     fix: """
       Write the mode with a leading zero, such as 0400. In JSON, write its decimal value, such as \
@@ -42,7 +42,7 @@ extension Input {
   ) { mode, _ in
     guard let value = mode.node.int, let intended = octal(value) else { return .passes }
     return .fails(
-      "has the mode \(value), which is decimal and means 0\(String(value, radix: 8))",
+      "sets file mode \(value), which is read as decimal and equals octal 0\(String(value, radix: 8))",
       at: mode.node.location,
       fix: """
         Set the mode to 0\(value), or to \(intended) in JSON. If the container does not run as \

@@ -8,12 +8,12 @@ extension Input {
     problem: "Unreadable input",
     severity: .high,
     why: """
-      Neither kubectl nor a cluster component can use a file that it cannot read, and kready did \
-      not check its content.
+      An unreadable file cannot be used by kubectl or cluster components, and kready could not \
+      check its content.
       """,
     fix: """
-      Correct the syntax at this line, or restore the file from its source if it is cut off or \
-      contains a command's messages. Then run kready again, because one mistake can hide others.
+      Correct the syntax at this line, or restore the file from its source if it is truncated or \
+      contains stray command output. Then run kready again, because one error can hide others.
       """,
     aliases: ["invalid-yaml"],
     examples: """

@@ -10,10 +10,10 @@ extension Input {
     problem: "Required field is missing",
     severity: .high,
     why: """
-      The API server rejects an object without a required field, and a deployment often stops \
+      The API server rejects an object that lacks a required field, which often stops a deployment \
       halfway.
       """,
-    fix: Fix(byMessage: "Add the field. If it is there, correct its indentation."),
+    fix: Fix(byMessage: "Add the field. If it is already there, fix its indentation."),
     aliases: ["schema-validation", "kubeconform", "kubesec"],
     examples: """
       # passes
@@ -178,7 +178,7 @@ extension Input {
     }
     if let value = strayValue(in: fields) {
       return .fails(
-        "has a dash before value, which separates it from the name of its variable",
+        "has a dash before value, which separates it from the variable's name",
         at: value.location,
         fix:
           "Remove the dash, so that name and value are one item. Put a number or a boolean in quotes.",
@@ -201,8 +201,8 @@ extension Input {
     let lacksPathType = fields.problems?.first { $0.kind == .missing }?.name == "pathType"
     return (lacksPathType ? refusal.advising(fixForPathType) : refusal).mitigated(
       by: addsToChart(fields.object, in: cluster)
-        ? "it may only add to a chart's workload"
-        : isPartForArgo(fields.object) ? "Argo CD may apply it as part of an object" : nil
+        ? "it may just extend a chart's workload"
+        : isPartForArgo(fields.object) ? "Argo CD may apply it as a partial object" : nil
     ).mitigated(
       by: looksLikePatch(fields) ? "it has neither a selector nor containers, like a patch" : nil)
   }

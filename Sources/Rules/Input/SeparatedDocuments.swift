@@ -10,10 +10,10 @@ extension Input {
     problem: "No --- between two objects",
     severity: .high,
     why: """
-      Without a --- line, two objects are one document with duplicate keys, and the second one \
-      replaces the first. The first object is never created, and nothing reports it.
+      Without a --- line, two objects form one document with duplicate keys, and the second \
+      replaces the first. The first object is never created, and no error is reported.
       """,
-    fix: "Insert a --- line above the second object. Then check the first one, which is new.",
+    fix: "Insert a --- line above the second object. Check the first: it will now be created.",
     examples: """
       # passes
       -- two.yaml --

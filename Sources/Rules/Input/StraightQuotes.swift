@@ -26,7 +26,7 @@ extension Input {
       """,
     judging: \.curlyQuotes
   ) { input, _ in
-    input.verdict("has a value in typographic quotes, which become part of it")
+    input.verdict("has a value in typographic quotes, which become part of the value")
   }
 }
 

@@ -11,7 +11,8 @@ extension Input {
     severity: .high,
     why: """
       With postBuild, Flux replaces an undefined ${variable} with an empty string; since Flux 2.9, \
-      the Kustomization fails instead. Without postBuild, it replaces nothing, and the API server rejects a name that contains a variable.
+      the Kustomization fails instead. Without postBuild, Flux does not substitute variables, and \
+      the API server rejects a name that contains a variable.
       """,
     fix: """
       Define the variable in spec.postBuild of the Kustomization. If it may be empty, write \
@@ -120,7 +121,7 @@ extension Input {
         : "does not define \(variable), so Flux fails or leaves it empty",
       at: kustomization.metadata["name"]?.location,
       related: [Related("where the variable is used", at: open.location)]
-    ).mitigated(by: open.hasDefault ? "the field then gets its default" : nil)
+    ).mitigated(by: open.hasDefault ? "the field then falls back to its default" : nil)
       .mitigated(by: open.isInText ? "the script or configuration file may work without it" : nil)
   }
 }

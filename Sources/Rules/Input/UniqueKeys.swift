@@ -10,8 +10,8 @@ extension Input {
     problem: "Duplicate key",
     severity: .high,
     why: """
-      If a key appears twice, the last value replaces the first one without a warning. A probe or \
-      a limit in the first one has no effect.
+      If a key appears twice, the last value silently replaces the first. Any probe or limit in \
+      the first value has no effect.
       """,
     fix: "Merge the two values, or remove the wrong one.",
     aliases: ["duplicate-keys"],

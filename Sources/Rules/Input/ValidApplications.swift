@@ -11,7 +11,7 @@ extension Input {
     severity: .high,
     why: """
       The API server accepts the Application, but Argo CD cannot generate its manifests, so none \
-      of it is deployed or updated.
+      of its resources are deployed or updated.
       """,
     fix: """
       Correct the field as the message says.

@@ -11,8 +11,8 @@ extension Input {
     problem: "Invalid duration",
     severity: .high,
     why: """
-      These durations need a unit, and the largest one is h. With days or without a unit, the API \
-      server rejects the object.
+      These durations need a unit, and the largest unit is h. The API server rejects the object if \
+      a duration is in days or has no unit.
       """,
     fix: """
       Write a number with the unit s, m or h, such as 24h.
@@ -61,7 +61,7 @@ extension Input {
       guard let text = node.string, GoDuration.nanoseconds(text) == nil else { continue }
       let hours = text.hasSuffix("d") ? GoDuration.seconds(text).map { $0 / 3600 } : nil
       return .fails(
-        "has the \(key) \"\(text)\", which is not a duration", at: node.location,
+        "sets \(key) to \"\(text)\", which is not a valid duration", at: node.location,
         fix: hours.map { Fix("Set \(key): \($0)h.") })
     }
     return .passes

@@ -11,14 +11,15 @@ extension Network {
     problem: "Components have different network ranges",
     severity: .high,
     why: """
-      If components use different ranges, an IP address can be assigned twice, or pod traffic is \
-      masqueraded by mistake. The API server assigns Service addresses, the controller manager \
-      keeps node ranges apart from them, and kube-proxy recognizes pod traffic by the pod range.
+      If components use different ranges, an IP address can be assigned twice, or pod traffic can \
+      be masqueraded by mistake. The API server assigns Service addresses, the controller manager \
+      keeps node ranges from overlapping them, and kube-proxy recognizes pod traffic by the pod \
+      range.
       """,
     fix: """
       Keep the API servers' Service range. Keep the pod range that contains the podCIDR of every \
       Node, or the controller manager exits. Correct the settings that differ. For Services, these \
-      are --service-cluster-ip-range of the controller managers and kubeadm's serviceSubnet. For \
+      are the controller managers' --service-cluster-ip-range and kubeadm's serviceSubnet. For \
       pods, they are --cluster-cidr, kube-proxy's clusterCIDR and kubeadm's podSubnet.
       """,
     examples: """

@@ -5,8 +5,8 @@ import YAML
 extension Network {
   static let calledPorts = Rule(
     "network/called-ports",
-    title: "Clients use a port that the Service has",
-    problem: "Address with a port that the Service lacks",
+    title: "Clients use a port that the Service exposes",
+    problem: "Client uses a port that the Service does not expose",
     severity: .high,
     why: """
       A Service accepts connections only on its own ports, not on the targetPort of its pods. \
@@ -73,7 +73,7 @@ extension Network {
       !containers.contains(where: { targets.contains(where: $0.declares) })
     else { return nil }
     return Fix(
-      "The Service's pods declare port \(port), too. Add it to the Service, and give each port a name. If nothing listens on the old port, remove that."
+      "The Service's pods declare port \(port), too. Add it to the Service, and give each port a name. If nothing listens on the old port, remove it."
     )
   }
 

@@ -11,11 +11,11 @@ extension Network {
     severity: .high,
     why: """
       A policy that limits egress also blocks DNS, so the pods cannot resolve the names of the \
-      services that they may connect to.
+      services that they are allowed to reach.
       """,
     fix: """
       For all pods whose egress is limited, allow port 53 (UDP and TCP) to kube-system. On \
-      OpenShift, it is port 5353 to openshift-dns. With NodeLocal DNSCache, also add an ipBlock \
+      OpenShift, allow port 5353 to openshift-dns. With NodeLocal DNSCache, also add an ipBlock \
       for the nameserver address in the pods' /etc/resolv.conf.
       """,
     aliases: ["add-networkpolicy-dns"],

@@ -10,8 +10,8 @@ extension Network {
     problem: "DNS over TCP is blocked",
     severity: .low,
     why: """
-      Large DNS answers need TCP, so names with many addresses, such as large headless Services, \
-      fail to resolve.
+      Large DNS responses need TCP. Without it, names with many addresses, such as large headless \
+      Services, fail to resolve.
       """,
     fix: "Add {port: 53, protocol: TCP} to the rule that allows UDP port 53.",
     aliases: ["add-networkpolicy-dns"],

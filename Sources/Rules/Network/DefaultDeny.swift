@@ -11,7 +11,7 @@ extension Network {
     severity: .medium,
     why: """
       Without a default-deny policy, a single compromised pod can connect to every database and \
-      internal interface in the cluster.
+      internal endpoint in the cluster.
       """,
     fix: """
       Find out which connections the pods need. Then apply a NetworkPolicy with podSelector: {} \

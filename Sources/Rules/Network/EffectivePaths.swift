@@ -6,12 +6,12 @@ import YAML
 extension Network {
   static let effectivePaths = Rule(
     "network/effective-paths",
-    title: "Ingress paths and rewrites match what they appear to",
+    title: "Ingress paths and rewrites work as written",
     problem: "Ingress path or rewrite does not work as written",
     severity: .medium,
     why: """
-      With pathType Prefix or Exact, an asterisk is an ordinary character. In a rewrite, a group \
-      that the path does not capture is empty, so all requests go to the same address.
+      With pathType Prefix or Exact, an asterisk is an ordinary character. In a rewrite, a capture \
+      group that is missing from the path is empty, so all requests go to the same address.
       """,
     fix: """
       For a prefix, remove the asterisk. For a rewrite, capture the rest of the path, as in \
@@ -55,7 +55,7 @@ extension Network {
         text != "/" || ingress.ingressBackends.count < 2
       {
         return .fails(
-          "rewrites \(text) to \(rewrite ?? ""), but the path has no group \(group)",
+          "rewrites \(text) to \(rewrite ?? ""), but the path has no capture group \(group)",
           at: node.location)
       }
       // The gateway of Azure removes the asterisk.
@@ -65,7 +65,7 @@ extension Network {
         !ingress.annotations.pairs.contains(where: { $0.key.holds("regex") })
       {
         return .fails(
-          "has the path \(text), but pathType \(type) has no wildcards", at: node.location)
+          "has the path \(text), but * is literal with pathType \(type)", at: node.location)
       }
     }
     guard let type = onlyHomePage(of: ingress, in: cluster) else { return .passes }

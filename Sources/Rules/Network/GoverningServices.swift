@@ -10,8 +10,8 @@ extension Network {
     severity: .medium,
     why: """
       The pods of a StatefulSet find each other by DNS names such as db-0.db, which Kubernetes \
-      guarantees only for a headless Service. Without them, the members of a database cannot form \
-      a cluster.
+      guarantees only for a headless Service. Without these names, the members of a database \
+      cannot form a cluster.
       """,
     fix: """
       Create a Service with this name, clusterIP: None and a selector for the pods. The clusterIP \
@@ -67,9 +67,9 @@ extension Network {
 
   private static let fixForSharedServices: Fix = """
     Keep this Service for its clients. If the pods need to find each other, create a second one \
-    with clusterIP: None, and name it in serviceName. That field cannot be changed, so recreate \
-    the StatefulSet with kubectl delete --cascade=orphan. Only new pods get the new names: \
-    restart them one at a time, and update the address of each member as you go.
+    with clusterIP: None, and set serviceName to it. That field cannot be changed, so recreate the \
+    StatefulSet with kubectl delete --cascade=orphan. Only new pods get the new names: restart \
+    them one at a time, and update the address of each member as you go.
     """
 }
 

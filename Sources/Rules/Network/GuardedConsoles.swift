@@ -6,13 +6,13 @@ import YAML
 extension Network {
   static let guardedConsoles = Rule(
     "network/guarded-consoles",
-    title: "Consoles that have no login of their own are behind one",
+    title: "Consoles without built-in authentication are behind a login",
     problem: "Console is exposed without a login",
     severity: .medium,
     why: """
       Longhorn, Alertmanager, Prometheus, Hubble, Kafdrop and the Tekton and Traefik dashboards \
-      require no login by default. Anyone who can reach the route can use them. A firewall or a \
-      login outside the cluster is not visible in these files.
+      require no login by default. Anyone who can reach the route can use them. These files do not \
+      show firewalls or logins outside the cluster.
       """,
     fix: """
       Find out which people and applications use this route. Then require a login on it, for \
@@ -157,7 +157,7 @@ extension Network {
       return .notAssessed(missing: .other("what the proxy in front of the console checks"))
     }
     return .fails(
-      "exposes \(routed.console.name) without a login, so its visitors can \(routed.console.power)",
+      "exposes \(routed.console.name) without a login, so visitors can \(routed.console.power)",
       at: routed.place,
       fix: routed.object.kind == "Service"
         ? "Remove the port from this Service, and reach the dashboard with kubectl port-forward."

@@ -135,7 +135,7 @@ extension Network {
       {
         let hasTCP = services.flatMap(\.ports).contains { $0["protocol"]?.text ?? "TCP" == "TCP" }
         let verdict = Verdict.fails(
-          "routes to port \(shown), which Service \(backend.name) does not have",
+          "routes to port \(shown), which Service \(backend.name) does not expose",
           at: port.location, related: [Related("the Service", at: service.object.location)],
           fix: hasTCP
             ? nil

@@ -6,18 +6,17 @@ import YAML
 extension Network {
   static let kafkaLogins = Rule(
     "network/kafka-logins",
-    title: "External Kafka listeners require a login",
-    problem: "Kafka is exposed without a login",
+    title: "External Kafka listeners require authentication",
+    problem: "Kafka is exposed without authentication",
     severity: .high,
     why: """
-      A listener without authentication accepts every client. Unless the cluster has \
-      authorization, anyone who can connect can read, write and delete all topics.
+      A listener without authentication accepts every client. Unless authorization is enabled, \
+      anyone who can connect can read, write and delete all topics.
       """,
     fix: """
       Add another listener with tls: true and authentication, and create a KafkaUser for each \
-      client. Move the clients to it, and then remove the open listener. If only pods use it, \
-      remove it after moving them to an internal listener. Each change restarts the brokers one at \
-      a time.
+      client. Move the clients to it, and then remove the open listener. If all clients are pods, \
+      move them to an internal listener instead. Each change restarts the brokers one at a time.
       """,
     examples: """
       # fails
@@ -74,7 +73,7 @@ extension Network {
       return .notAssessed(missing: .other("the Kafka ACLs"))
     }
     return .fails(
-      "accepts external clients without a login on listener \(worst["name"]?.text ?? "")",
+      "accepts unauthenticated external clients on listener \(worst["name"]?.text ?? "")",
       at: worst["type"]?.location
     ).mitigated(by: limit(ofListener: worst, of: kafka))
   }
@@ -85,7 +84,7 @@ extension Network {
 
   /// Why the listener may not be open to the internet.
   private static func limit(ofListener listener: Node, of kafka: Object) -> String? {
-    if listener["type"]?.text == "nodeport" { return "only those who can reach a node can connect" }
+    if listener["type"]?.text == "nodeport" { return "clients must be able to reach a node" }
     let settings = listener["configuration"]
     let template = kafka.spec["kafka"]["template"]["externalBootstrapService"]["metadata"]
     let ranges = settings["loadBalancerSourceRanges"].items.compactMap { $0.text?[...] }

@@ -9,12 +9,12 @@ extension Network {
     severity: .low,
     why: """
       The ipvs mode has been deprecated since Kubernetes 1.35 and has no active maintainers. A \
-      later version will remove it, and kube-proxy will not start with it.
+      later version will remove it, and kube-proxy will then fail to start in this mode.
       """,
     fix: Fix(
       """
       Set mode: nftables (Kubernetes 1.31 or later, Linux 5.13 or later) if the network plugin \
-      supports it. Node ports then answer only on the primary address of a node, unless you set \
+      supports it. Node ports then respond only on the node's primary address, unless you set \
       nodePortAddresses. Otherwise set mode: iptables and reboot each node, which removes the old \
       ipvs rules.
       """,

@@ -45,6 +45,6 @@ extension Network {
         && !cluster.traffic.mayObeyPlugin($0, .egress)
     }
     guard let open else { return .passes }
-    return .fails("does not limit the egress of the pods of \(open.title)", at: open.location)
+    return .fails("does not limit egress from \(open.title)", at: open.location)
   }
 }

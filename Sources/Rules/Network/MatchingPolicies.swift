@@ -9,13 +9,13 @@ extension Network {
     problem: "NetworkPolicy selects no pods",
     severity: .low,
     why: """
-      A NetworkPolicy that selects no pods protects nothing, and the pods that it was written for \
-      stay open.
+      A NetworkPolicy that selects no pods has no effect, so the pods that it was meant for stay \
+      unprotected.
       """,
     fix: """
-      Set podSelector to the pod labels. Delete the policy only if nothing creates such pods \
-      later. Check the rules first: once the policy selects pods, traffic that no rule allows is \
-      blocked.
+      Set podSelector to the pod labels. Delete the policy only if no matching pods will be \
+      created later. Check the rules first: once the policy selects pods, it blocks any traffic \
+      that is not explicitly allowed.
       """,
     aliases: [
       "networkpolicy-targets-pod", "dangling-networkpolicy", "POP-1200", "C-0299", "NET023",

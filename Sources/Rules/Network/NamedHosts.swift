@@ -9,8 +9,8 @@ extension Network {
     problem: "Ingress rule without a host",
     severity: .low,
     why: """
-      An Ingress rule without a host receives the requests for every host that no other Ingress \
-      uses. It can also conflict with the paths of other applications.
+      An Ingress rule without a host catches requests for any host that no other Ingress matches. \
+      It can also conflict with the paths of other applications.
       """,
     fix: """
       Set host in each rule. If you need a default backend, configure it once, in the ingress \

@@ -10,7 +10,7 @@ extension Network {
     problem: "Target port does not exist",
     severity: .high,
     why: """
-      A Service port whose named targetPort exists on no pod has no endpoints, so connections to \
+      If no pod defines the named targetPort, the Service port has no endpoints and connections to \
       it fail. The container port must have the same name and the same protocol.
       """,
     fix: """

@@ -149,9 +149,9 @@ extension Network {
     return Fix(
       """
       If another port of this Service has to stay public, such as \(other), move port \(number) to \
-      a Service of its own; it gets a different address, so move the clients before you remove the \
-      old port. Set loadBalancerSourceRanges on the Service with port \(number) to the client \
-      networks.
+      a separate Service. That Service has a different address, so migrate the clients before you \
+      remove the old port. On the Service that exposes port \(number), set \
+      loadBalancerSourceRanges to the client networks.
       """)
   }
 
@@ -192,9 +192,9 @@ extension Network {
   }
 
   private static let fixBesideWeb: Fix = """
-    Move the port to a Service of its own, and set loadBalancerSourceRanges there. In this \
-    Service, the ranges would also lock out HTTP and HTTPS users. The new Service gets a different \
-    address, so move the clients before you remove the old port.
+    Move the port to a separate Service, and set loadBalancerSourceRanges there. On this Service, \
+    the ranges would also lock out HTTP and HTTPS users. The new Service has a different address, \
+    so migrate the clients before you remove the old port.
     """
 
   private static let guarded = [

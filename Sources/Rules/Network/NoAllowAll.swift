@@ -10,7 +10,7 @@ extension Network {
     severity: .medium,
     why: """
       NetworkPolicies are additive: one policy that allows all traffic to all pods cancels the \
-      limits of every other policy in the namespace.
+      restrictions of every other policy in the namespace.
       """,
     fix: """
       Limit podSelector to the pods that need the traffic, and limit the rule to specific ports or \

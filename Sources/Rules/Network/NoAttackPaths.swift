@@ -10,17 +10,18 @@ extension Network {
     problem: "Exposed pod can take over the node or cluster",
     severity: .high,
     why: """
-      One vulnerability in the application is enough to take over the node or the cluster. Pods \
-      that accept external requests are the first target of attackers. If a privileged container \
-      must share the pod, use dedicated, tainted nodes, and waive the finding \
-      (see kready explain network/no-attack-paths).
+      One vulnerability in the application is enough to take over the node or the cluster. \
+      Attackers first target pods that accept external requests. If a privileged container must \
+      share the pod, use dedicated, tainted nodes, and waive the finding (see kready explain \
+      network/no-attack-paths).
       """,
     fix: """
-      Remove the privilege or permission if the application works without it. If nobody outside \
-      needs access, make its Service ClusterIP without nodePort and externalTrafficPolicy, and \
-      remove it from Ingresses and routes. If an admin tool needs privilege and exposure, check \
-      its API clients, add a login or an allowlist, and waive the finding (see kready explain \
-      network/no-attack-paths). Otherwise, move the privilege or token to an unexposed workload.
+      Remove the privilege or permission if the application works without it. If external access \
+      is not needed, change the Service to ClusterIP, drop nodePort and externalTrafficPolicy, and \
+      remove the Service from Ingresses and routes. If an admin tool must be both privileged and \
+      exposed, check its API clients, add a login or an allowlist, and waive the finding (see \
+      kready explain network/no-attack-paths). Otherwise, move the privilege or token to an \
+      unexposed workload.
       """,
     aliases: ["C-0256", "C-0266"],
     needs: [.manifests],
@@ -223,15 +224,14 @@ extension Network {
   }
 
   private static let fixForPropagation: Fix = """
-    Its mount with mountPropagation: Bidirectional needs the privilege. Move that work to a workload that \
-    is not exposed, or run the pod on dedicated, tainted nodes, and waive the finding (see kready explain \
-    network/no-attack-paths).
+    mountPropagation: Bidirectional requires a privileged container. Move that work to a workload \
+    that is not exposed, or run the pod on dedicated, tainted nodes, and waive the finding (see \
+    kready explain network/no-attack-paths).
     """
 
   private static let fixForSpegel: Fix = """
-    Spegel needs the socket, and containerd pulls from its NodePort, so keep both. Block the port \
-    for all addresses but those of the nodes, and waive the finding (see kready explain \
-    network/no-attack-paths).
+    Spegel needs the socket, and containerd pulls from its NodePort, so keep both. Allow only node \
+    addresses to reach the port, and waive the finding (see kready explain network/no-attack-paths).
     """
 
   private static func fixForToken(of workload: Workload, _ power: Power) -> Fix? {
@@ -243,14 +243,14 @@ extension Network {
     }
     if workload.runs(["argocd"]) {
       return """
-        Argo CD needs these permissions. Limit its route, or its load balancer if that serves \
-        nothing else, to the addresses of your VPN, your pipelines and your Git provider's webhooks.
+        Argo CD needs these permissions. Restrict its route (or its load balancer, if dedicated) \
+        to the addresses of your VPN, pipelines and Git provider's webhooks.
         """
     }
     guard power == .nodeProxy, workload.runs(["prometheus"]) else { return nil }
     return """
-      Put a login in front of Prometheus, or replace nodes/proxy with nodes/metrics in its role. \
-      If it scrapes through /api/v1/nodes/NAME/proxy, first have it scrape the kubelets directly.
+      Require a login for Prometheus, or replace nodes/proxy with nodes/metrics in its role. If it \
+      scrapes through /api/v1/nodes/NAME/proxy, first have it scrape the kubelets directly.
       """
   }
 

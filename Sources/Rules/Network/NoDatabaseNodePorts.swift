@@ -9,13 +9,14 @@ extension Network {
     problem: "Database is exposed on every node",
     severity: .medium,
     why: """
-      A NodePort is open on every node to everything that can reach it, including the internet if \
-      a node has a public address. Redis and Memcached require no password by default.
+      A NodePort is open to any client that can reach a node, including the internet if a node has \
+      a public address. Redis and Memcached require no password by default.
       """,
     fix: """
       If only pods use the database, set type: ClusterIP, and remove nodePort and \
-      externalTrafficPolicy. Otherwise, limit the port to the clients with a firewall in front of \
-      the nodes, and waive the finding (see kready explain network/no-database-node-ports).
+      externalTrafficPolicy. Otherwise, use a firewall in front of the nodes to restrict the port \
+      to the database's clients, and waive the finding (see kready explain \
+      network/no-database-node-ports).
       """,
     examples: """
       # fails
@@ -49,7 +50,7 @@ extension Network {
     else { return .notApplicable }
     if service.type != "NodePort" { return .passes }
     return .fails(
-      "exposes \(name) on a port of every node", at: service.object.spec["type"]?.location,
+      "exposes \(name) on a NodePort", at: service.object.spec["type"]?.location,
       leading: ["network/no-node-ports"])
   }
 }

@@ -63,7 +63,7 @@ extension Network {
   }
 
   private static let ofBalancer: Fix = """
-    Check that the load balancer has given the Service an address of its own (kubectl get service), and \
-    move the clients to it. Then remove spec.externalIPs.
+    Check that the load balancer has assigned the Service its own address (kubectl get service), \
+    and move the clients to it. Then remove spec.externalIPs.
     """
 }

@@ -17,13 +17,13 @@ extension Network {
       """,
     fix: """
       Replace each snippet with annotations or Gateway API filters, and test its routes. Some \
-      annotations need more: custom-headers answers 503 unless global-allowed-response-headers \
-      lists the headers, and proxy-ssl-name needs other annotations to work. Move fixed responses \
-      and redirects (return) to the backend or to permanent-redirect. Keep an auth-snippet while \
-      auth-signin uses its variables. Check that no Ingress in the cluster has a snippet left, not \
-      even modsecurity-snippet; charts add some too. Then set allow-snippet-annotations: "false" in \
-      the controller's ConfigMap. In the chart, set controller.allowSnippetAnnotations: false, \
-      without quotes.
+      annotations have prerequisites: custom-headers returns 503 unless \
+      global-allowed-response-headers lists the headers, and proxy-ssl-name needs other \
+      annotations to work. Move fixed responses and redirects (return) to the backend or to \
+      permanent-redirect. Keep an auth-snippet while auth-signin uses its variables. Check that no \
+      Ingress in the cluster still has a snippet, including modsecurity-snippet and snippets added \
+      by charts. Then set allow-snippet-annotations: "false" in the controller's ConfigMap. In the \
+      chart, set controller.allowSnippetAnnotations: false, without quotes.
       """,
     aliases: [
       "CKV_K8S_152", "CKV_K8S_153", "CKV_K8S_154", "C-0059", "KCV-0093",
@@ -125,7 +125,7 @@ extension Network {
     }
     if let entry = snippets.first, let release = rejecting(object, in: cluster) {
       return .fails(
-        "has a \(entry.key.dropFirst(prefix.count)), so ingress-nginx rejects it with the values of its release",
+        "has a \(entry.key.dropFirst(prefix.count)), which ingress-nginx rejects with its current Helm values",
         at: entry.value.location, related: [Related("the release", at: release.location)],
         fix: fix(of: entry.value), whateverValue: true)
     }
@@ -204,8 +204,8 @@ extension Network {
   }
 
   private static let fixForLogins: Fix = """
-    This snippet is part of the login, so do not just remove it. First move its checks and headers \
-    to the application, or to a service configured with auth-url and auth-response-headers.
+    This snippet is part of authentication, so do not just remove it. First move its checks and \
+    headers to the application, or to a service configured with auth-url and auth-response-headers.
     """
 
   private static func limitsAccess(_ snippet: Node) -> Bool {
@@ -215,8 +215,8 @@ extension Network {
 
   private static let fixForLimits: Fix = """
     This snippet blocks requests, so replace it before you remove it: for example, move the blocked \
-    paths to a second Ingress with whitelist-source-range. When no Ingress of the controller has a \
-    snippet left, set allow-snippet-annotations: "false" in the controller's ConfigMap.
+    paths to a second Ingress with whitelist-source-range. Once none of the controller's Ingresses \
+    uses a snippet, set allow-snippet-annotations: "false" in the controller's ConfigMap.
     """
 
   private static func subjects(_ cluster: Cluster) -> [Object] {

@@ -10,8 +10,8 @@ extension Network {
     problem: "Service uses a node port",
     severity: .low,
     why: """
-      A NodePort opens a port on every node, which bypasses the load balancer and its rules. \
-      Clients that connect to one node lose the Service when this node fails.
+      A NodePort opens a port on every node, bypassing the load balancer and its rules. Clients \
+      that connect to one node lose access when that node fails.
       """,
     fix: """
       If clients outside the cluster use the Service, first expose it through an Ingress or \

@@ -6,19 +6,18 @@ import YAML
 extension Network {
   static let noOpenServers = Rule(
     "network/no-open-servers",
-    title: "Servers that can be reached from outside accept no commands without a login",
+    title: "Externally reachable servers accept commands only after a login",
     problem: "Anyone can control an exposed server",
     severity: .high,
     why: """
       Anyone who can connect to an Argo server in auth mode server can run containers with its \
-      permissions, and attackers search for such servers (GHSA-rc7p-gmvh-xfx2). Anyone can delete \
-      data through the Prometheus admin API, or in an Elasticsearch without authentication. \
-      Without a login, code-server gives a shell, and Headlamp can give the permissions of its \
-      service account.
+      permissions, and attackers scan for such servers (GHSA-rc7p-gmvh-xfx2). Anyone can delete \
+      data through the Prometheus admin API, or in an unauthenticated Elasticsearch. Without a \
+      login, code-server exposes a shell, and Headlamp can expose its service account's permissions.
       """,
     fix: """
-      Turn on the server's login, such as --auth-mode=sso for the Argo server, or turn off its \
-      admin API. Until then, remove the server from Ingresses and routes.
+      Enable authentication, such as --auth-mode=sso for the Argo server, or disable its admin \
+      API. Until then, remove the server from Ingresses and routes.
       """,
     needs: [.manifests],
     examples: """
@@ -196,8 +195,8 @@ extension Network {
   private static let fixesForServers: [String: Fix] = [
     "prometheus": """
     Give each client outside the cluster a password, then require it in front of Prometheus. Or \
-    remove --web.enable-admin-api, --web.enable-lifecycle and the flags for receivers, if no tool, \
-    agent or configuration reloader needs them.
+    remove --web.enable-admin-api, --web.enable-lifecycle and the receiver flags if no tool, agent \
+    or configuration reloader needs them.
     """,
     "code-server":
       "Set --auth=password with HASHED_PASSWORD from a Secret, or require a login on the route.",

@@ -10,14 +10,14 @@ extension Network {
     problem: "Database is exposed through a TCP route",
     severity: .medium,
     why: """
-      Everyone who can reach the proxy can reach the database. If the proxy has a public address, \
+      Anyone who can reach the proxy can reach the database. If the proxy has a public address, \
       only a password protects the data, and Redis and Memcached require none by default.
       """,
     fix: """
       If only pods use the database, point them to its Service, and then remove the route. \
-      Otherwise, limit the port to the client networks with a firewall, or with a MiddlewareTCP \
-      with ipAllowList if Traefik sees their addresses. If the proxy is private, waive the finding \
-      (see kready explain network/no-routed-databases).
+      Otherwise, limit the port to the client networks with a firewall, or with an ipAllowList \
+      MiddlewareTCP if Traefik sees the client addresses. If the proxy is private, waive the \
+      finding (see kready explain network/no-routed-databases).
       """,
     examples: """
       # fails

@@ -14,7 +14,7 @@ extension Network {
       These connections are refused, so requests fail at random.
       """,
     fix: """
-      Add a label to the selector that only the intended pods already have, such as \
+      Add a selector label that is already on the intended pods and no others, such as \
       app.kubernetes.io/component.
       """,
     aliases: ["NET018", "require-unique-service-selector"],
@@ -125,10 +125,10 @@ extension Network {
       cluster.isWhole || job.object.folder == server.object.folder
     {
       return .fails(
-        "also selects the pods of \(job.title), which get requests while they run",
+        "also selects the pods of \(job.title), which receive traffic while they run",
         at: service.selector.node?.location, related: [Related("the other pods", at: job.location)],
         fix:
-          "Give the pods of the Job labels of their own, and check which NetworkPolicies then select them."
+          "Give the Job's pods their own labels, and check which NetworkPolicies then select them."
       ).relying(on: [service.selector.node])
     }
     guard let meant = selected.first(where: { $0.name == service.name }),

@@ -9,13 +9,12 @@ extension Network {
     problem: "NetworkPolicies block a Service port",
     severity: .high,
     why: """
-      No client can connect to a Service port that no NetworkPolicy allows, and metrics scrapes \
-      and webhooks fail too. Once a policy selects a pod, every port that no policy allows is \
-      blocked.
+      Once a NetworkPolicy selects a pod, all its ports are blocked unless a policy allows them. \
+      Every connection to a blocked Service port fails, including metrics scrapes and webhook calls.
       """,
     fix: """
-      Add an ingress rule for the container port, not the Service port. List its clients in from. \
-      If it has none, remove the port from the Service.
+      Add an ingress rule for the container port, not the Service port. List the clients in the \
+      rule's from field. If there are none, remove the port from the Service.
       """,
     needs: [.manifests],
     examples: """
@@ -115,7 +114,7 @@ extension Network {
       .mitigated(
         by: doubtAboutPolicies(in: cluster)
           ?? (service.ports.count == 1 && cluster.traffic.hasClients(service)
-            ? nil : "no client of this port is known"))
+            ? nil : "this port has no known clients"))
   }
 
   /// Policies see only the port of the tunnel (istio.io, "Ambient and Kubernetes NetworkPolicy").

@@ -10,14 +10,14 @@ extension Network {
     problem: "Several DNS queries for each external name",
     severity: .info,
     why: """
-      In pods, ndots is 5: a name with fewer dots is first looked up in each search domain of the \
-      cluster. A connection to an external host then needs four or five times as many DNS queries, \
-      and one wrong answer ends the lookup.
+      Pods default to ndots 5, so a name with fewer dots is first tried in each of the cluster's \
+      search domains. Resolving an external host then takes four or five times as many DNS \
+      queries, and one wrong answer ends the lookup.
       """,
     fix: """
       If the pod uses only Service names that are fully qualified or have no dot, set ndots to 1 \
-      in dnsConfig.options. Or add a trailing dot to external names, but test it first: with many \
-      clients, the TLS handshake then fails.
+      in dnsConfig.options. Or add a trailing dot to external names, but test this first: it \
+      breaks the TLS handshake in many clients.
       """,
     aliases: ["dnsconfig-options", "WRK020", "add-ndots"],
     needs: [.manifests],

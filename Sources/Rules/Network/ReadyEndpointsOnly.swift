@@ -9,9 +9,9 @@ extension Network {
     problem: "Service sends traffic to pods that are not ready",
     severity: .low,
     why: """
-      With publishNotReadyAddresses, a Service sends requests to pods that cannot answer, at every \
-      start and after every failed readiness probe. The field is meant for headless Services, \
-      whose pods must find each other before they are ready.
+      With publishNotReadyAddresses, a Service sends requests to pods that cannot respond, during \
+      every startup and after every failed readiness probe. The field is meant for headless \
+      Services, whose pods must find each other before they are ready.
       """,
     fix: """
       Remove publishNotReadyAddresses. If the pods need it to find each other, first create a \

@@ -10,8 +10,8 @@ extension Network {
     problem: "Gateway does not exist or rejects the route",
     severity: .high,
     why: """
-      A route whose Gateway or listener does not exist, or does not accept routes from its \
-      namespace, is stored but never served.
+      A route is stored but never served if its Gateway or listener does not exist or does not \
+      accept routes from its namespace.
       """,
     fix: "Correct the route's parentRefs or the listener's allowedRoutes.",
     aliases: ["C-0302", "NET014", "NET015", "NET014..NET017"],
@@ -167,11 +167,11 @@ extension Network {
         })
       {
         return .fails(
-          "is for \(first.text ?? ""), but its listener is for \(own.text ?? "")",
+          "has hostname \(first.text ?? ""), but its listener accepts only \(own.text ?? "")",
           at: first.location,
           related: [Related("the listener", at: own.location)],
           fix:
-            "Attach the route to a listener whose hostname matches, and which accepts routes from its namespace."
+            "Attach the route to a listener that matches its hostname and accepts routes from its namespace."
         ).mitigated(by: accepting.count < listeners.count ? doubt : nil)
       }
     }

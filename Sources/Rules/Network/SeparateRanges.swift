@@ -11,16 +11,16 @@ extension Network {
     problem: "Networks overlap",
     severity: .critical,
     why: """
-      Where two networks overlap, packets for a machine can end up at a pod, and a Service can \
-      hide a database. Often this shows up late, when the first address in the overlap is \
-      assigned. A new Service range changes every Service, the API server's flag and certificate, \
-      and the kubelets' clusterDNS.
+      Where two networks overlap, packets for a machine can end up at a pod, and a Service IP can \
+      shadow a database's address. This often goes unnoticed until the first address in the \
+      overlap is assigned. Changing the Service range affects every Service, the API server's flag \
+      and certificate, and the kubelets' clusterDNS.
       """,
     fix: """
-      Choose ranges that overlap neither each other nor the node network. If the network plugin \
-      has IP pools, move the pods to a new pool first. The controller manager exits while a Node \
-      has a podCIDR outside --cluster-cidr, so such Nodes must register again. A new Service range \
-      needs downtime; follow "Kubernetes Default ServiceCIDR Reconfiguration".
+      Choose ranges that do not overlap each other or the node network. If the network plugin has \
+      IP pools, move the pods to a new pool first. The controller manager exits while a Node has a \
+      podCIDR outside --cluster-cidr, so such Nodes must register again. Changing the Service \
+      range requires downtime; follow "Kubernetes Default ServiceCIDR Reconfiguration".
       """,
     examples: """
       # passes
@@ -60,7 +60,7 @@ extension Network {
     for (host, address, location) in cluster.traffic.machineAddresses
     where range.network.contains(address) {
       return .fails(
-        "covers \(range.network), which contains the address \(address) of \(host)",
+        "covers \(range.network), which contains \(host)'s address \(address)",
         related: [Related("the machine", at: location)])
     }
     return .passes

@@ -11,7 +11,7 @@ extension Network {
     severity: .high,
     why: """
       A Service whose selector matches no pods has no endpoints, so every connection to it is \
-      refused. Often a label was renamed on one side only.
+      refused. A common cause is renaming a label in only one place.
       """,
     fix: "Set the selector to the pod labels, or delete the Service.",
     aliases: [
@@ -171,11 +171,11 @@ extension Network {
       "selects \(pairs), but no pod \(cluster.isWhole ? "matches" : "in the input matches")",
       at: service.selector.node?.location,
       related: meant.map { [Related("pods with similar labels", at: $0.location)] } ?? [],
-      fix: unserved.map { Fix("Set the selector to the labels of the pods of \($0.title).") }
+      fix: unserved.map { Fix("Set the selector to the pod labels of \($0.title).") }
         ?? (cluster.isWhole ? nil : "Set the selector to the pod template's labels.")
     ).mitigated(
       by: !isUsed
-        ? "nothing in the input uses the Service" : isSure ? nil : "its pods may be in other files")
+        ? "the Service is not used in the input" : isSure ? nil : "its pods may be in other files")
   }
 }
 

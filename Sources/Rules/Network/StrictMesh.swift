@@ -10,7 +10,7 @@ extension Network {
     severity: .low,
     why: """
       In PERMISSIVE mode, pods also accept unencrypted requests from any client, which can bypass \
-      authorization by identity. This mode is meant only for use during a migration.
+      identity-based authorization. This mode is meant only for use during a migration.
       """,
     fix: """
       When all clients are in the mesh, set spec.mtls.mode: STRICT. For ports that must accept \

@@ -11,14 +11,14 @@ extension Network {
     problem: "Clients can forge their address",
     severity: .medium,
     why: """
-      Any client can send X-Forwarded-For, and most load balancers only append to it. If the ingress \
-      controller trusts every sender, the forged address reaches logs, rate limits and applications. \
-      ingress-nginx also compares its allowlists with that address.
+      Any client can send X-Forwarded-For, and most load balancers only append to it. If the \
+      ingress controller trusts every sender, the forged address reaches logs, rate limits and \
+      applications. ingress-nginx also checks that address against its allowlists.
       """,
     fix: """
       Set proxy-real-ip-cidr to the address ranges of all proxies in front of the controller, such \
-      as the load balancer and the CDN. If one is missing, its address replaces the client's. If \
-      there is no such proxy, remove use-forwarded-headers and enable-real-ip.
+      as the load balancer and the CDN. If you omit a proxy, its address is used as the client's. \
+      If there is no such proxy, remove use-forwarded-headers and enable-real-ip.
       """,
     examples: """
       # passes
@@ -128,8 +128,8 @@ extension Network {
   private static let fixForTraefik: Fix = """
     In the entry point's forwardedHeaders, remove insecure, and set trustedIPs to the address \
     ranges of the proxies in front of Traefik, or omit trustedIPs if there are none. Do the same \
-    in proxyProtocol. If a proxy is not listed, applications see its address, and http instead of \
-    https, which can cause redirect loops.
+    in proxyProtocol. If a proxy is not listed, applications see the proxy's address and http \
+    instead of https, which can cause redirect loops.
     """
 
   /// kubernetes/ingress-nginx `rootfs/etc/nginx/template/nginx.tmpl`: either sets `real_ip_header`.

@@ -10,8 +10,8 @@ extension Network {
     problem: "Two Ingresses with the same host and path",
     severity: .medium,
     why: """
-      If two Ingresses of one class define the same host and path, the controller picks one, and \
-      requests can reach the wrong Service. The choice can change when the controller restarts.
+      If two Ingresses of the same class define the same host and path, the controller picks one, \
+      and requests can reach the wrong Service. The choice can change when the controller restarts.
       """,
     fix: """
       Define each host and path in one Ingress only. To split the traffic with ingress-nginx, \

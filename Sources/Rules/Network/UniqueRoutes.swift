@@ -10,12 +10,12 @@ extension Network {
     problem: "Two HTTPRoutes have the same host and path",
     severity: .medium,
     why: """
-      If two routes match the same requests, the older one gets them all. After a restore or a rebuild, \
-      the other one can be the older.
+      If two routes match the same requests, the older route receives all of them. A restore or \
+      rebuild can change which route is older.
       """,
     fix: """
-      Give each route its own hostname or path. To share requests between backends, list them with weights \
-      in one rule.
+      Give each route its own hostname or path. To split traffic between backends, list them with \
+      weights in one rule.
       """,
     examples: """
       # passes
@@ -74,7 +74,7 @@ extension Network {
   ) { claim, _ in
     guard let (rival, host, path) = claim.conflict else { return .passes }
     return .fails(
-      "serves \(host.text ?? "")\(path), as \(rival.title) does", at: host.location,
+      "serves \(host.text ?? "")\(path), which \(rival.title) also serves", at: host.location,
       related: [Related("the other route", at: rival.location)])
   }
 }

@@ -14,8 +14,8 @@ extension Network {
       the default instead. It always ignores an annotation with an unknown name.
       """,
     fix: """
-      Correct the annotation as the message says, and test the change, because the setting takes \
-      effect for the first time.
+      Correct the annotation as described in the message. Test the change, because the setting \
+      will take effect for the first time.
       """,
     examples: """
       # passes
@@ -53,7 +53,8 @@ extension Network {
         !hasCapitalPlaceholder(text), let form = missedForm(of: name, text)
       else { continue }
       return .fails(
-        "sets \(name) to \(entry.value.text ?? ""), but it needs \(form)", at: entry.value.location)
+        "sets \(name) to \(entry.value.text ?? ""), but the value must be \(form)",
+        at: entry.value.location)
     }
     return entries.isEmpty ? .notApplicable : .passes
   }

@@ -9,12 +9,12 @@ extension Network {
     problem: "Webhook timeout is too long",
     severity: .medium,
     why: """
-      Writes wait for the webhook, even if it fails open. Control-plane leaders abandon a request \
-      to renew their lease after five seconds and stop when they lose it. Other clients time out \
-      in less than 30 seconds, so a slow webhook looks like a failed API server.
+      Writes wait for the webhook, even if it fails open. Control-plane leaders time out a lease \
+      renewal after five seconds, and stop if they lose the lease. Other clients time out in less \
+      than 30 seconds, so a slow webhook looks like a failed API server.
       """,
     fix: """
-      Take leases out of the webhook's rules, or exclude them with matchConditions. Set \
+      Remove leases from the webhook's rules, or exclude them with matchConditions. Set \
       timeoutSeconds to 5 or less.
       """,
     aliases: ["admission-controller-webhook-timeout"],
@@ -86,7 +86,7 @@ extension Network {
     // client-go `leaderelection/resourcelock`, `NewFromKubeconfig`: half of the renew deadline.
     if isOfLeases, webhook.timeout > 5 {
       return .fails(
-        "can delay leases by \(webhook.timeout) seconds, but leaders wait for only 5", at: place)
+        "can delay lease updates by \(webhook.timeout) seconds, but leaders wait only 5", at: place)
     }
     let isOfNodes = ["CREATE", "UPDATE", "DELETE"].contains { operation in
       ["nodes", "nodes/status"].contains { webhook.sees(operation, $0, isNamespaced: false) }

@@ -12,8 +12,8 @@ extension Nodes {
     severity: .high,
     why: """
       Without eviction thresholds, the kernel kills processes when memory runs out, and a full \
-      disk stops the kubelet. Setting any threshold in evictionHard removes the defaults of all \
-      others.
+      disk stops the kubelet. Setting any threshold in evictionHard discards the defaults for all \
+      the others.
       """,
     fix: Fix(
       """
@@ -88,7 +88,7 @@ extension Nodes {
       let names = missing.joined(separator: " and ")
       let whose =
         option.origin == .installer
-        ? (cluster.installer.map { " of \($0.displayName)" } ?? "") : ""
+        ? (cluster.installer.map { " from \($0.displayName)" } ?? "") : ""
       let reason =
         set[first].map { "\(first) is \($0)" } ?? "evictionHard\(whose) replaces all defaults"
       // The new value has to repeat all defaults, too.
@@ -99,7 +99,7 @@ extension Nodes {
         || option.origin == .installer && [.k3s, .rke2, .minikube].contains(cluster.installer)
       let fix =
         isArgument
-        ? "Set the kubelet's argument eviction-hard to "
+        ? "Set the kubelet's eviction-hard argument to "
           + thresholds.map { "\($0.key)<\($0.value)" }.joined(separator: ",") + "."
         : "Set evictionHard to {"
           + thresholds.map { "\($0.key): \($0.value)" }.joined(separator: ", ") + "}."
@@ -109,7 +109,7 @@ extension Nodes {
         at: entry?.location ?? empty,
         fix: Fix(fix, .set("eviction-hard")).adding(
           missing.contains("nodefs.available") || !keepsDefaults && set["imagefs.available"] == nil
-            ? "Check the free disk space first: a node below these values evicts pods at once."
+            ? "Check the free disk space first: a node below these values evicts pods immediately."
             : nil)
       ).mitigated(by: isSoft ? "evictionSoft evicts pods after a grace period" : nil)
     }

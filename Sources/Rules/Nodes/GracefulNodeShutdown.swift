@@ -17,8 +17,8 @@ extension Nodes {
       """
       Set shutdownGracePeriod: 30s and shutdownGracePeriodCriticalPods: 10s in the \
       KubeletConfiguration. For a longer period on Ubuntu or Debian, first raise logind's \
-      InhibitDelayMaxSec: unattended-upgrades sets it to 30, and the kubelet then leaves the \
-      feature off.
+      InhibitDelayMaxSec: unattended-upgrades sets it to 30, which stops the kubelet from enabling \
+      the feature.
       """,
       .set("shutdownGracePeriod", to: "30s"),
       .set("shutdownGracePeriodCriticalPods", to: "10s")),

@@ -9,8 +9,8 @@ extension Nodes {
     severity: .medium,
     why: """
       If the kubelet does not remove unused images in time, the disk fills up and pods are \
-      evicted. It removes images when disk usage is above the high threshold, until it is below \
-      the low threshold.
+      evicted. Garbage collection starts when disk usage exceeds the high threshold and stops \
+      below the low threshold.
       """,
     fix: Fix(
       """
@@ -58,7 +58,7 @@ extension Nodes {
       else { return .passes }
       // Under disk pressure, the kubelet removes unused images before it evicts pods.
       return .fails(
-        "rejects new pods at \(100 - free)% disk usage, but its image threshold is \(high)%",
+        "rejects new pods at \(100 - free)% disk usage, but its image GC threshold is \(high)%",
         at: place, fix: free > 15 ? fixForEarlyEviction : nil)
     }
   }

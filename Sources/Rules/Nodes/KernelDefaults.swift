@@ -8,9 +8,9 @@ extension Nodes {
     problem: "Kubelet changes kernel settings",
     severity: .info,
     why: """
-      Without protectKernelDefaults, the kubelet changes the kernel settings for memory overcommit \
-      and panics when it starts. With it, the kubelet does not start on a host that was not \
-      prepared, so you notice incomplete host setup. The CIS benchmark has dropped this check.
+      Without protectKernelDefaults, the kubelet changes the kernel's memory overcommit and panic \
+      settings at startup. With it, the kubelet refuses to start on an unprepared host, so you \
+      notice incomplete host setup. The CIS benchmark has dropped this check.
       """,
     fix: Fix(
       """

@@ -12,12 +12,12 @@ extension Nodes {
     severity: .low,
     why: """
       kube-proxy serves its metrics and configuration over plain HTTP without authentication, so \
-      anyone on the network can see the Services and addresses of the cluster.
+      anyone on the network can see the cluster's Services and addresses.
       """,
     fix: Fix(
       """
       Remove metricsBindAddress to use the default, 127.0.0.1:10249. If Prometheus needs the \
-      metrics, keep the address, and allow only Prometheus in the host firewall.
+      metrics, keep the address, and allow only Prometheus through the host firewall.
       """,
       .remove("metrics-bind-address")),
     aliases: ["CIS 4.3.1", "C-0291"],

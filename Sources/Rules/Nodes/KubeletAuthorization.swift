@@ -8,8 +8,8 @@ extension Nodes {
     problem: "Kubelet allows every request",
     severity: .critical,
     why: """
-      With AlwaysAllow, every client that the kubelet accepts can run commands in all containers \
-      on the node and read their logs.
+      With AlwaysAllow, any client that the kubelet accepts can run commands in all containers on \
+      the node and read their logs.
       """,
     fix: Fix(
       """

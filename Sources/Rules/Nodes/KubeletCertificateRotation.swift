@@ -12,15 +12,15 @@ extension Nodes {
     why: """
       When its client certificate expires, a kubelet can no longer connect to the API server, and \
       the node becomes NotReady. The certificate is valid for one year, so all nodes that joined \
-      on the same day fail together. Requests for a new certificate are approved if the group \
-      system:nodes is bound to the ClusterRole \
+      on the same day fail together. Renewal requests are approved if the group system:nodes is \
+      bound to the ClusterRole \
       system:certificates.k8s.io:certificatesigningrequests:selfnodeclient. To sign them, the \
       controller manager needs --cluster-signing-cert-file and --cluster-signing-key-file.
       """,
     fix: Fix(
       """
       Set rotateCertificates: true in the KubeletConfiguration; the default is false. Without \
-      kubeadm, also check that the kubelets' requests are approved and signed (see kready explain \
+      kubeadm, also check that the kubelets' CSRs are approved and signed (see kready explain \
       nodes/kubelet-certificate-rotation).
       """,
       .set("rotate-certificates", to: "true")),

@@ -9,14 +9,14 @@ extension Nodes {
     severity: .low,
     why: """
       The API server cannot verify a self-signed kubelet certificate, so an attacker on the \
-      network can read kubectl logs and exec traffic. By default, kubelets use such certificates; \
-      metrics-server cannot verify them either.
+      network can read kubectl logs and exec traffic. Kubelets use self-signed certificates by \
+      default, and metrics-server cannot verify them either.
       """,
     fix: Fix(
       """
       Set serverTLSBootstrap: true, and approve the kubelets' certificate requests (kubectl \
-      certificate approve, or an approver); until then, kubectl logs and kubectl exec fail. You \
-      can also set tlsCertFile and tlsPrivateKeyFile instead.
+      certificate approve, or an approver); until then, kubectl logs and kubectl exec fail. \
+      Alternatively, set tlsCertFile and tlsPrivateKeyFile.
       """,
       .set("rotate-server-certificates", to: "true")),
     aliases: [

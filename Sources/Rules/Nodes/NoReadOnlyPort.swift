@@ -8,13 +8,13 @@ extension Nodes {
     problem: "Kubelet read-only port is open",
     severity: .high,
     why: """
-      The read-only port shows all pods on the node, with their environment variables and metrics, \
-      to anyone on the network.
+      The read-only port exposes all pods on the node, with their environment variables and \
+      metrics, to anyone on the network.
       """,
     fix: Fix(
       """
-      Set readOnlyPort to 0 in the KubeletConfiguration, or set --read-only-port=0. Before that, \
-      switch monitoring that uses this port to port 10250.
+      Set readOnlyPort to 0 in the KubeletConfiguration, or set --read-only-port=0. Before you do, \
+      move any monitoring that uses this port to port 10250.
       """,
       .set("read-only-port", to: "0")),
     aliases: [

@@ -15,9 +15,9 @@ extension Nodes {
       at once.
       """,
     fix: """
-      Turn off the automatic installation, and install updates node by node: drain a node, update \
-      and restart it, and check it before the next one. Without such a process, leave it on, \
-      because missing security updates are worse.
+      Turn off automatic updates, and update one node at a time: drain, update, restart and check \
+      it before moving on. If you have no such process, leave automatic updates on, because \
+      missing security patches is worse.
       """,
     examples: """
       # fails, mitigated
@@ -92,12 +92,12 @@ extension Nodes {
       .fails($0, at: updates.place, fix: updates.fix)
         .mitigated(
           by: updates.isDisruptive
-            ? nil : "nothing shows that it stops nodes together or without a drain")
+            ? nil : "there is no sign that nodes stop together or without a drain")
     } ?? .passes
   }
 
   fileprivate static let fixForAliases: Fix =
-    "Replace latest with the version that the nodes run now, and raise it after you have tested the next one."
+    "Replace latest with the version that the nodes run now, and bump it only after testing the next version."
 }
 
 /// What installs updates on nodes.
@@ -213,7 +213,7 @@ extension Cluster {
       {
         let time = last("Unattended-Upgrade::Automatic-Reboot-Time")?.words[1] ?? "now"
         found?.message =
-          "automatically installs updates, and reboots \(time == "now" ? "at once" : "at \(time)") without a drain"
+          "automatically installs updates, and reboots \(time == "now" ? "immediately" : "at \(time)") without a drain"
         found?.place = reboot.location
         found?.isDisruptive = true
         found?.fix = """

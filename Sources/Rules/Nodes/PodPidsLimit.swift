@@ -47,7 +47,7 @@ extension Nodes {
         return limit >= 100
           ? .passes
           : .fails(
-            "limits each pod to \(limit) processes, and threads count too", at: option.location)
+            "limits each pod to \(limit) processes, including threads", at: option.location)
       }
       return .fails(
         "does not limit the number of PIDs per pod", at: place(of: option, on: kubelet, cluster))

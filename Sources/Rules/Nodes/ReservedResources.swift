@@ -8,7 +8,7 @@ extension Nodes {
     problem: "No reserved resources",
     severity: .medium,
     why: """
-      Without reserved resources, pods can take the CPU and memory that the kubelet and the \
+      Without reserved resources, pods can use up the CPU and memory that the kubelet and the \
       container runtime need. Under load, the node then becomes NotReady, and all its pods fail.
       """,
     fix: Fix(

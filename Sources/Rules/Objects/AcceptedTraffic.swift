@@ -11,8 +11,8 @@ extension Objects {
     problem: "API server rejects the Service, route or network policy",
     severity: .high,
     why: """
-      The API server rejects the object, so no traffic reaches the pods, or the network policy does \
-      not protect them. A deployment often stops halfway because of this.
+      The API server rejects the object, so no traffic reaches the pods, or the network policy \
+      does not protect them. This often stops a deployment halfway.
       """,
     fix: Fix(byMessage: "Correct the field as the message says."),
     examples: """

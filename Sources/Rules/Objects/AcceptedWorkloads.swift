@@ -12,8 +12,8 @@ extension Objects {
     severity: .high,
     why: """
       The fields have the right types, but the API server also validates their values. It rejects \
-      the object or its pods, so the deployment stops there, and the old version keeps running or \
-      nothing runs.
+      the object or its pods, which stops the deployment. Either the old version keeps running, or \
+      no version runs.
       """,
     fix: Fix(
       byMessage:

@@ -11,9 +11,9 @@ extension Objects {
     severity: .medium,
     why: """
       $(NAME) is replaced only if the variable NAME is defined earlier in the list. Otherwise the \
-      application gets the text $(NAME) itself.
+      application receives the literal string $(NAME).
       """,
-    fix: "Move the variable above those that refer to it.",
+    fix: "Move the variable above any variables that refer to it.",
     needs: [.manifests],
     examples: """
       # passes
@@ -71,7 +71,7 @@ extension Objects {
     if let failure = usedTooEarly(in: subject.container) { return failure }
     if let (name, argument) = undefinedArgument(of: subject, in: cluster) {
       return .fails(
-        "gets the text $(\(name)) as an argument, because env does not define \(name)",
+        "receives the literal $(\(name)) as an argument, because env does not define \(name)",
         at: argument.location, fix: "Define the variable in env, or correct its name.",
         whateverValue: true)
     }
@@ -89,7 +89,7 @@ extension Objects {
       for name in references(in: Array(text.utf8)) {
         guard let place = names.firstIndex(of: name), place > index else { continue }
         return .fails(
-          "uses $(\(name)) in \(names[index]), but defines \(name) only later", at: node.location,
+          "uses $(\(name)) in \(names[index]) before \(name) is defined", at: node.location,
           related: [Related(name, at: variables[place].location)])
       }
     }

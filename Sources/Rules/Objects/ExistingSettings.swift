@@ -10,8 +10,8 @@ extension Objects {
     problem: "ConfigMap, Secret or key does not exist",
     severity: .high,
     why: """
-      A pod does not start if a ConfigMap, Secret or key that it needs is missing. It waits in \
-      CreateContainerConfigError or ContainerCreating until someone creates it.
+      A pod does not start if a ConfigMap, Secret or key that it needs is missing. The pod stays \
+      in CreateContainerConfigError or ContainerCreating until the object or key is created.
       """,
     fix: """
       Create the object or key, or correct the name. Set optional: true on the reference if the \
@@ -271,7 +271,7 @@ extension Objects {
   }
 
   private static let fixForTemplates: Fix = """
-    Correct the key, or add it to the template of the ExternalSecret. Without mergePolicy: Merge, the \
-    Secret has only the keys of the template.
+    Correct the key, or add it to the ExternalSecret's template. Without mergePolicy: Merge, the \
+    Secret contains only the keys in the template.
     """
 }

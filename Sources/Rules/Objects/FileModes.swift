@@ -6,12 +6,12 @@ import YAML
 extension Objects {
   static let fileModes = Rule(
     "objects/file-modes",
-    title: "Containers may read and run the files that they mount",
+    title: "Containers can read and execute the files that they mount",
     problem: "Mounted file has the wrong mode",
     severity: .high,
     why: """
-      Files from ConfigMaps and Secrets belong to root, whichever user the container runs as. \
-      Their default mode, 0644, does not allow running them.
+      Files from ConfigMaps and Secrets are owned by root, regardless of the container's user. \
+      With the default mode, 0644, they are not executable.
       """,
     fix: """
       Set the volume's defaultMode to 0444, or to 0555 for scripts. If the application rejects \
@@ -76,7 +76,7 @@ extension Objects {
         path.hasPrefix("/"), container.mount(of: path)?.location == mount.location
       {
         return .fails(
-          "cannot run \(path), which has the mode \(shown)", at: command.location,
+          "cannot run \(path), which has mode \(shown)", at: command.location,
           fix: "Set defaultMode: 0555 for the volume.")
       }
       // Without runAsGroup, the group may be root. OpenShift sets an fsGroup itself.

@@ -10,13 +10,13 @@ extension Objects {
     problem: "Object is stuck in deletion",
     severity: .medium,
     why: """
-      An object with finalizers is deleted only after their controllers have removed them. If such \
-      a controller is gone, the object and its namespace stay forever. A Pod without finalizers \
-      waits for the kubelet on its node.
+      An object with finalizers is deleted only after the responsible controllers remove those \
+      finalizers. If such a controller is gone, the object and its namespace stay forever. A Pod \
+      without finalizers waits for the kubelet on its node.
       """,
     fix: """
       Repair the finalizer's controller. Remove the finalizer by hand only if the controller is \
-      gone, because its cleanup is then skipped.
+      gone, because doing so skips its cleanup.
       """,
     aliases: ["POP-800", "NS001"],
     examples: """

@@ -80,7 +80,7 @@ extension Objects {
         continue
       }
       return .fails(
-        "mounts a file of \(kind) \(name) with subPath, so it is never updated",
+        "mounts a file from \(kind) \(name) with subPath, so the file is never updated",
         at: path.location)
     }
     return .passes

@@ -13,8 +13,7 @@ extension Objects {
       renders nothing, for example because of a mistake in a template or a renamed folder.
       """,
     fix: """
-      Remove allowEmpty: true. Argo CD then does not sync a source without objects, and reports an \
-      error instead.
+      Remove allowEmpty: true. Argo CD then reports an error instead of syncing an empty source.
       """,
     examples: """
       # fails

@@ -6,12 +6,12 @@ import YAML
 extension Objects {
   static let intendedNamespaces = Rule(
     "objects/intended-namespaces",
-    title: "Objects are in the namespace of the objects beside them",
-    problem: "Namespace is misspelt or missing",
+    title: "Objects in the same folder use the same namespace",
+    problem: "Namespace is misspelled or missing",
     severity: .high,
     why: """
-      An object in another namespace is rejected if that does not exist, and is otherwise not \
-      found by the objects that need it. Flux rejects an object without a namespace.
+      An object in the wrong namespace is rejected if that namespace does not exist. If it does \
+      exist, dependent objects cannot find the object. Flux rejects an object without a namespace.
       """,
     fix: """
       Use the same namespace as the other objects. If the object holds data and already exists, \
@@ -61,7 +61,7 @@ extension Objects {
     let found =
       object.namespace.map { "is in namespace \($0)" }
       ?? (object.kind == "Namespace" ? "is empty" : "has no namespace")
-    return .fails("\(found), but the objects beside it are in \(usual)", at: place?.location)
+    return .fails("\(found), but other objects in its folder are in \(usual)", at: place?.location)
   }
 }
 

@@ -11,10 +11,10 @@ extension Objects {
     problem: "Unknown kind",
     severity: .high,
     why: """
-      The API server rejects an object if its apiVersion does not have its kind. Often the rest of \
-      the deployment is then not applied either.
+      The API server rejects an object if its kind does not exist in that apiVersion. This often \
+      stops the remaining manifests from being applied.
       """,
-    fix: Fix(byMessage: "Use the apiVersion and kind that the message names."),
+    fix: Fix(byMessage: "Use the apiVersion and kind given in the message."),
     aliases: ["schema-validation", "kubeconform"],
     examples: """
       # passes

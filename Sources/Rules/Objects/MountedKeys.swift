@@ -6,15 +6,15 @@ import YAML
 extension Objects {
   static let mountedKeys = Rule(
     "objects/mounted-keys",
-    title: "Mounted ConfigMaps and Secrets have the files that containers use",
+    title: "Mounted ConfigMaps and Secrets contain the files that containers use",
     problem: "File is not in the mounted ConfigMap or Secret",
     severity: .high,
     why: """
-      Each key of a mounted ConfigMap or Secret becomes a file, and the mount hides what the \
-      image has in that directory. A subPath without such a key is mounted as an empty directory.
+      Each key of a mounted ConfigMap or Secret becomes a file, and the mount hides the image's \
+      own files in that directory. A subPath with no matching key is mounted as an empty directory.
       """,
     fix: """
-      Use the same name in the key and in the path. If the file is no longer needed, remove the \
+      Make the key match the file name in the path. If the file is no longer needed, remove the \
       mount or the setting.
       """,
     needs: [.manifests],
@@ -106,7 +106,7 @@ extension Objects {
       let fix: Fix? =
         isSelected
         ? "If the key exists, add it to the volume's items. Otherwise, correct the path." : nil
-      let holder = isSelected ? "the items of its volume select" : "\(volume.title) has"
+      let holder = isSelected ? "its volume's items include" : "\(volume.title) has"
       let content =
         "\(holder) only \(files.prefix(3).joined(separator: ", "))\(files.count > 3 ? " and others" : "")"
       verdict = .passes

@@ -13,7 +13,7 @@ extension Objects {
       While a namespace is stuck in Terminating, no objects can be created in it. Some of its \
       objects cannot be deleted.
       """,
-    fix: "Read the Namespace's conditions. They show which objects are left and why.",
+    fix: "Check the Namespace's status conditions to see which objects remain and why.",
     aliases: ["POP-800", "NS001"],
     examples: """
       # passes
@@ -39,7 +39,7 @@ extension Objects {
     {
       return .notApplicable
     }
-    return .fails("is still in phase Terminating", at: phase.location)
+    return .fails("is still in the Terminating phase", at: phase.location)
   }
 }
 

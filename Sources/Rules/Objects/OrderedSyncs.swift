@@ -6,17 +6,18 @@ import YAML
 extension Objects {
   static let orderedSyncs = Rule(
     "objects/ordered-syncs",
-    title: "Argo CD creates the settings of a pod no later than the pod",
+    title: "Argo CD creates a pod's dependencies no later than the pod",
     problem: "Pod needs an object that Argo CD creates later",
     severity: .medium,
     why: """
       Argo CD finishes each phase and wave before it begins the next. A pod that needs an object \
-      of a later one does not start, so the first sync into an empty namespace never finishes. \
-      This shows up when the cluster is rebuilt.
+      from a later phase or wave cannot start, so the first sync into an empty namespace never \
+      finishes. This shows up when the cluster is rebuilt.
       """,
     fix: """
-      Give the object an earlier argocd.argoproj.io/sync-wave than the workload. Make a PreSync Job a Sync \
-      hook in a wave between that object and the workloads that wait for the Job.
+      Give the object an earlier argocd.argoproj.io/sync-wave than the workload. For a PreSync \
+      Job, change it to a Sync hook in a wave between that object and the workloads that wait for \
+      the Job.
       """,
     examples: """
       # passes

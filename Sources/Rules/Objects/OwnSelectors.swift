@@ -15,9 +15,9 @@ extension Objects {
       """,
     fix: """
       Give each workload a unique label, and add it to its selector. Selectors cannot be changed, \
-      so create a new workload with the new selector before you delete the old one. A \
-      StatefulSet needs its name to keep its volumes: roll out the label to its pods, and then \
-      recreate it with kubectl delete --cascade=orphan.
+      so create a new workload with the new selector before you delete the old one. A StatefulSet \
+      must keep its name to retain its volumes: roll out the label to its pods, and then recreate \
+      it with kubectl delete --cascade=orphan.
       """,
     needs: [.manifests],
     examples: """

@@ -10,8 +10,8 @@ extension Objects {
     problem: "Syntax error in a configuration file",
     severity: .high,
     why: """
-      To Kubernetes, the content of a ConfigMap is only text. The error shows up when the \
-      application next starts, which may be weeks later.
+      Kubernetes treats ConfigMap data as plain text. The error shows up when the application next \
+      starts, which may be weeks later.
       """,
     fix: """
       Correct the file. If it is a template, give its key an extension such as .tmpl, and change \

@@ -10,12 +10,13 @@ extension Objects {
     problem: "Application is not permitted by its project",
     severity: .high,
     why: """
-      Argo CD does not sync an Application whose destination or repository its AppProject does not \
-      permit. The API server accepts the Application, but nothing is installed or updated.
+      Argo CD does not sync an Application if its AppProject does not permit the destination or \
+      repository. The API server accepts the Application, but nothing is installed or updated.
       """,
     fix: """
       Add the destination to the AppProject, or use a project that permits it. Change the \
-      destination only if it is a mistake: another environment may run in the permitted one.
+      destination only if it is a mistake: another environment may already run in the permitted \
+      destination.
       """,
     examples: """
       -- projects.yaml --
@@ -128,7 +129,7 @@ extension Objects {
       if member.widened.contains("repository") || patterns.isEmpty { return unknown }
       let place: Location = project.place(of: "sourceRepos")
       return Verdict.fails(
-        "takes its source from a repository that AppProject \(name) does not permit",
+        "uses a source repository that AppProject \(name) does not permit",
         at: node.location, related: [Related("the permitted repositories", at: place)],
         fix: "Add the repoURL to the AppProject's sourceRepos, with the same protocol."
       ).relying(on: project.repositories)
@@ -143,7 +144,7 @@ extension Objects {
       return nil
     }
     return Fix(
-      "The AppProject permits \(names.joined(separator: ", ")). If one of these is meant and no other environment runs there, correct the destination. Otherwise, add the namespace to the AppProject."
+      "The AppProject permits \(names.joined(separator: ", ")). If you meant one of these and no other environment runs there, correct the destination. Otherwise, add the namespace to the AppProject."
     )
   }
 

@@ -10,13 +10,14 @@ extension Objects {
     problem: "Application deploys a kind that its project does not permit",
     severity: .high,
     why: """
-      If the AppProject does not permit one object of an Application, the whole sync fails. A project \
-      permits no cluster-scoped kind, not even Namespace, unless clusterResourceWhitelist lists it.
+      If an Application contains even one object that its AppProject does not permit, the whole \
+      sync fails. Cluster-scoped kinds, including Namespace, are denied unless listed in \
+      clusterResourceWhitelist.
       """,
     fix: """
       Move the object to an Application whose project permits it, or permit only this group and kind \
-      in the AppProject. Every Application of the project can then change all such objects. Run \
-      argocd app diff first, because changes that were blocked are then applied.
+      in the AppProject. Every Application in the project can then change all such objects. Run \
+      argocd app diff first, because previously blocked changes will be applied.
       """,
     examples: """
       -- apps/web.yaml --
@@ -66,7 +67,7 @@ extension Objects {
         return .notAssessed(missing: .other("what else Argo CD adds to its projects"))
       }
       return .fails(
-        "deploys \(object.kind) \(object.name), which \(list) of AppProject \(project.name) does not permit",
+        "deploys \(object.kind) \(object.name), which AppProject \(project.name) does not permit (\(list))",
         at: object.node["kind"]?.location,
         related: [Related("the project", at: project.spec[list]?.location ?? project.location)]
       ).relying(on: project.spec[list].items.flatMap { [$0["group"], $0["kind"]] })

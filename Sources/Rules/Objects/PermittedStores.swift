@@ -10,12 +10,12 @@ extension Objects {
     problem: "Secret store does not permit the namespace",
     severity: .high,
     why: """
-      A ClusterSecretStore with conditions serves only the namespaces that one of them matches. \
-      ExternalSecrets in other namespaces get no Secret.
+      A ClusterSecretStore with conditions serves only namespaces that match one of those \
+      conditions. ExternalSecrets in other namespaces cannot create their Secrets.
       """,
     fix: """
-      If the namespace may read all secrets in the store, add it to spec.conditions. Otherwise, \
-      use another store.
+      If the namespace should be able to read all secrets in the store, add it to spec.conditions. \
+      Otherwise, use another store.
       """,
     examples: """
       # passes

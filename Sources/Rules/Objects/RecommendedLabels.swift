@@ -13,7 +13,7 @@ extension Objects {
       Without a common label, dashboards, cost reports and on-call engineers cannot tell which \
       application or team a workload belongs to.
       """,
-    fix: "Set app.kubernetes.io/name, and a label for the owner, such as team.",
+    fix: "Set app.kubernetes.io/name and an owner label, such as team.",
     aliases: [
       "required-label-owner", "required-annotation-email", "C-0076", "C-0077", "require-labels",
       "metadataAndInstanceMismatched", "WRK016",
@@ -50,6 +50,6 @@ extension Objects {
         let word = pair.key.lastPiece("/").prefix(while: \.isLetter)
         return ["app", "application", "owner", "team", "project", "service"].contains(word)
       }
-    return isNamed ? .passes : .fails("has no label that names its application or owner")
+    return isNamed ? .passes : .fails("has no label identifying its application or owner")
   }
 }

@@ -7,16 +7,16 @@ extension Objects {
   static let resolvedReferences = Rule(
     "objects/resolved-references",
     title: "References point to existing objects",
-    problem: "Refers to a missing object",
+    problem: "Reference to a missing object",
     severity: .high,
     why: """
       Kubernetes accepts references to objects that do not exist. The pod stays Pending, the route \
-      answers with an error, or the release waits forever.
+      returns an error, or the release waits forever.
       """,
     fix: """
-      Use the same name and namespace in both places; most references reach only objects in their \
-      own namespace. Correct the reference rather than rename an object that holds data. If the \
-      object is created elsewhere, add its manifest to the input.
+      Use the same name and namespace in both places; most references cannot cross namespaces. \
+      Correct the reference instead of renaming an object that holds data. If the object is \
+      created elsewhere, add its manifest to the input.
       """,
     examples: """
       -- PersistentVolumeClaim web-data --
@@ -259,7 +259,7 @@ extension Objects {
             ? fixForAutoscalers : cluster.isKustomized(other) ? fixForMovedObjects : nil
       ).mitigated(
         by: reference.kind == "Gateway" && meant == nil && !cluster.isWhole
-          ? "the platform may have one with this name" : nil)
+          ? "the platform may provide a Gateway with this name" : nil)
     }
     if let other = strayBackend(for: reference, among: elsewhere, in: cluster) {
       return .fails(
@@ -290,8 +290,8 @@ extension Objects {
   }
 
   private static let fixForAutoscalers: Fix = """
-    If the workload can run with minReplicas to maxReplicas pods, move the autoscaler to its \
-    namespace; it then overrides replicas. Otherwise, remove the autoscaler.
+    If the workload can run with minReplicas to maxReplicas pods, move the autoscaler to the \
+    workload's namespace, where it will override replicas. Otherwise, remove the autoscaler.
     """
 
   private static let fixForRoles: Fix = """
@@ -301,7 +301,7 @@ extension Objects {
     """
 
   private static let fixForMovedObjects: Fix = """
-    Use the same namespace in both places. The namespace of a kustomization replaces the one in an \
-    object's file, but not the one in this reference.
+    Use the same namespace in both places. A kustomization's namespace field overrides an object's \
+    own namespace, but not the namespace in this reference.
     """
 }

@@ -14,9 +14,9 @@ extension Objects {
       other.
       """,
     fix: """
-      If two Flux Kustomizations or Argo CD Applications deploy it, first disable pruning in both, \
-      or the change may delete it. If they are meant to be two objects, rename one of them. \
-      Otherwise, merge the definitions.
+      If two Flux Kustomizations or Argo CD Applications deploy the object, first disable pruning \
+      in both, or the change may delete it. If the definitions are meant to be separate objects, \
+      rename one. Otherwise, merge them.
       """,
     examples: """
       # passes
@@ -167,15 +167,15 @@ extension Objects {
     }
     return .fails(
       first.location.path == object.location.path
-        ? "is defined a second time in this file"
+        ? "is defined twice in this file"
         : "is also defined in \(first.location.path.shownPath), and both files are deployed",
       related: [Related("first definition", at: first.location)])
   }
 
   private static let fixForDefinitions: Fix = """
-    Keep the definition of the running release, and remove the other from the files. Do not delete \
-    it from the cluster, and do not let a GitOps tool prune it: that deletes all objects of its \
-    kind.
+    Keep the definition that matches the running release, and remove the other from the files. Do \
+    not delete it from the cluster, and do not let a GitOps tool prune it: that deletes all \
+    objects of its kind.
     """
 
   /// The same object in another file that one object of Flux or Argo CD deploys as it is.

@@ -11,7 +11,7 @@ extension Objects {
     severity: .high,
     why: """
       The API server rejects a pod with two containers or two volumes of the same name, so the \
-      workload gets no pods. The kubelet rejects a static Pod like this as well.
+      workload cannot create pods. The kubelet rejects such static Pods too.
       """,
     fix: "Rename one of the two, or remove it.",
     examples: """

@@ -10,8 +10,8 @@ extension Objects {
     problem: "Two containers use the same port",
     severity: .medium,
     why: """
-      The containers of a pod share one IP address, so the second one cannot open the port and \
-      restarts again and again.
+      The containers of a pod share one IP address, so the second container cannot bind the port \
+      and keeps restarting.
       """,
     fix:
       "Remove the port from the container that does not listen on it. If both do, give one a different port.",

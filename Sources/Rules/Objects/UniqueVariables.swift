@@ -15,9 +15,9 @@ extension Objects {
       """,
     fix: """
       Remove the value that you do not need. The next kubectl apply removes both values, and a \
-      second one restores the variable. So pause a Deployment with kubectl rollout pause, apply \
-      twice, and resume it. For other kinds, use kubectl replace, with any replicas set to the \
-      current number.
+      second one restores the variable. For a Deployment, run kubectl rollout pause, apply twice, \
+      and then resume. For other kinds, use kubectl replace, with replicas (if any) set to the \
+      current count.
       """,
     aliases: [
       "environment-variable-key-duplication", "duplicate-env-var", "C-0295", "CFG007",

@@ -14,9 +14,9 @@ extension Observability {
       """,
     fix: """
       Configure a receiver in Alertmanager, such as a pager, chat or email, and route the alerts \
-      to it. By default, an AlertmanagerConfig gets only alerts from its own namespace. For all \
-      alerts, put it in the Alertmanager's namespace and name it in alertmanagerConfiguration. It \
-      then replaces the configuration in the Secret.
+      to it. By default, an AlertmanagerConfig matches only alerts from its own namespace. To \
+      cover all alerts, put it in the Alertmanager's namespace and reference it in \
+      alertmanagerConfiguration. It then replaces the configuration in the Secret.
       """,
     aliases: ["alert_receiver_configured"],
     examples: """
@@ -261,7 +261,7 @@ extension Observability {
     return .fails(
       "notifies only for severity \(wanted), which no alerting rule has",
       at: configuration.isEmbedded ? nil : (route["matchers"] ?? route["match"])?.location,
-      fix: "Match a severity that the alerting rules have, or remove the matcher.")
+      fix: "Match a severity that the alerting rules use, or remove the matcher.")
   }
 
   /// The receiver of the default route, if no route leads to one of the working receivers.

@@ -16,10 +16,10 @@ extension Observability {
       intended, and their volume or bucket grows until it is full.
       """,
     fix: """
-      Check limits_config.retention_period first, because this change deletes logs that are older. \
-      Then set compactor.retention_enabled: true (under loki in the loki chart's values). For Loki \
-      3, also set compactor.delete_request_store to your store, such as s3 or filesystem; it does \
-      not start without it. Old versions that use the table manager need \
+      Check limits_config.retention_period first, because this change deletes older logs. Then set \
+      compactor.retention_enabled: true (under loki in the loki chart's values). For Loki 3, also \
+      set compactor.delete_request_store to your store, such as s3 or filesystem; Loki 3 does not \
+      start without this setting. Old versions that use the table manager need \
       table_manager.retention_deletes_enabled: true instead.
       """,
     examples: """
@@ -117,7 +117,7 @@ extension Observability {
         at: (compactor ?? period).location,
         fix: """
           Set compactor.delete_request_store to your store, such as s3 or filesystem. Check the \
-          retention period first, because Loki then deletes logs that are older.
+          retention period first, because Loki will then delete older logs.
           """)
     }
     if loki.enables(tables, flag: "table-manager.retention-deletes-enabled") { return .passes }

@@ -10,8 +10,9 @@ extension Observability {
     problem: "Any pod can log in to Grafana as any user",
     severity: .medium,
     why: """
-      With auth.proxy, Grafana reads the user name from an HTTP header. If whitelist is empty, it \
-      trusts every sender, so whoever reaches its port can send an administrator's name.
+      With auth.proxy, Grafana reads the user name from an HTTP header. If whitelist is empty, \
+      Grafana trusts every sender, so anyone who can reach its port can impersonate an \
+      administrator.
       """,
     fix: """
       If the proxy runs in Grafana's pod, set whitelist in auth.proxy to "127.0.0.1, ::1". \

@@ -3,16 +3,16 @@ import Inventory
 extension Observability {
   static let grafanaLogin = Rule(
     "observability/grafana-login",
-    title: "Grafana makes nobody an administrator without a login",
-    problem: "Everybody is a Grafana administrator",
+    title: "Anonymous Grafana users are not administrators",
+    problem: "Anonymous users are Grafana administrators",
     severity: .high,
     why: """
-      Anyone who reaches Grafana can change dashboards, alerts and users, and can query everything \
-      that its data sources have. Data source credentials can be sent to another address.
+      Anyone who can reach Grafana can change dashboards, alerts and users, and can query \
+      everything in its data sources. They can also send data source credentials to another address.
       """,
     fix: """
       Set org_role for anonymous users to Viewer (GF_AUTH_ANONYMOUS_ORG_ROLE), or disable \
-      anonymous access and log in. Before that, check that you know an administrator's password.
+      anonymous access. Before you do, check that you know an administrator's password.
       """,
     examples: """
       # fails
@@ -123,7 +123,7 @@ extension Observability {
     guard grafana.isOn("AUTH_ANONYMOUS_ENABLED"), let role = grafana["AUTH_ANONYMOUS_ORG_ROLE"],
       role.text.lowercased() == "admin"
     else { return .passes }
-    return .fails("gives everybody the Admin role without a login", at: role.place)
+    return .fails("gives anonymous users the Admin role", at: role.place)
       .mitigated(by: grafana.isGuarded ? "its routes admit only known clients" : nil)
   }
 

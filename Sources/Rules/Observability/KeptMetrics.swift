@@ -11,13 +11,13 @@ extension Observability {
     severity: .medium,
     why: """
       Prometheus, Alertmanager and Loki lose all data in an emptyDir when their pod is recreated. \
-      This includes the history that you need after an incident, and alert silences.
+      This includes alert silences and the history that you need after an incident.
       """,
     fix: """
       In spec.storage, add a volumeClaimTemplate, and remove emptyDir and ephemeral. Set \
       securityContext.fsGroup so that the application can write to the volume. The operator then \
       replaces all replicas at once, and their existing data is lost. Prometheus can also write to \
-      a remote store, and an Alertmanager with two or more replicas copies its state between them.
+      a remote store, and two or more Alertmanager replicas share their state.
       """,
     examples: """
       # passes
@@ -81,7 +81,7 @@ extension Observability {
       )
     }
     return .fails(
-      "stores its data without a persistent volume",
+      "has no persistent volume for its data",
       fix: """
         Mount a PersistentVolumeClaim where the application stores its data (--storage.tsdb.path \
         for Prometheus), or write to a remote store. With a volume, set fsGroup to the \

@@ -9,12 +9,12 @@ extension Observability {
     problem: "All monitoring may run on one node",
     severity: .low,
     why: """
-      The operator sets no anti-affinity. If both replicas run on the node that fails, no alert reports \
-      the failure.
+      The operator does not set anti-affinity. If both replicas share a node and that node fails, \
+      you receive no alert.
       """,
     fix: """
       Set spec.affinity.podAntiAffinity or spec.topologySpreadConstraints for kubernetes.io/hostname, \
-      with a labelSelector that matches the pods of this object.
+      with a labelSelector that matches this object's pods.
       """,
     examples: """
       # passes

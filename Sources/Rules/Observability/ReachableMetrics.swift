@@ -18,7 +18,7 @@ extension Observability {
       """
       Set --bind-address=0.0.0.0 for the controller manager and the scheduler, whose ports require \
       authentication. For etcd, add the node's IP address to --listen-metrics-urls. For \
-      kube-proxy, use 0.0.0.0:10249. Protect these two ports with a firewall.
+      kube-proxy, use 0.0.0.0:10249. Protect the etcd and kube-proxy ports with a firewall.
       """,
       .set("bind-address", to: "0.0.0.0"),
       .set("listen-metrics-urls")),

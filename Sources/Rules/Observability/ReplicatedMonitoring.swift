@@ -9,7 +9,7 @@ extension Observability {
     title: "Prometheus and Alertmanager are replicated",
     problem: "Monitoring has one replica",
     severity: .low,
-    why: "If the node of the only Prometheus or Alertmanager fails, no alert reports the failure.",
+    why: "If the node running the only Prometheus or Alertmanager fails, you are not alerted.",
     fix: "Run two replicas of Prometheus and two or three of Alertmanager, on different nodes.",
     examples: """
       # passes
@@ -68,8 +68,8 @@ extension Observability {
     """
 
   private static let fixForReceivers: Fix = """
-    First make the clients that use remote write send to each replica; behind one Service, each \
-    would get only some samples. Then run two replicas on different nodes.
+    First configure remote-write clients to send to every replica; behind one Service, each \
+    replica would receive only some samples. Then run two replicas on different nodes.
     """
 }
 

@@ -10,12 +10,12 @@ extension Observability {
     problem: "Monitor matches nothing",
     severity: .medium,
     why: """
-      A ServiceMonitor that matches no Service or port collects no metrics, and no alert reports \
-      it. Prometheus then has no target that could be down.
+      A ServiceMonitor that matches no Service or port collects no metrics. No alert fires, \
+      because Prometheus has no target to report as down.
       """,
     fix: """
       Copy the Service's labels into the selector, and its port name into the endpoint. If the \
-      Service lacks the port with these metrics, add it there.
+      Service does not expose the metrics port, add it.
       """,
     aliases: ["dangling-servicemonitor"],
     examples: """
@@ -60,7 +60,8 @@ extension Observability {
         return .notAssessed(missing: .wholeCluster)
       }
       return .fails(
-        "scrapes port \(name), which no selected \(monitor.kind) has", at: port.location,
+        "scrapes port \(name), which does not exist on any selected \(monitor.kind)",
+        at: port.location,
         related: monitor.matched.prefix(3).map {
           Related("a selected \(monitor.kind)", at: $0.location)
         })

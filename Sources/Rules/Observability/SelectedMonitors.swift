@@ -8,12 +8,12 @@ extension Observability {
     problem: "No Prometheus uses the monitor",
     severity: .medium,
     why: """
-      Prometheus ignores monitors that its selectors do not match. The metrics are missing, and \
-      the alerts on them stay silent.
+      Prometheus ignores monitors that its selectors do not match. Their metrics are not \
+      collected, so alerts on those metrics never fire.
       """,
     fix: """
-      Give the monitor the labels of serviceMonitorSelector or podMonitorSelector. Monitors in \
-      other namespaces also need the corresponding namespace selector.
+      Label the monitor to match serviceMonitorSelector or podMonitorSelector. Monitors in other \
+      namespaces must also match the corresponding namespace selector.
       """,
     examples: """
       -- Prometheus --

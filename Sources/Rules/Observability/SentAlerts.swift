@@ -105,7 +105,7 @@ extension Observability {
     verdict(on: prometheus, in: cluster).mitigated(by: doubtAboutAlerts(in: cluster))
   }
 
-  private static let unsent = "evaluates alerts, but sends them to no Alertmanager"
+  private static let unsent = "evaluates alerts, but does not send them to an Alertmanager"
   private static let unheard = "sends alerts to an Alertmanager that has no replicas"
   private static let fixForNoReplicas: Fix = "Set Alertmanager's replicas to 2 or more."
 
@@ -131,7 +131,7 @@ extension Observability {
     return .fails(
       unsent, at: enabled?.location,
       fix: """
-        Set alertmanager.enabled to true and configure a receiver, or name another Alertmanager in \
+        Set alertmanager.enabled to true and configure a receiver, or list another Alertmanager in \
         prometheus.prometheusSpec.alertingEndpoints.
         """)
   }

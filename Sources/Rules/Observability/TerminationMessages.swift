@@ -10,7 +10,7 @@ extension Observability {
     severity: .info,
     why: """
       Without a termination message, kubectl describe does not show why a container failed. With \
-      FallbackToLogsOnError it shows the end of the log if the container wrote no message.
+      FallbackToLogsOnError, it shows the end of the log if the container wrote no message.
       """,
     fix: "Set terminationMessagePolicy: FallbackToLogsOnError.",
     aliases: ["observability-termination-policy"],

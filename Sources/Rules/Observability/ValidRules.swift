@@ -10,8 +10,8 @@ extension Observability {
     problem: "Syntax error in a Prometheus rule",
     severity: .high,
     why: """
-      One rule that cannot be parsed makes the whole PrometheusRule invalid. None of its alerts \
-      is loaded.
+      A single rule that cannot be parsed invalidates the whole PrometheusRule, so none of its \
+      alerts are loaded.
       """,
     fix: """
       Correct the rule. Save the content of spec as a file and run promtool check rules on it. \
@@ -89,7 +89,7 @@ extension Observability {
       if rule["annotations"].entries.map(\.value).contains(where: usesLabel) {
         // At the template itself, the finding would count as one about a placeholder.
         return .fails(
-          "cannot be loaded: in \(name), a template variable must be written $labels",
+          "cannot be loaded: in \(name), a template variable must be written as $labels",
           at: rule["alert"]?.location)
       }
       guard let node = rule["for"].given, let text = node.text, text != "0", !text.isEmpty,

@@ -10,9 +10,9 @@ extension Quotas {
     problem: "ResourceQuota rejects the pods",
     severity: .high,
     why: """
-      If a ResourceQuota counts a resource, the API server rejects pods with a container that does \
-      not set it. The workload is created, but its pods are not, unless a LimitRange sets \
-      defaults.
+      If a ResourceQuota covers a resource, the API server rejects a pod unless all its containers \
+      specify that resource. The workload is created, but its pods are not, unless a LimitRange \
+      sets defaults.
       """,
     fix: """
       Set the requests or limits that the quota requires in every container, including init \

@@ -9,9 +9,8 @@ extension Quotas {
     problem: "CPU limit throttles a server",
     severity: .low,
     why: """
-      The kernel grants a limited container its CPU time in periods of 100 ms. With a limit of \
-      100m, a request that needs 30 ms of CPU takes 200 ms or more, even on an idle node. Probes \
-      time out for the same reason.
+      The kernel enforces CPU limits in 100 ms periods. With a limit of 100m, a request that needs \
+      30 ms of CPU takes 200 ms or more, even on an idle node. Probes time out for the same reason.
       """,
     fix: """
       Remove the CPU limit and keep the CPU request, or raise the limit to at least 500m. If a \

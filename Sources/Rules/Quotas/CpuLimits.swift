@@ -8,11 +8,11 @@ extension Quotas {
     problem: "No CPU limit",
     severity: .info,
     why: """
-      Without a CPU limit, the speed of a container depends on how much idle CPU its node has. A \
-      limit makes it predictable, but it also throttles the container on an idle node. Opinions \
-      differ, and CPU requests matter more.
+      Without a CPU limit, a container's performance depends on how much idle CPU its node has. A \
+      limit makes performance predictable, but it also throttles the container on an idle node. \
+      Opinions differ, and CPU requests matter more.
       """,
-    fix: "Set resources.limits.cpu if predictable speed is more important than maximum speed.",
+    fix: "Set resources.limits.cpu if predictable performance matters more than peak performance.",
     aliases: ["cpuLimitsMissing", "C-0270", "KSV-0011", "CKV_K8S_11", "LimitsCPU"],
     needs: [.manifests],
     examples: """

@@ -10,7 +10,7 @@ extension Quotas {
     severity: .info,
     why: """
       Pods with the class system-cluster-critical or system-node-critical can preempt all other \
-      pods. Every namespace can use these classes unless ResourceQuotas restrict them.
+      pods. Pods in any namespace can use these classes unless ResourceQuotas restrict them.
       """,
     fix: """
       Add a ResourceQuota with a scopeSelector for the class to every namespace that may use it, \

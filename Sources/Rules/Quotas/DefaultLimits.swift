@@ -10,13 +10,14 @@ extension Quotas {
     problem: "No default requests and limits",
     severity: .low,
     why: """
-      A container without requests and limits can use all the memory of its node. A LimitRange \
-      sets defaults for containers that have none.
+      A container without requests and limits can use all of its node's memory. A LimitRange sets \
+      defaults for containers that have none.
       """,
     fix: """
       Add a LimitRange of type Container with default and defaultRequest. Set the default memory \
       limit above what the containers use, because new pods that exceed it are killed. A default \
-      limit must also cover the request of each container that gets it, or the pod is rejected.
+      limit must also be at least the request of each container that it applies to, or the pod is \
+      rejected.
       """,
     aliases: ["KSV-0039", "NS003"],
     needs: [.manifests],

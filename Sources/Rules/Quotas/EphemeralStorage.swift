@@ -6,11 +6,11 @@ extension Quotas {
   static let ephemeralStorage = Rule(
     "quotas/ephemeral-storage",
     title: "Pods limit their ephemeral storage",
-    problem: "No limit for ephemeral storage",
+    problem: "No ephemeral storage limit",
     severity: .info,
     why: """
       A pod without a limit can fill its node's disk, and the kubelet then evicts other pods too. \
-      Logs, emptyDir volumes and the writable layers of containers share this disk.
+      Logs, emptyDir volumes and writable container layers share this disk.
       """,
     fix: """
       Set requests and limits for ephemeral-storage, or a sizeLimit for each emptyDir. The kubelet \

@@ -9,14 +9,14 @@ extension Quotas {
     problem: "No ResourceQuota",
     severity: .medium,
     why: """
-      Without a ResourceQuota, a single namespace can use up the cluster, and the pods of all \
-      others stay Pending.
+      Without a ResourceQuota, a single namespace can use up the cluster's capacity, leaving pods \
+      in all other namespaces Pending.
       """,
     fix: """
-      Set requests and memory limits in all containers, or defaults with a LimitRange, because a \
-      quota rejects pods without them. Then add a ResourceQuota with requests.cpu, requests.memory \
-      and limits.memory. Leave room for the extra pods of a rolling update, for Jobs, and for \
-      autoscalers at maxReplicas.
+      Set requests and memory limits on all containers, or provide defaults with a LimitRange, \
+      because a quota rejects pods without them. Then add a ResourceQuota with requests.cpu, \
+      requests.memory and limits.memory. Leave room for the extra pods of a rolling update, for \
+      Jobs, and for autoscalers at maxReplicas.
       """,
     aliases: [
       "KSV-0040", "NS002", "ensure_namespace_quotas_exist", "add-ns-quota",

@@ -11,13 +11,13 @@ extension Quotas {
     severity: .high,
     why: """
       Java, Node.js and databases free memory only when they approach their configured heap or \
-      cache size. If the container's memory limit is lower, the kernel kills the application \
-      first, which happens under load.
+      cache size. If the container's memory limit is lower, the kernel kills the application under \
+      load before it reaches that size.
       """,
     fix: """
-      Raise the memory limit to about 130% of this size, to leave room for overhead. Lower the \
-      size instead only if the application can work with less. Java does not start if -Xms is \
-      above -Xmx.
+      Raise the memory limit to about 130% of the heap or cache size to allow for overhead. Reduce \
+      that size instead only if the application can run with less memory. Java does not start if \
+      -Xms is above -Xmx.
       """,
     needs: [.manifests],
     traits: [.availability, .runningPods],

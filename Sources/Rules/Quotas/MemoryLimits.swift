@@ -8,8 +8,8 @@ extension Quotas {
     problem: "No memory limit",
     severity: .medium,
     why: """
-      A container with a memory leak and no limit can use up its node's memory. Then the kernel or \
-      the kubelet kills other pods as well.
+      A container with a memory leak and no limit can use up its node's memory. The kernel or the \
+      kubelet then kills other pods too.
       """,
     fix: """
       Set resources.limits.memory above the container's peak usage, and above the heap or cache \

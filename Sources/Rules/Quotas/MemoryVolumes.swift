@@ -93,8 +93,8 @@ extension Quotas {
         "has in-memory volume \(name) without a sizeLimit or a container memory limit",
         at: volume["emptyDir"]?.location,
         fix: """
-          Set sizeLimit on the volume. If a container that mounts it has a memory limit, \
-          keep that limit above this size.
+          Set sizeLimit on the volume. If a container that mounts it has a memory limit, keep that \
+          limit above the sizeLimit.
           """)
     }
     return .passes

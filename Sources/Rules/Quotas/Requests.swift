@@ -14,8 +14,8 @@ extension Quotas {
       the first to be evicted.
       """,
     fix: """
-      Set resources.requests.cpu and resources.requests.memory to what the container normally \
-      uses, as your monitoring or kubectl top pod --containers shows.
+      Set resources.requests.cpu and resources.requests.memory to the container's typical usage. \
+      Check it in your monitoring or with kubectl top pod --containers.
       """,
     aliases: [
       "container-resources", "unset-cpu-requirements", "unset-memory-requirements",

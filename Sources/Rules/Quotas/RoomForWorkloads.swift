@@ -203,7 +203,7 @@ extension Quotas {
       ["pods", "count/pods", "cpu", "memory", "ephemeral-storage"].contains(key)
         || key.hasPrefix("limits.") || key.hasPrefix("requests.") && key != "requests.storage"
     }
-    if ofPods.count < keys.count { return Fix(raise + ", or delete objects that nobody needs.") }
+    if ofPods.count < keys.count { return Fix(raise + ", or delete unneeded objects.") }
     let hasLimits = keys.contains { $0.hasPrefix("limits.") }
     let hasRequests = keys.contains { !$0.hasPrefix("limits.") && !$0.hasSuffix("pods") }
     let lists = [hasRequests ? "requests" : nil, hasLimits ? "limits" : nil].compactMap { $0 }
@@ -228,7 +228,7 @@ extension QuotaDemand {
   fileprivate func excess(over hard: Quantity) -> String? {
     let sum = users.map(\.amount).reduce(.zero, +)
     let when = users.contains { $0.least != nil } ? " at maxReplicas" : ""
-    if sum > hard { return "the workloads can need \(sum)\(when)" }
+    if sum > hard { return "the workloads need up to \(sum)\(when)" }
     guard let last = users.first(where: { sum + $0.surge > hard }) else { return nil }
     return "a rollout of \(last.title) needs \(sum + last.surge) in total"
   }

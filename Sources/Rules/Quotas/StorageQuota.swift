@@ -10,7 +10,7 @@ extension Quotas {
     severity: .low,
     why: """
       Without a storage quota, a single namespace can use up the storage of the whole cluster or \
-      cause high costs.
+      run up high costs.
       """,
     fix: "Add requests.storage or persistentvolumeclaims to the ResourceQuota.",
     needs: [.manifests],

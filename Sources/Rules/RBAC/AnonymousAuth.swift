@@ -11,16 +11,16 @@ extension RBAC {
     problem: "Anonymous requests are allowed",
     severity: .medium,
     why: """
-      With anonymous requests allowed, one wrong binding to system:unauthenticated opens the API \
-      to everyone on the network. Attackers also need no credentials to exploit a vulnerability in \
-      the API server.
+      If anonymous requests are allowed, one bad binding to system:unauthenticated opens the API \
+      to everyone on the network. Attackers can also exploit API server vulnerabilities without \
+      credentials.
       """,
     fix: """
-      From Kubernetes 1.32 on, set --authentication-config to a file with anonymous: {enabled: \
-      true, conditions: [{path: /livez}, {path: /readyz}, {path: /healthz}]} and remove \
+      On Kubernetes 1.32 and later, set --authentication-config to a file with anonymous: \
+      {enabled: true, conditions: [{path: /livez}, {path: /readyz}, {path: /healthz}]} and remove \
       --anonymous-auth: the two cannot be used together. For kubeadm join, also list \
       /api/v1/namespaces/kube-public/configmaps/cluster-info. Older versions have only \
-      --anonymous-auth=false, which breaks the probes of kubeadm's static pods.
+      --anonymous-auth=false, which breaks kubeadm's static pod probes.
       """,
     aliases: ["CIS 1.2.1", "C-0113", "KCV-0001", "CKV_K8S_68", "api_server_anonymous_auth"],
     needs: [.apiServer],

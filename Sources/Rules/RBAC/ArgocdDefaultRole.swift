@@ -10,9 +10,9 @@ extension RBAC {
     problem: "Every Argo CD user can deploy anything",
     severity: .medium,
     why: """
-      All users and accounts get the role in policy.default, and no rule for a user can take it away. \
-      So whoever the identity provider lets in, and every pipeline token, can deploy with Argo \
-      CD's permissions.
+      All users and accounts are granted the role in policy.default, and per-user rules cannot \
+      revoke it. Anyone who can log in through the identity provider or holds a pipeline token can \
+      therefore deploy with Argo CD's permissions.
       """,
     fix: """
       First grant each group and account its role in policy.csv, such as "g, platform-team, role:admin", \
@@ -51,7 +51,7 @@ extension RBAC {
   ) { argo, _ in
     argo.judgeDefaultRole { role in
       .fails(
-        "has users and accounts that all get \(role.text ?? "") (policy.default)", at: role.location
+        "grants \(role.text ?? "") to all users and accounts (policy.default)", at: role.location
       )
     }
   }

@@ -7,14 +7,14 @@ extension RBAC {
     problem: "Every request is allowed",
     severity: .critical,
     why: """
-      With AlwaysAllow, every authenticated user and every pod has full access to the cluster. It \
-      is also the default if no authorization mode is set.
+      With AlwaysAllow, every authenticated user and every pod has full access to the cluster. \
+      AlwaysAllow is also the default if no authorization mode is set.
       """,
     fix: Fix(
       """
-      Create roles and bindings for all users and programs that use the API, because RBAC denies \
-      everything else. Kubelets need the user system:node:NAME in the group system:nodes, and \
-      kube-controller-manager needs --use-service-account-credentials=true. Then set \
+      Create roles and bindings for all users and applications that use the API, because RBAC \
+      denies everything else. Kubelets must authenticate as system:node:NAME in the group \
+      system:nodes. kube-controller-manager needs --use-service-account-credentials=true. Then set \
       --authorization-mode=Node,RBAC.
       """,
       .set("authorization-mode", to: "Node,RBAC")),

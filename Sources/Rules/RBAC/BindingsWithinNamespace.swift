@@ -8,13 +8,13 @@ extension RBAC {
     problem: "Service account has permissions in another namespace",
     severity: .low,
     why: """
-      Anyone who can create pods in the service account's namespace gets access to Secrets and \
-      pods in the other namespace. This is easy to miss, because the binding is not in the \
-      account's namespace.
+      Anyone who can create pods in the service account's namespace can access Secrets and pods in \
+      the other namespace. This is easy to miss, because the binding is not in the account's \
+      namespace.
       """,
     fix: """
       If the account belongs to a controller that is meant to work in this namespace, keep the \
-      binding, and waive the finding (see kready explain rbac/bindings-within-namespace). \
+      binding and waive the finding (see kready explain rbac/bindings-within-namespace). \
       Otherwise, use a service account in the same namespace, or limit the role to reading the \
       resources that the account needs.
       """,

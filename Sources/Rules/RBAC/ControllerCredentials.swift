@@ -8,8 +8,8 @@ extension RBAC {
     problem: "All controllers share one account",
     severity: .medium,
     why: """
-      If all controllers share one identity, it needs the permissions of all of them, and the \
-      audit log cannot tell which controller sent a request.
+      If all controllers share one identity, it needs all their permissions, and the audit log \
+      does not show which controller sent a request.
       """,
     fix: Fix(
       "Set --use-service-account-credentials=true on kube-controller-manager.",

@@ -9,12 +9,13 @@ extension RBAC {
     problem: "Role rule grants nothing",
     severity: .medium,
     why: """
-      The API server does not check the names in a role. A resource in the wrong API group, or in \
-      the singular, matches no request.
+      The API server does not validate the resource names in a role. A singular name or the wrong \
+      API group never matches a request.
       """,
     fix: """
-      Use the plural name and the API group that kubectl api-resources shows. If nobody misses the \
-      permission, remove this resource from the rule, or the rule if it has no other.
+      Use the plural name and the API group that kubectl api-resources shows. If the permission is \
+      not needed, remove the resource from the rule, or remove the rule if it lists no other \
+      resource.
       """,
     needs: [.roles],
     traits: [.design],

@@ -11,13 +11,13 @@ extension RBAC {
     problem: "Authorization webhook fails open",
     severity: .medium,
     why: """
-      With failurePolicy: NoOpinion, an attacker who makes the webhook unavailable can send \
-      requests that only the webhook denies. A long timeout delays every request while the webhook \
-      does not answer.
+      With failurePolicy: NoOpinion, an attacker who makes the webhook unavailable can get \
+      requests through that only the webhook would deny. A long timeout delays every request while \
+      the webhook is unresponsive.
       """,
     fix: """
       First set matchConditionSubjectAccessReviewVersion: v1, and add matchConditions that exclude \
-      what must work while the webhook is down: the control plane with \
+      the users that need access while the webhook is down: the control plane with \
       "!request.user.startsWith('system:kube-')", its controllers with \
       "!('system:serviceaccounts:kube-system' in request.groups)", and likewise system:nodes and \
       your administrators. Keep the double quotes. The webhook no longer grants these users \
@@ -77,7 +77,7 @@ extension RBAC {
       if let policy = webhook["failurePolicy"], policy.text == "NoOpinion",
         index + 1 < authorizers.count
       {
-        return .fails("ignores \(name) while it is unavailable", at: policy.location)
+        return .fails("skips authorizer \(name) when it is unavailable", at: policy.location)
       }
       // The API server's validation allows at most 30s.
       if let timeout = webhook["timeout"], let seconds = timeout.text.flatMap(GoValue.seconds),

@@ -9,12 +9,12 @@ extension RBAC {
     problem: "Write access to kube-system",
     severity: .high,
     why: """
-      The controllers' service accounts are in kube-system. Whoever can create pods there, or \
-      change the configuration of DNS and kube-proxy, can take over the cluster.
+      The controllers' service accounts are in kube-system. Anyone who can create pods there or \
+      change the DNS and kube-proxy configuration can take over the cluster.
       """,
     fix: """
-      Replace the binding with a new one to the view role, because roleRef cannot be changed. Or \
-      move what these people manage to its own namespace.
+      Recreate the binding with the view role (roleRef is immutable). Or move the resources that \
+      these users manage to a separate namespace.
       """,
     needs: [.roles],
     examples: """
@@ -90,22 +90,23 @@ extension RBAC {
       return .fails(
         "lets \(single.described) write to \(scope)", at: single.location,
         fix: """
-          If this account runs the cluster, waive the finding. Otherwise, create a RoleBinding in \
-          each namespace that it works in, and then remove the account from this binding.
+          If this account administers the cluster, waive the finding. Otherwise, create a \
+          RoleBinding in each namespace that it works in, and then remove the account from this \
+          binding.
           """
-      ).mitigated(by: "it names individual accounts, which may belong to administrators")
+      ).mitigated(by: "it lists individual accounts, which may belong to administrators")
     }
     if binding.isClusterWide {
       return .fails(
         "lets the group \(people.name) write to all namespaces, including kube-system",
         at: people.location,
         fix: """
-          If these people run the cluster, waive the finding. Otherwise, create a RoleBinding in each \
-          namespace that they work in, and then delete this binding.
+          If these users administer the cluster, waive the finding. Otherwise, create a \
+          RoleBinding in each namespace that they work in, and then delete this binding.
           """
       ).mitigated(
         by: isOfStaff(people.name, binding)
-          ? "the name suggests that its members run the cluster" : nil)
+          ? "the name suggests a group of cluster administrators" : nil)
     }
     let rules = (cluster.access.role(of: binding)?.rules ?? []).filter { !$0.isNarrowed }
     let writes =

@@ -10,20 +10,21 @@ extension RBAC {
     problem: "Controller can change everything",
     severity: .medium,
     why: """
-      Argo CD and Flux can deploy every kind of object by default. Whoever can write to one of their \
-      repositories, or create their objects in any namespace, then controls the cluster.
+      Argo CD and Flux can deploy every kind of object by default. Anyone who can write to one of \
+      their repositories, or create their custom resources in any namespace, therefore controls \
+      the cluster.
       """,
     fix: """
-      Limit what each application may deploy, and where. With Argo CD, use AppProjects. With \
-      Flux, keep the binding, and let only administrators write to flux-system. Set \
-      serviceAccountName in each Kustomization and HelmRelease. If it deploys only to its own \
-      namespace, and that is not kube-system, name an account that has cluster-admin through a \
-      RoleBinding there. The others belong in flux-system, with the account kustomize-controller \
-      or helm-controller. Before you move one, apply suspend: true to the old object, or Flux \
-      deletes what it has installed. Copy the Secrets and ConfigMaps that it reads, and correct \
-      the namespaces in sourceRef and dependsOn. In a HelmRelease, set releaseName, \
-      targetNamespace and storageNamespace to the values that were in effect. When all name an \
-      account, including those in other repositories, start kustomize-controller and \
+      Limit what each application may deploy, and where. With Argo CD, use AppProjects. With Flux, \
+      keep the binding, and let only administrators write to flux-system. Set serviceAccountName \
+      in each Kustomization and HelmRelease. For those that deploy only to their own namespace \
+      (other than kube-system), use an account bound to cluster-admin by a RoleBinding there. The \
+      others belong in flux-system, with the account kustomize-controller or helm-controller. \
+      Before you move one, apply suspend: true to the old object, or Flux deletes what it has \
+      installed. Copy the Secrets and ConfigMaps that it reads, and correct the namespaces in \
+      sourceRef and dependsOn. In a HelmRelease, set releaseName, targetNamespace and \
+      storageNamespace to the values that were in effect. Once all Kustomizations and HelmReleases \
+      specify an account, including those in other repositories, start kustomize-controller and \
       helm-controller with --default-service-account=default.
       """,
     needs: [.roles],

@@ -10,8 +10,9 @@ extension RBAC {
     problem: "Permissions for a whole group of users or service accounts",
     severity: .high,
     why: """
-      Permissions of system:authenticated apply to every user and every pod, and those of \
-      system:serviceaccounts to every pod. They cannot be taken away from a single user or pod.
+      Permissions granted to system:authenticated apply to every user and pod; those granted to \
+      system:serviceaccounts apply to every pod. You cannot revoke them for an individual user or \
+      pod.
       """,
     fix: """
       Bind the role to the groups or service accounts that need it, then remove the system group \
@@ -179,11 +180,11 @@ extension RBAC {
       .mitigated(by: isOfOneNamespace && readsNodes ? "it only lets one namespace read nodes" : nil)
       .mitigated(
         by: isOfOneNamespace && !binding.isClusterWide && binding.object.namespace != "kube-system"
-          ? "it reaches only one namespace" : nil
+          ? "it applies to only one namespace" : nil
       )
       .mitigated(by: isOfController ? "that namespace seems to run only one controller" : nil)
       .mitigated(
-        by: viewsOneNamespace ? "it only lets them read one namespace, without Secrets" : nil)
+        by: viewsOneNamespace ? "it only allows reading one namespace, excluding Secrets" : nil)
   }
 
   /// The role with the rules that the controller manager gathers into it; nil if none is in the input.

@@ -10,10 +10,9 @@ extension RBAC {
     problem: "cluster-admin is bound too widely",
     severity: .high,
     why: """
-      cluster-admin can read every Secret and run any program on every node. An attacker needs \
-      only the laptop or token of one user with this role, or one compromised pod that has it, to \
-      take over the whole cluster. A binding cannot change its roleRef, so a different role needs \
-      a new binding.
+      cluster-admin can read every Secret and run any program on every node. One stolen laptop or \
+      token, or one compromised pod with this role, is enough to take over the whole cluster. A \
+      binding's roleRef is immutable, so changing the role requires a new binding.
       """,
     fix: """
       Keep cluster-admin for one small group of administrators, or a tool that deploys the whole \
@@ -140,11 +139,11 @@ extension RBAC {
       by: grant.administrators == nil && binding.object.name.hasSuffix("admins")
         && subjects.count <= 5
         && subjects.allSatisfy { isPerson($0) }
-        ? "it names a few administrators" : nil
+        ? "it lists only a few administrators" : nil
     )
     .mitigated(
       by: cluster.inputs.isHomeLab && subjects.count == 1 && isPerson(subject)
-        ? "it names one person, and the README describes a home lab" : nil
+        ? "it lists one person, and the README describes a home lab" : nil
     )
     .mitigated(
       by: subjects.allSatisfy { isUsedByFlux($0, cluster) } ? "Flux deploys with this account" : nil

@@ -16,10 +16,10 @@ extension RBAC {
     fix: """
       In pods, use the token and ca.crt that Kubernetes mounts for their service account, or project \
       both into a volume. Use kubectl create token for people and pipelines. Delete the Secret only \
-      when no ServiceMonitor, ScrapeConfig or other client uses it or a copy of it. Its label \
-      kubernetes.io/legacy-token-last-used shows the last use at the API server. If a client can \
-      only store a fixed token, rotate it regularly, and waive the finding (see kready explain \
-      rbac/no-long-lived-tokens).
+      when no ServiceMonitor, ScrapeConfig or other client uses the token or a copy. The \
+      kubernetes.io/legacy-token-last-used label shows when the API server last saw the token. If \
+      a client can only store a fixed token, rotate it regularly, and waive the finding (see \
+      kready explain rbac/no-long-lived-tokens).
       """,
     aliases: [
       "deny-secret-service-account-token-type", "check-serviceaccount-secrets",
@@ -57,7 +57,7 @@ extension RBAC {
         "workflows.argoproj.io/rbac-rule"] != nil
     if isForArgo { return .notApplicable }
     return .fails(
-      "contains a token for service account \(account) that never expires",
+      "contains a non-expiring token for service account \(account)",
       at: secret.node["type"]?.location)
   }
 }

@@ -124,10 +124,10 @@ extension RBAC {
       cluster.referenced("ServiceAccount", workload.name, from: workload.object) != nil
     {
       return .fails(
-        "runs as service account \(name), although one with its own name exists",
+        "runs as service account \(name), although an account named after the workload exists",
         fix: """
-          If the application calls the Kubernetes API, set serviceAccountName to the account with \
-          its name. Otherwise, set automountServiceAccountToken: false in the pod spec.
+          If the application calls the Kubernetes API, set serviceAccountName to the account named \
+          after the workload. Otherwise, set automountServiceAccountToken: false in the pod spec.
           """)
     }
     return .fails("mounts the token of service account \(name), which has no role bindings")

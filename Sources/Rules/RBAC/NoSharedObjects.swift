@@ -8,8 +8,9 @@ extension RBAC {
     problem: "All users or service accounts can change an object",
     severity: .low,
     why: """
-      Every user and every pod can change the ConfigMap, or send requests to the Service without \
-      regard to NetworkPolicies. One compromised pod is enough to mislead all others that use it.
+      Every user and every pod can change the ConfigMap, or send requests to the Service \
+      regardless of NetworkPolicies. One compromised pod is enough to mislead every other client \
+      of that object.
       """,
     fix: """
       Bind the role to the groups or service accounts that need it. If the software needs the binding \
@@ -57,9 +58,9 @@ extension RBAC {
         isOfOneObject($0, binding) && !isHarmless($0, within: binding)
       })
     else { return .passes }
-    let words = rule.resources.first == "configmaps" ? "changes to" : "requests to"
+    let words = rule.resources.first == "configmaps" ? "change" : "send requests to"
     let group = broad.name == "system:authenticated" ? "every user and pod" : "every pod"
     return .fails(
-      "allows \(words) \(rule.resourceNames.first ?? "") by \(group)", at: broad.location)
+      "lets \(group) \(words) \(rule.resourceNames.first ?? "")", at: broad.location)
   }
 }

@@ -8,13 +8,13 @@ extension RBAC {
     problem: "Static tokens or passwords are accepted",
     severity: .high,
     why: """
-      Token and password files contain credentials in plain text that never expire. Each change \
+      Token and password files contain plain-text credentials that never expire. Each change \
       requires a restart of every API server, so old credentials are rarely removed.
       """,
     fix: Fix(
       """
       Move users to an identity provider (--authentication-config from 1.30 on, or the --oidc \
-      flags) and programs to service accounts. Then remove --token-auth-file and \
+      flags) and applications to service accounts. Then remove --token-auth-file and \
       --basic-auth-file.
       """,
       .remove("token-auth-file"),

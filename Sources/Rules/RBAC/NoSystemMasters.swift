@@ -7,7 +7,7 @@ import YAML
 extension RBAC {
   static let noSystemMasters = Rule(
     "rbac/no-system-masters",
-    title: "Nobody uses the group system:masters",
+    title: "The system:masters group is not used",
     problem: "system:masters is in use",
     severity: .medium,
     why: """
@@ -16,7 +16,7 @@ extension RBAC {
       """,
     fix: """
       Issue administrator certificates with a group that has its own ClusterRoleBinding, such as \
-      kubeadm:cluster-admins. Keep super-admin.conf in a safe place outside the hosts, for \
+      kubeadm:cluster-admins. Keep super-admin.conf in a safe place off the cluster's hosts, for \
       emergencies only.
       """,
     aliases: ["CIS 5.1.7", "KSV-0123", "C-0246"],
@@ -95,9 +95,10 @@ private struct MastersGrant: Subject {
       }?.location
     message = "maps IAM users or roles to system:masters, whose members bypass authorization"
     fix = """
-      First bind a group of your own to the role that they need, and add that group. Or create EKS \
-      access entries with an access policy. An entry overrides aws-auth at once, so change your \
-      own access last. Check that they still have access, and then remove system:masters.
+      First bind your own group to the role that these users need, and add that group to the \
+      mapping. Or create EKS access entries with an access policy. An entry overrides aws-auth \
+      immediately, so change your own access last. Check that the users still have access, then \
+      remove system:masters.
       """
   }
 

@@ -5,21 +5,21 @@ import YAML
 extension RBAC {
   static let noTakeoverAccounts = Rule(
     "rbac/no-takeover-accounts",
-    title: "Service accounts of pods cannot take over the cluster",
+    title: "Pod service accounts cannot take over the cluster",
     problem: "Pod can take over the cluster",
     severity: .medium,
     why: """
-      An attacker in one container can use the pod's service account token to control the whole \
-      cluster. Together, the account's role bindings allow it to act as any user or to run \
-      commands in any pod.
+      An attacker who compromises one container can use the pod's service account token to control \
+      the whole cluster. Together, the account's role bindings allow it to act as any user or to \
+      run commands in any pod.
       """,
     fix: """
       If the pod does not use the Kubernetes API, set automountServiceAccountToken: false. If it \
       is an operator that serves all namespaces, keep the permission, let only administrators \
       create pods in its namespace, and waive the finding (see kready explain \
       rbac/no-takeover-accounts). Otherwise, remove the permission from the role, and grant it \
-      with a Role and a RoleBinding in each namespace that needs it. Keep them out of a \
-      kustomization that sets namespace, which would overwrite their namespaces.
+      with a Role and a RoleBinding in each namespace that needs it. Do not put these in a \
+      kustomization that sets namespace, because it would overwrite their namespaces.
       """,
     aliases: ["C-0267", "C-0272", "RBAC010"],
     needs: [.manifests, .roles],
@@ -181,18 +181,18 @@ extension RBAC {
   /// The API server restores its own roles, and a RoleBinding would stop what watches all namespaces.
   private static let fixOfBuiltInRole: Fix = """
     If the pod does not use the Kubernetes API, set automountServiceAccountToken: false. Otherwise, \
-    give it its own service account and a ClusterRole with only what it uses. Remove the old \
-    binding when no other pod needs it. If the application needs every permission, waive the \
-    finding.
+    give it its own service account and a ClusterRole with only the permissions it uses. Remove \
+    the old binding when no other pod needs it. If the application needs every permission, waive \
+    the finding.
     """
 
   /// Prometheus often scrapes `/api/v1/nodes/NAME/proxy/metrics`, which needs the permission.
   static let fixOfNodeProxy: Fix = """
     If the application reads metrics through the API server (/api/v1/nodes/NAME/proxy/metrics), \
-    let it read them from the kubelets (port 10250) with the nodes/metrics permission (nodes/stats \
-    for /stats/summary). Check that this works: by default, kubelets have self-signed \
-    certificates. If the application also lists the pods of a kubelet, add nodes/pods, which needs \
-    Kubernetes 1.33. Then remove nodes/proxy from the role.
+    have it read them from the kubelets (port 10250) with the nodes/metrics permission \
+    (nodes/stats for /stats/summary). Check that this works: by default, kubelets have self-signed \
+    certificates. If the application also lists a kubelet's pods, add nodes/pods (requires \
+    Kubernetes 1.33). Then remove nodes/proxy from the role.
     """
 
   private static let controlPlane: Set<String> = [

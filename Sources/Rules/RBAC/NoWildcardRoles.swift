@@ -17,8 +17,8 @@ extension RBAC {
     fix: """
       If this is your administrators' role, keep it and waive the finding (see kready explain \
       rbac/no-wildcard-roles). Otherwise, replace the wildcards with the API groups, resources and \
-      verbs that are used, with one rule for each API group. Take them from the application's \
-      documentation or the audit log, because any request that you leave out is denied.
+      verbs that are actually used, with one rule per API group. Look them up in the application's \
+      documentation or the audit log, because anything you leave out will be denied.
       """,
     aliases: [
       "CIS 5.1.3", "wildcard-in-rules", "C-0187", "KSV-0044", "KSV-0045", "KSV-0046",
@@ -170,7 +170,7 @@ extension RBAC {
     ).mitigated(by: installs ? "it installs objects of any kind" : nil)
       .mitigated(
         by: bindings.isEmpty && role.object.name.hasSuffix("-admins")
-          ? "it is named for administrators, and nothing in the input is bound to it" : nil
+          ? "its name suggests an admin role, and nothing in the input is bound to it" : nil
       )
       .mitigated(by: bindings.isEmpty && isSpare(role, cluster) ? "nothing is bound to it" : nil)
       .mitigated(
@@ -198,7 +198,7 @@ extension RBAC {
   }
 
   private static let fixForInstallers: Fix =
-    "The controller needs this role. Keep it, and limit who may tell the controller what to install."
+    "The controller needs this role. Keep it, and restrict who can decide what the controller installs."
 
   /// The API groups of which the role grants the verbs on everything, those first that lead to more
   /// permissions.

@@ -8,14 +8,14 @@ extension RBAC {
     problem: "Default service account has permissions",
     severity: .medium,
     why: """
-      Every pod in the namespace that does not specify a service account uses default and gets \
-      these permissions. This includes pods that are created later.
+      Every pod in the namespace that does not specify a service account runs as default and \
+      inherits these permissions, including pods created later.
       """,
     fix: """
-      Create a ServiceAccount for the workload, with the imagePullSecrets and cloud identity of \
-      default. Bind the role to it, and set it in serviceAccountName. If clients outside the \
-      cluster use the default account's token, issue one for the new account. Then remove default \
-      from the binding.
+      Create a ServiceAccount for the workload, with the same imagePullSecrets and cloud identity \
+      as default. Bind the role to the new account, and set serviceAccountName. If clients outside \
+      the cluster use the default account's token, issue one for the new account. Then remove \
+      default from the binding.
       """,
     aliases: [
       "CIS 5.1.5", "CKV_K8S_42", "POP-308", "C-0189", "C-0225",

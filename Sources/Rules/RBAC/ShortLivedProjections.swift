@@ -13,7 +13,7 @@ extension RBAC {
       pods do not need tokens with a long lifetime.
       """,
     fix: """
-      Set expirationSeconds to 3600, and make sure that the application reads the token file again \
+      Set expirationSeconds to 3600, and make sure that the application rereads the token file \
       before each use.
       """,
     aliases: ["SEC040"],

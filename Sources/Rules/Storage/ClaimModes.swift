@@ -9,12 +9,12 @@ extension Storage {
     problem: "PersistentVolumeClaim without an access mode",
     severity: .high,
     why: """
-      The API server rejects a new claim without an access mode. If the claim already exists, the \
-      manifest cannot recreate it if it is lost.
+      The API server rejects a new claim without an access mode. Even if the claim exists today, \
+      this manifest could not recreate it.
       """,
     fix: """
-      Set spec.accessModes, such as [ReadWriteOnce]. If the claim exists in the cluster, copy its \
-      modes from there, because they cannot be changed.
+      Set spec.accessModes, for example to [ReadWriteOnce]. If the claim already exists in the \
+      cluster, copy its modes, because they cannot be changed.
       """,
     aliases: ["VolumeClaimAccessModeReadWriteOnce"],
     examples: """

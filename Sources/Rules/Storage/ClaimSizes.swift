@@ -10,8 +10,8 @@ extension Storage {
     problem: "PersistentVolumeClaim without a size",
     severity: .high,
     why: """
-      The API server rejects a claim without a size. For the volumeClaimTemplates of a StatefulSet, \
-      the error appears only when the first pod is created.
+      The API server rejects a claim without a size. For a StatefulSet's volumeClaimTemplates, the \
+      error appears only when the first pod is created.
       """,
     fix: "Set spec.resources.requests.storage.",
     aliases: ["VolumeClaimRequestsStorage"],

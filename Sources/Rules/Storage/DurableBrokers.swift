@@ -7,12 +7,12 @@ extension Storage {
   static let durableBrokers = Rule(
     "storage/durable-brokers",
     title: "Strimzi Kafka keeps its data on persistent volumes",
-    problem: "Kafka loses its data with its pods",
+    problem: "Kafka loses data when its pods are replaced",
     severity: .high,
     why: """
-      Ephemeral storage is an emptyDir, which Strimzi offers only for development. Messages \
-      without a replica on another broker are lost with each pod, and all are lost when the pods \
-      are replaced at the same time.
+      Ephemeral storage is an emptyDir, which Strimzi offers only for development. Replacing a pod \
+      loses any messages that are not replicated to another broker. Replacing all pods at once \
+      loses every message.
       """,
     fix: """
       The storage type cannot be changed. Add a KafkaNodePool with persistent-claim, move all \
@@ -62,24 +62,24 @@ extension Storage {
       || spec["roles"].items.contains { $0.text == "controller" }
     if isOfQuorum {
       return .fails(
-        "has ephemeral storage for its metadata", at: type.location, fix: fixForMetadata)
+        "uses ephemeral storage for its metadata", at: type.location, fix: fixForMetadata)
     }
     return .fails(
-      "has ephemeral storage", at: type.location,
+      "uses ephemeral storage", at: type.location,
       fix: object.kind == "Kafka" ? fixWithoutPools : nil)
   }
 
   private static let fixForMetadata: Fix = """
     The storage type of controllers and ZooKeeper cannot be changed. Create a new Kafka with \
-    persistent-claim for all its parts, and move the data and the clients with MirrorMaker 2.
+    persistent-claim for all components, and move the data and the clients with MirrorMaker 2.
     """
 
   /// strimzi.io, "Migrating existing Kafka clusters to use Kafka node pools"
   private static let fixWithoutPools: Fix = """
     The storage type cannot be changed. First create a KafkaNodePool named kafka with the current \
-    replicas and storage, and then enable node pools; with another name, Strimzi deletes the \
-    brokers. Add a second pool with persistent-claim, move all partitions to it, and remove the \
-    first.
+    replicas and storage, and then enable node pools. If you use any other name, Strimzi deletes \
+    the brokers. Add a second pool with persistent-claim, move all partitions to it, and remove \
+    the first.
     """
 
   private static func brokers(_ cluster: Cluster) -> [Object] {

@@ -10,12 +10,12 @@ extension Storage {
     problem: "Volumes cannot be expanded",
     severity: .low,
     why: """
-      When a volume that cannot be expanded is full, its data must be copied to a new claim during \
+      If a volume fills up and cannot be expanded, you have to copy its data to a new claim during \
       an outage.
       """,
     fix: Fix(
       """
-      Set allowVolumeExpansion: true on the StorageClass, which also applies to its existing claims.
+      Set allowVolumeExpansion: true on the StorageClass. This also applies to existing claims.
       """,
       .write("allowVolumeExpansion", as: "true")),
     aliases: ["SC004"],

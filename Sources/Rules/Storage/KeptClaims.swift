@@ -9,14 +9,13 @@ extension Storage {
     problem: "StatefulSet deletes its volumes",
     severity: .medium,
     why: """
-      With whenDeleted: Delete, the claims of a StatefulSet and usually their disks are deleted \
-      together with it. A single kubectl delete or the reinstallation of a Helm release is enough. \
-      whenScaled: Delete does the same for every pod that a scale-down removes.
+      With whenDeleted: Delete, deleting a StatefulSet also deletes its claims and usually their \
+      disks. A single kubectl delete or Helm reinstall is enough. whenScaled: Delete does the same \
+      for every pod that a scale-down removes.
       """,
     fix: Fix(
       """
-      Set both fields of persistentVolumeClaimRetentionPolicy to Retain, which is also their \
-      default.
+      Set both fields of persistentVolumeClaimRetentionPolicy to Retain (the default).
       """,
       .write(
         "spec.persistentVolumeClaimRetentionPolicy", as: "{whenDeleted: Retain, whenScaled: Retain}"

@@ -10,9 +10,9 @@ extension Storage {
     problem: "Database does not write to its volume",
     severity: .high,
     why: """
-      The database works, but its data is lost when the container is replaced. A mount of the parent \
-      directory does not help: the official images declare their data directory as a volume, and the \
-      container runtime mounts a temporary one over it.
+      The database works, but its data is lost when the container is replaced. Mounting the parent \
+      directory does not help: the official images declare their data directory as a volume, so \
+      the container runtime mounts a temporary volume there.
       """,
     fix: """
       Dump the database first, because this change restarts it without its data. Then mount the \
@@ -259,6 +259,7 @@ extension Storage {
 
   private static let fixWithDataVariable: Fix = """
     Dump the database first, because this change restarts it without its data. Then mount the volume at \
-    the directory in the message, keep or set PGDATA to a subdirectory of it, and restore the dump.
+    the directory in the message, make sure that PGDATA points to a subdirectory of it, and \
+    restore the dump.
     """
 }

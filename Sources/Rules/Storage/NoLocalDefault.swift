@@ -9,16 +9,16 @@ extension Storage {
     problem: "Default StorageClass uses local disks",
     severity: .medium,
     why: """
-      Claims without a class get the default one, so their data is lost when the volume's node \
-      fails. Their pods can run only on this node.
+      Claims without a StorageClass use the default one, so their data is lost when the volume's \
+      node fails. Their pods can run only on that node.
       """,
     fix: """
-      Make a StorageClass with replicated or network storage the default, and set the annotation \
-      storageclass.kubernetes.io/is-default-class of the local class to "false". Existing volumes \
-      stay on their nodes. Use the local class by name for applications that replicate their data. \
-      k3s makes local-path a default again at each start. To prevent this, start its servers with \
-      --disable local-storage, which removes that class and its provisioner. Then install them \
-      yourself.
+      Make a StorageClass with replicated or network storage the default, and set the \
+      storageclass.kubernetes.io/is-default-class annotation to "false" on the local class. \
+      Existing volumes stay on their nodes. Use the local class by name for applications that \
+      replicate their data. k3s makes local-path the default again on every start. To prevent \
+      this, start its servers with --disable local-storage, which removes that class and its \
+      provisioner. Then install both yourself.
       """,
     aliases: ["storage-provisioner"],
     examples: """

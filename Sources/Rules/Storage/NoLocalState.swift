@@ -7,11 +7,11 @@ extension Storage {
   static let noLocalState = Rule(
     "storage/no-local-state",
     title: "Databases store their data on persistent volumes",
-    problem: "Database stores its data in its pod or on its node",
+    problem: "Database uses ephemeral or node-local storage",
     severity: .high,
     why: """
-      A database that stores its data in its pod or on its node starts without it when the pod \
-      moves to another node, for example during a drain.
+      A database that stores its data in its pod or on its node starts up empty when the pod moves \
+      to another node, for example during a drain.
       """,
     fix: """
       Stop all writes and back up the data. Then mount a PersistentVolumeClaim where the image \
@@ -171,7 +171,7 @@ extension Storage {
         leading: second
       ).mitigated(
         by: isScratch(workload, in: cluster)
-          ? "each replica has its own, which seems to be for temporary data" : nil)
+          ? "each replica has its own database, apparently for temporary data" : nil)
     }
     if let container = running.first(where: \.servesDatabase) {
       return .fails(
@@ -207,12 +207,12 @@ extension Storage {
 
   /// docker-library/postgres, `Dockerfile-debian.template`
   private static let fixForPostgres: Fix = """
-    Stop the clients that write, back up the data, give the database a volume from the \
-    volumeClaimTemplates of a StatefulSet, with a StorageClass that provisions volumes and is not \
-    node-local, and restore the data. An existing StatefulSet must be deleted and recreated for \
-    this change. Mount the volume at /var/lib/postgresql from PostgreSQL 18 on. Before 18, mount \
-    it at /var/lib/postgresql/data and set PGDATA to a subdirectory. Set fsGroup if the pod does \
-    not start as root.
+    Stop all writes and back up the data. Run the database as a StatefulSet with \
+    volumeClaimTemplates, using a StorageClass that provisions volumes and is not node-local. Then \
+    restore the data. An existing StatefulSet must be deleted and recreated for this change. For \
+    PostgreSQL 18 and later, mount the volume at /var/lib/postgresql. Before 18, mount it at \
+    /var/lib/postgresql/data and set PGDATA to a subdirectory. Set fsGroup if the pod does not \
+    start as root.
     """
 
   private static let fixForRabbitMQ: Fix = """

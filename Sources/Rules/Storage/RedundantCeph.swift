@@ -7,11 +7,12 @@ extension Storage {
   static let redundantCeph = Rule(
     "storage/redundant-ceph",
     title: "Ceph has three monitors, and its pools have more than one copy",
-    problem: "Ceph cannot lose a node",
+    problem: "Ceph cannot tolerate a node failure",
     severity: .high,
     why: """
-      Ceph serves requests only while a majority of its monitors is up, so with one or two, the \
-      loss of one stops every volume. A pool with one copy loses data if any of its disks fails.
+      Ceph serves requests only while a majority of its monitors is up. With only one or two \
+      monitors, losing one makes every volume unavailable. A pool with one copy loses data if any \
+      of its disks fails.
       """,
     fix: """
       Set mon.count to 3. Each monitor needs a node of its own.
@@ -80,10 +81,10 @@ extension Storage {
         "may keep all copies or chunks of its data on one host (failureDomain: osd)",
         at: domain.location,
         fix: """
-          With at least as many hosts as copies, set failureDomain: host and enableCrushUpdates: \
-          true, without which Rook keeps the old rule; Ceph then moves data. Check with ceph osd \
-          pool get POOL crush_rule. An erasure-coded pool needs a host for each chunk, and has to \
-          be replaced.
+          If you have at least as many hosts as copies, set failureDomain: host. Also set \
+          enableCrushUpdates: true, or Rook keeps the old rule. Ceph then moves the data. Check \
+          with ceph osd pool get POOL crush_rule. An erasure-coded pool needs a host for each \
+          chunk, and has to be replaced.
           """
       ).mitigated(by: "it survives the loss of a disk")
     }

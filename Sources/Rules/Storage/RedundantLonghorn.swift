@@ -6,18 +6,19 @@ import YAML
 extension Storage {
   static let redundantLonghorn = Rule(
     "storage/redundant-longhorn",
-    title: "Longhorn keeps more than one copy of volumes by default",
-    problem: "Longhorn volumes have only one copy",
+    title: "Longhorn keeps more than one replica of each volume by default",
+    problem: "Longhorn volumes have only one replica",
     severity: .medium,
     why: """
-      Every claim without a class gets a volume on a single disk. It is unavailable while that node is \
-      down, and is lost with the disk. Databases that replicate their data can use a class of their own.
+      Every claim without a class gets a volume on a single disk. The volume is unavailable while \
+      the disk's node is down, and is lost if the disk fails. Databases that replicate their own \
+      data can use a separate class.
       """,
     fix: """
-      Check that other nodes have room for the copies. Set numberOfReplicas to "2" or "3", and \
-      delete and recreate the StorageClass, whose parameters cannot be changed; its volumes are \
-      not affected. For the longhorn class, change the longhorn-storageclass ConfigMap instead. \
-      Then raise the replica count of each existing volume in Longhorn.
+      Check that other nodes have room for the replicas. Set numberOfReplicas to "2" or "3", then \
+      delete and recreate the StorageClass, because its parameters are immutable. Existing volumes \
+      are not affected. For the longhorn class, change the longhorn-storageclass ConfigMap \
+      instead. Then raise the replica count of each existing volume in Longhorn.
       """,
     traits: [.availability],
     examples: """
@@ -56,14 +57,15 @@ extension Storage {
       return item.isCertain ? .passes : .notAssessed(missing: .other("the rendered chart"))
     }
     return .fails(
-      "keeps only one copy of volumes in the default class", at: item.copies.location,
+      "keeps only one replica of each volume in the default class", at: item.copies.location,
       fix: item.object.kind == "StorageClass" ? nil : fixForLonghornChart
     ).mitigated(by: cluster.limitOfOneNode)
   }
 
   private static let fixForLonghornChart: Fix = """
-    Check that other nodes have room for the copies, and set persistence.defaultClassReplicaCount to 2 or \
-    3. This applies to new volumes: raise the replica count of each existing volume in Longhorn.
+    Check that other nodes have room for the replicas, and set \
+    persistence.defaultClassReplicaCount to 2 or 3. This affects only new volumes, so also raise \
+    the replica count of each existing volume in Longhorn.
     """
 
   /// longhorn.io, "Storage Class Parameters"; `templates/storageclass.yaml` of the chart.

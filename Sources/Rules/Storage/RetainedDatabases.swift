@@ -7,17 +7,18 @@ extension Storage {
   static let retainedDatabases = Rule(
     "storage/retained-databases",
     title: "Database volumes are kept when their claim is deleted",
-    problem: "A database's data is deleted with its claim",
+    problem: "Database volume is deleted with its claim",
     severity: .low,
     why: """
       With the reclaim policy Delete, a database's disk is deleted with its claim, for example \
-      when its namespace is deleted or a GitOps tool prunes the claim. Only a backup is left then.
+      when its namespace is deleted or a GitOps tool prunes the claim. You can then recover only \
+      from a backup.
       """,
     fix: """
-      Set persistentVolumeReclaimPolicy: Retain on each existing PersistentVolume of the database \
-      with kubectl patch pv; this needs no restart. Do not recreate the claim, which deletes the \
-      data. The class of a claim and the volumeClaimTemplates of a StatefulSet cannot be changed, \
-      so use a StorageClass with reclaimPolicy: Retain only for new databases.
+      Set persistentVolumeReclaimPolicy: Retain on each of the database's PersistentVolumes with \
+      kubectl patch pv; this needs no restart. Do not recreate the claim: that deletes the data. A \
+      claim's StorageClass and a StatefulSet's volumeClaimTemplates are immutable, so use a \
+      StorageClass with reclaimPolicy: Retain only for new databases.
       """,
     examples: """
       -- StatefulSet shop/↓db --

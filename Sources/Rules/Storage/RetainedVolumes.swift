@@ -13,8 +13,8 @@ extension Storage {
       or a Helm release is deleted.
       """,
     fix: """
-      For data that must not be lost, create a StorageClass with reclaimPolicy: Retain; the field \
-      of an existing class cannot be changed. On existing PersistentVolumes, set \
+      For data that must not be lost, create a StorageClass with reclaimPolicy: Retain; you cannot \
+      change this field on an existing class. On existing PersistentVolumes, set \
       persistentVolumeReclaimPolicy: Retain.
       """,
     aliases: ["persistent-volume-reclaim-policy"],

@@ -236,8 +236,8 @@ extension Storage {
       if surges(workload) {
         return .fails(
           doubt == nil
-            ? "can \(harm) in a rolling update, because the old pod still uses claim \(name)"
-            : "shares claim \(name) between two pods in a rolling update, which works only on one node",
+            ? "can \(harm) during a rolling update, because the old pod still uses claim \(name)"
+            : "shares claim \(name) between two pods during a rolling update, which works only on one node",
           at: reference.location, related: related, fix: fixOfStrategy(workload, cluster),
           leading: doubt == nil ? ["workloads/readiness-probe"] : []
         ).relying(on: [workload.spec["strategy"]])

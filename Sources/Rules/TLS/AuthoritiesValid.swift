@@ -14,8 +14,8 @@ extension TLS {
       takes time to plan.
       """,
     fix: """
-      Plan a rotation of the CA. If the installer has a guide for it, follow all its steps, and do \
-      not replace the files yourself: k3s or rke2 certificate rotate-ca, talosctl rotate-ca (only \
+      Plan a CA rotation. If your installer has a procedure for this, follow every step instead of \
+      replacing the files yourself: k3s or rke2 certificate rotate-ca, talosctl rotate-ca (only \
       the API CAs), or the kops guide Rotating keypairs. Otherwise, see \
       https://kubernetes.io/docs/tasks/tls/manual-rotation-of-ca-certificates.
       """,

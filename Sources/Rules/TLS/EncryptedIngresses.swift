@@ -11,7 +11,7 @@ extension TLS {
     severity: .medium,
     why: """
       Over plain HTTP, anyone on the network path can read and change passwords, cookies and \
-      content. Browsers also warn the users.
+      content. Browsers also warn users.
       """,
     fix: fixForSecrets,
     aliases: [
@@ -155,12 +155,12 @@ extension TLS {
       if joined.mayInheritTLS {
         return .notAssessed(
           missing: .other(
-            "a manual review of the certificate of the ingress controller or its load balancer"))
+            "a manual review of the ingress controller or load balancer certificate"))
       }
       if hasDefaultCertificate(ingress, in: cluster) {
         return .notAssessed(
           missing: .other(
-            "a manual review of the entry points of Traefik, which has a default certificate"))
+            "a manual review of Traefik's entry points (it has a default certificate)"))
       }
       let host = first["host"]?.text ?? ""
       let others = Set(plain.compactMap { $0["host"]?.text }).subtracting([host, ""]).count
@@ -171,7 +171,7 @@ extension TLS {
         fix: fix(for: ingress, in: cluster)
       ).relying(on: ingress.spec["tls"].items.map { $0["hosts"] })
         .mitigated(
-          by: joined.hasTunnel ? "TLS may end at Cloudflare, whose tunnel runs in the cluster" : nil
+          by: joined.hasTunnel ? "a Cloudflare tunnel in the cluster may handle TLS" : nil
         )
     }
     if isUnsure { return .notAssessed(missing: .wholeCluster) }
@@ -191,9 +191,10 @@ extension TLS {
 
   private static let fixForSecrets: Fix = """
     First create a Secret with the certificate, for example with a cert-manager Certificate. \
-    Then add the host and the Secret to spec.tls. Change the clients to https://: ingress-nginx \
-    then redirects HTTP, but Traefik does not. If a load balancer or CDN terminates TLS, switch \
-    it to HTTPS in the same change; otherwise the ingress controller can cause a redirect loop.
+    Then add the host and the Secret to spec.tls. Switch clients to https:// URLs; ingress-nginx \
+    redirects HTTP automatically, but Traefik does not. If a load balancer or CDN terminates TLS, \
+    switch it to HTTPS in the same change; otherwise the ingress controller can cause a redirect \
+    loop.
     """
 
   /// kubernetes-sigs.github.io/aws-load-balancer-controller, "Ingress annotations".
@@ -202,7 +203,7 @@ extension TLS {
     Manager, and set the annotation alb.ingress.kubernetes.io/certificate-arn. Set \
     alb.ingress.kubernetes.io/listen-ports to [{"HTTP": 80}, {"HTTPS": 443}], and test HTTPS. Only \
     then set alb.ingress.kubernetes.io/ssl-redirect to "443": it applies to all Ingresses in the \
-    group, and loops behind a CDN that still connects over HTTP.
+    group and causes a redirect loop behind a CDN that still connects over HTTP.
     """
 
   /// kubernetes.github.io/ingress-nginx, "TLS/HTTPS": hosts under tls without a Secret get it.
@@ -213,9 +214,9 @@ extension TLS {
   }
 
   private static let fixForDefaultCertificate: Fix = """
-    Add the host to spec.tls. If the default certificate of ingress-nginx covers it, no secretName is \
-    needed; otherwise, first create a Secret with a certificate. If a load balancer or CDN terminates \
-    TLS, switch it to HTTPS in the same change, or there can be a redirect loop.
+    Add the host to spec.tls. If ingress-nginx's default certificate covers the host, no \
+    secretName is needed; otherwise, first create a Secret with a certificate. If a load balancer \
+    or CDN terminates TLS, switch it to HTTPS in the same change to avoid a redirect loop.
     """
 
   private static func hasDefaultCertificate(_ ingress: Object, in cluster: Cluster) -> Bool {

@@ -12,8 +12,8 @@ extension TLS {
     problem: "Vault listens without TLS",
     severity: .medium,
     why: """
-      Tokens, unseal keys and every secret that a client reads then cross the pod network in plain \
-      text, even if an Ingress in front of Vault has a certificate.
+      Without TLS, tokens, unseal keys and every secret that a client reads cross the pod network \
+      in plain text, even if an Ingress in front of Vault has a certificate.
       """,
     fix: """
       If a service mesh or the network plugin encrypts this traffic, waive the finding (see kready \

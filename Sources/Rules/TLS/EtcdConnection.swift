@@ -8,13 +8,13 @@ extension TLS {
     problem: "Insecure connection from the API server to etcd",
     severity: .critical,
     why: """
-      etcd contains all Secrets in the cluster and does not check Kubernetes permissions. Over a \
-      plain connection, anyone on the network path can read and change the data. Without client \
-      certificates, etcd cannot tell the API server from other clients.
+      etcd contains all Secrets in the cluster and does not check Kubernetes permissions. Over an \
+      unencrypted connection, anyone on the network path can read and change the data. Without \
+      client certificates, etcd cannot tell the API server from other clients.
       """,
     fix: Fix(
       """
-      Set --etcd-servers to the https:// URLs of etcd, and set --etcd-cafile, --etcd-certfile and \
+      Set --etcd-servers to etcd's https:// URLs, and set --etcd-cafile, --etcd-certfile and \
       --etcd-keyfile. etcd has to serve TLS before you do this.
       """,
       .set("etcd-servers"),

@@ -88,9 +88,9 @@ extension TLS {
       "uses a certificate that does not contain \(names)", at: first.location,
       related: [Related("certificate", at: use.certificate)],
       fix: isOfEntry
-        ? "List the hosts of the rules in the tls entry; the certificate already contains them."
+        ? "Copy the hosts from the rules into the tls entry; the certificate already contains them."
         : fix
-    ).mitigated(by: isOfEntry ? "the certificate has the hosts that the Ingress serves" : nil)
+    ).mitigated(by: isOfEntry ? "the certificate covers the hosts that the Ingress serves" : nil)
   }
 }
 

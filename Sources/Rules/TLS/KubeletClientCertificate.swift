@@ -13,9 +13,9 @@ extension TLS {
       """,
     fix: Fix(
       """
-      Set --kubelet-client-certificate and --kubelet-client-key to a certificate from the \
-      kubelets' client CA, and its key. First bind the certificate's user to the ClusterRole \
-      system:kubelet-api-admin.
+      Use a certificate issued by the kubelets' client CA. First bind its user to the ClusterRole \
+      system:kubelet-api-admin. Then set --kubelet-client-certificate and --kubelet-client-key to \
+      the certificate and its key.
       """,
       .set("kubelet-client-certificate"),
       .set("kubelet-client-key")),

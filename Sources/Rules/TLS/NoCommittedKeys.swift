@@ -77,7 +77,7 @@ extension TLS {
         .mitigated(
           by: user.administratorGroup == nil
             ? "it may have few permissions"
-            : isLocal ? "it does not name the cluster's address" : nil)
+            : isLocal ? "it does not contain the cluster's address" : nil)
     }
     return .passes
   }

@@ -7,16 +7,16 @@ import YAML
 extension TLS {
   static let noKeysInConfigurations = Rule(
     "tls/no-keys-in-configurations",
-    title: "Installer configuration files contain no keys in clear text",
+    title: "Installer configuration files contain no plain-text keys",
     problem: "Cluster keys in a configuration file",
     severity: .high,
     why: """
       A machine configuration contains CA keys and join tokens. Anyone with a copy of the file can \
-      issue certificates for an administrator or add a node to the cluster.
+      issue administrator certificates or add a node to the cluster.
       """,
     fix: """
       If others could read the file or its history, rotate the CAs, keys and tokens in it. On \
-      Talos, talosctl rotate-ca leaves out the etcd and aggregator CAs, and the service account \
+      Talos, talosctl rotate-ca does not rotate the etcd and aggregator CAs or the service account \
       key. Keep the old encryption key, because stored Secrets need it. Encrypt the new file with \
       SOPS, or keep it outside the repository.
       """,
@@ -82,7 +82,7 @@ extension TLS {
     guard let first = secrets.first else { return .passes }
     let names = secrets.prefix(3).compactMap(\.name).joined(separator: ", ")
     let more = secrets.count > 3 ? " and \(secrets.count - 3) more" : ""
-    let verdict = Verdict.fails("contains \(names)\(more) in clear text", at: first.location)
+    let verdict = Verdict.fails("contains \(names)\(more) in plain text", at: first.location)
     guard file.group == "kubeadm.k8s.io" else { return verdict }
     // The reader has taken the values out, so an example looks like a real token.
     let neverExpires = file.node["bootstrapTokens"].items.contains {
@@ -90,7 +90,7 @@ extension TLS {
     }
     return verdict.advising(
       "Remove the values from the file. If they are real and others could read them, run kubeadm token delete ID, and delete the kubeadm-certs Secret in kube-system."
-    ).mitigated(by: neverExpires ? nil : "kubeadm lets them expire by default")
+    ).mitigated(by: neverExpires ? nil : "they expire by default with kubeadm")
   }
 }
 

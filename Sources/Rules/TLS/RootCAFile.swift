@@ -8,9 +8,9 @@ extension TLS {
     problem: "Pods do not receive the API server's CA",
     severity: .medium,
     why: """
-      Without --root-ca-file, pods can get a wrong or empty CA (kube-root-ca.crt), so they cannot \
-      verify the API server. The controller manager then publishes the CA data of its own \
-      kubeconfig, if there is any.
+      Without --root-ca-file, pods may receive a wrong or empty CA (kube-root-ca.crt) and be \
+      unable to verify the API server. The controller manager falls back to the CA data in its own \
+      kubeconfig, if any.
       """,
     fix: Fix(
       """

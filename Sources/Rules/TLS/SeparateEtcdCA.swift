@@ -12,14 +12,14 @@ extension TLS {
     severity: .medium,
     why: """
       etcd gives every client with a certificate from its CA full access to all data. If etcd and \
-      the cluster share a CA, the certificate of any kubelet is enough.
+      the cluster share a CA, any kubelet certificate grants this access.
       """,
     fix: Fix(
       """
       Create a separate CA for etcd. Set --etcd-cafile, --trusted-ca-file and \
       --peer-trusted-ca-file to a new file with both CAs, and restart one host at a time. Only \
-      then replace the certificates of etcd and its clients (--etcd-certfile). Remove the old CA \
-      from the file last.
+      then replace the certificates of etcd and its clients (--etcd-certfile). Finally, remove the \
+      old CA from the file.
       """,
       .set("etcd-cafile")),
     aliases: ["CIS 2.7", "C-0159", "etcd_unique_ca"],
@@ -53,7 +53,7 @@ extension TLS {
     if case .fails = own { return own }
     guard let member = cluster.membersTrustingClients(of: server).first else { return own }
     return .fails(
-      "shares the CA of its clients with \(member.title), which gives all of them full access",
+      "shares its client CA with \(member.title), giving all API clients full etcd access",
       at: member["trusted-ca-file"].location,
       related: [Related("CA of API clients", at: server["client-ca-file"].location)])
   }

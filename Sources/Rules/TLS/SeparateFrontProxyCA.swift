@@ -10,15 +10,15 @@ extension TLS {
     severity: .high,
     why: """
       A client with a certificate from the front proxy CA can act as any user by setting request \
-      headers. If ordinary clients use the same CA, all of them can do this; \
-      --requestheader-allowed-names limits it to certificates with one of the listed names.
+      headers. If ordinary clients use the same CA, any of them can do this. Setting \
+      --requestheader-allowed-names restricts this to certificates with a listed name.
       """,
     fix: Fix(
       """
       Create a separate CA for the front proxy, and issue a client certificate from it, with a \
-      common name that --requestheader-allowed-names lists. Put it in new files, because other \
-      flags may name the existing ones. Then set --proxy-client-cert-file, --proxy-client-key-file \
-      and --requestheader-client-ca-file together.
+      common name listed in --requestheader-allowed-names. Use new files, because other flags may \
+      refer to the existing ones. Then set --proxy-client-cert-file, --proxy-client-key-file and \
+      --requestheader-client-ca-file together.
       """,
       .set("requestheader-client-ca-file"), .set("proxy-client-cert-file"),
       .set("proxy-client-key-file")),

@@ -13,8 +13,8 @@ extension TLS {
       """,
     fix: Fix(
       """
-      Set --tls-cert-file and --tls-private-key-file to a certificate from the cluster CA, and its \
-      key.
+      Set --tls-cert-file and --tls-private-key-file to a certificate and key pair signed by the \
+      cluster CA.
       """,
       .set("tls-cert-file"),
       .set("tls-private-key-file")),

@@ -15,8 +15,7 @@ extension TLS {
       """,
     fix: Fix(
       """
-      Set --cluster-signing-duration on kube-controller-manager to 8760h (one year) or less, but \
-      to at least 1h.
+      Set --cluster-signing-duration on kube-controller-manager to between 1h and 8760h (one year).
       """,
       .set("cluster-signing-duration", to: "8760h")),
     needs: [.controllerManager],

@@ -10,7 +10,7 @@ extension TLS {
     severity: .medium,
     why: """
       Without forward secrecy, an attacker who steals a server's key can decrypt recorded traffic; \
-      RC4 and 3DES are broken altogether. Insecure suites usually come from lists in old guides.
+      RC4 and 3DES are broken outright. Insecure suites are usually copied from old guides.
       """,
     fix: Fix(
       """
@@ -67,7 +67,7 @@ extension TLS {
       !component.options.isSet("openshift-config")
     else { return .notAssessed(missing: .configuration(of: component.program)) }
     return .fails(
-      "allows 3DES, which is among the default cipher suites before Kubernetes 1.32",
+      "allows 3DES, which is enabled by default before Kubernetes 1.32",
       fix: """
         Upgrade Kubernetes, or set --tls-cipher-suites (kubelet: tlsCipherSuites) to \
         TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256.

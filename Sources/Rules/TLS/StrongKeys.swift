@@ -56,8 +56,8 @@ extension DistinctCertificate {
 
   private static let fixOfAuthority: Fix = """
     Create a new CA, and make all hosts and clients trust both the old and the new one. Then \
-    reissue all certificates with the new CA, and remove the old one last. With kops: kops create \
-    keypair, promote and distrust, each followed by kops update cluster --yes and kops \
+    reissue all certificates with the new CA, and remove the old one last. With kops, run kops \
+    create keypair, promote and distrust, each followed by kops update cluster --yes and kops \
     rolling-update cluster --yes.
     """
 }

@@ -9,8 +9,8 @@ extension TLS {
     severity: .high,
     why: """
       Kubelets renew their client certificates through the controller manager. If it signs them \
-      with a CA that the API server does not accept for clients, each node drops out at its next \
-      renewal.
+      with a CA that the API server does not accept for clients, each node loses access at its \
+      next renewal.
       """,
     fix: """
       Set --cluster-signing-cert-file and --cluster-signing-key-file to the cluster CA, which is \
@@ -60,7 +60,7 @@ extension TLS {
     }
     let flag = hasOwn ? "--cluster-signing-kubelet-client" : "--cluster-signing"
     return Verdict.fails(
-      "has no CA to sign with, so kubelets that rotate their certificates get no new ones",
+      "has no CA to sign with, so kubelets cannot rotate their certificates",
       fix: Fix(
         """
         If the CA key is kept elsewhere on purpose, check that something else signs the kubelets' \

@@ -11,8 +11,8 @@ extension TLS {
     severity: .medium,
     why: """
       An attacker who takes over the address of an unverified API server can read its requests and \
-      forge its responses. Autoscalers act on such responses, and the requests contain the names \
-      and groups of users.
+      forge its responses. Autoscalers act on such responses, and the requests contain user and \
+      group names.
       """,
     fix: """
       Give the server a certificate for SERVICE.NAMESPACE.svc from a known CA (metrics-server: \

@@ -13,8 +13,8 @@ extension TLS {
       """,
     fix: """
       Remove insecure-skip-tls-verify, and set certificate-authority-data to the base64-encoded \
-      cluster CA certificate. If the API server certificate lacks the address in server, also set \
-      tls-server-name to a name that it contains.
+      cluster CA certificate. If the API server certificate does not cover the address in the \
+      server field, also set tls-server-name to a name in the certificate.
       """,
     needs: [.kubeconfigs],
     examples: """

@@ -8,16 +8,16 @@ extension TLS {
     problem: "Kubelet certificates are not verified",
     severity: .medium,
     why: """
-      An attacker who takes over the address of an unverified kubelet can read and change kubectl \
-      logs, exec and port-forward traffic.
+      An attacker who hijacks an unverified kubelet's address can read and modify kubectl logs, \
+      exec and port-forward traffic.
       """,
     fix: Fix(
       """
-      Run an approver such as kubelet-csr-approver (by default, it needs node names in DNS). Set \
-      serverTLSBootstrap: true in the kubelet configuration on one node, restart the kubelet, and \
-      check that kubectl logs works there. Then set it on the others, and for new nodes (kubeadm: \
-      the kubelet-config ConfigMap). Only then set --kubelet-certificate-authority to the CA that \
-      signs these certificates, usually ca.crt; otherwise kubectl logs and exec fail.
+      Run an approver such as kubelet-csr-approver (by default, node names must resolve in DNS). \
+      Set serverTLSBootstrap: true in the kubelet configuration on one node, restart the kubelet, \
+      and check that kubectl logs works there. Repeat this on the other nodes, and set it for new \
+      ones (kubeadm: the kubelet-config ConfigMap). Only then set --kubelet-certificate-authority \
+      to the CA that signs these certificates, usually ca.crt; otherwise kubectl logs and exec fail.
       """,
       .set("kubelet-certificate-authority")),
     aliases: [

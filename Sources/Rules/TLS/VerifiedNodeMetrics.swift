@@ -11,13 +11,13 @@ extension TLS {
     problem: "metrics-server does not verify kubelets",
     severity: .low,
     why: """
-      With --kubelet-insecure-tls, metrics-server sends its token to whoever answers at a node's \
-      address, and autoscalers act on whatever that program reports.
+      With --kubelet-insecure-tls, metrics-server sends its token to any server at a node's \
+      address, and autoscalers trust the metrics that this server returns.
       """,
     fix: """
-      First give the kubelets serving certificates from the cluster CA (serverTLSBootstrap: true, \
-      with something that approves their requests). Then remove the flag. Without such \
-      certificates, metrics and autoscaling stop.
+      First issue kubelet serving certificates from the cluster CA (serverTLSBootstrap: true, plus \
+      an approver for the CSRs). Then remove the flag. Without such certificates, metrics and \
+      autoscaling stop.
       """,
     examples: """
       # fails
@@ -39,6 +39,6 @@ extension TLS {
     let flag = subject.container.arguments.first {
       ["--kubelet-insecure-tls", "--kubelet-insecure-tls=true"].contains($0.text)
     }
-    return flag.map { .fails("has --kubelet-insecure-tls", at: $0.location) } ?? .passes
+    return flag.map { .fails("runs with --kubelet-insecure-tls", at: $0.location) } ?? .passes
   }
 }

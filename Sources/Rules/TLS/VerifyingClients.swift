@@ -14,9 +14,9 @@ extension TLS {
       connections, and trusts the responses.
       """,
     fix: """
-      Check that the certificate of each server is valid for the name that the client uses. If it is from a \
-      private CA, mount the CA's certificate and name it in NODE_EXTRA_CA_CERTS (Node.js), GIT_SSL_CAINFO \
-      (Git) or VAULT_CACERT (Vault). Then remove the variable.
+      Check that each server's certificate is valid for the name that the client uses. If it is \
+      from a private CA, mount the CA's certificate and set its path in NODE_EXTRA_CA_CERTS \
+      (Node.js), GIT_SSL_CAINFO (Git) or VAULT_CACERT (Vault). Then remove the variable.
       """,
     needs: [.manifests],
     examples: """
@@ -54,7 +54,7 @@ extension TLS {
         else { continue }
         if isOff {
           return .fails(
-            "accepts any certificate, because of \(name)", at: value.location)
+            "accepts any certificate, because \(name) is set", at: value.location)
         }
         isSet = true
       }

@@ -8,9 +8,9 @@ extension TLS {
     problem: "Certificate is not X.509 version 3",
     severity: .low,
     why: """
-      X.509 versions 1 and 2 have no extensions, so Go clients reject such a server certificate. \
-      Such a certificate also does not say whether it is a CA, so Go accepts it as one if it is \
-      in a CA file.
+      X.509 versions 1 and 2 have no extensions, so Go clients reject them as server certificates. \
+      These certificates also do not state whether they are a CA, so Go treats any that appear in \
+      a CA file as one.
       """,
     fix: """
       Issue a new certificate with extensions. With openssl x509 -req, this requires the option \

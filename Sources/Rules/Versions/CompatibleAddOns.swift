@@ -11,8 +11,8 @@ extension Versions {
     problem: "Add-on is too old for Kubernetes",
     severity: .high,
     why: """
-      Controllers use the Kubernetes API themselves. If a release needs an API version that the \
-      cluster no longer serves, it starts but does nothing, or it crashes repeatedly. This can \
+      Add-on controllers call the Kubernetes API directly. If a release needs an API version that \
+      the cluster no longer serves, it starts but does nothing, or it crashes repeatedly. This can \
       happen even if its manifests are valid.
       """,
     fix: "Upgrade the add-on before you upgrade the cluster.",
@@ -106,12 +106,12 @@ extension Versions {
       at: use.container.imageLocation,
       fix: addOn.isRetired
         ? """
-        Give every Ingress a class: from 1.0 on, the controller ignores those without one. Upgrade \
-        the chart or the whole manifest to the latest release that supports the cluster; \
+        Give every Ingress a class: since 1.0, the controller ignores Ingresses without one. \
+        Upgrade the chart or the whole manifest to the latest release that supports the cluster; \
         CVE-2025-1974 is fixed in 1.11.5 and 1.12.1. Then plan its replacement: \(addOn.name) was \
         retired in March 2026 and gets no more fixes.
         """
-        : "Upgrade to \(better) or later, in a release that supports the cluster version. Read its upgrade notes first, and take its roles from that release too."
+        : "Upgrade to \(better) or later, choosing a release that supports the cluster version. Read the upgrade notes first, and apply that release's RBAC roles too."
     )
   }
 

@@ -10,8 +10,8 @@ extension Versions {
     problem: "Deprecated or removed configuration version",
     severity: .medium,
     why: """
-      A component does not start with a removed version of its configuration file, and kubeadm \
-      stops the upgrade. Each program reads an old version for a limited number of releases.
+      If a configuration file uses a removed version, the component does not start, and kubeadm \
+      aborts the upgrade. Old versions are supported for only a limited number of releases.
       """,
     fix: Fix(
       byMessage: """
@@ -57,9 +57,10 @@ extension Versions {
   }
 
   private static let fixForKubeadm: Fix = """
-    Run kubeadm config migrate --old-config FILE --new-config NEW with a kubeadm that still reads \
-    this version and is not newer than the cluster, and then with that of the cluster. Do not just \
-    change apiVersion: fields differ, and an older kubeadm cannot read a newer version.
+    Run kubeadm config migrate --old-config FILE --new-config NEW with a kubeadm release that \
+    still reads this version and is no newer than the cluster. Then run it again with the \
+    cluster's own kubeadm release. Do not just change apiVersion: fields differ, and an older \
+    kubeadm cannot read a newer version.
     """
 }
 

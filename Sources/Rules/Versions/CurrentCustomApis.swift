@@ -13,7 +13,7 @@ extension Versions {
       The API server rejects a custom resource in a version that the installed extension no longer \
       serves. Extensions remove old API versions just as Kubernetes does.
       """,
-    fix: Fix(byMessage: "Change the manifest to the version or kind in the message."),
+    fix: Fix(byMessage: "Migrate the manifest to the version or kind shown in the message."),
     aliases: ["pluto", "kubent"],
     examples: """
       # passes
@@ -89,7 +89,7 @@ extension Versions {
     let upgrade =
       object.group.hasSuffix("fluxcd.io")
       ? "upgrade it first (follow Flux's upgrade procedure, which includes flux migrate)"
-      : "upgrade it first, if possible to one that serves both versions"
+      : "upgrade it first, if possible to a release that serves both versions"
     return Fix(
       "If the installed release does not serve the new API version yet, \(upgrade). \(steps.joined(separator: ", "))\(last).",
       .write("apiVersion", as: end.replacement))

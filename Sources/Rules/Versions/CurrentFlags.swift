@@ -8,12 +8,12 @@ extension Versions {
     problem: "Deprecated flag",
     severity: .low,
     why: """
-      Deprecated flags still work, but a later release removes them, and the component then does \
-      not start.
+      Deprecated flags still work, but once a later release removes them, the component fails to \
+      start.
       """,
     fix: Fix(
       byMessage:
-        "Replace the flag with its successor before you upgrade to the release in the message."),
+        "Replace the flag with its successor before you upgrade to the release that removes it."),
     examples: """
       # passes
       -- Pod kube-system/kube-apiserver --

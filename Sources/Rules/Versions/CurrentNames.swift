@@ -11,8 +11,8 @@ extension Versions {
     problem: "Deprecated name",
     severity: .low,
     why: """
-      Old names of fields and annotations have no effect after Kubernetes removes them, although \
-      the API server still accepts the object. Pods that select a removed node label stay Pending.
+      Deprecated fields and annotations stop working once Kubernetes removes them, even though the \
+      API server still accepts the object. Pods that select a removed node label stay Pending.
       """,
     fix: "Use the new name.",
     aliases: ["deprecated-service-account-field", "C-0294", "CFG008"],
@@ -95,7 +95,9 @@ extension Versions {
     if first.new == "spec.ingressClassName", object.spec["ingressClassName"].given != nil {
       return .fails(
         "has \(first.old) alongside \(first.new)", at: first.location,
-        fix: "Remove the annotation, if your ingress controller reads the field and both name it.")
+        fix:
+          "Remove the annotation if your ingress controller reads the field and both refer to that controller."
+      )
     }
     return .fails(
       "uses \(first.old) instead of \(first.new)", at: first.location,
@@ -106,7 +108,7 @@ extension Versions {
   /// For claims, see `validateStorageClassUpgrade` in `pkg/apis/core/validation`.
   private static let fixesForAnnotations: [String: Fix] = [
     "spec.ingressClassName":
-      "Replace the annotation with spec.ingressClassName. First check that an IngressClass of this name exists.",
+      "Replace the annotation with spec.ingressClassName. First check that an IngressClass with this name exists.",
     "spec.storageClassName": """
     Set spec.storageClassName to the value of the annotation, and remove the annotation in the same \
     update. If the API server rejects this, keep the annotation: deleting a claim can delete its data.

@@ -16,8 +16,8 @@ extension Versions {
       """,
     fix: Fix(
       byMessage: """
-        Replace the annotation with the field in the message. Test the pod, because the setting has \
-        not been active.
+        Replace the annotation with the field shown in the message. Test the pod, because the \
+        setting has not been active.
         """),
     aliases: ["C-0294"],
     examples: """
@@ -58,7 +58,7 @@ extension Versions {
       found.append((message, entry.value.location))
     }
     guard let first = found.first else { return .passes }
-    let more = found.count > 1 ? ", and \(found.count - 1) more" : ""
+    let more = found.count > 1 ? " (and \(found.count - 1) more)" : ""
     return .fails(
       first.message + more, at: first.place,
       related: found.dropFirst().map { Related($0.message, at: $0.place) })

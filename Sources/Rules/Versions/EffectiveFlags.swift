@@ -4,7 +4,7 @@ import Inventory
 extension Versions {
   static let effectiveFlags = Rule(
     "versions/effective-flags",
-    title: "Flags next to a configuration file take effect",
+    title: "Flags used with a configuration file take effect",
     problem: "Flag is ignored",
     severity: .low,
     why: """

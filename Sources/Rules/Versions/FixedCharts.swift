@@ -92,7 +92,7 @@ extension Versions {
     if hasPlaceholder(version) { return .notApplicable }
     return takesNewMinors(version)
       ? .fails(
-        "installs each new version of its chart that matches \(version)",
+        "installs every new chart version that matches \(version)",
         at: release.version?.location) : .passes
   }
 

@@ -6,16 +6,17 @@ import YAML
 extension Versions {
   static let fixedRemoteBases = Rule(
     "versions/fixed-remote-bases",
-    title: "Remote resources in kustomizations name a tag or commit",
-    problem: "Remote resource follows a branch",
+    title: "Remote resources in kustomizations are pinned to a tag or commit",
+    problem: "Remote resource tracks a branch",
     severity: .medium,
     why: """
-      kustomize downloads the resource in every build. Whatever its authors push, such as a new major \
-      version or a moved file, reaches the cluster or stops the build without a commit of yours.
+      kustomize downloads the resource on every build. Any upstream change, such as a new major \
+      version or a moved file, reaches the cluster or breaks the build without a commit on your \
+      side.
       """,
     fix: """
-      Find the version that is running, and name its tag or commit: in ?ref= for a repository, or \
-      in place of the branch in the URL of a file. An older version would downgrade it.
+      Pin the tag or commit of the running version: use ?ref= for a repository, or replace the \
+      branch in a file's URL. Pinning an older version would cause a downgrade.
       """,
     traits: [.severalInOneFile],
     examples: """
@@ -52,7 +53,7 @@ extension Versions {
     guard let first = moving.first else { return .passes }
     let what = moving.count == 1 ? "a resource" : "\(moving.count) resources"
     return .fails(
-      "takes \(what) from a branch of \(moving.map(\.repository).firstNames)", at: first.location,
+      "pulls \(what) from a branch of \(moving.map(\.repository).firstNames)", at: first.location,
       related: moving.dropFirst().prefix(9).map { Related("another", at: $0.location) })
   }
 }

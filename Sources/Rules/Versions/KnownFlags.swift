@@ -10,8 +10,8 @@ extension Versions {
     problem: "Flag does not exist",
     severity: .critical,
     why: """
-      A component does not start with a flag that its version does not have. A running process \
-      hides this until its next restart.
+      A component does not start with a flag that its version does not support. The problem stays \
+      hidden until the next restart.
       """,
     fix: Fix(byMessage: "Remove the flag, or replace it with its successor."),
     aliases: ["CKV_K8S_71", "KCV-0004", "api_server_https_for_kubelet_conn"],

@@ -9,13 +9,13 @@ extension Versions {
     severity: .medium,
     why: """
       Alpha features are not meant for production: any release may change or remove them without a \
-      way to migrate. AllAlpha enables all of them, including those that the next release adds.
+      migration path. AllAlpha enables all of them, including those that the next release adds.
       """,
     fix: Fix(
       """
       If your installer sets the gate itself, keep it. Otherwise, first stop using the feature, \
       because the API server may reject objects that need it. Then remove the gate from \
-      --feature-gates, and wait for the release in which the feature is beta.
+      --feature-gates, and wait until the feature reaches beta.
       """,
       .set("feature-gates")),
     aliases: ["kubelet_no_unsupported_config_overrides", "no_unsupported_config_overrides"],

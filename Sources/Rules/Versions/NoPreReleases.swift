@@ -10,12 +10,12 @@ extension Versions {
     problem: "Pre-release in production",
     severity: .medium,
     why: """
-      Alpha, beta and release candidate versions are published to find their bugs. They get no \
-      security fixes, and there may be no supported way to upgrade from them.
+      Alpha, beta and release candidate versions are published so that testers can find bugs. They \
+      receive no security fixes and may have no supported upgrade path.
       """,
     fix: """
-      Upgrade to a stable release. Read its notes first, because the format of data and \
-      configuration can differ from the pre-release.
+      Upgrade to a stable release. Read the release notes first, because data and configuration \
+      formats may have changed since the pre-release.
       """,
     examples: """
       # passes

@@ -11,15 +11,15 @@ extension Versions {
     problem: "Any pod can take over ingress-nginx",
     severity: .critical,
     why: """
-      The admission webhook of older releases runs code that any pod can send to it, without a login. \
-      The controller can read all Secrets in the cluster, so this usually means control of the \
-      cluster.
+      In older releases, any pod can run code in the controller through its admission webhook, \
+      without authenticating. The controller can read all Secrets, so an attacker can usually take \
+      over the cluster.
       """,
     fix: """
       Upgrade to the latest release (the fix is in 1.11.5 and 1.12.1), then plan a replacement: \
       ingress-nginx was retired in March 2026. Without Helm, delete the two admission Jobs and \
-      apply the whole manifest, because the new image needs more permissions. From 1.9 on, \
-      snippets are off by default; 1.12 also needs annotations-risk-level: Critical for them, \
+      apply the whole manifest, because the new image needs more permissions. Since 1.9, snippets \
+      are off by default. Version 1.12 also requires annotations-risk-level: Critical for them, \
       validates paths more strictly, and disables metrics by default. Until the upgrade, set \
       controller.admissionWebhooks.enabled to false in the chart, or delete the \
       ValidatingWebhookConfiguration, the admission Jobs with their roles, and then the argument \
@@ -142,7 +142,7 @@ extension Versions {
       || version.minor == 11 && version >= Version(major: 1, minor: 11, patch: 5)
     if isFixed || !controller.value.hasWebhook { return .passes }
     return .fails(
-      "\(controller.runs("ingress-nginx", version)), whose admission webhook lets any pod run code in it (CVE-2025-1974)",
+      "\(controller.runs("ingress-nginx", version)), whose admission webhook allows code execution from any pod (CVE-2025-1974)",
       at: controller.place, fix: controller.apiObject?.isChartRelease == true ? fixForCharts : nil
     ).mitigated(by: controller.value.isCustom ? "a custom build may have the patch" : nil)
       .mitigated(
@@ -153,8 +153,8 @@ extension Versions {
   private static let fixForCharts: Fix = """
     Upgrade to the latest chart (the fix is in 4.11.5 and 4.12.1), then plan a replacement: \
     ingress-nginx was retired in March 2026. Until the upgrade, set \
-    controller.admissionWebhooks.enabled to false. From chart 4.8 on, snippets are off by \
-    default; 4.12 also needs annotations-risk-level: Critical for them, validates paths more \
+    controller.admissionWebhooks.enabled to false. Since chart 4.8, snippets are off by default. \
+    Chart 4.12 also requires annotations-risk-level: Critical for them, validates paths more \
     strictly, and disables metrics by default.
     """
 

@@ -14,7 +14,7 @@ extension Versions {
       The API server rejects manifests with a removed API version, so the next deployment, restore \
       or upgrade fails.
       """,
-    fix: "Change the manifest to the API version that replaced it.",
+    fix: "Update the manifest to the replacement API version.",
     aliases: [
       "stable-version", "KSV-0107", "POP-403", "deprecatedapis", "no-extensions-v1beta",
       "check-deprecated-apis", "CFG004", "pluto", "kubent", "K8S009", "CKV_K8S_1", "CKV_K8S_2",

@@ -10,15 +10,15 @@ extension Versions {
     problem: "Unsupported version skew",
     severity: .high,
     why: """
-      Outside the supported version skew, components drop fields without a warning and nodes may \
-      fail. Kubelets may be up to three minor versions older than the API server, other \
-      control-plane components one, and none may be newer.
+      Outside the supported version skew, components silently drop fields and nodes may fail. \
+      Kubelets may be up to three minor versions older than the API server, and other \
+      control-plane components up to one. No component may be newer than the API server.
       """,
     fix: """
       Upgrade the API servers first, then kube-controller-manager and kube-scheduler, then the \
       kubelets and kube-proxy, one minor version at a time. Drain each node before you upgrade its \
       kubelet. Before each step, remove the flags and feature gates that the next version no \
-      longer has.
+      longer supports.
       """,
     aliases: ["K8S001", "K8S011", "KubeletVersion", "KubernetesVersion", "version skew"],
     examples: """
@@ -163,7 +163,7 @@ extension Versions {
   private static let fixForOlder: Fix = """
     Upgrade this component, one minor version at a time, before you upgrade the API servers again. \
     For a kubelet, drain its node first. Before each step, remove the flags, feature gates and \
-    configuration versions that the next version no longer has.
+    configuration versions that the next release no longer supports.
     """
 
   /// The finding if kube-proxy is further apart from the kubelet on its node than allowed, or a

@@ -182,15 +182,16 @@ extension Versions {
   }
 
   private static let withTerraform: Fix = """
-    First compare with kubectl version: providers upgrade old clusters themselves, and then this value \
-    only has to follow. Otherwise, raise it by one minor version at a time, and upgrade the nodes and \
-    add-ons after each step. Before each step, run kready audit with --kubernetes-version.
+    Check kubectl version first: providers upgrade old clusters automatically, in which case you \
+    only need to update this value. Otherwise, raise it by one minor version at a time, and \
+    upgrade the nodes and add-ons after each step. Before each step, run kready audit with \
+    --kubernetes-version.
     """
 
   /// rke.docs.rancher.com
   private static let withRKE: Fix = """
-    RKE reached end of life in July 2025 and gets no newer versions of Kubernetes. Create a cluster with \
-    another installer, such as RKE2, and move the workloads to it.
+    RKE reached end of life in July 2025 and does not support newer Kubernetes versions. Create a \
+    cluster with another installer, such as RKE2, and move the workloads to it.
     """
 
   /// docs.siderolabs.com, "Support matrix": each release has a range of Kubernetes versions.

@@ -11,7 +11,7 @@ extension Versions {
     problem: "Add-on release is end-of-life",
     severity: .medium,
     why: """
-      These programs have broad access to the cluster or carry its traffic. A release that has \
+      These add-ons have broad access to the cluster or carry its traffic. A release that has \
       reached end of life gets no security fixes, and is not tested with new versions of \
       Kubernetes. The longer you wait, the more releases you have to upgrade through.
       """,
@@ -122,7 +122,7 @@ extension Versions {
       "\(use.runs(addOn.name, version)), which reached end of life \(time)",
       at: use.place,
       fix: Fix(
-        "Upgrade \(addOn.name) to a release newer than \(ended ?? version.release.description); if that needs a newer Kubernetes, upgrade the two alternately. Read the upgrade notes of each minor version "
+        "Upgrade \(addOn.name) to a release newer than \(ended ?? version.release.description); if that needs a newer Kubernetes, alternate between add-on and cluster upgrades. Read the upgrade notes of each minor version "
           + "in between, because many add-ons cannot skip versions. Update the chart or the whole manifest, not only the images."
       ).adding(caution(about: addOn.name, version)))
   }
@@ -133,12 +133,12 @@ extension Versions {
     case "Flux": "Flux 2.7 removes old API versions: follow its upgrade procedure first."
     case "External Secrets" where version < Version(major: 0, minor: 17):
       "From 0.17 on, v1beta1 is not served: change the manifests to v1 while you run 0.16."
-    case "Grafana": "Back up its database first: the upgrade migrates it, and there is no way back."
+    case "Grafana": "Back up its database first: the upgrade migrates it, which cannot be undone."
     case "Rook":
       "Upgrade only while Ceph is healthy, and check which versions of Ceph each release supports."
     // cloudnative-pg/cloudnative-pg, pull request 11083; the removal was postponed several times.
     case "CloudNativePG":
-      "By default, each upgrade of the operator restarts all its databases. If they back up with barmanObjectStore, move to the Barman Cloud Plugin before 1.31, which is planned to remove it."
+      "By default, each upgrade of the operator restarts all its databases. If they back up with barmanObjectStore, move to the Barman Cloud Plugin before 1.31, when that field is due to be removed."
     // cert-manager.io/docs/releases/upgrading/upgrading-0.10-0.11
     case "cert-manager" where version < Version(major: 0, minor: 11):
       "From 0.11 on, certmanager.k8s.io is ignored: change it to cert-manager.io in resources and Ingress annotations, or certificates are not renewed."

@@ -7,12 +7,12 @@ import YAML
 extension Versions {
   static let supportedVolumes = Rule(
     "versions/supported-volumes",
-    title: "Volumes use plugins that Kubernetes still has",
+    title: "Volumes use plugins that Kubernetes still supports",
     problem: "Volume plugin was removed",
     severity: .high,
     why: """
-      Pods with a volume of a removed type stay in ContainerCreating. Kubernetes has removed many \
-      in-tree volume plugins, and not all of them have a CSI driver that takes over.
+      Pods that use a removed volume type are stuck in ContainerCreating. Kubernetes has removed \
+      many in-tree volume plugins, and not all of them have a CSI driver that replaces them.
       """,
     fix: """
       Install the CSI driver for the storage, and create a new StorageClass for it. New pods \

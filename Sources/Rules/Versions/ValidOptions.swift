@@ -8,9 +8,8 @@ extension Versions {
     problem: "Component will not start",
     severity: .critical,
     why: """
-      A component does not start if a flag or a field of its configuration file has an invalid \
-      value, or if two settings conflict. A running process hides the mistake until its next \
-      restart.
+      A component does not start if a flag or a configuration file field has an invalid value, or \
+      if two settings conflict. The error stays hidden until the next restart.
       """,
     fix: """
       Correct the value, or add the setting if it is missing. If two settings conflict, keep one \
@@ -171,7 +170,7 @@ extension Versions {
       let flag = scheduler.options.ignored.first(where: { $0.name == "kubeconfig" })
     else { return nil }
     return .fails(
-      "cannot start: --config makes it ignore --kubeconfig, and the file names no kubeconfig",
+      "cannot start: --config makes it ignore --kubeconfig, and the file sets no kubeconfig",
       at: flag.location,
       fix: Fix("Set clientConnection.kubeconfig to \(flag.value) in the configuration file."))
   }

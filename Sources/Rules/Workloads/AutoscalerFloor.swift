@@ -11,7 +11,7 @@ extension Workloads {
     severity: .medium,
     why: """
       With minReplicas 1, the default, the autoscaler scales down to a single pod when load is \
-      low. A crash or a node failure is then an outage, whatever spec.replicas says.
+      low. A crash or a node failure then causes an outage, regardless of spec.replicas.
       """,
     fix: Fix(
       """
@@ -111,8 +111,8 @@ extension Workloads {
   }
 
   private static let fixForScaledData: Fix = """
-    Do not raise minReplicas: the pods keep data, and each new one would have its own. Remove the \
-    autoscaler, and set up replication with automatic failover.
+    Do not raise minReplicas: the pods store data, and each new pod would have its own separate \
+    data. Remove the autoscaler, and set up replication with automatic failover.
     """
 
   private static func isRouted(_ scaler: Object, in cluster: Cluster) -> Bool {
@@ -130,7 +130,7 @@ extension Workloads {
       isRouted(scaler, in: cluster)
     else { return nil }
     return .fails(
-      "can scale down to zero (minReplicaCount is not set), and its route then answers with errors",
+      "can scale down to zero (minReplicaCount is not set), causing its route to return errors",
       fix:
         "Set minReplicaCount to 2, or to 1 if the application must run alone. It must not exceed maxReplicaCount."
     )
@@ -142,8 +142,8 @@ extension Workloads {
       ["0", "1"].contains(paused.text), isRouted(scaler, in: cluster)
     {
       return .fails(
-        "is paused at \(paused.text == "0" ? "zero replicas" : "one replica"), although a route leads to its pods",
-        at: paused.location, fix: "When the reason for the pause is gone, remove the annotation.")
+        "is paused at \(paused.text == "0" ? "zero replicas" : "one replica"), although a route points to its pods",
+        at: paused.location, fix: "Remove the annotation once the pause is no longer needed.")
     }
     let least = scaler.leastScaled
     if least < 1 { return neverWoken(scaler, in: cluster) ?? .notApplicable }

@@ -12,8 +12,8 @@ extension Workloads {
       An autoscaler whose minReplicas equals maxReplicas never changes the number of pods.
       """,
     fix: """
-      Set the maximum higher than the minimum. Or set the workload's spec.replicas to this number, \
-      and then delete the autoscaler.
+      Set the maximum higher than the minimum. Alternatively, set the workload's spec.replicas to \
+      this number, and then delete the autoscaler.
       """,
     aliases: ["hpaMaxAvailability"],
     examples: """

@@ -8,11 +8,12 @@ extension Workloads {
     problem: "No readiness probe on a cache",
     severity: .medium,
     why: """
-      Without a readiness probe, clients try a cache that does not answer yet and wait for a timeout. \
-      A rollout also continues while the new pods do not work.
+      Without a readiness probe, clients connect to a cache that is not responding yet and time \
+      out. A rollout also continues even if the new pods are broken.
       """,
     fix: """
-      Add a readinessProbe that fails while the cache does not answer, such as tcpSocket with its port.
+      Add a readinessProbe that fails while the cache is not responding, such as a tcpSocket probe \
+      on its port.
       """,
     needs: [.manifests],
     traits: [.availability],

@@ -8,8 +8,8 @@ extension Workloads {
     problem: "Cache with one replica",
     severity: .medium,
     why: """
-      While the only pod of a cache is down, and until it is filled again, all requests go to the \
-      databases or services behind it. These may be too slow for the full load.
+      While the only pod of a cache is down, and until the cache is warm again, all requests hit \
+      the databases or services behind it. These may not cope with the full load.
       """,
     fix: """
       Run several replicas, but not behind one ClusterIP, where each request can reach a different \
@@ -62,7 +62,7 @@ extension Workloads {
 
   private static let fixWithNames: Fix = """
     Set replicas to 2 or more. Check that the clients look up all pods behind the headless Service \
-    and share the keys among them, as those with dnssrv+ addresses do.
+    and shard keys across them, as clients with dnssrv+ addresses do.
     """
 
   private static func concerns(_ workload: Workload, in _: Cluster) -> Bool { workload.isCache }

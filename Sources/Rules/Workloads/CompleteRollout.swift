@@ -13,9 +13,9 @@ extension Workloads {
       miss security fixes, and replicas of one workload behave differently.
       """,
     fix: """
-      Use RollingUpdate without a partition, and resume paused rollouts. This rolls out a pending \
-      version at once. If the pods must be replaced in a certain order, waive the finding (see \
-      kready explain workloads/complete-rollout).
+      Use RollingUpdate without a partition, and resume paused rollouts. Any pending update then \
+      rolls out immediately. If the pods must be replaced in a certain order, waive the finding \
+      (see kready explain workloads/complete-rollout).
       """,
     needs: [.manifests, .controllers],
     examples: """

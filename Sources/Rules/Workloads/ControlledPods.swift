@@ -45,7 +45,7 @@ extension Workloads {
     }
     if isHook || workload.isControlPlanePart { return .notApplicable }
     return .fails(
-      "is a bare Pod, so nothing replaces it when its node fails",
+      "is a bare Pod, so it is not recreated if its node fails",
       fix: fix(forPod: workload, in: cluster)
     ).mitigated(by: workload.template.running.allSatisfy(\.rests) ? "it only sleeps" : nil)
   }
@@ -54,8 +54,8 @@ extension Workloads {
   private static func fix(forPod pod: Workload, in cluster: Cluster) -> Fix? {
     if pod.template.takesHostPorts || pod.hasPersistentVolumes {
       return """
-        Run it as a Deployment with the Recreate strategy, because a second pod may not get its \
-        volume or host port. Delete the old Pod first. If it runs to completion, use a Job.
+        Run it as a Deployment with the Recreate strategy, because a second pod may be unable to \
+        use the volume or host port. Delete the old Pod first. If it runs to completion, use a Job.
         """
     }
     return cluster.traffic.isServed(pod)

@@ -9,12 +9,12 @@ extension Workloads {
     problem: "CronJob runs can pile up",
     severity: .low,
     why: """
-      With concurrencyPolicy Allow and no deadline, runs that hang pile up until the namespace \
-      quota or the nodes are full.
+      With concurrencyPolicy Allow and no deadline, hung runs pile up until they exhaust the \
+      namespace quota or fill the nodes.
       """,
     fix: """
-      Set activeDeadlineSeconds in the Job template to end runs that hang, and concurrencyPolicy: \
-      Forbid to prevent overlap. With Forbid alone, a run that hangs blocks all later runs.
+      Set activeDeadlineSeconds in the Job template to terminate hung runs, and concurrencyPolicy: \
+      Forbid to prevent overlap. With Forbid alone, a hung run blocks all later runs.
       """,
     aliases: ["cronjob-concurrency", "cronjob-has-deadline"],
     examples: """
@@ -56,7 +56,7 @@ extension Workloads {
       ?? job.template.spec["activeDeadlineSeconds"]?.int
     if bounded != nil { return .passes }
     return .fails(
-      "can pile up hanging Jobs (concurrencyPolicy: Allow, no activeDeadlineSeconds)",
+      "can accumulate hung Jobs (concurrencyPolicy: Allow, no activeDeadlineSeconds)",
       at: policy?.location)
   }
 

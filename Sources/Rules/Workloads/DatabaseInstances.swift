@@ -11,13 +11,13 @@ extension Workloads {
     severity: .high,
     why: """
       Without a standby, the operator cannot fail over: the database is down as long as its node \
-      is down. The PodDisruptionBudget that some operators create by default also blocks the \
-      drain of that node.
+      is down. The PodDisruptionBudget that some operators create by default also prevents \
+      draining that node.
       """,
     fix: """
       Run at least two instances. The operator copies the data to the standby, which needs a \
-      volume of the same size on another node. Affinities and NetworkPolicies must let it run \
-      there and reach the primary.
+      volume of the same size on another node. Make sure that affinity rules and NetworkPolicies \
+      let the standby run there and reach the primary.
       """,
     traits: [.availability],
     examples: """
@@ -215,7 +215,7 @@ extension Workloads {
 
   private static let fixForMySQL: Fix = """
     Run three instances on different nodes; two cannot fail over. The operator copies the data to \
-    the new ones, which need volumes of the same size.
+    the new instances, which need volumes of the same size.
     """
 
   private static let fixForArangoDB: Fix = """
@@ -225,7 +225,7 @@ extension Workloads {
     """
 
   private static let fixForMariaDB: Fix = """
-    Back up the data, and restore it into a MariaDB that enables replication and has at least two \
-    replicas, or enables galera and has three. Then point the clients to the Service of its primary.
+    Back up the data, and restore it into a MariaDB with either replication and at least two \
+    replicas, or galera and three replicas. Then point clients to its primary Service.
     """
 }

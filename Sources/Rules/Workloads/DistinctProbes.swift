@@ -74,7 +74,7 @@ extension Workloads {
       && liveness.timeout <= readiness.timeout && liveness.initialDelay <= readiness.initialDelay
     guard isSame else { return .passes }
     return .fails(
-      "has the same liveness and readiness probe, so a failed readiness check also restarts it",
+      "has identical liveness and readiness probes, so a failed readiness check also restarts it",
       at: liveness.location, related: [Related("readinessProbe", at: readiness.location)]
     ).mitigated(
       by: liveness.node["tcpSocket"].given != nil ? "it only checks that a port is open" : nil

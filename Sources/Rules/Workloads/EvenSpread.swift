@@ -11,12 +11,12 @@ extension Workloads {
     severity: .medium,
     why: """
       A spread constraint does nothing if its labelSelector does not match the workload's pods. \
-      With DoNotSchedule and a topologyKey that no node has as a label, no pod starts.
+      With DoNotSchedule, pods cannot start if no node has the topologyKey label.
       """,
     fix: """
       Set topologyKey to kubernetes.io/hostname or topology.kubernetes.io/zone, and labelSelector \
-      to labels of the pod template. The constraint then takes effect: with DoNotSchedule, pods \
-      can stay Pending, so prefer ScheduleAnyway.
+      to the pod template's labels. The constraint then takes effect: with DoNotSchedule, pods can \
+      stay Pending, so prefer ScheduleAnyway.
       """,
     aliases: ["pod-topology-spread-constraints"],
     needs: [.manifests],
@@ -91,7 +91,7 @@ extension Workloads {
       term["whenUnsatisfiable"]?.text == "DoNotSchedule"
       ? "so its pods stay Pending" : "so its pods are not spread"
     return .fails(
-      "has topologyKey \(name), which no node has as a label, \(effect)", at: key.location,
+      "has topologyKey \(name), which is not a label on any node, \(effect)", at: key.location,
       fix: "Set topologyKey to \(meant).")
   }
 

@@ -5,12 +5,12 @@ import YAML
 extension Workloads {
   static let evictable = Rule(
     "workloads/evictable",
-    title: "The cluster autoscaler can move the pods of services",
+    title: "The cluster autoscaler can move long-running pods",
     problem: "Pod blocks the cluster autoscaler",
     severity: .low,
     why: """
-      Cluster Autoscaler and Karpenter cannot remove a node whose pods forbid eviction by \
-      annotation. You keep paying for nearly empty nodes, and outdated nodes are not replaced.
+      Cluster Autoscaler and Karpenter cannot remove a node whose pods are annotated to block \
+      eviction. You keep paying for nearly empty nodes, and outdated nodes are not replaced.
       """,
     fix: """
       Protect the workload with a PodDisruptionBudget, then remove the annotation. Keep it only \

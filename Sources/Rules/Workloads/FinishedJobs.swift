@@ -14,9 +14,9 @@ extension Workloads {
       them. Thousands of them slow down every request that lists pods.
       """,
     fix: """
-      If the Job must run only once, and its manifest is reapplied with other files, keep it, and \
-      waive the finding (see kready explain workloads/finished-jobs): a Job that was removed \
-      would run again. Otherwise, set ttlSecondsAfterFinished.
+      If the Job must run only once and its manifest is reapplied with other files, keep the Job \
+      and waive the finding (see kready explain workloads/finished-jobs): a deleted Job would run \
+      again. Otherwise, set ttlSecondsAfterFinished.
       """,
     aliases: ["job-ttl-seconds-after-finished", "add-ttl-jobs"],
     needs: [.manifests],
@@ -36,7 +36,7 @@ extension Workloads {
   ) { workload, _ in
     if workload.kind == "CronJob" { return .passes }
     return workload.spec["ttlSecondsAfterFinished"]?.int == nil
-      ? .fails("stays until something deletes it (no ttlSecondsAfterFinished)") : .passes
+      ? .fails("is not cleaned up after it finishes (no ttlSecondsAfterFinished)") : .passes
   }
 
   private static func concerns(_ workload: Workload, in cluster: Cluster) -> Bool {

@@ -10,12 +10,13 @@ extension Workloads {
     problem: "No termination grace period",
     severity: .medium,
     why: """
-      A process without time to stop is killed before it can finish its requests and save its \
-      state. With a grace period of 0, a replacement can even start while the old pod still runs.
+      Without enough time to shut down, a process is killed before it can finish its requests and \
+      save its state. With a grace period of 0, a replacement can even start while the old pod is \
+      still running.
       """,
     fix: """
       Set terminationGracePeriodSeconds to the preStop sleep plus the time that the application \
-      needs to stop, and to at least 30, which is the default.
+      needs to shut down. Use at least 30, the default.
       """,
     aliases: ["K8S007", "POD012", "mutate-large-termination-gps", "lifecycle-container-prestop"],
     needs: [.manifests],
@@ -63,7 +64,8 @@ extension Workloads {
         return .notApplicable
       }
       return .fails(
-        "is killed without time to stop (terminationGracePeriodSeconds: 0)", at: written.location)
+        "is killed with no time to shut down (terminationGracePeriodSeconds: 0)",
+        at: written.location)
     }
     for container in workload.template.running {
       guard let hook = container.node["lifecycle"]["preStop"], let pause = pause(of: hook),

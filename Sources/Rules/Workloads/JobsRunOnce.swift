@@ -10,12 +10,12 @@ extension Workloads {
     problem: "Job runs repeatedly",
     severity: .medium,
     why: """
-      With ttlSecondsAfterFinished, Kubernetes deletes a finished Job. Flux, and Argo CD with selfHeal, \
-      find it missing and recreate it. A migration or an import then runs over and over.
+      With ttlSecondsAfterFinished, Kubernetes deletes a finished Job. Flux (or Argo CD with \
+      selfHeal) then recreates it, so a migration or import runs over and over.
       """,
     fix: """
-      Remove ttlSecondsAfterFinished. Most fields of a Job cannot change, so give it a new name whenever \
-      it has to run again. If it is meant to repeat, make it a CronJob.
+      Remove ttlSecondsAfterFinished. Most Job fields are immutable, so rename the Job whenever it \
+      has to run again. If it is meant to repeat, make it a CronJob.
       """,
     examples: """
       -- flux/jobs.yaml --
@@ -62,7 +62,7 @@ extension Workloads {
   ) { job, _ in
     guard let time = job.spec["ttlSecondsAfterFinished"].given else { return .passes }
     return .fails(
-      "is deleted when it has finished (ttlSecondsAfterFinished), and then recreated",
+      "is deleted and recreated each time it finishes (ttlSecondsAfterFinished)",
       at: time.location)
   }
 

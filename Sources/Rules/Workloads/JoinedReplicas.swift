@@ -10,13 +10,13 @@ extension Workloads {
     problem: "Independent databases behind one Service",
     severity: .high,
     why: """
-      More replicas do not make a database replicate. Each pod has data of its own, and the Service \
-      sends each connection to any of them, so clients do not find what they have written.
+      Adding replicas does not set up database replication. Each pod has its own data and the \
+      Service can route a connection to any pod, so clients may not see their own writes.
       """,
     fix: """
-      Back up the data of each pod, because it differs. Then merge it into one database, and run that \
-      with an operator or a chart that sets up replication. Until then, one replica keeps the data \
-      consistent, but is down during each drain.
+      Back up each pod separately, because their data differs. Then merge the data into one \
+      database, and run it with an operator or a chart that sets up replication. Until then, a \
+      single replica keeps the data consistent, but causes downtime during each drain.
       """,
     examples: """
       -- Service --
@@ -68,7 +68,7 @@ extension Workloads {
     ]
     if words.contains(where: { signs.contains(where: $0.lowercased().holds) }) { return .passes }
     return .fails(
-      "runs \(workload.declaredReplicas ?? 0) replicas of \(workload.program?.baseName ?? "") that do not replicate",
+      "runs \(workload.declaredReplicas ?? 0) \(workload.program?.baseName ?? "") pods with no replication between them",
       at: workload.spec["replicas"]?.location
     ).mitigated(by: workload.isCache ? "it seems to be a cache" : nil)
   }

@@ -10,8 +10,7 @@ extension Workloads {
     severity: .medium,
     why: """
       A pod that tolerates the unreachable taint without a time limit is never evicted from a \
-      failed node. Its controller starts no replacement until the node returns or the pod is \
-      deleted.
+      failed node. Its controller does not replace it until the node returns or the pod is deleted.
       """,
     fix: """
       Remove the toleration, or set its effect to NoExecute and add tolerationSeconds.
@@ -79,7 +78,7 @@ extension Workloads {
 
   private static let fixForWideTolerations: Fix = """
     Replace the toleration with one for each taint that the pods have to tolerate, such as \
-    node-role.kubernetes.io/control-plane, or they may fit no node. Do not tolerate \
+    node-role.kubernetes.io/control-plane, or they may become unschedulable. Do not tolerate \
     node.kubernetes.io/unreachable without tolerationSeconds.
     """
 }

@@ -7,15 +7,15 @@ extension Workloads {
   static let listeningPorts = Rule(
     "workloads/listening-ports",
     title: "Containers are configured to listen on the port that their probes use",
-    problem: "Container is set to a different port than its probes use",
+    problem: "Configured port does not match the probe port",
     severity: .medium,
     why: """
-      If the port is changed in the application's settings but not in its probes and its Service, \
-      they connect to a closed port. The pod never becomes ready, or is restarted repeatedly.
+      If the port is changed in the application's settings only, the probes and the Service \
+      connect to a closed port. The pod never becomes ready or keeps restarting.
       """,
     fix: """
       Use the same port in the setting, containerPort, the probes and the Service's targetPort. If \
-      the setting is for a different port, list that in ports, too.
+      the setting refers to a second port, add that port to ports.
       """,
     needs: [.manifests],
     examples: """

@@ -8,12 +8,12 @@ extension Workloads {
     problem: "No liveness probe",
     severity: .low,
     why: """
-      Without a liveness probe, a process that hangs keeps hanging until someone restarts it. But \
-      a bad probe does harm, so it must check only the process itself.
+      Without a liveness probe, a hung process stays hung until someone restarts it. A bad probe \
+      can do harm, though, so check only the process itself.
       """,
     fix: """
-      Add a livenessProbe that fails only when a restart helps, and never because a dependency is \
-      down.
+      Add a livenessProbe that fails only when a restart would help, and never because a \
+      dependency is down.
       """,
     aliases: [
       "CKV_K8S_8", "livenessProbeMissing", "no-liveness-probe", "C-0056", "POP-103",

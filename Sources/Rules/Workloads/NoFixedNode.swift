@@ -13,8 +13,8 @@ extension Workloads {
       With nodeName it also bypasses the scheduler and its checks.
       """,
     fix: """
-      Select nodes by a label that several nodes have. If the pod keeps data on its node, first move the \
-      data to a PersistentVolumeClaim that other nodes can mount.
+      Select nodes by a label that several nodes share. If the pod stores data on its node, first \
+      move the data to a PersistentVolumeClaim that other nodes can mount.
       """,
     aliases: ["node-name-pod-selector", "pod-scheduling", "restrict-node-selection"],
     needs: [.manifests],

@@ -11,7 +11,7 @@ extension Workloads {
     severity: .high,
     why: """
       If two autoscalers select the same pods, both stop scaling and report AmbiguousSelector. The \
-      workload keeps its size under any load.
+      replica count then stays the same regardless of load.
       """,
     fix: "Move all metrics into one HorizontalPodAutoscaler or ScaledObject, and delete the other.",
     aliases: ["prevent-duplicate-hpa", "prevent-duplicate-vpa", "WRK011"],

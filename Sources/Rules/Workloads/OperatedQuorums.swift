@@ -6,12 +6,13 @@ import YAML
 extension Workloads {
   static let operatedQuorums = Rule(
     "workloads/operated-quorums",
-    title: "Quorums that operators and charts run have at least three members",
-    problem: "Quorum cannot lose a member",
+    title: "Quorums managed by operators and charts have at least three members",
+    problem: "Quorum cannot survive losing a member",
     severity: .medium,
     why: """
-      Kafka, MongoDB, RabbitMQ, Galera and Vault work only while a majority of their members is up. With \
-      one or two members, that means all of them, so a drain or a node failure stops the service.
+      Kafka, MongoDB, RabbitMQ, Galera and Vault work only while a majority of their members are \
+      up. With one or two members, every member must be up, so a drain or a node failure stops the \
+      service.
       """,
     fix: """
       Run three members on different nodes. Each needs its own memory and volume.
@@ -145,8 +146,9 @@ extension Cluster {
         [$0.spec["override"]["statefulSet"]["spec"]["replicas"] ?? $0.spec["replicas"]])
       quorum.usual = 1
       quorum.fix = """
-        Set replicas: 3, on different nodes; the operator cannot scale down again. Only quorum queues and \
-        streams are replicated: add the new nodes to existing quorum queues with rabbitmq-queues grow.
+        Set replicas: 3 and run them on different nodes. The operator cannot scale back down. Only \
+        quorum queues and streams are replicated: add the new nodes to existing quorum queues with \
+        rabbitmq-queues grow.
         """
       return quorum
     }
@@ -198,9 +200,9 @@ extension Cluster {
     var quorum = OperatedQuorum(kafka, "KRaft controller", pools.map { $0.spec["replicas"] })
     if quorum.sizes.isEmpty { quorum.missing = .objects("KafkaNodePool") }
     quorum.fix = """
-      For a new Kafka, give three nodes the controller role. Do not change the number in a running \
-      one unless your version of Strimzi supports that: create a new Kafka, and move the data with \
-      MirrorMaker 2.
+      In a new Kafka cluster, give three nodes the controller role. Do not change the count in a \
+      running cluster unless your Strimzi version supports it. Instead, create a new cluster and \
+      move the data with MirrorMaker 2.
       """
     return quorum
   }
@@ -217,7 +219,7 @@ extension Cluster {
     let isWritten = release.object.group == "kustomize.config.k8s.io" && !quorum.sizes.isEmpty
     if !release.showsAllValues, !isWritten { quorum.missing = .other("the rendered chart") }
     quorum.fix = """
-      Set server.ha.replicas to 3; by default, each pod needs a node of its own. Join each new pod to \
+      Set server.ha.replicas to 3; by default, each pod needs its own node. Join each new pod to \
       the cluster (retry_join, or operator raft join), and unseal it.
       """
     return quorum

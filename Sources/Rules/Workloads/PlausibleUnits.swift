@@ -10,12 +10,13 @@ extension Workloads {
     problem: "Duration or size in the wrong unit",
     severity: .medium,
     why: """
-      Kubernetes measures these durations in seconds, so 5000 is more than an hour and not five \
-      seconds. In a size, m is a thousandth of a byte, and a pod that exceeds the size is evicted.
+      Kubernetes measures these durations in seconds, so 5000 is more than an hour, not five \
+      seconds. In a size limit, m means a thousandth of a byte, and a pod that exceeds the limit \
+      is evicted.
       """,
     fix: """
       Write durations in seconds, and sizes with Mi or Gi. Before you shorten a livenessProbe \
-      duration, add a startupProbe that leaves the application enough time to start.
+      duration, add a startupProbe that gives the application enough time to start.
       """,
     needs: [.manifests],
     examples: """

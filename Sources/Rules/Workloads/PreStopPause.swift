@@ -7,18 +7,18 @@ extension Workloads {
   static let preStopPause = Rule(
     "workloads/pre-stop-pause",
     title: "Pods keep serving until the load balancer stops sending requests",
-    problem: "Pods stop while they still get requests",
+    problem: "Pods stop while still receiving traffic",
     severity: .medium,
     why: """
-      A pod gets SIGTERM at the same time as load balancers and ingress controllers learn that it \
-      is terminating. Most servers stop listening immediately, so requests that arrive in the next \
-      few seconds fail. Clients see 502 errors during every rollout.
+      A terminating pod receives SIGTERM while load balancers and ingress controllers are still \
+      sending it traffic. Most servers stop listening immediately, so requests that arrive in the \
+      next few seconds fail. Clients see 502 errors during every rollout.
       """,
     fix: """
-      Add lifecycle.preStop.sleep with seconds: 10 to every container that requests pass through \
-      (before Kubernetes 1.30, use an exec hook that runs sleep 10). If a hook stops the server or \
-      removes what it needs, change it to sh -c "sleep 10; COMMAND" instead. Keep \
-      terminationGracePeriodSeconds at least 20 seconds longer than the sleep.
+      Add lifecycle.preStop.sleep with seconds: 10 to every container that handles requests \
+      (before Kubernetes 1.30, use an exec hook that runs sleep 10). If an existing hook stops the \
+      server or removes something it needs, change the hook to sh -c "sleep 10; COMMAND" instead. \
+      Keep terminationGracePeriodSeconds at least 20 seconds longer than the sleep.
       """,
     aliases: ["lifecycle-container-prestop"],
     needs: [.manifests],
@@ -93,7 +93,7 @@ extension Workloads {
     }
     let fault = hasHook ? "no preStop hook that keeps its server listening" : "no preStop delay"
     return .fails(
-      "has \(fault), but gets requests from \(balanced.source.kind) \(balanced.source.name)",
+      "has \(fault), but receives traffic from \(balanced.source.kind) \(balanced.source.name)",
       related: [Related("the source of its requests", at: balanced.source.location)])
   }
 

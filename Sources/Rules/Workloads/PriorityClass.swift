@@ -14,8 +14,7 @@ extension Workloads {
       """,
     fix: """
       Define PriorityClasses and set priorityClassName. If a class is the globalDefault, give it \
-      the value 0. Running pods keep priority 0, so with a higher default, new pods would preempt \
-      them.
+      the value 0. A higher default would let new pods preempt running pods, which keep priority 0.
       """,
     aliases: [
       "priorityClassNotSet", "priority-class-name", "WRK021", "require-pod-priorityclassname",

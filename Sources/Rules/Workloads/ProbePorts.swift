@@ -6,7 +6,7 @@ import YAML
 extension Workloads {
   static let probePorts = Rule(
     "workloads/probe-ports",
-    title: "Probes use a port of their container",
+    title: "Probes use one of their container's ports",
     problem: "Probe uses an undeclared port",
     severity: .high,
     why: """
@@ -111,14 +111,14 @@ extension Workloads {
       subject.container.livenessProbe?.location == probe.location
     {
       return .fails(
-        "is probed on port \(number), where it does not listen, so it restarts after the initial delay",
+        "does not listen on probe port \(number), so it restarts after the initial delay",
         at: probe.port?.location,
         fix:
           "If the restarts are intended, waive the finding. Otherwise, set the probe's port to \(own)."
       ).mitigated(by: "the probe seems to be a restart timer")
     }
     return .fails(
-      "is probed on port \(number), the port of its Service, but listens on \(own)",
+      "is probed on port \(number), its Service port, but listens on \(own)",
       at: probe.port?.location,
       fix: "Set the probe's port to \(own).")
   }

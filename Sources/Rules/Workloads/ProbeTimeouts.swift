@@ -15,8 +15,8 @@ extension Workloads {
       """,
     fix: """
       If the timeout is far longer than the probe ever takes, lower it. Otherwise, raise \
-      periodSeconds to timeoutSeconds, which delays the detection of failures. Give exec probes \
-      a periodSeconds of 5 or more.
+      periodSeconds to match timeoutSeconds; this delays failure detection. Give exec probes a \
+      periodSeconds of 5 or more.
       """,
     aliases: ["performance-max-resources-exec-probes"],
     needs: [.manifests],

@@ -8,11 +8,11 @@ extension Workloads {
   static let probeVariables = Rule(
     "workloads/probe-variables",
     title: "Probe commands use $(NAME) only for variables with a literal value",
-    problem: "Probe command gets an empty value",
+    problem: "Empty variable in a probe command",
     severity: .medium,
     why: """
-      In the command of a probe, the kubelet replaces $(NAME) with an empty string if the variable has \
-      valueFrom. The probe then fails, or succeeds without testing what it was written to test.
+      In a probe command, the kubelet replaces $(NAME) with an empty string if the variable uses \
+      valueFrom. The probe then fails, or succeeds without running the intended check.
       """,
     fix: """
       Run the command with sh -c, and write "$NAME" instead of $(NAME); the image needs a shell for \
@@ -51,7 +51,7 @@ extension Workloads {
           let variable = subject.container.environment.last { $0["name"]?.text == name }
           guard variable["valueFrom"].given != nil else { continue }
           return .fails(
-            "has a probe in which $(\(name)) is empty, because \(name) has valueFrom",
+            "has a probe in which $(\(name)) is empty, because \(name) uses valueFrom",
             at: word.location, whateverValue: true)
         }
       }

@@ -6,11 +6,12 @@ extension Workloads {
   static let reachableTargets = Rule(
     "workloads/reachable-targets",
     title: "Autoscalers have a target that pods can reach",
-    problem: "Autoscaler does not follow the load",
+    problem: "Autoscaler does not respond to load",
     severity: .high,
     why: """
-      An autoscaler adds pods when their average usage exceeds the target. If a pod can never use \
-      that much, it never scales up. If every pod does, it stays at its maximum.
+      An autoscaler adds pods when their average usage exceeds the target. If pods can never reach \
+      the target, the workload never scales up. If they always exceed it, the workload stays at \
+      its maximum.
       """,
     fix: """
       Set a target below the pods' limit. averageUtilization is a percentage of the request; \
@@ -93,14 +94,14 @@ extension Workloads {
         if limit.map({ amount >= $0 }) ?? (name == "cpu" && amount.units >= 50) {
           failures.append(
             .fails(
-              "scales up only when a pod uses \(node.text ?? "") \(name == "cpu" ? "CPUs" : "of memory"), which it cannot",
+              "scales up only when a pod uses \(node.text ?? "") \(name == "cpu" ? "CPUs" : "of memory"), which is out of reach",
               at: node.location))
         }
       } else if let node = utilization, let share = node.int,
         (1..<10).contains(share)
       {
         return .fails(
-          "targets only \(share)% of the \(name) request, so even idle pods scale it up",
+          "targets only \(share)% of the \(name) request, so it scales up even when pods are idle",
           at: node.location,
           fix:
             "Set the target to the percentage of the request that pods should use, such as 70."

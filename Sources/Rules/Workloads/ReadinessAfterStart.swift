@@ -8,7 +8,7 @@ extension Workloads {
     problem: "Running container without a readiness probe",
     severity: .medium,
     why: """
-      A container that stops answering stays in its Service, so clients wait for their timeouts. A \
+      The Service keeps sending traffic to an unresponsive container, so requests time out. A \
       startup probe does not help, because it stops running after its first success.
       """,
     fix: "Add a readinessProbe that fails while the container cannot serve requests.",

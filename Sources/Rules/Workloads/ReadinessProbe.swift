@@ -10,8 +10,8 @@ extension Workloads {
     problem: "No readiness probe",
     severity: .high,
     why: """
-      Without a readiness probe, a container gets requests as soon as it starts, before it can \
-      answer them. A rollout of a broken version also continues and replaces working pods.
+      Without a readiness probe, a container receives traffic as soon as it starts, before it is \
+      ready. A broken version also keeps rolling out and replaces healthy pods.
       """,
     fix: """
       Add a readinessProbe that fails while the container cannot serve requests. If a livenessProbe \
@@ -263,7 +263,7 @@ extension Workloads {
       && !["bouncer", "pgpool", "pgcat", "proxysql"].contains(
         where: (subject.container.image?.baseName ?? "").holds)
     return workload.keepsData && !workload.carriesDatabase && !isApplication
-      ? "the clients of a single database have no other pod to use" : nil
+      ? "clients have no other database pod to use" : nil
   }
 
   private static let proxies: Set<String> = [

@@ -15,9 +15,9 @@ extension Workloads {
       """,
     fix: """
       Check with kubectl describe that the autoscaler works and has a high enough minimum. Then \
-      remove spec.replicas from the manifest at a time of low load: the next apply or Helm upgrade \
-      can scale the workload to one pod until the autoscaler reacts. With kubectl apply, avoid \
-      this by removing the field first with kubectl apply edit-last-applied.
+      remove spec.replicas from the manifest while load is low: the next apply or Helm upgrade can \
+      scale the workload to one pod until the autoscaler reacts. With kubectl apply, avoid this by \
+      removing the field first with kubectl apply edit-last-applied.
       """,
     aliases: ["deployment-targeted-by-hpa-does-not-have-replicas-configured"],
     needs: [.manifests],
@@ -102,9 +102,9 @@ extension Workloads {
         at: place, related: related)
     }
     return .fails(
-      "sets replicas, but \(scaler.kind) \(scaler.name) controls them", at: place,
+      "sets replicas, but \(scaler.kind) \(scaler.name) manages the replica count", at: place,
       related: related
-    ).mitigated(by: isKept ? "Argo CD is set to keep the number of replicas" : nil)
+    ).mitigated(by: isKept ? "Argo CD is set to preserve the replica count" : nil)
   }
 
   /// Whether an Application that seems to deploy the workload leaves its replicas alone in a sync.

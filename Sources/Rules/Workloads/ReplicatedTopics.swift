@@ -10,15 +10,15 @@ extension Workloads {
     problem: "Kafka topics depend on a single broker",
     severity: .medium,
     why: """
-      A partition with one replica is offline whenever its broker restarts, and is lost with its disk. \
-      If min.insync.replicas is not lower than the replication factor, writes with acks=all fail \
-      while any of its brokers is down.
+      A partition with one replica is offline whenever its broker restarts, and is lost if that \
+      broker's disk fails. If min.insync.replicas is not lower than the replication factor, writes \
+      with acks=all fail while any of the partition's brokers is down.
       """,
     fix: """
       Run at least three brokers, and use a replication factor of 3 with min.insync.replicas: 2. \
       The factor applies only to new topics: add replicas to existing ones, including \
       __consumer_offsets, with kafka-reassign-partitions.sh, and then change their KafkaTopics. \
-      Only then raise min.insync.replicas, or writes to them fail.
+      Only then raise min.insync.replicas, or writes to those topics will fail.
       """,
     traits: [.availability],
     examples: """
@@ -114,9 +114,9 @@ extension Workloads {
   }
 
   private static let fixForOneBroker: Fix = """
-    Add two brokers; with node pools, in a pool that has only the broker role. Then add replicas \
-    to all topics with kafka-reassign-partitions.sh, and set the replication factors to 3. Only \
-    then set min.insync.replicas to 2.
+    Add two brokers. If you use node pools, add them to a broker-only pool. Then add replicas to \
+    all topics with kafka-reassign-partitions.sh, and set the replication factors to 3. Only then \
+    set min.insync.replicas to 2.
     """
 
   private static func replication(ofTopic topic: Object, _ config: Node?) -> Verdict {
@@ -168,7 +168,7 @@ extension Workloads {
     }
     if least < copies { return .passes }
     return .fails(
-      "requires \(least) in-sync replicas and \(key) is \(copies), so writes fail while one broker is down",
+      "requires \(least) in-sync replicas, but \(key) is only \(copies), so writes fail while one broker is down",
       at: place?.location,
       fix: """
         Keep min.insync.replicas and transaction.state.log.min.isr below the replication factors: \

@@ -11,10 +11,11 @@ extension Workloads {
     severity: .high,
     why: """
       The API server rejects a workload whose restartPolicy is not allowed for its kind. Jobs and \
-      CronJobs require OnFailure or Never, other workloads Always, which is the default.
+      CronJobs require OnFailure or Never. Other workloads require Always, the default.
       """,
     fix: """
-      Set restartPolicy to OnFailure or Never in Jobs and CronJobs, and remove it in other kinds.
+      Set restartPolicy to OnFailure or Never in Jobs and CronJobs, and remove it from other \
+      workloads.
       """,
     aliases: ["cronjob-restartpolicy", "restart-policy"],
     needs: [.manifests],

@@ -10,9 +10,9 @@ extension Workloads {
     severity: .medium,
     why: """
       Without old revisions, kubectl rollout undo cannot return to the last working version. With \
-      revisionHistoryLimit 0 they are deleted after each rollout.
+      revisionHistoryLimit 0, old revisions are deleted after each rollout.
       """,
-    fix: "Remove revisionHistoryLimit, whose default is 10, or set it to 2 or more.",
+    fix: "Remove revisionHistoryLimit (the default is 10), or set it to 2 or more.",
     aliases: ["WRK019"],
     needs: [.manifests, .controllers],
     examples: """
@@ -31,7 +31,7 @@ extension Workloads {
       "sets revisionHistoryLimit to 0, so it keeps no old revisions", at: limit.location
     )
     .mitigated(
-      by: cluster.inputs.deployment.isGitOps ? "with GitOps, a rollback is a revert in Git" : nil)
+      by: cluster.inputs.deployment.isGitOps ? "with GitOps, you roll back with git revert" : nil)
   }
 
   private static func concerns(_ workload: Workload, in _: Cluster) -> Bool {

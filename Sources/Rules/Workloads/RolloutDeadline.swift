@@ -9,12 +9,12 @@ extension Workloads {
     problem: "Progress deadline is too short",
     severity: .medium,
     why: """
-      If pods may need longer to start than progressDeadlineSeconds, a slow rollout of a good \
-      version is reported as failed.
+      If pods take longer than progressDeadlineSeconds to start, a slow but healthy rollout is \
+      reported as failed.
       """,
     fix: """
-      Set progressDeadlineSeconds higher than the longest startup that the probes allow, or make \
-      the probes allow less time.
+      Set progressDeadlineSeconds higher than the longest startup that the probes allow, or \
+      tighten the probes.
       """,
     needs: [.manifests, .controllers],
     traits: [.runningPods],

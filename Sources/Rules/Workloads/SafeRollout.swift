@@ -10,11 +10,11 @@ extension Workloads {
     severity: .medium,
     why: """
       Recreate, or a maxUnavailable as high as the number of replicas, stops all pods before new \
-      ones are ready. Every rollout is then an outage, and with a broken version it lasts until \
-      the rollback.
+      ones are ready. Every rollout then causes an outage. If the new version is broken, the \
+      outage lasts until you roll back.
       """,
     fix: """
-      First check that the old and the new version can run at the same time. Then use strategy \
+      First check that the old and new versions can run at the same time. Then use strategy \
       RollingUpdate with maxUnavailable: 0 (or 25%) and maxSurge: 1 or more. If host ports or \
       required anti-affinity leave no node for an extra pod, use maxUnavailable: 1 and maxSurge: \
       0, which needs at least two replicas.

@@ -7,7 +7,7 @@ extension Workloads {
   static let searchMasters = Rule(
     "workloads/search-masters",
     title: "Elasticsearch has at least three master-eligible nodes",
-    problem: "Elasticsearch cannot lose a node",
+    problem: "Elasticsearch cannot tolerate a node failure",
     severity: .medium,
     why: """
       Elasticsearch elects its master by majority. With two or fewer master-eligible nodes, all of \

@@ -11,11 +11,11 @@ extension Workloads {
     why: """
       If only one pod can use the data, the service is down during each update. After a node \
       failure, a ReadWriteOnce volume stays attached to the failed node until the node returns or \
-      someone confirms that it is shut down.
+      someone confirms its shutdown.
       """,
     fix: """
       Keep one replica if only one instance may run at a time, for example because it uses SQLite: \
-      a second pod would damage the data. Plan the downtime, and test that backups can be \
+      a second pod would damage the data. Plan for downtime, and test that backups can be \
       restored. If the downtime is not acceptable, use an application that keeps its data in a \
       replicated database or in object storage. If several pods may share a ReadWriteMany volume, \
       use the RollingUpdate strategy and two replicas.

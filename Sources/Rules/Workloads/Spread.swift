@@ -6,18 +6,18 @@ import YAML
 extension Workloads {
   static let spread = Rule(
     "workloads/spread",
-    title: "Replicas are spread over nodes or zones",
+    title: "Replicas are spread across nodes or zones",
     problem: "Replicas may all run on one node",
     severity: .medium,
     why: """
       Without anti-affinity or topology spread constraints, the scheduler can place all replicas \
-      on one node. If this node fails, the workload is down.
+      on one node. If that node fails, the workload goes down.
       """,
     fix: """
       Add topologySpreadConstraints or a podAntiAffinity for kubernetes.io/hostname, with a \
       labelSelector that matches the pod's own labels. If all nodes have the label \
-      topology.kubernetes.io/zone, add one for it too. Use ScheduleAnyway or preferred rules, so \
-      that pods still start when a node or zone is down.
+      topology.kubernetes.io/zone, add a rule for that label too. Use ScheduleAnyway or preferred \
+      rules, so that pods still start when a node or zone is down.
       """,
     aliases: [
       "deployment-has-host-podantiaffinity", "statefulset-has-host-podantiaffinity",
@@ -170,20 +170,20 @@ extension Workloads {
       unknownNodes(cluster) == nil, Set(cluster.nodes.map(\.zone)).count <= 1
     {
       if let zone = cluster.nodes.first?.zone {
-        return .fails("is spread only over zones, but all nodes are in \(zone)", at: key.location)
+        return .fails("is spread only across zones, but all nodes are in \(zone)", at: key.location)
       }
       // workloads/satisfiable-spread reports pods that cannot start.
       if terms.contains(where: { $0["whenUnsatisfiable"]?.text == "DoNotSchedule" }) {
         return .notApplicable
       }
-      return .fails("is spread only over zones, but no node has a zone label", at: key.location)
+      return .fails("is spread only across zones, but no node has a zone label", at: key.location)
     }
     if let key = terms.first?["topologyKey"],
       terms.allSatisfy({ $0["topologyKey"]?.text == "topology.kubernetes.io/region" })
     {
       if unknownNodes(cluster) != nil { return .notAssessed(missing: .nodes) }
       if Set(cluster.nodes.map { $0.labels["topology.kubernetes.io/region"] }).count <= 1 {
-        return .fails("is spread only over regions, but all nodes are in one", at: key.location)
+        return .fails("is spread only across regions, but all nodes share one", at: key.location)
       }
     }
     if let list = terms.first?["namespaces"], terms.allSatisfy({ looksElsewhere($0, workload) }) {
@@ -240,15 +240,15 @@ extension Workloads {
   }
 
   private static let fixForTiedPods: Fix = """
-    The pods are tied to a node or to other pods. If that is for a volume, first copy its data to a new \
-    claim that other nodes can mount. Then remove the tie, and add topologySpreadConstraints for \
-    kubernetes.io/hostname.
+    The pods are tied to a node or to other pods. If a volume is the reason, first copy its data \
+    to a new claim that other nodes can mount. Then remove that constraint and add \
+    topologySpreadConstraints for kubernetes.io/hostname.
     """
 
   private static let fixForSharedDisks: Fix = """
-    The pods share a ReadWriteOnce volume, so they cannot start on different nodes. First copy the data \
-    to a new ReadWriteMany claim, or to one for each pod; the access modes of a claim cannot be changed. \
-    Then add topologySpreadConstraints for kubernetes.io/hostname.
+    The pods share a ReadWriteOnce volume, so they cannot start on different nodes. First copy the \
+    data to a new ReadWriteMany claim, or to one claim per pod; a claim's access modes cannot be \
+    changed. Then add topologySpreadConstraints for kubernetes.io/hostname.
     """
 
   private static func sharesDisk(_ workload: Workload, _ cluster: Cluster) -> Bool {

@@ -8,12 +8,12 @@ extension Workloads {
     problem: "Only one replica",
     severity: .low,
     why: """
-      While the only pod of a worker or controller is restarted or moved, its work stops. With \
-      leader election, a second pod can take over at once.
+      A worker or controller stops working while its only pod is restarted or rescheduled. With \
+      leader election, a second pod can take over immediately.
       """,
     fix: """
-      Set replicas: 2 if leader election is turned on, or if the application can share its work. \
-      If only one instance may run at a time, waive the finding (see kready explain \
+      Set replicas: 2 if leader election is enabled or the instances can share the work. If only \
+      one instance may run at a time, waive the finding (see kready explain \
       workloads/standby-replicas).
       """,
     needs: [.manifests, .controllers],

@@ -9,14 +9,14 @@ extension Workloads {
     problem: "No startup probe",
     severity: .low,
     why: """
-      With a long initialDelaySeconds, a container that hangs while it starts is not restarted \
-      until the delay is over. A startup probe starts the liveness checks as soon as the container \
-      is up.
+      With a long initialDelaySeconds, a container that hangs during startup is not restarted \
+      until the delay is over. With a startup probe, liveness checks begin as soon as the \
+      container is up.
       """,
     fix: """
       Replace initialDelaySeconds with a startupProbe that uses the same check. Its periodSeconds \
-      × failureThreshold must be longer than the slowest start, or the container is restarted too \
-      early.
+      × failureThreshold must be longer than the slowest startup, or the container will be \
+      restarted too early.
       """,
     aliases: ["lifecycle-startup-probe"],
     needs: [.manifests],

@@ -13,7 +13,7 @@ extension Workloads {
       container before it is up. The container may then restart in a loop.
       """,
     fix: """
-      Add a startupProbe that allows for the slowest start, or set initialDelaySeconds higher on \
+      Add a startupProbe that allows for the slowest startup, or set initialDelaySeconds higher on \
       the liveness probe than on the readiness probe.
       """,
     needs: [.manifests],
@@ -77,7 +77,7 @@ extension Workloads {
     return .fails(
       "is restarted if startup takes more than \(end) s", at: probe.location,
       fix:
-        "Raise the startupProbe's failureThreshold, so that it allows for the slowest start, such as one after a crash."
+        "Raise the startupProbe's failureThreshold to allow for the slowest startup, for example after a crash."
     ).relying(on: probe.node.entries.map(\.value).filter { !$0.isMapping })
   }
 

@@ -6,12 +6,13 @@ import YAML
 extension Workloads {
   static let verticalAutoscalers = Rule(
     "workloads/vertical-autoscalers",
-    title: "VerticalPodAutoscalers can work",
-    problem: "VerticalPodAutoscaler cannot work",
+    title: "VerticalPodAutoscalers can take effect",
+    problem: "VerticalPodAutoscaler cannot work as configured",
     severity: .low,
     why: """
-      By default, a VerticalPodAutoscaler does not restart the only pod of a workload to apply new \
-      requests. It also conflicts with a HorizontalPodAutoscaler on CPU or memory utilization.
+      By default, a VerticalPodAutoscaler does not restart a workload's only pod to apply new \
+      requests. It also conflicts with a HorizontalPodAutoscaler that scales on CPU or memory \
+      utilization.
       """,
     fix: """
       Set updateMode to "Off" to get only recommendations. Otherwise run at least two replicas, \
@@ -123,7 +124,7 @@ extension Workloads {
         return .notAssessed(missing: .finalValues)
       }
       return .fails(
-        "restarts pods only with \(needed) or more replicas, but \(found.title) has \(least)",
+        "needs at least \(needed) replicas to restart pods, but \(found.title) has \(least)",
         at: mode?.location,
         fix:
           "Set updatePolicy.minReplicas: 1 if a restart of the only pod is acceptable, or run two replicas if the application allows it. If your platform runs the updater with --min-replicas=1, waive the finding."
