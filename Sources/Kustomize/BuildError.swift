@@ -9,7 +9,7 @@ public struct BuildError: Error, Sendable {
   }
 
   public let kind: Kind
-  /// A predicate after the name of the kustomization: "names web.yaml, which does not exist".
+  /// A predicate after the name of the kustomization: "refers to web.yaml, which does not exist".
   public let message: String
   public let place: Location
   /// The file that is named but does not exist.

@@ -79,9 +79,9 @@ extension APIServer {
         at: slip.location,
         fix: """
           Add an entry for secrets with identity first and an encrypting provider second, on all \
-          hosts. A kms provider needs a different name there. When all API servers use it, move \
-          identity to the end, and restart them one at a time. Then rewrite the Secrets: kubectl \
-          get secrets -A -o json | kubectl replace -f -.
+          hosts. A kms provider needs a different name in this entry. Once all API servers have \
+          loaded it, move identity to the end, and restart them one at a time. Then rewrite the \
+          Secrets: kubectl get secrets -A -o json | kubectl replace -f -.
           """
       )
     }

@@ -81,7 +81,7 @@ extension Backup {
     if operated.hasSchedule { return .passes }
     if operated.isSuspended {
       return .fails(
-        "has only a suspended schedule for its backups",
+        "has only a suspended backup schedule",
         fix: "Find out why the schedule was suspended, and then remove suspend: true.")
     }
     if operated.mayBeSavedOtherwise {

@@ -70,7 +70,7 @@ extension HA {
       return .notAssessed(missing: .other("the zone of each etcd member"))
     }
     return .fails(
-      "has \(inside.count) of \(nodes.count) hosts in zone \(zone), so a zone outage breaks quorum",
+      "has \(inside.count) of \(nodes.count) hosts in zone \(zone), so its loss leaves no majority",
       at: inside.first?.zoneLocation,
       related: inside.dropFirst().map {
         Related("\($0.name) is also in zone \(zone)", at: $0.zoneLocation)

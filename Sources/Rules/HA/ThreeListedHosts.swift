@@ -8,8 +8,9 @@ extension HA {
     problem: "Installer sets up fewer than three control-plane hosts",
     severity: .high,
     why: """
-      If the only control-plane host fails, nothing in the cluster can be changed: no scheduling, \
-      no replacement of failed pods, no kubectl. Two hosts are no better if etcd needs both.
+      If the only control-plane host fails, you cannot change the cluster: scheduling stops, \
+      failed pods are not replaced, and kubectl does not work. Two hosts are no better if \
+      etcd needs both.
       """,
     fix: """
       Back up the cluster's data. Then add control-plane hosts in separate failure domains until \

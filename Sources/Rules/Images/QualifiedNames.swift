@@ -9,9 +9,9 @@ extension Images {
     problem: "Image name without a registry",
     severity: .info,
     why: """
-      Most nodes pull such an image from Docker Hub, but some container runtimes search other \
-      registries. Docker Hub limits anonymous pulls per IP address, so a cluster behind one \
-      address may be unable to pull images.
+      If an image name has no registry, most nodes pull from Docker Hub, but some container \
+      runtimes search other registries. Docker Hub limits anonymous pulls per IP address, so a \
+      cluster behind one address may be unable to pull images.
       """,
     fix: "Prefix the name with its registry, such as docker.io/, or pull through your own mirror.",
     aliases: [

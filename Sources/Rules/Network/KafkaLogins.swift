@@ -15,8 +15,8 @@ extension Network {
       """,
     fix: """
       Add another listener with tls: true and authentication, and create a KafkaUser for each \
-      client. Move the clients to it, and then remove the open listener. If all clients are pods, \
-      move them to an internal listener instead. Each change restarts the brokers one at a time.
+      client. Move the clients to it, or to an internal listener if they are all pods. Then remove \
+      the open listener. Each change restarts the brokers one at a time.
       """,
     examples: """
       # fails

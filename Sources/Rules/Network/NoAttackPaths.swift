@@ -224,9 +224,9 @@ extension Network {
   }
 
   private static let fixForPropagation: Fix = """
-    mountPropagation: Bidirectional requires a privileged container. Move that work to a workload \
-    that is not exposed, or run the pod on dedicated, tainted nodes, and waive the finding (see \
-    kready explain network/no-attack-paths).
+    The container's mount with mountPropagation: Bidirectional requires privileged mode. Move that \
+    work to a workload that is not exposed, or run the pod on dedicated, tainted nodes, and waive \
+    the finding (see kready explain network/no-attack-paths).
     """
 
   private static let fixForSpegel: Fix = """

@@ -16,7 +16,7 @@ extension Network {
       login, code-server exposes a shell, and Headlamp can expose its service account's permissions.
       """,
     fix: """
-      Enable authentication, such as --auth-mode=sso for the Argo server, or disable its admin \
+      Enable authentication, such as --auth-mode=sso for the Argo server, or disable the admin \
       API. Until then, remove the server from Ingresses and routes.
       """,
     needs: [.manifests],

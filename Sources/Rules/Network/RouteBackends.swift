@@ -108,7 +108,7 @@ extension Network {
           continue
         }
         return .fails(
-          "routes to port \(port.text ?? ""), which Service \(text) does not have",
+          "routes to port \(port.text ?? ""), which Service \(text) does not expose",
           at: port.location, related: [Related("the Service", at: service.object.location)]
         ).relying(on: services.flatMap(\.ports).map { $0["port"] })
       }

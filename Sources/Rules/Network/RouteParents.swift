@@ -167,7 +167,7 @@ extension Network {
         })
       {
         return .fails(
-          "has hostname \(first.text ?? ""), but its listener accepts only \(own.text ?? "")",
+          "has hostname \(first.text ?? ""), but its listener is for \(own.text ?? "")",
           at: first.location,
           related: [Related("the listener", at: own.location)],
           fix:

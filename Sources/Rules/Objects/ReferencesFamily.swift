@@ -167,7 +167,7 @@ extension Objects {
       "\(wanted), but that is a SecretStore",
       related: [Related("the SecretStore", at: own.location)],
       fix: "Set kind: SecretStore in secretStoreRef."
-    ).mitigated(by: cluster.isWhole ? nil : "the platform may have one with this name")
+    ).mitigated(by: cluster.isWhole ? nil : "the platform may provide one with this name")
   }
 
   static func port(of reference: ObjectReference, among services: [Service]) -> Verdict {
@@ -179,7 +179,7 @@ extension Objects {
     let ports = services.flatMap(\.ports).flatMap { [$0["port"], $0["name"]] }
     if ports.contains(where: { $0?.text == text }) { return .passes }
     return .fails(
-      "routes to port \(text), which Service \(service.name) does not have", at: port.location,
+      "routes to port \(text), which Service \(service.name) does not expose", at: port.location,
       related: [Related("the Service", at: service.location)],
       fix: Fix(
         "Use a port of the Service: \(service.ports.compactMap { $0["port"]?.text }.firstNames).")

@@ -167,7 +167,7 @@ extension Objects {
     }
     return .fails(
       first.location.path == object.location.path
-        ? "is defined twice in this file"
+        ? "is defined more than once in this file"
         : "is also defined in \(first.location.path.shownPath), and both files are deployed",
       related: [Related("first definition", at: first.location)])
   }

@@ -12,8 +12,8 @@ extension Observability {
       collected, so alerts on those metrics never fire.
       """,
     fix: """
-      Label the monitor to match serviceMonitorSelector or podMonitorSelector. Monitors in other \
-      namespaces must also match the corresponding namespace selector.
+      Label the monitor to match serviceMonitorSelector or podMonitorSelector. For monitors in \
+      other namespaces, the corresponding namespace selector must also match their namespace.
       """,
     examples: """
       -- Prometheus --

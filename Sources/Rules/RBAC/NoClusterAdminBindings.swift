@@ -10,9 +10,10 @@ extension RBAC {
     problem: "cluster-admin is bound too widely",
     severity: .high,
     why: """
-      cluster-admin can read every Secret and run any program on every node. One stolen laptop or \
-      token, or one compromised pod with this role, is enough to take over the whole cluster. A \
-      binding's roleRef is immutable, so changing the role requires a new binding.
+      cluster-admin can read every Secret and run any program on every node. The stolen laptop or \
+      token of one user with this role, or one compromised pod that has it, is enough to take over \
+      the whole cluster. A binding's roleRef is immutable, so changing the role requires a new \
+      binding.
       """,
     fix: """
       Keep cluster-admin for one small group of administrators, or a tool that deploys the whole \

@@ -12,9 +12,9 @@ extension RBAC {
       """,
     fix: Fix(
       """
-      Create roles and bindings for all users and programs that use the API, because RBAC denies \
-      everything else. Kubelets need the user system:node:NAME in the group system:nodes, and \
-      kube-controller-manager needs --use-service-account-credentials=true. Then set \
+      Create roles and bindings for all users and applications that use the API, because RBAC \
+      denies everything else. Kubelets must authenticate as system:node:NAME in the group \
+      system:nodes. kube-controller-manager needs --use-service-account-credentials=true. Then set \
       --authorization-mode=Node,RBAC and remove --authorization-policy-file.
       """,
       .set("authorization-mode", to: "Node,RBAC"), .remove("authorization-policy-file")),

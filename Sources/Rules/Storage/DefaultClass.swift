@@ -13,9 +13,9 @@ extension Storage {
       """,
     fix: """
       Annotate exactly one StorageClass with storageclass.kubernetes.io/is-default-class: "true". \
-      k3s makes local-path a default again at each start. To prevent this, start its servers with \
-      --disable local-storage, which removes that class and its provisioner. Then install them \
-      yourself.
+      k3s marks local-path as a default again on every start. To prevent this, start its servers \
+      with --disable local-storage, which removes that class and its provisioner. Then install \
+      both yourself.
       """,
     aliases: ["PVC002", "require-storageclass"],
     examples: """

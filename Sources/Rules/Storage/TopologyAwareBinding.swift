@@ -14,7 +14,7 @@ extension Storage {
       """,
     fix: """
       Set volumeBindingMode: WaitForFirstConsumer. The field cannot be changed, so delete the \
-      StorageClass and recreate it with the same name; its volumes are not affected.
+      StorageClass and recreate it with the same name. Existing volumes are not affected.
       """,
     examples: """
       -- Node a --

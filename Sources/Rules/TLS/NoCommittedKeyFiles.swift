@@ -14,8 +14,8 @@ extension TLS {
       """,
     fix: """
       Find out what trusts the key. Create a new one, switch to it, and then revoke the old one. \
-      Remove the file and add it to .gitignore; the history still has it. If data is encrypted with \
-      the old key, keep a copy outside the repository.
+      Remove the file and add it to .gitignore; it remains in Git history. If data is encrypted \
+      with the old key, keep a copy outside the repository.
       """,
     traits: [.leak],
     examples: """

@@ -10,8 +10,8 @@ extension TLS {
     problem: "Flag names the key of another certificate",
     severity: .critical,
     why: """
-      A component does not start if its private key does not belong to its certificate. A running \
-      process hides the mistake until its next restart.
+      A component does not start if its private key does not belong to its certificate. The error \
+      stays hidden until the next restart.
       """,
     fix: """
       Set the key flag to the key of the certificate that the component uses.

@@ -53,7 +53,7 @@ extension TLS {
     if case .fails = own { return own }
     guard let member = cluster.membersTrustingClients(of: server).first else { return own }
     return .fails(
-      "shares its client CA with \(member.title), giving all API clients full etcd access",
+      "shares its client CA with \(member.title), giving API client certificates full access",
       at: member["trusted-ca-file"].location,
       related: [Related("CA of API clients", at: server["client-ca-file"].location)])
   }

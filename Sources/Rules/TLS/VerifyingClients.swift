@@ -54,7 +54,7 @@ extension TLS {
         else { continue }
         if isOff {
           return .fails(
-            "accepts any certificate, because \(name) is set", at: value.location)
+            "accepts any certificate, because of \(name)", at: value.location)
         }
         isSet = true
       }

@@ -13,7 +13,7 @@ extension Versions {
     severity: .critical,
     why: """
       The API server, the scheduler, the kubelet and kube-proxy exit when a configuration file \
-      that they read is invalid. A running process hides the mistake until its next restart.
+      that they read is invalid. The error stays hidden until the next restart.
       """,
     fix: Fix(byMessage: "Correct the field as the message says."),
     examples: """

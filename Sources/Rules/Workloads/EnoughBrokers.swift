@@ -14,8 +14,8 @@ extension Workloads {
       replication factor, and cannot create such a topic.
       """,
     fix: """
-      Add brokers until there are as many as the replication factor; with node pools, in a pool \
-      that has only the broker role. A lower factor works too, but survives fewer failures.
+      Add brokers until there are as many as the replication factor. If you use node pools, add \
+      them to a broker-only pool. A lower factor works too, but survives fewer failures.
       """,
     examples: """
       -- brokers.yaml --

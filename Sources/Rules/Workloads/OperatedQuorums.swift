@@ -200,9 +200,9 @@ extension Cluster {
     var quorum = OperatedQuorum(kafka, "KRaft controller", pools.map { $0.spec["replicas"] })
     if quorum.sizes.isEmpty { quorum.missing = .objects("KafkaNodePool") }
     quorum.fix = """
-      In a new Kafka cluster, give three nodes the controller role. Do not change the count in a \
-      running cluster unless your Strimzi version supports it. Instead, create a new cluster and \
-      move the data with MirrorMaker 2.
+      In a new Kafka cluster, give three nodes the controller role. Change the count in a running \
+      cluster only if your Strimzi version supports it. Otherwise, create a new cluster and move \
+      the data with MirrorMaker 2.
       """
     return quorum
   }

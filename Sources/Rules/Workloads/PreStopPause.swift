@@ -15,10 +15,10 @@ extension Workloads {
       next few seconds fail. Clients see 502 errors during every rollout.
       """,
     fix: """
-      Add lifecycle.preStop.sleep with seconds: 10 to every container that handles requests \
-      (before Kubernetes 1.30, use an exec hook that runs sleep 10). If an existing hook stops the \
-      server or removes something it needs, change the hook to sh -c "sleep 10; COMMAND" instead. \
-      Keep terminationGracePeriodSeconds at least 20 seconds longer than the sleep.
+      Add lifecycle.preStop.sleep with seconds: 10 to every container that handles or proxies \
+      requests (before Kubernetes 1.30, use an exec hook that runs sleep 10). If an existing hook \
+      stops the server or removes something it needs, change the hook to sh -c "sleep 10; COMMAND" \
+      instead. Keep terminationGracePeriodSeconds at least 20 seconds longer than the sleep.
       """,
     aliases: ["lifecycle-container-prestop"],
     needs: [.manifests],

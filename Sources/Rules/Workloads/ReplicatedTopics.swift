@@ -168,7 +168,7 @@ extension Workloads {
     }
     if least < copies { return .passes }
     return .fails(
-      "requires \(least) in-sync replicas, but \(key) is only \(copies), so writes fail while one broker is down",
+      "requires \(least) in-sync replicas and \(key) is \(copies), so writes fail while one broker is down",
       at: place?.location,
       fix: """
         Keep min.insync.replicas and transaction.state.log.min.isr below the replication factors: \

@@ -13,8 +13,8 @@ extension Workloads {
       reported as failed.
       """,
     fix: """
-      Set progressDeadlineSeconds higher than the longest startup that the probes allow, or \
-      tighten the probes.
+      Set progressDeadlineSeconds higher than the longest startup that the probes allow, or reduce \
+      the startup time that they allow.
       """,
     needs: [.manifests, .controllers],
     traits: [.runningPods],
