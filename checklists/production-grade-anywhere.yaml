@@ -56,7 +56,7 @@ items:
     decided-by: [quotas/every-namespace, quotas/default-limits, quotas/consistent-limit-ranges, quotas/within-limit-ranges, quotas/claims-within-limit-ranges, quotas/pods-within-limit-ranges, quotas/valid-quantities, quotas/plausible-requests, quotas/admitted-pods, quotas/room-for-workloads]
   - id: G-17
     says: Every component has a valid certificate from the right CA that does not expire soon
-    decided-by: [tls/certificates-valid, tls/current-bundles, tls/certificates-renewed, tls/certificates-expiring, tls/authorities-valid, tls/signed-by-its-ca, tls/authorities-may-sign, tls/authorities-not-shown, tls/kubeconfig-authority, tls/token-keys-match, tls/front-proxy-names, tls/root-ca-file, tls/trusted-signer, tls/signing-duration, tls/readable-bundles, tls/readable-secrets, tls/renewable-certificates, tls/suitable-issuers, tls/issuer-secrets, tls/matching-keys, tls/paired-keys, tls/matching-secret-keys, tls/no-authority-keys, tls/no-keys-in-configurations, tls/etcd-names, tls/allowed-peers, tls/version-three, tls/certificate-usage, tls/serving-certificate, tls/strong-keys, tls/strong-signatures, tls/separate-etcd-ca, tls/separate-front-proxy-ca, tls/short-lived-leaves]
+    decided-by: [tls/certificates-valid, tls/current-bundles, tls/certificates-renewed, tls/certificates-expiring, tls/authorities-valid, tls/signed-by-its-ca, tls/authorities-may-sign, tls/authorities-not-shown, tls/kubeconfig-authority, tls/token-keys-match, tls/front-proxy-names, tls/root-ca-file, tls/trusted-signer, tls/signing-duration, tls/readable-bundles, tls/readable-secrets, tls/renewable-certificates, tls/mounted-renewals, tls/suitable-issuers, tls/issuer-secrets, tls/matching-keys, tls/paired-keys, tls/matching-secret-keys, tls/no-authority-keys, tls/no-keys-in-configurations, tls/etcd-names, tls/allowed-peers, tls/version-three, tls/certificate-usage, tls/serving-certificate, tls/strong-keys, tls/strong-signatures, tls/separate-etcd-ca, tls/separate-front-proxy-ca, tls/short-lived-leaves]
   - id: G-18
     says: API access requires authentication and authorization, and Secrets are encrypted at rest
     decided-by: [rbac/authorization-mode, rbac/anonymous-auth, apiserver/encryption-at-rest, apiserver/encryption-provider-order, apiserver/service-account-keys]
@@ -141,7 +141,7 @@ items:
     decided-by: [workloads/priority-class]
   - id: G-39
     says: Stateful services store their data on external volumes, and these volumes are backed up
-    decided-by: [storage/no-local-state, storage/durable-chart-databases, storage/durable-brokers, backup/volumes-covered]
+    decided-by: [storage/no-local-state, storage/persistent-registry, storage/durable-chart-databases, storage/durable-brokers, backup/volumes-covered]
   - id: G-40
     says: Clustered stateful services keep their quorum when one host fails
     decided-by: [workloads/spread, disruption/survives-with-quorum]

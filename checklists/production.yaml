@@ -251,6 +251,7 @@ items:
       - objects/own-selectors
       - objects/existing-settings
       - workloads/writable-directories
+      - workloads/writable-sentinel-config
       - objects/one-secret-owner
       - objects/existing-keys
       - objects/permitted-stores

@@ -12,6 +12,18 @@ public struct SettingsVolume: Sendable {
   public let files: [String]?
 }
 
+extension Workload {
+  /// Whether Reloader restarts its pods when a ConfigMap or Secret changes. It takes its annotations from
+  /// the workload, or else from the pod template (stakater/Reloader).
+  public func isReloaded(after kind: String, _ name: String) -> Bool {
+    let prefix = kind.lowercased() + ".reloader.stakater.com/"
+    return [object.annotations, template.annotations].contains { notes in
+      ["reloader.stakater.com/auto", prefix + "auto"].contains { notes[$0] == "true" }
+        || (notes[prefix + "reload"] ?? "").pieces(atAnyOf: ", ").contains(Substring(name))
+    }
+  }
+}
+
 extension Cluster {
   /// What a volumeMount mounts; nil for volumes of other kinds.
   public func settingsVolume(of mount: Node, in workload: Workload) -> SettingsVolume? {

@@ -72,13 +72,7 @@ extension Objects {
       let hash = name.lastPiece("-")
       if hash.utf8.count == 10, hash.allSatisfy("2456789bcdfghkmt".contains) { continue }
       if object?.node["immutable"]?.bool == true { continue }
-      let notes = subject.workload.object.annotations
-      let reloaded = notes["\(kind.lowercased()).reloader.stakater.com/reload"] ?? ""
-      if notes["reloader.stakater.com/auto"] == "true"
-        || reloaded.pieces(atAnyOf: ", ").contains(Substring(name))
-      {
-        continue
-      }
+      if subject.workload.isReloaded(after: kind, name) { continue }
       return .fails(
         "mounts a file from \(kind) \(name) with subPath, so the file is never updated",
         at: path.location)

@@ -3,7 +3,8 @@ enum Storage: Area {
   static let id = "storage"
   static let title = "Storage"
   static let rules: [Rule] = [
-    sharedVolumes, existingClasses, existingClaims, noLocalState, durableChartDatabases,
+    sharedVolumes, existingClasses, existingClaims, noLocalState, persistentRegistry,
+    durableChartDatabases,
     durableBrokers,
     mountedDataDirectories,
     topologyAwareBinding,

@@ -14,7 +14,7 @@ enum TLS: Area {
     verifiedAggregatedAPIs, encryptedVault,
     noEmbeddedPasswords, encryptedIngresses, ingressCertificateNames, shortLivedLeaves,
     frontProxyNames, rootCAFile, signingDuration, readableBundles, readableSecrets,
-    renewableCertificates,
+    renewableCertificates, mountedRenewals,
     noKeysInConfigurations, suitableIssuers, matchingSecretKeys, verifiedNodeMetrics, trustedSigner,
     noCommittedKeys, noCommittedKeyFiles, pairedKeys, allowedPeers, issuerSecrets,
   ]

@@ -18,6 +18,7 @@ enum Workloads: Area {
     runningApart, cronMinutes, preStopPause, spreadHeals, statefulRecovery,
     cacheReplicas, cacheReadiness, readinessAfterStart,
     occurringSchedule, endingInitContainers, reachableTargets, endingJobs, writableDirectories,
+    writableSentinelConfig,
     answeredProbes, noFixedZone, existingSchedulers, measuredContainers, listeningPorts,
     plausibleUnits, matchingAffinity, enoughBrokers, replicatedTopics, searchMasters,
     operatedQuorums, joinedReplicas,

@@ -1,0 +1,80 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Storage {
+  static let persistentRegistry = Rule(
+    "storage/persistent-registry",
+    title: "Container registries store their images on a volume or in an object store",
+    problem: "Registry loses its images when it restarts",
+    severity: .high,
+    why: """
+      By default, the registry stores images in its container. When the pod is replaced, they are \
+      gone, and pods that need one cannot start on nodes that have not pulled it before.
+      """,
+    fix: """
+      First copy the images elsewhere, because this change replaces the pod. Then mount a \
+      PersistentVolumeClaim at /var/lib/registry, set strategy: {type: Recreate}, and push the \
+      images again. For more than one replica, configure an object store instead.
+      """,
+    needs: [.manifests],
+    traits: [.availability],
+    examples: """
+      # passes
+      -- Deployment registry --
+      spec.template.spec:
+        volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+        containers:
+        - {name: registry, image: "registry:3", volumeMounts: [{name: data, mountPath: /var/lib/registry}]}
+      # fails
+      -- Deployment registry --
+      spec.template.spec.containers: [{name: registry, image: ↓"registry:3"}]
+      # not applicable: a mirror fills itself again
+      -- Deployment registry --
+      spec.template.spec.containers:
+      - name: registry
+        image: registry:3
+        env: [{name: REGISTRY_PROXY_REMOTEURL, value: "https://registry-1.docker.io"}]
+      # not assessed: a file may choose another storage driver
+      -- Deployment registry --
+      spec.template.spec:
+        volumes: [{name: config, configMap: {name: registry}}]
+        containers:
+        - {name: registry, image: "registry:3", volumeMounts: [{name: config, mountPath: /etc/distribution}]}
+      """,
+    judging: \.runningContainers
+  ) { subject, cluster in
+    let (container, workload) = (subject.container, subject.workload)
+    guard container.image.flatMap(Images.product) == "registry", workload.isReplicated,
+      workload.declaredReplicas != 0, !cluster.isForDevelopment(workload.object)
+    else { return .notApplicable }
+    // distribution.github.io/distribution/about/configuration
+    let variables = cluster.variables(of: container, in: workload)
+    let names = variables.all.map(\.name)
+    if names.contains("REGISTRY_PROXY_REMOTEURL") { return .notApplicable }
+    let lasting = lastingVolumes(of: workload).map(\.text)
+    let folder =
+      variables["REGISTRY_STORAGE_FILESYSTEM_ROOTDIRECTORY"].map { $0.value?.text ?? "" }
+      ?? "/var/lib/registry"
+    let paths = container.volumeMounts.filter { lasting.contains($0["name"]?.text) }
+      .compactMap { $0["mountPath"]?.text }
+    if paths.contains(where: { folder.isInside($0) || $0.isInside(folder) }) { return .passes }
+    let mayChooseDriver =
+      names.contains { name in
+        name.hasPrefix("REGISTRY_STORAGE")
+          && !["_DELETE", "_CACHE", "_FILESYSTEM"].contains(where: name.holds)
+          || name == "REGISTRY_CONFIGURATION_PATH"
+      }
+      || ["/etc/docker/registry/config.yml", "/etc/distribution/config.yml"].contains {
+        container.mount(of: $0) != nil
+      }
+    if mayChooseDriver || variables.isPartial || folder.isEmpty || !container.arguments.isEmpty {
+      return .notAssessed(missing: .other("the registry's storage settings"))
+    }
+    return .fails(
+      "stores its images in \(folder), which is not on a persistent volume",
+      at: container.imageLocation,
+      leading: ["workloads/replicas"])
+  }
+}

@@ -1,0 +1,69 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension TLS {
+  static let mountedRenewals = Rule(
+    "tls/mounted-renewals",
+    title: "Renewed certificates reach the containers that use them",
+    problem: "Renewed certificate never reaches the container",
+    severity: .medium,
+    why: """
+      cert-manager renews the certificate in its Secret, but a file that is mounted with subPath is \
+      never updated. Unless the container restarts in time, it serves an expired certificate.
+      """,
+    fix: """
+      Mount the Secret as a directory without subPath, and point the application at the files in \
+      it. If the application reads them only at startup, also restart it after each renewal, for \
+      example with Reloader.
+      """,
+    needs: [.manifests],
+    examples: """
+      apiVersion: cert-manager.io/v1
+      kind: Certificate
+      metadata: {name: web, namespace: shop}
+      spec: {secretName: web-tls}
+      # passes
+      -- Deployment --
+      spec.template.spec:
+        volumes: [{name: tls, secret: {secretName: web-tls}}]
+        containers: [{name: web, volumeMounts: [{name: tls, mountPath: /tls}]}]
+      # fails
+      -- Deployment --
+      spec.template.spec:
+        volumes: [{name: tls, secret: {secretName: web-tls}}]
+        containers: [{name: web, volumeMounts: [{name: tls, mountPath: /etc/web.crt, subPath: ↓tls.crt}]}]
+      # passes: Reloader restarts the pods
+      -- Deployment --
+      metadata.annotations: {reloader.stakater.com/auto: 'true'}
+      spec.template.spec:
+        volumes: [{name: tls, secret: {secretName: web-tls}}]
+        containers: [{name: web, volumeMounts: [{name: tls, mountPath: /etc/web.crt, subPath: tls.crt}]}]
+      """,
+    judging: \.runningContainers
+  ) { subject, cluster in
+    let workload = subject.workload
+    var verdict = Verdict.notApplicable
+    for mount in subject.container.volumeMounts where workload.isLongRunning {
+      let volume = workload.template.volumes.first { $0["name"]?.text == mount["name"]?.text }
+      guard let name = volume["secret"]["secretName"]?.text,
+        cluster.maker(
+          of: "Secret", name, for: workload.object, in: nil, where: { $0.kind == "Certificate" })
+          != nil
+      else { continue }
+      // The certificate of the authority changes far less often.
+      if let path = mount["subPath"], path.text?.isEmpty == false,
+        path.text?.hasPrefix("ca.") == false,
+        !workload.isReloaded(after: "Secret", name)
+      {
+        return .fails(
+          "mounts the certificate in Secret \(name) with subPath, so it misses renewals",
+          at: path.location,
+          leading: ["objects/followed-files"])
+      }
+      verdict = .passes
+    }
+    return verdict
+  }
+}
