@@ -174,6 +174,17 @@ import YAML
     #expect(try #require(releases(("db/a.tf", text)).first).values["size"].node.isUnknown)
   }
 
+  @Test(arguments: [
+    ("V=\"1.2.3\" # pinned", "1.2.3"), ("# V=1.0.0\nexport V=1.2.3", "1.2.3"),
+    ("V=1.2.3\nV=$1", nil), ("V=${V:-1.2.3}", nil), ("OTHER_V=1.2.3", nil),
+  ])
+  func aVersionIsTakenFromItsOnlyAssignment(_ lines: String, _ version: String?) throws {
+    let action = "if helm status db; then DO=upgrade; else DO=install; fi"
+    let command = "helm \"$DO\" db acme/mongodb -f db/values.yaml --version \"${V}\""
+    let found = try releases(("a.sh", "\(lines)\n\(action)\n\(command)"))
+    #expect(found.map(\.version?.text) == [version])
+  }
+
   @Test func commandsThatDisagreeProveNeitherValue() throws {
     let command = "db acme/mongodb -f db/values.yaml --version"
     let found = try releases(

@@ -29,6 +29,13 @@ import Text
     #expect(try versions(("main.tf", text)).count == count)
   }
 
+  @Test(arguments: [("", 1), ("automatic_channel_upgrade = \"stable\"", 0)])
+  func theModuleForAKSIsRead(_ more: String, _ count: Int) throws {
+    let text =
+      "module \"a\" {\n  source = \"Azure/aks/azurerm\"\n  kubernetes_version = \"1.27.7\"\n  \(more)\n}\n"
+    #expect(try versions(("main.tf", text)).count == count)
+  }
+
   @Test func theLatestPatchOfAPrefixIsRead() throws {
     let text = """
       data "digitalocean_kubernetes_versions" "ours" {

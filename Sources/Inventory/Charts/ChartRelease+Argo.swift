@@ -5,11 +5,11 @@ import YAML
 extension ChartRelease {
   /// https://argo-cd.readthedocs.io/en/stable/user-guide/helm/: `valueFiles` come first, and `valuesObject`
   /// takes the place of `values`. Of a list generator, the element nearest to production counts.
-  static func argo(_ object: Object, _ files: ValueFiles) -> [ChartRelease] {
+  static func argo(_ object: Object, _ sources: [Node], _ files: ValueFiles) -> [ChartRelease] {
     let element = object.spec["generators"].items.flatMap { $0["list"]["elements"].items }.min {
       rank(of: $0) < rank(of: $1)
     }
-    return object.chartSources.map { source in
+    return sources.map { source in
       let helm = source["helm"]
       let named = helm["valueFiles"].items
       // `$values/apps/web.yaml` is in the repository of another source; other files are in the chart.

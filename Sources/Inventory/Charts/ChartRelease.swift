@@ -49,7 +49,7 @@ public struct ChartRelease: Sendable {
       case "helm.toolkit.fluxcd.io": [flux(object, sources)]
       case "helm.fluxcd.io", "flux.weave.works": [helmOperator(object)]
       case "helm.cattle.io": [k3s(object)]
-      default: argo(object, files)
+      default: argo(object, object.chartSources, files)
       }
     }
   }
@@ -209,14 +209,25 @@ extension Object {
   }
 
   /// The sources of an object of Argo CD that are charts of a repository.
-  var chartSources: [Node] {
+  var chartSources: [Node] { argoSources.filter { $0["chart"] != nil } }
+
+  fileprivate var argoSources: [Node] {
     let spec = kind == "ApplicationSet" ? spec["template"]["spec"] : spec
-    let sources = [spec["source"]].compactMap(\.self) + spec["sources"].items
-    return sources.filter { $0["chart"] != nil }
+    return [spec["source"]].compactMap(\.self) + spec["sources"].items
   }
 }
 
 extension Cluster {
+  /// The charts that Argo CD takes from a folder of a Git repository. Only the values that stand in the
+  /// Application are known.
+  public var releasesFromFolders: [ChartRelease] {
+    ["Application", "ApplicationSet"].flatMap { objects($0, group: "argoproj.io") }.flatMap {
+      object in
+      let sources = object.argoSources.filter { $0["chart"] == nil && $0["helm"] != nil }
+      return sources.isEmpty ? [] : ChartRelease.argo(object, sources, ValueFiles([]))
+    }
+  }
+
   /// The releases that install their charts in a namespace.
   public func releases(into namespace: String) -> [ChartRelease] {
     let all = cache.releasesByNamespace.value {

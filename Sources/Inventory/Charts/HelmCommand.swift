@@ -43,10 +43,39 @@ struct HelmCommand {
         guard let command = own.isEmpty ? inner : Array(own) else { continue }
         found.append(
           HelmCommand(
-            words: command, place: file.location(at: offset), sections: sections, folder: folder))
+            words: file.path.hasSuffix(".sh") ? filled(command, from: file) : command,
+            place: file.location(at: offset), sections: sections, folder: folder))
       }
     }
     return found
+  }
+
+  /// The words with the version and the action, where variables of the script leave no doubt about them.
+  private static func filled(_ words: [Substring], from script: SourceFile) -> [Substring] {
+    var words = words
+    if words.count > 1, case let actions = assignments(to: words[1], in: script), !actions.isEmpty,
+      actions.allSatisfy({ $0 == "install" || $0 == "upgrade" })
+    {
+      words[1] = "upgrade"
+    }
+    if let flag = words.dropLast().firstIndex(of: "--version"),
+      case let values = assignments(to: words[flag + 1], in: script), values.count == 1,
+      KnownChart.exact(String(values[0])) != nil
+    {
+      words[flag + 1] = values[0]
+    }
+    return words
+  }
+
+  /// All values that a script gives to `$NAME` or `${NAME}`; none for other words.
+  private static func assignments(to word: Substring, in script: SourceFile) -> [Substring] {
+    let name = word.filter { !"${}".contains($0) }
+    guard word.hasPrefix("$"), !name.isEmpty else { return [] }
+    let start = Array("\(name)=".utf8)
+    return script.bytes.prefix(100_000).split(separator: UInt8(ascii: "\n"))
+      .filter { $0.firstRange(of: start) != nil }
+      .flatMap { split(Array($0), isText: false).joined() }
+      .filter { $0.utf8.starts(with: start) }.map { $0.dropFirst(name.count + 1) }
   }
 
   /// The lines, joined where a backslash continues them or, in a folded text of YAML, a flag does.

@@ -56,7 +56,9 @@ struct TerraformClusters {
       [".tf", ".tofu", ".tfvars"].contains(where: $0.path.hasSuffix)
     }
     guard
-      files.contains(where: { ["_cluster\"", "-modules/", "/eks"].contains(where: $0.bytes.holds) })
+      files.contains(where: {
+        ["_cluster\"", "-modules/", "/eks", "/aks/"].contains(where: $0.bytes.holds)
+      })
     else { return }
     knowsAllVersions = !found.files.contains {
       $0.path.hasSuffix(".tfvars.json") || $0.path.hasSuffix(".tf.json")
@@ -121,7 +123,7 @@ struct TerraformClusters {
     let isModule =
       (source.holds("/eks/aws") || source.holds("/kubernetes-engine/"))
       && (source.holds("-cluster") || !source.holds("//"))
-    if isModule || block.callsEKS || Self.resources[block.resourceType] != nil {
+    if isModule || block.callsEKS || block.callsAKS || Self.resources[block.resourceType] != nil {
       clusters.append(block)
     } else if !source.hasPrefix("."),
       block.values["cluster_version"] ?? block.values["kubernetes_version"] != nil
@@ -246,6 +248,8 @@ extension TerraformBlock {
 
   fileprivate var callsEKS: Bool { source.hasSuffix("/eks/aws") || callsOtherEKS }
 
+  fileprivate var callsAKS: Bool { source.lowercased() == "azure/aks/azurerm" }
+
   /// Whether it calls a module named `eks` in another repository.
   fileprivate var callsOtherEKS: Bool {
     !source.hasPrefix(".") && source.prefix { $0 != "?" }.hasSuffix("/eks")
@@ -267,7 +271,8 @@ extension TerraformBlock {
     if hasChannel || hasStandardSupport { return nil }
     // Version 21 of the module for EKS has renamed its variable.
     let names: [Substring] =
-      callsEKS ? ["cluster_version", "kubernetes_version"] : [attributes[resourceType] ?? ""]
+      callsEKS || callsAKS
+      ? ["cluster_version", "kubernetes_version"] : [attributes[resourceType] ?? ""]
     guard let name = names.first(where: { values[$0] != nil }),
       ignored.isDisjoint(with: [name, "all"])
     else { return nil }

@@ -112,7 +112,7 @@ extension Versions {
         retired in March 2026 and gets no more fixes.
         """
         : "Upgrade to \(better) or later, choosing a release that supports the cluster version. Read the upgrade notes first, and apply that release's RBAC roles too."
-    )
+    ).mitigated(by: olderCluster(than: addOn.since, cluster))
   }
 
   /// Whether it is the default image of a chart of ingress-nginx before 4.0, the first with controller 1.0.

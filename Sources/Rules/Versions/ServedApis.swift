@@ -89,7 +89,7 @@ extension Versions {
   }
 
   /// versions/supported reports that cluster, and the object blocks its upgrade.
-  private static func olderCluster(than minor: Int, _ cluster: Cluster) -> String? {
+  static func olderCluster(than minor: Int, _ cluster: Cluster) -> String? {
     guard cluster.version == nil, let newest = cluster.inputs.terraformVersions.last,
       newest.version.minor < minor, cluster.inputs.knowsAllTerraformVersions
     else { return nil }
