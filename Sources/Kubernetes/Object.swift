@@ -127,6 +127,5 @@ extension Object {
   /// Whether it is of an API that is added to a cluster. Files of tools have no namespace.
   public var isCustomResource: Bool {
     group.holds(".") && !group.hasSuffix(".k8s.io") && namespace != nil
-      && !group.hasSuffix("backstage.io")
   }
 }

@@ -19,6 +19,7 @@ import Text
   @Test(
     arguments: [
       ("kind: Pod\nspec:\n  image: a: b\n", "10   image: a: b"),
+      ("kind: Pod\na:\n  - b.yaml\n# Secrets\n- secret.yaml\n", "0 - secret.yaml"),
       // Above or beside the value stands what it is.
       ("kind: Pod\nspec:\n  password: a: b\n", "13   password: *: *"),
       ("kind: Pod\nspec:\n  dbAuth:\n    first: a: b\n", "12     first: *: *"),

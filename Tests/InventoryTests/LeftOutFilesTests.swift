@@ -183,6 +183,36 @@ import YAML
     #expect(found.notes.unlisted.map(\.subject) == ["app/c.yaml"])
   }
 
+  @Test(arguments: [
+    ("install.sh", "\"${ROOT}/data\"", true), ("scripts/a.sh", "$SCRIPT_DIR/../data", true),
+    ("install.sh", "$DOWNLOAD/data", false), ("e2e/run.sh", "$ROOT/data", false),
+  ])
+  func aVariableMayStandForTheRepository(_ script: String, _ path: String, _ isApplied: Bool) {
+    let found = read([
+      Self.flux(to: "app"), ("app/a.yaml", Self.map("a")),
+      ("data/kustomization.yaml", "resources: [b.yaml]\n"), ("data/b.yaml", Self.map("b")),
+      (script, "kubectl apply -k \(path)\n"),
+    ])
+    #expect(found.clusters.values.joined().contains("b") == isApplied)
+  }
+
+  @Test(arguments: [("-f app/a.yaml", true), ("-k app", false), ("-f other/a.yaml", false)])
+  func anUnlistedFileMayBeAppliedLikeItsNeighbours(_ arguments: String, _ hasDoubt: Bool) {
+    let found = read([
+      ("app/kustomization.yaml", "resources: [a.yaml]\n"), ("app/a.yaml", Self.deployment("a", 2)),
+      ("app/b.yaml", Self.map("b")), ("app/_c.yaml", Self.map("c")),
+      ("README.md", "kubectl apply \(arguments)\n"),
+    ])
+    #expect(found.notes.unlisted.map { $0.doubt != nil } == [hasDoubt])
+  }
+
+  @Test(arguments: [("REPLACEME_BASE64", 1), ("c2VjcmV0MTIz", 0)])
+  func onlyABlankTemplateOfASecretIsLeftOut(_ value: String, _ count: Int) {
+    let secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\ndata: {token: \(value)}\n"
+    let found = read([("a.yaml", Self.map("a")), ("secret-template.yaml", secret)])
+    #expect(found.notes.setAside["sample", default: 0] == count)
+  }
+
   /// An operator sets the images of its operands.
   @Test(arguments: [(5, 0), (4, 4)])
   func workloadsWithoutImagesAreUnfinished(_ count: Int, _ left: Int) {

@@ -12,12 +12,14 @@ public struct ClusterInputs: Sendable {
   /// The clusters, each with `DeploymentNotes.names` filled in.
   static func withNames(_ clusters: [ClusterInputs]) -> [ClusterInputs] {
     let names = clusters.count > 1 ? clusters.map { $0.name ?? "" } : []
-    let lacksProduction = !names.isEmpty && names.allSatisfy { EnvironmentRank($0) >= .staging }
+    let lacksProduction = names.allSatisfy { EnvironmentRank($0) >= .staging }
     return clusters.map { cluster in
       var cluster = cluster
-      if clusters.count > 1 {
-        cluster.found.deployment.standInForProduction =
-          lacksProduction && cluster.isDecisive ? cluster.name : nil
+      if lacksProduction, cluster.isDecisive,
+        let name = names.isEmpty ? cluster.found.deployment.clusterFolder : cluster.name,
+        EnvironmentRank(name) >= .staging
+      {
+        cluster.found.deployment.standInForProduction = name
       }
       cluster.found.deployment.names = (cluster.name ?? "", names)
       return cluster

@@ -58,8 +58,7 @@ extension Deployment {
     let nearest = ranks.indices.filter { ranks[$0] == ranks.min() }
     let real = nearest.filter { index in
       ranks[index] != .development
-        || Set((environments.clusters[index].name ?? "").pieces { !$0.isLetter })
-          .isDisjoint(with: ["kind", "minikube", "local", "desktop", "vagrant", "ci", "gha"])
+        || !EnvironmentRank.suggestsLaptop(environments.clusters[index].name ?? "")
     }
     let leading = real.isEmpty ? nearest : real
     let first = leading.first ?? 0
@@ -120,9 +119,7 @@ extension Deployment {
         $0.title.holds("prod") && EnvironmentRank($0.title) == .production
       }
       let named = Set(cluster.roots.compactMap(\.clusterFolder))
-      if notes.isGitOps, named.count == 1 {
-        own.standInForProduction = named.first { EnvironmentRank($0) >= .staging }
-      }
+      own.clusterFolder = notes.isGitOps && named.count == 1 ? named.first : nil
       inputs.deployment = own
       inputs.destinations = ChartDestinations(for: cluster.name, among: environments.clusters)
       // Argo CD has the credentials of all other clusters in its own.

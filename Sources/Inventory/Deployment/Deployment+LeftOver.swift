@@ -232,7 +232,7 @@ extension Deployment {
     guard hasGitOps || built.contains(TreePath.parent(path)) else { return plain.append(file) }
     if object.kind == "ArtifactGenerator"
       || objects.allSatisfy({ $0.annotations["config.kubernetes.io/local-config"] == "true" })
-      || ["kind.x-k8s.io", "backstage.io"].contains(object.group)
+      || object.group == "kind.x-k8s.io"
     {
       return
     }
@@ -272,7 +272,7 @@ extension Deployment {
     if hasGitOps, names.allSatisfy(known.contains) { return }
     let made = objects.flatMap(MadeSettings.secrets).map { "Secret/\($0)" }
     for name in names + made { notes.unlistedObjects[name] = file.path.shownPath }
-    if isMentioned { return }
+    if isMentioned || TreePath.lastPart(path).hasPrefix("_") { return }
     let message = "is not listed in its kustomization, so it is not applied"
     let fix = """
       If the file is a template, add .example to its name. Do not list it before you have checked \
@@ -282,9 +282,24 @@ extension Deployment {
       Objects of the same kinds and names are already deployed. If this is another version of them, \
       delete it or move it to a folder such as examples. List it only if it is for another namespace.
       """
-    notes.unlisted.append(
-      .init(
-        file.path, message, at: object.node.location,
-        fix: names.isEmpty ? fix : names.allSatisfy(known.contains) ? fixForTwins : nil))
+    var note = DeploymentNotes.Note(
+      file.path, message, at: object.node.location,
+      fix: names.isEmpty ? fix : names.allSatisfy(known.contains) ? fixForTwins : nil)
+    if !hasGitOps, isAppliedFileByFile(folder) {
+      note.doubt = "the files of this folder are applied one by one"
+    }
+    notes.unlisted.append(note)
+  }
+
+  /// Whether instructions apply a workload of a kustomization with `-f`, and apply no kustomization that
+  /// has it.
+  private func isAppliedFileByFile(_ folder: String) -> Bool {
+    guard let list = tree.kustomization(in: folder), !reached(from: Array(applied)).contains(folder)
+    else { return false }
+    let paths = listed("resources", in: list, from: folder)
+    return tree.files(below: folder).contains { path, file in
+      paths.contains(path) && Manifests.mayRun(file)
+        && instructions.apply(path.pieces("/").suffix(2).joined(separator: "/"))
+    }
   }
 }

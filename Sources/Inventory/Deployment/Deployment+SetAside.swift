@@ -27,14 +27,14 @@ extension Deployment {
         return own.holds("/") ? String(own) : whole + "/v*"
       }
       let folder = TreePath.parent(path)
-      func isForTests() -> Bool {
+      func reasonByContent() -> String? {
         let name = Array(TreePath.lastPart(path).utf8)
-        return compared.contains(folder) || SetAside.isForTests(file)
-          || tests[folder]?.contains { $0.file.bytes.firstRange(of: name) != nil } ?? false
+        let isRead = tests[folder]?.contains { $0.file.bytes.firstRange(of: name) != nil } ?? false
+        if isRead || compared.contains(folder) || SetAside.isForTests(file) { return "test" }
+        return ofKind.contains(folder) ? TreePath.lastPart(folder) : nil
       }
       guard
-        let reason = old ?? SetAside.folder(of: file, named: found.named)
-          ?? (isForTests() ? "test" : ofKind.contains(folder) ? TreePath.lastPart(folder) : nil),
+        let reason = old ?? SetAside.folder(of: file, named: found.named) ?? reasonByContent(),
         // Many of them show what can be chosen.
         !(reason.hasPrefix("example") && joining.contains(folder) && joining.count < 3),
         // Evidence for people may lie beside the texts, and so may what users install.

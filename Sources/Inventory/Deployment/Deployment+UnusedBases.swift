@@ -162,7 +162,7 @@ extension Deployment {
   }
 
   /// These kustomizations and all that they build on.
-  private func reached(from starts: [String]) -> Set<String> {
+  func reached(from starts: [String]) -> Set<String> {
     var (reached, pending) = (Set<String>(), starts)
     while let next = pending.popLast() {
       if reached.insert(next).inserted { pending += outline(of: next)?.folders ?? [] }

@@ -47,6 +47,15 @@ enum EnvironmentRank: Int, Comparable {
     name.hasPrefix("test") && !name.hasPrefix("testim")
   }
 
+  /// The tools that run all nodes on a developer's machine.
+  static let laptopTools = ["kind", "minikube", "k3d", "docker-desktop"]
+
+  /// Whether a name is that of a cluster on a developer's machine or in a pipeline.
+  static func suggestsLaptop(_ name: String) -> Bool {
+    let signs = laptopTools.map { $0.lastPiece("-") } + ["local", "vagrant", "ci", "gha"]
+    return name.pieces(atAnyOf: "-_./0123456789").contains(where: signs.contains)
+  }
+
   /// `prod` of `prodeu`.
   private static func withoutRegion(_ word: Substring) -> Substring {
     let stems = ["prod", "staging", "dev"]

@@ -56,9 +56,11 @@ struct ForeignPaths {
     }
     guard let name = object.repository, name != own else { return false }
     if path.isEmpty {
-      let isShared = present.contains { $0.key != name && $0.value.contains("") }
-      return name != TreePath.lastPart(folder).lowercased()
-        && (own != nil || isShared && object.filter.recursion != nil)
+      let others = present.filter { $0.key != name && $0.value.contains("") }.keys
+      let here = TreePath.lastPart(folder).lowercased()
+      return name != here
+        && (own != nil || !others.isEmpty && object.filter.recursion != nil
+          || !here.hasSuffix(name) && others.contains { here.hasSuffix($0) })
     }
     guard let own else { return false }
     let isDoubtful = incomplete.contains(name) || present[name]?.contains("") == true

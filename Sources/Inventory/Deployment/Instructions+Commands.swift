@@ -6,15 +6,44 @@ extension Instructions {
   /// The folders that they give to `kubectl apply -k`, or build and pipe into `kubectl apply`.
   func appliedFolders(in tree: InputTree) -> Set<String> {
     let files = texts.filter { $0.bytes.holds(" -k ") || $0.bytes.holds("kustomize ") }
-    let commands = files.flatMap { KubectlCommand.all(in: $0, of: tree) }.filter(\.applies)
-    return Set(
-      commands.flatMap { command in
+    var applied: Set<String> = []
+    for file in files {
+      for command in KubectlCommand.all(in: file, of: tree) where command.applies {
         // `kustomize build --enable-helm FOLDER |` and `kubectl kustomize FOLDER |`
         let built = command.source.drop { $0 != "kustomize" }.dropFirst().filter {
           $0 != "build" && !$0.hasPrefix("-")
         }
-        return command.paths(command.values(of: ["-k", "--kustomize"]) + built)
-      })
+        let written = command.values(of: ["-k", "--kustomize"]) + built
+        applied.formUnion(command.paths(written))
+        guard command.isRun, !command.choosesCluster, Self.isForProduction(file, in: tree) else {
+          continue
+        }
+        applied.formUnion(written.compactMap { Self.kustomization(at: $0, of: file, in: tree) })
+      }
+    }
+    return applied
+  }
+
+  /// The folder that `${ROOT}/k8s/data` means, if the variable stands for the folder of the script or for
+  /// one above it.
+  private static func kustomization(
+    at written: Substring, of script: SourceFile, in tree: InputTree
+  ) -> String? {
+    let variable = written.prefix { $0 != "/" }.lowercased()
+    let rest = String(written.drop { $0 != "/" }.dropFirst())
+    guard variable.hasPrefix("$"), !rest.isEmpty,
+      ["root", "repo", "script", "project", "here", "workspace"].contains(where: variable.holds)
+    else { return nil }
+    return TreePath.folders(above: tree.path(of: script)).compactMap { TreePath.join($0, rest) }
+      .first { tree.kustomization(in: $0) != nil }
+  }
+
+  /// Whether it is a shell script whose path names neither tests nor another environment.
+  private static func isForProduction(_ file: SourceFile, in tree: InputTree) -> Bool {
+    let script: String =
+      tree.folders(of: file).joined(separator: "/") + "/" + TreePath.lastPart(file.path)
+    return script.hasSuffix(".sh") && EnvironmentRank(script) <= .unknown
+      && SetAside.folder(in: script.replacing("scripts/", with: "")[...]) == nil
   }
 
   /// The files in the folders that a README gives to `kubectl apply -f` and does not delete again; none
@@ -57,12 +86,7 @@ extension Instructions {
       return [same[0].path]
     }
     var applied: Set<String> = []
-    for file in scripts {
-      let script: String =
-        tree.folders(of: file).joined(separator: "/") + "/" + TreePath.lastPart(file.path)
-      guard EnvironmentRank(script) <= .unknown,
-        SetAside.folder(in: script.replacing("scripts/", with: "")[...]) == nil
-      else { continue }
+    for file in scripts where Self.isForProduction(file, in: tree) {
       let own = tree.path(of: file).pieces("/")
       let commands = KubectlCommand.all(in: file, of: tree).filter(\.isRun)
       let deleted = Set(commands.filter(\.deletes).flatMap(\.files))

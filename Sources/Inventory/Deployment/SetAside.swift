@@ -12,6 +12,7 @@ enum SetAside {
     "snapshots", ".snapshots", "__snapshots__",
     "examples", "sample", "samples", "hack", "scripts",
     "boilerplate", ".taskfiles", "kuttl", ".chainsaw-test", "chainsaw",
+    "_draft", "_drafts", "_wip", "_disabled",
     ".archive", "_archive", "archived", ".github", ".ci", ".local",
     ".devcontainer", "node_modules", "site-packages", "vendor", "godeps", "_vendir", "tutorial",
     "tutorials",
@@ -133,7 +134,21 @@ enum SetAside {
 
   /// The name of such a folder between the path that the user named and the file.
   static func folder(of file: SourceFile, named: [String]) -> String? {
-    folder(in: part(of: file.path, below: named))
+    folder(in: part(of: file.path, below: named)) ?? (isBlankSecret(file) ? "sample" : nil)
+  }
+
+  /// Whether a file that is called a template has only Secrets whose values all ask to be replaced.
+  private static func isBlankSecret(_ file: SourceFile) -> Bool {
+    guard file.path.holds("template.y"), file.names(kind: "Secret") else { return false }
+    let objects = Manifests.onlyObjects(in: file)
+    return !objects.isEmpty
+      && objects.allSatisfy { object in
+        let values = ["data", "stringData"].flatMap { object.node[$0].entries }
+        return object.kind == "Secret" && !values.isEmpty
+          && values.allSatisfy { entry in
+            ["REPLACE", "CHANGE", "YOUR_", "<"].contains(where: (entry.value.text ?? "").hasPrefix)
+          }
+      }
   }
 
   /// The path without the folder that the user has named: where the input lies says nothing.

@@ -43,7 +43,7 @@ extension Cluster {
 
   /// The name of the cluster, if it is that of a tool which runs all nodes on a developer's machine.
   var toolOfLaptop: String? {
-    ["kind", "minikube", "k3d", "docker-desktop"].first { $0 == inputs.deployment.names.own }
+    EnvironmentRank.laptopTools.first { $0 == inputs.deployment.names.own }
   }
 
   /// Why a second pod would not survive the loss of a node, as it reads after "because": the cluster

@@ -172,13 +172,9 @@ struct DocumentReader {
   }
 
   /// Whether it is the configuration of a program that took over the form of Kubernetes' objects,
-  /// such as Skaffold: it has a group that no API of Kubernetes can have.
+  /// such as Skaffold: its group is a known one, or one that no API of Kubernetes can have.
   static func isOfAnotherTool(_ object: Object) -> Bool {
-    // `.fluxschema.yml` configures a plugin of the `flux` command.
-    // Gatekeeper's gator reads test suites.
-    if ["schema.plugin.fluxcd.io", "test.gatekeeper.sh"].contains(object.group) { return true }
-    // kpt's packages, and the settings of their functions.
-    if object.kind == "Kptfile" || object.group == "fn.kpt.dev" { return true }
+    if object.kind == "Kptfile" || groupsOfTools.contains(object.group) { return true }
     if object.apiVersion == "v1alpha1", KindNames.versions(of: object.kind).isEmpty { return true }
     if object.apiVersion == "v1", object.metadata["name"] == nil,
       !KindNames.isKnown("v1", object.kind)
@@ -190,4 +186,13 @@ struct DocumentReader {
     return (object.metadata == nil || object.group == "skaffold") && !object.group.contains(".")
       && !["", "apps", "batch", "autoscaling", "policy", "extensions"].contains(object.group)
   }
+
+  /// The groups of files that only a command or a service outside the cluster reads.
+  private static let groupsOfTools = Set(
+    """
+    schema.plugin.fluxcd.io test.gatekeeper.sh fn.kpt.dev tanka.dev backstage.io \
+    scaffolder.backstage.io chainsaw.kyverno.io cli.kyverno.io kuttl.dev kbld.k14s.io kapp.k14s.io \
+    vendir.k14s.io imgpkg.carvel.dev deploy.cloud.google.com meta.pkg.crossplane.io k3d.io \
+    ctlptl.dev score.dev
+    """.pieces(" ").map { String($0) })
 }

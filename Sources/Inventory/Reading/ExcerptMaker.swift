@@ -68,7 +68,7 @@ struct ExcerptMaker {
 
   /// How much of the line is shown as it is.
   private var shownPrefix: Int {
-    if isMark { return line.count }
+    if isMark || listsManifest { return line.count }
     let key = Self.key(in: line, of: bytes)
     if isSecretDocument || isUnderSecretKey || isNamedSecret {
       return key.map { $0.upperBound - line.lowerBound } ?? 0
@@ -82,6 +82,13 @@ struct ExcerptMaker {
     return text.starts(with: "<<<<<<<".utf8) || text.starts(with: ">>>>>>>".utf8)
       || text.starts(with: "=======".utf8) || text.starts(with: "---".utf8)
       || text.starts(with: "{{".utf8) || text.starts(with: "%YAML".utf8)
+  }
+
+  /// `- external-secret.yaml`, as in a kustomization.
+  private var listsManifest: Bool {
+    let words = String(decoding: bytes[line], as: UTF8.self).pieces(atAnyOf: " \t\r")
+    return words.count == 2 && words[0] == "-" && words[1].hasSuffix(".yaml")
+      && words[1].allSatisfy { $0.isLowercase || "-_./".contains($0) }
   }
 
   /// Whether the document is of a kind that holds secrets, or does not tell its kind.

@@ -222,8 +222,12 @@ enum InputKind: Equatable {
   /// the kubelet runs every file in its folder.
   private static func isBackup(_ name: String) -> Bool {
     let lowered = name.lowercased()
-    return [".bak", ".orig", ".old", ".rej", ".tmp", ".save", ".disabled", ".debug", "~"].contains(
-      where: lowered.hasSuffix)
+    let endings = [".bak", ".orig", ".old", ".rej", ".tmp", ".save", ".disabled", ".debug", "~"]
+    // A date often follows: `web.yaml.backup_20251217`.
+    let isDated =
+      lowered.holds("ml.ba")
+      && ["ml.bak", "ml.backup"].contains(where: lowered.lastPiece("/").holds)
+    return (isDated || endings.contains(where: lowered.hasSuffix))
       && !name.holds("kubernetes/manifests/")
   }
 

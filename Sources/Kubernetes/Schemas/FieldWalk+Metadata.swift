@@ -5,9 +5,7 @@ extension FieldWalk {
   /// The fields of `metadata` that are misspelt or stand beside it. It is the same for all kinds, so this
   /// needs no definition (apimachinery `pkg/apis/meta/v1/types.go`, `ObjectMeta`).
   public static func problems(inMetadataOf object: Object) -> [FieldProblem] {
-    guard object.group.holds("."), !object.group.hasSuffix("backstage.io"),
-      let metadata = object.metadata,
-      metadata["name"] != nil
+    guard object.group.holds("."), let metadata = object.metadata, metadata["name"] != nil
     else { return [] }
     let names = ["namespace", "labels", "annotations"]
     func problem(_ key: String, in node: Node, path: String, _ place: FieldPlace) -> FieldProblem {

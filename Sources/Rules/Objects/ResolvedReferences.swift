@@ -230,11 +230,11 @@ extension Objects {
       reference.isWithinFlux || path.folder == String(reference.source.sourceFolder).shownPath
     {
       // A file that a script or a text names is not reported as left out.
-      let isForgotten = cluster.inputs.deployment.unlisted.contains { $0.subject == path }
+      let note = cluster.inputs.deployment.unlisted.first { $0.subject == path }
       return .fails(
         "\(wanted), but no kustomization lists \(path)",
-        fix: fixForUnlisted, leading: isForgotten ? ["objects/existing-settings"] : []
-      ).mitigated(by: isForgotten ? nil : "it may be applied by hand")
+        fix: fixForUnlisted, leading: note == nil ? [] : ["objects/existing-settings"]
+      ).mitigated(by: note == nil ? "it may be applied by hand" : note?.doubt)
     }
     if let meant, meant.name != reference.name {
       return .fails(
