@@ -70,12 +70,17 @@ extension Input {
       spec: {refreshInterval: 1h}
       """,
     judging: \.readInputs
-  ) { input, _ in
+  ) { input, cluster in
     guard let mistake = input.mistake else { return .passes }
+    let stopsBuild = cluster.inputs.deployment.refused.contains {
+      $0.doubt == nil && $0.place.path == input.location.path
+        && $0.place.offset == input.location.offset
+    }
     let more = input.others.isEmpty ? "" : ", and \(counted(input.others.count, "more mistake"))"
     return .fails(
       mistake + more, related: input.others.prefix(9).map { Related($0.message, at: $0.location) },
-      fix: input.location.file.bytes.isEmpty ? unopened : nil)
+      fix: input.location.file.bytes.isEmpty ? unopened : nil
+    ).mitigated(by: stopsBuild ? "another finding reports the build that it stops" : nil)
   }
 
   /// For a file without content to correct: an archive that is cut off, missing permissions.

@@ -92,7 +92,9 @@ extension Network {
       else { return .notAssessed(missing: .wholeCluster) }
       return .fails(
         "connects to \(call.host), which is not in the input; did you mean \(meant.object.title)?",
-        related: [Related("nothing refers to this Service", at: meant.object.location)])
+        related: [Related("nothing refers to this Service", at: meant.object.location)],
+        fix: meant.object.file.origins != nil && meant.name.contains(wanted.name)
+          ? fixForOverlay : nil)
     }
     let elsewhere = cluster.objects("Service", named: wanted.name).first
     // A short name can also be found through the search domains of the node.
@@ -115,4 +117,10 @@ extension Network {
       "connects to Service \(wanted.name), which does not exist in \(wanted.namespace ?? "its namespace")\(hint)"
     )
   }
+
+  private static let fixForOverlay: Fix = """
+    Correct the name. If namePrefix or nameSuffix renames the Service, kustomize does not update \
+    this address. Then set it in that overlay, with a patch or with replacements, because other \
+    overlays may need the name in the base.
+    """
 }

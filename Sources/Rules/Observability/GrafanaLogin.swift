@@ -12,7 +12,8 @@ extension Observability {
       """,
     fix: """
       Set org_role for anonymous users to Viewer (GF_AUTH_ANONYMOUS_ORG_ROLE), or disable \
-      anonymous access. Before you do, check that you know an administrator's password.
+      anonymous access. Before you do, check that an administrator can log in: you need \
+      the password, and disable_login_form must be off unless you have single sign-on.
       """,
     examples: """
       # fails

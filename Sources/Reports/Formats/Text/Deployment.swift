@@ -117,10 +117,13 @@ extension DeploymentNotes {
     if let first = variants.first {
       let count = counted(variants.count, "variant")
       let judged = judgedInstead[first].map(shown) ?? "other files"
+      let isTop = shown(first) == shown(".")
+      let audit =
+        isTop ? "kubectl kustomize \(root ?? ".") | kready audit -" : "audit it separately"
       let reason =
         overlaysOfFleet.contains(first)
         ? "which Fleet applies only to other clusters"
-        : "which repeats objects of \(judged) (audit it separately)"
+        : "which repeats objects of \(judged) (\(audit))"
       texts.append("\(count)\(naming(first, of: variants)), \(reason)")
     }
     if !setAside.isEmpty {
