@@ -29,7 +29,8 @@ extension Workload {
   }
 
   /// Whether it holds only copies of data, so that its loss costs time but stops nothing: memcached, or
-  /// a Redis that is called a cache and not made durable, or has no volume and may evict any key.
+  /// a Redis that is called a cache and not made durable, or has no volume and may evict any key or
+  /// saves nothing.
   public var isCache: Bool {
     let images = template.running.compactMap(\.image).filter { !$0.baseName.hasSuffix("exporter") }
     if images.isEmpty { return false }
@@ -40,7 +41,12 @@ extension Workload {
     }
     let words = template.running.flatMap(\.arguments).compactMap(\.text).joined(separator: " ")
     let isNamed = name.pieces("-").contains("cache") || name.hasSuffix("argocd-redis")
-    if !hasPersistentVolumes { return isNamed || words.holds("allkeys-") }
+    // The interval after `--save` is empty. Clients cannot do without sessions and queues.
+    let savesNothing =
+      ["--save  ", "--save '' ", "--save \"\" "].contains(where: (words + " ").holds)
+      && !["appendonly yes", "noeviction", "session", "queue", "broker"].contains(
+        where: (words + name).holds)
+    if !hasPersistentVolumes { return isNamed || words.holds("allkeys-") || savesNothing }
     return isNamed && !words.holds("appendonly") && !words.holds("noeviction")
   }
 

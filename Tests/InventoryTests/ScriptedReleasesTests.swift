@@ -177,6 +177,7 @@ import YAML
   @Test(arguments: [
     ("V=\"1.2.3\" # pinned", "1.2.3"), ("# V=1.0.0\nexport V=1.2.3", "1.2.3"),
     ("V=1.2.3\nV=$1", nil), ("V=${V:-1.2.3}", nil), ("OTHER_V=1.2.3", nil),
+    ("echo Usage: V=1.2.3 ./a.sh", nil), ("V=1.2.3\nsource a.env", nil),
   ])
   func aVersionIsTakenFromItsOnlyAssignment(_ lines: String, _ version: String?) throws {
     let action = "if helm status db; then DO=upgrade; else DO=install; fi"

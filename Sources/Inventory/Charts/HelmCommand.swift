@@ -14,6 +14,7 @@ struct HelmCommand {
   static func all(in file: SourceFile) -> [HelmCommand] {
     let (isText, isWorkflow) = (file.path.hasSuffix(".md"), file.path.holds(".github/workflows/"))
     let home: Substring? = file.bytes.holds("working-directory:") ? "$" : nil
+    let variables = file.path.hasSuffix(".sh") ? assignments(in: file) : [:]
     var found: [HelmCommand] = []
     var sections: [String] = []
     var (folder, isFenced) = (home, false)
@@ -43,7 +44,7 @@ struct HelmCommand {
         guard let command = own.isEmpty ? inner : Array(own) else { continue }
         found.append(
           HelmCommand(
-            words: file.path.hasSuffix(".sh") ? filled(command, from: file) : command,
+            words: filled(command, with: variables),
             place: file.location(at: offset), sections: sections, folder: folder))
       }
     }
@@ -51,31 +52,43 @@ struct HelmCommand {
   }
 
   /// The words with the version and the action, where variables of the script leave no doubt about them.
-  private static func filled(_ words: [Substring], from script: SourceFile) -> [Substring] {
+  private static func filled(_ words: [Substring], with variables: [Substring: [Substring]])
+    -> [Substring]
+  {
+    func values(of word: Substring) -> [Substring] {
+      word.hasPrefix("$") ? variables[word.filter { !"${}".contains($0) }[...]] ?? [] : []
+    }
     var words = words
-    if words.count > 1, case let actions = assignments(to: words[1], in: script), !actions.isEmpty,
-      actions.allSatisfy({ $0 == "install" || $0 == "upgrade" })
+    if words.count > 1, case let actions = values(of: words[1]), !actions.isEmpty,
+      actions.prefix(8).allSatisfy({ $0 == "install" || $0 == "upgrade" })
     {
       words[1] = "upgrade"
     }
     if let flag = words.dropLast().firstIndex(of: "--version"),
-      case let values = assignments(to: words[flag + 1], in: script), values.count == 1,
-      KnownChart.exact(String(values[0])) != nil
+      case let versions = values(of: words[flag + 1]), versions.count == 1,
+      KnownChart.exact(String(versions[0])) != nil
     {
-      words[flag + 1] = values[0]
+      words[flag + 1] = versions[0]
     }
     return words
   }
 
-  /// All values that a script gives to `$NAME` or `${NAME}`; none for other words.
-  private static func assignments(to word: Substring, in script: SourceFile) -> [Substring] {
-    let name = word.filter { !"${}".contains($0) }
-    guard word.hasPrefix("$"), !name.isEmpty else { return [] }
-    let start = Array("\(name)=".utf8)
-    return script.bytes.prefix(100_000).split(separator: UInt8(ascii: "\n"))
-      .filter { $0.firstRange(of: start) != nil }
-      .flatMap { split(Array($0), isText: false).joined() }
-      .filter { $0.utf8.starts(with: start) }.map { $0.dropFirst(name.count + 1) }
+  /// All values that a script gives to each of its variables. A file that it includes may change those
+  /// that are set by then.
+  private static func assignments(in script: SourceFile) -> [Substring: [Substring]] {
+    let starts: [Substring] = ["export", "readonly", "local", "then", "else"]
+    var values: [Substring: [Substring]] = [:]
+    for line in script.bytes.split(separator: UInt8(ascii: "\n")) {
+      for command in split(Array(line), isText: false) {
+        // `--version) V=$2` in a `case`
+        let words = command.drop { starts.contains($0) || $0.hasSuffix(")") && !$0.holds("=") }
+        if words.first == "source" || words.first == "." { values = [:] }
+        guard words.count == 1, let word = words.first, word.holds("=") else { continue }
+        let name = word.prefix { $0 != "=" }
+        values[name, default: []].append(word.dropFirst(name.count + 1))
+      }
+    }
+    return values
   }
 
   /// The lines, joined where a backslash continues them or, in a folded text of YAML, a flag does.

@@ -54,13 +54,19 @@ struct KnownChart: Sendable {
 
   /// The last major version whose releases are all from before 2025-08-28.
   private static let lastOfBitnami = [
-    "airflow": 24, "apache": 10, "argo-cd": 10, "cassandra": 11, "clickhouse": 8,
-    "elasticsearch": 21, "etcd": 11, "external-dns": 8, "fluentd": 6, "ghost": 24, "grafana": 11,
-    "influxdb": 6, "kafka": 31, "keycloak": 24, "mariadb-galera": 15, "mariadb": 22,
-    "memcached": 7, "metrics-server": 6, "minio": 16, "mongodb-sharded": 8, "mongodb": 16,
-    "mysql": 13, "nats": 8, "nginx-ingress-controller": 11, "nginx": 21, "oauth2-proxy": 7,
-    "opensearch": 1, "postgresql": 16, "rabbitmq": 15, "redis-cluster": 12, "redis": 22,
-    "thanos": 16, "tomcat": 12, "valkey": 3, "wordpress": 26, "zookeeper": 12,
+    "airflow": 24, "apache": 10, "apisix": 5, "appsmith": 6, "argo-cd": 10, "cassandra": 11,
+    "clickhouse": 8, "concourse": 4, "consul": 10, "discourse": 16, "drupal": 22, "ejbca": 18,
+    "elasticsearch": 21, "etcd": 11, "external-dns": 8, "flink": 1, "fluent-bit": 2, "fluentd": 6,
+    "ghost": 24, "gitea": 2, "grafana": 11, "haproxy": 1, "influxdb": 6, "jaeger": 5, "jenkins": 12,
+    "kafka": 31, "keycloak": 24, "kibana": 11, "kong": 14, "kube-state-metrics": 4,
+    "kubernetes-event-exporter": 2, "logstash": 6, "mariadb": 22, "mariadb-galera": 15,
+    "mastodon": 13, "matomo": 10, "memcached": 7, "metrics-server": 6, "minio": 16, "mlflow": 4,
+    "mongodb": 16, "mongodb-sharded": 8, "moodle": 27, "multus-cni": 1, "mysql": 13, "nats": 8,
+    "nessie": 1, "nginx": 21, "nginx-ingress-controller": 11, "node-exporter": 3, "oauth2-proxy": 7,
+    "odoo": 27, "opensearch": 1, "phpmyadmin": 19, "pinniped": 1, "postgresql": 16, "rabbitmq": 15,
+    "redis": 22, "redis-cluster": 12, "redmine": 33, "schema-registry": 25, "scylladb": 4,
+    "seaweedfs": 5, "solr": 8, "sonarqube": 7, "spark": 9, "superset": 4, "thanos": 16,
+    "tomcat": 12, "valkey": 3, "valkey-cluster": 2, "wildfly": 24, "wordpress": 26, "zookeeper": 12,
   ]
 
   /// The image as the release runs it, without a tag where none is known; nil where the values name

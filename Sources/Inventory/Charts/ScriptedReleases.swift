@@ -59,7 +59,7 @@ struct ScriptedReleases {
     isForProduction(script.path, in: found) && !makesClusterForTests(script)
   }
 
-  private static func makesClusterForTests(_ file: SourceFile) -> Bool {
+  static func makesClusterForTests(_ file: SourceFile) -> Bool {
     let signs: [StaticString] = [
       "kind create cluster", "minikube start", "k3d cluster create", "kind-action", "setup-kind",
       "setup-minikube", "k3d-action", "action-k3s", "use-context docker-desktop",

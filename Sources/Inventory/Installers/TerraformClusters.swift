@@ -11,6 +11,8 @@ public struct TerraformVersion: Sendable {
   /// The literal, which may be in a local value, a call of the module or a `.tfvars` file.
   public let location: Location
   public let isOfEKS: Bool
+  /// Whether it has the support plan of AKS that adds a year.
+  public let hasLongTermSupport: Bool
   /// Whether it is the default of a variable that a pipeline may set.
   public let isDefault: Bool
 }
@@ -143,7 +145,9 @@ struct TerraformClusters {
         Version(value.text).flatMap {
           $0.major == 1 && $0.minor > 9
             ? TerraformVersion(
-              version: $0.release, location: value.location, isOfEKS: isOfEKS, isDefault: isDefault)
+              version: $0.release, location: value.location, isOfEKS: isOfEKS,
+              hasLongTermSupport: cluster.values["support_plan"]?.text == "AKSLongTermSupport",
+              isDefault: isDefault)
             : nil
         }
       }

@@ -13,13 +13,19 @@ public struct SettingsVolume: Sendable {
 }
 
 extension Workload {
-  /// Whether Reloader restarts its pods when a ConfigMap or Secret changes. It takes its annotations from
-  /// the workload, or else from the pod template (stakater/Reloader).
+  /// Whether Reloader or Wave may restart its pods when a ConfigMap or Secret changes. Reloader takes its
+  /// annotations from the workload, or else from the pod template, and names in them are patterns.
   public func isReloaded(after kind: String, _ name: String) -> Bool {
     let prefix = kind.lowercased() + ".reloader.stakater.com/"
+    let switches = [
+      "reloader.stakater.com/auto", "reloader.stakater.com/search", prefix + "auto",
+      "wave.pusher.com/update-on-config-change",
+    ]
     return [object.annotations, template.annotations].contains { notes in
-      ["reloader.stakater.com/auto", prefix + "auto"].contains { notes[$0] == "true" }
-        || (notes[prefix + "reload"] ?? "").pieces(atAnyOf: ", ").contains(Substring(name))
+      switches.contains { notes[$0] == "true" }
+        || (notes[prefix + "reload"] ?? "").pieces(atAnyOf: ", ").contains {
+          $0 == name[...] || $0.holds("*")
+        }
     }
   }
 }

@@ -91,7 +91,8 @@ extension Network {
       let rule = direction == .egress ? "its egress to" : "ingress from it to"
       return blocked(
         "connects to \(call.host), but no NetworkPolicy allows \(rule) port \(target) of \(server.name)",
-        direction, of: direction == .egress ? call.client : server, in: cluster)
+        direction, of: direction == .egress ? call.client : server, in: cluster
+      ).mitigated(by: [4317, 4318].contains(call.port) ? "only OpenTelemetry data is lost" : nil)
     }
     let isUnsure =
       cluster.traffic.mayBeIsolated(call.client, .egress)

@@ -141,9 +141,11 @@ extension Network {
 
   /// Source ranges hold for all ports of a Service. nil if it has no others that may be public.
   private static func fix(forPort number: Int, of service: Service) -> Fix? {
-    let others = service.ports.filter { $0["name"]?.text?.holds("metrics") != true }
-      .compactMap { $0["port"]?.int }
-      .filter { $0 != number && guarded[$0] == nil && databasePorts[$0] == nil }
+    let others = service.ports.filter {
+      $0["name"]?.text?.holds("metrics") != true && databasePorts[$0["targetPort"]?.int ?? 0] == nil
+    }
+    .compactMap { $0["port"]?.int }
+    .filter { $0 != number && guarded[$0] == nil && databasePorts[$0] == nil }
     if others.contains(80) || others.contains(443) { return fixBesideWeb }
     guard let other = others.first else { return nil }
     return Fix(
@@ -206,7 +208,7 @@ extension Network {
   /// Ports that nothing else uses, so that they tell of a database behind any other port too.
   static let databasePorts = [
     1433: "SQL Server", 1521: "Oracle", 2181: "ZooKeeper", 2379: "etcd", 3306: "MySQL",
-    5432: "PostgreSQL", 5984: "CouchDB", 6379: "Redis", 7474: "Neo4j", 7687: "Neo4j",
+    5432: "PostgreSQL", 5984: "CouchDB", 6379: "Redis", 7473: "Neo4j", 7474: "Neo4j", 7687: "Neo4j",
     9042: "Cassandra", 9200: "Elasticsearch", 9300: "Elasticsearch", 11211: "Memcached",
     26257: "CockroachDB", 27017: "MongoDB",
   ]

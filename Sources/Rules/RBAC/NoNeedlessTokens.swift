@@ -107,7 +107,11 @@ extension RBAC {
       clientsOfAPI.contains(container.image?.baseName ?? "")
         || container.arguments.contains { $0.text?.holds("kubectl ") == true }
     }
-    if callsServer { return .notApplicable }
+    if callsServer
+      || cluster.mountedTexts(of: workload).contains(where: { $0.holds("kubernetes_sd_configs") })
+    {
+      return .notApplicable
+    }
     // The Vault agent logs in with the token, and its injector rejects pods that have none.
     if template.annotations["vault.hashicorp.com/agent-inject"] == "true" { return .notApplicable }
     if !cluster.isWhole, cluster.bindings.isEmpty {

@@ -15,8 +15,9 @@ extension Storage {
       """,
     fix: """
       First copy the images elsewhere, because this change replaces the pod. Then mount a \
-      PersistentVolumeClaim at /var/lib/registry, set strategy: {type: Recreate}, and push the \
-      images again. For more than one replica, configure an object store instead.
+      PersistentVolumeClaim at the directory in the message, set strategy: {type: Recreate, \
+      rollingUpdate: null}, and push the images again. For more than one replica, configure an \
+      object store instead.
       """,
     needs: [.manifests],
     traits: [.availability],
@@ -52,7 +53,7 @@ extension Storage {
     // distribution.github.io/distribution/about/configuration
     let variables = cluster.variables(of: container, in: workload)
     let names = variables.all.map(\.name)
-    if names.contains("REGISTRY_PROXY_REMOTEURL") { return .notApplicable }
+    if names.contains(where: { $0.hasPrefix("REGISTRY_PROXY") }) { return .notApplicable }
     let lasting = lastingVolumes(of: workload).map(\.text)
     let folder =
       variables["REGISTRY_STORAGE_FILESYSTEM_ROOTDIRECTORY"].map { $0.value?.text ?? "" }
@@ -69,7 +70,9 @@ extension Storage {
       || ["/etc/docker/registry/config.yml", "/etc/distribution/config.yml"].contains {
         container.mount(of: $0) != nil
       }
-    if mayChooseDriver || variables.isPartial || folder.isEmpty || !container.arguments.isEmpty {
+    if mayChooseDriver || variables.isPartial || !folder.hasPrefix("/") || folder.holds("$")
+      || !container.arguments.isEmpty
+    {
       return .notAssessed(missing: .other("the registry's storage settings"))
     }
     return .fails(

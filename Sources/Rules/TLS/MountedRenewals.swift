@@ -52,14 +52,15 @@ extension TLS {
           of: "Secret", name, for: workload.object, in: nil, where: { $0.kind == "Certificate" })
           != nil
       else { continue }
+      let path = mount["subPath"]
+      let item = volume["secret"]["items"].items.first { $0["path"]?.text == path?.text }
       // The certificate of the authority changes far less often.
-      if let path = mount["subPath"], path.text?.isEmpty == false,
-        path.text?.hasPrefix("ca.") == false,
+      if let key = (item["key"] ?? path)?.text, key.hasPrefix("tls") || key.hasPrefix("key"),
         !workload.isReloaded(after: "Secret", name)
       {
         return .fails(
           "mounts the certificate in Secret \(name) with subPath, so it misses renewals",
-          at: path.location,
+          at: path?.location,
           leading: ["objects/followed-files"])
       }
       verdict = .passes

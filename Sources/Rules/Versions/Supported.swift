@@ -148,6 +148,10 @@ extension Versions {
     if daysLate < 365, running.declared?.isOfEKS ?? (cluster.managedControlPlane == .eks) {
       return "EKS still patches it, at the higher price of extended support"
     }
+    // learn.microsoft.com/azure/aks/long-term-support
+    if daysLate < 365, running.declared?.hasLongTermSupport == true {
+      return "AKS still patches it under long-term support"
+    }
     return running.declared?.isDefault == true ? "it is only the default of a variable" : nil
   }
 

@@ -49,6 +49,10 @@ extension Workloads {
       -- Deployment --
       spec.replicas: ↓1
       spec.template.spec.containers: [{name: a, image: "redis:8", args: [--maxmemory-policy, allkeys-lru]}]
+      # fails: this Redis saves nothing
+      -- Deployment --
+      spec.replicas: ↓1
+      spec.template.spec.containers: [{name: a, image: "redis:8.2", args: [--save, "", --appendonly, "no"]}]
       """,
     judging: \.workloads, where: concerns
   ) { workload, cluster in
