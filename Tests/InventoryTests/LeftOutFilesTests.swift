@@ -213,6 +213,26 @@ import YAML
     #expect(found.notes.setAside["sample", default: 0] == count)
   }
 
+  @Test func theEncryptedFormOfAListedFileIsNotForgotten() {
+    let found = read([
+      ("app/kustomization.yaml", "resources:\n- a.yaml\n# - b.yaml\n"),
+      ("app/a.yaml", Self.map("a")),
+      ("app/b.enc.yaml", Self.map("b")), ("app/c.enc.yaml", Self.map("c")),
+    ])
+    #expect(found.notes.unlisted.map(\.subject) == ["app/c.enc.yaml"])
+  }
+
+  @Test(arguments: [("", 1), ("replicas: 2, ", 0)])
+  func annotationsForPodsAloneAreAPatch(_ more: String, _ count: Int) {
+    let head = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: a}\n"
+    let text = head + "spec: {\(more)template: {metadata: {annotations: {a: b}}}}\n"
+    let found = read([
+      ("app/kustomization.yaml", "resources: [b.yaml]\n"), ("app/b.yaml", Self.map("b")),
+      ("mesh/inject.yaml", text),
+    ])
+    #expect(found.notes.undeployed.count == count)
+  }
+
   /// An operator sets the images of its operands.
   @Test(arguments: [(5, 0), (4, 4)])
   func workloadsWithoutImagesAreUnfinished(_ count: Int, _ left: Int) {

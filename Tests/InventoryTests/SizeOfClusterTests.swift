@@ -17,6 +17,8 @@ import Text
     ("# NOTE: single-node k3s, so both land on it", 2, false),
     ("# A single-node k3s for local testing", 3, false),
     ("# We moved from the single-node k3s", 3, false),
+    ("# NOTE: single-node k3s\n# 3-node HA since July", 3, false),
+    ("# NOTE: single-node k3s\n# A 3-node Kafka would not help", 3, true),
     ("# Redpanda runs as a single-node cluster", 3, false),
   ])
   func severalFilesSayOneNode(_ remark: String, _ count: Int, _ isOne: Bool) {

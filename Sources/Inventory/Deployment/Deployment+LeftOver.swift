@@ -44,9 +44,14 @@ extension Deployment {
 
   /// Whether a kustomization names a file, if only in a comment, or a generator such as KSOPS does.
   private func isNamed(_ path: String, below folder: String) -> Bool {
-    let name = Array(TreePath.lastPart(path).utf8)
+    var names = [TreePath.lastPart(path)]
+    // A script decrypts `secrets.enc.yaml` to the `secrets.yaml` that is listed.
+    let clear = TreePath.lastPart(path).replacing(".enc.", with: ".")
+    if !tree.hasFile(TreePath.parent(path) + "/" + clear) { names.append(" " + clear) }
     let lists = [tree.kustomization(in: folder)].compactMap(\.self)
-    return (lists + decrypters).contains { $0.bytes.firstRange(of: name) != nil }
+    return (lists + decrypters).contains { list in
+      names.contains { list.bytes.firstRange(of: Array($0.utf8)) != nil }
+    }
   }
 
   /// Whether a file that no build has read stands in a list of the kustomization beside it.
@@ -214,6 +219,7 @@ extension Deployment {
           at: object.node.location,
           fix: "If the change is still wanted, list the file in patches. Otherwise, delete it."))
     }
+    if objects.allSatisfy(Fragment.onlyMarksPods) { return notes.undeployed.append(file.path) }
     // What is there for those who do not use kustomize, or in the place of a part of it.
     let workloads = objects.filter { $0.template != nil }
     let telling = workloads.isEmpty ? objects : workloads
@@ -289,17 +295,5 @@ extension Deployment {
       note.doubt = "the files of this folder are applied one by one"
     }
     notes.unlisted.append(note)
-  }
-
-  /// Whether instructions apply a workload of a kustomization with `-f`, and apply no kustomization that
-  /// has it.
-  private func isAppliedFileByFile(_ folder: String) -> Bool {
-    guard let list = tree.kustomization(in: folder), !reached(from: Array(applied)).contains(folder)
-    else { return false }
-    let paths = listed("resources", in: list, from: folder)
-    return tree.files(below: folder).contains { path, file in
-      paths.contains(path) && Manifests.mayRun(file)
-        && instructions.apply(path.pieces("/").suffix(2).joined(separator: "/"))
-    }
   }
 }

@@ -161,8 +161,23 @@ extension Deployment {
       reached(from: overlays))
   }
 
+  /// Whether instructions apply a workload of a kustomization with `-f`, and apply no kustomization that
+  /// has it.
+  mutating func isAppliedFileByFile(_ folder: String) -> Bool {
+    if let known = appliedFileByFile[folder] { return known }
+    let paths = Set(
+      tree.kustomization(in: folder).map { listed("resources", in: $0, from: folder) } ?? [])
+    let answer =
+      tree.files(below: folder).contains { path, file in
+        paths.contains(path) && Manifests.mayRun(file)
+          && instructions.apply(path.pieces("/").suffix(2).joined(separator: "/"))
+      } && !reached(from: Array(applied)).contains(folder)
+    appliedFileByFile[folder] = answer
+    return answer
+  }
+
   /// These kustomizations and all that they build on.
-  func reached(from starts: [String]) -> Set<String> {
+  private func reached(from starts: [String]) -> Set<String> {
     var (reached, pending) = (Set<String>(), starts)
     while let next = pending.popLast() {
       if reached.insert(next).inserted { pending += outline(of: next)?.folders ?? [] }

@@ -21,6 +21,8 @@ struct Deployment {
   private var unbuilt: [String] = []
   /// The files that by convention do not run, with the name of the folder that says so.
   var setAside: [(path: String, folder: String)] = []
+  /// The answers of `isAppliedFileByFile`.
+  var appliedFileByFile: [String: Bool] = [:]
 
   static func clusters(in found: FoundInputs, judgesAll: Bool) -> [ClusterInputs] {
     var found = FleetOverlays.applied(to: found)

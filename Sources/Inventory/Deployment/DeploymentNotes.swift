@@ -38,6 +38,7 @@ public struct DeploymentNotes: Sendable {
       case generator = "Jsonnet, CUE or Dhall file"
       case template = "OpenShift template"
       case resourceSet = "Flux ResourceSet"
+      case gitOpsSet = "GitOpsSet"
       case tasks = "Ansible file with workloads"
       case remote = "remote base"
       case unbuilt = "incomplete kustomization"
@@ -57,7 +58,8 @@ public struct DeploymentNotes: Sendable {
       var command: String? {
         switch self {
         // The values of a release are in its object, where Helm does not find them.
-        case .chart, .generator, .resourceSet, .tasks: "kubectl get all -A -o yaml | kready audit -"
+        case .chart, .generator, .resourceSet, .gitOpsSet, .tasks:
+          "kubectl get all -A -o yaml | kready audit -"
         case .localChart: "helm template NAME CHART -f values.yaml | kready audit -"
         case .helmfile: "helmfile template | kready audit -"
         case .template: "oc process --local -f FILE -p NAME=VALUE | kready audit -"

@@ -8,6 +8,10 @@ extension Instructions {
     let files = texts.filter { $0.bytes.holds(" -k ") || $0.bytes.holds("kustomize ") }
     var applied: Set<String> = []
     for file in files {
+      // A variable may stand for the clone of another repository.
+      let isPlain =
+        Self.isForProduction(file, in: tree) && !ScriptedReleases.makesClusterForTests(file)
+        && !file.bytes.holds("git clone")
       for command in KubectlCommand.all(in: file, of: tree) where command.applies {
         // `kustomize build --enable-helm FOLDER |` and `kubectl kustomize FOLDER |`
         let built = command.source.drop { $0 != "kustomize" }.dropFirst().filter {
@@ -15,7 +19,7 @@ extension Instructions {
         }
         let written = command.values(of: ["-k", "--kustomize"]) + built
         applied.formUnion(command.paths(written))
-        guard command.isRun, !command.choosesCluster, Self.isForProduction(file, in: tree) else {
+        guard command.isRun, !command.choosesCluster, isPlain else {
           continue
         }
         applied.formUnion(written.compactMap { Self.kustomization(at: $0, of: file, in: tree) })

@@ -17,13 +17,17 @@ enum NodeRemarks {
     "test", "testing", "not", "never", "replaced", "if", "was", "old", "previous", "ci",
   ]
 
-  /// Whether several files speak of a cluster of one node.
+  /// Whether several files speak of a cluster of one node, unless several speak of a larger one.
   static func sayOneNode(_ files: [SourceFile]) -> Bool {
-    files.count { file in
-      file.bytes.holds("ingle-node") && EnvironmentRank(file.path) <= .unknown
-        && !file.path.holds("charts/") && !file.path.holds("CHANGELOG")
-        && lines(of: file).contains(where: saysOneNode)
-    } >= leastFiles
+    func count(with sign: StaticString, _ says: (Substring) -> Bool) -> Int {
+      files.count { file in
+        file.bytes.holds(sign) && EnvironmentRank(file.path) <= .unknown
+          && !file.path.holds("charts/") && !file.path.holds("CHANGELOG")
+          && lines(of: file).contains(where: says)
+      }
+    }
+    return count(with: "ingle-node", saysOneNode) >= leastFiles
+      && count(with: "-node ", saysSeveralNodes) < leastFiles
   }
 
   /// Whether a comment says so where kubeadm is told to let pods run on the control plane.
@@ -43,9 +47,26 @@ enum NodeRemarks {
     String(decoding: file.bytes.prefix(200_000), as: UTF8.self).pieces("\n")
   }
 
+  private static func words(of line: Substring) -> [Substring] {
+    line.utf8.count < 1_000 ? line.lowercased().pieces(atAnyOf: " \t\r*_`.,;:()[]/|") : []
+  }
+
+  /// `3-node cluster`, `three-node HA`.
+  private static func saysSeveralNodes(_ line: Substring) -> Bool {
+    guard line.holds("-node ") else { return false }
+    let words = words(of: line)
+    return doubts.isDisjoint(with: words)
+      && zip(words, words.dropFirst()).contains { size, next in
+        let count = size.dropLast("-node".count)
+        return size.hasSuffix("-node")
+          && (Int(count) ?? 0 > 1 || count == "two" || count == "three")
+          && (clusters.contains(next) || next == "cluster" || next == "ha")
+      }
+  }
+
   private static func saysOneNode(_ line: Substring) -> Bool {
-    guard line.holds("ingle-node"), line.utf8.count < 1_000 else { return false }
-    let words = line.lowercased().pieces(atAnyOf: " \t\r*_`.,;:()[]/|")
+    guard line.holds("ingle-node") else { return false }
+    let words = words(of: line)
     guard doubts.isDisjoint(with: words), let at = words.firstIndex(of: "single-node"), at > 0,
       at + 1 < words.count, !words[..<at].contains("from")
     else { return false }

@@ -12,7 +12,7 @@ enum SetAside {
     "snapshots", ".snapshots", "__snapshots__",
     "examples", "sample", "samples", "hack", "scripts",
     "boilerplate", ".taskfiles", "kuttl", ".chainsaw-test", "chainsaw",
-    "_draft", "_drafts", "_wip", "_disabled",
+    "_draft", "_drafts",
     ".archive", "_archive", "archived", ".github", ".ci", ".local",
     ".devcontainer", "node_modules", "site-packages", "vendor", "godeps", "_vendir", "tutorial",
     "tutorials",
@@ -146,7 +146,9 @@ enum SetAside {
         let values = ["data", "stringData"].flatMap { object.node[$0].entries }
         return object.kind == "Secret" && !values.isEmpty
           && values.allSatisfy { entry in
-            ["REPLACE", "CHANGE", "YOUR_", "<"].contains(where: (entry.value.text ?? "").hasPrefix)
+            let text = entry.value.text ?? ""
+            return ["REPLACE", "CHANGE", "YOUR_", "<"].contains(where: text.hasPrefix)
+              && text.dropFirst().allSatisfy { $0.isLetter || "6 4_->".contains($0) }
           }
       }
   }

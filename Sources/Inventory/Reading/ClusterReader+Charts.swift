@@ -35,12 +35,12 @@ extension ClusterReader {
         kind: .chart, name: release.object.name, place: release.object.location,
         rendering: release.rendering)
     }
-    for object in draft.objects
-    where object.kind == "ResourceSet" && object.group == "fluxcd.controlplane.io"
-      && !object.isFromCluster
-    {
+    for object in draft.objects {
+      let isOfFlux = object.kind == "ResourceSet" && object.group == "fluxcd.controlplane.io"
+      guard isOfFlux || object.kind == "GitOpsSet", !object.isFromCluster else { continue }
       draft.inputs.deployment.missing.append(
-        .init(kind: .resourceSet, name: object.name, place: object.location))
+        .init(kind: isOfFlux ? .resourceSet : .gitOpsSet, name: object.name, place: object.location)
+      )
     }
     let charts = LocalCharts.missing(in: found.files)
     draft.inputs.deployment.missing += DeployedCharts.missing(among: draft.objects, charts: charts)

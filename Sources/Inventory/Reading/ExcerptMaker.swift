@@ -68,7 +68,7 @@ struct ExcerptMaker {
 
   /// How much of the line is shown as it is.
   private var shownPrefix: Int {
-    if isMark || listsManifest { return line.count }
+    if isMark || listsManifest && !isSecretDocument { return line.count }
     let key = Self.key(in: line, of: bytes)
     if isSecretDocument || isUnderSecretKey || isNamedSecret {
       return key.map { $0.upperBound - line.lowerBound } ?? 0

@@ -81,6 +81,14 @@ enum Fragment {
     return problems?.contains { $0.kind == .missing } ?? false
   }
 
+  /// Whether a workload has nothing but labels or annotations for its pods.
+  static func onlyMarksPods(_ object: Object) -> Bool {
+    let template = object.spec["template"]
+    return object.group == "apps" && object.node.entries.count == 4
+      && object.spec.entries.count == 1 && template.entries.map(\.key) == ["metadata"]
+      && template["metadata"].entries.allSatisfy { $0.key == "labels" || $0.key == "annotations" }
+  }
+
   /// `patches/probe.yaml`, `add-probe-patch.yaml`. The folders above the named one say nothing.
   private static func isCalledPatch(_ path: String, named: [String]) -> Bool {
     let path = path.lowercased()

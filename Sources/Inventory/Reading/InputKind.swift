@@ -225,8 +225,7 @@ enum InputKind: Equatable {
     let endings = [".bak", ".orig", ".old", ".rej", ".tmp", ".save", ".disabled", ".debug", "~"]
     // A date often follows: `web.yaml.backup_20251217`.
     let isDated =
-      lowered.holds("ml.ba")
-      && ["ml.bak", "ml.backup"].contains(where: lowered.lastPiece("/").holds)
+      [".yaml.ba", ".yml.ba"].contains(where: lowered.lastPiece("/").holds) && !isDocumentName(name)
     return (isDated || endings.contains(where: lowered.hasSuffix))
       && !name.holds("kubernetes/manifests/")
   }

@@ -128,7 +128,7 @@ public enum LiteralCredential {
     let before = words[words.count - 2]
     let kinds = [
       "api", "secret", "access", "private", "encryption", "signing", "master", "auth", "service",
-      "routing",
+      "routing", "preshared",
     ]
     return kinds.contains(before) ? .key : nil
   }

@@ -99,12 +99,13 @@ extension DeploymentNotes {
         "\(count) that cannot be built (see \(shown(first.subject))); readable files are audited, but some changes to them may be missing"
       )
     }
-    // The Kustomizations in the template of a ResourceSet are not followed.
+    // The Kustomizations in these templates are not followed.
+    let maker = missing.first {
+      $0.kind == .gitOpsSet
+        || $0.kind == .resourceSet && $0.place.file.bytes.holds("resourcesTemplate:")
+    }
     let unused =
-      missing.contains {
-        $0.kind == .resourceSet && $0.place.file.bytes.holds("resourcesTemplate:")
-      }
-      ? "that only a ResourceSet may deploy" : "that nothing deploys"
+      maker.map { "that only a \($0.kind.rawValue) may deploy" } ?? "that nothing deploys"
     if let first = forgotten.first {
       let count = counted(forgotten.count, "kustomization")
       texts.append(
