@@ -94,7 +94,7 @@ import Text
             + "status: {nodeInfo: {kubeletVersion: v1.30.1}}\n",
         ]
       ).first)
-    #expect(plain.hasPrefix("Set --anonymous-auth=false"))
+    #expect(plain.contains("Then set --anonymous-auth=false"))
   }
 
   @Test func aDisabledPlugInIsTakenOutOfItsList() throws {

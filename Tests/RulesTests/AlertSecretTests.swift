@@ -26,7 +26,7 @@ import Text
 
   @Test(arguments: [false, true]) func itsRoutesAreFollowed(_ isEncoded: Bool) throws {
     let lost = try messages(secret(to: "none", isEncoded: isEncoded))
-    #expect(lost == ["sends all alerts to none, a receiver without notifications"])
+    #expect(lost == ["sends all alerts to none, a receiver that notifies nobody"])
     #expect(try messages(secret(to: "chat", isEncoded: isEncoded)).isEmpty)
   }
 

@@ -40,7 +40,7 @@ import Testing
   private static let lowerCaseNames = [
     "cert-manager", "cluster-admin", "containerd", "keepalived", "etcd", "gitRepo", "hostAliases",
     "hostPath", "kube-proxy", "kubeadm", "metrics-server",
-    "seccomp", "system", "view or edit",
+    "seccomp", "system",
   ]
 
   @Test(arguments: Catalog.rules) func wordsKeepTheStyle(of rule: Rule) {

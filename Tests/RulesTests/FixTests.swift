@@ -110,8 +110,8 @@ import Text
   @Test(arguments: [
     ("pods/no-privileged", "Rook's toolbox", "rook-direct-mount", "sleep 1d"),
     ("pods/no-host-namespaces", "Rook's toolbox", "rook-direct-mount", "sleep 1d"),
-    ("pods/no-privileged", "no capability is enough", "upgrades", "nsenter -t 1 -m -- apt upgrade"),
-    ("pods/no-host-namespaces", "no capability is enough", "upgrades", "nsenter --target=1 -- ls"),
+    ("pods/no-privileged", "alone are not enough", "upgrades", "nsenter -t 1 -m -- apt upgrade"),
+    ("pods/no-host-namespaces", "alone are not enough", "upgrades", "nsenter --target=1 -- ls"),
   ])
   func toolsOfNodesGetAFixOfTheirOwn(
     _ id: String, _ words: String, _ name: String, _ command: String

@@ -25,7 +25,7 @@ import Text
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: operator}
       subjects: [{kind: ServiceAccount, name: operator, namespace: shop}]
       """
-    #expect(try fix("rbac/no-node-proxy", text).holds("may pass nodes/proxy on") == isKept)
+    #expect(try fix("rbac/no-node-proxy", text).holds("may grant nodes/proxy") == isKept)
   }
 
   @Test(arguments: [("longhorn", true), ("podinfo", false)])

@@ -4,7 +4,7 @@ import Testing
 /// What pods/restricted-context advises where a container would not start without root.
 @Suite struct RootFixTests {
   @Test(arguments: [
-    ("securityContext: {capabilities: {add: [NET_ADMIN]}}", "Keep root"),
+    ("securityContext: {capabilities: {add: [NET_ADMIN]}}", "keep running it as root"),
     ("command: [sh, -c, chown -R 1000 /data]", "seems to need root"),
     (
       "command: [sh, /tools/start], volumeMounts: [{name: a, mountPath: /tools}]",

@@ -8,8 +8,8 @@ extension APIServer {
     problem: "Stable API is turned off",
     severity: .critical,
     why: """
-      Without these groups, workloads are not reconciled, or nodes and controllers cannot work at \
-      all. api/all=false turns off everything that is not listed again.
+      Without the stable API groups, workloads are not reconciled, or nodes and controllers cannot \
+      work at all. api/all=false turns off every API that is not re-enabled.
       """,
     fix: """
       Remove the entry from --runtime-config. To turn off unstable APIs, use api/alpha=false. Add \

@@ -8,8 +8,8 @@ extension APIServer {
     problem: "Limit on concurrent requests is too low",
     severity: .high,
     why: """
-      Controllers, kubelets and leader elections share these requests. With only a few, they wait \
-      in queues or get status 429 under ordinary load, and controllers lose their leases.
+      Controllers, kubelets and leader elections share this limit. If it is too low, requests \
+      queue up or fail with HTTP 429 under normal load, and controllers lose their leases.
       """,
     fix: """
       Remove --max-requests-inflight and --max-mutating-requests-inflight, whose defaults are 400 \

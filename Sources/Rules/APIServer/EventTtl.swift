@@ -8,8 +8,8 @@ extension APIServer {
     problem: "Events are stored for too long",
     severity: .low,
     why: """
-      Events are most of what is written to etcd, and keeping them for days can fill its database. \
-      Repeated errors create more events, so this happens when the cluster already has problems.
+      Events make up most writes to etcd, and keeping them for days can fill its database. \
+      Repeated errors create more events, so it fills up when the cluster is already in trouble.
       """,
     fix: Fix(
       """

@@ -5,12 +5,12 @@ extension APIServer {
   static let failoverTime = Rule(
     "apiserver/failover-time",
     title: "Pods on a failed node are replaced within minutes",
-    problem: "Bad toleration time for failed nodes",
+    problem: "Node failure toleration is too long or too short",
     severity: .low,
     why: """
-      Pods stay on a failed node until their toleration time ends, which is 300 seconds by \
-      default. A longer time extends the outage of workloads with one replica. With only a few \
-      seconds, a brief network failure evicts all pods from a node.
+      Pods stay on a failed node until their toleration expires, after 300 seconds by default. A \
+      longer time extends the outage of workloads with one replica. With only a few seconds, a \
+      brief network failure evicts all pods from a node.
       """,
     fix: Fix(
       """

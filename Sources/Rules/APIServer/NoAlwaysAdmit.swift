@@ -8,8 +8,8 @@ extension APIServer {
     problem: "AlwaysAdmit is enabled",
     severity: .high,
     why: """
-      AlwaysAdmit is deprecated and checks nothing. It usually shows that an API server was set up \
-      without admission control.
+      AlwaysAdmit is deprecated and checks nothing. It usually means that the API server was set \
+      up without admission control.
       """,
     fix: Fix(
       "Remove AlwaysAdmit from --enable-admission-plugins.",

@@ -11,10 +11,10 @@ extension APIServer {
     severity: .medium,
     why: """
       A single client whose requests are exempt from API priority and fairness can overload the \
-      API server for all others. Exempt requests are never queued.
+      API server for everyone else. Exempt requests are never queued.
       """,
     fix: """
-      Set priorityLevelConfiguration of the FlowSchema to a level with a limit, such as \
+      Set the FlowSchema's priorityLevelConfiguration to a level with a limit, such as \
       global-default.
       """,
     examples: """

@@ -14,9 +14,9 @@ extension APIServer {
       """,
     fix: Fix(
       """
-      Set --insecure-port=0 up to Kubernetes 1.23, and remove it and --insecure-bind-address from \
-      1.24 on, where they no longer exist. Before that, give all components that use this port a \
-      kubeconfig.
+      First give a kubeconfig to every component that uses this port. Up to Kubernetes 1.23, set \
+      --insecure-port=0. From 1.24 on, remove that flag and --insecure-bind-address: they no \
+      longer exist.
       """,
       .set("insecure-port", to: "0")),
     aliases: ["C-0005", "CKV_K8S_86", "CKV_K8S_88", "api_server_insecure_port"],
@@ -51,7 +51,7 @@ extension APIServer {
         "serves the API without authentication on port \(port.value ?? "8080") of its host",
         at: port.isSet ? port.location : nil,
         fix: """
-          Upgrade Kubernetes to 1.17 or later, where kops closes the port. Before that, kops needs \
+          Upgrade Kubernetes to 1.17 or later, where kops closes the port. Until then, kops needs \
           it for health checks, so keep pods with hostNetwork off the control plane.
           """
       ).mitigated(by: "kops binds it to 127.0.0.1")

@@ -10,9 +10,9 @@ extension APIServer {
     problem: "Each node watches the objects of all nodes",
     severity: .medium,
     why: """
-      Every pod of a DaemonSet that lists all pods in the cluster loads the API server, and the \
-      load grows with the square of the number of nodes. A rollout restarts them together, so that \
-      their lists can stop the control plane, and with it DNS.
+      If every pod of a DaemonSet lists all pods in the cluster, API server load grows with the \
+      square of the node count. When a rollout restarts the pods together, their list requests can \
+      take down the control plane, and DNS with it.
       """,
     fix: """
       Pass spec.nodeName to each pod in an environment variable, and have it list pods with this \

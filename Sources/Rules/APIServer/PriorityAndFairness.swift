@@ -9,7 +9,7 @@ extension APIServer {
     severity: .medium,
     why: """
       Without API priority and fairness, all clients share one limit. One broken controller can \
-      then use it up, so kubelets cannot renew their leases and nodes become NotReady.
+      then exhaust it: kubelets cannot renew their leases and nodes become NotReady.
       """,
     fix: Fix(
       "Remove --enable-priority-and-fairness. The default is true.",

@@ -9,7 +9,7 @@ extension APIServer {
     severity: .low,
     why: """
       Without a limit, a burst of requests from one broken controller can exhaust the API server's \
-      memory and stop it for everyone.
+      memory and take it down for everyone.
       """,
     fix: Fix(
       """
@@ -38,7 +38,7 @@ extension APIServer {
     let isShared = server["enable-priority-and-fairness"].bool != false
     if isShared, unlimited.count < limits.count { return .passes }
     if isShared, !server.isBefore(20) {
-      return .fails("has 0 for both request limits, so it does not start", at: first.location)
+      return .fails("sets both request limits to 0, so it does not start", at: first.location)
     }
     return .fails("does not limit concurrent requests (--\(first.name)=0)", at: first.location)
   }

@@ -5,11 +5,11 @@ extension APIServer {
   static let requestTimeout = Rule(
     "apiserver/request-timeout",
     title: "API requests have a reasonable timeout",
-    problem: "Bad API request timeout",
+    problem: "API request timeout is too long or too short",
     severity: .low,
     why: """
       With a timeout of many minutes, a few slow clients can block all others, because the number \
-      of concurrent requests is limited. With a timeout of a few seconds, large lists fail.
+      of concurrent requests is limited. With a timeout of a few seconds, large list requests fail.
       """,
     fix: Fix("Remove --request-timeout; its default is 1m.", .remove("request-timeout")),
     aliases: ["CIS 1.2.20", "C-0134", "CKV_K8S_95", "api_server_request_timeout"],

@@ -11,8 +11,7 @@ extension Backup {
     problem: "etcd snapshots are not encrypted",
     severity: .medium,
     why: """
-      An etcd snapshot contains every Secret in the cluster, and anyone who has the file can read \
-      them.
+      An etcd snapshot contains every Secret in the cluster, readable by anyone who has the file.
       """,
     fix: """
       Encrypt the file with age, gpg or restic before the job stores it, or use storage that \

@@ -68,7 +68,7 @@ extension Backup {
     guard cluster.isWhole else { return .notAssessed(missing: .wholeCluster) }
     if cluster.backups.hasSnapshottingDistribution {
       return .notAssessed(
-        missing: .other("config.yaml of k3s or RKE2 (its etcd-snapshot settings)"))
+        missing: .other("the k3s or RKE2 config.yaml (its etcd-snapshot settings)"))
     }
     // RKE takes them in a container outside Kubernetes (rancher.com, "Recurring Snapshots").
     if cluster.nodes.contains(where: { $0.object.annotations["rke.cattle.io/internal-ip"] != nil })

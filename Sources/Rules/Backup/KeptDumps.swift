@@ -73,7 +73,7 @@ extension Backup {
         $0.holds("/dev/null") && dumpCommands.contains(where: $0.holds)
       })
     else { return .notAssessed(missing: .other("evidence that the dumps leave their pod")) }
-    return .fails("writes a dump into its pod, and copies it nowhere", at: script?.location)
+    return .fails("writes a dump inside its pod and never copies it out", at: script?.location)
   }
 
   /// Whether every command of a script is known to send no file anywhere.

@@ -10,8 +10,8 @@ extension Backup {
     problem: "Snapshot job cannot reach etcd",
     severity: .high,
     why: """
-      A job that connects to localhost finds etcd only on the network of a host that runs a \
-      member. Anywhere else it fails, and there is no backup.
+      A job that connects to localhost can reach etcd only if it shares the network of an etcd \
+      host. Anywhere else it fails, and there is no backup.
       """,
     fix: """
       Set hostNetwork: true and a nodeSelector for node-role.kubernetes.io/control-plane, and \
@@ -58,7 +58,7 @@ extension Backup {
       !["kubectl", "oc ", "ssh", "nsenter", "crictl", "docker", ":-"].contains(where: text.holds)
     else { return .notApplicable }
     if !template.hostNetwork {
-      return .fails("connects to etcd on localhost, but has no hostNetwork")
+      return .fails("connects to etcd on localhost, but does not use hostNetwork")
     }
     // Workers have these labels too.
     let choosesNodes = template.spec["nodeSelector"].entries.contains {

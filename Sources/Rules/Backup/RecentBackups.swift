@@ -10,8 +10,8 @@ extension Backup {
     problem: "Latest backup failed or is too old",
     severity: .high,
     why: """
-      A schedule does not show whether its backups succeed. They can fail for months without \
-      anyone noticing, because of an expired key or a volume without snapshots.
+      Having a schedule does not mean that backups succeed. They can fail unnoticed for months \
+      because of an expired key or a volume without snapshots.
       """,
     fix: """
       Find the cause with velero backup describe and velero backup logs, and create an alert for \

@@ -10,9 +10,9 @@ extension Backup {
     problem: "Database archives to the location it is restored from",
     severity: .high,
     why: """
-      CloudNativePG refuses to write into an archive that already has WAL files. When the Cluster is \
-      created again, for example after the loss of the Kubernetes cluster, it stops with "Expected empty \
-      archive".
+      CloudNativePG refuses to write into an archive that already contains WAL files. When the \
+      Cluster is recreated, for example after you lose the Kubernetes cluster, it fails with \
+      "Expected empty archive".
       """,
     fix: """
       Before the Cluster is next created, give its archive a new serverName, and keep the old one in \
@@ -85,7 +85,7 @@ extension Backup {
       place == archive(read, server: usual)
     else { return .passes }
     return .fails(
-      "archives to the location it is restored from, so it cannot be created again",
+      "archives to the location it is restored from, so it cannot be recreated",
       at: source.location,
       related: written.map { [Related("where it archives", at: $0.location)] } ?? []
     ).relying(on: [written["serverName"], read["serverName"], skip])

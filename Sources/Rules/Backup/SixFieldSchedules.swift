@@ -15,7 +15,7 @@ extension Backup {
       fills the storage.
       """,
     fix: """
-      Put "0 " before the schedule, so that it begins with the seconds.
+      Prefix the schedule with "0 " for the seconds field.
       """,
     examples: """
       # passes

@@ -10,8 +10,8 @@ extension Backup {
     problem: "Snapshot job lacks etcd credentials",
     severity: .medium,
     why: """
-      etcd rejects clients without a certificate, so every run of the job fails. If it succeeds, \
-      etcd does not authenticate its clients.
+      etcd rejects clients without a certificate, so every run of the job fails. If the job does \
+      succeed, etcd is not authenticating clients.
       """,
     fix: """
       Pass --endpoints, --cacert, --cert and --key to etcdctl, or set the corresponding ETCDCTL_* \

@@ -9,10 +9,10 @@ extension Backup {
     problem: "No snapshot class for the volumes",
     severity: .medium,
     why: """
-      A snapshot needs a VolumeSnapshotClass with the driver that provisioned the volume.
+      To snapshot a volume, you need a VolumeSnapshotClass for the driver that provisioned it.
       """,
     fix: """
-      Create a VolumeSnapshotClass whose driver is the provisioner of the StorageClass.
+      Create a VolumeSnapshotClass whose driver is the StorageClass's provisioner.
       """,
     examples: """
       -- StorageClass --

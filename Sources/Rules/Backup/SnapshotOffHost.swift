@@ -9,7 +9,7 @@ extension Backup {
     title: "etcd snapshots are stored on another host",
     problem: "etcd snapshots stay on the host",
     severity: .high,
-    why: "If the etcd host fails, the snapshots that are stored on it are lost too.",
+    why: "If the etcd host fails, the snapshots stored on it are lost too.",
     fix: """
       Upload the snapshots to an object store, or store them on a volume that is on another host.
       """,
@@ -114,7 +114,7 @@ extension Backup {
         at: path.location)
     }
     if !paths.isEmpty { return .passes }
-    return .fails("stores snapshots in the pod, and they are deleted with it")
+    return .fails("stores snapshots in its pod, so they are deleted with the pod")
   }
 
   /// The failure if one container saves a file, and the others name only other files beside it.

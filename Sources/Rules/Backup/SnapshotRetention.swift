@@ -10,13 +10,13 @@ extension Backup {
     problem: "Bad etcd snapshot retention",
     severity: .low,
     why: """
-      Errors are often noticed only after a few days, when the snapshots of the last two days \
-      already contain them. If old snapshots are never deleted, the disk fills up and new ones are \
+      Mistakes often go unnoticed for a few days, and by then the last two days of snapshots \
+      contain them too. If old snapshots are never deleted, the disk fills up and new ones are \
       incomplete.
       """,
     fix: """
-      Delete old snapshots at the end of the job, as in find /snapshots -name '*.db' -mtime +14 \
-      -delete.
+      Delete old snapshots at the end of the job, for example with find /snapshots -name '*.db' \
+      -mtime +14 -delete.
       """,
     examples: """
       # passes
@@ -81,7 +81,7 @@ extension Backup {
     if !script.contains("date") || leaves.contains(where: script.contains) {
       return .notApplicable
     }
-    return .fails("creates a new file in each run and never deletes one")
+    return .fails("creates a new file on every run and never deletes old ones")
   }
 
   /// The number of days after `-mtime +`, or of minutes after `-mmin +`.

@@ -10,7 +10,7 @@ extension Backup {
     severity: .high,
     why: "A restore loses all changes since the last snapshot. A suspended job takes no snapshots.",
     fix: """
-      Run the CronJob at least once a day, as with schedule: 0 */6 * * *.
+      Run the CronJob at least once a day, for example with schedule: 0 */6 * * *.
       """,
     aliases: ["kasten-hourly-rpo"],
     examples: """

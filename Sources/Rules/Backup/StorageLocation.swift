@@ -11,8 +11,8 @@ extension Backup {
     severity: .high,
     why: "Without an available and writable BackupStorageLocation, every Velero backup fails.",
     fix: """
-      Create a BackupStorageLocation with accessMode: ReadWrite, and name it in \
-      template.storageLocation of the Schedule.
+      Create a BackupStorageLocation with accessMode: ReadWrite, and reference it in the \
+      Schedule's template.storageLocation.
       """,
     examples: """
       # passes
@@ -97,12 +97,12 @@ extension Backup {
       return .fails(
         "is in the namespace \(own), but Velero reads only \(other)",
         at: schedule.metadata["namespace"]?.location,
-        fix: "Move the Schedule to \(other). What it saves is set by includedNamespaces.")
+        fix: "Move the Schedule to \(other). Use includedNamespaces to choose what it backs up.")
     }
     if let bucket = chosen.spec["objectStorage"]["bucket"], bucket.text?.holds("://") == true {
       return .fails(
         "uses the BackupStorageLocation \(chosen.name), whose bucket is a URL", at: bucket.location,
-        fix: "Set bucket to the name alone, and prefix to the folder in it.")
+        fix: "Set bucket to just the bucket name, and prefix to the path inside it.")
     }
     let mode = chosen.spec["accessMode"]
     if mode?.text == "ReadOnly" {

@@ -10,11 +10,11 @@ extension Backup {
     problem: "Velero schedule cannot make the intended backup",
     severity: .high,
     why: """
-      The API server accepts these values, but Velero cannot use them. It makes no backup, or one \
-      that lacks a namespace, and says so only in its log or in the status of the Backup.
+      The API server accepts these values, but Velero cannot use them. The backup is not created \
+      or omits a namespace, and the error appears only in Velero's log or the Backup's status.
       """,
     fix: """
-      Correct the field, run velero backup create --from-schedule NAME, and read the result with \
+      Correct the field, run velero backup create --from-schedule NAME, and check the result with \
       velero backup describe.
       """,
     examples: """

@@ -10,8 +10,8 @@ extension Backup {
     problem: "Volumes are not backed up",
     severity: .medium,
     why: """
-      An etcd snapshot contains the PersistentVolumeClaims, but not the data on the volumes. If no \
-      backup includes a volume, its data is lost with it.
+      An etcd snapshot contains the PersistentVolumeClaims, but not the data on the volumes. If \
+      you lose a volume that is not backed up, its data is gone.
       """,
     fix: """
       Include the namespace in a Velero Schedule with volume snapshots, or use a similar tool. If \
@@ -71,7 +71,7 @@ extension Backup {
     if saved.isLeftOut {
       return Verdict.fails(
         "has claims with the label velero.io/exclude-from-backup",
-        fix: "Remove the label, unless the data can be lost or has another backup."
+        fix: "Remove the label, unless the data is disposable or backed up elsewhere."
       ).mitigated(by: "the label may be set on purpose")
     }
     for schedule in cluster.veleroSchedules {
@@ -80,9 +80,9 @@ extension Backup {
           of: saved.workload.namespace ?? "", in: schedule, savesFiles: saved.savesFiles)
       else { continue }
       return .fails(
-        "has persistent volumes that Schedule \(schedule.name) leaves out by \(field)",
+        "has persistent volumes that Schedule \(schedule.name) excludes through \(field)",
         related: [Related(field, at: node.location)],
-        fix: Fix("Change \(field) of the Schedule, or back up the volumes with another one."))
+        fix: Fix("Change the Schedule's \(field), or back up the volumes with another Schedule."))
     }
     return .fails("has persistent volumes that no backup schedule includes")
   }

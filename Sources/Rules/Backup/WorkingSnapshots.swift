@@ -11,8 +11,8 @@ extension Backup {
     problem: "Snapshot command does not work",
     severity: .high,
     why: """
-      The job saves nothing, or not what it was meant to. Few people notice that before they need \
-      the snapshot.
+      The job saves no snapshot, or not the intended one. This often goes unnoticed until you need \
+      to restore.
       """,
     fix: """
       Correct the job, start it once with kubectl create job test --from=cronjob/NAME, and check the \
@@ -92,7 +92,7 @@ extension Backup {
     let place = setting.node.location
     if setting.value.pieces(",").count > 1 {
       return .fails(
-        "names several endpoints, but etcdctl saves a snapshot from only one", at: place)
+        "lists several endpoints, but etcdctl saves a snapshot from only one", at: place)
     }
     guard let url = Endpoint(String(setting.value)) else { return nil }
     let isForClients = cluster.etcdProcesses.contains {
@@ -124,7 +124,7 @@ extension Backup {
       return .fails(
         "has $(date) in the file name, but no shell to run it, so each snapshot replaces the last",
         at: node.location
-      ).mitigated(by: "the newest snapshot is there")
+      ).mitigated(by: "the newest snapshot is kept")
     }
     let mount = container.mount(of: path)
     let isReadOnly =

@@ -9,7 +9,8 @@ extension Controllers {
     severity: .low,
     why: """
       A component that reaches its limit delays its own requests, without an error. A kubelet then \
-      reports pods as running or ended minutes later, and pods wait for their volumes and tokens.
+      reports pods as running or terminated minutes late, and pods wait for their volumes and \
+      tokens.
       """,
     fix: """
       Remove the setting to use the default. Before Kubernetes 1.27, the kubelet's defaults are \

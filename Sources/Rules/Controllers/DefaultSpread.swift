@@ -11,8 +11,8 @@ extension Controllers {
     severity: .low,
     why: """
       Without default spreading, all replicas of a workload can run on one node or in one zone. An \
-      empty list of default constraints turns it off, and so does disabling the PodTopologySpread \
-      plugin.
+      empty list of default constraints turns spreading off, as does disabling the \
+      PodTopologySpread plugin.
       """,
     fix: """
       Remove defaultingType: List, or add defaultConstraints for kubernetes.io/hostname and \

@@ -9,11 +9,11 @@ extension Controllers {
     problem: "Essential controller is disabled",
     severity: .high,
     why: """
-      Nothing replaces a disabled controller: pods on failed nodes are not replaced, deleted \
-      objects are not cleaned up, or Services have no endpoints.
+      When a controller is disabled, its work stops: pods on failed nodes are not replaced, \
+      deleted objects are not cleaned up, or Services have no endpoints.
       """,
     fix: Fix(
-      "Begin --controllers with *, and keep bootstrapsigner and tokencleaner if they are there, because * "
+      "Begin --controllers with *, and keep bootstrapsigner and tokencleaner if they are listed, because * "
         + "does not include them. Add -NAME only for controllers that another component replaces.",
       .set("controllers", to: "*,bootstrapsigner,tokencleaner")),
     needs: [.controllerManager],

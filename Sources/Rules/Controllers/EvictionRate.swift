@@ -9,8 +9,8 @@ extension Controllers {
     severity: .medium,
     why: """
       With an eviction rate of 0, pods on failed nodes are never replaced. If most nodes of a zone \
-      seem to have failed, the cause is probably the network. The lower secondary rate then \
-      prevents all pods from moving at once.
+      seem to have failed, the cause is probably the network. The lower secondary rate then keeps \
+      the pods from all being evicted at once.
       """,
     fix: Fix(
       """

@@ -15,7 +15,7 @@ extension Controllers {
       """,
     fix: Fix(
       """
-      If kubelets have a nodeLeaseDurationSeconds above 40, remove it first, or healthy nodes can \
+      If kubelets set nodeLeaseDurationSeconds above 40, remove it first, or healthy nodes can \
       become NotReady. Then remove --node-monitor-grace-period (default 50s since 1.32, 40s \
       before) and --node-monitor-period. If you need other values, keep the grace period at least \
       as long as the kubelets' nodeLeaseDurationSeconds.

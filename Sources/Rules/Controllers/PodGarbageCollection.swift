@@ -8,8 +8,9 @@ extension Controllers {
     problem: "Terminated pods are never removed",
     severity: .medium,
     why: """
-      With a threshold of 0, terminated pods are never deleted and accumulate in etcd until lists \
-      of pods time out. Benchmarks require the flag to be set, but its default of 12500 is fine.
+      With a threshold of 0, terminated pods are never deleted and accumulate in etcd until pod \
+      list requests time out. Benchmarks require the flag to be set, but its default of 12500 is \
+      fine.
       """,
     fix: Fix(
       "Set --terminated-pod-gc-threshold=12500, or less in a small cluster.",

@@ -11,7 +11,7 @@ extension Controllers {
     severity: .medium,
     why: """
       While a scheduler extender is unavailable, no pod can be scheduled unless the extender is \
-      ignorable. This includes the pods of the extender itself.
+      ignorable. This includes the extender's own pods.
       """,
     fix: """
       Set ignorable: true on the extender, or set managedResources to the resources that only the \

@@ -33,8 +33,7 @@ extension Catalog {
       ["gitops_operator_exists"],
       asks: "A GitOps operator runs, and the cluster matches its source",
       reason: """
-        GitOps is one way to work among several, and differences are visible only in a running \
-        cluster.
+        GitOps is just one way to work, and drift is visible only in a running cluster.
         """),
     DeclinedCheck(
       ["EKS005"],
@@ -46,6 +45,6 @@ extension Catalog {
     DeclinedCheck(
       ["AWS001", "AWS002", "control_plane_access", "IPAM sizing"],
       asks: "Cloud subnets have free addresses, and the API endpoint is not public",
-      reason: "This is the state of the cloud account, which is not in the files of a cluster."),
+      reason: "This is the state of the cloud account, which is not in a cluster's files."),
   ]
 }

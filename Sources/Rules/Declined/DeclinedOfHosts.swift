@@ -28,7 +28,7 @@ extension Catalog {
       ],
       asks: "Kernel parameters have the values that networking and kubelets require",
       reason: """
-        These are live values of the kernel. The kubelet checks its own parameters at every start \
+        These are live kernel values. The kubelet checks its own parameters at every start \
         (nodes/kernel-defaults).
         """),
     DeclinedCheck(

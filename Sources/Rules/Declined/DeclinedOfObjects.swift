@@ -4,7 +4,7 @@ extension Catalog {
     DeclinedCheck(
       ["POP-500", "scale-deployment-zero"],
       asks: "No workload is scaled to zero",
-      reason: "A workload that was turned off on purpose looks the same."),
+      reason: "The workload may have been scaled to zero on purpose."),
     DeclinedCheck(
       ["K8S003"],
       asks: "Deployments set minReadySeconds",
@@ -15,15 +15,15 @@ extension Catalog {
       ["access-control-ipc-lock-capability-check"],
       asks: "Containers do not add the IPC_LOCK capability",
       reason: """
-        IPC_LOCK allows a process to lock memory up to the limit of its container, but not to \
-        escape from it. If the namespace enforces a Pod Security level, \
-        pods/within-namespace-level reports it.
+        IPC_LOCK allows a process to lock memory up to its container's limit, but not to escape \
+        the container. If the namespace enforces a Pod Security level, pods/within-namespace-level \
+        reports it.
         """),
     DeclinedCheck(
       ["limit-containers-per-pod"],
       asks: "Pods have only a few containers",
       reason: """
-        No number is wrong: service meshes and telemetry add containers that are not in the \
+        There is no right number: service meshes and telemetry add containers that are not in the \
         manifest.
         """),
     DeclinedCheck(
@@ -54,7 +54,7 @@ extension Catalog {
       ["subjects-with-many-roles", "namespaces-with-many-subjects"],
       asks: "Subjects have few roles, and namespaces have few subjects",
       reason: """
-        The number of roles does not show a risk. Other rules check what the roles allow together.
+        The number of roles does not indicate risk. Other rules check what the roles allow together.
         """),
     DeclinedCheck(
       [

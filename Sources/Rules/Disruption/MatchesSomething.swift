@@ -14,8 +14,8 @@ extension Disruption {
       but the selector was not.
       """,
     fix: """
-      If the pods have no other budget, copy their labels into the selector. If minAvailable is not \
-      below the number of replicas, replace it with maxUnavailable: 1, or the budget blocks every \
+      If the pods have no other budget, copy their labels into the selector. If minAvailable is at \
+      least the replica count, replace it with maxUnavailable: 1, or the budget blocks every \
       drain. Delete the budget only if kubectl describe pdb shows a total of 0 pods.
       """,
     aliases: ["POP-900", "dangling-poddisruptionbudget"],

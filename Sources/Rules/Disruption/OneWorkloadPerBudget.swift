@@ -9,12 +9,12 @@ extension Disruption {
     problem: "Shared PodDisruptionBudget can evict a whole workload",
     severity: .medium,
     why: """
-      A budget for several workloads can allow the eviction of all pods of one of them at once. It \
-      counts the pods of all workloads together.
+      A budget that covers several workloads counts their pods together. It can therefore allow \
+      all pods of one workload to be evicted at once.
       """,
     fix: """
-      Replace the budget with one for each workload, with maxUnavailable: 1 and a selector that \
-      matches only the pods of this workload.
+      Replace the budget with one per workload, each with maxUnavailable: 1 and a selector that \
+      matches only that workload's pods.
       """,
     needs: [.manifests],
     examples: """
@@ -77,7 +77,7 @@ extension Disruption {
     else { return .passes }
     let all = "all \(smallest.pods) pods of \(smallest.workload.name)"
     return .fails(
-      "allows \(allowed) of \(total) pods to be evicted at once, which can be \(all)",
+      "allows \(allowed) of \(total) pods to be evicted at once, which could include \(all)",
       at: coverage.limitLocation,
       related: groups.prefix(9).map { group in
         Related(

@@ -136,6 +136,6 @@ extension Cluster {
     if running.isEmpty, !isExplicit, mine.count == 1, theirs.count == 1 { return nil }
     if mine == theirs || mine.isEmpty || theirs.isEmpty { return nil }
     let odd = mine.symmetricDifference(theirs).sorted().joined(separator: ", ")
-    return "lists different members in \(list.title) and \(other.title): only one has \(odd)"
+    return "lists different members in \(list.title) and \(other.title): only one includes \(odd)"
   }
 }

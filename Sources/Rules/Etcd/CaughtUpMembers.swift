@@ -15,8 +15,8 @@ extension Etcd {
     severity: .high,
     why: """
       A member more than 5000 entries behind rejects requests and does not help when another \
-      member fails. The leader sends it a snapshot of the whole database, and has to repeat that \
-      if the member's disk is too slow.
+      member fails. The leader sends it a snapshot of the whole database, and has to resend it if \
+      the member's disk is too slow.
       """,
     fix: """
       Check the member's disk and network: the 99th percentile of \

@@ -9,8 +9,8 @@ extension Etcd {
     severity: .high,
     why: """
       When the database reaches its quota, etcd rejects all writes until an operator compacts and \
-      defragments it and clears the alarm. The alert that comes with etcd fires at 95%; at 80% \
-      there is still time to find out what fills the database.
+      defragments it and clears the alarm. etcd's standard alert fires at 95%; at 80% there is \
+      still time to find out what is filling the database.
       """,
     fix: """
       Run etcdctl defrag on one member at a time, and find out which objects fill the database. If \

@@ -7,7 +7,7 @@ extension Etcd {
     problem: "etcd database needs defragmentation",
     severity: .low,
     why: """
-      Space that compaction frees stays in the database file and still counts toward the quota. If \
+      Space freed by compaction stays in the database file and still counts toward the quota. If \
       less than half of a large file is in use, the database reaches its quota much too early.
       """,
     fix: """

@@ -12,8 +12,8 @@ extension Etcd {
       Kubernetes API. Two of three members on one host are no safer than a single member.
       """,
     fix: """
-      Run each member on a separate machine, with a separate hypervisor, rack and power supply. Two \
-      machines cannot tolerate the failure of either, so add a third.
+      Run each member on a separate machine, with a separate hypervisor, rack and power supply. \
+      Two machines are not enough to survive the loss of either one, so add a third.
       """,
     needs: [.etcd],
     examples: """
@@ -80,7 +80,7 @@ extension EtcdCluster {
     let names = members.map(\.name).sorted().joined(separator: ", ")
     return .fails(
       "has \(members.count) of \(voters.count) members \(place) (\(names)) "
-        + "and no quorum without them",
+        + "and loses quorum without them",
       at: locations.first,
       related: members.enumerated().map { index, member in
         let isOwn = locations.count == members.count

@@ -11,9 +11,8 @@ extension Etcd {
     problem: "etcd members share a name, URL or data directory",
     severity: .critical,
     why: """
-      Members with the same name or peer URL replace each other in the member list. Of two members \
-      with the same data directory, the second does not start, or it starts with the identity of \
-      the first.
+      Members with the same name or peer URL replace each other in the member list. If two members \
+      share a data directory, the second either fails to start or assumes the identity of the first.
       """,
     fix: Fix(
       """

@@ -8,8 +8,8 @@ extension Etcd {
     problem: "One zone holds the etcd quorum",
     severity: .high,
     why: """
-      When a zone with too many etcd members fails, the others have no quorum, and the Kubernetes \
-      API rejects every write. This lasts until the zone is back.
+      When a zone with too many etcd members fails, the remaining members lose quorum. The \
+      Kubernetes API then rejects every write until the zone is back.
       """,
     fix: "Distribute the members evenly over three zones. Move one member at a time.",
     needs: [.etcd],

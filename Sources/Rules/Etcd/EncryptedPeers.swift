@@ -15,8 +15,8 @@ extension Etcd {
       """
       First restart each member in turn with --peer-cert-file, --peer-key-file and \
       --peer-trusted-ca-file, and keep its http:// URLs. Then change one member at a time: run \
-      etcdctl member update ID --peer-urls=https://HOST:2380, and restart it with https:// in \
-      --listen-peer-urls and --initial-advertise-peer-urls. Update --initial-cluster on all \
+      etcdctl member update ID --peer-urls=https://HOST:2380, and restart the member with https:// \
+      in --listen-peer-urls and --initial-advertise-peer-urls. Update --initial-cluster on all \
       members too.
       """,
       .set("peer-cert-file"),

@@ -9,8 +9,8 @@ extension Etcd {
     severity: .medium,
     why: """
       With --strict-reconfig-check=false, etcd accepts a membership change even if it breaks the \
-      quorum. With --pre-vote=false, a member that was disconnected interrupts the leader when it \
-      returns.
+      quorum. With --pre-vote=false, a member that was disconnected disrupts the leader when it \
+      rejoins.
       """,
     fix: Fix(
       "Remove the flag: both checks have been on by default since etcd 3.5.",

@@ -6,11 +6,11 @@ extension Etcd {
   static let listeners = Rule(
     "etcd/listeners",
     title: "etcd listens where its peers and API servers connect",
-    problem: "etcd does not listen where others connect",
+    problem: "etcd does not listen where peers or clients connect",
     severity: .critical,
     why: """
-      The addresses that etcd listens on are set separately from those that others use. If they \
-      differ, the member is cut off from its peers, or the API server does not start.
+      etcd's listen addresses are set separately from the addresses that peers and clients connect \
+      to. If they differ, the member is cut off from its peers, or the API server does not start.
       """,
     fix: """
       Add the URL to --listen-client-urls or --listen-peer-urls, and restart one member at a \

@@ -10,8 +10,8 @@ extension Etcd {
     severity: .medium,
     why: """
       Different etcd versions are only meant to run together during an upgrade. Until all members \
-      are upgraded, etcd has only the features of the oldest version, and a bug in one version can \
-      make the members' data diverge.
+      are upgraded, etcd supports only the features of the oldest version, and a bug in one \
+      version can make the members' data diverge.
       """,
     fix: "Finish the upgrade, one member at a time and one minor version at a time.",
     aliases: ["etcd-version-mix"],

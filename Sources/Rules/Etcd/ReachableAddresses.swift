@@ -13,9 +13,9 @@ extension Etcd {
       """,
     fix: Fix(
       """
-      Set --initial-advertise-peer-urls and --advertise-client-urls to an address of the host that \
-      the others can reach, and update --initial-cluster on all members. For a running member, \
-      also run etcdctl member update ID --peer-urls=URL. With kubeadm, set the host's \
+      Set --initial-advertise-peer-urls and --advertise-client-urls to an address on the member's \
+      host that other hosts can reach, and update --initial-cluster on all members. For a running \
+      member, also run etcdctl member update ID --peer-urls=URL. With kubeadm, set the host's \
       localAPIEndpoint.advertiseAddress, and keep these URLs out of etcd.local.extraArgs, which \
       all hosts share.
       """),

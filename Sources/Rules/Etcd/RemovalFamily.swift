@@ -13,7 +13,7 @@ extension Etcd {
       """,
       .kubespray: """
       run ansible-playbook remove-node.yml -e node=HOST, delete the host from the inventory, run \
-      cluster.yml, and take its address out of --etcd-servers. It must not be the first host of \
+      cluster.yml, and remove its address from --etcd-servers. The host must not be the first in \
       its group.
       """,
       .k3s: "drain its node, stop k3s on it, and delete the Node.",
@@ -22,9 +22,9 @@ extension Etcd {
     ]
     let start = "\(goal) To remove a member, take a snapshot and"
     return Fix(
-      "\(start) run etcdctl member remove ID. Then take its address out of --etcd-servers.",
+      "\(start) run etcdctl member remove ID. Then remove its address from --etcd-servers.",
       with: ways.mapValues {
-        "\(start) \($0) That is for members on control-plane nodes; remove an external etcd member with etcdctl member remove ID."
+        "\(start) \($0) This applies to members on control-plane nodes; remove an external etcd member with etcdctl member remove ID."
       })
   }
 }

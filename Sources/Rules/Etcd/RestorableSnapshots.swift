@@ -7,8 +7,8 @@ extension Etcd {
     problem: "etcd snapshot is empty or outdated",
     severity: .high,
     why: """
-      An empty or very old snapshot restores a cluster without most of its objects, and this is \
-      often noticed only in an emergency.
+      An empty or very old snapshot restores a cluster without most of its objects. This often \
+      goes unnoticed until an emergency.
       """,
     fix: """
       Take a new snapshot with etcdctl snapshot save, and check it with etcdutl snapshot status -w \

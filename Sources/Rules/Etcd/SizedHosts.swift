@@ -11,7 +11,7 @@ extension Etcd {
     severity: .medium,
     why: """
       On a host with less than 2 GB of memory, the kernel can kill etcd under load. A disk smaller \
-      than 8 GB is full after a few snapshots.
+      than 8 GB fills up after a few snapshots.
       """,
     fix: """
       Use hosts with 8 GB of memory and 20 GB of fast disk space (see the hardware recommendations \

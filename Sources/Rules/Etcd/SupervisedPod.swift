@@ -12,8 +12,8 @@ extension Etcd {
     severity: .low,
     why: """
       If etcd gets too little CPU time, it misses heartbeats, and each missed heartbeat can cause \
-      an election. Without requests, other pods can take its CPU time; a CPU limit throttles it \
-      under load; without a liveness probe, a member that hangs is not restarted.
+      an election. Without requests, other pods can starve it of CPU. A CPU limit throttles it \
+      under load. Without a liveness probe, a hung member is not restarted.
       """,
     fix: """
       Set requests for CPU and memory, remove the CPU limit, and add a livenessProbe on /livez \

@@ -9,9 +9,9 @@ extension HA {
     problem: "API servers are configured differently",
     severity: .high,
     why: """
-      A request can reach any API server, so it succeeds on one and fails on another if their \
-      configuration differs. This affects authorization, admission, token issuers, Service IP \
-      ranges and encryption.
+      A request can reach any API server, so if their configurations differ, it can succeed on one \
+      and fail on another. This affects authorization, admission, token issuers, Service IP ranges \
+      and encryption.
       """,
     fix: """
       Give every API server the value that the cluster has been running with, usually the majority \

@@ -13,10 +13,10 @@ extension HA {
       other's certificates. Requests then fail depending on which host receives them.
       """,
     fix: """
-      --cluster-signing-cert-file does not accept a bundle: first give it a separate file with the \
-      CA that matches its key. Put a bundle with the old and the new CA certificate on every host \
-      and into every kubeconfig. Restart the components, one host at a time, and the pods that use \
-      the API. Only then renew all certificates. Remove the old CA last.
+      --cluster-signing-cert-file does not accept a bundle: first point it at a separate file with \
+      the CA that matches its key. Put a bundle with the old and the new CA certificate on every \
+      host and into every kubeconfig. Restart the components, one host at a time, and the pods \
+      that use the API. Only then renew all certificates. Remove the old CA last.
       """,
     examples: """
       cp-{1..2}$ kube-apiserver --client-ca-file=/etc/kubernetes/pki/ca.crt
@@ -47,7 +47,10 @@ extension HA {
       let path = usual.component[shared.name].value, own != path, !own.contains(odd.component.host)
     else { return shared.verdict }
     return .fails(
-      "names \(own) on \(odd.component.host), a file whose CA differs from the one in \(path) on \(usual.component.host)",
+      """
+      points to \(own) on \(odd.component.host), a file whose CA differs from the one in \
+      \(path) on \(usual.component.host)
+      """,
       at: odd.component[shared.name].location,
       related: [Related("the value on \(usual.component.host)", at: usual.location)],
       fix: Fix(

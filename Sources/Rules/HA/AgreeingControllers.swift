@@ -8,8 +8,9 @@ extension HA {
     problem: "Controller managers or schedulers are configured differently",
     severity: .medium,
     why: """
-      Only one instance is active, so a different setting takes effect when another instance \
-      becomes the leader. The cluster then behaves differently although nothing was changed.
+      Only the leader is active, so a setting that differs on another instance takes effect when \
+      that instance takes over. The cluster then behaves differently without any configuration \
+      change.
       """,
     fix: "Set the option to the same value on every control-plane host.",
     needs: [.controlPlane],

@@ -11,15 +11,15 @@ extension HA {
     problem: "API servers use different encryption keys",
     severity: .critical,
     why: """
-      An API server cannot read Secrets that another one encrypted with a key it does not have. \
+      An API server cannot read Secrets that were encrypted with a key it does not have. \
       Requests then fail at random, and the Secrets are lost if the only host with the key is \
       lost.
       """,
     fix: """
       Put the keys of all hosts into one configuration. If an API server ran without encryption, \
-      end the providers with identity, or the Secrets that it wrote are unreadable. Copy the file \
-      to every API server, and restart one server at a time. To rotate the key, add the new one as \
-      the second key on every host before you make it the first one on any host.
+      list identity as the last provider, or the Secrets that it wrote become unreadable. Copy the \
+      file to every API server, and restart one server at a time. To rotate the key, add the new \
+      one as the second key on every host before you make it the first one on any host.
       """,
     needs: [.apiServer],
     examples: """
@@ -107,7 +107,7 @@ extension HA {
       let isRotating = files.count == shared.values.count && writeWithOneKey(shared, in: cluster)
       return shared.verdict.mitigated(
         by: isRotating
-          ? "all write with the same key; older Secrets may still need the others" : nil)
+          ? "all servers write with the same key; older Secrets may still need the others" : nil)
     }
     for (first, other) in zip(files, files.dropFirst()) {
       for (a, b) in zip(first.keys, other.keys) {
@@ -119,8 +119,8 @@ extension HA {
           at: own.location, related: [Related("the key on \(first.host)", at: usual.location)],
           fix: """
             Do not replace either key: Secrets may be encrypted with both. Back up etcd. Add a key \
-            with a new name on every host, then make it the first. Rewrite each Secret through the \
-            API server that can read it, and only then remove the old keys.
+            with a new name on every host, then make it the first key. Rewrite each Secret through \
+            the API server that can read it, and only then remove the old keys.
             """)
       }
     }

@@ -9,8 +9,8 @@ extension HA {
     problem: "Kubeconfig port differs from the others",
     severity: .high,
     why: """
-      A component with a wrong port in its kubeconfig cannot connect to the API after its next \
-      restart. Without a port, it uses 443.
+      A component with the wrong port in its kubeconfig cannot connect to the API after its next \
+      restart. If the URL has no port, the component uses 443.
       """,
     fix: """
       Use the same server address as the other kubeconfigs, and restart the component.

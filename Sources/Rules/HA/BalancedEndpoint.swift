@@ -11,8 +11,8 @@ extension HA {
     problem: "The API endpoint is a single host",
     severity: .critical,
     why: """
-      If clients use the address of one control-plane host, its failure cuts them off from the \
-      cluster, although the other API servers still run.
+      Clients that use the address of one control-plane host lose access when that host fails, \
+      even though the other API servers are still running.
       """,
     fix: """
       Put a load balancer or a virtual IP (kube-vip, keepalived) in front of the API servers, \
@@ -98,8 +98,9 @@ extension HA {
       related: users.map { Related("\($0.user) also uses it", at: $0.location) },
       fix: shared.map {
         """
-        Set server to https://\($0.address.holds(":") ? "[\($0.address)]" : $0.address):PORT, with \
-        the controlPlaneEndpoint port, in these kubeconfig files, and restart their components.
+        In these kubeconfig files, set server to \
+        https://\($0.address.holds(":") ? "[\($0.address)]" : $0.address):PORT, where PORT is the \
+        controlPlaneEndpoint port. Then restart the components that use them.
         """
       }
     ).mitigated(by: shared != nil && endpoint.uses.count == 1 ? "only one client uses it" : nil)

@@ -12,7 +12,7 @@ extension HA {
     severity: .high,
     why: """
       The API's virtual IP can only move to hosts that run kube-vip or keepalived. If all of these \
-      hosts fail, clients cannot reach the API, even if another API server still runs.
+      hosts fail, clients cannot reach the API, even if another API server is still running.
       """,
     fix: """
       Add the kube-vip or keepalived static pod (and haproxy, if used) to every control-plane host.

@@ -35,7 +35,7 @@ extension Cluster {
 extension HA {
   static let httpsCheck: Fix = """
     Set option httpchk GET /readyz in this backend, and the same request in any http-check send. \
-    Add check check-ssl verify none to the servers. If the API servers refuse anonymous requests, \
-    use option tcp-check instead.
+    Add check check-ssl verify none to the server lines. If the API servers refuse anonymous \
+    requests, use option tcp-check instead.
     """
 }

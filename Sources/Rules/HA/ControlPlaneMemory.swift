@@ -11,7 +11,7 @@ extension HA {
     severity: .high,
     why: """
       The memory usage of etcd and the API server grows with the number of objects and with large \
-      list requests. All instances get the same load, so they reach a low limit one after the other.
+      list requests. All instances carry the same load, so they hit a low limit one after the other.
       """,
     fix: """
       Remove the memory limit and keep the request, as kubeadm does.

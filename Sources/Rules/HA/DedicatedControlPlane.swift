@@ -62,7 +62,9 @@ extension HA {
     return .fails(
       "has no NoSchedule taint and accepts ordinary pods\(isClosed ? " once it is uncordoned" : "")",
       fix: isSelected || hasVolumes
-        ? Fix("First let the workloads that \(which) tolerate the taint. Then run \(command).")
+        ? Fix(
+          "First add a toleration for the taint to the workloads that \(which). Then run \(command)."
+        )
         : .run(command)
     ).mitigated(by: isClosed ? "it is cordoned now" : nil)
   }

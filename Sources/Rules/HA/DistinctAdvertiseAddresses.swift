@@ -8,19 +8,19 @@ extension HA {
     problem: "Two API servers advertise the same address",
     severity: .critical,
     why: """
-      The kubernetes Service sends pods to the addresses that the API servers advertise. API \
-      servers with the same address overwrite each other's endpoint, and a loopback address points \
-      pods at themselves.
+      The kubernetes Service routes pod traffic to the addresses that the API servers advertise. \
+      API servers with the same address overwrite each other's endpoint, and a loopback address \
+      points pods at themselves.
       """,
     fix: Fix(
-      "Set --advertise-address to an address of the host that all nodes and pods can reach.",
+      "Set --advertise-address to an address on this host that all nodes and pods can reach.",
       .set("advertise-address"),
       with: [
         .kubeadm: """
         Remove advertise-address from apiServer.extraArgs, which all hosts share. Then run kubeadm \
-        init phase control-plane apiserver --config FILE on one host at a time, where FILE has the \
-        ClusterConfiguration and an InitConfiguration with an address of that host in \
-        localAPIEndpoint.advertiseAddress. All nodes and pods have to reach this address.
+        init phase control-plane apiserver --config FILE on one host at a time, where FILE \
+        contains the ClusterConfiguration and an InitConfiguration with that host's address in \
+        localAPIEndpoint.advertiseAddress. All nodes and pods must be able to reach this address.
         """
       ]),
     needs: [.apiServer],

@@ -15,7 +15,7 @@ extension HA {
       """,
     fix: """
       Add a topologySpreadConstraint for topology.kubernetes.io/zone with ScheduleAnyway to the DNS \
-      Deployment. Then run kubectl rollout restart, so that the scheduler places the pods again.
+      Deployment. Then run kubectl rollout restart to reschedule the pods.
       """,
     needs: [.manifests, .nodes],
     examples: """

@@ -11,12 +11,12 @@ extension HA {
     severity: .medium,
     why: """
       CoreDNS keeps every query in memory until it is answered. A burst of queries, or slow \
-      upstream servers, can then exceed a small limit in all replicas at about the same time. \
-      After a restart, the waiting clients repeat their queries and it happens again.
+      upstream servers, can push all replicas over a low limit at about the same time. After the \
+      replicas restart, waiting clients retry and the cycle repeats.
       """,
     fix: """
-      Set the memory limit of the DNS containers to 170Mi, the value in the Kubernetes manifests, \
-      or more. NodeLocal DNSCache reduces the number of queries.
+      Set the memory limit of the DNS containers to at least 170Mi, the value in the Kubernetes \
+      manifests. NodeLocal DNSCache reduces the number of queries.
       """,
     needs: [.manifests],
     examples: """
@@ -62,7 +62,7 @@ extension HA {
         let limit = container.limit("memory"), limit < usual
       else { continue }
       return .fails(
-        "has a memory limit of only \(limit) for the DNS of \(cluster.nodes.count) nodes",
+        "has a memory limit of only \(limit) to serve DNS for \(cluster.nodes.count) nodes",
         at: container.resources["limits"]["memory"]?.location)
     }
     return .passes

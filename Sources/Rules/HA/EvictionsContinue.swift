@@ -9,14 +9,14 @@ extension HA {
     problem: "Failure of a rack or host stops evictions",
     severity: .medium,
     why: """
-      If at least 3 nodes and 55% of a zone fail at once, but not all of it, the node controller \
-      assumes a network fault. In a zone with up to 50 nodes, it then replaces no pods at all. \
-      Nodes without zone labels count as one zone.
+      If at least 3 nodes and 55% of a zone (but not the whole zone) fail at once, the node \
+      controller assumes a network fault. In a zone with up to 50 nodes, it then replaces no pods \
+      at all. Nodes without zone labels count as one zone.
       """,
     fix: """
-      Label the nodes with topology.kubernetes.io/zone so that each rack or host is a zone of its \
-      own: the pods of a zone that fails completely are replaced. Volumes and spread constraints use \
-      the same label, so do this only while the nodes have no zones.
+      Label the nodes with topology.kubernetes.io/zone so that each rack or host is its own zone: \
+      pods are replaced when a whole zone fails. Volumes and spread constraints use the same \
+      label, so do this only if the nodes have no zone labels yet.
       """,
     needs: [.nodes],
     examples: """

@@ -8,9 +8,9 @@ extension HA {
     problem: "Virtual address does not fail over",
     severity: .high,
     why: """
-      Hosts with different router IDs do not see each other, and both use the address. A host \
-      whose priority stays the highest after a failed check keeps the address, although its load \
-      balancer is down.
+      Hosts with different router IDs do not see each other, so both claim the address. If a host \
+      still has the highest priority after a failed check, it keeps the address even though its \
+      load balancer is down.
       """,
     fix: """
       Use the same virtual_router_id on all hosts. Remove the check's weight, so that a host gives \

@@ -8,8 +8,8 @@ extension HA {
     problem: "Load balancer backends do not match the API servers",
     severity: .high,
     why: """
-      Requests that a load balancer sends to a removed host fail. An API server that is not in its \
-      list gets no requests, so the others carry its load.
+      Requests that a load balancer sends to a removed host fail. An API server missing from the \
+      backend receives no requests, so the others carry its load.
       """,
     fix: """
       List every control-plane host once in the backend of each load balancer, with a health \

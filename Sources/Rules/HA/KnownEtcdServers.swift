@@ -9,8 +9,8 @@ extension HA {
     problem: "etcd members missing from --etcd-servers",
     severity: .high,
     why: """
-      An API server that lists only one etcd member stops when this member fails, although etcd \
-      itself still runs. Connections to an address without a member end in a timeout.
+      An API server that lists only one etcd member goes down with that member, even though etcd \
+      itself is still running. Connections to an address with no member time out.
       """,
     fix: Fix(
       """

@@ -8,7 +8,7 @@ extension HA {
     problem: "Leader election is off",
     severity: .critical,
     why: """
-      Without leader election, all instances work at the same time: controller managers undo each \
+      Without leader election, all instances are active at once: controller managers undo each \
       other's changes, and schedulers assign the same capacity twice.
       """,
     fix: Fix(

@@ -8,7 +8,7 @@ extension HA {
     problem: "Slow leader election",
     severity: .medium,
     why: """
-      When the leader fails, another instance takes over only after the lease duration. Until then \
+      When the leader fails, another instance takes over only after the lease expires. Until then \
       no pods are scheduled or replaced.
       """,
     fix: fixForTimings,

@@ -9,8 +9,8 @@ extension HA {
     problem: "Even number of control-plane hosts",
     severity: .medium,
     why: """
-      With etcd on the control-plane hosts, four hosts tolerate no more failures than three, and \
-      one more host can fail.
+      With etcd on the control-plane hosts, four hosts tolerate no more failures than three. The \
+      extra host is just one more that can fail.
       """,
     fix: "Run 3 or 5 control-plane hosts: add one, or remove one together with its etcd member.",
     needs: [.controlPlane],

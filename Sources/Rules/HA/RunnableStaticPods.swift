@@ -8,11 +8,11 @@ extension HA {
   static let runnableStaticPods = Rule(
     "ha/runnable-static-pods",
     title: "Control-plane static pods can run",
-    problem: "Control-plane static pod cannot work",
+    problem: "Control-plane static pod cannot run",
     severity: .critical,
     why: """
-      The control plane has to start before there is a pod network or an API server, and has to be \
-      restarted when it stops. Its pods need the host network, and cannot refer to other objects.
+      The control plane must start before the pod network and API server exist, and must restart \
+      if it stops. Its pods need the host network, and cannot refer to other objects.
       """,
     fix: """
       Restore the field from another host's manifest, on one host at a time.
@@ -91,10 +91,10 @@ extension HA {
       component.program != .etcd || !container.ports.contains(where: { $0["hostPort"] != nil })
     {
       return .fails(
-        "has no hostNetwork", at: pod.spec["hostNetwork"]?.location ?? pod.spec.location
+        "does not use hostNetwork", at: pod.spec["hostNetwork"]?.location ?? pod.spec.location
       ).mitigated(
         by: [.etcd, .kubeAPIServer].contains(component.program)
-          ? nil : "it may work while the pod network does")
+          ? nil : "it may work while the pod network is up")
     }
     if let policy = pod.spec["restartPolicy"], policy.text == "Never" {
       return .fails("is not restarted when it stops", at: policy.location)
@@ -109,7 +109,7 @@ extension HA {
         fix: "Raise the limit to at least the request.")
     }
     if let other = Program(rawValue: image.baseName), other != component.program {
-      return .fails("has the image of \(other.rawValue)", at: container.imageLocation)
+      return .fails("runs the \(other.rawValue) image", at: container.imageLocation)
     }
     return .passes
   }

@@ -6,7 +6,7 @@ extension HA {
   static let spareWorker = Rule(
     "ha/spare-worker",
     title: "The remaining nodes can run all pods when one worker fails",
-    problem: "No capacity to lose a worker node",
+    problem: "No spare capacity if a worker node fails",
     severity: .high,
     why: """
       When a worker node fails, its pods stay pending unless the other nodes have enough free \
@@ -123,8 +123,8 @@ extension Shortage {
     case .lost(let workload?):
       lack == nil
         ? "cannot run \(workload) without \(part): no other node has room for it"
-        : "cannot take over all pods of \(part)\(amounts), such as those of \(workload)"
-    case .lost(nil): "cannot take over all pods of \(part)\(amounts)"
+        : "cannot take over all pods from \(part)\(amounts), including those of \(workload)"
+    case .lost(nil): "cannot take over all pods from \(part)\(amounts)"
     }
   }
 }

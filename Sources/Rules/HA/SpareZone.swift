@@ -5,11 +5,11 @@ extension HA {
   static let spareZone = Rule(
     "ha/spare-zone",
     title: "The remaining zones can run all pods when one zone fails",
-    problem: "No capacity to lose a zone",
+    problem: "No spare capacity if a zone fails",
     severity: .medium,
     why: """
       When a zone fails, its pods stay pending unless the other zones have enough free capacity. \
-      New nodes may not be available, because other customers of the cloud provider need them at \
+      New nodes may not be available, because the cloud provider's other customers need them at \
       the same time.
       """,
     fix: """

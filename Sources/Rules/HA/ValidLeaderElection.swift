@@ -5,11 +5,11 @@ extension HA {
   static let validLeaderElection = Rule(
     "ha/valid-leader-election",
     title: "Leader election timings let the component start",
-    problem: "Component cannot start with its leader election timings",
+    problem: "Leader election timings prevent startup",
     severity: .critical,
     why: """
-      A scheduler or controller manager exits at once unless its lease duration is longer than its \
-      renew deadline, and that is longer than 1.2 times its retry period.
+      A scheduler or controller manager exits immediately unless the lease duration exceeds the \
+      renew deadline and the renew deadline exceeds 1.2 times the retry period.
       """,
     fix: fixForTimings,
     needs: [.controlPlane],

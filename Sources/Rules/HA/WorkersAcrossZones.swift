@@ -8,7 +8,7 @@ extension HA {
     problem: "All or most worker nodes are in one zone",
     severity: .high,
     why: """
-      If all worker nodes are in one zone, a failure of this zone stops every application, no \
+      If all worker nodes are in one zone, an outage in that zone stops every application, no \
       matter how many replicas it has.
       """,
     fix: """

@@ -102,7 +102,7 @@ extension HA {
     {
       return .fails(
         "uses TLS without ca-file or verify none, so HAProxy does not start", at: backend.location,
-        fix: "Add ca-file with the cluster's CA certificate to the servers, or verify none.")
+        fix: "Add ca-file with the cluster's CA certificate, or verify none, to the server lines.")
     }
     let proxied = backends.first {
       $0.options.last { $0.holds("send-proxy") }?.hasPrefix("send") == true
@@ -140,8 +140,8 @@ extension HA {
       })
     else { return nil }
     return .fails(
-      "listens on port \(port), which the API server on its host uses", at: bind.location,
-      fix: "Give HAProxy another port, such as 8443, and use that in the cluster endpoint.")
+      "listens on port \(port), as does the API server on the same host", at: bind.location,
+      fix: "Move HAProxy to another port, such as 8443, and use that port in the cluster endpoint.")
   }
 
   private static func lacksAuthority(_ backend: Balancer.Backend) -> Bool {
@@ -169,7 +169,7 @@ extension HA {
     if isSpecial || steps.contains(where: { $0.holds("4") }) { return .passes }
     if !words.contains("check-ssl"), !words.contains("ssl") {
       return .fails(
-        "checks the API servers with plain HTTP, so they all count as down", at: check.location,
+        "checks the API servers with plain HTTP, so it marks them all as down", at: check.location,
         fix: httpsCheck)
     }
     let path = (steps + check.words).first { $0.hasPrefix("/") } ?? "/"
@@ -185,7 +185,7 @@ extension HA {
     }
     if words.contains("HTTP/1.1"), !words.contains(where: { $0.lowercased().holds("host") }) {
       return .fails(
-        "checks with HTTP/1.1 but no Host header, so all API servers count as down",
+        "checks with HTTP/1.1 but no Host header, so it marks all API servers as down",
         at: check.location, fix: "Remove the HTTP version from the check.")
     }
     guard
@@ -198,8 +198,8 @@ extension HA {
       related: [Related("anonymous requests", at: refusal)],
       fix: """
         Remove option httpchk. From Kubernetes 1.32 on, you can instead allow anonymous requests \
-        to this path in --authentication-config, and remove --anonymous-auth. With this file, the \
-        API server accepts no --oidc-* flags.
+        to this path in --authentication-config, and remove --anonymous-auth. You cannot combine \
+        that file with --oidc-* flags.
         """)
   }
 }

@@ -13,8 +13,8 @@ extension Images {
       nodes they stay in ImagePullBackOff.
       """,
     fix: """
-      Create the Secret in the pods' namespace with kubectl create secret docker-registry. The \
-      type of a Secret cannot be changed, so delete one of the wrong type first.
+      Create the Secret in the pods' namespace with kubectl create secret docker-registry. If it \
+      exists with the wrong type, delete it first: the type is immutable.
       """,
     aliases: ["POP-305", "require-imagepullsecrets", "SEC028", "imagePullSecret"],
     needs: [.manifests],

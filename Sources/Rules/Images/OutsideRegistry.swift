@@ -10,8 +10,8 @@ extension Images {
     problem: "In-cluster registry is a single point of failure",
     severity: .medium,
     why: """
-      If a registry in the same cluster fails, no other pod can start on a node that does not have \
-      its image yet. A registry that pulls its own image from itself cannot start at all.
+      If an in-cluster registry fails, pods that use it cannot start on nodes that have not cached \
+      their images. A registry that pulls its own image from itself cannot start at all.
       """,
     fix: """
       Run two replicas with shared storage. With Docker Registry, give both the same \

@@ -15,8 +15,8 @@ extension Images {
       """,
     fix: """
       In parameters.repos, end each registry or organization with a slash, such as \
-      registry.example/. For a single image, first check that all pods use it with a tag. Then end \
-      its name with a colon, in quotes: "busybox:".
+      registry.example/. For a single image, first check that all pods reference it by tag. Then \
+      end its name with a colon, in quotes: "busybox:".
       """,
     aliases: ["KSV-0124"],
     examples: """

@@ -11,9 +11,9 @@ extension Images {
     severity: .medium,
     why: """
       If a tag moved after some pods had started, pods of one workload run different code under \
-      the same image name. Errors then depend on the pod that answers.
+      the same image name. Errors then depend on which pod responds.
       """,
-    fix: "Pin the image by its digest. The rollout that this starts replaces all pods.",
+    fix: "Pin the image by its digest. This triggers a rollout that replaces all pods.",
     examples: """
       -- Pod a --
       metadata.labels: {pod-template-hash: "1"}
@@ -91,7 +91,7 @@ extension Images {
         }
         if known.digest == digest { continue }
         return .fails(
-          "has pods with different content of \(status["image"]?.text ?? "the image") in \(name)",
+          "has pods running different builds of \(status["image"]?.text ?? "the image") in \(name)",
           at: node.location, related: [Related("the other digest", at: known.node.location)])
       }
     }

@@ -13,8 +13,8 @@ extension Images {
       With whitespace around the reference, the pod is not even created.
       """,
     fix: """
-      Write registry/repository:tag, with the repository in lower case and without spaces or a \
-      scheme such as https://.
+      Use the form registry/repository:tag, with a lowercase repository, no spaces and no scheme \
+      such as https://.
       """,
     needs: [.manifests],
     examples: """
@@ -103,12 +103,12 @@ extension Images {
       !text.holds("@/"), !text.holds("/@")
     {
       return .fails(
-        "has a user and a password in its image reference", at: use.container.imageLocation,
+        "has a username and password in its image reference", at: use.container.imageLocation,
         fix: "Remove them, and use imagePullSecrets. Change the password.")
     }
     if text.utf8.allSatisfy({ $0 == UInt8(ascii: " ") }) {
       return .fails(
-        "has a blank instead of an image, and no image trigger sets it",
+        "has a blank image field, and no image trigger sets it",
         at: use.container.imageLocation)
     }
     if isFilledInLater(image, of: use, in: cluster) || hasCapitalPlaceholder(text) {

@@ -16,7 +16,7 @@ extension Images {
       """,
     fix: """
       Sign images with cosign and verify the signatures with Kyverno, policy-controller or Ratify. \
-      Only report unsigned images until all images are signed.
+      Until all images are signed, report violations without blocking them.
       """,
     aliases: [
       "C-0236", "C-0237", "CIS 5.5.1", "verify-image", "verify-image*", "binary authorization",

@@ -11,11 +11,12 @@ extension Input {
     severity: .high,
     why: """
       Flux applies a Kustomization or HelmRelease only when everything in its dependsOn is ready. \
-      Objects in a cycle wait for each other forever, at the latest when the cluster is rebuilt.
+      Objects in a cycle wait for each other forever. You may not notice until the cluster is \
+      rebuilt.
       """,
     fix: """
-      Remove one entry of the cycle from dependsOn. If both sides need a part of each other, such as \
-      CustomResourceDefinitions, move that part to a third object on which both depend.
+      Remove one dependsOn entry to break the cycle. If each side needs resources from the other, \
+      such as CustomResourceDefinitions, move those to a third object that both depend on.
       """,
     examples: """
       -- db.yaml --

@@ -9,12 +9,12 @@ extension Input {
     problem: "Wrong type in a configuration file",
     severity: .critical,
     why: """
-      A component cannot read its configuration if a value has the wrong type, and does not start. \
-      A component that is running fails at its next restart.
+      If a value has the wrong type, the component cannot read its configuration and does not \
+      start. A running component fails at its next restart.
       """,
     fix: Fix(
       byMessage: """
-        Change the value to the type in the message. Put strings that look like numbers in quotes.
+        Change the value to the type in the message. Quote strings that look like numbers.
         """),
     examples: """
       # passes

@@ -11,8 +11,8 @@ extension Input {
     severity: .medium,
     why: """
       Flux checks all objects of a Kustomization before it applies them. In a new cluster, the \
-      kind of the custom resource is unknown, so the check fails and the chart is never installed. \
-      This shows up when the cluster is rebuilt.
+      custom resource's kind is unknown, so the check fails and the chart is never installed. The \
+      problem appears when the cluster is rebuilt.
       """,
     fix: """
       Move the custom resources to a second Kustomization with dependsOn. First annotate them with \

@@ -10,7 +10,7 @@ extension Input {
     problem: "Argo CD ignores a misspelt sync option",
     severity: .medium,
     why: """
-      Argo CD compares sync options exactly, and ignores unknown ones. The namespace is then not \
+      Argo CD ignores sync options that are not spelt exactly right. The namespace is then not \
       created, or an object that should be kept is deleted.
       """,
     fix: """

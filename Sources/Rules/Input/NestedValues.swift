@@ -9,8 +9,8 @@ extension Input {
     problem: "Chart value is indented too far",
     severity: .medium,
     why: """
-      Helm accepts any values. A block that is indented below annotations, labels or the image is ignored, \
-      or makes the objects of the chart invalid.
+      Helm accepts any values. A block that is nested under annotations, labels or image is either \
+      ignored or makes the chart's objects invalid.
       """,
     fix: """
       Move the block to the level at which the chart expects it; see helm show values. It then takes \
@@ -72,7 +72,7 @@ extension Input {
             && ($0.key != "auth" || $0.value["database"] != nil)
         })
       else { continue }
-      return .fails("has \(entry.key) below \(parent) in its values", at: entry.keyLocation)
+      return .fails("has \(entry.key) nested under \(parent) in its values", at: entry.keyLocation)
     }
     return .passes
   }

@@ -9,10 +9,10 @@ extension Input {
     problem: "Content after the document end marker",
     severity: .medium,
     why: """
-      Kubernetes ignores everything between the end marker '...' and the next '---', so it does \
-      not create objects that are written there.
+      Kubernetes ignores everything between the end marker '...' and the next '---', so objects \
+      defined there are never created.
       """,
-    fix: "Delete the content, or write '---' before it if the cluster should have these objects.",
+    fix: "Delete the content, or add '---' before it if these objects should be created.",
     examples: """
       # passes
       -- Namespace --
@@ -34,7 +34,7 @@ extension Input {
     judging: \.ignoredTexts
   ) { input, _ in
     input.verdict(
-      "has content after the end of the document, which is ignored", related: "end of the document")
+      "has ignored content after the document end marker", related: "end of the document")
   }
 }
 

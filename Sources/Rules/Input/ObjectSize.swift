@@ -10,8 +10,8 @@ extension Input {
     severity: .low,
     why: """
       The API server rejects a ConfigMap or Secret with more than 1 MiB of data. Large objects \
-      also load etcd with every change, and kubectl apply keeps a copy in an annotation, which may \
-      have at most 256 KiB.
+      also put load on etcd with every change. kubectl apply stores a copy in an annotation, which \
+      is limited to 256 KiB.
       """,
     fix: "Split the object, or put large files into an image or a volume.",
     aliases: ["CFG003"],

@@ -10,7 +10,7 @@ extension Input {
     severity: .low,
     why: """
       Kubernetes reads a lone carriage return and three rare characters as line breaks, but most \
-      editors do not. One visible line is then two lines, or a comment ends early.
+      editors do not. What looks like one line is parsed as two, or a comment ends early.
       """,
     fix: """
       Save the file with normal line breaks. If the value needs such a character, write it as an \

@@ -10,12 +10,12 @@ extension Input {
     problem: "Secret does not match its type",
     severity: .high,
     why: """
-      The API server rejects a Secret without the keys that its type requires. A deployment or a \
-      restore then stops there.
+      The API server rejects a Secret without the keys that its type requires. A deployment or \
+      restore then fails at that Secret.
       """,
     fix: """
-      Add the key, or correct the type. The type of an existing Secret cannot be changed: for \
-      another type, save its data, then delete the Secret and create it again.
+      Add the key, or correct the type. A Secret's type is immutable: to change it, save the data, \
+      then delete and recreate the Secret.
       """,
     examples: """
       # passes
@@ -101,7 +101,7 @@ extension Input {
       if plain != nil {
         return .fails(
           "has a \(key) that is not valid JSON", at: value.location,
-          fix: "Under stringData, write the JSON file as it is, without Base64.")
+          fix: "Under stringData, use plain JSON, without Base64 encoding.")
       }
       return .fails(
         "has a \(key) that does not decode to valid JSON", at: value.location,

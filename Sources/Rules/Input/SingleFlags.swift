@@ -5,14 +5,14 @@ import Text
 extension Input {
   static let singleFlags = Rule(
     "input/single-flags",
-    title: "Each flag is given once",
-    problem: "Flag is given twice",
+    title: "Each flag is set only once",
+    problem: "Flag is set twice",
     severity: .medium,
     why: """
-      If a flag is given twice, the last value applies without a warning. People and tools that \
-      find the first value are misled.
+      If a flag is set twice, the last value silently wins. The first value misleads people and \
+      tools that read it.
       """,
-    fix: "Remove one of the two values. At the moment, the last one applies.",
+    fix: "Remove one of the two values. The last one is currently in effect.",
     examples: """
       # passes
       cp-1$ kube-apiserver --profiling=false --secure-port=6443

@@ -24,7 +24,7 @@ struct TextFields {
       guard exposure == .all || exposure == .words && node.kind == .bool, let written else {
         return "sets \(name) to \(type) instead of a string"
       }
-      return "sets \(name) to \(written), which is \(type) instead of a string"
+      return "sets \(name) to \(written), which is \(type), not a string"
     }
 
     /// The value as it is written in the file.

@@ -12,7 +12,7 @@ extension Input {
       the cluster.
       """,
     fix: """
-      Correct the value at the place shown. To test the file, run kubectl version --kubeconfig \
+      Correct the value at the location shown. To test the file, run kubectl version --kubeconfig \
       FILE.
       """,
     examples: """

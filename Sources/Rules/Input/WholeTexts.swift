@@ -9,8 +9,8 @@ extension Input {
     problem: "Document separator inside a block of text",
     severity: .medium,
     why: """
-      A line that starts with '---' ends the document, even inside a block of text. The rest is \
-      missing from the ConfigMap or script, and there is no warning.
+      A line that starts with '---' ends the document, even inside a block of text. The rest of \
+      the text is silently dropped from the ConfigMap or script.
       """,
     fix: "Indent the '---' like the lines around it.",
     examples: """

@@ -12,7 +12,7 @@ extension Network {
     severity: .high,
     why: """
       The API server accepts the IngressRoute, but Traefik drops the route and reports it only in its log. \
-      Requests get status 404.
+      Requests fail with 404.
       """,
     fix: """
       Correct the IngressRoute, or change the Traefik chart values.
@@ -241,8 +241,8 @@ extension Network {
           at: other.location, related: chart,
           fix: """
             Copy the Middleware to the route's namespace, or move the route to its Service's \
-            namespace. Then remove namespace from the reference. If everybody who writes routes \
-            may use all Services and Middlewares, set providers.kubernetesCRD.allowCrossNamespace \
+            namespace. Then remove namespace from the reference. If all route authors are allowed \
+            to use all Services and Middlewares, set providers.kubernetesCRD.allowCrossNamespace \
             instead.
             """)
       }

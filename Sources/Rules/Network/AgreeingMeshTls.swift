@@ -10,13 +10,13 @@ extension Network {
     problem: "Clients send plain text where mutual TLS is required",
     severity: .high,
     why: """
-      With tls.mode DISABLE, the client proxies send plain text. Under a STRICT \
+      With tls.mode DISABLE, the client proxies send plain text. With a STRICT \
       PeerAuthentication, the server's proxy resets these connections, and every request fails \
       with 503.
       """,
     fix: """
       Remove trafficPolicy.tls, so that Istio chooses the mode itself. If the pods have no proxy, \
-      it then sends plain text.
+      Istio then uses plain text.
       """,
     examples: """
       -- Service --

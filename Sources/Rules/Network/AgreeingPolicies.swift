@@ -10,7 +10,7 @@ extension Network {
     severity: .medium,
     why: """
       A connection needs both an egress rule for the client and an ingress rule for the server. An \
-      ingress rule that names a client shows that the connection is intended, but without the \
+      ingress rule that selects a client shows that the connection is intended, but without the \
       egress rule it times out.
       """,
     fix: """
@@ -64,7 +64,7 @@ extension Network {
         // network/allowed-calls reports a connection that the client is configured for.
         if isOpen || traffic.isConfigured(client, toCall: server) { continue }
         return blocked(
-          "admits \(client.name) on port \(traffic.target(of: port, in: server).shown), but no egress rule of \(client.name) allows that",
+          "allows \(client.name) on port \(traffic.target(of: port, in: server).shown), but \(client.name) has no matching egress rule",
           .egress, of: client, in: cluster, at: peer["podSelector"]?.location)
       }
     }

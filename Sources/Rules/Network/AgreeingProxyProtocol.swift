@@ -10,14 +10,14 @@ extension Network {
     problem: "NGINX does not expect the PROXY protocol",
     severity: .high,
     why: """
-      NGINX mistakes the header for the start of a request, so it answers HTTP with 400 and fails \
-      every TLS handshake.
+      NGINX mistakes the PROXY header for the start of a request, so it answers HTTP with 400 and \
+      fails every TLS handshake.
       """,
     fix: """
       Set use-proxy-protocol: "true" in controller.config, and proxy-real-ip-cidr to the load \
       balancer's addresses. On Hetzner and DigitalOcean, also set the load balancer's hostname \
-      annotation, or pods bypass it and fail. If the site works, the load balancer ignores the \
-      annotation: then only remove that.
+      annotation, or pods bypass it and fail. If the site already works, the load balancer is \
+      ignoring the PROXY protocol annotation, so just remove that annotation.
       """,
     examples: """
       # passes
@@ -63,7 +63,7 @@ extension Network {
       return .notAssessed(missing: .other("the rendered chart"))
     }
     return Verdict.fails(
-      "asks its load balancer for the PROXY protocol, but does not set use-proxy-protocol",
+      "enables the PROXY protocol on its load balancer, but does not set use-proxy-protocol",
       at: place
     )
     .relying(on: [expected.node])

@@ -10,10 +10,10 @@ extension Network {
     severity: .high,
     why: """
       A connection between isolated pods needs both an egress rule for the client and an ingress \
-      rule for the server. Without either, it times out.
+      rule for the server. If either is missing, it times out.
       """,
     fix: """
-      If the workload makes this connection itself, allow it in a NetworkPolicy, with the pod \
+      If the workload makes this connection itself, allow it in a NetworkPolicy. Use the pod \
       labels and the container port, not the Service port.
       """,
     needs: [.manifests],

@@ -9,12 +9,12 @@ extension Network {
     problem: "MetalLB pool is not announced",
     severity: .high,
     why: """
-      Services get an external address from the pool and look ready. Without an advertisement, \
-      the network never learns where that address is.
+      Services get an external address from the pool and look ready, but without an advertisement \
+      the network cannot route traffic to it.
       """,
     fix: """
       Create an L2Advertisement or a BGPAdvertisement, and list the pool in ipAddressPools. If \
-      routers have static routes to the nodes, nothing is needed.
+      routers have static routes to the nodes, no change is needed.
       """,
     examples: """
       -- pool.yaml --
@@ -53,6 +53,6 @@ extension Network {
     guard cluster.isWhole || all.contains(where: { $0.folder == pool.folder }) else {
       return .notAssessed(missing: .wholeCluster)
     }
-    return .fails("is in no L2Advertisement or BGPAdvertisement")
+    return .fails("is not covered by any L2Advertisement or BGPAdvertisement")
   }
 }

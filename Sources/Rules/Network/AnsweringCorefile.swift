@@ -10,8 +10,8 @@ extension Network {
     problem: "CoreDNS does not answer pods",
     severity: .high,
     why: """
-      CoreDNS starts and passes its probes with this configuration, but pods get no answers for \
-      Services or for external names.
+      CoreDNS starts and passes its probes with this configuration, but pods cannot resolve \
+      Service names or external names.
       """,
     fix: """
       Serve the zone . on the target port of the kube-dns Service, on all addresses. In a hosts \
@@ -80,7 +80,7 @@ extension Network {
       !block[start...].prefix(while: { $0 != ["}"] }).contains(where: { $0[0] == "fallthrough" })
     {
       return .fails(
-        "has a hosts block without fallthrough, which answers for all other names too",
+        "has a hosts block without fallthrough, so that block intercepts all other names",
         at: node.location)
     }
     // With several server blocks, another one may answer.

@@ -7,15 +7,15 @@ extension Network {
   static let calledDatabases = Rule(
     "network/called-databases",
     title: "Addresses of CloudNativePG databases name an existing Cluster",
-    problem: "Address of a database that does not exist",
+    problem: "Database address does not exist",
     severity: .medium,
     why: """
       CloudNativePG creates the Services NAME-rw and NAME-ro in the namespace of a Cluster. Any other name \
       does not resolve, so the client cannot connect.
       """,
     fix: """
-      Write NAME-rw.NAMESPACE.svc with the Cluster's name and namespace. If the address has -ro, \
-      keep that.
+      Use NAME-rw.NAMESPACE.svc with the Cluster's name and namespace. If the address uses -ro, \
+      keep that suffix.
       """,
     examples: """
       -- db.yaml --

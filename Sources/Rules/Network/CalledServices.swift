@@ -7,11 +7,11 @@ extension Network {
   static let calledServices = Rule(
     "network/called-services",
     title: "Services that clients call exist",
-    problem: "Address of a Service that does not exist",
+    problem: "Address refers to a missing Service",
     severity: .high,
     why: """
-      A name without a namespace finds only Services in the client's namespace. If the name does \
-      not resolve, every connection fails.
+      A name without a namespace resolves only to Services in the client's namespace. If the name \
+      does not resolve, every connection fails.
       """,
     fix: """
       Correct the name, and add the namespace if it differs: NAME.NAMESPACE.svc. If the \
@@ -80,7 +80,7 @@ extension Network {
         Service(same[0])?.selects(call.client.template.labels) == false
       {
         return .fails(
-          "connects to \(call.host), but the Service beside it is in \(same[0].namespace ?? "")",
+          "connects to \(call.host), but the Service next to it is in \(same[0].namespace ?? "")",
           related: [Related("the Service", at: same[0].location)]
         ).mitigated(by: "the other namespace may have one with this name")
       }
@@ -120,7 +120,7 @@ extension Network {
 
   private static let fixForOverlay: Fix = """
     Correct the name. If namePrefix or nameSuffix renames the Service, kustomize does not update \
-    this address. Then set it in that overlay, with a patch or with replacements, because other \
+    this address. In that case, set it in that overlay with a patch or replacements, because other \
     overlays may need the name in the base.
     """
 }

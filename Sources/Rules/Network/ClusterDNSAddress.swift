@@ -80,7 +80,7 @@ extension Network {
       if let service = services.first {
         let right = known.first ?? "another address"
         return .fails(
-          "has clusterDNS \(text), but the DNS Service has \(right)",
+          "has clusterDNS \(text), but the DNS Service uses \(right)",
           at: option.location, related: [Related("the DNS Service", at: service.location)])
       }
       let own = ranges.filter { $0.network.isIPv4 == address.isIPv4 }

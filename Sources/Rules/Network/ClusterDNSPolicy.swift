@@ -10,9 +10,9 @@ extension Network {
     problem: "Pod cannot resolve cluster DNS names",
     severity: .high,
     why: """
-      These pods use the DNS servers of their node, which cannot resolve the Service names in \
-      their configuration. That is the case with dnsPolicy: Default, and with dnsPolicy: \
-      ClusterFirst if the pod uses hostNetwork.
+      These pods use the node's DNS servers, which cannot resolve the Service names that the pods \
+      use. This happens with dnsPolicy: Default, and with dnsPolicy: ClusterFirst if the pod uses \
+      hostNetwork.
       """,
     fix: """
       Set dnsPolicy: ClusterFirstWithHostNet for a pod with hostNetwork, and dnsPolicy: \
@@ -112,7 +112,7 @@ extension Network {
     return .fails(
       policy?.text == "Default"
         ? "uses a Service name, but has dnsPolicy: Default"
-        : "uses a Service name, but has hostNetwork without dnsPolicy: ClusterFirstWithHostNet",
+        : "uses a Service name, but sets hostNetwork without dnsPolicy: ClusterFirstWithHostNet",
       at: place)
   }
 

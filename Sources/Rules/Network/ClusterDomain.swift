@@ -15,8 +15,8 @@ extension Network {
       different domain, short Service names do not resolve.
       """,
     fix: """
-      Add the domain to the kubernetes line of the Corefile. If it is this kubelet that is wrong, \
-      correct its clusterDomain and recreate the node's pods.
+      Add the domain to the kubernetes line of the Corefile. If the kubelet's clusterDomain is \
+      wrong, correct that instead and recreate the node's pods.
       """,
     needs: [.kubelet],
     examples: """

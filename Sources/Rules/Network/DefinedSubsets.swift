@@ -10,11 +10,11 @@ extension Network {
     problem: "Subset is not defined",
     severity: .high,
     why: """
-      Istio has no pods for a subset that no DestinationRule defines for the host. Requests for it fail \
-      with status 503.
+      If no DestinationRule defines the subset for the host, Istio has no pods to route to. \
+      Requests to the subset fail with status 503.
       """,
     fix: """
-      Correct the name, or add the subset to the DestinationRule of the host.
+      Correct the name, or add the subset to the host's DestinationRule.
       """,
     examples: """
       # passes

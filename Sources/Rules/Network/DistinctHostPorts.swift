@@ -10,8 +10,8 @@ extension Network {
     problem: "Host port conflict",
     severity: .high,
     why: """
-      Two DaemonSets cannot use the same host port, so only one of them runs on each node. The \
-      pods of the other stay Pending, and which one runs depends on the order in which they start.
+      Two DaemonSets cannot use the same host port, so only one of them runs on each node. \
+      Whichever starts first takes the port, and the other's pod stays Pending.
       """,
     fix: """
       Set a different hostPort in one of them, or run them on different nodes with a nodeSelector. \

@@ -9,12 +9,12 @@ extension Network {
     problem: "NetworkPolicy rules are ignored",
     severity: .high,
     why: """
-      Only the directions in policyTypes count. Rules for the other direction neither allow nor \
-      limit anything.
+      A policy applies only to the directions listed in policyTypes. Rules for the other direction \
+      have no effect.
       """,
     fix: """
-      Add the direction to policyTypes, after checking that the rules allow all that the pods \
-      need, DNS included. Otherwise remove the rules.
+      Check that the rules allow all traffic the pods need, including DNS, then add the direction \
+      to policyTypes. Otherwise, remove the rules.
       """,
     examples: """
       # passes
@@ -34,7 +34,7 @@ extension Network {
         continue
       }
       return .fails(
-        "has \(direction.rawValue) rules, but does not list them in policyTypes",
+        "has \(direction.rawValue) rules, but omits that direction from policyTypes",
         at: policy.spec["policyTypes"]?.location
       ).relying(on: [policy.spec["policyTypes"]])
     }

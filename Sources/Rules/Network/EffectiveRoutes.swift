@@ -10,11 +10,11 @@ extension Network {
     problem: "HTTPRoute rule does not work as written",
     severity: .medium,
     why: """
-      In a path of type PathPrefix or Exact, an asterisk is an ordinary character. If all backends \
+      In a path of type PathPrefix or Exact, an asterisk is matched literally. If all backends \
       of a rule have weight 0, its requests fail.
       """,
     fix: """
-      Remove the asterisk and use the type PathPrefix, which matches all paths below it. Give at \
+      Remove the asterisk and use the type PathPrefix, which matches all subpaths. Give at \
       least one backend a weight above 0.
       """,
     examples: """
@@ -51,7 +51,7 @@ extension Network {
         guard let value = path["value"], let text = value.text, text.hasSuffix("/*") else {
           continue
         }
-        return .fails("has the path \(text), but its type has no wildcards", at: value.location)
+        return .fails("has the path \(text), but * is not a wildcard here", at: value.location)
       }
       let weights = rule["backendRefs"].items.map { $0["weight"] }
       if let first = weights.first, weights.allSatisfy({ $0?.int == 0 }) {

@@ -6,18 +6,18 @@ import YAML
 extension Network {
   static let enforcedIngressLimits = Rule(
     "network/enforced-ingress-limits",
-    title: "Logins and allowlists of an Ingress are written for its controller",
-    problem: "Controller ignores the login or allowlist",
+    title: "Ingress authentication and allowlist annotations match the controller",
+    problem: "Controller ignores authentication or allowlist",
     severity: .high,
     why: """
       Most controllers read only their own annotations. An Ingress that has moved from \
-      ingress-nginx to another class keeps its annotations for a login or for known addresses, but \
+      ingress-nginx to another class keeps its authentication and allowlist annotations, but \
       is open to everyone.
       """,
     fix: """
-      Write each limit for the controller of this class: a Middleware for Traefik; inbound-cidrs \
-      for an ALB, or auth-type with oidc or cognito, because an ALB has no basic login. Check it \
-      from outside, and then remove the old annotation. If a limit is no longer wanted, only \
+      Recreate each restriction for this class's controller. For Traefik, use a Middleware. For an \
+      ALB, use inbound-cidrs, or auth-type with oidc or cognito (ALBs have no basic auth). Test \
+      from outside, then remove the old annotation. If a restriction is no longer needed, just \
       remove it.
       """,
     examples: """
@@ -82,7 +82,7 @@ extension Network {
     if others.contains(where: {
       RoutedConsole.mayCheck($0) || $0.holds("waf") || $0.hasSuffix("/group.name")
     }) {
-      return .notAssessed(missing: .other("a manual review of the other limits of the Ingress"))
+      return .notAssessed(missing: .other("a manual review of the Ingress's other restrictions"))
     }
     let isInternal =
       name == "alb"
@@ -93,10 +93,10 @@ extension Network {
     return Verdict.fails(
       "has \(names) for ingress-nginx, which the class \(name) ignores",
       at: limit.keyLocation, whateverValue: true
-    ).mitigated(by: ingress.hasLimitOfOtherController ? "its other limit applies" : nil)
+    ).mitigated(by: ingress.hasLimitOfOtherController ? "its other restriction applies" : nil)
       .mitigated(by: isInternal ? "its load balancer seems to be internal" : nil)
       .mitigated(
-        by: subject.mayBeGuarded ? "something in front of it may limit its clients" : nil)
+        by: subject.mayBeGuarded ? "something in front of it may restrict access" : nil)
   }
 
   private struct LimitedIngress: ObjectSubject {

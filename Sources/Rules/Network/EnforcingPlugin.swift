@@ -11,7 +11,7 @@ extension Network {
     severity: .high,
     why: """
       The API server accepts NetworkPolicies even if the network plugin ignores them, as plain \
-      flannel does. The policies then look like protection, but all traffic is allowed.
+      flannel does. The pods then look protected, but all traffic is allowed.
       """,
     fix: """
       Review the existing policies first, because all of them take effect at once. Then add \

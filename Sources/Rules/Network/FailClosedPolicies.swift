@@ -13,12 +13,12 @@ extension Network {
       With failurePolicy: Ignore, the API server admits every request while the policy engine is \
       down. With matchPolicy: Exact, requests in another API version of the same resource skip the \
       webhook. Gatekeeper uses Ignore by default, so that an outage of the engine does not block \
-      deployments: decide which you need.
+      deployments: decide which risk to accept.
       """,
     fix: """
-      Run three replicas of the policy engine and exempt its own namespace, kube-system and that of \
-      the network plugin. Then set failurePolicy: Fail and matchPolicy: Equivalent. Kyverno writes \
-      its webhooks itself: set failurePolicy in its policies.
+      Run three replicas of the policy engine and exempt its own namespace, kube-system and the \
+      network plugin's namespace. Then set failurePolicy: Fail and matchPolicy: Equivalent. \
+      Kyverno manages its own webhooks, so set failurePolicy in its policies.
       """,
     aliases: ["SEC030", "SEC024"],
     examples: """

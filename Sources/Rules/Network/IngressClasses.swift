@@ -10,8 +10,8 @@ extension Network {
     problem: "IngressClass does not exist",
     severity: .high,
     why: """
-      No controller serves an Ingress whose class does not exist, and no error reports it. An \
-      Ingress without a class is served only by controllers that accept Ingresses without one.
+      No controller serves an Ingress whose class does not exist, and no error is reported. An \
+      Ingress without a class is served only if a controller accepts classless Ingresses.
       """,
     fix: """
       Set ingressClassName to an existing IngressClass. A default IngressClass, annotated with \
@@ -78,7 +78,7 @@ extension Network {
     return classes.contains(where: isDefaultClass)
       ? .passes
       : .fails("has no ingressClassName, and no IngressClass is the default").mitigated(
-        by: "some controllers accept that")
+        by: "some controllers do not require a class")
   }
 
   private static func hasExchangedLetters(_ one: String, _ other: String) -> Bool {

@@ -11,7 +11,7 @@ extension Network {
     severity: .high,
     why: """
       Without the Secret, the controller serves its own self-signed certificate, which browsers \
-      reject. Clients that do not verify the certificate can be intercepted.
+      reject. Traffic from clients that skip verification can be intercepted.
       """,
     fix: "Create the Secret in the namespace of the Ingress, or let cert-manager create it.",
     aliases: ["C-0263", "NET003"],

@@ -5,16 +5,16 @@ import YAML
 extension Network {
   static let inspectedDns = Rule(
     "network/inspected-dns",
-    title: "Cilium sees the DNS queries of pods with rules for host names",
-    problem: "Rule for host names without DNS inspection",
+    title: "Cilium sees the DNS queries of pods with toFQDNs rules",
+    problem: "Policy uses toFQDNs without DNS inspection",
     severity: .high,
     why: """
       Cilium learns the addresses of the names in toFQDNs only from queries that a dns rule sends through \
       its proxy. Without such a rule, the connections are dropped.
       """,
     fix: """
-      Allow port 53 in an entry of toPorts that has no other port, and add rules: {dns: \
-      [{matchPattern: "*"}]} beside its ports. Cilium sends all ports of that entry to its DNS \
+      Allow port 53 in its own toPorts entry, and add rules: {dns: \
+      [{matchPattern: "*"}]} to that entry. Cilium redirects every port in the entry to its DNS \
       proxy.
       """,
     examples: """

@@ -10,8 +10,8 @@ extension Network {
     problem: "Service is unreachable from other nodes",
     severity: .high,
     why: """
-      With internalTrafficPolicy: Local, connections from a node without a pod of the Service are \
-      dropped. There is no fallback to other nodes.
+      With internalTrafficPolicy: Local, connections are dropped if the client's node runs none of \
+      the Service's pods. There is no fallback to other nodes.
       """,
     fix: """
       Remove internalTrafficPolicy, or run the pods as a DaemonSet. To prefer nearby pods, use \

@@ -9,12 +9,12 @@ extension Network {
     problem: "NetworkPolicy admits every pod",
     severity: .medium,
     why: """
-      The items of from and to are alternatives. An empty namespaceSelector in an item of its own \
-      matches every pod in the cluster, so the podSelector beside it limits nothing.
+      Items in a from or to list are ORed. An empty namespaceSelector in its own item matches \
+      every pod in the cluster, so the podSelector next to it has no effect.
       """,
     fix: """
-      Remove the dash between the two selectors, after checking which pods use the port today. If \
-      every pod is meant, remove the podSelector.
+      Check which pods currently use the port, then remove the dash between the two selectors. To \
+      allow every pod, remove the podSelector.
       """,
     examples: """
       # passes
@@ -44,7 +44,7 @@ extension Network {
         })
       else { continue }
       return .fails(
-        "allows all pods in all namespaces, whatever the podSelector beside it says",
+        "allows all pods in all namespaces, regardless of the adjacent podSelector",
         at: all.location)
     }
     return .passes

@@ -11,11 +11,11 @@ extension Network {
     severity: .high,
     why: """
       Services and probes connect to the pod's IP address. An application that listens on \
-      localhost refuses them, although kubectl port-forward works.
+      localhost refuses these connections, although kubectl port-forward works.
       """,
     fix: """
-      Listen on 0.0.0.0, after checking that the application may be reached from other pods. If it \
-      should stay private, remove the port from the Service and use an exec probe.
+      Confirm that other pods should be able to reach the application, then listen on 0.0.0.0. If \
+      it should stay private, remove the port from the Service and use an exec probe.
       """,
     needs: [.manifests],
     examples: """

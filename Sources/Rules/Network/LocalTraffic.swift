@@ -9,8 +9,8 @@ extension Network {
     problem: "Nodes without pods drop traffic",
     severity: .info,
     why: """
-      With externalTrafficPolicy: Local, a node without a pod of the Service drops the connection. \
-      Cloud load balancers skip such nodes, but clients of a NodePort do not.
+      With externalTrafficPolicy: Local, a node that runs none of the Service's pods drops the \
+      connection. Cloud load balancers skip such nodes, but NodePort clients do not.
       """,
     fix: """
       Run the pods as a DaemonSet. Otherwise set externalTrafficPolicy: Cluster, which hides the \

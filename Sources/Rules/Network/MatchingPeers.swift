@@ -9,9 +9,9 @@ extension Network {
     problem: "NetworkPolicy peer matches nothing",
     severity: .low,
     why: """
-      A peer that matches no pod or namespace allows nothing, so the clients that it was written \
-      for are blocked. Often the namespace does not have the label, or podSelector and \
-      namespaceSelector are two list items instead of one.
+      A peer that matches no pod or namespace allows no traffic, so the intended clients are \
+      blocked. Often the namespace does not have the label, or podSelector and namespaceSelector \
+      are two list items instead of one.
       """,
     fix: """
       Copy the labels from the peer's pod template. Select namespaces by the label \

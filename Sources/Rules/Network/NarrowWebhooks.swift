@@ -12,13 +12,13 @@ extension Network {
     why: """
       While the webhook is down, the API server rejects writes that nodes and controllers depend \
       on, such as lease renewals. Nodes then appear NotReady, and the controllers that would \
-      repair the cluster lose their leader.
+      repair the cluster lose their leader lease.
       """,
     fix: """
-      Limit the webhook's rules to the resources that it checks, without leases, events, nodes, \
-      nodes/status, pods/binding, endpointslices, tokenreviews and subjectaccessreviews. If that \
-      is not possible, exclude them with matchConditions: a namespaceSelector does not exclude \
-      cluster-scoped resources.
+      Limit the webhook's rules to the resources that it checks, and leave out leases, events, \
+      nodes, nodes/status, pods/binding, endpointslices, tokenreviews and subjectaccessreviews. If \
+      that is not possible, exclude them with matchConditions: a namespaceSelector does not \
+      exclude cluster-scoped resources.
       """,
     aliases: ["SEC030"],
     traits: [.design],

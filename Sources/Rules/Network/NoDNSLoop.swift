@@ -10,11 +10,11 @@ extension Network {
     problem: "CoreDNS forwards queries to itself",
     severity: .high,
     why: """
-      A query that CoreDNS cannot answer comes back to it again and again, until its memory is \
-      full. With the loop plugin, CoreDNS detects this when it starts, and exits.
+      A query that CoreDNS cannot answer loops until CoreDNS runs out of memory. With the loop \
+      plugin, CoreDNS detects this at startup and exits.
       """,
     fix: """
-      Forward to the name servers outside the cluster, by their addresses or with /etc/resolv.conf.
+      Forward to name servers outside the cluster, either by IP address or through /etc/resolv.conf.
       """,
     examples: """
       -- Service kube-system/kube-dns --
@@ -93,7 +93,7 @@ extension Network {
       for word in words.dropFirst(2) {
         if word == "/etc/resolv.conf", let pod = cluster.workloads.first(where: asksClusterDNS) {
           return .fails(
-            "forwards queries to /etc/resolv.conf, which names CoreDNS itself without dnsPolicy: Default",
+            "forwards queries to /etc/resolv.conf, which points back to CoreDNS without dnsPolicy: Default",
             at: pod.template.spec["dnsPolicy"]?.location ?? pod.location,
             fix: "Set dnsPolicy: Default in the CoreDNS pod spec.")
         }

@@ -10,12 +10,12 @@ extension Network {
     problem: "Fault injection is on",
     severity: .high,
     why: """
-      Istio fails or delays these requests on purpose, and does not retry them. A fault that is \
-      left over from a test is an outage that the application logs do not show.
+      Istio fails or delays these requests on purpose, and does not retry them. A fault left over \
+      from a test causes an outage that the application logs do not show.
       """,
     fix: """
-      Remove fault, or move it to a new route above this one that matches a header that only tests \
-      send. If it is meant to block requests, waive the finding (see kready explain \
+      Remove the fault field, or move it to a new route above this one that matches a test-only \
+      header. If the fault is meant to block requests, waive the finding (see kready explain \
       network/no-injected-faults).
       """,
     examples: """
@@ -63,7 +63,7 @@ extension Network {
       {
         let written = (fault.value["percentage"]["value"] ?? fault.value["percent"])?.text ?? ""
         return Verdict.fails(
-          "\(fault.key == "delay" ? "delays" : "fails") \(written) % of the requests of a route on purpose",
+          "\(fault.key == "delay" ? "delays" : "fails") \(written) % of a route's requests on purpose",
           at: fault.keyLocation
         ).mitigated(
           by: isForAll && share(of: fault.value) >= 10 ? nil : "it affects only some requests")

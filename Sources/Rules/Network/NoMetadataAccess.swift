@@ -15,8 +15,8 @@ extension Network {
       """,
     fix: """
       First give pods that use the node's credentials their own identity. Then add except: \
-      [169.254.169.254/32] to the ipBlock, or remove an ipBlock of only this address. On GKE, \
-      Cloud DNS still needs this address, and so does Workload Identity with Dataplane V2.
+      [169.254.169.254/32] to the ipBlock, or remove the ipBlock if it covers only this address. \
+      On GKE, Cloud DNS still needs this address, and so does Workload Identity with Dataplane V2.
       """,
     aliases: ["C-0052", "NET021", "NET022", "check_access_to_instance_profile"],
     examples: """
@@ -54,8 +54,8 @@ extension Network {
         return .fails(
           "allows all destinations, including the cloud metadata service", at: rule.location,
           fix: """
-            List the destinations that the pods need in the to field. Leave out 169.254.169.254, \
-            unless they get credentials or DNS answers there.
+            In the to field, list the destinations that the pods need. Leave out 169.254.169.254 \
+            unless the pods use it for credentials or DNS.
             """)
       }
       for peer in rule["to"].items {

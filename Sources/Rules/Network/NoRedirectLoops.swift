@@ -10,8 +10,8 @@ extension Network {
     problem: "Redirect to HTTPS also applies to HTTPS",
     severity: .high,
     why: """
-      A route without sectionName attaches to all listeners of its Gateway. A redirect to HTTPS then also \
-      answers requests over HTTPS, and clients follow it in a loop.
+      A route without sectionName attaches to all listeners of its Gateway. A redirect to HTTPS \
+      then also applies to HTTPS requests, so clients end up in a redirect loop.
       """,
     fix: """
       In parentRefs, set sectionName to the HTTP listener. Serve the host over HTTPS with another route.

@@ -9,8 +9,8 @@ extension Network {
     problem: "More than one default IngressClass",
     severity: .medium,
     why: """
-      With two default IngressClasses, an Ingress without a class is rejected or gets the newest \
-      default, depending on the Kubernetes version.
+      With two default IngressClasses, an Ingress without a class is rejected or assigned the \
+      newest default, depending on the Kubernetes version.
       """,
     fix: """
       Remove the annotation ingressclass.kubernetes.io/is-default-class from all IngressClasses \

@@ -58,19 +58,19 @@ extension Network {
       // That file can ask for a password or a certificate.
       if words.contains(where: { $0.text?.holds("--web.config.file") == true }) { return nil }
       return flag("--web.enable-admin-api").map {
-        Opening("lets everyone delete its data", $0.location)
+        Opening("lets anyone delete its data", $0.location)
       }
         // prometheus.io/docs/prometheus/latest/querying/api/#remote-write-receiver
         ?? (flag("--web.enable-remote-write-receiver") ?? flag("--web.enable-otlp-receiver")).map {
           Opening(
-            "lets everyone write metrics, which can fill its memory", $0.location,
-            mitigation: "they cannot delete stored data")
+            "lets anyone write metrics, which can fill its memory", $0.location,
+            mitigation: "clients cannot delete stored data")
         }
         // prometheus.io/docs/prometheus/latest/management_api
         ?? flag("--web.enable-lifecycle").map {
           Opening(
-            "lets everyone stop it with /-/quit", $0.location,
-            mitigation: "the kubelet starts it again")
+            "lets anyone stop it with /-/quit", $0.location,
+            mitigation: "the kubelet restarts it")
         }
     // coder/code-server, docs/guide.md
     case "code-server":
@@ -83,19 +83,19 @@ extension Network {
         }
       }
       return (pair?.1 ?? joined).map {
-        Opening("gives everyone a shell (--auth none)", $0.location)
+        Opening("gives anyone a shell (--auth none)", $0.location)
       }
     // kubernetes-sigs/headlamp, charts/headlamp/values.yaml
     case "headlamp":
       let flag = "-unsafe-use-service-account-token"
       return words.first { [flag, flag + "=true"].contains(where: ($0.text ?? "").hasSuffix) }.map {
-        Opening("gives everyone the permissions of its service account", $0.location)
+        Opening("gives anyone its service account's permissions", $0.location)
       }
     // The official image switches protected mode off (redis/docker-library-redis, Dockerfile).
     case "redis":
       if isClosedRedis(container) || mayBeConfiguredElsewhere(redis: container) { return nil }
       return Opening(
-        "lets everyone read and change its data without a password", container.imageLocation)
+        "lets anyone read and change its data without a password", container.imageLocation)
     case "elasticsearch", "opensearch": return openingOfSearch(container)
     default: return nil
     }
@@ -153,9 +153,9 @@ extension Network {
     func value(_ name: String) -> Node? {
       container.environment.last { $0["name"]?.text == name }?["value"]
     }
-    let message = "lets everyone read and delete its indices"
+    let message = "lets anyone read and delete its indices"
     let doubt: String? =
-      isOwnElasticsearch(container) ? "its custom image may ask for a login" : nil
+      isOwnElasticsearch(container) ? "its custom image may require a login" : nil
     let switches = ["DISABLE_SECURITY_PLUGIN", "plugins.security.disabled"].compactMap(value)
     if let off = switches.first(where: { $0.text == "true" }) {
       return Opening(message, off.location, mitigation: doubt)
@@ -172,7 +172,7 @@ extension Network {
       !mayBeConfiguredElsewhere(search: container)
     else { return nil }
     return Opening(
-      "\(message), which is the default of the free license before 8.0", container.imageLocation,
+      "\(message), the default with the free license before 8.0", container.imageLocation,
       mitigation: doubt
     )
   }

@@ -15,7 +15,7 @@ extension Network {
       """,
     fix: """
       Add the toleration {operator: Exists} to the DaemonSet, and remove every nodeSelector except \
-      kubernetes.io/os: linux. Do not do this if another plugin replaces it on those nodes.
+      kubernetes.io/os: linux. Skip this if another plugin replaces the DaemonSet on those nodes.
       """,
     aliases: ["POP-700", "NODE004"],
     needs: [.nodes],

@@ -10,9 +10,9 @@ extension Network {
     problem: "Network plugin or kube-proxy cannot set up its node",
     severity: .high,
     why: """
-      These components set up the node's network. Without hostNetwork, the plugin waits for \
-      itself, and kube-proxy writes its rules where no other pod sees them. With a wrong node \
-      name, kube-proxy does not find its local endpoints.
+      These components set up the node's network. Without hostNetwork, the plugin waits for the \
+      network it should create, and kube-proxy's rules apply only inside its own pod. With a wrong \
+      node name, kube-proxy does not find its local endpoints.
       """,
     fix: "Set hostNetwork: true in the pod spec.",
     needs: [.manifests],
@@ -55,7 +55,7 @@ extension Network {
       return .notApplicable
     }
     if !template.hostNetwork {
-      return .fails("has no hostNetwork", at: template.spec["hostNetwork"]?.location)
+      return .fails("does not use hostNetwork", at: template.spec["hostNetwork"]?.location)
     }
     for container in template.running {
       guard let name = container.settings.first(where: { $0.name == "hostname-override" })?.value

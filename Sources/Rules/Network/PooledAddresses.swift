@@ -7,11 +7,11 @@ extension Network {
   static let pooledAddresses = Rule(
     "network/pooled-addresses",
     title: "Fixed load balancer addresses are in an address pool",
-    problem: "Requested address is in no pool",
+    problem: "Requested address is not in any pool",
     severity: .high,
     why: """
-      MetalLB and Cilium give a Service only addresses from their pools. A Service that asks for \
-      another one gets no external address.
+      MetalLB and Cilium assign addresses only from their pools. A Service that requests any other \
+      address gets no external address.
       """,
     fix: """
       Request an address from a pool. Or add the address to a pool, if no host uses it and no DHCP \
@@ -66,12 +66,12 @@ extension Network {
       return .notAssessed(missing: .objects("IPAddressPool"))
     }
     return .fails(
-      "asks for the address \(outside.description), which is in no address pool",
+      "requests \(outside.description), which is not in any address pool",
       at: request.node.location,
       related: ranges.prefix(1).map { Related("a pool", at: $0.node.location) }
     ).relying(on: ranges.map(\.node))
       .mitigated(
         by: cluster.isWhole || cluster.showsStartOfFlux
-          ? nil : "a pool outside the input may have it")
+          ? nil : "a pool outside the input may contain it")
   }
 }

@@ -10,11 +10,11 @@ extension Network {
     problem: "Traefik cannot find the Middleware",
     severity: .high,
     why: """
-      In an annotation, a Middleware is called NAMESPACE-NAME@kubernetescrd. With any other name, Traefik \
-      drops the router, and requests get status 404.
+      An annotation must refer to a Middleware as NAMESPACE-NAME@kubernetescrd. With any other \
+      name, Traefik drops the router, and requests fail with 404.
       """,
     fix: """
-      Write NAMESPACE-NAME@kubernetescrd, with the Middleware's namespace.
+      Use NAMESPACE-NAME@kubernetescrd, with the Middleware's namespace.
       """,
     examples: """
       -- limit.yaml --

@@ -11,8 +11,8 @@ extension Network {
     problem: "NetworkPolicy blocks the API server",
     severity: .high,
     why: """
-      The API server is not a pod that a selector can match. Policies see its own address and \
-      port, usually 6443, not those of the kubernetes Service.
+      The API server is not a pod that a selector can match. Policies apply to its real address \
+      and port, usually 6443, not those of the kubernetes Service.
       """,
     fix: """
       Add an egress rule with the addresses and the port from kubectl get endpointslice kubernetes \

@@ -9,11 +9,12 @@ extension Network {
     problem: "Cluster DNS is unreachable",
     severity: .critical,
     why: """
-      Every pod resolves names through the cluster DNS. A policy in kube-system that isolates its \
-      pods affects the whole cluster.
+      Every pod resolves names through the cluster DNS. A policy in kube-system that isolates the \
+      DNS pods affects the whole cluster.
       """,
     fix: """
-      Add an ingress rule for the DNS pods with ports 53/UDP and 53/TCP and without from.
+      Add an ingress rule for the DNS pods that allows ports 53/UDP and 53/TCP and has no from \
+      field.
       """,
     needs: [.manifests],
     examples: """
@@ -42,7 +43,7 @@ extension Network {
       service.ports.contains(where: { $0["port"]?.int == 53 })
     {
       return .fails(
-        "has no UDP port, which resolvers use",
+        "has no UDP port, but resolvers query over UDP",
         fix: """
           Add port 53 with protocol: UDP, and give each port a name. Use kubectl apply \
           --server-side: without that flag, kubectl keeps only one port with this number.
@@ -63,12 +64,12 @@ extension Network {
       }
       guard let client else { return .passes }
       return blocked(
-        "gets no queries from \(client.title), because no NetworkPolicy allows them", .ingress,
+        "is unreachable from \(client.title): no NetworkPolicy allows its queries", .ingress,
         of: server, in: cluster
       ).mitigated(by: "other pods can reach it")
     }
     return blocked(
-      "gets no queries from other namespaces, because no NetworkPolicy allows them", .ingress,
+      "is unreachable from other namespaces: no NetworkPolicy allows their queries", .ingress,
       of: server, in: cluster)
   }
 }

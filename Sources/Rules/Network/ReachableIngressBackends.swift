@@ -11,13 +11,13 @@ extension Network {
     severity: .high,
     why: """
       If a policy does not allow the ingress controller, clients get a gateway error for every \
-      request. The controller usually runs in another namespace, so a policy for the application's \
-      own pods does not allow it.
+      request. The controller usually runs in another namespace, so allowing only the \
+      application's own pods is not enough.
       """,
     fix: """
       Allow ingress to the pods' port from the controller's namespace, with a namespaceSelector on \
-      kubernetes.io/metadata.name. If the controller uses hostNetwork, omit from, which allows all \
-      sources.
+      kubernetes.io/metadata.name. If the controller uses hostNetwork, omit the from field to \
+      allow all sources.
       """,
     needs: [.manifests],
     examples: """
@@ -158,10 +158,10 @@ extension Network {
     }
     guard cluster.isWhole, areClosed, let controller = controllers.first else { return nil }
     return .fails(
-      "cannot be served: no NetworkPolicy allows \(controller.title) egress to port \(target.shown)",
+      "cannot be served: no NetworkPolicy allows egress from \(controller.title) to port \(target.shown)",
       related: cluster.traffic.networkReach(of: controller).limits(.egress).prefix(2).map {
         Related("a NetworkPolicy that isolates the controller", at: $0.location)
-      }, fix: "Allow the controller egress to the ports of its backends, and to the API server.")
+      }, fix: "Allow egress from the controller to its backends' ports and to the API server.")
   }
 }
 

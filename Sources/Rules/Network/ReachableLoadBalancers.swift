@@ -6,7 +6,7 @@ extension Network {
   static let reachableLoadBalancers = Rule(
     "network/reachable-load-balancers",
     title: "NetworkPolicies and source ranges allow load balancer clients",
-    problem: "Clients of a load balancer are blocked",
+    problem: "Load balancer clients are blocked",
     severity: .high,
     why: """
       podSelector and namespaceSelector match only pods. Traffic from a load balancer has the \
@@ -58,8 +58,8 @@ extension Network {
       cluster.workloads(of: service).contains(where: \.isIngressController)
     {
       return .fails(
-        "admits only the address 0.0.0.0, which no client has", at: ranges[0].location,
-        fix: "List the client networks, or write 0.0.0.0/0 for all.")
+        "allows only the address 0.0.0.0, which matches no client", at: ranges[0].location,
+        fix: "List the client networks, or use 0.0.0.0/0 to allow all clients.")
     }
     // With a class, the load balancer may be a pod. network/open-service-ports reports closed ports.
     guard service.type == "LoadBalancer", service.object.spec["loadBalancerClass"].given == nil,
@@ -91,7 +91,7 @@ extension Network {
       return .notApplicable
     }
     return blocked(
-      "is for clients outside the cluster, but NetworkPolicies admit only pods", .ingress,
+      "is meant for external clients, but NetworkPolicies allow only pods", .ingress,
       of: server, in: cluster,
       at: service.object.spec["type"]?.location)
   }

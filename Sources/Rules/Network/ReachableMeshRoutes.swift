@@ -10,8 +10,8 @@ extension Network {
     problem: "VirtualService route is never used",
     severity: .medium,
     why: """
-      Istio uses the first route that matches. After a route without conditions, or with the prefix /, no \
-      other route gets a request.
+      Istio uses the first route that matches. Routes listed after one with no conditions or with \
+      the prefix / never receive requests.
       """,
     fix: """
       Move the catch-all route to the end of the list. The other routes then take effect, so check \

@@ -9,13 +9,14 @@ extension Network {
     problem: "NetworkPolicy blocks a webhook",
     severity: .high,
     why: """
-      A webhook that the API server cannot reach times out, and requests are rejected or admitted \
-      without its check. The API server connects from a host address, which podSelector and \
+      If the API server cannot reach a webhook, the call times out and the request is rejected or \
+      admitted unchecked. The API server connects from a host address, which podSelector and \
       namespaceSelector do not match.
       """,
     fix: """
-      Add an ingress rule for the webhook's port without from, which allows all sources. An ipBlock \
-      with the control-plane hosts does not match with Cilium, an overlay network or Konnectivity.
+      Add an ingress rule for the webhook's port, and omit the from field to allow all sources. An \
+      ipBlock for the control-plane hosts does not work with Cilium, an overlay network or \
+      Konnectivity.
       """,
     examples: """
       -- Service --

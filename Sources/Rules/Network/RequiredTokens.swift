@@ -10,15 +10,15 @@ extension Network {
     problem: "Requests without a token are accepted",
     severity: .medium,
     why: """
-      A RequestAuthentication rejects only requests with an invalid token. Those without a token \
-      pass, unless an AuthorizationPolicy asks for one.
+      A RequestAuthentication rejects only requests with an invalid token. Requests with no token \
+      are allowed unless an AuthorizationPolicy requires one.
       """,
     fix: """
       If the application requires a token itself, waive the finding (see kready explain \
       network/required-tokens). Otherwise, add an AuthorizationPolicy with the same selector or \
-      targetRefs, and the DENY action for notRequestPrincipals: ["*"], limited to the containers' \
+      targetRefs and action: DENY for notRequestPrincipals: ["*"]. Limit it to the containers' \
       HTTP ports, not the Service ports. Exempt public paths, OPTIONS and callers that send no \
-      token, and try it first with the annotation istio.io/dry-run: "true".
+      token. Test the policy first with the annotation istio.io/dry-run: "true".
       """,
     examples: """
       -- tokens.yaml --

@@ -102,7 +102,7 @@ struct ClusterResolver: Sendable {
     }
     if let cacheAddress {
       return .fails(
-        "allows DNS only to pods, but queries go to the cache on the node at \(cacheAddress)",
+        "allows DNS only to pods, but queries go to the node-local cache at \(cacheAddress)",
         at: rule["to"]?.location)
     }
     return .fails(

@@ -5,13 +5,12 @@ import YAML
 extension Network {
   static let restartableWebhooks = Rule(
     "network/restartable-webhooks",
-    title: "Admission webhooks do not admit their own pods",
+    title: "Admission webhooks do not intercept their own pods",
     problem: "Webhook blocks its own restart",
     severity: .medium,
     why: """
-      When all pods of the webhook are gone, as after replacing the nodes, new ones need its \
-      approval and are refused. The cluster recovers only when somebody deletes the \
-      configuration.
+      If all of the webhook's pods are gone, such as after replacing the nodes, new ones are \
+      rejected because the webhook is down. To recover, you must delete the webhook configuration.
       """,
     fix: """
       Exclude the webhook's namespace and kube-system with a namespaceSelector on \
@@ -47,7 +46,7 @@ extension Network {
     }
     guard isSent, webhook.selects(backend.template.labels) else { return .passes }
     return .fails(
-      "has to admit the pods that serve it",
+      "must be running to admit its own pods",
       related: [Related("the workload that serves it", at: backend.location)])
   }
 }

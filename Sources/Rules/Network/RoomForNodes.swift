@@ -8,11 +8,11 @@ extension Network {
   static let roomForNodes = Rule(
     "network/room-for-nodes",
     title: "The pod network has room for more nodes",
-    problem: "Pod network has little room for nodes",
+    problem: "Pod network is running out of node ranges",
     severity: .high,
     why: """
       When the pod network has no free range for another node, new nodes never become Ready. The \
-      autoscaler then pays for machines that cannot run pods.
+      autoscaler then adds billable machines that cannot run pods.
       """,
     fix: Fix(
       """
@@ -58,7 +58,8 @@ extension Network {
       if mask.length < network.length {
         let flag = mask.option?.name ?? "node-cidr-mask-size"
         return .fails(
-          "assigns a /\(mask.length) to each node, but has only \(network)", at: place,
+          "assigns a /\(mask.length) to each node, but the pod network is only \(network)",
+          at: place,
           fix: Fix(
             "Set --\(flag) to more than \(network.length), or use a larger --cluster-cidr.",
             .set(flag)))

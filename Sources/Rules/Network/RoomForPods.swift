@@ -12,12 +12,12 @@ extension Network {
     severity: .medium,
     why: """
       Each node needs about two IP addresses per pod, because the address of a deleted pod is not \
-      reused at once. With fewer, a rollout waits for free addresses. With fewer than one per pod, \
-      the node never reaches maxPods.
+      reused at once. With fewer, rollouts wait for free addresses. With fewer than one \
+      per pod, the node never reaches maxPods.
       """,
     fix: """
-      In a running cluster, drain one node at a time and lower its maxPods to half of its \
-      addresses. Do not change the mask size: two nodes could get the same addresses. In a new \
+      In a running cluster, drain one node at a time and lower its maxPods to half its address \
+      count. Do not change the mask size: two nodes could get the same addresses. In a new \
       cluster, keep --node-cidr-mask-size at 24 for up to 110 pods per node.
       """,
     aliases: ["max pods"],

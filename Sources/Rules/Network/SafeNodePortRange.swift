@@ -9,11 +9,11 @@ extension Network {
     problem: "Node ports can take over the hosts' ports",
     severity: .medium,
     why: """
-      A Service can get any port in the range, even at random. If that is the port of SSH, etcd, \
-      the API server or the kubelet, the Service takes its connections on every node.
+      A Service can be assigned any port in the range, even at random. If SSH, etcd, the API \
+      server or the kubelet uses that port, the Service hijacks its traffic on every node.
       """,
     fix: """
-      Move the Services with other node ports into 30000-32767, and then remove \
+      If Services use node ports outside 30000-32767, move them into that range. Then remove \
       --service-node-port-range.
       """,
     needs: [.apiServer],

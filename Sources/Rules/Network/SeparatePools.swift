@@ -10,12 +10,12 @@ extension Network {
     problem: "Address pool contains a node's address",
     severity: .high,
     why: """
-      MetalLB can give the address to a Service. Two machines then answer for it, and the node \
+      MetalLB can assign the node's address to a Service. Two machines then claim it, and the node \
       loses its connections.
       """,
     fix: """
-      Limit the pool to addresses that no host uses and no DHCP server assigns. Keep those that \
-      Services have today.
+      Limit the pool to addresses that no host uses and no DHCP server assigns. Keep the addresses \
+      that Services already use.
       """,
     examples: """
       -- Node --

@@ -12,11 +12,11 @@ extension Network {
     severity: .high,
     why: """
       The API server rejects a Service whose clusterIP is outside the Service range. An address \
-      that remains from an earlier range is no longer reserved, so something else can use it.
+      left over from an earlier range is no longer reserved, so something else can use it.
       """,
     fix: """
       Remove clusterIP from the manifest, or set it to an address in --service-cluster-ip-range or \
-      a ServiceCIDR. An existing Service has to be deleted and created again, which also replaces \
+      a ServiceCIDR. An existing Service must be deleted and recreated, which also replaces \
       its load balancer. For the cluster DNS, keep a fixed address, and change the kubelets' \
       clusterDNS too.
       """,

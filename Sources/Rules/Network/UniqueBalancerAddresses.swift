@@ -7,7 +7,7 @@ extension Network {
   static let uniqueBalancerAddresses = Rule(
     "network/unique-balancer-addresses",
     title: "Each fixed load balancer address belongs to one Service",
-    problem: "Two Services ask for the same address",
+    problem: "Two Services request the same address",
     severity: .high,
     why: """
       Only one of the Services gets the address, unless both allow sharing it. The other one has no \
@@ -77,9 +77,9 @@ extension Network {
     guard cluster.isOneCluster || rival.file === request.object.file
     else { return .notAssessed(missing: .wholeCluster) }
     let clash =
-      allowsSharing(request) ? commonPort(of: request).map { ", and for its port \($0)" } : nil
+      allowsSharing(request) ? commonPort(of: request).map { " and the same port, \($0)" } : nil
     return .fails(
-      "asks for the same address as \(rival.title)\(clash ?? "")", at: request.node.location,
+      "requests the same address as \(rival.title)\(clash ?? "")", at: request.node.location,
       related: [Related("the other Service", at: rival.location)]
     ).relying(on: [sharingKey(of: rival), sharingKey(of: request.object)])
   }

@@ -157,7 +157,7 @@ extension Network {
           return .fails("uses the \(name) plugin twice in one server block", at: node.location)
         }
         if name == "forward", words.count == (words.last == "{" ? 3 : 2), !hasPlaceholder(line) {
-          return .fails("has forward without both a zone and a target", at: node.location)
+          return .fails("has a forward directive that lacks a zone or a target", at: node.location)
         }
       }
       // The release notes of CoreDNS 1.5.0 and 1.7.0.

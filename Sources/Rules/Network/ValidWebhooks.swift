@@ -9,14 +9,14 @@ extension Network {
     problem: "Invalid webhook configuration",
     severity: .high,
     why: """
-      The API server rejects an invalid webhook configuration as a whole, so the requests that it \
-      should check are admitted. In v1, sideEffects must be None or NoneOnDryRun, and \
+      The API server rejects the whole configuration if it is invalid, so requests are admitted \
+      without the webhook's checks. In v1, sideEffects must be None or NoneOnDryRun, and \
       timeoutSeconds must be between 1 and 30.
       """,
     fix: Fix(
       byMessage: """
-        Correct the field as the message says. Set sideEffects: NoneOnDryRun only if the webhook skips \
-        its side effects in a dry run.
+        Correct the field as described in the message. Set sideEffects: NoneOnDryRun only if the \
+        webhook skips its side effects in a dry run.
         """),
     aliases: ["admission-controller-webhook-timeout"],
     examples: """

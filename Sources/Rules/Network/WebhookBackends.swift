@@ -14,7 +14,7 @@ extension Network {
       that the webhook should check. This happens when software is removed but its webhook \
       configuration is not.
       """,
-    fix: "Delete the webhook configuration, or install its software again.",
+    fix: "Delete the webhook configuration, or reinstall its software.",
     aliases: ["admission-controller-webhook"],
     needs: [.wholeCluster],
     examples: """
@@ -51,7 +51,7 @@ extension Network {
       let ports = found.spec["ports"].items
       if ports.isEmpty || ports.contains(where: { $0["port"]?.int == number }) { return .passes }
       return .fails(
-        "calls port \(number), which Service \(namespace ?? "")/\(text) does not have",
+        "calls port \(number), which Service \(namespace ?? "")/\(text) does not expose",
         at: port?.location ?? name.location,
         related: [Related("the Service", at: found.location)],
         fix: "Set clientConfig.service.port to a port of the Service, not to its targetPort.")

@@ -10,8 +10,8 @@ extension Network {
     severity: .high,
     why: """
       While a fail-closed webhook is down, it blocks new pods, including its own or those of \
-      CoreDNS and the network plugin. The cluster cannot recover until an operator deletes the \
-      webhook configuration.
+      CoreDNS and the network plugin. The cluster cannot recover until an administrator deletes \
+      the webhook configuration.
       """,
     fix: """
       Run at least two replicas of the webhook. Exclude kube-system and the webhook's own \
@@ -79,7 +79,7 @@ extension Network {
     if !webhook.node["matchConditions"].items.isEmpty {
       return .notAssessed(missing: .other("a manual review of the webhook's matchConditions"))
     }
-    let pods = "the pods \(caught.joined(separator: " and "))"
+    let pods = "pods \(caught.joined(separator: " and "))"
     guard let backend = cluster.traffic.backends(of: webhook).first else {
       return webhook.node["clientConfig"]["service"].given == nil
         ? .passes : .notAssessed(missing: .other("the workload that serves the webhook"))
@@ -110,12 +110,12 @@ extension Network {
     if cluster.traffic.isSent(to: webhook, from: "kube-system") == true,
       webhook.selects(Labels(nil))
     {
-      caught.append("of kube-system")
+      caught.append("in kube-system")
     }
     if let own, own != "kube-system", cluster.traffic.isSent(to: webhook, from: own) == true,
       isOwnPod ?? webhook.selects(Labels(nil))
     {
-      caught.append("of its own namespace")
+      caught.append("in its own namespace")
     }
     return caught
   }

@@ -7,14 +7,14 @@ extension Network {
   static let wellFormedNames = Rule(
     "network/well-formed-names",
     title: "Names in the cluster domain have a form that cluster DNS resolves",
-    problem: "Cluster DNS name cannot exist",
+    problem: "Malformed cluster DNS name",
     severity: .high,
     why: """
       The full name of a Service is NAME.NAMESPACE.svc.cluster.local. The cluster DNS answers \
       other names in its domain with an error, so every connection fails.
       """,
     fix: """
-      Write NAME.NAMESPACE.svc.cluster.local. If the application no longer reads the setting, \
+      Use NAME.NAMESPACE.svc.cluster.local. If the application no longer reads the setting, \
       remove it.
       """,
     needs: [.manifests],

@@ -11,8 +11,8 @@ extension Nodes {
     severity: .medium,
     why: """
       If one kubelet has different settings from the rest, pods can fail on this node only, or the \
-      node is less protected. The usual cause is a forgotten change, or one that was made by hand \
-      during an outage.
+      node is less protected. The usual cause is a forgotten change, or a manual change during an \
+      outage.
       """,
     fix: """
       Drain the node that differs, give its kubelet the same setting as the other nodes of its \

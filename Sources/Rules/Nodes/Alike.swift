@@ -10,8 +10,9 @@ extension Nodes {
     problem: "Nodes run different software versions",
     severity: .info,
     why: """
-      If similar nodes run different software, a fault that occurs on some nodes only is hard to \
-      find. Differences are normal during an upgrade; otherwise, a node was forgotten.
+      If similar nodes run different software, a fault that occurs on only some nodes is hard to \
+      diagnose. Differences are normal during an upgrade; at other times, they mean a node was \
+      missed.
       """,
     fix: "Upgrade or replace the nodes with the older versions.",
     needs: [.nodes],

@@ -53,7 +53,7 @@ extension Nodes {
             capacity > .zero, amount >= capacity
           {
             return .fails(
-              "keeps \(value) of \(resource) from pods, but the node has only \(capacity)",
+              "withholds \(value) of \(resource) from pods, but the node has only \(capacity)",
               at: place)
           }
         }

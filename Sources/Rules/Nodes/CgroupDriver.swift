@@ -10,15 +10,16 @@ extension Nodes {
     problem: "Wrong cgroup driver",
     severity: .medium,
     why: """
-      On a host with systemd, the cgroupfs driver is a second manager of the same cgroups, and the \
-      node becomes unstable under load. Since Kubernetes 1.31, the kubelet gets the driver from \
-      the container runtime, but not from containerd 1.x.
+      On a host with systemd, the cgroupfs driver competes with systemd for the same cgroups, and \
+      the node becomes unstable under load. Since Kubernetes 1.31, the kubelet gets the driver \
+      from the container runtime, but not from containerd 1.x.
       """,
     fix: Fix(
       """
       Drain one node at a time, set cgroupDriver: systemd in the KubeletConfiguration and \
-      SystemdCgroup = true in the containerd configuration, and reboot the node. Restarting both \
-      is not enough, because DaemonSet pods and static pods keep their old cgroups.
+      SystemdCgroup = true in the containerd configuration, and reboot the node. Restarting the \
+      kubelet and containerd is not enough, because DaemonSet pods and static pods keep their old \
+      cgroups.
       """,
       .set("cgroup-driver", to: "systemd")),
     needs: [.kubelet],

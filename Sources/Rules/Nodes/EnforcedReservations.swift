@@ -9,13 +9,13 @@ extension Nodes {
     severity: .critical,
     why: """
       The kubelet does not start if enforceNodeAllocatable contains system-reserved or \
-      kube-reserved, but the cgroup for it is not set.
+      kube-reserved but the matching cgroup is not set.
       """,
     fix: Fix(
       """
       Set enforceNodeAllocatable to [pods]. If you have to enforce a reservation, set \
       systemReservedCgroup or kubeReservedCgroup to a cgroup that already exists. The reservation \
-      becomes its limit, so measure first: daemons that use more memory are killed.
+      becomes that cgroup's limit, so measure usage first: daemons that use more memory are killed.
       """,
       .set("enforce-node-allocatable", to: "pods")),
     needs: [.kubelet],

@@ -9,8 +9,8 @@ extension Nodes {
     problem: "No event rate limit",
     severity: .low,
     why: """
-      Without a limit on its events, a kubelet whose node is in trouble can flood the API server. \
-      If the limit is too low, events that explain what happened to a pod are missing.
+      Without an event rate limit, the kubelet on an unhealthy node can flood the API server. \
+      If the limit is too low, events that explain what happened to a pod are lost.
       """,
     fix: Fix(
       "Remove eventRecordQPS to use the default of 50, or set it to a number above 0.",

@@ -9,7 +9,7 @@ extension Nodes {
     problem: "Kubelet flag contradicts the configuration file",
     severity: .low,
     why: """
-      A flag overrides the configuration file without a warning, so the value in the file has no \
+      A flag silently overrides the configuration file, so the value in the file has no \
       effect. Anyone who reads the file, or changes the setting there, is misled.
       """,
     fix: """

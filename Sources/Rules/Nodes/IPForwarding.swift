@@ -8,12 +8,12 @@ extension Nodes {
     severity: .high,
     why: """
       A node routes the traffic of its pods. Network plugins turn forwarding on when they start, \
-      but this file turns it off again whenever the kernel settings are reloaded, as in a package \
-      upgrade.
+      but this file turns it off again whenever the kernel settings are reloaded, such as during a \
+      package upgrade.
       """,
     fix: """
-      Set it to 1 in this file, and run sysctl --system. Exempt the nodes from the hardening rule \
-      that wrote it.
+      Set the value to 1 in this file and run sysctl --system. Exempt the nodes from the hardening \
+      rule that disabled forwarding.
       """,
     needs: [.kubelet],
     examples: """

@@ -5,11 +5,11 @@ import Kubernetes
 extension Nodes {
   static let logSize = Rule(
     "nodes/log-size",
-    title: "No container can fill the disk of its node with logs",
-    problem: "Logs of one container can fill the disk",
+    title: "No container can fill its node's disk with logs",
+    problem: "One container's logs can fill the disk",
     severity: .medium,
     why: """
-      A container that logs too much can fill the disk of its node, and the kubelet then evicts \
+      A container that logs too much can fill its node's disk, and the kubelet then evicts \
       other pods. Each container keeps up to containerLogMaxFiles files of containerLogMaxSize.
       """,
     fix: Fix(

@@ -14,7 +14,7 @@ extension Nodes {
     fix: Fix(
       """
       Remove allowedUnsafeSysctls. If a workload needs an unsafe sysctl, allow it only on nodes \
-      with a taint for this workload, and move the workload there first.
+      tainted for that workload, and move the workload there first.
       """,
       .remove("allowed-unsafe-sysctls")),
     needs: [.kubelet],

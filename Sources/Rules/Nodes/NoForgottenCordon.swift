@@ -10,8 +10,8 @@ extension Nodes {
     problem: "Node is cordoned",
     severity: .low,
     why: """
-      A cordoned node accepts no new pods, so the cluster has less spare capacity than it seems \
-      when another node fails. If the node was forgotten after maintenance, you also pay for it \
+      A cordoned node accepts no new pods, so the cluster has less spare capacity than you expect \
+      if another node fails. If the node was forgotten after maintenance, you also pay for it \
       without using it.
       """,
     fix: "Run kubectl uncordon NAME when the maintenance is finished, or remove the node.",

@@ -59,7 +59,7 @@ extension Nodes {
           != true
       else { return .passes }
       return .fails(
-        "does not start with swap, which /etc/fstab turns on at boot", at: swap.location)
+        "will not start after a reboot, because /etc/fstab enables swap", at: swap.location)
     }
   }
 }

@@ -9,8 +9,8 @@ extension Nodes {
     severity: .info,
     why: """
       The API server rejects a kubelet whose --hostname-override does not match its client \
-      certificate (system:node:NAME). Benchmarks recommend against setting this flag. It is \
-      correct if the cloud provider or the installer sets it together with the certificate.
+      certificate (system:node:NAME). Benchmarks recommend against setting this flag. The flag is \
+      fine if the cloud provider or the installer sets it together with the certificate.
       """,
     fix: """
       Omit --hostname-override when you next replace the node, unless the installer or the cloud \

@@ -9,8 +9,8 @@ extension Nodes {
     problem: "Unit's start command is broken",
     severity: .critical,
     why: """
-      ExecStart in a drop-in adds a command to that of the unit, and systemd refuses a service \
-      with two. The running process hides this until the next restart or reboot.
+      ExecStart in a drop-in adds a second command instead of replacing the first, and systemd \
+      refuses to start such a service. The error stays hidden until the next restart or reboot.
       """,
     fix: """
       Put an empty ExecStart= line before the command in the drop-in. Run systemctl daemon-reload, \

@@ -7,11 +7,11 @@ extension Nodes {
   static let ownAddresses = Rule(
     "nodes/own-addresses",
     title: "Components use the addresses of their own host",
-    problem: "Component has the address of another host",
+    problem: "Component uses another host's address",
     severity: .critical,
     why: """
-      A component cannot listen on the address of another host, and clients that it sends there \
-      reach the wrong one. Usually its configuration was copied from that host.
+      A component cannot listen on another host's address, and advertising that address sends \
+      clients to the wrong host. Usually, the configuration was copied from that host.
       """,
     fix: """
       Set the option to an address of this host. Check the other options in the same file, too.
@@ -56,7 +56,7 @@ extension Nodes {
         else { continue }
         return .fails(
           "has \(url.host) in \(option.name), which is the address of \(other.name)",
-          at: option.location, fix: Fix("Use the address of this host, \(own[0])."))
+          at: option.location, fix: Fix("Use this host's address, \(own[0])."))
       }
     }
     return .passes

@@ -8,16 +8,16 @@ extension Nodes {
   static let ownIdentity = Rule(
     "nodes/own-identity",
     title: "Kubelets use their own address and certificate",
-    problem: "Kubelet uses the identity of another node",
+    problem: "Kubelet uses another node's identity",
     severity: .high,
     why: """
-      A kubelet with the address of another node cannot register its own. With the certificate of \
-      another node, the API server rejects its updates, and the node becomes NotReady. Both happen \
+      A kubelet with another node's address cannot register its own. If it uses another node's \
+      certificate, the API server rejects its updates and the node becomes NotReady. Both happen \
       when files or machines are copied.
       """,
     fix: """
-      Set --node-ip to the address of this host, and restart the kubelet. A host with the \
-      certificate of another node needs a new kubelet.conf with its own certificate.
+      Set --node-ip to the address of this host, and restart the kubelet. A host with another \
+      node's certificate needs a new kubelet.conf with its own certificate.
       """,
     needs: [.kubelet],
     examples: """
@@ -50,7 +50,7 @@ extension Nodes {
       let node = String(name.dropFirst("system:node:".count))
       guard node != own.name, !cluster.objects("Node", named: node).isEmpty else { continue }
       return .fails(
-        "has the client certificate of \(node)", at: user.certificateLocation,
+        "uses the client certificate of \(node)", at: user.certificateLocation,
         fix: """
           Create a new kubelet.conf for this node with kubeadm kubeconfig user. Follow the steps \
           under "Kubelet client certificate rotation fails" in "Troubleshooting kubeadm" on \

@@ -12,8 +12,8 @@ extension Nodes {
     severity: .high,
     why: """
       Without the cluster's networks in NO_PROXY, components send requests to the API server, \
-      webhooks and kubelets through the web proxy. The proxy rejects these requests, or the \
-      cluster fails when the proxy fails.
+      webhooks and kubelets through the web proxy. Either the proxy rejects them, or a proxy \
+      outage takes the cluster down.
       """,
     fix: """
       Add the Service, pod and node networks, the .svc and .cluster.local domains, and the API \

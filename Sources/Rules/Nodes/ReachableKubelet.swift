@@ -8,13 +8,13 @@ extension Nodes {
     problem: "Kubelet listens only on localhost",
     severity: .high,
     why: """
-      kubectl logs, exec and port-forward, and metrics-server connect to the kubelet from other \
-      hosts.
+      Other hosts must reach the kubelet for kubectl logs, exec, port-forward and metrics-server \
+      to work.
       """,
     fix: Fix(
       """
       First check that the kubelet refuses anonymous requests, and that readOnlyPort is 0. Then \
-      set address to 0.0.0.0 or to the address of the node.
+      set address to 0.0.0.0 or to the node's address.
       """, .set("address")),
     needs: [.kubelet],
     examples: """

@@ -11,9 +11,9 @@ extension Nodes {
     problem: "containerd does not match the kubelet",
     severity: .high,
     why: """
-      The kubelet needs containerd's CRI plugin, which the Docker package disables. Both also have \
-      to use the systemd cgroup driver on a host with systemd, or pods restart for no apparent \
-      reason.
+      The kubelet needs containerd's CRI plugin, which the Docker package disables. On a systemd \
+      host, the kubelet and containerd must both use the systemd cgroup driver, or pods restart \
+      for no apparent reason.
       """,
     fix: """
       Drain the node, remove cri from disabled_plugins, set SystemdCgroup = true for runc, and \
@@ -106,7 +106,7 @@ extension Nodes {
       return .fails(
         "uses containerd, whose CRI plugin does not load with both registry.mirrors and config_path",
         at: mirror.location,
-        fix: "Move the mirrors to hosts.toml files below config_path before containerd restarts.")
+        fix: "Move the mirrors to hosts.toml files under config_path before containerd restarts.")
     }
     let namesDriver = file.lines.contains { line in
       line.words.contains {

@@ -9,8 +9,8 @@ extension Nodes {
     severity: .medium,
     why: """
       Without RotateKubeletServerCertificate, a kubelet cannot renew its serving certificate \
-      (serverTLSBootstrap). When it expires, clients that verify it, such as metrics-server, fail \
-      on this node. The gate is on by default.
+      (serverTLSBootstrap). Once it expires, clients that verify it, such as metrics-server, \
+      cannot connect to this kubelet. The gate is on by default.
       """,
     fix: Fix(
       "Remove RotateKubeletServerCertificate=false from the feature gates.",

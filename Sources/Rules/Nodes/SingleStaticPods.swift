@@ -9,9 +9,9 @@ extension Nodes {
     problem: "Second manifest for a static pod",
     severity: .high,
     why: """
-      The kubelet reads every file in its manifests directory whose name does not begin with a \
-      dot, whatever its extension. If a backup defines the same pod, the backup can win, and \
-      changes and upgrades have no effect.
+      The kubelet reads every file in its manifests directory except dotfiles, regardless of \
+      extension. A backup that defines the same pod can take precedence, so changes and upgrades \
+      have no effect.
       """,
     fix: """
       Compare the two files, and move the backup out of the directory. The pod may restart with \

@@ -9,8 +9,8 @@ extension Nodes {
     problem: "Kubelet does not start the control plane",
     severity: .critical,
     why: """
-      The control plane of this host runs in static pods. After its next restart, a kubelet that \
-      does not read their directory stops them.
+      This host runs the control plane as static pods. If the kubelet does not read their \
+      directory, it stops them the next time it restarts.
       """,
     fix: Fix(
       """

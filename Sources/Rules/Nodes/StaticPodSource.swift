@@ -13,7 +13,7 @@ extension Nodes {
       """,
     fix: Fix(
       """
-      Put the static pods into a directory on the host (staticPodPath), and then remove \
+      Put the static pod manifests in a directory on the host (staticPodPath), and then remove \
       staticPodURL (--manifest-url).
       """,
       .remove("manifest-url")),

@@ -10,7 +10,7 @@ extension Nodes {
     why: """
       kubectl exec, attach and port-forward sessions that are never closed keep connections and \
       processes open. By default they are closed after 4 hours without traffic. The field was \
-      deprecated in Kubernetes 1.34, because the container runtime now decides.
+      deprecated in Kubernetes 1.34, because the container runtime now controls the timeout.
       """,
     fix: Fix(
       "Remove streamingConnectionIdleTimeout to use the default, or set it to 4h.",

@@ -12,7 +12,8 @@ extension Nodes {
     severity: .medium,
     why: """
       A container runtime past its end of life gets no security fixes, not even for container \
-      escapes. Newer kubelets also drop old runtimes: Kubernetes 1.24 removed dockershim.
+      escapes. Newer kubelets also drop support for old runtimes: Kubernetes 1.24 removed \
+      dockershim.
       """,
     fix: """
       Drain the node, and install a supported release of containerd or CRI-O. Where the runtime is \

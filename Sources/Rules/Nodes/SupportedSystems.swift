@@ -15,7 +15,7 @@ extension Nodes {
       """,
     fix: """
       Replace the nodes one at a time with nodes that run a supported release. A support contract, \
-      such as Ubuntu Pro, can extend the time you have.
+      such as Ubuntu Pro, can buy you time.
       """,
     aliases: ["node-os-lifecycle"],
     needs: [.nodes],

@@ -8,7 +8,7 @@ extension Nodes {
     problem: "Unlimited swap for pods",
     severity: .medium,
     why: """
-      A pod that uses swap heavily slows down all other pods on the node instead of being killed. \
+      A pod that uses swap heavily is not killed, but slows down every other pod on the node. \
       Before Kubernetes 1.28, failSwapOn: false is enough to allow this. Since 1.28 it depends on \
       swapBehavior, and 1.30 removed UnlimitedSwap.
       """,
@@ -63,8 +63,8 @@ extension Nodes {
         at: option.location,
         fix: Fix(
           """
-          Drain the node, and turn off swap (swapoff -a and /etc/fstab). Only then set failSwapOn: \
-          true: with it, the kubelet does not start on a host with swap.
+          Drain the node, and turn off swap (run swapoff -a and edit /etc/fstab). Only then set \
+          failSwapOn: true, which stops the kubelet from starting while swap is on.
           """, .set("fail-swap-on", to: "true")))
     }
   }

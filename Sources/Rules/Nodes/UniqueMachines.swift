@@ -15,10 +15,10 @@ extension Nodes {
       mixed up. The usual cause is a cloned machine.
       """,
     fix: """
-      Drain the node. If it uses DHCP, pin its address, because new IDs can change it. If \
-      systemUUID is shared, give the machine a new UUID in the hypervisor, and power it off and \
-      on. Then run rm -f /etc/machine-id /var/lib/dbus/machine-id && systemd-machine-id-setup, and \
-      reboot. In templates, empty both files.
+      Drain the node. If it uses DHCP, pin its address, because it can change with the IDs. If \
+      systemUUID is shared, give the machine a new UUID in the hypervisor, and power-cycle it. \
+      Then run rm -f /etc/machine-id /var/lib/dbus/machine-id && systemd-machine-id-setup, and \
+      reboot. In VM templates, empty both files.
       """,
     aliases: ["Hostname"],
     needs: [.nodes],

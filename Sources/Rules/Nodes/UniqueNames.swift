@@ -8,12 +8,12 @@ extension Nodes {
     problem: "Two kubelets use one node name",
     severity: .high,
     why: """
-      Kubelets with the same name overwrite the status of one Node and both run its pods, or the \
-      one with the wrong certificate is refused. This happens when a machine is cloned.
+      If two kubelets share a name, either both update the same Node's status and run its pods, or \
+      the one with the wrong certificate is rejected. This happens when a machine is cloned.
       """,
     fix: """
-      Set --hostname-override to the name of this host. If its certificate has the other name \
-      too, reset the host and join it again.
+      Set --hostname-override to this host's name. If the kubelet's certificate also uses the \
+      other name, reset the host and rejoin it.
       """,
     needs: [.kubelet],
     examples: """

@@ -6,8 +6,8 @@ import YAML
 extension Nodes {
   static let uniquePodRanges = Rule(
     "nodes/unique-pod-ranges",
-    title: "Every node has its own range of pod addresses",
-    problem: "Nodes share a range of pod addresses",
+    title: "Every node has its own pod CIDR",
+    problem: "Nodes share a pod CIDR",
     severity: .high,
     why: """
       Network plugins that use podCIDR give the same addresses to pods on both nodes, and route \
@@ -15,9 +15,9 @@ extension Nodes {
       """,
     fix: """
       Drain one of the nodes, and delete its Node object. Prefer a worker: k3s and RKE2 remove the \
-      etcd member of a deleted server. Restart the active controller manager, or it can assign the \
-      shared range again. Then reboot the node, and add its labels and taints again. podCIDR \
-      cannot be changed in place.
+      etcd member of a deleted server. Restart the active controller manager, or it may reassign \
+      the shared range. Then reboot the node, and restore its labels and taints. podCIDR cannot be \
+      changed in place.
       """,
     needs: [.nodes],
     examples: """

@@ -10,7 +10,7 @@ extension Nodes {
     severity: .medium,
     why: """
       A unit without an [Install] section cannot be enabled, so the component does not start after \
-      a reboot of the node.
+      the node reboots.
       """,
     fix: """
       Add an [Install] section with WantedBy=multi-user.target to the unit, and run systemctl \

@@ -7,7 +7,7 @@ import YAML
 extension Nodes {
   static let upstreamResolvers = Rule(
     "nodes/upstream-resolvers",
-    title: "Cluster DNS gets the real name servers of its node",
+    title: "Cluster DNS uses the node's real name servers",
     problem: "Cluster DNS sends queries to itself",
     severity: .high,
     why: """
@@ -69,7 +69,7 @@ extension Nodes {
     guard let path = option.value, !path.isEmpty else { return .notApplicable }
     if path.hasSuffix("/stub-resolv.conf") {
       return .fails(
-        "gives cluster DNS \(path), which names the loopback address 127.0.0.53",
+        "passes \(path) to cluster DNS, but that file lists the loopback address 127.0.0.53",
         at: option.location, fix: ofSystemd)
     }
     if path == "/run/systemd/resolve/resolv.conf" { return .passes }
@@ -82,7 +82,7 @@ extension Nodes {
         continue
       }
       return .fails(
-        "gives cluster DNS \(path), which names the loopback address \(address)",
+        "passes \(path) to cluster DNS, but that file lists the loopback address \(address)",
         at: line.location,
         related: option.isSet ? [Related("resolvConf", at: option.location)] : [],
         fix: address.description == "127.0.0.53" ? ofSystemd : nil)

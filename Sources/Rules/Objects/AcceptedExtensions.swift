@@ -10,9 +10,9 @@ extension Objects {
     problem: "API server rejects the CRD, APIService or admission policy",
     severity: .high,
     why: """
-      The API server rejects the object. Without a CustomResourceDefinition or an APIService, the \
-      objects of its API cannot be created. Without an admission policy or its binding, nothing is \
-      enforced.
+      The API server rejects the object. Without a CustomResourceDefinition or an APIService, \
+      objects in that API cannot be created. If an admission policy or its binding is missing, the \
+      policy is not enforced.
       """,
     fix: Fix(byMessage: "Correct the field as the message says."),
     examples: """
@@ -52,7 +52,7 @@ extension Objects {
       fix: """
         Get the current definition from its vendor. If it is your own, correct it as the message \
         says, and set x-kubernetes-preserve-unknown-fields: true where the schema does not list \
-        all fields: the API server deletes the others.
+        all fields, because the API server prunes unlisted ones.
         """)
   }
 

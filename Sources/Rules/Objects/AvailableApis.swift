@@ -5,7 +5,7 @@ import YAML
 extension Objects {
   static let availableApis = Rule(
     "objects/available-apis",
-    title: "The Services of aggregated APIs exist",
+    title: "The Services behind aggregated APIs exist",
     problem: "Aggregated API is not available",
     severity: .high,
     why: """

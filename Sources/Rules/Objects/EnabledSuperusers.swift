@@ -12,7 +12,7 @@ extension Objects {
     severity: .high,
     why: """
       Since version 1.21, CloudNativePG creates the Secret NAME-superuser only for a Cluster with \
-      enableSuperuserAccess. A pod that needs it does not start.
+      enableSuperuserAccess. Otherwise, pods that need the Secret do not start.
       """,
     fix: """
       Use the Secret NAME-app, which is for the database owner. If the pod needs a superuser, set \

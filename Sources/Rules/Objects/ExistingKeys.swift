@@ -7,11 +7,11 @@ extension Objects {
   static let existingKeys = Rule(
     "objects/existing-keys",
     title: "Keys that custom resources read from ConfigMaps and Secrets exist",
-    problem: "Key of a ConfigMap or Secret does not exist",
+    problem: "ConfigMap or Secret key does not exist",
     severity: .high,
     why: """
-      The API server accepts a custom resource that names a missing key. Its controller cannot read the \
-      value, so the release is not installed, or the feature does not work.
+      The API server accepts a custom resource that refers to a missing key. Its controller cannot \
+      read the value, so the release is not installed, or the feature does not work.
       """,
     fix: """
       Use the same key in both places. Without valuesKey, a HelmRelease reads the key values.yaml.

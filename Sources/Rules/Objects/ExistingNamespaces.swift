@@ -6,12 +6,12 @@ import YAML
 extension Objects {
   static let existingNamespaces = Rule(
     "objects/existing-namespaces",
-    title: "The namespaces of objects exist",
+    title: "Objects are in namespaces that exist",
     problem: "Namespace does not exist",
     severity: .medium,
     why: """
       The API server rejects objects in a namespace that does not exist. If you restore the \
-      cluster from these files, they are missing.
+      cluster from these files, those objects will be missing.
       """,
     fix: "Add the Namespace to the files, or correct metadata.namespace.",
     needs: [.wholeCluster],

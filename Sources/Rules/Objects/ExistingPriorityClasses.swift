@@ -10,7 +10,7 @@ extension Objects {
     severity: .high,
     why: """
       The API server rejects pods whose PriorityClass does not exist. The workload itself is \
-      accepted, but it gets no new pods.
+      accepted, but cannot create pods.
       """,
     fix: "Create the PriorityClass, or correct priorityClassName.",
     needs: [.manifests],

@@ -10,7 +10,7 @@ extension Objects {
     problem: "Template uses a key that is not fetched",
     severity: .high,
     why: """
-      A template that uses a key which the ExternalSecret does not fetch is an error. The Secret is not \
+      A template fails if it uses a key that the ExternalSecret does not fetch. The Secret is not \
       created or updated, and pods that need it do not start.
       """,
     fix: """

@@ -14,7 +14,7 @@ extension Objects {
       is down or has too few replicas.
       """,
     fix: """
-      Run kubectl describe pod, and read the logs of the last run with kubectl logs --previous.
+      Run kubectl describe pod, and read the previous container's logs with kubectl logs --previous.
       """,
     aliases: [
       "POP-200", "POP-201", "POP-202", "POP-203", "POP-204", "POP-205", "POP-206", "POP-207",

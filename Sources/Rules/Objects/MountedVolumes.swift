@@ -11,7 +11,7 @@ extension Objects {
     severity: .high,
     why: """
       The API server rejects a pod that mounts an undefined volume or two volumes at the same \
-      path. A Deployment with such a template gets no pods.
+      path. A Deployment with such a template cannot create pods.
       """,
     fix: "Define the volume, or correct the name in the mount.",
     examples: """

@@ -14,8 +14,8 @@ extension Objects {
       send a wrong password or an invalid header.
       """,
     fix: """
-      Encode the value with echo -n, or write it under stringData. First check whether the server \
-      was set up with the newline in the password.
+      Encode the value with echo -n, or put it in stringData. First check whether the server was \
+      set up with the newline in the password.
       """,
     examples: """
       # passes

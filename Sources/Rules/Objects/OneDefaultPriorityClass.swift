@@ -10,10 +10,10 @@ extension Objects {
     severity: .high,
     why: """
       The API server rejects a second PriorityClass with globalDefault: true, so this object does \
-      not exist in the cluster. Pods that name it are rejected, too.
+      not exist in the cluster. Pods that refer to it are rejected, too.
       """,
     fix: """
-      Decide which PriorityClass pods without a class get. Remove globalDefault from the others.
+      Choose one PriorityClass as the default, and remove globalDefault from the others.
       """,
     examples: """
       # passes
@@ -40,7 +40,7 @@ extension Objects {
     let first = others.first { cluster.isWhole || $0.folder == item.folder }
     guard let first, first.name != item.name else { return .passes }
     return .fails(
-      "is a second default besides \(first.name)", at: item.node["globalDefault"]?.location,
+      "is a default, but so is \(first.name)", at: item.node["globalDefault"]?.location,
       related: [Related("the other default", at: first.location)])
   }
 }

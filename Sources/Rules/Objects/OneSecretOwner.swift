@@ -10,11 +10,11 @@ extension Objects {
     problem: "Two ExternalSecrets own one Secret",
     severity: .high,
     why: """
-      Only one of them can own the Secret. The keys of the other are missing, or the two \
-      overwrite each other.
+      Only one ExternalSecret can own a Secret. Either the other one's keys are missing, or the \
+      two overwrite each other.
       """,
     fix: """
-      Give each its own target.name, or put all keys into one ExternalSecret.
+      Give each ExternalSecret its own target.name, or put all keys into one ExternalSecret.
       """,
     examples: """
       -- input.yaml --

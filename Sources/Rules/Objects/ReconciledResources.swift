@@ -10,9 +10,9 @@ extension Objects {
     problem: "Controller reports a failure",
     severity: .high,
     why: """
-      Existing workloads keep running, so nobody notices that a Secret is no longer fetched, a \
-      certificate no longer issued, a release no longer deployed, or that a database no longer \
-      archives its WAL, which then fills its volume.
+      Existing workloads keep running, so the failure goes unnoticed: a Secret is no longer \
+      fetched, a certificate is not issued, a release is not deployed, or unarchived WAL fills a \
+      database's volume.
       """,
     fix: """
       Run kubectl describe on the object, and read the condition's message and its controller's log.

@@ -189,7 +189,7 @@ extension Objects {
 
 extension Objects {
   static let fixForUnlisted: Fix = """
-    Add the file to the resources of its kustomization, unless it is applied by hand. If SOPS \
-    encrypts it, first set up decryption, or the encrypted text replaces the values.
+    Unless the file is applied by hand, list it under resources in its kustomization. If it is \
+    SOPS-encrypted, set up decryption first, or the ciphertext will replace the values.
     """
 }

@@ -7,14 +7,14 @@ extension Objects {
   static let runnableCommands = Rule(
     "objects/runnable-commands",
     title: "Commands are split into a program and its arguments",
-    problem: "Command cannot run as it is written",
+    problem: "Command cannot run as written",
     severity: .high,
     why: """
-      No shell reads a command. Its first item is the whole name of the program, spaces included. \
-      After sh -c, only the next item is the script.
+      The command is not parsed by a shell: its whole first item, spaces included, is the \
+      executable name. After sh -c, only the next item is the script.
       """,
     fix: """
-      Write each word as an item of its own, or use [sh, -c, "the whole command line"].
+      Write each word as a separate list item, or use [sh, -c, "the whole command line"].
       """,
     needs: [.manifests],
     examples: """
@@ -68,7 +68,7 @@ extension Objects {
       }
       if program.holds(" ") {
         return .fails(
-          "has a whole command line where the name of a program belongs", at: words[0].location)
+          "uses a whole command line as the executable name", at: words[0].location)
       }
       guard words.count > 3, let script = shellScript(in: words)?.text, !script.hasPrefix("-")
       else { continue }
@@ -80,14 +80,14 @@ extension Objects {
       if words[3].text?.holds(" ") == true, !readsArguments(script) {
         return .fails(
           "passes a second command line to sh -c, which runs only the first", at: words[3].location,
-          fix: "Join them with && in one item after -c, or remove the second."
+          fix: "Join the commands with && in one item after -c, or remove the second."
         ).mitigated(by: "the first one may be all that is needed")
       }
     }
     guard let option else { return .passes }
     return .fails(
       "has an option and its value in one argument", at: option.location,
-      fix: "Join them with =, as the other options do."
+      fix: "Join the option and its value with =, like the other options."
     ).mitigated(by: "a script in the image may split it")
   }
 

@@ -10,11 +10,11 @@ extension Objects {
     problem: "Source cannot be fetched",
     severity: .high,
     why: """
-      The controller cannot get the manifests, the chart or its values. Nothing is installed or \
-      updated.
+      The controller cannot fetch the manifests, the chart or its values, so nothing is installed \
+      or updated.
       """,
     fix: """
-      Give every $name in valueFiles a source with that ref. Use type: oci together with a URL \
+      For every $name in valueFiles, add a source with that ref. Use type: oci together with a URL \
       that begins with oci://.
       """,
     examples: """
@@ -63,7 +63,7 @@ extension Objects {
       return .fails(
         "has a URL that does not begin with \(schemes.joined(separator: " or "))", at: url.location,
         fix: object.kind == "GitRepository"
-          ? Fix("Begin it with https://, or write ssh://git@HOST/PATH instead of git@HOST:PATH.")
+          ? Fix("Start it with https://, or write ssh://git@HOST/PATH instead of git@HOST:PATH.")
           : Fix("Put oci:// before the registry name."))
     }
     if let url = spec["url"], let isOCI = url.text?.hasPrefix("oci://"),
@@ -87,7 +87,8 @@ extension Objects {
       return .fails(
         "takes values from \(first), but no source has ref: \(first.dropFirst())",
         at: file.location,
-        fix: "Add a source with the repoURL of the values and this ref.", whateverValue: true
+        fix: "Add a source with this ref, and point its repoURL at the values repository.",
+        whateverValue: true
       ).relying(on: sources.map { $0["ref"] })
     }
     return .passes

@@ -52,7 +52,7 @@ extension Observability {
         route["routes"].items.isEmpty, route["match_re"].given == nil
       {
         return .fails(
-          "sends critical alerts to \(name), a receiver without notifications", at: place)
+          "sends critical alerts to \(name), a receiver that notifies nobody", at: place)
       }
     }
     return nil

@@ -184,7 +184,7 @@ extension Observability {
           fix: "Add a receiver that notifies people, and make it the route's receiver.")
       }
       return .fails(
-        "sends all alerts to \(unused.text ?? ""), a receiver without notifications",
+        "sends all alerts to \(unused.text ?? ""), a receiver that notifies nobody",
         at: configuration.isEmbedded ? nil : unused.location,
         fix: Fix(
           "Set the route's receiver to one that notifies: \(working.sorted().firstNames)."))

@@ -10,9 +10,9 @@ extension Observability {
     problem: "No always-firing alert",
     severity: .low,
     why: """
-      When Prometheus or Alertmanager is down, no alerts arrive, and everything looks fine. An \
-      alert that always fires, and an external service that notices when it stops, reveal the \
-      outage.
+      When Prometheus or Alertmanager is down, no alerts arrive, and everything looks fine. To \
+      detect this, you need an always-firing alert and an external service that notices when it \
+      stops.
       """,
     fix: """
       In Alertmanager, route the Watchdog alert only to a heartbeat monitor outside the cluster. \

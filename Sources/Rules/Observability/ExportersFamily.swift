@@ -68,7 +68,7 @@ extension Observability {
           "has the alert \(alert) on \(metric), but \(exporter.name) does not run in the cluster",
           at: node.location,
           fix: Fix(
-            "Install \(exporter.name), and let Prometheus scrape it. If there is nothing for it to watch, remove the alert."
+            "Install \(exporter.name), and have Prometheus scrape it. If there is nothing for it to watch, remove the alert."
           ))
       }
     }

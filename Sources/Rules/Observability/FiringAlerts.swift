@@ -10,11 +10,11 @@ extension Observability {
     problem: "Alert can never fire",
     severity: .medium,
     why: """
-      An expression that matches nothing is not an error to Prometheus. The alert looks healthy, \
-      and stays silent during an outage.
+      Prometheus reports no error when an expression matches nothing. The alert looks healthy but \
+      stays silent during an outage.
       """,
     fix: """
-      Correct the expression, and try it in Prometheus with a threshold that is met today.
+      Correct the expression, and test it in Prometheus with a threshold that is currently met.
       """,
     examples: """
       # passes
@@ -108,19 +108,19 @@ extension Observability {
     ].contains(label),
       [".*", ".+", "..", "|"].contains(where: value.holds)
     {
-      return "\(label) is compared with a pattern by = instead of =~"
+      return "\(label) is matched against a regex with = instead of =~"
     }
     if ["kube_pod_", "kube_node_"].contains(where: metric.hasPrefix),
       ["condition", "reason", "phase"].contains(label),
       let right = states.first(where: { $0 != value && $0.lowercased() == value.lowercased() })
     {
-      return "\(label) is \(value), but kube-state-metrics writes \(right)"
+      return "\(label) is \(value), but kube-state-metrics reports \(right)"
     }
     // kube-state-metrics `internal/store/utils.go`, `addConditionMetrics`.
     if label == "status", ["True", "False", "Unknown"].contains(value),
       ["kube_node_status_condition", "kube_deployment_status_condition"].contains(metric)
     {
-      return "status is \(value), but kube-state-metrics writes \(value.lowercased())"
+      return "status is \(value), but kube-state-metrics reports \(value.lowercased())"
     }
     return nil
   }
@@ -136,7 +136,7 @@ extension Observability {
         $0.prometheusRules.contains { $0["record"]?.text == old }
       })
     {
-      return "\(old) is a metric that current exporters no longer have"
+      return "\(old) is a metric that current exporters no longer expose"
     }
     if outside.count == 3, outside[0] == "up" || outside[0] == "etcd_server_has_leader",
       [["<", "0"], [">", "1"]].contains(Array(outside[1...]))

@@ -13,7 +13,7 @@ extension Observability {
       compacts. On a full volume it stops storing samples.
       """,
     fix: """
-      If the volume has been expanded, write its real size in volumeClaimTemplate; this restarts \
+      If the volume has been expanded, set its actual size in volumeClaimTemplate; this restarts \
       all replicas at once. Set retentionSize to at most 85% of that size; in this field, GB means \
       GiB. Prometheus deletes the oldest data above the new limit.
       """,

@@ -10,8 +10,8 @@ extension Observability {
     problem: "Logs are not collected",
     severity: .medium,
     why: """
-      The logs of a pod are lost when the pod is deleted or its node fails, which is often when \
-      you need them.
+      A pod's logs are lost when the pod is deleted or its node fails, which is often when you \
+      need them.
       """,
     fix: "Run a log agent such as Fluent Bit, Vector or Alloy as a DaemonSet on every node.",
     aliases: ["cluster_logging_operator_exists", "audit_log_forwarding_enabled", "logging"],

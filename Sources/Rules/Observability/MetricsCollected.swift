@@ -11,7 +11,7 @@ extension Observability {
     severity: .medium,
     why: """
       Without metrics, full disks, expiring certificates and failing nodes are noticed only when \
-      users are affected. After an incident, no data shows what happened.
+      users are affected. After an incident, you have no data on what happened.
       """,
     fix: "Install Prometheus, VictoriaMetrics or a monitoring vendor's agent.",
     aliases: ["PROM008", "monitoring"],

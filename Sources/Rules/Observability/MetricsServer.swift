@@ -15,7 +15,7 @@ extension Observability {
       """,
     fix: """
       Check that the kubelets have serving certificates from the cluster's CA; with kubeadm, set \
-      serverTLSBootstrap: true and approve their requests. Then install metrics-server with two \
+      serverTLSBootstrap: true and approve their CSRs. Then install metrics-server with two \
       replicas.
       """,
     aliases: ["POP-402", "CFG005", "check_metrics_server_is_running"],

@@ -6,15 +6,15 @@ import YAML
 extension Observability {
   static let quietAlerts = Rule(
     "observability/quiet-alerts",
-    title: "Alerts are silent while all is well",
-    problem: "Alert fires while all is well",
+    title: "Alerts do not fire when nothing is wrong",
+    problem: "Alert fires when nothing is wrong",
     severity: .medium,
     why: """
-      An alert that always fires gets silenced or ignored, and then no one notices the real \
-      outage.
+      An alert that always fires gets silenced or ignored, so a real outage goes unnoticed.
       """,
     fix: """
-      Correct the comparison, and check in Prometheus that the expression has no result today.
+      Correct the comparison, and check in Prometheus that the expression currently returns no \
+      results.
       """,
     examples: """
       # passes

@@ -10,7 +10,7 @@ extension Observability {
     problem: "Log agent sees only broken links",
     severity: .medium,
     why: """
-      /var/log/containers has only symbolic links. The files are in /var/log/pods.
+      /var/log/containers contains only symlinks. The actual log files are in /var/log/pods.
       """,
     fix: """
       Also mount the node's /var/log/pods, at the same path and read-only.

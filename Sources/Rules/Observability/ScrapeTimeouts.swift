@@ -10,10 +10,10 @@ extension Observability {
     problem: "Scrape timeout is longer than the interval",
     severity: .medium,
     why: """
-      Prometheus refuses such a target, so its operator leaves out the whole monitor.
+      Prometheus rejects such a target, so the Prometheus Operator skips the whole monitor.
       """,
     fix: """
-      Set scrapeTimeout to the interval or less.
+      Set scrapeTimeout to at most the scrape interval.
       """,
     examples: """
       # passes

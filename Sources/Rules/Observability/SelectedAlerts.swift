@@ -11,11 +11,11 @@ extension Observability {
     severity: .high,
     why: """
       Prometheus loads only the PrometheusRules that its ruleSelector and ruleNamespaceSelector \
-      match. The alerts in all others never fire, and nothing reports it.
+      match. Alerts in any other PrometheusRule never fire, and no error is reported.
       """,
     fix: """
-      Give the PrometheusRule the labels of the ruleSelector. To load all rules, set ruleSelector \
-      and ruleNamespaceSelector to {}; in kube-prometheus-stack, also set \
+      Label the PrometheusRule to match the ruleSelector. To load all rules, set ruleSelector and \
+      ruleNamespaceSelector to {}; in kube-prometheus-stack, also set \
       ruleSelectorNilUsesHelmValues: false.
       """,
     examples: """

@@ -53,8 +53,8 @@ extension Observability {
       related: [Related("the release", at: stack.location)],
       fix: Fix(
         """
-        Set prometheus.prometheusSpec.\(field)SelectorNilUsesHelmValues to false in the values. If they \
-        have a \(field)Selector, give the \(object.kind) its labels instead.
+        Set prometheus.prometheusSpec.\(field)SelectorNilUsesHelmValues to false in the values. If \
+        the values set a \(field)Selector, label the \(object.kind) to match it instead.
         """))
   }
 

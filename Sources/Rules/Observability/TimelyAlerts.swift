@@ -14,8 +14,8 @@ extension Observability {
       field. Until then, no one is notified of the outage.
       """,
     fix: """
-      Set the for field to a few minutes. For an alert that escalates a long outage, add a quicker \
-      one with the same expression.
+      Set the for field to a few minutes. For an alert that escalates a long outage, add a faster \
+      alert with the same expression.
       """,
     examples: """
       # passes

@@ -12,7 +12,7 @@ extension Quotas {
       The API server rejects the claim. A StatefulSet is accepted, but cannot create its next pod.
       """,
     fix: """
-      Change the LimitRange, or the size of a claim that does not exist yet.
+      Change the LimitRange, or the claim's size if it has not been created yet.
       """,
     examples: """
       -- LimitRange --

@@ -16,8 +16,8 @@ extension Quotas {
     fix: Fix(
       byMessage:
         """
-        Correct or remove the value that the message names. The order must be min ≤ defaultRequest \
-        ≤ default ≤ max, and the type Pod cannot have defaults.
+        Correct or remove the value named in the message. The order must be min ≤ defaultRequest ≤ \
+        default ≤ max, and the type Pod cannot have defaults.
         """),
     examples: """
       # passes

@@ -11,8 +11,8 @@ extension Quotas {
     severity: .medium,
     why: """
       A default PriorityClass only applies to pods that are created after it; running pods keep \
-      priority 0. When the nodes are full, each new pod then preempts an old one, whose \
-      replacement preempts the next, often of the same workload.
+      priority 0. When the nodes are full, each new pod preempts an old one. That pod's \
+      replacement then preempts another, often in the same workload.
       """,
     fix: """
       Add preemptionPolicy: Never to the PriorityClass and run kubectl replace --force -f FILE, \
@@ -70,7 +70,7 @@ extension Quotas {
     guard let first = older.first else { return .passes }
     return .fails(
       "is the default, but \(counted(older.count, "running pod")) still "
-        + "\(older.count == 1 ? "has" : "have") a lower priority, so that new pods preempt them",
+        + "\(older.count == 1 ? "has" : "have") a lower priority, so new pods preempt them",
       at: value?.location, related: [Related("one of the pods", at: first.location)])
   }
 }

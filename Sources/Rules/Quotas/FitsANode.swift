@@ -6,10 +6,10 @@ extension Quotas {
   static let fitsANode = Rule(
     "quotas/fits-a-node",
     title: "Every pod fits on a node",
-    problem: "Pod fits on no node",
+    problem: "Pod does not fit on any node",
     severity: .high,
     why: """
-      A pod that requests more than any of its eligible nodes has left stays Pending. DaemonSets \
+      A pod stays Pending if no eligible node has enough room left for its requests. DaemonSets \
       use part of every node.
       """,
     fix: "Lower the requests, or add larger nodes.",
@@ -90,7 +90,7 @@ extension Quotas {
         group,
         isFree ? "any of its eligible nodes has left" : "any node has"),
       fix: group.cpu.units >= 100
-        ? "A CPU request without m counts whole cores: write 100m for a tenth of one." : nil)
+        ? "A CPU request without m is in whole cores: write 100m for a tenth of a core." : nil)
   }
 
   private static func concerns(_ group: PodGroup, in cluster: Cluster) -> Bool {

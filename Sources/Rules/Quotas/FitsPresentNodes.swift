@@ -6,7 +6,7 @@ extension Quotas {
   static let fitsPresentNodes = Rule(
     "quotas/fits-present-nodes",
     title: "Pods fit on an existing node, even with a node autoscaler",
-    problem: "Pod fits on none of the existing nodes",
+    problem: "Pod does not fit on any existing node",
     severity: .low,
     why: """
       The autoscaler can add a node for the pod only if one of its node groups has machines that \
@@ -48,7 +48,7 @@ extension Quotas {
     judging: \.placement.podGroups, where: concerns
   ) { group, cluster in
     if cluster.placement.current.nodes(for: group).isEmpty {
-      return .fails("can run on none of the \(counted(cluster.nodes.count, "existing node"))")
+      return .fails("cannot run on any of the \(counted(cluster.nodes.count, "existing node"))")
     }
     let sizes = cluster.placement.current.sizes(for: group)
     if sizes.isEmpty { return .notAssessed(missing: .nodes) }

@@ -5,12 +5,12 @@ import YAML
 extension Quotas {
   static let lowDefaultPriority = Rule(
     "quotas/low-default-priority",
-    title: "The default PriorityClass is below those of services",
+    title: "The default PriorityClass ranks below the classes that services use",
     problem: "Pods without a class can preempt services",
     severity: .medium,
     why: """
-      Every pod without a priorityClassName gets the default. If that is higher than the class of \
-      a service, any such pod can preempt it when the nodes are full.
+      Every pod without a priorityClassName uses the default class. If that class outranks a \
+      service's class, any such pod can preempt the service's pods when the nodes are full.
       """,
     fix: """
       Remove globalDefault from this class first, because the API server allows only one default. \
@@ -49,7 +49,7 @@ extension Quotas {
     }
     guard let service else { return .passes }
     return .fails(
-      "is the default, and higher than the class of \(service.title)", at: node.location,
+      "is the default and outranks the class of \(service.title)", at: node.location,
       related: [Related("the workload", at: service.location)])
   }
 }

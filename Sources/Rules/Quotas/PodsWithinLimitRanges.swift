@@ -11,7 +11,7 @@ extension Quotas {
     severity: .high,
     why: """
       The API server rejects pods whose total requests or limits are outside the LimitRange, so \
-      the workload gets no pods. It also rejects pods that do not set a value that the LimitRange \
+      the workload cannot create pods. It also rejects pods that omit a value that the LimitRange \
       restricts.
       """,
     fix: "Change the requests and limits of the containers, or the LimitRange.",

@@ -10,8 +10,8 @@ extension Quotas {
     problem: "Request exceeds the limit",
     severity: .high,
     why: """
-      The API server rejects a pod whose request is higher than its limit, so the workload gets no \
-      pods. The limit can also come from a LimitRange.
+      The API server rejects a pod whose request is higher than its limit, so the workload cannot \
+      create pods. The limit can also come from a LimitRange.
       """,
     fix: "Raise the limit or lower the request.",
     aliases: ["enforce-resources-as-ratio"],

@@ -10,8 +10,8 @@ extension Quotas {
     problem: "ResourceQuotas exceed the cluster's capacity",
     severity: .low,
     why: """
-      If the quotas add up to more than the nodes have, pods can stay Pending although their \
-      namespace is within its quota.
+      If the quotas add up to more than the nodes' capacity, pods can stay Pending even though \
+      their namespace is within its quota.
       """,
     fix: """
       Lower the quotas or add nodes. If you overcommit the cluster on purpose, waive the finding \

@@ -7,11 +7,12 @@ extension Quotas {
   static let validHeapSizes = Rule(
     "quotas/valid-heap-sizes",
     title: "Java and Go can read their memory settings",
-    problem: "Program cannot start with its memory setting",
+    problem: "Memory setting prevents startup",
     severity: .high,
     why: """
-      Java and Go use different units from Kubernetes, and exit at once on a size that they cannot \
-      read. Java also exits if its heap is a few bytes, or if its initial size exceeds its maximum.
+      Java and Go use different units from Kubernetes, and exit immediately if they cannot parse a \
+      size. Java also exits if its heap is only a few bytes, or if the initial heap size exceeds \
+      the maximum.
       """,
     fix: """
       For Java, write a whole number with k, m or g, such as -Xmx512m, and keep -Xms at or below \
@@ -88,7 +89,7 @@ extension Quotas {
   private static func mistake(inJavaSizes words: [Substring], isFinal: Bool) -> String? {
     func bytes(_ word: Substring) -> Int? { MemorySize.bytes(word.dropFirst(4), isRedis: false) }
     if let word = words.first(where: { bytes($0) == nil }) {
-      return "\(word), which Java cannot read"
+      return "\(word), which Java cannot parse"
     }
     guard isFinal, let most = words.last(where: { $0.hasPrefix("-Xmx") }), let top = bytes(most)
     else {

@@ -11,7 +11,7 @@ extension Quotas {
     severity: .high,
     why: """
       The API server rejects pods with a container outside the min and max of a LimitRange, so the \
-      workload gets no pods.
+      workload cannot create pods.
       """,
     fix: "Change the requests and limits of the container, or the LimitRange.",
     needs: [.manifests],

@@ -46,20 +46,20 @@ struct AnonymousLimit {
       ).adding(
         isVersionKnown
           ? nil
-          : "Before Kubernetes 1.32, the API server does not start with this. Run kready with --kubernetes-version to check."
+          : "Before Kubernetes 1.32, the API server does not start with this configuration. Run kready with --kubernetes-version to check."
       )
     case (false, true):
       return """
         Upgrade to a supported version: from 1.32 on, --authentication-config can limit anonymous \
-        requests to certain paths. Until then, keep them enabled: kubeadm needs them for joining \
-        hosts and for its probes. Bind no other roles to system:anonymous and \
+        requests to certain paths. Until then, keep anonymous requests enabled: kubeadm needs them \
+        to join hosts and for its probes. Do not bind other roles to system:anonymous or \
         system:unauthenticated.
         """
     case (false, false):
       return Fix(
         """
-        Set --anonymous-auth=false. Before that, change health checks of the API server so that \
-        they authenticate or only check the TCP port.
+        First change the API server's health checks to authenticate or to check only the TCP port. \
+        Then set --anonymous-auth=false.
         """, .set("anonymous-auth", to: "false"))
     }
   }

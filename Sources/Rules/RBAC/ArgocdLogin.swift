@@ -7,11 +7,11 @@ extension RBAC {
   static let argocdLogin = Rule(
     "rbac/argocd-login",
     title: "Argo CD grants no administrator access without a login",
-    problem: "Everybody is an Argo CD administrator",
+    problem: "Everyone is an Argo CD administrator",
     severity: .high,
     why: """
-      Anyone who reaches argocd-server, including other pods, can deploy anything with Argo CD's \
-      permissions. By default, these are the permissions of cluster-admin.
+      Anyone who can reach argocd-server, including other pods, can deploy anything with Argo CD's \
+      permissions, which are cluster-admin by default.
       """,
     fix: """
       First check that you can log in as an administrator, because the default policy also applies \
@@ -77,7 +77,7 @@ extension RBAC {
     // argo-cd `server/server.go`: this also turns off the policy.
     if let open = argo.disabledLogin {
       return .fails(
-        "lets everybody do everything without a login", at: open.location,
+        "gives everyone full access without a login", at: open.location,
         fix:
           "Check that you have the admin password, or single sign-on. Then remove server.disable.auth, and restart argocd-server."
       )
@@ -85,7 +85,7 @@ extension RBAC {
     guard let setting = argo.anonymousUsers, setting.text == "true" else { return .passes }
     return argo.judgeDefaultRole { role in
       .fails(
-        "gives everybody \(role.text ?? "") without a login", at: setting.location,
+        "gives everyone \(role.text ?? "") without a login", at: setting.location,
         related: [Related("the default policy", at: role.location)])
     }
   }

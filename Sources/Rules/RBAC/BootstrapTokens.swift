@@ -15,8 +15,8 @@ extension RBAC {
       """,
     fix: """
       If Talos, a provider or an autoscaling group joins nodes with this token, keep it until they \
-      have another way to join. Then delete it with kubeadm token delete ID, and create a token for \
-      each join with kubeadm token create --ttl 2h.
+      have another way to join. Then delete the token with kubeadm token delete ID, and create a \
+      token for each join with kubeadm token create --ttl 2h.
       """,
     aliases: ["CIS 3.1.3"],
     examples: """

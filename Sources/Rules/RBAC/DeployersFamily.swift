@@ -10,23 +10,23 @@ extension RBAC {
       || name.hasPrefix("argocd-manager") || name == "argocd"
     {
       return """
-        Argo CD needs this to deploy every kind of object. Keep the role, and use AppProjects to \
-        limit what each application may deploy, and where. Then waive the finding.
+        Argo CD needs this access to deploy every kind of object. Keep the role, and use \
+        AppProjects to limit what each application may deploy, and where. Then waive the finding.
         """
     }
     if ["kustomize-controller", "helm-controller"].contains(name) {
       return """
-        Keep the binding. Set serviceAccountName in every Kustomization and HelmRelease of all \
-        repositories (for gotk-sync.yaml with a patch, because flux bootstrap overwrites it), and \
-        only then start both controllers with --default-service-account=default (Flux 0.26 or \
-        later). Before moving an object to flux-system, apply suspend: true to the old object, or \
-        Flux deletes what it has installed. First read the steps in kready explain \
+        Keep the binding. Set serviceAccountName in every Kustomization and HelmRelease in all \
+        repositories (use a patch for gotk-sync.yaml, because flux bootstrap overwrites it). Only \
+        then start both controllers with --default-service-account=default (Flux 0.26 or later). \
+        Before moving an object to flux-system, apply suspend: true to the old object, or Flux \
+        deletes what it has installed. First read the steps in kready explain \
         rbac/limited-deployers.
         """
     }
     if name.hasPrefix("velero") || name == "ark" {
       return """
-        Velero needs this to restore every kind of object. Keep the binding, and let only \
+        Velero needs this access to restore every kind of object. Keep the binding, and let only \
         administrators create pods, backups and restores in its namespace. Then waive the finding.
         """
     }

@@ -13,8 +13,8 @@ extension RBAC {
       the subjects of the binding get its permissions immediately.
       """,
     fix: """
-      Create the missing role, or delete the binding and create it again with the correct roleRef, \
-      which cannot be changed.
+      Create the missing role, or delete and recreate the binding with the correct roleRef (the \
+      field is immutable).
       """,
     aliases: ["POP-1300", "RBAC001", "subjects-with-non-existing-roles"],
     needs: [.roles],

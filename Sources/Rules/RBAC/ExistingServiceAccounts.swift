@@ -11,7 +11,7 @@ extension RBAC {
     severity: .high,
     why: """
       The API server rejects pods with a missing service account, so the next rollout or restart \
-      fails. If a binding names a missing account, anyone who creates that account gets its \
+      fails. If a binding refers to a missing account, anyone who creates that account gets its \
       permissions.
       """,
     fix: "Create the ServiceAccount, or correct its name or namespace in the reference.",
@@ -64,10 +64,10 @@ extension RBAC {
         ? nil
         : meant.map {
           Fix(
-            "If it is meant for \($0.title), correct its namespace, which gives these pods the permissions of the role. Otherwise, delete the subject."
+            "If the subject is meant for \($0.title), correct its namespace; this grants those pods the role's permissions. Otherwise, delete the subject."
           )
         }
-          ?? "Delete the subject. Only if it is meant for pods that exist, correct its namespace or name, which gives them the permissions of the role."
+          ?? "Delete the subject, unless it is meant for existing pods. In that case, correct its namespace or name; this grants those pods the role's permissions."
     ).mitigated(by: reference.isOfPods ? nil : "no pod fails to start without it")
   }
 

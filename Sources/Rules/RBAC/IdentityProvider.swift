@@ -59,7 +59,7 @@ extension RBAC {
     }
     return server.verdictOnAbsence(
       .fails(
-        "has no identity provider, but role bindings name users",
+        "has no identity provider, but roles are bound to users",
         related: [Related("a binding to a user", at: user.location)]))
   }
 

@@ -5,12 +5,12 @@ import Text
 extension RBAC {
   static let leaderLocks = Rule(
     "rbac/leader-locks",
-    title: "Controllers with leader election may write their lock",
+    title: "Controllers with leader election can write their lock",
     problem: "Controller can never become the leader",
     severity: .high,
     why: """
-      A controller starts its work only when it holds the lease. Without the permission it keeps \
-      trying, and its pod looks healthy.
+      A controller starts working only once it holds the lease. Without permission to update the \
+      lease, it keeps retrying while its pod looks healthy.
       """,
     fix: """
       Grant get, create and update on leases in coordination.k8s.io with a Role in the \
@@ -53,6 +53,6 @@ extension RBAC {
       return .notAssessed(missing: .other("the kind of lock that the controller uses"))
     }
     guard cluster.isWhole else { return .notAssessed(missing: .wholeCluster) }
-    return .fails("elects a leader, but its service account may not update leases")
+    return .fails("uses leader election, but its service account cannot update leases")
   }
 }

@@ -171,7 +171,7 @@ extension RBAC {
     return .fails(
       "maps node roles without the group system:nodes: \(wrong.firstNames)",
       at: map.node["data"]["mapRoles"]?.location,
-      fix: "Add system:nodes to the groups of each.",
+      fix: "Add system:nodes to each role's groups.",
       whateverValue: true)
   }
 

@@ -10,12 +10,12 @@ extension RBAC {
     problem: "Administrator kubeconfig on a worker node",
     severity: .high,
     why: """
-      Anyone who breaks out of a container on the node can read the file, and then controls the cluster. \
-      A client certificate cannot be revoked before it expires.
+      Anyone who breaks out of a container on the node can read the file and take over the \
+      cluster. A client certificate cannot be revoked before it expires.
       """,
     fix: """
-      Check that the kubelet does not use this file, and give other programs that use it an account of \
-      their own. Then delete it from the node. If it may have been read, replace the cluster CA.
+      Check that the kubelet does not use this file, and give other programs that use it their own \
+      account. Then delete the file from the node. If it may have been read, replace the cluster CA.
       """,
     examples: """
       cp-1$ kube-apiserver --secure-port=6443
@@ -49,7 +49,7 @@ extension RBAC {
         "on worker \(host.name) has a client certificate for the group \(group)",
         at: user.certificateLocation,
         fix: kubeconfig.fileName.hasSuffix("kubelet.conf")
-          ? "Drain the node and join it again, so that the kubelet gets a certificate of its own. If the file may have been read, replace the cluster CA."
+          ? "Drain the node and rejoin it, so that the kubelet is issued its own certificate. If the file may have been read, replace the cluster CA."
           : nil)
     }
     return .passes

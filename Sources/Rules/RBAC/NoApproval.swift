@@ -12,7 +12,7 @@ extension RBAC {
       client certificate for any user. The certificate is valid until it expires.
       """,
     fix: """
-      Restrict approve on signers with resourceNames to the signers that the role needs, such as \
+      Use resourceNames to restrict the approve verb to the signers that the role needs, such as \
       kubernetes.io/kubelet-serving.
       """,
     aliases: [

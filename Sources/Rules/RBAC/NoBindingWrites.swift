@@ -12,10 +12,10 @@ extension RBAC {
       other users' access. Together with bind or escalate, it gives full control of the cluster.
       """,
     fix: """
-      Move only this permission to a separate role, and leave the other resources of the rule \
-      where they are. Grant that role with RoleBindings in the namespaces that the application \
-      manages, or list the bindings in its resourceNames. A cluster-wide controller needs the \
-      permission. In that case, let only administrators create pods in its namespace.
+      Move only this permission to a separate role, and leave the rule's other resources in place. \
+      Grant the new role with RoleBindings in the namespaces that the application manages, or list \
+      the bindings in its resourceNames. A cluster-wide controller must keep the permission, so \
+      let only administrators create pods in its namespace.
       """,
     aliases: [
       "risky-create-rolebinding-*",

@@ -15,8 +15,8 @@ extension RBAC {
       If this is a controller that serves all namespaces, keep the permission, let only \
       administrators create pods in its namespace, and waive the finding (see kready explain \
       rbac/no-cluster-wide-secrets). Otherwise, first limit the application to its namespaces. \
-      Then move the access to Secrets to a separate role, and add a RoleBinding for it in each of \
-      them.
+      Then move Secret access to a separate role, and bind it with a RoleBinding in each of those \
+      namespaces.
       """,
     aliases: [
       "CIS 5.1.2", "access-to-secrets", "C-0015", "C-0186", "KSV-0041", "KSV-0113",
@@ -104,8 +104,8 @@ extension RBAC {
     """
 
   private static let fixForGet: Fix = """
-    Move secrets from this rule to a rule of its own, with resourceNames for the Secrets that \
-    the application reads. Or move it to a separate role, and bind that with RoleBindings in the \
+    Move secrets from this rule to a separate rule, with resourceNames for the Secrets that the \
+    application reads. Or move it to a separate role, and grant that role with RoleBindings in the \
     namespaces of those Secrets.
     """
 }

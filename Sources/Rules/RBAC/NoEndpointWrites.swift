@@ -13,9 +13,9 @@ extension RBAC {
       """,
     fix: """
       If the application keeps the endpoints of a Service up to date, as prometheus-operator does \
-      for the kubelets, grant that with a Role in that Service's namespace. If it elects a leader \
-      with them, switch it to Leases. Then remove create, update, patch and delete on endpoints \
-      and endpointslices from this role.
+      for the kubelets, grant that access with a Role in that Service's namespace. If it uses \
+      endpoints for leader election, switch it to Leases. Then remove create, update, patch and \
+      delete on endpoints and endpointslices from this role.
       """,
     aliases: [
       "KSV-0056", "restrict-edit-for-endpoints",

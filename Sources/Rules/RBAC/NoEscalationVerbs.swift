@@ -13,10 +13,11 @@ extension RBAC {
       act as any other user.
       """,
     fix: """
-      Administrators, authenticating proxies and operators that create roles need these verbs: let \
-      nobody else use the role or create pods in their namespace, and waive the finding (see \
-      kready explain rbac/no-escalation-verbs). Otherwise, remove escalate, bind and impersonate, \
-      or restrict them with resourceNames. If they come from "*", list the verbs that are used.
+      Administrators, authenticating proxies and operators that create roles need these verbs. For \
+      them, make sure that no one else can use the role or create pods in their namespace, and \
+      waive the finding (see kready explain rbac/no-escalation-verbs). Otherwise, remove escalate, \
+      bind and impersonate, or restrict them with resourceNames. If they come from "*", list the \
+      verbs that are used.
       """,
     aliases: [
       "CIS 5.1.8", "C-0065", "C-0191", "KSV-0043", "KSV-0050", "CKV_K8S_157", "CKV_K8S_158",
@@ -92,8 +93,8 @@ extension RBAC {
     mitigating: isOfPrivilegedAddOn)
 
   private static let fixForNamedRights: Fix = """
-    Remove the verb, or remove the names that give more rights from resourceNames. If the role is meant \
-    for administrators, bind it only to them, and waive the finding (see kready explain \
+    Remove the verb, or the resourceNames entries that grant extra permissions. If the role is \
+    meant for administrators, bind it only to them, and waive the finding (see kready explain \
     rbac/no-escalation-verbs).
     """
 

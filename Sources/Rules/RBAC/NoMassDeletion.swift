@@ -9,13 +9,14 @@ extension RBAC {
     severity: .low,
     why: """
       One request to delete a namespace, CustomResourceDefinition or PersistentVolume can destroy \
-      all data in it, without confirmation. A bug in an application with this role is enough.
+      all data in it, without confirmation. A single bug in an application with this role can \
+      cause that.
       """,
     fix: """
-      If the application deletes such objects as part of its work, as operators do with those that \
-      they create, keep delete, and waive the finding (see kready explain rbac/no-mass-deletion). \
-      Otherwise, remove delete and deletecollection on these resources. If the role has all verbs \
-      (*), list those that the application uses instead.
+      If the application deletes such objects as part of its work, as operators do with objects \
+      they create, keep the delete verb and waive the finding (see kready explain \
+      rbac/no-mass-deletion). Otherwise, remove delete and deletecollection on these resources. If \
+      the role has all verbs (*), list those that the application uses instead.
       """,
     aliases: [
       "risky-any-resource-delete*",

@@ -9,7 +9,7 @@ extension RBAC {
     severity: .medium,
     why: """
       With nodes/proxy, even the get verb is enough to run commands in any pod through the kubelet \
-      API. Admission control and the audit log do not see these commands.
+      API. These commands bypass admission control and the audit log.
       """,
     fix: fixOfNodeProxy,
     aliases: [
@@ -49,8 +49,9 @@ extension RBAC {
 
   /// Nobody can create a role with a permission that they do not have.
   private static let fixForOperators: Fix = """
-    This role creates other roles, so its operator may pass nodes/proxy on, and fails without it. Upgrade \
-    to a release that does not need it, or waive the finding (see kready explain rbac/no-node-proxy).
+    This role can create other roles. Its operator may grant nodes/proxy in them, and would then \
+    fail without it. Upgrade to a release that does not need it, or waive the finding (see kready \
+    explain rbac/no-node-proxy).
     """
 
   @Sendable private static func isAPIServer(_ binding: Binding) -> Bool {

@@ -12,10 +12,10 @@ extension RBAC {
       In kube-system, this includes the controllers' service accounts.
       """,
     fix: """
-      Move only this permission to a separate role, and grant that with RoleBindings where the \
-      application has to create workloads. Leave the other resources and verbs of the rule where \
-      they are. A cluster-wide controller needs the permission. In that case, keep it, and let \
-      only administrators create pods in its namespace.
+      Move only this permission to a separate role, and grant that role with RoleBindings where \
+      the application has to create workloads. Leave the rule's other resources and verbs in \
+      place. A cluster-wide controller must keep the permission, so let only administrators \
+      create pods in its namespace.
       """,
     aliases: [
       "risky-create-*", "risky-update-*",

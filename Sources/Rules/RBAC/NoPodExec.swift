@@ -8,8 +8,8 @@ extension RBAC {
     problem: "Role allows exec into all pods",
     severity: .medium,
     why: """
-      With exec, attach or ephemeral containers, users can run commands in other teams' pods, with \
-      the service accounts, Secrets and network access of these pods. This leaves few traces in \
+      With exec, attach or ephemeral containers, users can run commands in other teams' pods, \
+      using those pods' service accounts, Secrets and network access. This leaves few traces in \
       the pod objects.
       """,
     fix: """

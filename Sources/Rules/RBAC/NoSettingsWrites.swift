@@ -9,15 +9,15 @@ extension RBAC {
     severity: .low,
     why: """
       Anyone who can write ConfigMaps in kube-system can redirect cluster DNS and change the \
-      configuration of kube-proxy. On Amazon EKS, they can also make themselves administrator \
+      configuration of kube-proxy. On Amazon EKS, they can also make themselves an administrator \
       (aws-auth).
       """,
     fix: """
       If the application is an operator that writes ConfigMaps in any namespace, waive the finding \
       (see kready explain rbac/no-settings-writes). Otherwise, grant update and patch on \
-      configmaps with a Role in each namespace where it writes, and then take only these verbs on \
-      configmaps out of this rule. Keep its other resources and verbs. Use Leases for leader \
-      election.
+      configmaps with a Role in each namespace that it writes to. Then remove only these verbs on \
+      configmaps from this rule, and keep the rule's other resources and verbs. Use Leases for \
+      leader election.
       """,
     aliases: [
       "C-0037", "KSV-0049", "KSV-0115", "eks_modify_aws_auth",

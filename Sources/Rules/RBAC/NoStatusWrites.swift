@@ -8,14 +8,15 @@ extension RBAC {
     problem: "Role can change the status of nodes, pods or Services",
     severity: .info,
     why: """
-      A forged status can attract pods to a node, make broken pods ready, or claim an external IP \
-      address for a Service (CVE-2020-8554). The scheduler and load balancers trust the status of \
-      these objects.
+      A forged status can attract pods to a node, mark broken pods as ready, or claim an external \
+      IP address for a Service (CVE-2020-8554). The scheduler and load balancers trust the status \
+      of these objects.
       """,
     fix: """
-      Load balancer controllers, job controllers and programs that publish devices or readiness \
-      gates need this permission. For these, keep it, and let only administrators create pods in \
-      their namespace. Remove the status subresources only if the program does not write them.
+      Load balancer controllers, job controllers and applications that publish devices or \
+      readiness gates need this permission. Keep it for them, and let only administrators create \
+      pods in their namespace. Remove the status subresources only if the application does not \
+      write them.
       """,
     aliases: [
       "CKV2_K8S_4", "modify_node_status", "modify_pod_status",

@@ -8,13 +8,14 @@ extension RBAC {
     problem: "Role can create tokens for any service account",
     severity: .medium,
     why: """
-      Anyone with this role can act as any service account, including those of the controllers \
+      Anyone with this role can act as any service account, including the controllers' accounts \
       with all their permissions.
       """,
     fix: """
-      Remove the permission if nothing uses it. Otherwise grant it with RoleBindings in individual \
-      namespaces, and list the service accounts in resourceNames. If it needs an account with more \
-      permissions than its own, waive the finding (see kready explain rbac/no-token-requests).
+      Remove the permission if it is unused. Otherwise, grant it with RoleBindings in individual \
+      namespaces, and list the service accounts in resourceNames. If the application needs an \
+      account with more permissions than its own, waive the finding (see kready explain \
+      rbac/no-token-requests).
       """,
     aliases: ["CIS 5.1.13", "C-0282", "token_request", "issue_token_secrets"],
     examples: """
@@ -45,9 +46,9 @@ extension RBAC {
 
   /// fluxcd.io/flux/installation/configuration/workload-identity
   private static let fixForFluxTokens: Fix = """
-    Flux needs this for workload identity with a service account for each object. If you use that, \
-    waive the finding. Otherwise, remove the rule with a JSON patch in kustomization.yaml, because \
-    upgrades overwrite gotk-components.yaml. Put op: test before op: remove, so that it cannot \
-    remove another rule after an upgrade.
+    Flux needs this permission for workload identity with per-object service accounts. If you use \
+    that, waive the finding. Otherwise, remove the rule with a JSON patch in kustomization.yaml, \
+    because upgrades overwrite gotk-components.yaml. Put op: test before op: remove, so that the \
+    patch cannot remove the wrong rule after an upgrade.
     """
 }

@@ -10,9 +10,9 @@ extension RBAC {
     problem: "Role can change admission webhooks or policies",
     severity: .high,
     why: """
-      Anyone who can change a mutating webhook can read and modify every object that is stored, \
-      including Secrets and pods, and so controls the cluster. Anyone who can delete a validating \
-      webhook can turn off its checks.
+      Anyone who can change a mutating webhook can read and modify every object being stored, \
+      including Secrets and pods, and therefore controls the cluster. Anyone who can delete a \
+      validating webhook can turn off its checks.
       """,
     fix: """
       If the application creates its webhook configurations at runtime, as Kyverno does, it needs \
@@ -129,7 +129,7 @@ extension RBAC {
     return areOwners ? ownWebhook : nil
   }
 
-  private static let ownWebhook = "the application has a webhook of its own to update"
+  private static let ownWebhook = "the application needs to update its own webhook"
 
   private static func servesMutatingWebhook(_ bindings: [Binding], _ cluster: Cluster) -> Bool {
     let servers = cluster.traffic.admissionWebhooks

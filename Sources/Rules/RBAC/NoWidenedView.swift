@@ -5,13 +5,13 @@ import YAML
 extension RBAC {
   static let noWidenedView = Rule(
     "rbac/no-widened-view",
-    title: "Roles aggregated into view and edit grant no more than these should",
-    problem: "view or edit is widened by aggregation",
+    title: "Roles aggregated into view and edit grant no excessive permissions",
+    problem: "Aggregation widens the view or edit role",
     severity: .high,
     why: """
       Everyone with the view or edit role also gets the permissions of ClusterRoles with the label \
-      aggregate-to-view or aggregate-to-edit, although no binding shows it. view must not read \
-      Secrets or change anything, and edit must not give permissions to others.
+      aggregate-to-view or aggregate-to-edit, although no binding shows this. The view role must \
+      not read Secrets or change anything, and edit must not grant permissions to others.
       """,
     fix: "Remove the label, or move the rule to a separate role that you bind explicitly.",
     needs: [.roles],
@@ -109,7 +109,7 @@ extension RBAC {
 
   private static let fixForEditors: Fix = """
     Remove the label, and bind the role only to those who manage access. Until then, everyone with the \
-    edit role can give others the permissions that they have themselves.
+    edit role can grant their own permissions to others.
     """
 
   private static let writing = ["create", "update", "patch", "delete", "deletecollection"]

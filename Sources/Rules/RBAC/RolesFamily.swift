@@ -74,8 +74,8 @@ extension RBAC {
     """
 
   private static let noteOnWildcard = """
-    RBAC cannot exclude a resource from "*". To take one out, first replace "*" with the resources \
-    that are used.
+    RBAC cannot exclude a resource from "*". To remove one, first replace "*" with a list of the \
+    resources in use.
     """
 }
 

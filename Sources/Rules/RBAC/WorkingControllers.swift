@@ -11,12 +11,12 @@ extension RBAC {
     problem: "Controller has no access to the API",
     severity: .high,
     why: """
-      This program does its work through the Kubernetes API. Without a token or without \
+      This controller depends on the Kubernetes API. Without a token or without \
       permissions, it crashes or never becomes ready.
       """,
     fix: """
-      Compare the roles and bindings with the manifests of this release. The subject of a binding \
-      needs the service account's name and namespace.
+      Compare the roles and bindings with this release's manifests. A binding's subject must \
+      specify the service account's name and namespace.
       """,
     needs: [.manifests],
     examples: """
@@ -98,7 +98,7 @@ extension RBAC {
     let lack =
       bindings.isEmpty
       ? "has no \(isEverywhere ? "ClusterRoleBinding" : "role bindings")"
-      : "may not list and watch \(missing?.name ?? "")"
+      : "is not allowed to list and watch \(missing?.name ?? "")"
     return .fails(
       "runs as service account \(template.serviceAccountName), which \(lack)",
       leading: ["rbac/no-needless-tokens"])

@@ -10,8 +10,8 @@ extension Storage {
     problem: "PersistentVolumeClaim is not bound",
     severity: .medium,
     why: """
-      Pods cannot start while their claim is Pending, and a Lost claim no longer has its \
-      PersistentVolume.
+      Pods cannot start while their claim is Pending, and a Lost claim's PersistentVolume no \
+      longer exists.
       """,
     fix: """
       Check the events with kubectl describe pvc. The cause is usually the StorageClass, its \

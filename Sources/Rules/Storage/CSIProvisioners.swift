@@ -11,8 +11,8 @@ extension Storage {
     problem: "CSI driver is missing",
     severity: .high,
     why: """
-      If the CSI driver of a StorageClass is not installed, its claims stay Pending forever. Most \
-      volume plugins that were part of Kubernetes now also need a CSI driver.
+      If a StorageClass's CSI driver is not installed, its claims stay Pending forever. Most \
+      former in-tree volume plugins now also need a CSI driver.
       """,
     fix: """
       Install the CSI driver. For new volumes, use a StorageClass with this driver as its \

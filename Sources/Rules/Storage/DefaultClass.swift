@@ -9,7 +9,7 @@ extension Storage {
     severity: .medium,
     why: """
       Without a default StorageClass, a claim that sets no class stays Pending forever. With two \
-      defaults, the claim gets the newest one.
+      defaults, the claim uses the newer one.
       """,
     fix: """
       Annotate exactly one StorageClass with storageclass.kubernetes.io/is-default-class: "true". \

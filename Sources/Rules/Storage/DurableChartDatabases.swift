@@ -10,8 +10,8 @@ extension Storage {
     problem: "Database persistence is disabled",
     severity: .high,
     why: """
-      With persistence.enabled: false, database charts put the data in an emptyDir. It is lost \
-      when the pod is deleted, as in each upgrade and each drain of its node.
+      With persistence.enabled: false, database charts store the data in an emptyDir. The data is \
+      lost whenever the pod is deleted, such as in an upgrade or a node drain.
       """,
     fix: fixForPersistence("persistence.enabled"),
     examples: """
@@ -65,9 +65,9 @@ extension Storage {
     Fix(
       """
       Stop all writes and back up the data, because the change replaces the pod. Then set \(path) \
-      to true, and restore the data. If the database is a StatefulSet, delete it just before the \
-      change: its volumeClaimTemplates cannot be updated. If the data is temporary, waive the \
-      finding (see kready explain storage/durable-chart-databases).
+      to true, and restore the data. If the database is a StatefulSet, delete the StatefulSet just \
+      before the change: its volumeClaimTemplates cannot be updated. If the data is temporary, \
+      waive the finding (see kready explain storage/durable-chart-databases).
       """)
   }
 
@@ -94,7 +94,7 @@ extension Storage {
         let runs = isChart || part["enabled"].node?.bool == true
         let doubt: String? =
           !release.showsAllValues
-          ? "values outside the input may enable it"
+          ? "values outside the input may enable persistence"
           : runs ? nil : "the chart is not rendered, and may not run this database"
         found.append(
           ChartDatabase(

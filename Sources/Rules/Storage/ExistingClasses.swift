@@ -12,8 +12,8 @@ extension Storage {
       A claim whose StorageClass does not exist stays Pending, and so do the pods that mount it.
       """,
     fix: """
-      Create the missing StorageClass, or recreate the claim with an existing one if it is Pending. \
-      Deleting a bound claim can delete its data.
+      Create the missing StorageClass or, if the claim is Pending, recreate it with an existing \
+      class. Deleting a bound claim can delete its data.
       """,
     aliases: ["PVC002", "storageClass"],
     examples: """

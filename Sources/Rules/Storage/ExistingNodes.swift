@@ -14,8 +14,9 @@ extension Storage {
       """,
     fix: """
       If the disk still exists, first set the reclaim policy to Retain. Then stop the pods, delete \
-      the claim and the PersistentVolume, and recreate both: the volume for the right node and \
-      without claimRef, the claim with volumeName. Otherwise restore the data to a new claim.
+      the claim and the PersistentVolume, and recreate both. Point the volume at the right node, \
+      omit claimRef, and set volumeName in the claim. If the disk is gone, restore the data to a \
+      new claim.
       """,
     examples: """
       -- Node --
@@ -43,7 +44,7 @@ extension Storage {
       !cluster.objects("Node", named: name).isEmpty
       || cluster.nodes.contains { $0.labels["kubernetes.io/hostname"] == name }
     return exists
-      ? .passes : .fails("is on the node \(name), which does not exist", at: names[0].location)
+      ? .passes : .fails("is on node \(name), which does not exist", at: names[0].location)
   }
 }
 

@@ -10,12 +10,12 @@ extension Storage {
     problem: "StorageClass does not allow the pods' zones",
     severity: .high,
     why: """
-      A pod runs only in a zone where its volume is. If allowedTopologies leaves out the zones \
-      that its nodes or its spread constraints require, a pod with a new volume stays Pending.
+      A pod can run only in its volume's zone. If allowedTopologies omits the zones that the pod's \
+      nodes or spread constraints require, a pod with a new volume stays Pending.
       """,
     fix: """
       Add the missing zones to the StorageClass's allowedTopologies, if the storage system serves \
-      them. Otherwise, change the node selection or the spread constraints of the pods. Existing \
+      them. Otherwise, change the pods' node selection or spread constraints. Existing \
       volumes stay in their zones.
       """,
     needs: [.manifests],
@@ -62,8 +62,10 @@ extension Storage {
     let zones = Set(values.compactMap(\.self))
     let usable = zones.intersection(allowed)
     let start =
-      "gets its volumes from StorageClass \(item.name), which allows only \(allowed.sorted().firstNames)"
-    if usable.isEmpty { return .fails("\(start), where none of its nodes are", at: key.location) }
+      "uses StorageClass \(item.name), which allows only \(allowed.sorted().firstNames)"
+    if usable.isEmpty {
+      return .fails("\(start), where the workload has no eligible nodes", at: key.location)
+    }
     if usable == zones { return .passes }
     for limit in group.spreadLimits(placement) where limit.topologyKey == label {
       let each = if case .spreadConstraint(let skew) = limit.kind { min(skew, least) } else { 1 }

@@ -5,17 +5,17 @@ import YAML
 extension Storage {
   static let matchingVolumes = Rule(
     "storage/matching-volumes",
-    title: "Claims match the volume that they name",
+    title: "Claims match the volume that they refer to",
     problem: "Claim cannot bind to its volume",
     severity: .high,
     why: """
       A claim binds to the volume in volumeName only if the volume has the same class, the \
       requested access modes and at least the requested size. \
-      Otherwise it stays Pending, and its pods do not start.
+      Otherwise, the claim stays Pending, and its pods do not start.
       """,
     fix: """
-      Recreate the claim with the volume's values, unless it is already bound. Change the \
-      PersistentVolume only if its storage really offers the size or the access mode.
+      Unless the claim is already bound, recreate it to match the volume. Change the \
+      PersistentVolume only if its storage really supports the size or the access mode.
       """,
     examples: """
       -- PersistentVolume --
@@ -69,10 +69,10 @@ extension Storage {
         return .passes
       }
       return .fails(
-        "names PersistentVolume \(name), whose claimRef has the name \"\(owner["name"]?.text ?? "")\" and the namespace \"\(space ?? "")\"",
+        "refers to PersistentVolume \(name), whose claimRef has the name \"\(owner["name"]?.text ?? "")\" and the namespace \"\(space ?? "")\"",
         at: claim.spec["volumeName"]?.location, related: [Related("claimRef", at: owner.location)],
         fix:
-          "If the data on the volume belongs to this claim, correct its claimRef. Otherwise, use another volume."
+          "If the data on the volume belongs to this claim, correct the volume's claimRef. Otherwise, use another volume."
       ).relying(on: [owner, claim.metadata["name"], claim.metadata["namespace"]])
     }
     func differs(_ node: Node, from other: Node?, _ what: String) -> Verdict {

@@ -6,12 +6,12 @@ extension Storage {
   static let noCephCleanup = Rule(
     "storage/no-ceph-cleanup",
     title: "Rook is not set to wipe Ceph's disks",
-    problem: "Ceph is ready to be destroyed",
+    problem: "Ceph data destruction is enabled",
     severity: .high,
     why: """
-      The confirmation is meant for the moment before a cluster is removed. With it, Rook stops \
-      applying changes to the cluster, and wipes its disks as soon as the CephCluster is deleted, \
-      even by mistake or by pruning.
+      The cleanup confirmation should be set only just before a cluster is removed. While it is \
+      set, Rook stops applying changes to the cluster, and wipes its disks as soon as the \
+      CephCluster is deleted, even by mistake or by pruning.
       """,
     fix: """
       Set cleanupPolicy.confirmation to an empty string. Rook then applies the changes that were \
@@ -36,6 +36,6 @@ extension Storage {
     guard confirmation?.text == "yes-really-destroy-data" else {
       return Verdict.passes.relying(on: [confirmation])
     }
-    return .fails("lets Rook wipe the disks when it is deleted", at: confirmation?.location)
+    return .fails("lets Rook wipe the disks on deletion", at: confirmation?.location)
   }
 }

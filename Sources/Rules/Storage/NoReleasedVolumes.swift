@@ -13,9 +13,9 @@ extension Storage {
       could not be reclaimed automatically.
       """,
     fix: """
-      Back up the data that you need, then delete the PersistentVolume and its disk. To use the \
-      volume again for a claim of the same name, remove spec.claimRef.uid. Without spec.claimRef, \
-      a claim in any namespace can get the volume and its data.
+      Back up the data that you need, then delete the PersistentVolume and its disk. To reuse the \
+      volume for a claim with the same name, remove spec.claimRef.uid. Without spec.claimRef, a \
+      claim in any namespace can bind to the volume and read its data.
       """,
     aliases: ["POP-1000", "POP-1001", "POP-1002", "unused-pv", "PV001"],
     examples: """

@@ -6,15 +6,15 @@ import YAML
 extension Storage {
   static let oneClaimPerVolume = Rule(
     "storage/one-claim-per-volume",
-    title: "Every PersistentVolume is named by only one claim",
-    problem: "Two claims name one PersistentVolume",
+    title: "Every PersistentVolume is referenced by only one claim",
+    problem: "Two claims refer to one PersistentVolume",
     severity: .high,
     why: """
       A PersistentVolume binds to a single claim, even with ReadWriteMany. The other claim stays \
       Pending, and its pods do not start.
       """,
     fix: """
-      Give each claim a PersistentVolume of its own, and recreate the Pending claim: volumeName \
+      Give each claim its own PersistentVolume, and recreate the Pending claim: volumeName \
       cannot be changed. To share files, let the pods use the same claim, or create a second \
       PersistentVolume for the same share, with a different volumeHandle if it has one.
       """,
@@ -39,11 +39,11 @@ extension Storage {
     let (claim, name) = (subject.claim, subject.claim.node["spec"]["volumeName"])
     if let replicas = Workload(claim.object).flatMap(cluster.leastReplicas), replicas > 1 {
       return .fails(
-        "names the volume \(name?.text ?? "") for all \(replicas) replicas", at: name?.location)
+        "requests volume \(name?.text ?? "") for all \(replicas) replicas", at: name?.location)
     }
     guard let first = subject.earlier else { return .passes }
     return .fails(
-      "names the volume \(name?.text ?? ""), as \(first.title) does", at: name?.location,
+      "requests volume \(name?.text ?? ""), which \(first.title) also requests", at: name?.location,
       related: [Related("the other claim", at: first.location)])
   }
 

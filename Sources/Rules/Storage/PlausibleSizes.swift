@@ -9,8 +9,8 @@ extension Storage {
     problem: "Claim is too small",
     severity: .medium,
     why: """
-      A size without a unit is in bytes. A claim that is smaller than the snapshot that it \
-      restores is not provisioned.
+      A size without a unit is in bytes. A claim that is smaller than its source snapshot is not \
+      provisioned.
       """,
     fix: """
       Add a unit such as Gi. For a restore, request at least the snapshot's restoreSize. A Pending \

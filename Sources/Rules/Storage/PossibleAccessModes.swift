@@ -10,8 +10,8 @@ extension Storage {
     problem: "Access mode is not supported",
     severity: .high,
     why: """
-      The driver rejects a ReadWriteMany claim for a disk that only one node can attach, so its \
-      pods stay Pending.
+      The driver rejects a ReadWriteMany claim for a disk that only one node can attach, so the \
+      claim's pods stay Pending.
       """,
     fix: """
       Recreate the claim with a StorageClass for shared file systems (NFS, CephFS, EFS, Azure \

@@ -70,7 +70,7 @@ extension Storage {
   }
 
   private static let sharedClaimFix: Fix = """
-    Give each workload a claim of its own. If they must share files, copy these to a new \
-    ReadWriteMany claim, or keep them on one node with a required podAffinity.
+    Give each workload its own claim. If they must share files, copy the files to a new \
+    ReadWriteMany claim, or keep the pods on one node with a required podAffinity.
     """
 }

@@ -9,8 +9,8 @@ extension Storage {
     problem: "Volume can be created in the wrong zone",
     severity: .medium,
     why: """
-      With volumeBindingMode: Immediate, a disk is created in any zone, and a pod that must run in \
-      another zone stays Pending.
+      With volumeBindingMode: Immediate, a disk can be created in any zone. A pod that must run in \
+      a different zone then stays Pending.
       """,
     fix: """
       Set volumeBindingMode: WaitForFirstConsumer. The field cannot be changed, so delete the \

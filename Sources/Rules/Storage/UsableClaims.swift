@@ -11,12 +11,12 @@ extension Storage {
     severity: .high,
     why: """
       A volume in Block mode has no file system to mount, and one in Filesystem mode is not a \
-      device: the pod does not start. A new volume that is read-only stays empty, and many drivers \
-      refuse to create it.
+      device. If a pod uses either the wrong way, it does not start. A new read-only volume stays \
+      empty, and many drivers refuse to create it.
       """,
     fix: """
-      Use volumeMounts for a file system and volumeDevices for a block device. The modes of a \
-      claim cannot be changed, so a wrong claim has to be recreated; save its data first.
+      Use volumeMounts for a file system and volumeDevices for a block device. A claim's modes \
+      cannot be changed. If they are wrong, save the data and then recreate the claim.
       """,
     needs: [.manifests],
     examples: """

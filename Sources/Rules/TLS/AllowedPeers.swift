@@ -11,10 +11,10 @@ extension TLS {
     severity: .critical,
     why: """
       With --peer-cert-allowed-cn, a member accepts only peers whose certificate has this common \
-      name. Existing connections stay open, so the quorum is lost when members restart.
+      name. Existing connections stay open, so quorum is lost when members restart.
       """,
     fix: """
-      Give the peer certificates of all members the allowed common name, or remove \
+      Use the allowed common name in every member's peer certificate, or remove \
       --peer-cert-allowed-cn.
       """,
     needs: [.etcd],
@@ -53,7 +53,7 @@ extension TLS {
       })
     else { return .passes }
     return .fails(
-      "allows only peers named \(allowed.firstNames), but \(peer.hostName ?? "") has the certificate of \(peer.use.certificate.subject.commonName ?? "no name")",
+      "allows only peers named \(allowed.firstNames), but \(peer.hostName ?? "") has a certificate for \(peer.use.certificate.subject.commonName ?? "no name")",
       at: option.location, related: [Related("the peer certificate", at: peer.use.location)])
   }
 }

@@ -9,12 +9,12 @@ extension TLS {
     problem: "Certificate is signed by a certificate that is not a CA",
     severity: .high,
     why: """
-      TLS clients reject a certificate whose issuer is not a CA, may not sign certificates, or \
-      exceeds its path length. All connections that use the certificate fail.
+      TLS clients reject a certificate whose issuer is not a CA, is not allowed to sign \
+      certificates, or exceeds its path length. All connections that use the certificate fail.
       """,
     fix: """
-      Issue the certificate from a CA with CA:TRUE and keyCertSign. If there is another CA in \
-      between, the path length has to allow it.
+      Issue the certificate from a CA with CA:TRUE and keyCertSign. If there is an intermediate \
+      CA, the path length has to allow it.
       """,
     needs: [.certificates],
     examples: """

@@ -9,8 +9,8 @@ extension TLS {
     problem: "CA certificate is used as a leaf certificate",
     severity: .medium,
     why: """
-      If a component uses a CA certificate as its own, its host has the CA key, and an attacker \
-      there can issue certificates for any name.
+      If a component uses a CA certificate as its own, the CA key is on its host. An attacker on \
+      that host can issue certificates for any name.
       """,
     fix: """
       Issue a leaf certificate (CA:FALSE) from this CA, and remove the CA key from all hosts that \

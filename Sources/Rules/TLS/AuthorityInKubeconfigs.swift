@@ -8,9 +8,9 @@ extension TLS {
     problem: "Kubeconfig has no CA",
     severity: .medium,
     why: """
-      Without a CA in its kubeconfig, a component trusts all CAs of the operating system. Any of \
-      them can issue a certificate for a fake API server, while a certificate from the cluster's \
-      own CA is rejected.
+      Without a CA in its kubeconfig, a component trusts every CA in the system trust store. Any \
+      of them can issue a certificate for a fake API server, while a certificate from the \
+      cluster's own CA is rejected.
       """,
     fix: """
       Set certificate-authority or certificate-authority-data in the component's kubeconfig to the \

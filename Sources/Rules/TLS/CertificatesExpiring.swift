@@ -9,9 +9,9 @@ extension TLS {
     problem: "Certificate expires within 90 days",
     severity: .medium,
     why: """
-      When a certificate expires because no one renewed it, all connections that use it fail. A \
-      certificate that is valid for a year is renewed by hand or by a cluster upgrade, so schedule \
-      one of them in time.
+      When a certificate expires because no one renewed it, all connections that use it fail. \
+      One-year certificates are renewed manually or by a cluster upgrade, so schedule the renewal \
+      in advance.
       """,
     fix: """
       Schedule a cluster upgrade, which also renews kubeadm's certificates, or renew the \

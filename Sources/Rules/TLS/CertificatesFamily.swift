@@ -192,7 +192,7 @@ extension TLS {
         """
     case .secret:
       return
-        "Renew the certificate in the Secret, or let cert-manager manage it. If its CA changes, update each caBundle and ConfigMap that has the old one."
+        "Renew the certificate in the Secret, or let cert-manager manage it. If its CA changes, update each caBundle and ConfigMap that contains the old CA."
     case .kubeconfigAuthority:
       return "Set certificate-authority-data in the kubeconfig to the current CA certificate."
     case .file, .kubeconfigUser, .document: return renewalOfFile(use)
@@ -231,12 +231,13 @@ extension TLS {
         || use.certificate.subject.commonName?.hasPrefix("kubernetes") == true
         || use.certificate.subject.organizations.contains { $0 == "talos" || $0 == "kubernetes" }
       let rotate =
-        "certificate rotate-ca, as the documentation describes. Do not change the files in server/tls, or the server does not start."
+        "certificate rotate-ca, as the documentation describes. Do not change the files in server/tls, or the server will not start."
       return Fix(
         """
-        No restart renews a CA. If it belongs to somebody else, get its successor from them. \
-        Otherwise, issue a new certificate for the same key and subject, so that those it has \
-        signed stay valid, and give it to every component and kubeconfig that trusts the old one \
+        Restarting does not renew a CA. If someone else owns it, ask them for its replacement. \
+        Otherwise, issue a new CA certificate with the same key and subject, so that the \
+        certificates it signed stay valid. Distribute it to every component and kubeconfig that \
+        trusts the old one \
         (https://kubernetes.io/docs/tasks/tls/manual-rotation-of-ca-certificates).
         """,
         [],
@@ -266,7 +267,7 @@ extension TLS {
     }
     guard path.hasSuffix("/kubelet/pki/kubelet.crt") else { return nil }
     return Fix(
-      "\(host) move kubelet.crt and kubelet.key away and restart the kubelet, which then signs a new certificate itself. If its configuration names these files, issue a new one instead."
+      "\(host) move kubelet.crt and kubelet.key aside and restart the kubelet, which then self-signs a new certificate. If its configuration refers to these files, issue one yourself instead."
     )
   }
 
@@ -284,9 +285,9 @@ extension TLS {
         .rke2:
           "\(host) systemctl restart rke2-server (rke2-agent on workers), \(start). Copy the new kubeconfig afterwards.",
         .talos: """
-        Talos renews the certificates of its machines, the kubelet's only when it restarts. For a \
+        Talos renews its machine certificates, but the kubelet's only on a kubelet restart. For a \
         kubeconfig, run talosctl kubeconfig. For a talosconfig, run talosctl config new; if it has \
-        expired, talosctl gen config --with-secrets.
+        expired, run talosctl gen config --with-secrets.
         """,
         .kops: """
         Run kops rolling-update cluster --force --yes: kops issues new certificates when it \

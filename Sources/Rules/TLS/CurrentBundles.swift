@@ -8,12 +8,12 @@ extension TLS {
     problem: "Expired certificate in a bundle",
     severity: .high,
     why: """
-      The other certificates in the file still work, so nobody may notice. Whoever uses the \
-      expired one cannot connect.
+      The other certificates in the file still work, so the problem is easy to miss. Connections \
+      that use the expired one fail.
       """,
     fix: """
-      Replace the certificate in the bundle's source file, and rebuild the bundle. Remove it if \
-      nobody uses it any more.
+      Replace the certificate in the bundle's source file, and rebuild the bundle. If the \
+      certificate is no longer used, remove it.
       """,
     examples: """
       # passes

@@ -8,7 +8,7 @@ extension TLS {
     problem: "Component connects to the API server over plain HTTP",
     severity: .high,
     why: """
-      A port that accepts http:// neither authenticates nor authorizes its clients. Anyone on the \
+      A plain HTTP port neither authenticates nor authorizes its clients. Anyone on the \
       network path can also read and change the requests.
       """,
     fix: Fix(

@@ -12,7 +12,7 @@ extension TLS {
       accepts plain HTTP does not authenticate its clients either.
       """,
     fix: """
-      Give the user a client certificate or a token with the permissions that it needs, because \
+      Give the user a client certificate or a token with the required permissions, because \
       the HTTPS port checks both. Then set server to the https:// URL of the API server, and add \
       certificate-authority-data.
       """,

@@ -15,8 +15,8 @@ extension TLS {
       """,
     fix: """
       Use a Unix domain socket (uds) in the EgressSelectorConfiguration, or proxyProtocol: \
-      HTTPConnect and an https:// URL with caBundle, clientCert and clientKey. Make the proxy \
-      listen there first, and mount the socket or the files into the API server.
+      HTTPConnect and an https:// URL with caBundle, clientCert and clientKey. Configure the proxy \
+      to listen there first, and mount the socket or the files into the API server.
       """,
     needs: [.apiServer],
     examples: """
@@ -71,12 +71,12 @@ extension TLS {
     }
     if row.serverVerified.isWrong {
       return .fails(
-        "accepts any CA of the host for the egress proxy: no caBundle",
+        "trusts all system CAs for the egress proxy: caBundle is not set",
         at: row.serverVerified.location)
     }
     if row.clientAuthenticated.isWrong {
       return .fails(
-        "does not authenticate to the egress proxy: no clientCert",
+        "does not authenticate to the egress proxy: clientCert is not set",
         at: row.clientAuthenticated.location)
     }
     let missing = row.answers.lazy.compactMap(\.missing).first

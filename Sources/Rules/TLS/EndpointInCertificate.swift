@@ -17,8 +17,8 @@ extension TLS {
     fix: Fix(
       """
       Add the names to apiServer.certSANs in the kubeadm configuration. On each control-plane \
-      host, move apiserver.crt and apiserver.key away, and run kubeadm init phase certs apiserver \
-      --config FILE, with the advertiseAddress and node name of that host in FILE.
+      host, move apiserver.crt and apiserver.key aside, and run kubeadm init phase certs apiserver \
+      --config FILE. FILE must contain that host's advertiseAddress and node name.
       """,
       with: [
         .k3s: addingToRancher("k3s", unit: "k3s"),
@@ -29,7 +29,7 @@ extension TLS {
           "Add the names to spec.additionalSans, then run kops update cluster --yes and kops rolling-update cluster --yes.",
         .kubespray: "Add the names to supplementary_addresses_in_ssl_keys, and run cluster.yml.",
         .systemd:
-          "Issue a certificate with the old and the missing names from the same CA, and restart one API server at a time.",
+          "From the same CA, issue a certificate with both the existing and the missing names, and restart one API server at a time.",
       ]),
     needs: [.certificates],
     examples: """

@@ -14,9 +14,9 @@ extension TLS {
       connect to. The member then cannot join the etcd cluster or serve clients.
       """,
     fix: """
-      Issue a new certificate with the old and the missing names. With kubeadm, add them to \
-      etcd.local.serverCertSANs (or peerCertSANs), move the old files away, and run kubeadm init \
-      phase certs etcd-server (or etcd-peer) --config FILE.
+      Issue a new certificate with both the existing and the missing names. With kubeadm, add them \
+      to etcd.local.serverCertSANs (or peerCertSANs), move the old files aside, and run kubeadm \
+      init phase certs etcd-server (or etcd-peer) --config FILE.
       """,
     needs: [.etcd, .certificates],
     examples: """

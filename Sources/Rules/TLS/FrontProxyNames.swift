@@ -52,7 +52,7 @@ extension TLS {
       let name = proxy.certificate.subject.commonName, !names.contains(name)
     else { return .passes }
     return .fails(
-      "allows only \(names.joined(separator: ", ")), but its own proxy certificate is \(name)",
+      "allows only \(names.joined(separator: ", ")), but its own proxy certificate is for \(name)",
       at: option.location, related: [Related("proxy certificate", at: proxy.location)],
       fix: Fix(
         "Add \(name) to --requestheader-allowed-names.", .set("requestheader-allowed-names")))

@@ -11,11 +11,12 @@ extension TLS {
     severity: .high,
     why: """
       A ClusterIssuer reads Secrets only from the cluster resource namespace, which is \
-      cert-manager's namespace by default. Without them, no certificate is issued or renewed.
+      cert-manager's namespace by default. If the Secrets are elsewhere, it cannot issue or renew \
+      certificates.
       """,
     fix: """
       Copy the Secret to the cluster resource namespace. That is cert-manager's namespace, unless \
-      clusterResourceNamespace names another.
+      clusterResourceNamespace overrides it.
       """,
     examples: """
       -- cert-manager.yaml --
@@ -98,7 +99,7 @@ extension TLS {
         })
       else { return .notAssessed(missing: .objects("Secret")) }
       return .fails(
-        "reads Secret \(name) from \(home), but it exists only in \(other.namespace ?? "")",
+        "reads Secret \(name) from \(home), but the Secret exists only in \(other.namespace ?? "")",
         at: node.location,
         related: [Related("the Secret", at: other.location)])
     }

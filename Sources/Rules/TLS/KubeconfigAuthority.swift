@@ -10,10 +10,10 @@ extension TLS {
     severity: .high,
     why: """
       A component whose kubeconfig contains an old CA rejects the API server's certificate and \
-      cannot work. Behind a load balancer, this can affect some hosts only.
+      cannot work. Behind a load balancer, this may affect only some hosts.
       """,
     fix: """
-      Set certificate-authority-data to the base64-encoded current ca.crt, and restart the \
+      Set certificate-authority-data to the current ca.crt, base64-encoded, and restart the \
       component. If its client certificate is from the old CA, issue a new one too.
       """,
     needs: [.kubeconfigs, .certificates],

@@ -9,13 +9,13 @@ extension TLS {
     problem: "Private key does not match its certificate",
     severity: .high,
     why: """
-      A component does not start if its private key does not match its certificate. This often \
-      shows only at the next restart, after a renewal that replaced just one of the two files.
+      A component does not start if its private key does not match its certificate. The problem \
+      often appears only at the next restart, after a renewal that replaced just one of the two \
+      files.
       """,
     fix: """
       Restore the key that belongs to the certificate, or issue a new certificate for this key. \
-      For a CA, restore the key: with another one, all certificates that the CA signed become \
-      invalid.
+      For a CA, restore the key: a different key invalidates all certificates that the CA signed.
       """,
     needs: [.certificates],
     examples: """

@@ -6,11 +6,11 @@ extension TLS {
   static let matchingSecretKeys = Rule(
     "tls/matching-secret-keys",
     title: "The key in a TLS Secret belongs to its certificate",
-    problem: "Key and certificate of a Secret do not match",
+    problem: "Secret's key and certificate do not match",
     severity: .high,
     why: """
-      A server cannot use the pair. Ingress controllers then serve their default certificate, and \
-      clients refuse the connection.
+      A server cannot use a mismatched key and certificate. Ingress controllers then serve their \
+      default certificate, and clients refuse the connection.
       """,
     fix: """
       Recreate the Secret with this certificate's key. In tls.crt, the server certificate must \

@@ -8,8 +8,8 @@ extension TLS {
     problem: "TLS versions below 1.2 are accepted",
     severity: .medium,
     why: """
-      TLS 1.0 and 1.1 have known vulnerabilities and are deprecated (RFC 8996). The default \
-      minimum of all components has been TLS 1.2 for years.
+      TLS 1.0 and 1.1 have known vulnerabilities and are deprecated (RFC 8996). All components \
+      have defaulted to a minimum of TLS 1.2 for years.
       """,
     fix: Fix(
       "Remove --tls-min-version to use the default, or set it to VersionTLS12 (etcd: TLS1.2).",

@@ -6,17 +6,17 @@ extension TLS {
   static let noAuthorityKeys = Rule(
     "tls/no-authority-keys",
     title: "The files contain no CA private keys",
-    problem: "CA private key among the files",
+    problem: "File contains a CA private key",
     severity: .critical,
     why: """
-      Anyone with the CA key of a cluster can issue certificates for the group system:masters, and \
+      Anyone with a cluster's CA key can issue certificates for the group system:masters, and \
       these cannot be revoked. If a copy of the key was in a repository, in a dump or on a worker \
       node, treat it as stolen.
       """,
     fix: """
       Make sure that this is not the only copy: renewals need the key. Then delete it, and rotate \
-      the CA if anyone else could read it. Keep the key on control-plane hosts only, or on no host \
-      if you use an external CA.
+      the CA if anyone else could have read the key. Keep the key on control-plane hosts only, or \
+      off all hosts if you use an external CA.
       """,
     needs: [.certificates],
     traits: [.leak],

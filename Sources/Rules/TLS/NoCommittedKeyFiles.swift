@@ -9,8 +9,8 @@ extension TLS {
     problem: "Private key file in the repository",
     severity: .high,
     why: """
-      Anyone who can read the repository or its history can use the key, whether or not anything \
-      deploys the file.
+      Anyone who can read the repository or its history can use the key, even if the file is never \
+      deployed.
       """,
     fix: """
       Find out what trusts the key. Create a new one, switch to it, and then revoke the old one. \

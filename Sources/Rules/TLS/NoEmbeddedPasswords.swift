@@ -13,7 +13,7 @@ extension TLS {
       """,
     fix: """
       Let users log in through an identity provider with an exec credential plugin, and give \
-      programs a service account. Then revoke the old credentials.
+      applications a service account. Then revoke the old credentials.
       """,
     aliases: ["C-0286", "C-0287", "C-0288"],
     needs: [.kubeconfigs],

@@ -5,17 +5,17 @@ import Text
 extension TLS {
   static let noUnusedCertificates = Rule(
     "tls/no-unused-certificates",
-    title: "The repository contains no expired certificates that nothing uses",
-    problem: "Expired certificate that nothing refers to",
+    title: "The repository contains no unused expired certificates",
+    problem: "Unreferenced expired certificate",
     severity: .medium,
     why: """
-      An expired certificate that no other file names is probably left over, or is used outside the \
-      cluster. If somebody applies it, it can replace a valid one.
+      An expired certificate that no other file refers to is probably a leftover, or is used \
+      outside the cluster. If it is applied, it can replace a valid one.
       """,
     fix: """
-      If a program loads the whole directory, or something outside the repository uses the \
-      certificate, replace it with a valid one. Otherwise, delete it, and its private key if that \
-      is there too.
+      If an application loads the whole directory, or something outside the repository uses the \
+      certificate, replace it with a valid one. Otherwise, delete it along with its private key, \
+      if present.
       """,
     needs: [.certificates],
     examples: """

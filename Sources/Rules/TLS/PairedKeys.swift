@@ -6,15 +6,15 @@ import Text
 extension TLS {
   static let pairedKeys = Rule(
     "tls/paired-keys",
-    title: "Flags name a certificate together with its own key",
-    problem: "Flag names the key of another certificate",
+    title: "Certificate and key flags refer to a matching pair",
+    problem: "Flag points to another certificate's key",
     severity: .critical,
     why: """
       A component does not start if its private key does not belong to its certificate. The error \
       stays hidden until the next restart.
       """,
     fix: """
-      Set the key flag to the key of the certificate that the component uses.
+      Point the key flag at the key that matches the component's certificate.
       """,
     needs: [.certificates],
     examples: """

@@ -11,12 +11,12 @@ extension TLS {
     problem: "Invalid CA bundle",
     severity: .high,
     why: """
-      An object whose caBundle is not base64 cannot be applied. If a caBundle has no \
-      certificate, every call to the server behind it fails, and with failurePolicy: Fail so do all \
-      requests that match the webhook.
+      An object whose caBundle is not base64 cannot be applied. If a caBundle contains no \
+      certificate, every call to the server it should verify fails. With failurePolicy: Fail, all \
+      requests that match the webhook fail too.
       """,
     fix: """
-      Set caBundle to the base64-encoded PEM certificate of the CA, or let cert-manager fill it in \
+      Set caBundle to the CA's base64-encoded PEM certificate, or let cert-manager fill it in \
       (annotation cert-manager.io/inject-ca-from).
       """,
     examples: """

@@ -16,8 +16,9 @@ extension TLS {
       content of a Secret.
       """,
     fix: """
-      Set the value to the complete PEM file. For tls.crt of a TLS Secret: kubectl create secret tls \
-      NAME -n NAMESPACE --cert=tls.crt --key=tls.key --dry-run=client -o yaml | kubectl apply -f -.
+      Set the value to the complete PEM file. For tls.crt in a TLS Secret, run kubectl create \
+      secret tls NAME -n NAMESPACE --cert=tls.crt --key=tls.key --dry-run=client -o yaml | kubectl \
+      apply -f -.
       """,
     examples: """
       # passes

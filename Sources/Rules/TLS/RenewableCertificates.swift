@@ -11,8 +11,8 @@ extension TLS {
     severity: .high,
     why: """
       cert-manager cannot renew a Certificate whose issuer does not exist, or whose renewBefore \
-      is not shorter than its duration. Two Certificates with the same Secret overwrite each \
-      other repeatedly. If renewals keep failing, the certificate expires.
+      is not shorter than its duration. Two Certificates with the same Secret keep overwriting it. \
+      If renewals keep failing, the certificate expires.
       """,
     fix: """
       Point issuerRef to an issuer that exists, set renewBefore to a third of duration, and use \
@@ -62,7 +62,7 @@ extension TLS {
     judging: \.certificatesToRenew
   ) { certificate, cluster in
     let spec = certificate.spec
-    let noDate = "nothing shows that it expires soon"
+    let noDate = "there is no sign that it expires soon"
     let duration = spec["duration"]?.text.flatMap(GoDuration.seconds) ?? 2160 * 3600
     if let node = spec["renewBefore"], let before = node.text.flatMap(GoDuration.seconds),
       before >= duration
@@ -101,7 +101,7 @@ extension TLS {
   }
 
   static let lateRenewal: Fix = """
-    Run cmctl status certificate NAME -n NAMESPACE to see why the renewal fails. Remove the cause, \
+    Run cmctl status certificate NAME -n NAMESPACE to see why the renewal fails. Fix the cause, \
     and then run cmctl renew NAME -n NAMESPACE.
     """
 }

@@ -12,11 +12,11 @@ extension TLS {
     why: """
       Clients and servers reject a certificate that was not signed by a CA they trust. After an \
       incomplete CA rotation, a host can have the new CA and an old certificate, or the other way \
-      round. This often shows only when the process restarts.
+      round. The problem often appears only when the process restarts.
       """,
     fix: """
-      First check that the peer's flag names the right CA file. If it does, restore that file or \
-      issue a new certificate from this CA.
+      First check that the peer's flag points to the right CA file. If it does, restore that file \
+      or issue a new certificate from this CA.
       """,
     needs: [.certificates],
     examples: """

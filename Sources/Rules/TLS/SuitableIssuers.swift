@@ -10,11 +10,11 @@ extension TLS {
     problem: "Issuer cannot issue a usable certificate",
     severity: .high,
     why: """
-      cert-manager accepts the object and reports the failure only in events. Clients then get \
-      the ingress controller's default certificate, or one that they do not trust.
+      cert-manager accepts the object and reports the failure only in events. Clients are then \
+      served the ingress controller's default certificate or an untrusted one.
       """,
     fix: """
-      Correct the name and the kind of the issuer: a ClusterIssuer needs kind: ClusterIssuer, or \
+      Correct the issuer's name and kind: a ClusterIssuer needs kind: ClusterIssuer, or \
       the annotation cert-manager.io/cluster-issuer.
       """,
     examples: """
@@ -190,13 +190,13 @@ extension TLS {
     }) {
       return .fails(
         "requests a wildcard, but \(name) has no dns01 solver for it", at: wildcard.location,
-        fix: "Add a dns01 solver to the issuer, or list the names one by one.")
+        fix: "Add a dns01 solver to the issuer, or list the names individually.")
     }
     if let name = use.names.first(where: { name in
       !solvers.isEmpty && !solvers.contains { maySolve(name, with: $0["selector"]) }
     }) {
       return .fails(
-        "requests \(name.text ?? ""), which no solver of \(use.issuer.text ?? "") selects",
+        "requests \(name.text ?? ""), which matches no solver in \(use.issuer.text ?? "")",
         at: name.location, related: [Related("the issuer", at: issuers[0].location)],
         fix: "Add the zone to the dnsZones of a solver whose credentials can change that zone.")
     }
@@ -209,7 +209,7 @@ extension TLS {
       return .fails(
         "asks Let's Encrypt for \(own.text ?? ""), which is not a public name", at: own.location,
         fix:
-          "Remove the name, because it makes the whole order fail. For private names, use an issuer with a CA of your own."
+          "Remove the name, because it makes the whole order fail. For private names, use an issuer with your own CA."
       )
     }
     // Repositories keep a staging copy of a Certificate to try changes.

@@ -11,7 +11,7 @@ extension TLS {
     severity: .critical,
     why: """
       An API server without the right public key rejects the service account tokens of all pods. \
-      Behind a load balancer, some requests fail, or all of them after a failover.
+      Behind a load balancer, some requests fail; after a failover, all of them can.
       """,
     fix: Fix(
       """

@@ -10,14 +10,15 @@ extension TLS {
     problem: "Webhook cannot be verified",
     severity: .high,
     why: """
-      If the API server cannot verify a webhook, the call fails, and with failurePolicy: Fail \
-      every matching request fails too. An object whose webhook has an http:// URL cannot be \
-      applied at all.
+      If the API server cannot verify a webhook, the call fails. With failurePolicy: Fail, every \
+      matching request fails too. An object whose webhook has an http:// URL cannot be applied at \
+      all.
       """,
     fix: """
-      Use an https:// URL or a Service, and set caBundle to the CA of the webhook's certificate. \
-      cert-manager fills in caBundle if the object has the annotation \
-      cert-manager.io/inject-ca-from, cainjector runs, and the Certificate that it names is ready.
+      Use an https:// URL or a Service, and set caBundle to the CA that signed the webhook's \
+      certificate. cert-manager fills in caBundle if the object has the annotation \
+      cert-manager.io/inject-ca-from, cainjector is running, and the referenced Certificate is \
+      ready.
       """,
     examples: """
       # passes

@@ -14,7 +14,7 @@ extension Versions {
       """,
     fix: Fix(
       """
-      Install the cloud-controller-manager of your provider, then set --cloud-provider=external \
+      Install your provider's cloud-controller-manager, then set --cloud-provider=external \
       on the kubelets and controller managers.
       """,
       .set("cloud-provider", to: "external")),

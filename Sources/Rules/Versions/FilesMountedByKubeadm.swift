@@ -11,8 +11,8 @@ extension Versions {
     problem: "File is not mounted into the API server",
     severity: .high,
     why: """
-      kubeadm mounts only the directories with certificates into the API server pod. If a flag \
-      names a file elsewhere, the API server does not start after kubeadm init, join or upgrade.
+      kubeadm mounts only the certificate directories into the API server pod. If a flag points to \
+      a file elsewhere, the API server does not start after kubeadm init, join or upgrade.
       """,
     fix: """
       Add the file (pathType: File), or a directory with only such files, to \

@@ -13,8 +13,8 @@ extension Versions {
     severity: .high,
     why: """
       kubeadm upgrade regenerates the static pod manifests from the ClusterConfiguration, and \
-      drops what was added by hand. Without its encryption flag, the API server cannot read \
-      Secrets; without those for authentication, users cannot log in.
+      discards manual edits. Without its encryption flag, the API server cannot read Secrets; \
+      without its authentication flags, users cannot log in.
       """,
     fix: """
       Add the flags to apiServer.extraArgs and their files to apiServer.extraVolumes, in the \
@@ -118,7 +118,7 @@ extension Versions {
       ).mitigated(by: mitigation)
     }
     return .fails(
-      "lacks \(lost.map { "--" + $0 }.firstNames) as set on \(server.host), so the next kubeadm upgrade drops the setting",
+      "lacks \(lost.map { "--" + $0 }.firstNames) (set on \(server.host)), so the next kubeadm upgrade drops the setting",
       at: server[first].location,
       related: [Related("the ClusterConfiguration", at: configuration.location)],
       whateverValue: true

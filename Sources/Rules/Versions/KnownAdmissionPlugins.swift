@@ -8,15 +8,15 @@ extension Versions {
     problem: "Admission plugin does not exist",
     severity: .critical,
     why: """
-      An API server does not start with an admission plugin that its version does not have. Old \
-      benchmarks still recommend PodSecurityPolicy (removed in 1.25) and SecurityContextDeny \
+      An API server does not start with an admission plugin that does not exist in its version. \
+      Old benchmarks still recommend PodSecurityPolicy (removed in 1.25) and SecurityContextDeny \
       (removed in 1.30).
       """,
     fix: Fix(
       byMessage: """
-        Remove an unknown plugin from --enable-admission-plugins and --disable-admission-plugins. \
-        If a plugin is in both, keep it in one. If --admission-control is set, move its plugins to \
-        --enable-admission-plugins, and remove it. Pod Security levels \
+        Remove unknown plugins from --enable-admission-plugins and --disable-admission-plugins. \
+        If a plugin is in both, keep it in only one. If --admission-control is set, move its \
+        plugins to --enable-admission-plugins, and remove the old flag. Pod Security levels \
         (pod-security.kubernetes.io/enforce) replace PodSecurityPolicy and SecurityContextDeny.
         """,
       .set("enable-admission-plugins"),

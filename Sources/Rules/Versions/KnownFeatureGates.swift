@@ -8,9 +8,9 @@ extension Versions {
     problem: "Feature gate does not exist or is locked",
     severity: .critical,
     why: """
-      A component does not start with a feature gate that its version does not have, or with a \
-      locked gate set to another value. Kubernetes removes a gate two or more releases after its \
-      feature becomes stable.
+      A component does not start with a feature gate that does not exist in its version, or with a \
+      locked gate set to a different value. Kubernetes removes a gate two or more releases after \
+      its feature becomes stable.
       """,
     fix: Fix(
       byMessage:

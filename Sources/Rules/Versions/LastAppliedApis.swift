@@ -11,7 +11,8 @@ extension Versions {
     severity: .low,
     why: """
       The last applied manifest uses a removed API version, so its next kubectl apply fails. The \
-      API server converts the stored object, but the file in the repository is still old.
+      API server converts the stored object, but the file in the repository still uses the old \
+      version.
       """,
     fix: "Find the manifest and change it to the new API version.",
     aliases: ["kubent", "pluto"],

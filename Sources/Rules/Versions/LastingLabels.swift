@@ -11,9 +11,9 @@ extension Versions {
     problem: "Selects nodes by a removed label",
     severity: .high,
     why: """
-      Kubernetes 1.24 removes the label node-role.kubernetes.io/master from nodes, and 1.25 the \
-      taint of the same name. A selector that names it then matches no node: network plugins lose \
-      their routes, and pods stay Pending.
+      Kubernetes 1.24 removes the label node-role.kubernetes.io/master from nodes, and 1.25 \
+      removes the taint of the same name. A selector that uses the label then matches no node: \
+      network plugins lose their routes, and pods stay Pending.
       """,
     fix: """
       Use node-role.kubernetes.io/control-plane instead. Nodes on Kubernetes 1.20 and later \
@@ -138,7 +138,7 @@ extension Versions {
     {
       return .fails(
         "\(words) \(OldNames.master), which kubeadm no longer sets", at: found.location
-      ).mitigated(by: "somebody may have added the label to nodes that are not in the input")
+      ).mitigated(by: "the label may have been added to nodes that are not in the input")
     }
     if masters.isEmpty { return .notAssessed(missing: .nodes) }
     // workloads/matching-nodes tells of pods that fit no node.

@@ -79,13 +79,13 @@ extension Versions {
     }
     // Kustomize finds the object of a patch by its API group, version and kind.
     if object.file.origins != nil {
-      text += " Change the base, its patches and the target.version of patches together."
+      text += " Change the base, its patches and each patch's target.version together."
     }
     // Without a cluster, `.Capabilities.APIVersions` has groups and versions, but no kinds.
     if object.location.template != nil {
       text =
         "First render the chart with helm template --api-versions \(version)/\(object.kind), "
-        + "because charts fall back to old versions without a cluster. If that changes nothing, "
+        + "because charts fall back to old versions without a cluster. If the output is the same, "
         + "upgrade the chart or change its template. " + text
     }
     return Fix(text + caution, .write("apiVersion", as: version))

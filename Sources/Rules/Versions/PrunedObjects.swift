@@ -10,11 +10,11 @@ extension Versions {
     severity: .low,
     why: """
       With preserveUnknownFields, the API server stores misspelled fields and does not set default \
-      values. It also rejects new definitions in apiextensions.k8s.io/v1 that enable it.
+      values. It also rejects new definitions in apiextensions.k8s.io/v1 that enable this setting.
       """,
     fix: """
       Give every version a structural schema, then set preserveUnknownFields to false. Check first \
-      that the schema has all fields that are in use, because the API server drops the others.
+      that the schema covers every field in use, because the API server drops the others.
       """,
     examples: """
       # passes
@@ -50,6 +50,6 @@ extension Versions {
     guard let preserve = object.spec["preserveUnknownFields"], preserve.bool == true else {
       return .passes
     }
-    return .fails("stores unknown fields of its objects", at: preserve.location)
+    return .fails("preserves unknown fields in its objects", at: preserve.location)
   }
 }

@@ -14,7 +14,7 @@ extension Versions {
       unexpectedly.
       """,
     fix: """
-      Restart the component, or change its file back. For a static pod, move the manifest out of \
+      Restart the component, or revert its file. For a static pod, move the manifest out of \
       its directory, wait until the pod has stopped, and move it back. Restart one host at a time.
       """,
     examples: """

@@ -11,13 +11,13 @@ extension Versions {
     problem: "Scheduler configuration version was removed",
     severity: .critical,
     why: """
-      The scheduler does not start with a removed version of its configuration, and new pods stay \
-      Pending. Kubernetes 1.28 and 1.29 removed the beta versions.
+      The scheduler does not start if its configuration uses a removed API version, so new pods \
+      stay Pending. Kubernetes 1.28 and 1.29 removed the beta versions.
       """,
     fix: """
       Change the configuration to kubescheduler.config.k8s.io/v1, and remove the SelectorSpread \
-      plugin, which PodTopologySpread replaces. On Kubernetes 1.23 and 1.24, use v1beta3 instead, \
-      and on 1.19 to 1.22, v1beta1.
+      plugin, which PodTopologySpread replaces. On Kubernetes 1.23 and 1.24, use v1beta3 instead; \
+      on 1.19 to 1.22, use v1beta1.
       """,
     examples: """
       # passes

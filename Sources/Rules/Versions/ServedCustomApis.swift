@@ -15,8 +15,8 @@ extension Versions {
       not serve. This often happens when manifests and an add-on are upgraded separately.
       """,
     fix: """
-      Use a version that the definition serves, and check the fields against it. Or upgrade the \
-      add-on and its definitions first.
+      Use a version that the definition serves, and check the fields against its schema. \
+      Alternatively, upgrade the add-on and its definitions first.
       """,
     examples: """
       -- CustomResourceDefinition --

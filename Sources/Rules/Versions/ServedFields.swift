@@ -5,12 +5,12 @@ import Kubernetes
 extension Versions {
   static let servedFields = Rule(
     "versions/served-fields",
-    title: "Objects use fields that the cluster's version has",
+    title: "Objects use fields that exist in the cluster's version",
     problem: "Field does not exist in this version",
     severity: .medium,
     why: """
-      kubectl apply rejects a field that the API server does not have. With other clients, the \
-      field is dropped and has no effect.
+      kubectl apply rejects a field that the API server does not recognize. With other clients, \
+      the field is dropped and has no effect.
       """,
     fix: """
       If the field is new, upgrade the cluster first. If it was removed, delete it from the \

@@ -9,7 +9,7 @@ extension Versions {
     problem: "Component will not start after the upgrade",
     severity: .medium,
     why: """
-      The next minor version does not have this flag, feature gate or admission plugin, so the \
+      This flag, feature gate or admission plugin does not exist in the next minor version, so the \
       upgraded component will not start. The upgrade then fails on the first control-plane host.
       """,
     fix: "Before the upgrade, remove the option or replace it with its successor.",

@@ -9,12 +9,12 @@ extension Versions {
     problem: "Stored version is missing",
     severity: .high,
     why: """
-      The API server cannot read objects that etcd stores in a version that the definition no \
-      longer has. It also rejects a change to the definition that drops a stored version.
+      The API server cannot read objects stored in etcd in a version that the definition no longer \
+      lists. It also rejects a change to the definition that drops a stored version.
       """,
     fix: """
-      Add the missing version to spec.versions again, with served: false. Rewrite all objects in \
-      the storage version, and only then remove the old one from status.storedVersions and \
+      Add the missing version back to spec.versions, with served: false. Rewrite all objects in \
+      the storage version, and only then remove the old version from status.storedVersions and \
       spec.versions.
       """,
     aliases: ["observability-crd-status", "operator-crd-versioning", "operator-crd-*"],

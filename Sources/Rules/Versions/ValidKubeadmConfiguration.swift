@@ -8,8 +8,8 @@ extension Versions {
     problem: "kubeadm rejects its configuration",
     severity: .high,
     why: """
-      kubeadm stops with an error when it creates the cluster, joins a node or upgrades with this \
-      configuration. A failed node cannot be replaced until the file is corrected.
+      kubeadm fails when you use this configuration to create the cluster, join a node or upgrade. \
+      A failed node cannot be replaced until the file is corrected.
       """,
     fix: Fix(byMessage: "Correct the field as the message says."),
     examples: """

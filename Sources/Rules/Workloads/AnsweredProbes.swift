@@ -10,8 +10,8 @@ extension Workloads {
     problem: "Probe cannot succeed",
     severity: .high,
     why: """
-      A container that fails its readiness probe gets no requests, and one that fails its liveness \
-      probe is restarted repeatedly.
+      A container that fails its readiness probe receives no traffic, and one that fails its \
+      liveness probe is restarted repeatedly.
       """,
     fix: """
       Check whether the port serves HTTP or HTTPS, and use that scheme in all its probes. The \
@@ -48,7 +48,7 @@ extension Workloads {
       !subject.workload.template.hostNetwork, container.node["lifecycle"]["postStart"].given == nil
     {
       return .fails(
-        "only sleeps, so nothing answers its probes", at: command.location,
+        "only sleeps, so it cannot answer its probes", at: command.location,
         fix: """
           Remove the command and any args that belong to it, so that the image's own command runs. \
           To debug a pod, use kubectl debug.

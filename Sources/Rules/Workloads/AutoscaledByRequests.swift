@@ -10,8 +10,8 @@ extension Workloads {
     problem: "No request for the scaled resource",
     severity: .high,
     why: """
-      The autoscaler cannot compute utilization when a container in the pods has no request, so it \
-      does not scale on that metric. It reports FailedGetResourceMetric.
+      The autoscaler cannot compute utilization if any container in the pods lacks a resource \
+      request, so it does not scale on that metric. It reports FailedGetResourceMetric.
       """,
     fix: "Set resources.requests for each scaled resource in every container in the pods.",
     aliases: ["WRK010"],

@@ -6,15 +6,15 @@ import YAML
 extension Workloads {
   static let cronMinutes = Rule(
     "workloads/cron-minutes",
-    title: "Schedules for certain hours or days name a minute",
+    title: "Schedules for specific hours or days also set a minute",
     problem: "Schedule runs every minute of its hour or day",
     severity: .medium,
     why: """
-      A schedule such as * 3 * * * does not run once at 3:00, but 60 times, and * * 1 * * runs \
-      1,440 times on the first day of the month. So many pods can fill the cluster, and the job \
+      A schedule such as * 3 * * * runs 60 times rather than once at 3:00, and * * 1 * * runs \
+      1,440 times on the first day of the month. That many pods can fill the cluster, and the job \
       repeats work that was meant to be done once.
       """,
-    fix: "Replace the * for the minute, and any * for the hour, with 0: 0 3 * * *, 0 0 * * SUN.",
+    fix: "Replace * with 0 in the minute and hour fields, as in 0 3 * * * or 0 0 * * SUN.",
     examples: """
       # passes
       -- CronJob --
@@ -87,7 +87,7 @@ extension Workloads {
       guard isPoint(fields[1]) else { return .passes }
       fields[0] = "0"
       return .fails(
-        "runs 60 times an hour, every minute, in the hours that match \(fields[1])",
+        "runs every minute, 60 times an hour, in the hours that match \(fields[1])",
         at: written.location, fix: once(fields, isElsewhere))
     }
     guard [fields[2], fields[4]].contains(where: isPoint) else { return .passes }
@@ -105,9 +105,9 @@ extension Workloads {
 
   private static func once(_ fields: [Substring], _ isElsewhere: Bool) -> Fix {
     let schedule = fields.joined(separator: " ")
-    if isElsewhere { return Fix("Replace it with \"\(schedule)\" if one run is meant.") }
+    if isElsewhere { return Fix("Replace it with \"\(schedule)\" if it should run once.") }
     return Fix(
-      "Set schedule: \"\(schedule)\" if one run is meant.",
+      "Set schedule: \"\(schedule)\" if it should run once.",
       .write("spec.schedule", as: "\"\(schedule)\""))
   }
 }

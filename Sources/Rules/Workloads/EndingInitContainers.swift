@@ -9,12 +9,11 @@ extension Workloads {
     problem: "Init container never exits",
     severity: .high,
     why: """
-      The other containers start only after every init container has exited, unless it is a \
-      sidecar.
+      The other containers start only after all init containers, except sidecars, have exited.
       """,
     fix: """
       Set restartPolicy: Always on this container to make it a sidecar (Kubernetes 1.29 and \
-      later), or move it to containers.
+      later), or move it to the containers list.
       """,
     needs: [.manifests],
     examples: """

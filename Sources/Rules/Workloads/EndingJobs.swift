@@ -10,13 +10,13 @@ extension Workloads {
     problem: "Job never completes",
     severity: .high,
     why: """
-      A Job is complete only when all of its containers have exited. With a proxy alongside, the \
-      pod keeps running, and later runs of a CronJob pile up or are skipped.
+      A Job is complete only when all of its containers have exited. A proxy container keeps the \
+      pod running, so later runs of a CronJob pile up or are skipped.
       """,
     fix: """
       Move the container to initContainers with restartPolicy: Always (Kubernetes 1.29 and later). \
-      The containers of an existing Job cannot change, so delete the Jobs that hang. A Job that is \
-      recreated repeats its work.
+      An existing Job's containers cannot be changed, so delete the stuck Jobs. A recreated Job \
+      repeats its work.
       """,
     needs: [.manifests],
     examples: """

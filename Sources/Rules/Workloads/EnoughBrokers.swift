@@ -6,16 +6,16 @@ import YAML
 extension Workloads {
   static let enoughBrokers = Rule(
     "workloads/enough-brokers",
-    title: "Kafka has as many brokers as its replication needs",
+    title: "Kafka has enough brokers for its replication factor",
     problem: "Replication factor exceeds the number of brokers",
     severity: .high,
     why: """
-      Each replica of a partition needs its own broker. Strimzi rejects a Kafka with a higher \
-      replication factor, and cannot create such a topic.
+      Each replica of a partition needs its own broker. If the replication factor exceeds the \
+      broker count, Strimzi rejects the Kafka resource or cannot create the topic.
       """,
     fix: """
       Add brokers until there are as many as the replication factor. If you use node pools, add \
-      them to a broker-only pool. A lower factor works too, but survives fewer failures.
+      the brokers to a broker-only pool. A lower factor works too, but tolerates fewer failures.
       """,
     examples: """
       -- brokers.yaml --

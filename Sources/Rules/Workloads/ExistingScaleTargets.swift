@@ -10,13 +10,13 @@ extension Workloads {
     problem: "Autoscaler without a valid target",
     severity: .high,
     why: """
-      An autoscaler whose target does not exist scales nothing. The workload that it was meant for \
-      keeps its size under any load.
+      An autoscaler whose target does not exist has no effect. The intended workload stays the \
+      same size regardless of load.
       """,
     fix: """
-      First check minReplicas and maxReplicas, because they apply at once. Then correct \
+      First check minReplicas and maxReplicas, because they take effect immediately. Then correct \
       apiVersion, kind and name in scaleTargetRef. The target must be in the autoscaler's \
-      namespace. If it cannot be scaled, delete the autoscaler.
+      namespace. If the target cannot be scaled, delete the autoscaler.
       """,
     aliases: [
       "horizontalpodautoscaler-has-target", "dangling-horizontalpodautoscaler", "POP-600",

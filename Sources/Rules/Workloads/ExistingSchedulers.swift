@@ -7,16 +7,16 @@ import YAML
 extension Workloads {
   static let existingSchedulers = Rule(
     "workloads/existing-schedulers",
-    title: "Pods name a running scheduler",
+    title: "Pods use a running scheduler",
     problem: "Scheduler does not exist",
     severity: .high,
     why: """
-      Only the scheduler that schedulerName names assigns a pod to a node. Without that scheduler, \
-      new pods stay Pending, and no event says why.
+      Only the scheduler specified in schedulerName can assign a pod to a node. Without that \
+      scheduler, new pods stay Pending, and no event says why.
       """,
     fix: """
-      Remove schedulerName to use the default scheduler, or install the scheduler. Its profile \
-      needs the same schedulerName.
+      Remove schedulerName to use the default scheduler, or install the missing one. Its profile \
+      must have the same schedulerName.
       """,
     needs: [.manifests],
     examples: """
@@ -49,7 +49,7 @@ extension Workloads {
     guard cluster.isWhole, !cluster.schedulers.isEmpty,
       !cluster.schedulers.contains(where: { $0.lacksConfigFile || $0.has("scheduler-name") })
     else { return .notAssessed(missing: .wholeCluster) }
-    return .fails("names the scheduler \(name), which is not running", at: node?.location)
+    return .fails("uses the scheduler \(name), which is not running", at: node?.location)
   }
 
   private static func namesScheduler(_ workload: Workload, in _: Cluster) -> Bool {

@@ -10,12 +10,12 @@ extension Workloads {
     problem: "Required pod affinity matches no pods",
     severity: .high,
     why: """
-      A pod that must run alongside others stays Pending while no pod has their labels. Running \
-      pods are not affected, so this shows at the next rollout or drain.
+      A pod that must run alongside others stays Pending until a pod with matching labels exists. \
+      Running pods are not affected, so the problem appears at the next rollout or drain.
       """,
     fix: """
-      Copy the labels of the other pods into labelSelector. If they run in another namespace, list \
-      it in namespaces. Or make the affinity a preference.
+      Copy the labels of the other pods into labelSelector. If they run in another namespace, add \
+      it to the namespaces field. Alternatively, use preferred affinity.
       """,
     needs: [.manifests],
     examples: """

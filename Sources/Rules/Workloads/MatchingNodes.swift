@@ -13,7 +13,7 @@ extension Workloads {
       A pod stays Pending if no node matches its nodeSelector, required node affinity and \
       tolerations.
       """,
-    fix: "Correct the selector, label or add matching nodes, or tolerate their taint.",
+    fix: "Correct the selector, add or label nodes to match it, or tolerate their taint.",
     needs: [.manifests, .nodes],
     examples: """
       -- Node --

@@ -13,8 +13,8 @@ extension Workloads {
       template, so the workload is not created or updated.
       """,
     fix: """
-      Add all labels of spec.selector to the pod template. If the selector is empty, copy labels \
-      of the template into matchLabels. The selector cannot be changed after the workload is \
+      Add all labels from spec.selector to the pod template. If the selector is empty, copy labels \
+      from the template into matchLabels. The selector cannot be changed after the workload is \
       created.
       """,
     aliases: [

@@ -10,8 +10,9 @@ extension Workloads {
     problem: "Autoscaler measures a container that does not exist",
     severity: .high,
     why: """
-      If no pod has the container of a ContainerResource metric, the autoscaler gets no value and \
-      does not scale on it. Often the container was renamed, but the metric was not.
+      If a ContainerResource metric refers to a container that is in no pod, the autoscaler has no \
+      value and cannot scale on that metric. Often the container was renamed, but the metric was \
+      not.
       """,
     fix: """
       Set container to the name of a container in the pods. To rename a container, list a metric \

@@ -13,9 +13,10 @@ extension Workloads {
       zone.
       """,
     fix: """
-      First check that other zones have nodes, and that they can reach what the pods need. Then \
-      remove the zone from nodeSelector, or list more zones in nodeAffinity. If the pods have to \
-      stay in this zone, waive the finding (see kready explain workloads/no-fixed-zone).
+      First check that other zones have nodes, and that those nodes can reach the pods' \
+      dependencies. Then remove the zone from nodeSelector, or list more zones in nodeAffinity. If \
+      the pods have to stay in this zone, waive the finding (see kready explain \
+      workloads/no-fixed-zone).
       """,
     needs: [.manifests],
     traits: [.availability],

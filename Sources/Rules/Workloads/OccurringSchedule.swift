@@ -13,7 +13,7 @@ extension Workloads {
       A date such as February 31 never triggers a run. It is often used for a job that is started \
       by hand, but a reader cannot tell it from a mistake.
       """,
-    fix: "Set suspend: true if people start the job by hand. Otherwise, correct the date.",
+    fix: "Set suspend: true if the job is started by hand. Otherwise, correct the date.",
     examples: """
       # passes
       -- CronJob --

@@ -10,8 +10,8 @@ extension Workloads {
     problem: "Liveness probe checks a dependency",
     severity: .medium,
     why: """
-      When a dependency is down, a liveness probe that checks it restarts every pod that uses it. \
-      The restarts do not help, and their load slows the recovery.
+      If a liveness probe checks a dependency, an outage of that dependency restarts every pod \
+      that uses it. The restarts do not help, and their load slows the recovery.
       """,
     fix: """
       Make the liveness probe check only the process itself on localhost. If a pod cannot serve \

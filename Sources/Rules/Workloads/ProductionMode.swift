@@ -80,7 +80,8 @@ extension Workloads {
       "runs in development mode (server.dev.enabled)", at: flag.location,
       fix: """
         Copy the data out first, because the restart deletes it. Then set server.dev.enabled to false, \
-        delete the StatefulSet so that it gets a volume, initialize and unseal Vault, and write the data back.
+        delete the StatefulSet so that it can be recreated with a volume, initialize and unseal \
+        Vault, and write the data back.
         """)
   }
 
@@ -96,7 +97,7 @@ extension Workloads {
         return .notAssessed(missing: .other("the image's command"))
       }
       return .fails(
-        "has no args, so its image starts with -dev", at: subject.container.imageLocation,
+        "has no args, so its image defaults to -dev", at: subject.container.imageLocation,
         leading: ["workloads/replicas", "workloads/standby-replicas"])
     }
     guard
@@ -118,15 +119,15 @@ extension Workloads {
   ]
 
   private static let fixForTemporal: Fix = """
-    Deploy the Temporal server with a database, and start new workflows there. Keep this one until its \
-    workflows have ended: without --db-filename, a restart deletes them.
+    Deploy the Temporal server with a database, and start new workflows there. Keep the old server \
+    until its workflows have finished: without --db-filename, a restart deletes them.
     """
 
   private static let fixForKeycloak: Fix = """
     If Keycloak has no external database, copy /opt/keycloak/data/h2 out of the pod before any restart, \
-    run kc.sh export on the copy, and import the result into one. Set KC_HOSTNAME, and either a \
-    certificate or, behind a proxy, KC_HTTP_ENABLED=true and KC_PROXY_HEADERS=xforwarded. Then replace \
-    start-dev with start.
+    run kc.sh export on the copy, and import the result into an external database. Set \
+    KC_HOSTNAME, and either a certificate or, behind a proxy, KC_HTTP_ENABLED=true and \
+    KC_PROXY_HEADERS=xforwarded. Then replace start-dev with start.
     """
 }
 

@@ -10,7 +10,7 @@ extension Workloads {
     severity: .medium,
     why: """
       Four members tolerate one failure, just as three do, because a majority must be up. The \
-      additional member is only one more that can fail.
+      extra member only adds another point of failure.
       """,
     fix: """
       Run 3 or 5 members. A new member has to join the application's cluster. Before you scale \

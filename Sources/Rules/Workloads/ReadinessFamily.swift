@@ -32,7 +32,7 @@ extension Workloads {
     else { return nil }
     return Fix(
       "If the pods find each other through the Service \(service.name), first set "
-        + "publishNotReadyAddresses: true in it. Then add a readinessProbe that fails while the container cannot "
+        + "publishNotReadyAddresses: true on it. Then add a readinessProbe that fails while the container cannot "
         + "serve requests. If the probe needs a quorum to pass, podManagementPolicy must be "
         + "Parallel. To change that, delete the StatefulSet with --cascade=orphan, and create it "
         + "again."

@@ -12,7 +12,7 @@ extension Workloads {
       }
       if least != 1 { return least == 0 ? .notApplicable : .passes }
       return .fails(
-        "has only one replica, which Rollout/\(rollout.name) runs",
+        "has only one replica, managed by Rollout/\(rollout.name)",
         at: rollout.spec["replicas"]?.location ?? rollout.location,
         fix: fixForOneReplica(of: workload, in: cluster))
     }

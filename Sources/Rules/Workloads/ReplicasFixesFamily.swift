@@ -11,7 +11,7 @@ extension Workloads {
       let text = (fix ?? fixForStateless(hasBudget: false)).text
       if text.holds("maxUnavailable: 1") {
         fix = Fix(
-          "First add a second node; with only one, a PodDisruptionBudget blocks each drain."
+          "First add a second node; with only one, a PodDisruptionBudget blocks every drain."
         )
         .adding(text)
       }
@@ -19,7 +19,7 @@ extension Workloads {
     guard sharesReplicas(workload, in: cluster), fix != nil || mustBeReplicated(workload, cluster)
     else { return fix }
     return (fix ?? fixForStateless(hasBudget: false)).adding(
-      "This patch sets the replicas of other workloads too, so add one for this workload after it.")
+      "This patch also scales other workloads, so add a separate patch for this workload after it.")
   }
 
   /// Whether a patch with a wide target gives the number to other workloads too.
@@ -77,7 +77,7 @@ extension Workloads {
     }
     if workload.template.running.contains(where: runsCeleryBeat) {
       return """
-        Each pod would run Celery beat, which then schedules every task twice. Move it, and any \
+        Each pod would run Celery beat, which then schedules every task twice. Move beat, and any \
         database or cache in the pod, to separate workloads. Then set replicas: 2 for the rest.
         """
     }
@@ -85,7 +85,7 @@ extension Workloads {
       !cluster.usesSQLite(workload),
       !workload.template.volumes.contains(where: { isBound($0, of: workload) })
     {
-      return "Each Varnish fills its own cache, so send purges to every pod. Set replicas: 2."
+      return "Each Varnish pod has its own cache, so send purges to every pod. Set replicas: 2."
     }
     if workload.program?.isCache == true, evictsAnyKey(workload, cluster) || keepsNothing(workload)
     {
@@ -100,7 +100,8 @@ extension Workloads {
       return """
         Do not just raise replicas: clients of different pods would not see each other's messages. \
         First configure the routes of a NATS cluster, as the official chart does. Back up any \
-        JetStream streams beforehand, because a server that joins a cluster can delete its own.
+        JetStream streams beforehand, because a server can delete its streams when it joins a \
+        cluster.
         """
     }
     if let fix = fixForData(of: workload) { return fix }
@@ -108,7 +109,7 @@ extension Workloads {
       $0.holds("k8s_cluster:") || $0.holds("k8sobjects:")
     }) {
       return
-        "Two collectors would each report the whole cluster. First move the k8s_cluster and k8sobjects receivers to a collector of their own, or waive the finding."
+        "Two collectors would each report the whole cluster. First move the k8s_cluster and k8sobjects receivers to a separate collector, or waive the finding."
     }
     if workload.runs(["eclipse-mosquitto", "emqx"]) { return fixForDatabases }
     if cluster.usesSQLite(workload) {
@@ -118,7 +119,7 @@ extension Workloads {
       !cluster.mountedTexts(of: workload).contains(where: { $0.holds("type: kubernetes") })
     {
       return Fix(
-        "If \(name) keeps its state in memory, first configure a store that all pods share, or logins fail. Then set replicas: 2."
+        "If \(name) keeps its state in memory, first configure a store that all pods share, or logins will fail. Then set replicas: 2."
       )
     }
     if let name = fixedAddress(of: workload) {
@@ -132,13 +133,13 @@ extension Workloads {
       $0.node["resources"]["limits"].entries.contains { $0.key.hasSuffix("/gpu") }
     }) {
       return
-        "Each pod needs a GPU of its own. Set replicas: 2 if another node has one free. Otherwise, waive the finding."
+        "Each pod needs its own GPU. Set replicas: 2 if another node has one free. Otherwise, waive the finding."
     }
     if workload.neverOverlaps {
       return """
-        With the Recreate strategy, every update is an outage too. If the application must run \
-        alone, waive the finding. Otherwise, change the strategy to RollingUpdate, and set \
-        replicas: 2.
+        With the Recreate strategy, every update also causes an outage. If the application must \
+        run as a single instance, waive the finding. Otherwise, change the strategy to \
+        RollingUpdate, and set replicas: 2.
         """
     }
     if workload.leaderElectionFlag == true { return fixForLeaders }
@@ -175,7 +176,7 @@ extension Workloads {
 
   private static let fixForKeycloakCaches: Fix = """
     First check that Keycloak uses an external database, and that its pods can find each other \
-    (keycloak.org/server/caching), or logins fail. Then set replicas: 2.
+    (keycloak.org/server/caching), or logins will fail. Then set replicas: 2.
     """
 
   private static let fixForOneNode: Fix = """
@@ -200,13 +201,13 @@ extension Workloads {
   }
 
   private static let fixForMembers: Fix = """
-    If the numbered workloads can replace each other, keep one replica each. If each serves \
+    If the numbered workloads are interchangeable, keep one replica each. If each serves \
     different users, give each two replicas.
     """
 
   private static let fixForLeaders: Fix = """
-    The application uses leader election, so only one of its pods works at a time, and the other \
-    takes over. Set replicas: 2.
+    The application uses leader election, so only one pod is active at a time, and the other can \
+    take over. Set replicas: 2.
     """
 
   /// What to do if a second pod would have other data than the first; nil if it would not.
@@ -220,7 +221,8 @@ extension Workloads {
     return """
       Do not just raise replicas, unless the volume is a cache or read-only: each pod would have \
       its own data. Back up the data, then set up the application's own replication, which may \
-      start empty. If it has none, keep one replica, and waive the finding.
+      start with no data. If it does not support replication, keep one replica, and waive the \
+      finding.
       """
   }
 

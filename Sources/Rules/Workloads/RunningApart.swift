@@ -10,14 +10,14 @@ extension Workloads {
     severity: .high,
     why: """
       If this node fails, all replicas stop at once, and the Service has no endpoints until new \
-      pods are ready. The scheduler does not move running pods, even if the workload prefers to be \
-      spread.
+      pods are ready. The scheduler does not move running pods, even if the workload has a spread \
+      preference.
       """,
     fix: """
       Add a topologySpreadConstraint for kubernetes.io/hostname if the workload has none; in a \
-      Deployment, with matchLabelKeys: [pod-template-hash]. Then run kubectl rollout restart, so \
-      that the scheduler places the pods again. Pods that share a ReadWriteOnce volume first need \
-      storage that several nodes can mount.
+      Deployment, include matchLabelKeys: [pod-template-hash]. Then run kubectl rollout restart, \
+      so that the scheduler places the pods again. Pods that share a ReadWriteOnce volume first \
+      need storage that several nodes can mount.
       """,
     needs: [.manifests],
     traits: [.availability],
@@ -122,9 +122,9 @@ extension Workloads {
       return nil
     }
     return """
-      Check that the pods' volumes can be attached to other nodes and zones; a pod cannot leave \
-      its volume. Then add an anti-affinity or a spread constraint to the operator's custom \
-      resource, which restarts the pods one at a time.
+      Check that the pods' volumes can be attached to other nodes and zones; a pod can run only \
+      where its volume is available. Then add an anti-affinity or a spread constraint to the \
+      operator's custom resource. This restarts the pods one at a time.
       """
   }
 
@@ -152,7 +152,7 @@ extension Workloads {
         Add a topologySpreadConstraint for topology.kubernetes.io/zone with ScheduleAnyway, and run \
         kubectl rollout restart. A pod whose volume is in this zone stays there.
         """
-    ).mitigated(by: "they are on different nodes")
+    ).mitigated(by: "the replicas are on different nodes")
   }
 
   @Sendable

@@ -141,7 +141,7 @@ extension Workloads {
         return .fails(
           """
           cannot roll out: its \(least) replicas fill \(limit.domains) (\(limit.demand)), and none \
-          may stop before a new one is ready
+          is allowed to stop before a new one is ready
           """, at: limit.location)
       }
       if let peak = group.most, peak > most {

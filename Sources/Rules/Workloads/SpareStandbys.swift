@@ -11,12 +11,13 @@ extension Workloads {
     severity: .medium,
     why: """
       With synchronous replication, CloudNativePG by default makes every commit wait for its \
-      standbys. If it needs all of them, writes stop during each drain, update or failure of one \
-      instance.
+      standbys. If all of them are required, writes stop whenever one instance is drained, is \
+      updated or fails.
       """,
     fix: """
-      Add an instance on another node. If writes matter more than the last transactions before a \
-      failover, set dataDurability: preferred instead (CloudNativePG 1.25 or later).
+      Add an instance on another node. If write availability matters more than keeping the last \
+      transactions before a failover, set dataDurability: preferred instead (CloudNativePG 1.25 or \
+      later).
       """,
     traits: [.availability],
     examples: """
@@ -43,7 +44,7 @@ extension Workloads {
       return .passes
     }
     return Verdict.fails(
-      "waits for \(counted(number, "standby")) on each commit, and has only \(instances) instances",
+      "waits for \(counted(number, "standby")) on each commit, but has only \(instances) instances",
       at: written.location
     ).relying(on: [synchronous["dataDurability"]])
   }

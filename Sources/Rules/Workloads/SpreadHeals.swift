@@ -11,8 +11,8 @@ extension Workloads {
     severity: .low,
     why: """
       As long as its Node objects exist, a failed zone counts as a zone with 0 pods. With \
-      DoNotSchedule, the other zones may then have only maxSkew pods each, so the replacements for \
-      the lost pods stay Pending. New replicas from an autoscaler or a rollout stay Pending too.
+      DoNotSchedule, the other zones are then limited to maxSkew pods each, so the replacements \
+      for the lost pods stay Pending. New replicas from an autoscaler or a rollout stay Pending too.
       """,
     fix: "Add nodeTaintsPolicy: Honor to the constraint.",
     needs: [.manifests, .nodes],

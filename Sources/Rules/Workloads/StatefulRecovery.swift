@@ -11,14 +11,15 @@ extension Workloads {
     severity: .low,
     why: """
       Kubernetes does not replace a StatefulSet pod while its node is unreachable, because the pod \
-      may still run there. For the same reason, a ReadWriteOnce volume stays attached to the \
-      failed node. Both wait until the node returns, or until somebody confirms that it is off.
+      may still be running there. For the same reason, a ReadWriteOnce volume stays attached to \
+      the failed node. Both stay stuck until the node returns or someone confirms that it is shut \
+      down.
       """,
     fix: """
       Document the steps for on-call staff: if the machine is definitely off, run kubectl taint \
       node NAME node.kubernetes.io/out-of-service=nodeshutdown:NoExecute. Remove the taint when \
-      the node has recovered. Or let an operator handle failed nodes, with a NodeHealthCheck or a \
-      MachineHealthCheck.
+      the node has recovered. Alternatively, let an operator handle failed nodes, with a \
+      NodeHealthCheck or a MachineHealthCheck.
       """,
     needs: [.manifests, .nodes, .wholeCluster],
     examples: """
@@ -93,7 +94,7 @@ extension Workloads {
       waiting.count == 1
       ? "\(first.title) stays" : "\(first.title) and \(waiting.count - 1) more workloads stay"
     return .fails(
-      "have no automatic recovery: after a node failure, \(names) down until somebody acts",
+      "have no automatic recovery: after a node failure, \(names) down until someone intervenes",
       at: first.location,
       related: waiting.dropFirst().prefix(9).map { Related("\($0.title) also", at: $0.location) })
   }

@@ -6,7 +6,7 @@ import YAML
 extension Workloads {
   static let writableDirectories = Rule(
     "workloads/writable-directories",
-    title: "Containers with a read-only root have the directories that they write to",
+    title: "Containers with a read-only root filesystem have the writable directories they need",
     problem: "Application cannot start with a read-only root",
     severity: .high,
     why: """
