@@ -52,6 +52,21 @@ import Text
       states(audit(["blue", "green"], waivedIn: "base")) == ["blue/Pod/web (and 1 copy) waived"])
   }
 
+  @Test func onlyCopiesAtOtherPlacesAreRelated() {
+    #expect(audit(["blue", "green"]).findings.map(\.related.count) == [0])
+    let files = ["blue", "green"].map { name in
+      let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: web, labels: {a: \(name)}}\n"
+      return SourceFile(
+        path: "\(name).yaml",
+        text: pod
+          + "spec: {containers: [{name: a, image: 'web:1', securityContext: {privileged: true}}]}")
+    }
+    var options = AuditOptions()
+    options.selection = Selection(included: ["pods/no-privileged"])
+    let findings = Auditor.audit(Made.cluster(files), in: Catalog.areas, options).findings
+    #expect(findings.map { $0.related.map(\.location.path) } == [["green.yaml"]])
+  }
+
   @Test func aWaivedCopyIsNewWhenItsWaiverExpires() {
     let waived = audit(["blue", "green"], waivedIn: "blue")
     let baseline = Baseline(of: [waived])

@@ -160,7 +160,8 @@ public enum Auditor {
         state: waiver == nil ? .open : .waived, waiver: waiver,
         subject: judgement.subject + more, object: judgement.object.map(ObjectReference.init),
         host: judgement.host, owner: owners.owner(of: judgement), location: judgement.location,
-        related: failure.related + ChangePlaces.of(judgement, rule, in: cluster),
+        related: failure.related + ChangePlaces.of(judgement, rule, in: cluster)
+          + ChangePlaces.ofCopies(same.prefix(10).map { failed[$0] }, of: judgement),
         message: failure.message + note,
         advice: Advice(
           (failure.fix ?? rule.fix).adding(

@@ -24,6 +24,14 @@ enum ChangePlaces {
     }
     return cluster.inputs.copies.others(of: place).map { Related("an identical file", at: $0) }
   }
+
+  /// The places of the copies that a finding stands for. Those that come from one base have the same.
+  static func ofCopies(_ copies: [Judgement], of shown: Judgement) -> [Related] {
+    if copies.count < 2 { return [] }
+    var seen: Set = [shown.location.description]
+    return copies.filter { seen.insert($0.location.description).inserted }
+      .map { Related("a copy", at: $0.location) }
+  }
 }
 
 extension SourceFile {
