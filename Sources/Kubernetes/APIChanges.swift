@@ -34,7 +34,8 @@ public enum APIChanges {
       "replace spec.version with spec.versions: [{name: …, served: true, storage: true, schema: …}]; "
       + "move spec.validation, spec.subresources and spec.additionalPrinterColumns into it, and rename "
       + "JSONPath to jsonPath; set type: object at the root of the schema, and "
-      + "x-kubernetes-preserve-unknown-fields: true in each object without properties, because the "
+      + "x-kubernetes-preserve-unknown-fields: true in each object without properties or "
+      + "additionalProperties, except the top-level metadata, because the "
       + "API server deletes fields that the schema does not have; remove preserveUnknownFields",
     "apps DaemonSet": selectors, "apps Deployment": selectors, "apps StatefulSet": selectors,
     "certificates.k8s.io CertificateSigningRequest":

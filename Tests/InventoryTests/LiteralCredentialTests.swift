@@ -32,10 +32,14 @@ import Testing
   @Test(arguments: [
     "op://shop/db/password", "vault:secret/data/shop#password", "ref+awsssm://shop/db",
     "<path:shop/db#password>", "‹password›", "postgres://${USER}@db", "{{ .Password }}",
+    #"{"bearerToken": "<token>", "tls": {"insecure": false}}"#,
   ])
   func references(_ value: String) { #expect(LiteralCredential.isReference(value)) }
 
-  @Test(arguments: ["hunter2", "a<b>", "#!/bin/sh\necho ${HOME}\n", ""])
+  @Test(arguments: [
+    "hunter2", "a<b>", "#!/bin/sh\necho ${HOME}\n", "",
+    #"{"user": "<user>", "password": "hunter"}"#, #"{"user": "<user>", "pin": 4711}"#,
+  ])
   func values(_ value: String) { #expect(!LiteralCredential.isReference(value)) }
 
   @Test func onlyReferencesWereReferences() {

@@ -25,6 +25,7 @@ extension LiteralCredential {
     if value.holds("<path:") || value.hasSuffix("@azurekeyvault") || isAddressOfDatabase(value) {
       return true
     }
+    if isFormInJSON(value) { return true }
     // A file of SOPS, age or Ansible as the whole value.
     if value.holds("ENC[AES256_GCM,") || value.hasPrefix("$ANSIBLE_VAULT")
       || value.hasPrefix("-----BEGIN AGE ENCRYPTED FILE")
@@ -37,6 +38,23 @@ extension LiteralCredential {
     // Argo CD's plugin for Vault fills in `postgres://<USER>:<PASSWORD>@db`.
     return lines.count == 1
       && (value.holds("${") || value.holds("://") && value.holds(":<") && value.holds(">@"))
+  }
+
+  /// Whether it is JSON in which every string value is a placeholder, as Argo CD's plugin for Vault fills
+  /// them in: `{"bearerToken": "<token>", "insecure": false}`.
+  private static func isFormInJSON(_ value: String) -> Bool {
+    guard value.hasPrefix("{"), value.holds("\"<"), !value.holds("\\"), !value.holds("\"\"") else {
+      return false
+    }
+    let parts = value.pieces("\"")
+    return parts.count % 2 == 1
+      && stride(from: 1, to: parts.count, by: 2).allSatisfy { index in
+        let (text, next) = (parts[index], parts[index + 1])
+        let isGap =
+          text.hasPrefix("<") && text.hasSuffix(">")
+          && text.dropFirst().dropLast().allSatisfy { $0.isLetter || "_-".contains($0) }
+        return (isGap || next.hasPrefix(":")) && !next.contains(where: \.isNumber)
+      }
   }
 
   /// Whether the value is the URL of a database without a password.

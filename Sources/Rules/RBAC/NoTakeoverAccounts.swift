@@ -192,7 +192,8 @@ extension RBAC {
     have it read them from the kubelets (port 10250) with the nodes/metrics permission \
     (nodes/stats for /stats/summary). Check that this works: by default, kubelets have self-signed \
     certificates. If the application also lists a kubelet's pods, add nodes/pods (requires \
-    Kubernetes 1.33). Then remove nodes/proxy from the role.
+    Kubernetes 1.33). Then remove nodes/proxy from the role. If the application can use only the \
+    proxy, as for node logs, that feature then stops working.
     """
 
   private static let controlPlane: Set<String> = [
