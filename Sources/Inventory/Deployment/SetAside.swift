@@ -41,7 +41,8 @@ enum SetAside {
 
   /// `demo/shop` and `sample-applications`.
   private static func isDemo(_ name: String) -> Bool {
-    name.hasPrefix("sample-") || name.hasPrefix("example-") || name == "demo" || name == "demos"
+    ["sample-", "example-", "example_"].contains(where: name.hasPrefix) || name == "demo"
+      || name == "demos"
   }
 
   /// Whether the comment at the head of a file says that production does not use it, or it is the

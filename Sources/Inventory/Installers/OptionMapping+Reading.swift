@@ -13,6 +13,7 @@ extension OptionMapping.Key {
       else { return node.text }
       return "\(thousandths / 1000)"
     case .on(let value, let off):
+      if node.isUnknown { return node.text }
       guard let isOn = node.text.flatMap(GoValue.bool) else { return nil }
       return isOn ? value : off
     case .choice(let value), .presence(let value): return value

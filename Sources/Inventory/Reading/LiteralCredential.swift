@@ -164,6 +164,8 @@ public enum LiteralCredential {
       "otherpass",
       // The attribute of LDAP that FreeRADIUS names in its module ldap.
       "radiusclientsecret",
+      // Roundcube fills in the password of the user.
+      "%p",
     ]
     if switches.contains(lower) || lower.hasPrefix("xxxxxxxx-xxxx-") { return true }
     // `login_password: 12h` says how long something is kept.

@@ -93,7 +93,7 @@ extension Workload {
     "chrome", "chromium", "gotenberg", "tika", "sockpuppetbrowser", "flaresolverr",
     "grafana-image-renderer", "longhorn-ui",
     "graphiql", "pushgateway", "mock", "mockup", "wiremock", "unleash-server",
-    "metabase", "lhci-server", "redash", "superset", "headscale-ui", "headscale-admin",
+    "metabase", "umami", "lhci-server", "redash", "superset", "headscale-ui", "headscale-admin",
     "wireguard-ui",
     "sonarr", "radarr", "lidarr", "prowlarr", "bazarr", "qbittorrent", "sabnzbd",
   ]
@@ -108,7 +108,7 @@ extension Workload {
     "monitoring", "observability", "perf-tests", "linkerd-viz", "argocd", "argo-cd",
     "flux-system", "prow",
     "prow-monitoring", "tekton-pipelines", "tekton-ci", "renovate", "falco", "kubernetes-dashboard",
-    "dependencytrack", "dependency-track",
+    "dependencytrack", "dependency-track", "chaos-mesh",
   ]
 
   /// Whether it is the official image of nginx without files or settings.

@@ -89,6 +89,17 @@ extension Input {
       kind: ConfigMap
       metadata: {name: values, namespace: flux-system}
       data: {zone: example.com}
+      # not assessed: a webhook adds variables
+      -- flux/apps.yaml --
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: apps, namespace: flux-system}
+      spec: {path: ./apps}
+      ---
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: webhook, namespace: flux-system}
+      spec: {chart: {spec: {chart: kustomize-mutating-webhook}}}
       """,
     judging: \.fluxKustomizations
   ) { kustomization, cluster in
@@ -109,6 +120,8 @@ extension Input {
     guard sources.allSatisfy(cluster.showsKeys),
       sources.isEmpty || !cluster.definesVariable(open.name),
       !cluster.mayPatchFlux(with: "postBuild"),
+      // This webhook adds the variables of a ConfigMap to every Kustomization.
+      cluster.releases(ofChart: "kustomize-mutating-webhook").isEmpty,
       !isForMany
     else {
       return .notAssessed(missing: .finalValues)
@@ -117,7 +130,7 @@ extension Input {
     let variable = isHidden ? "a variable inside a credential" : "the variable \(open.name)"
     return .fails(
       after == nil
-        ? "deploys a name with \(variable), but spec.postBuild defines no variables"
+        ? "deploys a name with \(variable), but has no spec.postBuild to substitute it"
         : "does not define \(variable), so Flux fails or leaves it empty",
       at: kustomization.metadata["name"]?.location,
       related: [Related("where the variable is used", at: open.location)]
