@@ -21,7 +21,7 @@ public enum RulePage {
     if !mitigations.isEmpty {
       paper.line(
         paper.ink(
-          "LOWERED TO \(rule.severity.lower.rawValue.uppercased()) IN CASES SUCH AS THESE", .bold))
+          "LOWERED TO \(rule.severity.lower.rawValue.uppercased()) WHEN, FOR EXAMPLE", .bold))
       for reason in mitigations { paper.paragraph(reason, indent: 4, lead: "  -") }
       paper.line()
     }
@@ -68,7 +68,7 @@ extension Paper {
     line(ink("WAIVE", .bold))
     let until = rule.severity >= .high ? "until=YYYY-MM-DD " : ""
     if rule.severity == .critical {
-      paragraph("Critical findings can be waived only in a file for --waivers:", indent: 2)
+      paragraph("Critical findings can be waived only in the --waivers file:", indent: 2)
     } else {
       paragraph("To waive this rule for an object, add an annotation:", indent: 2)
       let name = rule.id.replacing("/", with: ".")
@@ -82,7 +82,7 @@ extension Paper {
     line("      match: " + (isOfHosts ? "{file: PATH}" : "{namespace: NAMESPACE, name: NAME}"))
     line("      reason: REASON")
     if rule.severity >= .high { line("      until: YYYY-MM-DD") }
-    paragraph("kready init waivers prints such a file.", indent: 2)
+    paragraph("To create this file, run: kready init waivers", indent: 2)
   }
 
   fileprivate mutating func section(_ title: String, _ words: String) {

@@ -4,7 +4,7 @@ import Inventory
 extension APIServer {
   static let shortLivedTokens = Rule(
     "apiserver/short-lived-tokens",
-    title: "Pod tokens expire as requested",
+    title: "Pod token lifetimes are not extended",
     problem: "Pod tokens are valid for a year",
     severity: .info,
     why: """

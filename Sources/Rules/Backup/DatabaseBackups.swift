@@ -14,10 +14,10 @@ extension Backup {
       backups by default. Archived WAL files cannot be restored without a base backup.
       """,
     fix: """
-      Configure an object store with the Barman Cloud plugin, or volume snapshots, and create a \
-      ScheduledBackup with that method. The plugin needs CloudNativePG 1.26 or later (before that, \
-      set spec.backup.barmanObjectStore), and adding it restarts the instances. Check that \
-      archiving works: if it fails, WAL files fill the volume.
+      Configure either volume snapshots or an object store (with the Barman Cloud plugin), then \
+      create a ScheduledBackup that uses that method. The plugin needs CloudNativePG 1.26 or later \
+      (on older versions, set spec.backup.barmanObjectStore instead), and adding it restarts the \
+      instances. Check that archiving works: if it fails, WAL files fill the volume.
       """,
     examples: """
       # passes

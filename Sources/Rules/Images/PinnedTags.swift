@@ -191,7 +191,7 @@ extension Images {
         "Bitnami no longer publishes version tags, so pin the digest or migrate to the official image."
     }
     return .fails(
-      "uses \(image.text) \(image.tag == nil ? "without a tag" : "instead of a version")",
+      "uses \(image.text) \(image.tag == nil ? "without a tag" : "instead of a specific version")",
       at: use.container.imageLocation, fix: isSet ? fixForPipelines : fix
     ).mitigated(by: isSet ? "a pipeline replaces it with kubectl set image" : nil)
   }

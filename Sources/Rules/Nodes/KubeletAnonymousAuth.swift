@@ -15,8 +15,9 @@ extension Nodes {
     fix: Fix(
       """
       Set authentication.anonymous.enabled to false in the KubeletConfiguration, or set \
-      --anonymous-auth=false. First give the kubelet a clientCAFile and the API server \
-      --kubelet-client-certificate; otherwise kubectl logs and kubectl exec fail.
+      --anonymous-auth=false. Before you do, set clientCAFile on the kubelet and \
+      --kubelet-client-certificate on the API server; otherwise kubectl logs and kubectl exec \
+      fail.
       """,
       .set("anonymous-auth", to: "false")),
     aliases: [

@@ -25,7 +25,7 @@ extension Quotas {
       -- Deployment ↓web --
       """,
     judging: habits
-  ) { habit, _ in habit.verdict("have containers without a CPU limit") }
+  ) { habit, _ in habit.verdict("do not all have CPU limits") }
 
   private static func habits(in cluster: Cluster) -> [Habit] {
     Habit.of(cluster.workloads, "the workloads") {

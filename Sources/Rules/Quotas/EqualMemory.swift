@@ -39,7 +39,7 @@ extension Quotas {
       -- Deployment --
       """,
     judging: habits
-  ) { habit, _ in habit.verdict("have a memory request below the limit") }
+  ) { habit, _ in habit.verdict("do not all request as much memory as their limit") }
 
   private static func habits(in cluster: Cluster) -> [Habit] {
     let limited = cluster.workloads.filter { workload in

@@ -37,7 +37,7 @@ extension Storage {
     }
     if !surges(workload) { return nil }
     return .fails(
-      "can hang in a rolling update, because the old pod still uses disk \(name)",
+      "can get stuck during a rolling update, because the old pod is still using disk \(name)",
       at: disk["name"]?.location, fix: fixOfStrategy(workload, cluster)
     ).relying(on: [workload.spec["strategy"]])
   }
@@ -56,7 +56,7 @@ extension Storage {
     if cluster.objects("Kustomization", group: "kustomize.toolkit.fluxcd.io").isEmpty {
       return Fix(
         "Set strategy: {type: Recreate, rollingUpdate: null}, which stops the old pod first. "
-          + "Server-side apply rejects this change; if you use it, make the change with kubectl patch first.",
+          + "If you use server-side apply, which rejects this change, make the change with kubectl patch first.",
         .write("spec.strategy", as: "{type: Recreate, rollingUpdate: null}"))
     }
     let namespace = workload.namespace.map { " -n \($0)" } ?? ""

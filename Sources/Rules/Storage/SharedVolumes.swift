@@ -216,12 +216,12 @@ extension Storage {
           continue
         }
         return .fails(
-          "starts a second server on claim \(name) in each rolling update, which can hang or damage the data",
+          "starts a second server on claim \(name) in each rolling update, which can get stuck or corrupt the data",
           at: reference.location, fix: fixOfStrategy(workload, cluster)
         ).relying(on: [workload.spec["strategy"]])
       }
       let related = [Related("the PersistentVolumeClaim", at: claim.location)]
-      let harm = overlapsOnData(workload) ? "hang or damage its data" : "hang"
+      let harm = overlapsOnData(workload) ? "get stuck or corrupt its data" : "get stuck"
       let mayShareNode =
         !workload.template.running.contains(where: ownsFiles)
         && !requires("podAntiAffinity", workload)
@@ -236,7 +236,7 @@ extension Storage {
       if surges(workload) {
         return .fails(
           doubt == nil
-            ? "can \(harm) during a rolling update, because the old pod still uses claim \(name)"
+            ? "can \(harm) during a rolling update, because the old pod is still using PVC \(name)"
             : "shares claim \(name) between two pods during a rolling update, which works only on one node",
           at: reference.location, related: related, fix: fixOfStrategy(workload, cluster),
           leading: doubt == nil ? ["workloads/readiness-probe"] : []

@@ -93,7 +93,7 @@ extension TLS {
         ingressClassName: nginx
         tls: [{hosts: [a.example.com]}]
         rules: [{host: a.example.com, http: {paths: [{backend: {service: {name: kong-proxy}}}]}}]
-      # fails, mitigated: requests may come through the tunnel
+      # fails, mitigated: traffic may be arriving through a tunnel
       -- Ingress --
       spec: {rules: [{host: ↓shop.example.com}]}
       -- Deployment --
@@ -193,8 +193,8 @@ extension TLS {
     First create a Secret with the certificate, for example with a cert-manager Certificate. \
     Then add the host and the Secret to spec.tls. Switch clients to https:// URLs; ingress-nginx \
     redirects HTTP automatically, but Traefik does not. If a load balancer or CDN terminates TLS, \
-    switch it to HTTPS in the same change; otherwise the ingress controller can cause a redirect \
-    loop.
+    switch its backend connection to HTTPS at the same time; otherwise the ingress controller can \
+    cause a redirect loop.
     """
 
   /// kubernetes-sigs.github.io/aws-load-balancer-controller, "Ingress annotations".
@@ -216,7 +216,8 @@ extension TLS {
   private static let fixForDefaultCertificate: Fix = """
     Add the host to spec.tls. If ingress-nginx's default certificate covers the host, no \
     secretName is needed; otherwise, first create a Secret with a certificate. If a load balancer \
-    or CDN terminates TLS, switch it to HTTPS in the same change to avoid a redirect loop.
+    or CDN terminates TLS, switch its backend connection to HTTPS at the same time to avoid a \
+    redirect loop.
     """
 
   private static func hasDefaultCertificate(_ ingress: Object, in cluster: Cluster) -> Bool {
