@@ -3,3 +3,6 @@
 SECTIONS { /DISCARD/ : { *(.eh_frame) *(.swift_modhash) } } INSERT AFTER .text;
 /* The buffers of the backtracer are 64 KB of zeros, which need no room in the file. */
 SECTIONS { swift5_backtrace (NOLOAD) : { *(swift5_backtrace) } } INSERT BEFORE .bss;
+/* The standard library keeps its operators for vectors although they are always inlined. Saves 90 KB;
+   a call of one would fail the link. */
+SECTIONS { /DISCARD/ : { *libswiftCore.a:Swift.o(.text.$s*SIMD*oi*) } } INSERT AFTER .text;
