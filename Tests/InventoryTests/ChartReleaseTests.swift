@@ -39,6 +39,8 @@ import Text
   @Test(arguments: [
     ("4.11.3", "{}", "registry.k8s.io/ingress-nginx/controller:v1.11.3"),
     ("4.7.5", "{}", "registry.k8s.io/ingress-nginx/controller:v1.8"),
+    ("4.4.x", "{}", "registry.k8s.io/ingress-nginx/controller:v1.5"),
+    ("4.11.0 - 4.11.8", "{}", "registry.k8s.io/ingress-nginx/controller:v1.11.8"),
     ("4.x", "{}", "registry.k8s.io/ingress-nginx/controller"),
     (
       "4.11.3", "{controller: {image: {tag: v1.11.5}}}",

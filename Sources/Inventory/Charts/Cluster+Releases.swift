@@ -54,6 +54,10 @@ extension ChartRelease {
   /// The version of the chart, unless it is a range.
   public var exactVersion: Version? { version?.string.flatMap(KnownChart.exact) }
 
+  /// The highest version that the release can get; nil where its range has no end. YAML makes a number of
+  /// `15.10`, which then means another version.
+  var highestVersion: Version? { version?.string.flatMap(VersionRange.highest) }
+
   /// Whether the version of the chart, or the start of its range, is known to be below `limit`.
   public func isOlder(than limit: String) -> Bool {
     let start = (version?.text ?? "").drop { "^~=v".contains($0) }

@@ -44,9 +44,14 @@ struct KnownChart: Sendable {
   /// of bitnami/charts has it; its image has the name of the chart.
   private static func bitnami(_ chart: String, _ release: ChartRelease) -> KnownChart? {
     guard !release.hasUnknownValues, let last = lastOfBitnami[chart],
-      let text = release.version?.string,
-      let major = major(of: text), major <= last
+      let major = release.highestVersion?.major, major <= last
     else { return nil }
+    if chart == "postgresql-ha" {
+      return KnownChart(
+        name: chart, source: "", image: "docker.io/bitnami/postgresql-repmgr",
+        path: ["postgresql", "image"]
+      ) { _ in nil }
+    }
     return KnownChart(
       name: chart, source: "", image: "docker.io/bitnami/\(chart)", path: ["image"]
     ) { _ in nil }
@@ -63,7 +68,8 @@ struct KnownChart: Sendable {
     "mastodon": 13, "matomo": 10, "memcached": 7, "metrics-server": 6, "minio": 16, "mlflow": 4,
     "mongodb": 16, "mongodb-sharded": 8, "moodle": 27, "multus-cni": 1, "mysql": 13, "nats": 8,
     "nessie": 1, "nginx": 21, "nginx-ingress-controller": 11, "node-exporter": 3, "oauth2-proxy": 7,
-    "odoo": 27, "opensearch": 1, "phpmyadmin": 19, "pinniped": 1, "postgresql": 16, "rabbitmq": 15,
+    "odoo": 27, "opensearch": 1, "phpmyadmin": 19, "pinniped": 1, "postgresql": 16,
+    "postgresql-ha": 15, "rabbitmq": 15,
     "redis": 22, "redis-cluster": 12, "redmine": 33, "schema-registry": 25, "scylladb": 4,
     "seaweedfs": 5, "solr": 8, "sonarqube": 7, "spark": 9, "superset": 4, "thanos": 16,
     "tomcat": 12, "valkey": 3, "valkey-cluster": 2, "wildfly": 24, "wordpress": 26, "zookeeper": 12,
@@ -81,23 +87,36 @@ struct KnownChart: Sendable {
       values["global"]["imageRegistry"], own,
     ]
     if others.contains(where: { $0.node?.string?.isEmpty == false }) { return nil }
+    // Some charts have, or had, other names for these values.
+    let keys = [
+      "postgresql-ha": "postgresqlImage",
+      "istiod": "global.hub global.tag hub tag image pilot.hub pilot.image",
+      "gatekeeper": "image.release",
+    ]
+    if keys[name]?.pieces(" ").contains(where: { values[path: String($0)].node != nil }) == true {
+      return nil
+    }
     if release.hasUnknownValues { return image }
     // Argo CD has a tag for each of its parts too, and Argo Workflows one for all its images.
     let parts = [values["controller"]["image"], own, values["images"]]
     let tag =
-      parts.compactMap { $0["tag"].text }.first { !$0.isEmpty } ?? release.exactVersion.flatMap(tag)
+      parts.compactMap { $0["tag"].text }.first { !$0.isEmpty } ?? self.tag(of: release)
     return tag.map { "\(image):\($0)" } ?? image
   }
 
-  /// The major version of `1.2.3`, and of the ranges that stay in it: `1.x`, `1.2.*`, `^1.2` and `~1.2`.
-  private static func major(of text: String) -> Int? {
-    if text.holds(" ") || text.holds("|") { return nil }
-    return Int(text.drop { "^~=v".contains($0) }.prefix { $0 != "." })
+  /// The tag for the version of the chart, or for the end of its range; without a patch if that is open.
+  private func tag(of release: ChartRelease) -> String? {
+    if let version = release.exactVersion { return tag(version) }
+    guard let tag = release.highestVersion.flatMap(tag), let newest = Version(tag),
+      newest.minor != VersionRange.any
+    else { return nil }
+    return newest.patch == VersionRange.any
+      ? String(tag.dropLast(tag.lastPiece(".").count + 1)) : tag
   }
 
   /// The version, if it is no range.
   static func exact(_ text: String) -> Version? {
-    Version(text).flatMap { $0.patch == nil ? nil : $0 }
+    Version(text).flatMap { $0.patch == nil || text.holds(" ") ? nil : $0 }
   }
 
   /// The tag for a version of a chart. `firsts` has the first version for each release of the program, in
@@ -191,6 +210,17 @@ struct KnownChart: Sendable {
       name: "gateway-helm", source: "envoyproxy", image: "docker.io/envoyproxy/gateway",
       path: ["global", "images", "envoyGateway", "image"]
     ) { $0.major == 0 && $0.minor == 0 ? nil : "v\($0)" },
+    // Istio, Rook and Gatekeeper give their charts the version of the release.
+    KnownChart(
+      name: "istiod", source: "istio-release", image: "docker.io/istio/pilot", path: ["pilot"]
+    ) { "\($0)" },
+    KnownChart(
+      name: "rook-ceph", source: "charts.rook.io", image: "docker.io/rook/ceph", path: ["image"]
+    ) { "v\($0)" },
+    KnownChart(
+      name: "gatekeeper", source: "open-policy-agent",
+      image: "docker.io/openpolicyagent/gatekeeper", path: ["image"]
+    ) { "v\($0)" },
     // grafana/helm-charts `charts/promtail`: the versions differ.
     KnownChart(
       name: "promtail", source: "grafana", image: "docker.io/grafana/promtail", path: ["image"]

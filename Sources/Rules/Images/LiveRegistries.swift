@@ -114,6 +114,21 @@ extension Images {
       kind: Application
       metadata: {name: cache}
       spec: {source: {path: charts/cache, helm: {valueFiles: [../../overrides/cache-dev.yaml]}}}
+      # fails: the range ends before the images moved
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: a}
+      spec: {source: {chart: postgresql, repoURL: "https://charts.bitnami.com/bitnami", targetRevision: ↓">=15.2.5 <16.0.0"}}
+      # fails
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: a}
+      spec: {source: {chart: postgresql-ha, repoURL: "https://charts.bitnami.com/bitnami", targetRevision: ↓12.8.2}}
+      # fails
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: a}
+      spec: {source: {chart: thanos, repoURL: "https://charts.bitnami.com/bitnami", targetRevision: ↓15.7.0}}
       """,
     judging: \.imageUses
   ) { use, cluster in

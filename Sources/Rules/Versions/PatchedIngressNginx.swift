@@ -132,6 +132,21 @@ extension Versions {
       kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.7.0/deploy/static/provider/do/deploy.yaml
       -- upgrade.sh --
       helm upgrade --install ingress-nginx ingress-nginx/ingress-nginx --version 4.13.0
+      # fails: no version in the range has the fix
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: a}
+      spec: {source: {chart: ingress-nginx, repoURL: "https://kubernetes.github.io/ingress-nginx", targetRevision: ↓4.4.x}}
+      # passes: the range takes the newest patch
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: a}
+      spec: {source: {chart: ingress-nginx, repoURL: "https://kubernetes.github.io/ingress-nginx", targetRevision: ~4.11.0}}
+      # fails: the range ends before the fix
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: a}
+      spec: {source: {chart: ingress-nginx, repoURL: "https://kubernetes.github.io/ingress-nginx", targetRevision: ↓"<4.12.1"}}
       """,
     judging: \.ingressControllers
   ) { controller, _ in
@@ -140,6 +155,8 @@ extension Versions {
     let isFixed =
       version >= Version(major: 1, minor: 12, patch: 1)
       || version.minor == 11 && version >= Version(major: 1, minor: 11, patch: 5)
+      // A range of charts takes the newest patch.
+      || version.patch == nil && version.minor >= 11 && controller.value.isOfRange
     if isFixed || !controller.value.hasWebhook { return .passes }
     return .fails(
       "\(controller.runs("ingress-nginx", version)), whose admission webhook allows code execution from any pod (CVE-2025-1974)",
@@ -174,6 +191,8 @@ extension Versions {
 private struct IngressController {
   let version: Version
   var hasWebhook = true
+  /// Whether a range of charts gives the version.
+  var isOfRange = false
   /// Whether the image has a name of its own, and only its tag tells what it was built from.
   var isCustom = false
   /// Whether the webhook names a certificate, but the container has no volume with it.
@@ -205,6 +224,11 @@ extension Cluster {
       let hasWebhook = Versions.hasWebhook(use, self)
       var controller = IngressController(
         version: version, hasWebhook: hasWebhook, isCustom: isCustom)
+      controller.isOfRange =
+        use.isOfChart
+        && chartsWithValues.contains {
+          $0.object === use.workload.object && $0.values[path: "controller.image.tag"].node == nil
+        }
       controller.lacksCertificate =
         use.container.node["volumeMounts"].given == nil
         && use.container.settings.contains {

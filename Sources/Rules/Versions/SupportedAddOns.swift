@@ -104,6 +104,16 @@ extension Versions {
       # fails: a script applies the manifests of an old release
       -- install.sh --
       kubectl apply -f ↓https://github.com/cert-manager/cert-manager/releases/download/v1.8.0/cert-manager.yaml
+      # fails
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: a}
+      spec: {source: {chart: istiod, repoURL: "https://istio-release.storage.googleapis.com/charts", targetRevision: ↓1.23.3}}
+      # fails: the range stays in one release
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: a}
+      spec: {source: {chart: rook-ceph, repoURL: "https://charts.rook.io/release", targetRevision: ↓v1.13.x}}
       """,
     judging: \.datedAddOns
   ) { use, cluster in
