@@ -161,15 +161,19 @@ extension Cluster {
   }
 
   /// The variable of Kubespray that leaves one of the options of a component unset, such as
-  /// `kubernetes_audit: false`.
-  public func variable(for changes: [OptionChange], of component: Component) -> Location? {
+  /// `kubernetes_audit: false`. With `isSwitch`, only those count that turn an option on or off.
+  public func variable(for changes: [OptionChange], of component: Component, isSwitch: Bool = false)
+    -> Location?
+  {
     guard component.source == .installer, isOfKubespray(component.location),
       let mapping = Kubespray.options(of: component.program)
     else { return nil }
     for change in changes {
       let field = component.program.field(of: change.option)
       for (option, key) in mapping.keys where option == change.option || option == field {
-        if let node = kubesprayVariable(key.path) { return node.location }
+        guard let node = kubesprayVariable(key.path) else { continue }
+        if case .on = key.meaning { return node.location }
+        if !isSwitch { return node.location }
       }
     }
     return nil

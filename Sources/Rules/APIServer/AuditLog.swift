@@ -77,6 +77,12 @@ extension APIServer {
       # not assessed: the policy of the profile records nothing until someone changes it
       -- hosts/s1/etc/rancher/rke2/config.yaml --
       profile: cis
+      # not assessed: Ansible fills in the switch
+      -- inventory/prod/group_vars/k8s_cluster/k8s-cluster.yml --
+      kube_network_plugin: calico
+      kube_service_addresses: 10.233.0.0/18
+      kube_pods_subnet: 10.233.64.0/18
+      kubernetes_audit: "{{ audit }}"
       """,
     judging: \.apiServers
   ) { server, cluster in

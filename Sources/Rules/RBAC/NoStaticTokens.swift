@@ -31,6 +31,12 @@ extension RBAC {
       cp-1$ kube-apiserver ↓--token-auth-file=/etc/kubernetes/tokens.csv
       # fails
       cp-1$ kube-apiserver ↓--basic-auth-file=/etc/kubernetes/users.csv
+      # not assessed: Ansible fills in the switch
+      -- inventory/prod/group_vars/k8s_cluster/k8s-cluster.yml --
+      kube_network_plugin: calico
+      kube_service_addresses: 10.233.0.0/18
+      kube_pods_subnet: 10.233.64.0/18
+      kube_token_auth: "{{ tokens }}"
       """,
     judging: \.apiServers
   ) { server, _ in
