@@ -213,6 +213,12 @@ import YAML
     #expect(found.notes.setAside["sample", default: 0] == count)
   }
 
+  @Test(arguments: [("_draft", 1), ("example_yml", 1), ("drafting", 0)])
+  func draftsAndExamplesAreLeftOut(_ folder: String, _ count: Int) {
+    let found = read([("a.yaml", Self.map("a")), ("\(folder)/b.yaml", Self.map("b"))])
+    #expect(found.notes.setAside[folder, default: 0] == count)
+  }
+
   @Test func theEncryptedFormOfAListedFileIsNotForgotten() {
     let found = read([
       ("app/kustomization.yaml", "resources:\n- a.yaml\n# - b.yaml\n"),

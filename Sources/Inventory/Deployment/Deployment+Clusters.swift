@@ -115,9 +115,7 @@ extension Deployment {
       own.strayPatches = notes.strayPatches.filter {
         folders.contains(TreePath.parent(tree.path(of: $0))) && patched.insert($0.path).inserted
       }
-      own.buildsProduction = cluster.roots.contains {
-        $0.title.holds("prod") && EnvironmentRank($0.title) == .production
-      }
+      own.buildTitles = cluster.roots.map(\.title)
       let named = Set(cluster.roots.compactMap(\.clusterFolder))
       own.clusterFolder = notes.isGitOps && named.count == 1 ? named.first : nil
       inputs.deployment = own

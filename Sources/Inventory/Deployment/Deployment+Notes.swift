@@ -23,7 +23,8 @@ extension Deployment {
     for (each, more) in errors {
       var note = DeploymentNotes.Note(
         each.place.path, each.message + more, at: each.place,
-        fix: each.missingFile == nil ? each.fix : Self.fixForMissingFile)
+        fix: each.missingFile == nil
+          ? each.fix : excuses.suggestion(for: each).map(Self.fixForTypo) ?? Self.fixForMissingFile)
       note.doubt = excuses.doubt(about: each, in: folder)
       note.overlay = tree.kustomization(in: folder)?.path
       note.stopsProduction =
@@ -35,6 +36,10 @@ extension Deployment {
         : note.doubt == nil ? notes.refused.count(where: \.stopsProduction) : notes.refused.count
       notes.refused.insert(note, at: before)
     }
+  }
+
+  private static func fixForTypo(_ name: String) -> String {
+    "If \(visible(name)) is meant, correct the name. Then build again, because a missing file hides other errors."
   }
 
   private static let fixForMissingFile = """

@@ -84,8 +84,12 @@ public struct DeploymentNotes: Sendable {
 
   /// The kustomizations that were built and judged, by the path of their folder.
   public var builds: [String] = []
+  /// Their paths in the repository.
+  var buildTitles: [String] = []
   /// Whether one of them is for production, by its path in the repository.
-  public var buildsProduction = false
+  public var buildsProduction: Bool {
+    buildTitles.contains { $0.holds("prod") && EnvironmentRank($0) == .production }
+  }
   /// The kustomizations that kustomize refuses.
   public var refused: [Note] = []
   /// Whether the input has other clusters or environments.

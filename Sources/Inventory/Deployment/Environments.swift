@@ -99,6 +99,16 @@ struct Environments {
         EnvironmentRank($0) == .unknown && !stems.contains(stem($0)) && !siblings.contains($0)
       }
     }
+    // What is left of the bases, because no cluster lists it, is no cluster.
+    if areClusters, names.count(where: { EnvironmentRank($0) <= .unknown }) > 2,
+      !environments.contains(where: {
+        $0["base"]?.contains {
+          $0.clusterFolder == "base" || $0.keys.contains("Kustomization/flux-system/flux-system")
+        } == true
+      })
+    {
+      names.removeAll { $0 == "base" }
+    }
     let ranks = Set(names.map { EnvironmentRank($0) })
     let titles = environments.flatMap { $0.values.joined() }.map(\.title)
     let deciding = names.count { EnvironmentRank($0) <= (hasProduction ? .production : .staging) }

@@ -101,7 +101,25 @@ struct Excuses {
     if TreePath.parent(path) == namer, wasRenamed(wanted, in: namer, error.place.outermost.file) {
       return true
     }
-    return tree.names(in: TreePath.parent(lost)).contains { other in
+    return similarName(to: lost) != nil
+  }
+
+  /// The name that was probably meant for a missing file.
+  func suggestion(for error: BuildError) -> String? {
+    let namer = TreePath.parent(tree.path(of: error.place.outermost.file))
+    guard isMistyped(error), let path = error.missingFile.flatMap({ TreePath.join(namer, $0) })
+    else { return nil }
+    // `pv.yaml` is not meant by `pvc.yaml` if it is listed too.
+    guard let name = similarName(to: path), !name.hasPrefix("kustomization."),
+      name != TreePath.lastPart(namer),
+      error.place.outermost.file.bytes.firstRange(of: Array(name.utf8)) == nil
+    else { return nil }
+    return name
+  }
+
+  private func similarName(to path: String) -> String? {
+    let wanted = TreePath.lastPart(path).lowercased()
+    return tree.names(in: TreePath.parent(path)).sorted().first { other in
       let other = other.lowercased()
       return other == wanted + ".yaml"
         || other.filter(\.isNumber) == wanted.filter(\.isNumber)

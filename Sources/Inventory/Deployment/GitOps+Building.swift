@@ -91,6 +91,11 @@ extension GitOps {
     let filter = tree.hasFile(folder + "/Chart.yaml") ? .all : object?.filter ?? .all
     if let file = tree.kustomization(in: folder), filter.takes(file.path.lastPiece("/")) {
       build(folder, object?.overriddenFinish(in: folder, of: tree), &step)
+      // Flux decrypts patches before kustomize looks for their targets (kustomize-controller,
+      // `DecryptSources`).
+      if object?.object.spec["decryption"].given != nil {
+        step.mistakes.removeAll { $0.message.hasPrefix("patches ") && $0.message.holds("ENC[") }
+      }
       // The patches of an ApplicationSet are templates too.
       if let object, object.isTemplate {
         step.mistakes.removeAll { $0.place.path == object.object.location.path }

@@ -9,7 +9,7 @@ extension Instructions {
     var applied: Set<String> = []
     for file in files {
       // A variable may stand for the clone of another repository.
-      let isPlain =
+      let runsHereForProduction =
         Self.isForProduction(file, in: tree) && !ScriptedReleases.makesClusterForTests(file)
         && !file.bytes.holds("git clone")
       for command in KubectlCommand.all(in: file, of: tree) where command.applies {
@@ -19,7 +19,7 @@ extension Instructions {
         }
         let written = command.values(of: ["-k", "--kustomize"]) + built
         applied.formUnion(command.paths(written))
-        guard command.isRun, !command.choosesCluster, isPlain else {
+        guard command.isRun, !command.choosesCluster, runsHereForProduction else {
           continue
         }
         applied.formUnion(written.compactMap { Self.kustomization(at: $0, of: file, in: tree) })

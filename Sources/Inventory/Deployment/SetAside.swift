@@ -147,9 +147,10 @@ enum SetAside {
         let values = ["data", "stringData"].flatMap { object.node[$0].entries }
         return object.kind == "Secret" && !values.isEmpty
           && values.allSatisfy { entry in
-            let text = entry.value.text ?? ""
+            // Words, as in `REPLACE_ME_BASE64` and `<your token>`.
+            let text = (entry.value.text ?? "").replacing("64", with: "")
             return ["REPLACE", "CHANGE", "YOUR_", "<"].contains(where: text.hasPrefix)
-              && text.dropFirst().allSatisfy { $0.isLetter || "6 4_->".contains($0) }
+              && text.dropFirst().allSatisfy { $0.isLetter || "_- >".contains($0) }
           }
       }
   }

@@ -11,9 +11,38 @@ enum DevelopmentTools {
     {
       return ["no cluster here is named as production, so \(name) is judged as if it were"]
     }
+    if let name = onlyEnvironment(in: draft) {
+      return [
+        "the only environment in the input is \(name), so it is judged as if it were production"
+      ]
+    }
     let tools = draft.objects.filter { $0.kind == "Node" }.map(tool)
     guard let tool = tools.first ?? nil, !tools.contains(nil) else { return [] }
     return ["this cluster runs on \(tool), which is made for development, not for production"]
+  }
+
+  /// The folder for development or staging that has all builds, if there are no workloads beside these.
+  private static func onlyEnvironment(in draft: Draft) -> Substring? {
+    let notes = draft.inputs.deployment
+    let names = Set(
+      notes.buildTitles.map { title -> Substring? in
+        let folders = title.pieces("/")
+        // `storage/local` is no environment.
+        let parents = [
+          "overlays", "envs", "environments", "clusters", "kustomize", "argocd", "k8s",
+        ]
+        return zip(folders, folders.dropFirst()).first { parent, name in
+          parents.contains(String(parent)) && EnvironmentRank(title) >= .staging
+            && ["dev", "development", "local", "stage", "staging"].contains(name)
+        }?.1
+      })
+    guard notes.names.all.isEmpty, names.count == 1, let name = names.first ?? nil else {
+      return nil
+    }
+    let hasOthers = draft.objects.contains {
+      $0.template != nil && $0.file.origins == nil && !$0.file.path.pieces("/").contains(name)
+    }
+    return hasOthers ? nil : name
   }
 
   private static func tool(of node: Object) -> String? {

@@ -86,6 +86,9 @@ enum Manifest {
     }
     if kind.hasSuffix("List") { return }
     guard let name = object["metadata"]?["name"]?.text, !name.isEmpty else {
+      if kind == "Kustomization", object["resources"] != nil {
+        throw BuildError("is a kustomization, but resources lists it as a file", at: object.place)
+      }
       throw BuildError("has a \(kind) without metadata.name", at: object.place)
     }
   }
