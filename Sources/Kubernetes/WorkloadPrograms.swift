@@ -150,7 +150,7 @@ extension Workload {
     "wego-app", "gatekeeper-policy-manager", "kubeview", "hubble-ui", "hubble-relay", "pgweb",
     "pghero", "headplane", "garage-webui",
     "jaeger-all-in-one", "tempo", "thanos", "loki", "mimir", "opentelemetry-collector",
-    "opentelemetry-collector-contrib", "proxy-wavefront",
+    "opentelemetry-collector-contrib", "signoz-otel-collector", "proxy-wavefront",
     // They only say that there is nothing.
     "defaultbackend", "defaultbackend-amd64", "default-http-backend", "default_backend",
   ]

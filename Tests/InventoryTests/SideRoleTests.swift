@@ -43,6 +43,28 @@ import Text
     #expect(try role("StatefulSet", "board-db", image: "postgres", beside: "adminer") == nil)
   }
 
+  @Test(arguments: [(0, SideRole.unused), (1, nil)])
+  func aWorkloadWhoseClientHasNoPodsIsUnused(_ replicas: Int, _ expected: SideRole?) throws {
+    let client = """
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: push, namespace: shop}
+      spec:
+        replicas: \(replicas)
+        template: {spec: {containers: [{name: a, env: [{name: QUEUE_URL, value: "http://queue"}]}]}}
+      """
+    let text = served("Deployment", "queue", image: "a") + "---\n" + client
+    let cluster = ClusterReader.read(
+      [SourceFile(path: "a.yaml", text: text)], options: ReadingOptions(now: Timestamp(seconds: 0)))
+    let queue = try #require(cluster.workloads.first { $0.name == "queue" })
+    #expect(cluster.traffic.sideRole(of: queue) == expected)
+  }
+
+  @Test(arguments: [("umami", SideRole.accessory), ("a/not-umami", nil)])
+  func anImageTellsTheRole(_ image: String, _ expected: SideRole?) throws {
+    #expect(try role("Deployment", image: image) == expected)
+  }
+
   @Test(arguments: [("http://board", SideRole.tooling), ("http://web", nil), ("static://200", nil)])
   func aLoginProxyHasTheRoleOfItsUpstream(_ upstream: String, _ expected: SideRole?) throws {
     let image = "oauth2-proxy, args: ['--upstream=\(upstream)']"

@@ -63,6 +63,7 @@ final class AnswerCache: Sendable {
   let wokenNames = Once<[String?: Set<String?>]>()
   let hasApplication = Once<Bool>()
   let callers = Once<[Substring: [Object]]>()
+  let stoppedCallers = Once<Set<ObjectIdentifier>>()
   let calls = Once<[ServiceCall]>()
   let addressesInConfigMaps = Once<Set<Substring>>()
   let references = Once<[ObjectReference]>()

@@ -23,6 +23,33 @@ extension TrafficFacts {
     }
   }
 
+  /// Whether something names its Services, but only workloads without pods and their ConfigMaps. One that
+  /// has data or several replicas may have clients whose address is in a Secret.
+  func hasOnlyStoppedClients(_ workload: Workload) -> Bool {
+    let named = cluster.services(of: workload).flatMap { callers[$0.name[...], default: []] }
+      .filter { $0 !== workload.object }
+    if named.isEmpty { return false }
+    let stopped = cluster.cache.stoppedCallers.value {
+      // People start such tools when they need them.
+      let stopped = cluster.workloads.filter { user in
+        cluster.isParked(user) && !user.isConsole
+          && !["tool", "debug", "console", "shell", "migrat"].contains(where: user.name.holds)
+      }
+      if stopped.isEmpty { return [] }
+      let running = cluster.workloads.filter { !cluster.isParked($0) }
+      let unread = settings(of: stopped).subtracting(settings(of: running))
+      let maps = cluster.objects("ConfigMap").filter { unread.contains($0.name) }
+      return Set((stopped.map(\.object) + maps).map(ObjectIdentifier.init))
+    }
+    return named.allSatisfy { stopped.contains(ObjectIdentifier($0)) } && !isValued(workload)
+      && !listensOnNode(workload)
+  }
+
+  /// The names of the ConfigMaps that they read.
+  private func settings(of workloads: [Workload]) -> Set<String> {
+    Set(workloads.flatMap(\.references).filter { $0.kind == "ConfigMap" }.map(\.name))
+  }
+
   private func isValued(_ workload: Workload) -> Bool {
     isProtected(workload) || workload.template.spec["priorityClassName"].given != nil
       || workload.keepsData && workload.hasPersistentVolumes
@@ -59,9 +86,6 @@ extension TrafficFacts {
   /// or something that is no workload: a route, a chart, a custom resource, the API server.
   private var neededServices: Set<Substring> {
     cluster.cache.neededServices.value {
-      func settings(of workloads: [Workload]) -> Set<String> {
-        Set(workloads.flatMap(\.references).filter { $0.kind == "ConfigMap" }.map(\.name))
-      }
       let read = settings(of: cluster.workloads)
       var needed = namesInRoutes
       var valued = cluster.workloads.filter { isProtected($0) || isRoutedProxy($0) }

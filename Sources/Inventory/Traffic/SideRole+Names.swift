@@ -74,6 +74,7 @@ extension Workload {
     {
       return .tooling
     }
+    if name.hasPrefix("not-available") { return .accessory }
     return !keepsData && [noun, name[...], image[...]].contains(where: Self.accessories.contains)
       ? .accessory : nil
   }

@@ -22,6 +22,8 @@ public enum SideRole: Sendable {
   case ownWebhooks
   /// It configures the proxies that requests go through.
   case controlOfProxies
+  /// Its known clients have no pods.
+  case unused
   /// It is one of many, and nothing that is meant to stay up is known to depend on it.
   case minor
 
@@ -37,6 +39,7 @@ public enum SideRole: Sendable {
     case .forStaff: "only internal routes lead to it"
     case .ownWebhooks: "its webhooks cover only custom resources or its own settings"
     case .controlOfProxies: "running proxies keep serving without it"
+    case .unused: "its only known clients are scaled to zero"
     case .minor: "no route leads to it, and no replicated workload is known to call it"
     }
   }
@@ -96,6 +99,7 @@ extension TrafficFacts {
       return .accessory
     }
     if onlyRedirects(workload), hasApplication { return .accessory }
+    if entrances.isEmpty, hasOnlyStoppedClients(workload) { return .unused }
     // The backend of a console for administrators has no other clients.
     if workload.isNamedForAdministrators, !workload.keepsData, hasApplication,
       !isNeeded || clients.allSatisfy(\.isNamedForAdministrators)
@@ -198,7 +202,7 @@ extension TrafficFacts {
   public func sideRole(ofDatabase object: Object) -> SideRole? {
     let tools: [Substring?] = [
       "grafana", "unleash", "sonarqube", "librenms", "sentry", "dependencytrack",
-      "dependency-track",
+      "dependency-track", "metabase", "umami", "redash", "superset",
     ]
     let isOfTool =
       tools.contains(object.namespace?[...]) || tools.contains(object.name.pieces("-").first)

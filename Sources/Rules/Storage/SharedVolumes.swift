@@ -280,7 +280,8 @@ extension Storage {
   /// Redis does not lock its files: the new server loads them before the old one has saved.
   private static func ownsFiles(_ container: Container) -> Bool {
     container.image?.isDatabase == true || container.keepsDatabaseFiles
-      || ["redis", "valkey"].contains(container.image?.baseName)
+      || ["redis", "redis-stack", "redis-stack-server", "valkey"].contains(
+        container.image?.baseName)
         && container.mount(of: "/data") != nil && !savesNothing(container)
   }
 
