@@ -10,6 +10,7 @@ import Testing
     ("WALLET_PRIVATE_KEY", "0x4c0883a69102937d6231471b5dbb6204fe5129617082792ae468d01a3f362318"),
     ("API_KEY", "QWERTYUIOPASDFGHJKLZ"), ("routing_key", "0a1b2c3d4e5f60718293a4b5c6d7e8f9"),
     ("DB_PASSWORD", "$2y$10$Zu7kkq9Lm2"), ("DB_PASSWORD", "$ab-9x.K2"),
+    ("SASL_PASSWORD", "pw=Zx81kqp;host=db.shop.svc.cluster.local:5432"), ("dbpass", "Zx81kqp"),
   ])
   func isOne(_ name: String, _ value: String) {
     #expect(LiteralCredential.isOne(name: name, value: value))
@@ -24,6 +25,9 @@ import Testing
     ("clientSecret", "$dex.github.clientSecret"), ("clientSecret", "$oidc.keycloak.clientSecret"),
     ("clientSecret", "$github-secret:dex.github.clientSecret"), ("bindPW", "$ldap-bind-password"),
     ("PASSWORD", "password"), ("DB_PASSWORD", "change-me"), ("routing_key", "orders.created"),
+    ("CLIENT_SECRET", "Grafana-0.shop.svc.cluster.local:9094"),
+    ("PROPERTY_SECRET", "REAPER_ENCRYPTION_KEY"),
+    ("smtp_pass", "%p"),
   ])
   func isNone(_ name: String, _ value: String) {
     #expect(!LiteralCredential.isOne(name: name, value: value))

@@ -62,6 +62,12 @@ public enum LiteralCredential {
       if ["pk.eyJ", "pk_live_", "pk_test_", "phc_"].contains(where: value.hasPrefix) {
         return false
       }
+      // `PROPERTY_SECRET=REAPER_ENCRYPTION_KEY` names the variable that has it.
+      if words.dropLast().last == "property", value.holds("_"),
+        value.allSatisfy({ $0.isUppercase || $0 == "_" })
+      {
+        return false
+      }
       // Somebody has cut off the rest.
       if value.hasSuffix("...") { return false }
       // A token comes from another party, so this is a gap to fill.
@@ -90,7 +96,7 @@ public enum LiteralCredential {
 
   /// `requirepass` and `masterauth` are those of Redis.
   private static let passwords: Set<String> = [
-    "passwd", "passphrase", "pwd", "requirepass", "masterauth",
+    "passwd", "dbpass", "passphrase", "pwd", "requirepass", "masterauth",
   ]
 
   /// What the last words of the name say; `PASSWORD_FILE` and `TOKEN_TTL` say something else.
@@ -152,83 +158,9 @@ public enum LiteralCredential {
     return words
   }
 
-  /// Whether the value is a switch, a reference, a path, an address or a gap left to fill.
-  private static func isPlainlyNone(_ value: String) -> Bool {
-    let lower = value.lowercased()
-    let switches = [
-      "", "true", "false", "yes", "no", "on", "off", "none", "null", "nil", "0", "1", "enabled",
-      "disabled", "foo", "bar", "foobar", "barfoo", "redacted", "[redacted]", "optional",
-      "required", "todo", "fixme", "unused", "not-used", "not_used", "notused", "ignored", "n/a",
-      "noauth", "no-auth",
-      // The example of snmp_exporter's generator, which its output keeps where nothing uses it.
-      "otherpass",
-      // The attribute of LDAP that FreeRADIUS names in its module ldap.
-      "radiusclientsecret",
-      // Roundcube fills in the password of the user.
-      "%p",
-    ]
-    if switches.contains(lower) || lower.hasPrefix("xxxxxxxx-xxxx-") { return true }
-    // `login_password: 12h` says how long something is kept.
-    if value.utf8.count <= 4, Int(value.dropLast()) != nil, "smhd".contains(value.last ?? " ") {
-      return true
-    }
-    if value.hasPrefix("/") || value.hasPrefix("./") || value.contains("://") { return true }
-    if value.holds("/"),
-      [".pem", ".key", ".json", ".p12", ".jks", ".txt"].contains(where: value.hasSuffix)
-    {
-      return true
-    }
-    for mark in ["$(", "${", "$__", "{env:", "{file:", "{{", "<", "%(", "%env("]
-    where value.contains(mark) {
-      return true
-    }
-    // Hashes of bcrypt, Argon2, crypt(3) and LDAP are no plain text.
-    let hashes = ["$2a$", "$2b$", "$2y$", "$argon2", "$5$", "$6$", "$pbkdf2", "$scrypt$", "{SSHA"]
-    if value.utf8.count > 30, hashes.contains(where: value.hasPrefix) { return true }
-    if value.hasPrefix("__") && value.hasSuffix("__") { return true }
-    if value.hasPrefix("xx"), value.hasSuffix("xx"),
-      value.dropFirst(2).dropLast(2).allSatisfy(\.isUppercase)
-    {
-      return true
-    }
-    // The name of Django's cookie.
-    if lower.hasSuffix("csrftoken") { return true }
-    if value.hasPrefix("@"), value.hasSuffix("@"), hasCapitalPlaceholder(value) { return true }
-    // `{DB_PASSWORD}` is filled in by the program.
-    if value.hasPrefix("{") && value.hasSuffix("}")
-      && value.utf8.dropFirst().dropLast().allSatisfy(isNameByte)
-    {
-      return true
-    }
-    if value.hasPrefix("$"), isNameInSecret(value.utf8.dropFirst()) { return true }
-    // Kubernetes and Flux turn `$$NAME` into `$NAME`.
-    if value.hasPrefix("$$"), isNameInSecret(value.utf8.dropFirst(2)),
-      value == value.uppercased() || speaks(value)
-    {
-      return true
-    }
-    if SecretReference.begins(Array(value.utf8)[...]) || value.hasSuffix("@azurekeyvault") {
-      return true
-    }
-    for gap in [
-      "replace", "placeholder", "your-", "your_", "insert", "dummy", "bogus", "change_me_",
-      "unused-", "unused_", "example_",
-    ]
-    where lower.hasPrefix(gap) { return true }
-    // An init container of Bitnami's chart for Kafka replaces `controller-password-placeholder`.
-    if lower.holds("password-placeholder") { return true }
-    // `VAULT_REPLACE_PASSWORD` and `SECRET_database_password` are patterns for sed.
-    if value.holds("_REPLACE_"), value == value.uppercased() { return true }
-    if value.hasPrefix("SECRET_"), value.dropFirst(7).allSatisfy({ $0.isLowercase || $0 == "_" }) {
-      return true
-    }
-    let isMasked = Set(value.utf8).count == 1 && "*xX".contains(value.first ?? "-")
-    return isMasked
-  }
-
   /// Whether it names a variable or, as in Argo CD, a key of a Secret: `$dex.github.clientSecret`,
   /// `$github-secret:dex.github.clientSecret`.
-  private static func isNameInSecret(_ name: Substring.UTF8View) -> Bool {
+  static func isNameInSecret(_ name: Substring.UTF8View) -> Bool {
     let words = name.split(omittingEmptySubsequences: false) { ".:-".utf8.contains($0) }
     // A word of a password has digits and letters in any order.
     return words.allSatisfy { word in
@@ -293,7 +225,7 @@ public enum LiteralCredential {
     return argument
   }
 
-  private static func isNameByte(_ byte: UInt8) -> Bool {
+  static func isNameByte(_ byte: UInt8) -> Bool {
     byte == 95 || (byte >= 65 && byte <= 90) || (byte >= 97 && byte <= 122)
       || (byte >= 48 && byte <= 57)
   }

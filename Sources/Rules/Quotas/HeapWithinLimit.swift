@@ -94,6 +94,14 @@ extension Quotas {
       - name: web
         env: [{name: JAVA_OPTS, value: ↓-Xms2g}]
         resources: {limits: {memory: 2Gi}}
+      # not applicable: the size is in the file of another container
+      -- ConfigMap redis --
+      data: {server.sh: "maxmemory 256mb", watch.sh: "port 26379"}
+      -- Deployment --
+      spec.template.spec.volumes: [{name: a, configMap: {name: redis}}]
+      spec.template.spec.containers:
+      - {name: b, image: "redis:8", command: [/a/server.sh]}
+      - {name: a, image: "redis:8", command: [/a/watch.sh], resources: {limits: {memory: 128Mi}}}
       """,
     judging: \.runningContainers
   ) { subject, cluster in
@@ -136,11 +144,22 @@ extension Quotas {
     guard ["redis", "valkey"].contains(image?.programOfCollection ?? image?.baseName),
       !subject.container.arguments.contains(where: { $0.text?.holds("-sentinel") == true })
     else { return [] }
+    let servers = subject.workload.template.running.count { $0.image?.baseName == image?.baseName }
+    let line =
+      servers < 2 ? "" : subject.container.arguments.compactMap(\.text).joined(separator: " ")
     return subject.workload.template.volumes.flatMap { volume -> [MemorySize] in
       guard let name = volume["configMap"]["name"]?.text,
         let map = cluster.referenced("ConfigMap", name, from: subject.workload.object)
       else { return [] }
-      return map.node["data"].entries.flatMap { MemorySize.ofRedis(in: $0.value) }
+      // The containers of a pod may share the ConfigMap, and each name a file of their own.
+      let all = map.node["data"].entries
+      let named = all.prefix(32).filter { line.contains($0.key) }
+      let own = all.filter { file in
+        named.contains { $0.key == file.key || $0.value.text?.contains(file.key) == true }
+      }
+      return (own.isEmpty || all.count > 32 ? all : own).flatMap {
+        MemorySize.ofRedis(in: $0.value)
+      }
     }
   }
 }

@@ -85,5 +85,7 @@ extension Cluster {
   var accountBindings: [Binding] {
     bindings.filter { $0.subjects.contains(where: \.isServiceAccount) }
   }
+  var configMaps: [Object] { objects("ConfigMap", group: "") }
+
   var secrets: [Object] { objects("Secret", group: "") }
 }
