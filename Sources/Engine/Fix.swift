@@ -58,6 +58,15 @@ public struct Fix: Sendable, Equatable, ExpressibleByStringInterpolation {
     return Fix("\(text) \(sentence)", steps, with: installers)
   }
 
+  /// The same fix, which says where to look up how to waive the finding if it suggests that.
+  public func explainingWaiver(of rule: String) -> Fix {
+    let phrase =
+      text.firstRange(of: "waive the finding") ?? text.firstRange(of: "Waive the finding")
+    guard let end = phrase?.upperBound else { return self }
+    return Fix(
+      "\(text[..<end]) (see kready explain \(rule))\(text[end...])", steps, with: installers)
+  }
+
   /// A fix that is one command.
   public static func run(_ command: String) -> Fix { Fix(command, .run(command)) }
 

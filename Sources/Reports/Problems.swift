@@ -228,7 +228,10 @@ extension DeploymentNotes {
     let words = kinds.map { kind in
       counted(Set(grouped[kind, default: []].map(\.name)).count, kind.rawValue, plural: kind.plural)
     }
-    let first = commands.first.map { command in
+    // A chart in the repository can be audited without a cluster.
+    let own =
+      kinds.first == .chart && !isGitOps ? commands.first { $0.hasPrefix("helm template") } : nil
+    let first = (own ?? commands.first).map { command in
       if command.hasPrefix("kubectl") { return "; to audit what runs: \(command)" }
       return "; \(kinds.first == .unbuilt ? "once its files exist" : "to include one"): \(command)"
     }

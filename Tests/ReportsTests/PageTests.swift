@@ -23,9 +23,11 @@ import Text
       #expect(page.contains("until: YYYY-MM-DD") == (rule.severity >= .high))
       for text in [rule.why, rule.fix.text].map({ $0.lowercased() }) {
         #expect(!text.contains("suppress"), "\(rule.id)")
-        let says = text.contains("(see kready explain \(rule.id))")
-        #expect(!text.contains("waive the finding") || says, "\(rule.id)")
+        #expect(!text.contains("finding (see kready explain"), "\(rule.id)")
       }
+      let says = rule.fix.explainingWaiver(of: rule.id).text.contains(
+        "finding (see kready explain \(rule.id))")
+      #expect(says == rule.fix.text.lowercased().contains("waive the finding"), "\(rule.id)")
     }
   }
 

@@ -164,7 +164,7 @@ public enum Auditor {
           + ChangePlaces.ofCopies(same.prefix(10).map { failed[$0] }, of: judgement),
         message: failure.message + note,
         advice: Advice(
-          (failure.fix ?? rule.fix).adding(
+          (failure.fix ?? rule.fix).explainingWaiver(of: rule.id).adding(
             Advice.caution(aboutChangesTo: judgement, rule, in: cluster)
               ?? leads.caution(about: judgement, rule)), in: cluster,
           program: judgement.configured,
@@ -242,7 +242,7 @@ public enum Auditor {
       let which = cluster.workloads.isEmpty ? "workload" : "workload but Flux itself"
       if !absent.isEmpty {
         return
-          "No \(which) is in the input: they come from charts, templates or other repositories."
+          "The workloads come from charts, templates or other repositories; the input contains \(cluster.workloads.isEmpty ? "none" : "only Flux itself")."
       }
       if let custom = cluster.objects.first(where: {
         ["Application", "App"].contains($0.kind) && $0.spec["image"] != nil
@@ -259,7 +259,7 @@ public enum Auditor {
     if absent.contains(where: { $0.kind == .chart }),
       workloads.allSatisfy({ $0.object.namespace == "kube-system" })
     {
-      return "No workload outside kube-system is in the input: they come from charts."
+      return "The input contains no workload outside kube-system. The others come from charts."
     }
     // Of a chart in the input, the names of its templates tell how much it makes.
     let inCharts = cluster.inputs.templates.count { path in

@@ -12,7 +12,7 @@ enum FieldValue {
       switch node.kind {
       case .string: return nil
       case .bool, .integer, .float: return .unquoted
-      default: return wrong(node, due: "a string")
+      default: return isBareName(node) ? nil : wrong(node, due: "a string")
       }
     case .truth: return node.kind == .bool ? nil : wrong(node, due: "true or false")
     case .number:
@@ -54,6 +54,15 @@ enum FieldValue {
   private static func wrong(_ node: Node, due: String) -> FieldProblem.Kind? {
     if node.isUnknown { return nil }
     return .wrongType(due: due, is: word(node))
+  }
+
+  /// Whether it is a placeholder such as `{name}`, which YAML reads as a mapping without a value.
+  private static func isBareName(_ node: Node) -> Bool {
+    guard node.entries.count == 1, let entry = node.entries.first else { return false }
+    let (key, bytes) = (entry.keyLocation, entry.keyLocation.file.bytes)
+    return key.offset > 0 && key.offset + key.length < bytes.count
+      && bytes[key.offset - 1] == UInt8(ascii: "{")
+      && bytes[key.offset + key.length] == UInt8(ascii: "}")
   }
 
   private static func word(_ node: Node) -> String {

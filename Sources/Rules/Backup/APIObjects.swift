@@ -52,8 +52,7 @@ extension Backup {
     return .fails(
       "are backed up only in some namespaces, and not in \(first)\(more)", at: plan.object.location,
       fix: """
-        Add the other namespaces to a schedule. If you restore them from Git, waive the finding (see \
-        kready explain backup/api-objects).
+        Add the other namespaces to a schedule. If you restore them from Git, waive the finding.
         """)
   }
 }

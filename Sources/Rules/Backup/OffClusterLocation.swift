@@ -13,7 +13,7 @@ extension Backup {
     fix: """
       Move all schedules to a new location outside the cluster. In Velero, follow up by setting \
       the old location to accessMode: ReadOnly. If the bucket is replicated externally, waive the \
-      finding (see kready explain backup/off-cluster-location).
+      finding.
       """,
     aliases: ["kasten-3-2-1-backup"],
     examples: """

@@ -110,20 +110,33 @@ extension Input {
       kind: Thing
       metadata: {name: a, namespace: shop}
       spec: {size: 1, port: 80, any: {a: [1]}, labels: {a: b}}
+      # passes: a script replaces the name in braces
+      -- input.yaml --
+      apiVersion: v1
+      kind: Service
+      metadata: {name: web}
+      spec:
+        externalName: {name}
       """,
     judging: \.objectFields
   ) { fields, _ in
-    verdict(on: fields) { problem in
-      switch problem.kind {
-      // `image: [IMAGE_URL]` is a gap that somebody has to fill in.
-      case .wrongType(_, let type): return !problem.path.hasSuffix(".image") || type != "a list"
-      case .outOfRange: return true
-      // quotas/valid-quantities reports those of containers.
-      case .noQuantity:
-        return problem.type != "core.v1.ResourceRequirements"
-          || !problem.path.holds("[") && fields.object.template != nil
-      default: return false
-      }
+    let found = verdict(on: fields) { isOfType($0, in: fields.object) }
+    guard
+      case .outOfRange = fields.problems?.first(where: { isOfType($0, in: fields.object) })?.kind
+    else { return found }
+    return found.advising("Use a smaller number.")
+  }
+
+  private static func isOfType(_ problem: FieldProblem, in object: Object) -> Bool {
+    switch problem.kind {
+    // `image: [IMAGE_URL]` is a gap that somebody has to fill in.
+    case .wrongType(_, let type): return !problem.path.hasSuffix(".image") || type != "a list"
+    case .outOfRange: return true
+    // quotas/valid-quantities reports those of containers.
+    case .noQuantity:
+      return problem.type != "core.v1.ResourceRequirements"
+        || !problem.path.holds("[") && object.template != nil
+    default: return false
     }
   }
 }

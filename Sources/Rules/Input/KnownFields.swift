@@ -197,9 +197,19 @@ extension Input {
     {
       return found.advising(fixForOldDefinitions)
     }
+    if fields.problems?.first(where: isOwn)?.kind == .unknown(place: nil) {
+      return found.advising(fixWithoutSuggestion).mitigated(by: isLost ? nil : leftover)
+    }
     return isLost
-      ? found.advising(fixForLostSetting) : found.mitigated(by: "the field may just be a leftover")
+      ? found.advising(fixForLostSetting) : found.mitigated(by: leftover)
   }
+
+  private static let leftover = "the field may just be a leftover"
+
+  private static let fixWithoutSuggestion = Fix(
+    byMessage:
+      "Look up the fields of this kind with kubectl explain. Move the settings to where they belong, and test the change, or remove them."
+  )
 
   /// kubernetes.io, "Deprecated API Migration Guide", CustomResourceDefinition.
   private static let fixForOldDefinitions = Fix(

@@ -13,7 +13,8 @@ extension Input {
       If a key appears twice, the last value silently replaces the first. Any probe or limit in \
       the first value has no effect.
       """,
-    fix: "Merge the two values, or remove the wrong one.",
+    fix:
+      "Remove the wrong one; the last value is in effect now. Lists and mappings can be merged instead.",
     aliases: ["duplicate-keys"],
     examples: """
       # passes

@@ -14,6 +14,8 @@ struct WebConsole {
   let image: String
   /// The names that charts and operators give its Service.
   let services: [String]
+  /// The ports of its web interface by default.
+  var ports: [Int?] = []
   /// Charts, with the path of the Ingress in their values.
   var ingresses: [(chart: String, path: String)] = []
 
@@ -24,22 +26,34 @@ struct WebConsole {
   static let all = [
     WebConsole(
       name: "Longhorn", power: "delete volumes and backups", image: "longhorn-ui",
-      services: ["longhorn-frontend"], ingresses: [("longhorn", "ingress")]),
+      services: ["longhorn-frontend"], ports: [8000], ingresses: [("longhorn", "ingress")]),
     WebConsole(
       name: "Alertmanager", power: "silence all alerts", image: "alertmanager",
-      services: ["alertmanager-operated", "kube-prometheus-stack-alertmanager"],
+      services: ["alertmanager-operated", "kube-prometheus-stack-alertmanager"], ports: [9093],
       ingresses: [("kube-prometheus-stack", "alertmanager.ingress")]),
     WebConsole(
       name: "Prometheus", power: "read all metrics and targets", image: "prometheus",
-      services: ["prometheus-operated", "kube-prometheus-stack-prometheus"],
+      services: ["prometheus-operated", "kube-prometheus-stack-prometheus"], ports: [9090],
       ingresses: [("kube-prometheus-stack", "prometheus.ingress")]),
     WebConsole(
       name: "Hubble", power: "watch the traffic of all pods", image: "hubble-ui",
-      services: ["hubble-ui"], ingresses: [("cilium", "hubble.ui.ingress")]),
+      services: ["hubble-ui"], ports: [8081], ingresses: [("cilium", "hubble.ui.ingress")]),
     WebConsole(
-      name: "the Pushgateway", power: "write and delete metrics", image: "pushgateway", services: []
+      name: "the Pushgateway", power: "write and delete metrics", image: "pushgateway",
+      services: [], ports: [9091]
     ),
-    WebConsole(name: "Kafdrop", power: "read all messages", image: "kafdrop", services: []),
+    // redis/RedisInsight issue 3034.
+    WebConsole(
+      name: "Redis Insight", power: "use every database that was added to it",
+      image: "redisinsight", services: [], ports: [5540, 8001]),
+    WebConsole(
+      name: "Jaeger", power: "read all traces", image: "jaeger-query", services: [], ports: [16686]),
+    WebConsole(
+      name: "Kiali", power: "read the mesh configuration and pod logs", image: "kiali",
+      services: [], ports: [20001]
+    ),
+    WebConsole(
+      name: "Kafdrop", power: "read all messages", image: "kafdrop", services: [], ports: [9000]),
     WebConsole(
       name: "the Tekton Dashboard", power: "read the logs of all pipelines", image: "",
       services: ["tekton-dashboard"]),
@@ -49,10 +63,14 @@ struct WebConsole {
 extension WebConsole {
   /// nil also if the pods have a sidecar or a setting that may ask for a login.
   init?(behind target: RouteTarget, in cluster: Cluster) {
-    let service = cluster.traffic.service(of: target)
-    let containers = service.flatMap { cluster.workloads(of: $0).first }?.template.running ?? []
+    self.init(behind: cluster.traffic.service(of: target), named: target.name, in: cluster)
+  }
+
+  init?(behind service: Service?, named name: String, in cluster: Cluster) {
+    let workload = service.flatMap { cluster.workloads(of: $0).first }
+    let containers = workload?.template.running ?? []
     let known = Self.all.first { console in
-      console.services.contains(target.name)
+      console.services.contains(name)
         || containers.contains { $0.image?.baseName == console.image }
     }
     guard let known else { return nil }
@@ -61,6 +79,13 @@ extension WebConsole {
         || container.arguments.contains { $0.text?.holds("--web.config") == true }
     }
     if mayAsk { return nil }
+    // kiali.io, "Authentication Strategies": by default, it asks for a token.
+    if known.image == "kiali" {
+      let lines = (workload.map(cluster.mountedTexts) ?? []).flatMap { $0.pieces("\n") }
+      guard lines.contains(where: { $0.drop { $0 == " " } == "strategy: anonymous" }) else {
+        return nil
+      }
+    }
     self = known
   }
 
@@ -93,7 +118,7 @@ struct RoutedConsole: ObjectSubject {
   let console: WebConsole
   let place: Location?
   let isGuarded: Bool
-  let isPrivate: Bool
+  var isPrivate: Bool
   var mayBeGuarded: Bool
 
   init(_ console: WebConsole, route: Object) {

@@ -17,7 +17,7 @@ extension Network {
     fix: """
       Find out which people and applications use this route. Then require a login on it, for \
       example with oauth2-proxy, or limit it to known addresses. If something outside the cluster \
-      already does this, waive the finding (see kready explain network/guarded-consoles).
+      already does this, waive the finding.
       """,
     examples: """
       # fails
@@ -148,6 +148,22 @@ extension Network {
       -- Service --
       spec.type: NodePort
       spec.ports: [↓{port: 8080}]
+      # fails
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, image: "redis/redisinsight:2.70"}]
+      -- Service --
+      spec.type: ↓LoadBalancer
+      spec.ports: [{port: 80, targetPort: 5540}]
+      # fails: Kiali's login is turned off
+      -- ConfigMap kiali --
+      data: {config.yaml: "auth:\\n  strategy: anonymous"}
+      -- Deployment --
+      spec.template.spec.volumes: [{name: a, configMap: {name: kiali}}]
+      spec.template.spec.containers: [{name: web, image: "quay.io/kiali/kiali:v2.0"}]
+      -- Service --
+      spec.ports: [{port: 80}]
+      -- Ingress ↓web --
+      spec.defaultBackend.service: {name: web, port: {number: 80}}
       """,
     judging: routedConsoles
   ) { routed, cluster in
@@ -160,7 +176,9 @@ extension Network {
       "exposes \(routed.console.name) without a login, so visitors can \(routed.console.power)",
       at: routed.place,
       fix: routed.object.kind == "Service"
-        ? "Remove the port from this Service, and reach the dashboard with kubectl port-forward."
+        ? routed.console.name == WebConsole.traefik.name
+          ? "Remove the port from this Service, and reach the dashboard with kubectl port-forward."
+          : "Find out who uses this address. Then limit it with loadBalancerSourceRanges, or make the Service ClusterIP and use kubectl port-forward."
         : nil
     ).mitigated(by: cluster.inputs.isHomeLab ? "the README describes a home lab" : nil)
       .mitigated(
@@ -205,31 +223,6 @@ extension Network {
       || service.isOff || (service["type"].text ?? spec["type"].text) == "ClusterIP"
       || (service["loadBalancerClass"].node ?? spec["loadBalancerClass"].node) != nil
       || TrafficFacts.isPrivate(address: spec["loadBalancerIP"].text ?? "")
-  }
-
-  /// With `--api.insecure`, Traefik serves its dashboard at the entry point `traefik`.
-  private static func insecureDashboards(_ cluster: Cluster) -> [RoutedConsole] {
-    cluster.services.compactMap { service in
-      guard service.type == "NodePort" || service.type == "LoadBalancer" else { return nil }
-      let server = cluster.workloads(of: service).flatMap(\.template.running).first { container in
-        container.image?.baseName == "traefik"
-          && container.arguments.contains {
-            ["--api.insecure", "--api.insecure=true"].contains($0.text)
-          }
-      }
-      guard let server else { return nil }
-      let address = server.arguments.compactMap { $0.text?.lowercased() }.last {
-        $0.hasPrefix("--entrypoints.traefik.address=")
-      }
-      let number = address.map { String($0.lastPiece(":").prefix(while: \.isNumber)) } ?? "8080"
-      let own = server.ports.first { $0["containerPort"]?.text == number }?["name"]?.text ?? number
-      guard
-        let port = service.ports.first(where: {
-          [number, own].contains(($0["targetPort"] ?? $0["port"])?.text)
-        })
-      else { return nil }
-      return RoutedConsole(.traefik, service: service, at: port.location, in: cluster)
-    }
   }
 
   private static func routedConsoles(_ cluster: Cluster) -> [RoutedConsole] {
@@ -287,6 +280,6 @@ extension Network {
     if !found.isEmpty, cluster.mayGuardAllRoutes {
       for index in found.indices { found[index].mayBeGuarded = true }
     }
-    return found + insecureDashboards(cluster)
+    return found + insecureDashboards(cluster) + balancedConsoles(cluster)
   }
 }

@@ -106,6 +106,13 @@ extension Network {
       metadata.annotations: {alb.ingress.kubernetes.io/target-type: ↓instance}
       spec.ingressClassName: alb
       spec.defaultBackend.service: {name: web, port: {number: 80}}
+      # fails, mitigated: no request for its host gets to the default backend
+      -- Service web --
+      spec.ports: [{port: 80}]
+      -- Ingress --
+      spec.defaultBackend.service: {name: web, port: {number: ↓8443}}
+      spec.rules:
+      - {host: a.example, http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}}
       """,
     judging: \.traffic.ingresses
   ) { ingress, cluster in
@@ -141,6 +148,13 @@ extension Network {
             ? nil
             : "The Service has no TCP port. Add the HTTP port to it or to a second Service."
         ).relying(on: services.flatMap(\.ports).map { $0[port.int == nil ? "name" : "port"] })
+        if isSpare(backend, of: ingress) {
+          lesser =
+            lesser
+            ?? verdict.mitigated(
+              by: "it is the default backend, and the rules cover all paths of their hosts")
+          continue
+        }
         guard hasClassOfNginx(ingress, in: cluster),
           services.flatMap(\.ports).contains(where: { $0["targetPort"]?.text == shown })
         else { return verdict }
@@ -149,6 +163,24 @@ extension Network {
     }
     if let lesser { return lesser }
     return unknown ? .notAssessed(missing: .wholeCluster) : .passes
+  }
+
+  /// Whether it is the default backend, and only requests for unknown hosts get there.
+  private static func isSpare(_ backend: Backend, of ingress: Object) -> Bool {
+    let rules = ingress.spec["rules"].items
+    let hosts = ingress.spec["tls"].items.flatMap { $0["hosts"].items }
+    // The controllers of AWS and Google may refuse the whole Ingress.
+    return !["alb", "gce"].contains(where: ingress.ingressClass.hasPrefix)
+      && ingress.spec["defaultBackend"]["service"]["name"]?.location == backend.nameNode.location
+      // A rule may have it as an alias.
+      && backends(of: ingress).count { $0.nameNode.location == backend.nameNode.location } == 1
+      && hosts.allSatisfy { host in rules.contains { $0["host"]?.text == host.text } }
+      && !rules.isEmpty
+      && rules.allSatisfy { rule in
+        rule["http"]["paths"].items.contains {
+          $0["path"]?.text == "/" && $0["pathType"]?.text == "Prefix"
+        }
+      }
   }
 
   /// AWS Load Balancer Controller, "Ingress annotations". The annotation of a Service comes first.

@@ -12,16 +12,14 @@ extension Network {
     why: """
       One vulnerability in the application is enough to take over the node or the cluster. \
       Attackers first target pods that accept external requests. If a privileged container must \
-      share the pod, use dedicated, tainted nodes, and waive the finding (see kready explain \
-      network/no-attack-paths).
+      share the pod, use dedicated, tainted nodes, and waive the finding.
       """,
     fix: """
       Remove the privilege or permission if the application works without it. If external access \
       is not needed, change the Service to ClusterIP, drop nodePort and externalTrafficPolicy, and \
       remove the Service from Ingresses and routes. If an admin tool must be both privileged and \
-      exposed, check its API clients, add a login or an allowlist, and waive the finding (see \
-      kready explain network/no-attack-paths). Otherwise, move the privilege or token to an \
-      unexposed workload.
+      exposed, check its API clients, add a login or an allowlist, and waive the finding. \
+      Otherwise, move the privilege or token to an unexposed workload.
       """,
     aliases: ["C-0256", "C-0266"],
     needs: [.manifests],
@@ -226,19 +224,19 @@ extension Network {
   private static let fixForPropagation: Fix = """
     The container's mount with mountPropagation: Bidirectional requires privileged mode. Move that \
     work to a workload that is not exposed, or run the pod on dedicated, tainted nodes, and waive \
-    the finding (see kready explain network/no-attack-paths).
+    the finding.
     """
 
   private static let fixForSpegel: Fix = """
     Spegel needs the socket, and containerd pulls from its NodePort, so keep both. Allow only node \
-    addresses to reach the port, and waive the finding (see kready explain network/no-attack-paths).
+    addresses to reach the port, and waive the finding.
     """
 
   private static func fixForToken(of workload: Workload, _ power: Power) -> Fix? {
     if workload.runs(["notification-controller"]) {
       return """
         Flux receives webhooks here, so keep the route. Limit it to the addresses of your Git \
-        provider, or waive the finding (see kready explain network/no-attack-paths).
+        provider, or waive the finding.
         """
     }
     if workload.runs(["argocd"]) {

@@ -15,8 +15,7 @@ extension Network {
     fix: """
       If only pods use the database, set type: ClusterIP, and remove nodePort and \
       externalTrafficPolicy. Otherwise, use a firewall in front of the nodes to restrict the port \
-      to the database's clients, and waive the finding (see kready explain \
-      network/no-database-node-ports).
+      to the database's clients, and waive the finding.
       """,
     examples: """
       # fails

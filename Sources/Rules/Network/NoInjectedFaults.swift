@@ -15,8 +15,7 @@ extension Network {
       """,
     fix: """
       Remove the fault field, or move it to a new route above this one that matches a test-only \
-      header. If the fault is meant to block requests, waive the finding (see kready explain \
-      network/no-injected-faults).
+      header. If the fault is meant to block requests, waive the finding.
       """,
     examples: """
       # passes

@@ -17,7 +17,7 @@ extension Network {
       If only pods use the database, point them to its Service, and then remove the route. \
       Otherwise, limit the port to the client networks with a firewall, or with an ipAllowList \
       MiddlewareTCP if Traefik sees the client addresses. If the proxy is private, waive the \
-      finding (see kready explain network/no-routed-databases).
+      finding.
       """,
     examples: """
       # fails

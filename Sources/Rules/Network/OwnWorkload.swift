@@ -15,7 +15,7 @@ extension Network {
       """,
     fix: """
       Copy the labels of the intended pods into the selector. If the traffic was switched on \
-      purpose, waive the finding (see kready explain network/own-workload).
+      purpose, waive the finding.
       """,
     needs: [.manifests],
     examples: """

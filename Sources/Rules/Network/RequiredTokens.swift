@@ -14,11 +14,11 @@ extension Network {
       are allowed unless an AuthorizationPolicy requires one.
       """,
     fix: """
-      If the application requires a token itself, waive the finding (see kready explain \
-      network/required-tokens). Otherwise, add an AuthorizationPolicy with the same selector or \
-      targetRefs and action: DENY for notRequestPrincipals: ["*"]. Limit it to the containers' \
-      HTTP ports, not the Service ports. Exempt public paths, OPTIONS and callers that send no \
-      token. Test the policy first with the annotation istio.io/dry-run: "true".
+      If the application requires a token itself, waive the finding. Otherwise, add an \
+      AuthorizationPolicy with the same selector or targetRefs and action: DENY for \
+      notRequestPrincipals: ["*"]. Limit it to the containers' HTTP ports, not the Service ports. \
+      Exempt public paths, OPTIONS and callers that send no token. Test the policy first with the \
+      annotation istio.io/dry-run: "true".
       """,
     examples: """
       -- tokens.yaml --

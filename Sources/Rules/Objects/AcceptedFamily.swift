@@ -35,9 +35,12 @@ extension Objects {
       {
         return [ReviewedObject(object: fields.object, refusal: refusals[0], all: refusals)]
       }
+      let only = fields.problems?.count == 1 ? fields.problems?.first : nil
+      let tooLarge: Location? = if case .outOfRange = only?.kind { only?.location } else { nil }
       return refusals.prefix(most).map {
         ReviewedObject(
-          object: fields.object, refusal: $0, isByHand: !cluster.inputs.deployment.isGitOps)
+          object: fields.object, refusal: $0, isByHand: !cluster.inputs.deployment.isGitOps,
+          isOnlyTooLarge: $0.location == tooLarge)
       }
     }
   }
@@ -85,6 +88,8 @@ struct ReviewedObject: ObjectSubject {
   var all: [Refusal] = []
   /// Whether people or scripts apply it, who can change it on the way.
   var isByHand = false
+  /// Whether input/field-types would only say that the same number is too large.
+  var isOnlyTooLarge = false
 
   var verdict: Verdict {
     guard let refusal else { return .passes }
@@ -96,6 +101,8 @@ struct ReviewedObject: ObjectSubject {
       ).mitigated(by: isByHand ? "it may be filled in before it is applied" : nil)
     }
     let fix = refusal.isMissing ? Fix("Set \(refusal.field).") : nil
-    return .fails(refusal.message, at: refusal.location, fix: fix)
+    return .fails(
+      refusal.message, at: refusal.location, fix: fix,
+      leading: isOnlyTooLarge ? ["input/field-types"] : [])
   }
 }

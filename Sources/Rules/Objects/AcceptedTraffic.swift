@@ -97,7 +97,7 @@ extension Objects {
 
   private static let fixForNodePorts: Fix = """
     If the Service already exists, the API servers have a wider --service-node-port-range: keep \
-    the port, and waive the finding (see kready explain objects/accepted-traffic). Otherwise, \
+    the port, and waive the finding. Otherwise, \
     choose a node port in the range, or use a LoadBalancer Service or a hostPort.
     """
 

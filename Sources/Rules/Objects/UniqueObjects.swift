@@ -165,11 +165,18 @@ extension Objects {
         related: [Related("first definition", at: first.location)]
       ).mitigated(by: "only one of the files may be applied")
     }
+    let deployers = [first, object].map { cluster.inputs.deployment.sourcesOfFiles[$0.file.path] }
+    let hasOneDeployer =
+      !cluster.inputs.deployment.isGitOps
+      || deployers[0]?.count == 1 && deployers[0] == deployers[1]
     return .fails(
       first.location.path == object.location.path
         ? "is defined more than once in this file"
         : "is also defined in \(first.location.path.shownPath), and both files are deployed",
-      related: [Related("first definition", at: first.location)])
+      related: [Related("first definition", at: first.location)],
+      fix: hasOneDeployer
+        ? "If the definitions are meant to be separate objects, rename one. Otherwise, merge them."
+        : nil)
   }
 
   private static let fixForDefinitions: Fix = """

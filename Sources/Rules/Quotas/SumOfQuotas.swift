@@ -14,8 +14,7 @@ extension Quotas {
       their namespace is within its quota.
       """,
     fix: """
-      Lower the quotas or add nodes. If you overcommit the cluster on purpose, waive the finding \
-      (see kready explain quotas/sum-of-quotas).
+      Lower the quotas or add nodes. If you overcommit the cluster on purpose, waive the finding.
       """,
     needs: [.nodes],
     examples: """

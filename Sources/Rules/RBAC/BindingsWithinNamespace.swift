@@ -14,7 +14,7 @@ extension RBAC {
       """,
     fix: """
       If the account belongs to a controller that is meant to work in this namespace, keep the \
-      binding and waive the finding (see kready explain rbac/bindings-within-namespace). \
+      binding and waive the finding. \
       Otherwise, use a service account in the same namespace, or limit the role to reading the \
       resources that the account needs.
       """,

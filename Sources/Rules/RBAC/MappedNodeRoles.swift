@@ -18,7 +18,7 @@ extension RBAC {
       Put the role's ARN, without a path, in mapRoles with the username \
       system:node:{{EC2PrivateDNSName}} and the groups system:bootstrappers and system:nodes, or \
       create an EKS access entry of type EC2_LINUX for it. If such an entry exists outside the \
-      input, waive the finding (see kready explain rbac/mapped-node-roles).
+      input, waive the finding.
       """,
     examples: """
       -- karpenter.yaml --

@@ -17,7 +17,7 @@ extension RBAC {
       """,
     fix: """
       Keep cluster-admin for one small group of administrators, or a tool that deploys the whole \
-      cluster, and waive the finding (see kready explain rbac/no-cluster-admin-bindings). Give \
+      cluster, and waive the finding. Give \
       other service accounts only the permissions they use, and bind other users to the edit or \
       admin role in their namespaces. Test the new binding before you delete the old one.
       """,
@@ -108,6 +108,20 @@ extension RBAC {
       metadata.annotations: {include.release.openshift.io/self-managed-high-availability: "true"}
       roleRef: {kind: ClusterRole, name: cluster-admin}
       subjects: [{kind: ServiceAccount, name: etcd-operator, namespace: openshift-etcd-operator}]
+      # fails, mitigated: the only group is named for operations
+      -- ClusterRoleBinding team --
+      roleRef: {kind: ClusterRole, name: cluster-admin}
+      subjects: [{kind: Group, name: ↓shop-sre}]
+      # fails, mitigated: the only group has just an id, and the binding is named for administrators
+      -- ClusterRoleBinding kube-admins --
+      roleRef: {kind: ClusterRole, name: cluster-admin}
+      subjects: [{kind: Group, name: ↓"aad:0e9f8c1a-1111-4222-8333-944455556666"}]
+      # fails, mitigated: the account upgrades the nodes
+      -- ClusterRoleBinding --
+      roleRef: {kind: ClusterRole, name: cluster-admin}
+      subjects: [{kind: ServiceAccount, name: ↓system-upgrade, namespace: system-upgrade}]
+      -- plan.yaml --
+      {apiVersion: upgrade.cattle.io/v1, kind: Plan, metadata: {name: k3s}}
       """,
     judging: \.adminGrants
   ) { grant, cluster in
@@ -137,6 +151,16 @@ extension RBAC {
         ? "only groups of cluster administrators have it" : nil
     )
     .mitigated(
+      by: subjects.count == 1 && subject.group != nil && subject.group == grant.onlyGroup
+        && isOfOperators(subject.name, in: binding)
+        ? "only one group has it, apparently the one that runs the cluster" : nil
+    )
+    .mitigated(
+      by: subjects.allSatisfy { $0.isServiceAccount && $0.name == "system-upgrade" }
+        && !cluster.objects("Plan", group: "upgrade.cattle.io").isEmpty
+        ? "the upgrade Plans run as root on the nodes anyway" : nil
+    )
+    .mitigated(
       by: grant.administrators == nil && binding.object.name.hasSuffix("admins")
         && subjects.count <= 5
         && subjects.allSatisfy { isPerson($0) }
@@ -149,6 +173,16 @@ extension RBAC {
     .mitigated(
       by: subjects.allSatisfy { isUsedByFlux($0, cluster) } ? "Flux deploys with this account" : nil
     )
+  }
+
+  /// Whether a group is named for operations. Entra ID gives only numbers, so there the binding tells.
+  private static func isOfOperators(_ group: String, in binding: Binding) -> Bool {
+    let name = group.lowercased().lastPiece(":")
+    let own = binding.object.name.lowercased()
+    return ["sre", "devops", "oncall"].contains(name.lastPiece("-")) || name == "ops"
+      || name.pieces("-").map(\.count) == [8, 4, 4, 4, 12]
+        && ["admin", "kubeadmin", "kube-admin", "cluster-admins", "aks-admin"].contains(
+          where: own.hasPrefix)
   }
 
   /// Whether EKS, AKS, OpenShift or the Helm controller of k3s made the binding as it is, and needs or restores it.
@@ -201,8 +235,10 @@ extension RBAC {
 /// A binding, with the group that may have cluster-admin.
 private struct AdminGrant: Subject {
   let binding: Binding
-  let administrators: String?
+  /// The group that has cluster-admin, if there is exactly one.
+  let onlyGroup: String?
 
+  var administrators: String? { onlyGroup?.lowercased().holds("admin") == true ? onlyGroup : nil }
   var title: String { binding.object.title }
   var location: Location { binding.object.location }
   var apiObject: Object? { binding.object }
@@ -216,8 +252,7 @@ extension Cluster {
         .flatMap(\.subjects).filter { !RBAC.isOfKubernetes($0) }.compactMap(\.group)
         .filter { !$0.hasPrefix("system:") })
     let only = groups.count == 1 ? groups.first : nil
-    let administrators = only.flatMap { $0.lowercased().holds("admin") ? $0 : nil }
-    return bindings.map { AdminGrant(binding: $0, administrators: administrators) }
+    return bindings.map { AdminGrant(binding: $0, onlyGroup: only) }
   }
 }
 

@@ -13,10 +13,9 @@ extension RBAC {
       """,
     fix: """
       If this is a controller that serves all namespaces, keep the permission, let only \
-      administrators create pods in its namespace, and waive the finding (see kready explain \
-      rbac/no-cluster-wide-secrets). Otherwise, first limit the application to its namespaces. \
-      Then move Secret access to a separate role, and bind it with a RoleBinding in each of those \
-      namespaces.
+      administrators create pods in its namespace, and waive the finding. Otherwise, first limit \
+      the application to its namespaces. Then move Secret access to a separate role, and bind it \
+      with a RoleBinding in each of those namespaces.
       """,
     aliases: [
       "CIS 5.1.2", "access-to-secrets", "C-0015", "C-0186", "KSV-0041", "KSV-0113",
@@ -99,8 +98,7 @@ extension RBAC {
   private static let fixForWildcard: Fix = """
     RBAC cannot exclude secrets from "*". Replace "*" with the resources that are used, without \
     secrets; the view ClusterRole reads most namespaced resources, but no Secrets. If a controller \
-    needs all Secrets, let only administrators create pods in its namespace, and waive the finding \
-    (see kready explain rbac/no-cluster-wide-secrets).
+    needs all Secrets, let only administrators create pods in its namespace, and waive the finding.
     """
 
   private static let fixForGet: Fix = """

@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 
 extension RBAC {
   static let noEscalationVerbs = clusterWideGrant(
@@ -15,7 +16,7 @@ extension RBAC {
     fix: """
       Administrators, authenticating proxies and operators that create roles need these verbs. For \
       them, make sure that no one else can use the role or create pods in their namespace, and \
-      waive the finding (see kready explain rbac/no-escalation-verbs). Otherwise, remove escalate, \
+      waive the finding. Otherwise, remove escalate, \
       bind and impersonate, or restrict them with resourceNames. If they come from "*", list the \
       verbs that are used.
       """,
@@ -88,14 +89,18 @@ extension RBAC {
         verbs: [bind]
         resourceNames: [cluster-admin]
       -- ClusterRoleBinding --
+      # fails, mitigated: it is the RBAC manager of Crossplane
+      -- ClusterRole --
+      rules: [↓{apiGroups: [rbac.authorization.k8s.io], resources: [clusterroles], verbs: [update, escalate]}]
+      -- ClusterRoleBinding --
+      subjects: [{kind: ServiceAccount, name: rbac-manager, namespace: crossplane-system}]
       """,
     mending: { _, rule in rule.resourceNames.isEmpty ? nil : fixForNamedRights },
     mitigating: isOfPrivilegedAddOn)
 
   private static let fixForNamedRights: Fix = """
     Remove the verb, or the resourceNames entries that grant extra permissions. If the role is \
-    meant for administrators, bind it only to them, and waive the finding (see kready explain \
-    rbac/no-escalation-verbs).
+    meant for administrators, bind it only to them, and waive the finding.
     """
 
   /// Network and storage add-ons need these verbs, and their agents control the nodes already.
@@ -105,6 +110,12 @@ extension RBAC {
     let subjects = bindings.flatMap(\.subjects)
     guard !subjects.isEmpty, subjects.count < 4, subjects.allSatisfy(\.isServiceAccount) else {
       return nil
+    }
+    // docs.crossplane.io, "Crossplane Pods".
+    if subjects.allSatisfy({
+      $0.name == "rbac-manager" && $0.namespace?.holds("crossplane") == true
+    }) {
+      return "Crossplane needs it to create the roles of its providers"
     }
     let areOfAgents = subjects.allSatisfy { account in
       let users = cluster.workloads(runningAs: account).prefix(50).filter {

@@ -18,8 +18,7 @@ extension RBAC {
       both into a volume. Use kubectl create token for people and pipelines. Delete the Secret only \
       when no ServiceMonitor, ScrapeConfig or other client uses the token or a copy. The \
       kubernetes.io/legacy-token-last-used label shows when the API server last saw the token. If \
-      a client can only store a fixed token, rotate it regularly, and waive the finding (see \
-      kready explain rbac/no-long-lived-tokens).
+      a client can only store a fixed token, rotate it regularly, and waive the finding.
       """,
     aliases: [
       "deny-secret-service-account-token-type", "check-serviceaccount-secrets",

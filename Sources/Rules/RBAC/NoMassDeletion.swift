@@ -14,9 +14,9 @@ extension RBAC {
       """,
     fix: """
       If the application deletes such objects as part of its work, as operators do with objects \
-      they create, keep the delete verb and waive the finding (see kready explain \
-      rbac/no-mass-deletion). Otherwise, remove delete and deletecollection on these resources. If \
-      the role has all verbs (*), list those that the application uses instead.
+      they create, keep the delete verb and waive the finding. Otherwise, remove delete and \
+      deletecollection on these resources. If the role has all verbs (*), list those that the \
+      application uses instead.
       """,
     aliases: [
       "risky-any-resource-delete*",

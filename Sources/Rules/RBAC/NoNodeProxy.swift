@@ -50,8 +50,7 @@ extension RBAC {
   /// Nobody can create a role with a permission that they do not have.
   private static let fixForOperators: Fix = """
     This role can create other roles. Its operator may grant nodes/proxy in them, and would then \
-    fail without it. Upgrade to a release that does not need it, or waive the finding (see kready \
-    explain rbac/no-node-proxy).
+    fail without it. Upgrade to a release that does not need it, or waive the finding.
     """
 
   @Sendable private static func isAPIServer(_ binding: Binding) -> Bool {

@@ -15,8 +15,7 @@ extension RBAC {
     fix: """
       Move pods/exec, pods/attach and pods/ephemeralcontainers to a role that you bind with \
       RoleBindings, only in the namespaces that need them. An operator that runs commands in its \
-      pods in any namespace, as database operators do, needs the permission: waive the finding \
-      (see kready explain rbac/no-pod-exec).
+      pods in any namespace, as database operators do, needs the permission: waive the finding.
       """,
     aliases: [
       "clusterrolePodExecAttach", "clusterrolebindingPodExecAttach", "C-0002", "KSV-0053",

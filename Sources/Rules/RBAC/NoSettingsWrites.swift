@@ -13,11 +13,10 @@ extension RBAC {
       (aws-auth).
       """,
     fix: """
-      If the application is an operator that writes ConfigMaps in any namespace, waive the finding \
-      (see kready explain rbac/no-settings-writes). Otherwise, grant update and patch on \
-      configmaps with a Role in each namespace that it writes to. Then remove only these verbs on \
-      configmaps from this rule, and keep the rule's other resources and verbs. Use Leases for \
-      leader election.
+      If the application is an operator that writes ConfigMaps in any namespace, waive the \
+      finding. Otherwise, grant update and patch on configmaps with a Role in each namespace that \
+      it writes to. Then remove only these verbs on configmaps from this rule, and keep the rule's \
+      other resources and verbs. Use Leases for leader election.
       """,
     aliases: [
       "C-0037", "KSV-0049", "KSV-0115", "eks_modify_aws_auth",

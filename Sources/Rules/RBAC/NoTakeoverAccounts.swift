@@ -16,10 +16,10 @@ extension RBAC {
     fix: """
       If the pod does not use the Kubernetes API, set automountServiceAccountToken: false. If it \
       is an operator that serves all namespaces, keep the permission, let only administrators \
-      create pods in its namespace, and waive the finding (see kready explain \
-      rbac/no-takeover-accounts). Otherwise, remove the permission from the role, and grant it \
-      with a Role and a RoleBinding in each namespace that needs it. Do not put these in a \
-      kustomization that sets namespace, because it would overwrite their namespaces.
+      create pods in its namespace, and waive the finding. Otherwise, remove the permission from \
+      the role, and grant it with a Role and a RoleBinding in each namespace that needs it. Do not \
+      put these in a kustomization that sets namespace, because it would overwrite their \
+      namespaces.
       """,
     aliases: ["C-0267", "C-0272", "RBAC010"],
     needs: [.manifests, .roles],

@@ -14,8 +14,7 @@ extension RBAC {
     fix: """
       Remove the permission if it is unused. Otherwise, grant it with RoleBindings in individual \
       namespaces, and list the service accounts in resourceNames. If the application needs an \
-      account with more permissions than its own, waive the finding (see kready explain \
-      rbac/no-token-requests).
+      account with more permissions than its own, waive the finding.
       """,
     aliases: ["CIS 5.1.13", "C-0282", "token_request", "issue_token_secrets"],
     examples: """

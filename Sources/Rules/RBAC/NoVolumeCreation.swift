@@ -12,9 +12,9 @@ extension RBAC {
       Standards do not prevent this, because the pod refers only to a claim.
       """,
     fix: """
-      If the application provisions volumes itself, keep the permission, and waive the finding \
-      (see kready explain rbac/no-volume-creation). Otherwise, remove create on persistentvolumes \
-      from the role, and let a StorageClass provision the volumes.
+      If the application provisions volumes itself, keep the permission, and waive the finding. \
+      Otherwise, remove create on persistentvolumes from the role, and let a StorageClass \
+      provision the volumes.
       """,
     aliases: [
       "CIS 5.1.9", "C-0278",

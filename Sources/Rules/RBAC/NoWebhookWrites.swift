@@ -16,7 +16,7 @@ extension RBAC {
       """,
     fix: """
       If the application creates its webhook configurations at runtime, as Kyverno does, it needs \
-      the permission: waive the finding (see kready explain rbac/no-webhook-writes). If its \
+      the permission: waive the finding. If its \
       manifests include the configurations, remove the create verb, and use resourceNames to limit \
       update, patch and delete to those configurations.
       """,
@@ -98,10 +98,12 @@ extension RBAC {
       ? "Helm deletes the role after its hook" : nil
   }
 
-  /// Kyverno and the operator of KubeVirt create their webhook configurations when they run.
+  /// Kyverno, Crossplane and the operators of KubeVirt create their webhook configurations when they run.
   private static func registersItself(_ bindings: [Binding]) -> String? {
     bindings.flatMap(\.subjects).allSatisfy {
-      $0.isServiceAccount && ($0.name.hasPrefix("kyverno") || $0.name == "kubevirt-operator")
+      $0.isServiceAccount
+        && ($0.name.hasPrefix("kyverno")
+          || ["kubevirt-operator", "cdi-operator", "crossplane"].contains($0.name))
     } ? "the application registers its own webhooks" : nil
   }
 

@@ -15,10 +15,10 @@ extension RBAC {
       create new roles.
       """,
     fix: """
-      If this is your administrators' role, keep it and waive the finding (see kready explain \
-      rbac/no-wildcard-roles). Otherwise, replace the wildcards with the API groups, resources and \
-      verbs that are actually used, with one rule per API group. Look them up in the application's \
-      documentation or the audit log, because anything you leave out will be denied.
+      If this is your administrators' role, keep it and waive the finding. Otherwise, replace the \
+      wildcards with the API groups, resources and verbs that are actually used, with one rule per \
+      API group. Look them up in the application's documentation or the audit log, because \
+      anything you leave out will be denied.
       """,
     aliases: [
       "CIS 5.1.3", "wildcard-in-rules", "C-0187", "KSV-0044", "KSV-0045", "KSV-0046",
@@ -166,7 +166,9 @@ extension RBAC {
     let scope = role.isClusterRole ? "" : " in its namespace"
     return .fails(
       "grants \(rule.verbsInWords) on every resource of \(groups)\(scope)", at: rule.location,
-      fix: installs ? fixForInstallers : nil
+      fix: installs
+        ? fixForInstallers
+        : !holders.isEmpty && holders.allSatisfy(\.isServiceAccount) ? fixForAccounts : nil
     ).mitigated(by: installs ? "it installs objects of any kind" : nil)
       .mitigated(
         by: bindings.isEmpty && role.object.name.hasSuffix("-admins")
@@ -196,6 +198,12 @@ extension RBAC {
     }
       && cluster.workloads(runningAs: account).isEmpty
   }
+
+  private static let fixForAccounts: Fix = """
+    Replace the wildcards with the API groups, resources and verbs that the service account uses, \
+    with one rule per API group. Look them up in the application's documentation or the audit log, \
+    because anything you leave out will be denied.
+    """
 
   private static let fixForInstallers: Fix =
     "The controller needs this role. Keep it, and restrict who can decide what the controller installs."

@@ -167,7 +167,7 @@ extension Storage {
         "runs \(image.baseName) \(storage)", at: placeOfData(workload),
         fix: workload.carriesDatabase
           ? fixBesideClient
-          : fixes[image.baseName],
+          : fixesForLocalState[image.baseName] ?? fixForVolume(of: workload, running: image),
         leading: second
       ).mitigated(
         by: isScratch(workload, in: cluster)
@@ -192,34 +192,6 @@ extension Storage {
   private static func isScratch(_ workload: Workload, in cluster: Cluster) -> Bool {
     workload.kind == "Deployment" && workload.carriesDatabase && cluster.keepsSeveral(workload)
   }
-
-  private static let fixes = [
-    "postgres": fixForPostgres, "postgis": fixForPostgres, "pgvector": fixForPostgres,
-    "rabbitmq": fixForRabbitMQ,
-  ]
-
-  private static let fixBesideClient: Fix = """
-    If the data has to outlive the pod, back it up, move the database to a StatefulSet with \
-    volumeClaimTemplates, a password and a Service, and restore the data. Then point the client at \
-    that Service instead of localhost. If the data is temporary, waive the finding (see kready \
-    explain storage/no-local-state).
-    """
-
-  /// docker-library/postgres, `Dockerfile-debian.template`
-  private static let fixForPostgres: Fix = """
-    Stop all writes and back up the data. Run the database as a StatefulSet with \
-    volumeClaimTemplates, using a StorageClass that provisions volumes and is not node-local. Then \
-    restore the data. An existing StatefulSet must be deleted and recreated for this change. For \
-    PostgreSQL 18 and later, mount the volume at /var/lib/postgresql. Before 18, mount it at \
-    /var/lib/postgresql/data and set PGDATA to a subdirectory. Set fsGroup if the pod does not \
-    start as root.
-    """
-
-  private static let fixForRabbitMQ: Fix = """
-    Export the definitions and let the queues drain. Then run RabbitMQ as a StatefulSet with \
-    volumeClaimTemplates, and import the definitions. In a Deployment, a volume is not enough: the \
-    data directory is named after the pod.
-    """
 
   /// The volume with the data, if a name tells which one this is.
   private static func placeOfData(_ workload: Workload) -> Location? {

@@ -16,12 +16,11 @@ extension TLS {
       in plain text, even if an Ingress in front of Vault has a certificate.
       """,
     fix: """
-      If a service mesh or the network plugin encrypts this traffic, waive the finding (see kready \
-      explain tls/encrypted-vault). Otherwise, plan a short outage, and have the unseal keys ready. \
-      Issue a certificate for the names of Vault's Services and pods, mount it, and give its CA to \
-      all clients. Then set tls_disable = 0, tls_cert_file and tls_key_file in the listener, and \
-      global.tlsDisable: false in the chart. At the same time, change clients, probes, retry_join and \
-      Ingress backends to https.
+      If a service mesh or the network plugin encrypts this traffic, waive the finding. Otherwise, \
+      plan a short outage, and have the unseal keys ready. Issue a certificate for the names of \
+      Vault's Services and pods, mount it, and give its CA to all clients. Then set tls_disable = \
+      0, tls_cert_file and tls_key_file in the listener, and global.tlsDisable: false in the \
+      chart. At the same time, change clients, probes, retry_join and Ingress backends to https.
       """,
     examples: """
       # passes

@@ -14,8 +14,7 @@ extension Workloads {
       """,
     fix: """
       Use RollingUpdate without a partition, and resume paused rollouts. Any pending update then \
-      rolls out immediately. If the pods must be replaced in a certain order, waive the finding \
-      (see kready explain workloads/complete-rollout).
+      rolls out immediately. If the pods must be replaced in a certain order, waive the finding.
       """,
     needs: [.manifests, .controllers],
     examples: """

@@ -15,7 +15,7 @@ extension Workloads {
       """,
     fix: """
       If the Job must run only once and its manifest is reapplied with other files, keep the Job \
-      and waive the finding (see kready explain workloads/finished-jobs): a deleted Job would run \
+      and waive the finding: a deleted Job would run \
       again. Otherwise, set ttlSecondsAfterFinished.
       """,
     aliases: ["job-ttl-seconds-after-finished", "add-ttl-jobs"],

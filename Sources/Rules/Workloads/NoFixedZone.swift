@@ -15,8 +15,7 @@ extension Workloads {
     fix: """
       First check that other zones have nodes, and that those nodes can reach the pods' \
       dependencies. Then remove the zone from nodeSelector, or list more zones in nodeAffinity. If \
-      the pods have to stay in this zone, waive the finding (see kready explain \
-      workloads/no-fixed-zone).
+      the pods have to stay in this zone, waive the finding.
       """,
     needs: [.manifests],
     traits: [.availability],

@@ -63,8 +63,7 @@ extension Workloads {
       "If it is stateless and runs no scheduled tasks, set replicas (or minReplicas) to 2 or more, and spread the pods over nodes."
     ).adding(budget).adding(pause).adding(
       """
-      If it has state or scheduled tasks, first move these out of the pod, or waive the finding \
-      (see kready explain workloads/replicas).
+      If it has state or scheduled tasks, first move these out of the pod, or waive the finding.
       """)
   }
 
@@ -128,6 +127,10 @@ extension Workloads {
       )
     }
     if workload.runs(["keycloak"]) || workload.name == "keycloak" { return fixForKeycloakCaches }
+    if workload.name.holds("eureka"), !workload.name.holds("client") {
+      return
+        "First list each Eureka server as a peer of the other in eureka.client.serviceUrl, or each has its own registry. Then set replicas: 2."
+    }
     if cluster.isPinned(workload) { return fixForOneNode }
     if workload.template.running.contains(where: {
       $0.node["resources"]["limits"].entries.contains { $0.key.hasSuffix("/gpu") }

@@ -13,8 +13,7 @@ extension Workloads {
       """,
     fix: """
       Set replicas: 2 if leader election is enabled or the instances can share the work. If only \
-      one instance may run at a time, waive the finding (see kready explain \
-      workloads/standby-replicas).
+      one instance may run at a time, waive the finding.
       """,
     needs: [.manifests, .controllers],
     examples: """

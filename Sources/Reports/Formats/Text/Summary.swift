@@ -143,7 +143,10 @@ extension Paper {
     }
     var unproven: Set<String> = audit.context.kubernetesVersion == nil ? ["versions"] : []
     for outcome in audit.outcomes where outcome.status == .notAssessed {
-      if outcome.rule.severity == .critical { unproven.insert(outcome.rule.area) }
+      // Without any NetworkPolicy, the other checks of the network find little to object to.
+      if outcome.rule.severity == .critical || outcome.rule.id == "network/default-deny" {
+        unproven.insert(outcome.rule.area)
+      }
     }
     // An area is not clean if most of its checks or a main one could not run, nor is any if most of the
     // input is missing.

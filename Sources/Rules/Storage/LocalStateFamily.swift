@@ -1,0 +1,47 @@
+import Engine
+import Kubernetes
+import Text
+
+// How to move the data of each kind of database to a volume.
+extension Storage {
+  static let fixesForLocalState = [
+    "postgres": fixForPostgres, "postgis": fixForPostgres, "pgvector": fixForPostgres,
+    "rabbitmq": fixForRabbitMQ,
+  ]
+
+  /// nil where the rule's own fix says more: about PostgreSQL, and about other kinds of workloads.
+  static func fixForVolume(of workload: Workload, running image: ImageReference) -> Fix? {
+    let steps = [
+      "StatefulSet": "Recreate the StatefulSet with volumeClaimTemplates.",
+      "Deployment": "Add a PersistentVolumeClaim, and set strategy: {type: Recreate}.",
+    ]
+    guard let step = steps[workload.kind],
+      !["postgres", "timescale"].contains(where: image.baseName.holds)
+    else { return nil }
+    return Fix(
+      "Stop all writes and back up the data. \(step) Mount the volume where the image keeps its data, and restore the data. The StorageClass must not be node-local. Set fsGroup if the pod does not start as root."
+    )
+  }
+
+  static let fixBesideClient: Fix = """
+    If the data has to outlive the pod, back it up, move the database to a StatefulSet with \
+    volumeClaimTemplates, a password and a Service, and restore the data. Then point the client at \
+    that Service instead of localhost. If the data is temporary, waive the finding.
+    """
+
+  /// docker-library/postgres, `Dockerfile-debian.template`
+  private static let fixForPostgres: Fix = """
+    Stop all writes and back up the data. Run the database as a StatefulSet with \
+    volumeClaimTemplates, using a StorageClass that provisions volumes and is not node-local. Then \
+    restore the data. An existing StatefulSet must be deleted and recreated for this change. For \
+    PostgreSQL 18 and later, mount the volume at /var/lib/postgresql. Before 18, mount it at \
+    /var/lib/postgresql/data and set PGDATA to a subdirectory. Set fsGroup if the pod does not \
+    start as root.
+    """
+
+  private static let fixForRabbitMQ: Fix = """
+    Export the definitions and let the queues drain. Then run RabbitMQ as a StatefulSet with \
+    volumeClaimTemplates, and import the definitions. In a Deployment, a volume is not enough: the \
+    data directory is named after the pod.
+    """
+}
