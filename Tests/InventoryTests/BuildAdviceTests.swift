@@ -32,6 +32,15 @@ import Testing
     #expect(found.notes.refused.first?.fix?.hasPrefix("If your pipeline") == true)
   }
 
+  @Test func aTemplateWithOneDummyValueIsLeftOut() {
+    let secret =
+      "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\ndata: {a: YWJj, b: YWJj, c: YWJj}\n"
+    let found = read([
+      ("a.yaml", Self.map("a")), ("secrets.template.yaml", secret),
+    ])
+    #expect(found.notes.setAside == ["sample": 1])
+  }
+
   @Test func aMistypedNameGetsASuggestion() {
     let found = read([
       ("app/kustomization.yaml", "resources: [setings.yaml]\n"),

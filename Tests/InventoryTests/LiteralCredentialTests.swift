@@ -34,7 +34,8 @@ import Testing
   }
 
   @Test(arguments: [
-    "op://shop/db/password", "vault:secret/data/shop#password", "ref+awsssm://shop/db",
+    "__ADMIN_PASSWORD__", "op://shop/db/password", "vault:secret/data/shop#password",
+    "ref+awsssm://shop/db",
     "<path:shop/db#password>", "‹password›", "postgres://${USER}@db", "{{ .Password }}",
     #"{"bearerToken": "<token>", "tls": {"insecure": false}}"#,
   ])

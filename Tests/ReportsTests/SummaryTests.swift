@@ -33,6 +33,39 @@ import Text
     #expect(!report.contains("shortened"))
   }
 
+  @Test func theNetworkIsNotCleanWithoutAPolicy() {
+    let text = """
+      apiVersion: v1
+      kind: Service
+      metadata: {name: web, namespace: shop}
+      spec: {selector: {app: web}, ports: [{port: 80}]}
+      ---
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web, namespace: shop}
+      spec:
+        selector: {matchLabels: {app: web}}
+        template:
+          metadata: {labels: {app: web}}
+          spec: {containers: [{name: a, image: "a:1", ports: [{containerPort: 80}]}]}
+      ---
+      apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata: {name: web, namespace: shop}
+      spec:
+        ingressClassName: nginx
+        rules:
+        - host: shop.example
+          http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}
+      """
+    let cluster = ClusterReader.read(
+      [SourceFile(path: "a.yaml", text: text)], options: ReadingOptions(now: Timestamp(seconds: 0)))
+    let report = Format.text.report(
+      Auditor.audit(cluster, in: Catalog.areas, AuditOptions()), Style())
+    #expect(
+      report.split(separator: "\n").first { $0.hasPrefix("Clean") }?.contains("Network") == false)
+  }
+
   @Test func aShortenedFixEndsWithASentenceAndSaysSo() {
     let report = words([finding("web", fix: Self.steps.joined(separator: " "))], mostProblems: 1)
     #expect(report.contains("→ \(Self.steps.prefix(5).joined(separator: " ")) … web.yaml"))

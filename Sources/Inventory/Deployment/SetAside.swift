@@ -145,13 +145,15 @@ enum SetAside {
     return !objects.isEmpty
       && objects.allSatisfy { object in
         let values = ["data", "stringData"].flatMap { object.node[$0].entries }
-        return object.kind == "Secret" && !values.isEmpty
-          && values.allSatisfy { entry in
-            // Words, as in `REPLACE_ME_BASE64` and `<your token>`.
-            let text = (entry.value.text ?? "").replacing("64", with: "")
-            return ["REPLACE", "CHANGE", "YOUR_", "<"].contains(where: text.hasPrefix)
-              && text.dropFirst().allSatisfy { $0.isLetter || "_- >".contains($0) }
-          }
+        guard object.kind == "Secret", !values.isEmpty else { return false }
+        // Three credentials do not have the same value.
+        if values.count > 2, Set(values.map(\.value.text)).count == 1 { return true }
+        return values.allSatisfy { entry in
+          // Words, as in `REPLACE_ME_BASE64` and `<your token>`.
+          let text = (entry.value.text ?? "").replacing("64", with: "")
+          return ["REPLACE", "CHANGE", "YOUR_", "<"].contains(where: text.hasPrefix)
+            && text.dropFirst().allSatisfy { $0.isLetter || "_- >".contains($0) }
+        }
       }
   }
 

@@ -12,6 +12,12 @@ extension LiteralCredential {
     for start in ["$__", "{env:", "{file:"] where value.hasPrefix(start) && value.hasSuffix("}") {
       return true
     }
+    // A pipeline replaces `__ADMIN_PASSWORD__`.
+    if value.hasPrefix("__"), value.hasSuffix("__"),
+      value.allSatisfy({ $0.isUppercase || $0 == "_" })
+    {
+      return true
+    }
     // A file of XML begins as a placeholder does.
     if value.holds("</password>"), !value.holds("></password>"), !value.holds("}</password>"),
       !value.holds("<password>$")

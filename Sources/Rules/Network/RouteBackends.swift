@@ -89,7 +89,7 @@ extension Network {
       {
         return .fails(
           "routes to Service \(text) in \(namespace), which has no ReferenceGrant for it",
-          at: name.location)
+          at: name.location, leading: ["objects/resolved-references"])
       }
       let services = cluster.services(named: text, in: namespace ?? route.namespace, for: route)
       guard let service = services.first else {

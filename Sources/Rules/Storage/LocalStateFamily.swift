@@ -1,6 +1,7 @@
 import Engine
 import Kubernetes
 import Text
+import YAML
 
 // How to move the data of each kind of database to a volume.
 extension Storage {
@@ -22,6 +23,21 @@ extension Storage {
       "Stop all writes and back up the data. \(step) Mount the volume where the image keeps its data, and restore the data. The StorageClass must not be node-local. Set fsGroup if the pod does not start as root."
     )
   }
+
+  /// The option with which Redis is told to write its data to disk.
+  static func persistence(ofRedis container: Container) -> Node? {
+    guard ["redis", "valkey"].contains(container.image?.baseName) else { return nil }
+    return zip(container.arguments, container.arguments.dropFirst()).first { option, value in
+      option.text == "--appendonly" && value.text == "yes"
+        || option.text == "--save" && value.text?.first?.isNumber == true
+    }?.0
+  }
+
+  static let fixForRedis: Fix = """
+    If the data has to outlive the pod, mount a PersistentVolumeClaim at /data; in a Deployment, \
+    also set strategy: {type: Recreate}. The change replaces the pod, so let its queues drain or \
+    copy the data first. If it is only a cache, remove the option.
+    """
 
   static let fixBesideClient: Fix = """
     If the data has to outlive the pod, back it up, move the database to a StatefulSet with \

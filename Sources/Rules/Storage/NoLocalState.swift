@@ -132,6 +132,9 @@ extension Storage {
       # fails: to other programs, the variable means something else
       -- Deployment ↓web --
       spec.template.spec.containers: [{name: a, image: "docker-mysql:8", env: [{name: PROXY, value: "true"}]}]
+      # fails, mitigated: Redis may be a cache, although it saves its data
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: "redis:8", args: [↓--appendonly, "yes"]}]
       """,
     judging: \.longRunningReplicated
   ) { workload, cluster in
@@ -177,6 +180,15 @@ extension Storage {
       return .fails(
         "runs a database in \([container].named) \(storage)",
         at: placeOfData(workload), leading: second)
+    }
+    if let option = running.compactMap(persistence(ofRedis:)).first, local == nil,
+      !Workloads.evictsAnyKey(workload, cluster)
+    {
+      return .fails(
+        "saves its Redis data (\(option.text ?? "")), but has no persistent volume",
+        at: option.location,
+        fix: fixForRedis
+      ).mitigated(by: "it may only be a cache")
     }
     guard workload.kind == "StatefulSet",
       !workload.template.containers.contains(where: { runsCache($0) || usesDatabase($0) }),

@@ -48,6 +48,10 @@ extension Workloads {
         "has an empty selector, which the API server rejects", at: selector.node.location)
     }
     if selector.matches(workload.template.labels) { return .passes }
+    // YAML reads the placeholder `{name}` as a mapping.
+    if selector.node["matchLabels"].entries.contains(where: \.value.isMapping) {
+      return .notAssessed(missing: .finalValues)
+    }
     return .fails(
       "has a selector that does not match the labels of its pod template",
       at: selector.node.location
