@@ -111,6 +111,13 @@ extension Images {
       # fails: a copy of the official image
       -- Deployment --
       spec.template.spec.containers: [{name: db, image: ↓"registry.example/common/postgres:9.6-alpine"}]
+      # fails
+      -- Deployment --
+      -- db.yaml --
+      apiVersion: postgres-operator.crunchydata.com/v1beta1
+      kind: PostgresCluster
+      metadata: {name: db}
+      spec: {postgresVersion: ↓12}
       """,
     judging: releasedImages
   ) { use, cluster in
@@ -131,7 +138,9 @@ extension Images {
         "uses \(image.text), \(what) reached end of life in \(end.prefix(7))",
         at: use.place,
         fix: use.apiObject?.group == "postgresql.cnpg.io"
-          ? fixForOperator : fix(for: image, of: product))
+          ? fixForOperator
+          : use.apiObject?.kind == "PostgresCluster"
+            ? fixForMajorVersion : fix(for: image, of: product))
     }
     return .passes
   }
@@ -160,10 +169,18 @@ extension Images {
         For a client, just change the tag.
         """
     }
-    return image.isDatabase || image.isCache ? nil : "Upgrade to a supported release."
+    return image.isDatabase || image.isCache ? nil : fixForBases
   }
 
   /// cloudnative-pg.io, "PostgreSQL Upgrades".
+  private static let fixForBases: Fix =
+    "Upgrade to a supported release. Its packages change too, so test the container's commands; run a CronJob once by hand."
+
+  private static let fixForMajorVersion: Fix = """
+    Take a backup, and follow the operator's procedure for a major upgrade. Changing only the \
+    version does not convert the data.
+    """
+
   private static let fixForOperator: Fix = """
     Take a backup. With CloudNativePG 1.26 or newer, set imageName to a supported major version on the same \
     operating system; all instances stop while the operator upgrades the data. Otherwise, import the \
@@ -182,13 +199,18 @@ extension Images {
           value: ImageReference(text)))
     }
     // Elastic's operator makes the name of the image from the version.
-    for object in cluster.objects("Elasticsearch", group: "elasticsearch.k8s.elastic.co")
-    where !object.isFromCluster {
-      guard let version = object.spec["version"], let text = version.text else { continue }
+    let operated =
+      cluster.objects("Elasticsearch", group: "elasticsearch.k8s.elastic.co")
+      + cluster.objects("PostgresCluster", group: "postgres-operator.crunchydata.com")
+    for object in operated where !object.isFromCluster {
+      let (name, field) =
+        object.kind == "Elasticsearch"
+        ? ("elasticsearch", "version") : ("postgres", "postgresVersion")
+      guard let version = object.spec[field], let text = version.text else { continue }
       found.append(
         Versioned(
           title: object.title, location: object.location, apiObject: object,
-          place: version.location, value: ImageReference("elasticsearch:\(text)")))
+          place: version.location, value: ImageReference("\(name):\(text)")))
     }
     return found
   }

@@ -17,8 +17,9 @@ extension RBAC {
     fix: """
       Limit what each application may deploy, and where. With Argo CD, use AppProjects. With Flux, \
       keep the binding, and let only administrators write to flux-system. Set serviceAccountName \
-      in each Kustomization and HelmRelease. For those that deploy only to their own namespace \
-      (other than kube-system), use an account bound to cluster-admin by a RoleBinding there. The \
+      in each Kustomization and HelmRelease. For those that create objects only in their own \
+      namespace (other than kube-system), use an account bound to cluster-admin by a RoleBinding \
+      there. Check with helm get manifest: many charts also create a ClusterRole or CRDs. The \
       others belong in flux-system, with the account kustomize-controller or helm-controller. \
       Before you move one, apply suspend: true to the old object, or Flux deletes what it has \
       installed. Copy the Secrets and ConfigMaps that it reads, and correct the namespaces in \

@@ -50,9 +50,15 @@ extension Storage {
     return !workload.stopsFirst && !isOld
   }
 
+  static func fixOfStrategy(_ workload: Workload, _ cluster: Cluster) -> Fix {
+    let isProbed = workload.template.running.contains { $0.readinessProbe != nil }
+    return fixOfRecreate(workload, cluster)
+      .adding(isProbed || !cluster.traffic.isServed(workload) ? nil : "Add a readinessProbe too.")
+  }
+
   /// Flux applies on the server, where a null removes nothing, and the API server refuses Recreate beside
   /// the rollingUpdate that it has filled in (kubernetes/kubernetes issue 24198).
-  static func fixOfStrategy(_ workload: Workload, _ cluster: Cluster) -> Fix {
+  private static func fixOfRecreate(_ workload: Workload, _ cluster: Cluster) -> Fix {
     if cluster.objects("Kustomization", group: "kustomize.toolkit.fluxcd.io").isEmpty {
       return Fix(
         "Set strategy: {type: Recreate, rollingUpdate: null}, which stops the old pod first. "

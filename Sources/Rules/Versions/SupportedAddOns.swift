@@ -143,7 +143,8 @@ extension Versions {
     case "Flux": "Flux 2.7 removes old API versions: follow its upgrade procedure first."
     case "External Secrets" where version < Version(major: 0, minor: 17):
       "From 0.17 on, v1beta1 is not served: change the manifests to v1 while you run 0.16."
-    case "Grafana": "Back up its database first: the upgrade migrates it, which cannot be undone."
+    case "Grafana":
+      "Back up its database first: the upgrade migrates it, which cannot be undone. Newer releases need more memory, so check its limit."
     case "Rook":
       "Upgrade only while Ceph is healthy, and check which versions of Ceph each release supports."
     // cloudnative-pg/cloudnative-pg, pull request 11083; the removal was postponed several times.

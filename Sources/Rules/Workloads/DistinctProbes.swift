@@ -14,8 +14,8 @@ extension Workloads {
       from its Service. Its load moves to the other replicas, which then fail as well.
       """,
     fix: """
-      Give the liveness probe a simpler check than the readiness probe, or a higher \
-      failureThreshold so that it fails later.
+      Give the liveness probe a simpler check than the readiness probe, or at least twice the \
+      failureThreshold, so that it fails later.
       """,
     aliases: ["pod-probes-identical", "ensure-probes-different", "WRK025"],
     needs: [.manifests],

@@ -4,7 +4,20 @@ import YAML
 
 // The fixes for a missing readiness probe, where adding one is not enough.
 extension Workloads {
-  static func fixForProbe(of subject: WorkloadContainer) -> Fix? {
+  static func fixForProbe(of subject: WorkloadContainer, in cluster: Cluster) -> Fix? {
+    let declared = subject.container.ports.map { $0["containerPort"]?.int }
+    let targets = Set(
+      cluster.services(of: subject.workload).flatMap(\.ports).map {
+        ($0["targetPort"] ?? $0["port"])?.int
+      })
+    if subject.workload.template.running.count == 1, !declared.isEmpty, !declared.contains(nil),
+      targets.count == 1,
+      let target = targets.first ?? nil, !declared.contains(target)
+    {
+      return Fix(
+        "Add a readinessProbe that fails while the container cannot serve requests. Probe port \(target), which the Service targets; the container declares another one."
+      )
+    }
     guard subject.container.ports.isEmpty, subject.workload.template.running.count > 1 else {
       return nil
     }

@@ -231,7 +231,7 @@ extension Workloads {
       "has no readinessProbe",
       fix: fixForPeers(of: subject.workload, in: cluster)
         ?? (waitsForVolume(subject.workload, in: cluster) ? fixForVolumes : nil)
-        ?? fixForProbe(of: subject)
+        ?? fixForProbe(of: subject, in: cluster)
     ).mitigated(by: smallHarm(subject, cluster))
   }
 
