@@ -138,7 +138,7 @@ enum SetAside {
     folder(in: part(of: file.path, below: named)) ?? (isBlankSecret(file) ? "sample" : nil)
   }
 
-  /// Whether a file that is called a template has only Secrets whose values all ask to be replaced.
+  /// Whether a file that is called a template has only Secrets with placeholders or one dummy value.
   private static func isBlankSecret(_ file: SourceFile) -> Bool {
     guard file.path.holds("template.y"), file.names(kind: "Secret") else { return false }
     let objects = Manifests.onlyObjects(in: file)

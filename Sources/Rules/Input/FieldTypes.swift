@@ -124,7 +124,7 @@ extension Input {
     guard
       case .outOfRange = fields.problems?.first(where: { isOfType($0, in: fields.object) })?.kind
     else { return found }
-    return found.advising("Use a smaller number.")
+    return found.advising("Use a number with fewer digits.")
   }
 
   private static func isOfType(_ problem: FieldProblem, in object: Object) -> Bool {

@@ -168,13 +168,13 @@ extension Network {
   /// Whether it is the default backend, and only requests for unknown hosts get there.
   private static func isSpare(_ backend: Backend, of ingress: Object) -> Bool {
     let rules = ingress.spec["rules"].items
-    let hosts = ingress.spec["tls"].items.flatMap { $0["hosts"].items }
+    let hosts = Set(ingress.spec["tls"].items.flatMap { $0["hosts"].items }.map(\.text))
     // The controllers of AWS and Google may refuse the whole Ingress.
     return !["alb", "gce"].contains(where: ingress.ingressClass.hasPrefix)
       && ingress.spec["defaultBackend"]["service"]["name"]?.location == backend.nameNode.location
       // A rule may have it as an alias.
       && backends(of: ingress).count { $0.nameNode.location == backend.nameNode.location } == 1
-      && hosts.allSatisfy { host in rules.contains { $0["host"]?.text == host.text } }
+      && hosts.isSubset(of: rules.map { $0["host"]?.text })
       && !rules.isEmpty
       && rules.allSatisfy { rule in
         rule["http"]["paths"].items.contains {

@@ -156,7 +156,7 @@ extension Versions {
       version >= Version(major: 1, minor: 12, patch: 1)
       || version.minor == 11 && version >= Version(major: 1, minor: 11, patch: 5)
       // A range of charts takes the newest patch.
-      || version.patch == nil && version.minor >= 11 && controller.value.isOfRange
+      || version.patch == nil && version.minor >= 11 && controller.value.hasTagOfChart
     if isFixed || !controller.value.hasWebhook { return .passes }
     return .fails(
       "\(controller.runs("ingress-nginx", version)), whose admission webhook allows code execution from any pod (CVE-2025-1974)",
@@ -191,8 +191,8 @@ extension Versions {
 private struct IngressController {
   let version: Version
   var hasWebhook = true
-  /// Whether a range of charts gives the version.
-  var isOfRange = false
+  /// Whether the version follows from that of the chart, which may be a range.
+  var hasTagOfChart = false
   /// Whether the image has a name of its own, and only its tag tells what it was built from.
   var isCustom = false
   /// Whether the webhook names a certificate, but the container has no volume with it.
@@ -224,7 +224,7 @@ extension Cluster {
       let hasWebhook = Versions.hasWebhook(use, self)
       var controller = IngressController(
         version: version, hasWebhook: hasWebhook, isCustom: isCustom)
-      controller.isOfRange =
+      controller.hasTagOfChart =
         use.isOfChart
         && chartsWithValues.contains {
           $0.object === use.workload.object && $0.values[path: "controller.image.tag"].node == nil
