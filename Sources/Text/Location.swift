@@ -16,7 +16,7 @@ public struct Position: Sendable, Hashable, Comparable {
 /// A range of bytes in an input file; line and column are worked out only when printed.
 public struct Location: Sendable {
   public let file: SourceFile
-  /// Byte offset from the start of the file.
+  /// Byte offset in `file.bytes`.
   public let offset: Int
   /// Length in bytes; 0 for a point.
   public let length: Int
@@ -26,6 +26,9 @@ public struct Location: Sendable {
     self.offset = offset
     self.length = length
   }
+
+  /// Byte offset from the start of the whole file, for comparing places in different parts of it.
+  public var absoluteOffset: Int { file.skipped.bytes + offset }
 
   /// The place in the file on the disk, for text that is embedded in another file or was put
   /// together from others.

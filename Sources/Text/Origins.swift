@@ -24,13 +24,13 @@ public struct Origins: Sendable {
     var high = offsets.count
     while low < high {
       let middle = (low + high) / 2
-      if offsets[middle] <= location.offset { low = middle + 1 } else { high = middle }
+      if offsets[middle] <= location.absoluteOffset { low = middle + 1 } else { high = middle }
     }
     let index = max(low - 1, 0)
     guard places.indices.contains(index) else { return nil }
     let place = places[index]
     guard verbatim.contains(index) else { return place }
-    let distance = min(max(location.offset - offsets[index], 0), place.length)
+    let distance = min(max(location.absoluteOffset - offsets[index], 0), place.length)
     return Location(
       file: place.file, offset: place.offset + distance,
       length: min(location.length, place.length - distance))

@@ -16,13 +16,16 @@ public final class SourceFile: Sendable {
   public let origins: Origins?
   /// The namespace for its objects that name none, where a tool deploys the file to one.
   public let namespace: String?
+  /// How many bytes and lines of the file come before `bytes`, if these are only a part of it.
+  public let skipped: (bytes: Int, lines: Int)
   /// The only positions that are known of a file that is not there: those of its first two bytes.
   private let remembered: Range<Position>?
   private let lines = Mutex<LineIndex?>(nil)
 
   public init(
     path: String, bytes: [UInt8], enclosing: Location? = nil, origins: Origins? = nil,
-    namespace: String? = nil, remembered: Range<Position>? = nil
+    namespace: String? = nil, remembered: Range<Position>? = nil,
+    skipped: (bytes: Int, lines: Int) = (0, 0)
   ) {
     self.path = path
     self.bytes = bytes
@@ -30,18 +33,30 @@ public final class SourceFile: Sendable {
     self.origins = origins
     self.namespace = namespace
     self.remembered = remembered
+    self.skipped = skipped
   }
 
   /// The same file with other bytes, such as one without its secrets.
   public func holding(_ bytes: [UInt8]) -> SourceFile {
     SourceFile(
-      path: path, bytes: bytes, enclosing: enclosing, origins: origins, namespace: namespace)
+      path: path, bytes: bytes, enclosing: enclosing, origins: origins, namespace: namespace,
+      skipped: skipped)
+  }
+
+  /// Some lines of the file, which keep their numbers. The range of bytes begins with a line.
+  public func part(_ range: Range<Int>) -> SourceFile {
+    let range = range.clamped(to: bytes.indices)
+    return SourceFile(
+      path: path, bytes: Array(bytes[range]), enclosing: enclosing, origins: origins,
+      namespace: namespace,
+      skipped: (skipped.bytes + range.lowerBound, position(at: range.lowerBound).line - 1))
   }
 
   /// The same file, as `kubectl apply --namespace` reads it.
   public func applied(to namespace: String) -> SourceFile {
     SourceFile(
-      path: path, bytes: bytes, enclosing: enclosing, origins: origins, namespace: namespace)
+      path: path, bytes: bytes, enclosing: enclosing, origins: origins, namespace: namespace,
+      skipped: skipped)
   }
 
   public convenience init(path: String, text: String) {
@@ -73,7 +88,8 @@ public final class SourceFile: Sendable {
         index = LineIndex(bytes)
         cached = index
       }
-      return index.position(at: offset, in: bytes)
+      let own = index.position(at: offset, in: bytes)
+      return Position(line: skipped.lines + own.line, column: own.column)
     }
   }
 }

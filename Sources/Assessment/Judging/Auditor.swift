@@ -179,7 +179,7 @@ public enum Auditor {
   private static func inOrder(_ judgements: [Judgement]) -> [Judgement] {
     let keyed = judgements.map { judgement in
       let place = judgement.location.outermost
-      return (path: place.file.path, offset: place.offset, judgement: judgement)
+      return (path: place.file.path, offset: place.absoluteOffset, judgement: judgement)
     }
     let sorted = keyed.sorted { a, b in
       if a.path != b.path { return a.path < b.path }

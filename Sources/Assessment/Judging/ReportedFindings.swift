@@ -12,7 +12,7 @@ public struct ReportedFindings: Sendable {
     let offset: Int
 
     init(_ rule: Rule, at place: Location) {
-      (self.rule, path, offset) = (rule.id, place.file.path, place.offset)
+      (self.rule, path, offset) = (rule.id, place.file.path, place.absoluteOffset)
     }
   }
 

@@ -6,9 +6,8 @@ public import YAML
 enum EmbeddedDocument {
   /// The documents in the string, with their file.
   ///
-  /// A block scalar is read where it stands, in a copy of the file in which all else is blank, so
-  /// that every place is exact; any other string is read on its own, and its places are told as
-  /// the place of the string.
+  /// A literal block is read as a part of its file, so that every place is exact. Any other string is read
+  /// on its own, and its places are reported as the place of the string.
   static func read(_ node: Node) -> [(node: Node, file: SourceFile)] {
     guard let file = file(of: node) else { return [] }
     let stream = Stream(reading: file)
@@ -19,12 +18,14 @@ enum EmbeddedDocument {
 
   /// The string as a file, with its secrets; nil for any other node.
   static func file(of node: Node) -> SourceFile? {
-    guard let text = node.string else { return nil }
+    guard node.kind == .string else { return nil }
     return inPlace(node)
-      ?? SourceFile(path: node.location.path, bytes: Array(text.utf8), enclosing: node.location)
+      ?? node.string.map {
+        SourceFile(path: node.location.path, bytes: Array($0.utf8), enclosing: node.location)
+      }
   }
 
-  /// The file in which all but a block scalar is blank; nil for any other string.
+  /// The lines of a literal block as a file; nil for any other string.
   static func inPlace(_ node: Node) -> SourceFile? {
     let location = node.location
     let bytes = location.file.bytes
@@ -36,22 +37,20 @@ enum EmbeddedDocument {
     return only((header + 1)..<end, of: location.file)
   }
 
-  /// The file in which all but some lines is blank.
+  /// Some indented lines as a file of documents.
   static func only(_ body: Range<Int>, of file: SourceFile) -> SourceFile {
-    var masked = file.bytes
-    for index in masked.indices where !body.contains(index) && masked[index] > 0x20 {
-      masked[index] = 0x20
-    }
-    separate(&masked, in: body)
-    return file.holding(masked)
+    let part = file.part(body)
+    var bytes = part.bytes
+    separate(&bytes)
+    return part.holding(bytes)
   }
 
   /// Moves each `---` of the string to the first column, where it separates documents.
-  private static func separate(_ bytes: inout [UInt8], in body: Range<Int>) {
+  private static func separate(_ bytes: inout [UInt8]) {
     var indent: Int?
-    var start = body.lowerBound
-    while start < body.upperBound {
-      let end = bytes[start..<body.upperBound].firstIndex(of: 0x0A) ?? body.upperBound
+    var start = 0
+    while start < bytes.count {
+      let end = bytes.firstPlace(of: "\n", in: start..<bytes.count) ?? bytes.count
       defer { start = end + 1 }
       guard let first = bytes[start..<end].firstIndex(where: { $0 != 0x20 }) else { continue }
       let own = indent ?? first - start

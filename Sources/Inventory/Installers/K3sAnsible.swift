@@ -87,10 +87,13 @@ extension Redaction {
     for role in ["server", "agent"] {
       if let text = variables["\(role)_config_yaml"] {
         written(text, &ranges)
-        var harmless: [Range<Int>] = []
-        let documents = EmbeddedDocument.inPlace(text).map { Stream(reading: $0).documents } ?? []
-        for document in documents {
-          keyed(document, &ranges, &harmless, among: secretKeys, where: secretKeys.words.contains)
+        if let block = EmbeddedDocument.inPlace(text) {
+          var (found, harmless) = ([Range<Int>](), [Range<Int>]())
+          for document in Stream(reading: block).documents {
+            keyed(document, &found, &harmless, among: secretKeys, where: secretKeys.words.contains)
+          }
+          let start = block.skipped.bytes - text.location.file.skipped.bytes
+          ranges += found.map { start + $0.lowerBound..<start + $0.upperBound }
         }
       }
       var isValue = false

@@ -3,11 +3,8 @@ import YAML
 
 /// Reads what `talosctl get machineconfig -o yaml` prints: the configuration is the `spec` of a resource.
 enum TalosResource {
-  /// Each is a copy of the whole file.
-  private static let mostNodes = 32
-
-  /// For each node, the file in which all but its active configuration is blank, and the file itself if it
-  /// has Kubernetes objects too; nil for any other file.
+  /// For each node, the part of the file with its active configuration, and the file itself if it has
+  /// Kubernetes objects too; nil for any other file.
   static func configurations(in file: SourceFile, notices: inout [String]) -> [SourceFile]? {
     guard file.bytes.holds("MachineConfigs.config.talos.dev") else { return nil }
     let documents = Stream(reading: file).documents
@@ -18,7 +15,7 @@ enum TalosResource {
     let active = resources.filter { $0["metadata"]["id"]?.text == "v1alpha1" }
     let all = active.isEmpty ? resources : active
     let ordered = all.filter { !isOfWorker($0) } + all.filter(isOfWorker)
-    let files = ordered.prefix(mostNodes).compactMap(configuration)
+    let files = ordered.compactMap(configuration)
     if files.isEmpty { return nil }
     if files.count < all.count {
       notices.append(
@@ -36,9 +33,13 @@ enum TalosResource {
   private static func configuration(of resource: Node) -> SourceFile? {
     guard let spec = resource["spec"], let key = resource.keyLocation("spec") else { return nil }
     guard spec.isMapping else { return EmbeddedDocument.file(of: spec) }
-    let lines = key.file.bytes.dropFirst(key.offset).split(separator: 0x0A).dropFirst()
-    let body = lines.prefix { $0.first == 0x20 || $0.first == 0x0D }
-    guard let first = body.first, let last = body.last else { return nil }
-    return EmbeddedDocument.only(first.startIndex..<last.endIndex, of: key.file)
+    let bytes = key.file.bytes
+    func line(after offset: Int) -> Int {
+      bytes.firstPlace(of: "\n", in: offset..<bytes.count).map { $0 + 1 } ?? bytes.count
+    }
+    let start = line(after: key.offset)
+    var end = start
+    while end < bytes.count, " \r\n".utf8.contains(bytes[end]) { end = line(after: end) }
+    return start < end ? EmbeddedDocument.only(start..<end, of: key.file) : nil
   }
 }

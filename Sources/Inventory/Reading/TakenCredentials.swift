@@ -18,7 +18,7 @@ public struct TakenCredential: Sendable {
 
   /// Whether it stands in one of these parts of its file.
   public func lies(in ranges: [Range<Int>]) -> Bool {
-    ranges.contains { $0.contains(location.offset) }
+    ranges.contains { $0.contains(location.absoluteOffset) }
   }
 }
 
@@ -38,7 +38,7 @@ extension Node {
       steps += 1
       if steps + pending.count > ChartValues.mostSteps { return [] }
       if part.text != nil, let place = part.node?.location {
-        let range = place.offset..<(place.offset + place.length)
+        let range = place.absoluteOffset..<(place.absoluteOffset + place.length)
         if isOff { off.insert(range) } else { used.insert(range) }
       }
       for item in part.items { pending.append((part: item, isOff: isOff || item.isOff)) }

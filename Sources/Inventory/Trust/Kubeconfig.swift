@@ -112,7 +112,7 @@ public struct Kubeconfig: Sendable {
   }
 
   /// A unique key in the input.
-  public var key: String { "\(location.path):\(location.offset)" }
+  public var key: String { "\(location.path):\(location.absoluteOffset)" }
 
   public var fileName: String {
     if let mounted { return "\(mounted.key) of ConfigMap \(mounted.map)" }
