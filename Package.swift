@@ -158,7 +158,7 @@ for target in package.targets {
   ]
   // Tests read 32 MB of manifests, unpack thousands of archives and verify as many signatures.
   // Overflow and bounds stay checked with -O.
-  if ["Text", "Archives", "YAML", "Certificates"].contains(target.name) {
+  if ["Text", "Loops", "Archives", "YAML", "Certificates"].contains(target.name) {
     target.swiftSettings?.append(.unsafeFlags(["-O"], .when(configuration: .debug)))
   }
   if target.type != .test {

@@ -39,7 +39,8 @@ public final class Rule: Sendable {
     _ verdict: @escaping @Sendable (S, Cluster) -> Verdict
   ) {
     self.id = id
-    area = String(id[..<(id.utf8.firstIndex(of: UInt8(ascii: "/")) ?? id.endIndex)])
+    var name = id
+    area = name.withUTF8 { String(decoding: $0.prefix { $0 != UInt8(ascii: "/") }, as: UTF8.self) }
     self.title = title
     self.problem = problem
     self.severity = severity
@@ -80,12 +81,13 @@ public final class Rule: Sendable {
 
   /// What there is to judge, when the needs are met.
   func docket(_ cluster: Cluster) -> Docket {
-    let unmet = needs.filter { !$0.isMet(by: cluster) }
+    var unmet: [Need] = []
+    for need in needs where !need.isMet(by: cluster) { unmet.append(need) }
+    if unmet.isEmpty { return subjects(cluster) }
     if unmet.contains(where: \.isOfControlPlane), let provider = cluster.managedControlPlane {
       let reason = "\(provider.displayName) runs the control plane"
       return Docket(reason: reason)
     }
-    if unmet.isEmpty { return subjects(cluster) }
     // What charts tell of their pods is enough for some rules, without any workload.
     if unmet == [.manifests],
       !cluster.chartPods.isEmpty

@@ -26,6 +26,9 @@ public final class Container: Sendable {
   public let environment: [Node]
   /// `command` and `args`, the whole argument vector as far as the manifest tells it.
   public let arguments: [Node]
+  public let securityContext: Node?
+  /// Whether it runs in privileged mode.
+  public let isPrivileged: Bool
   let knownSettings = Once<[Setting]>()
 
   public init(_ node: Node, role: Role) {
@@ -37,6 +40,8 @@ public final class Container: Sendable {
     resources = node["resources"]
     readinessProbe = Self.probe("readinessProbe", in: node)
     livenessProbe = Self.probe("livenessProbe", in: node)
+    securityContext = node["securityContext"]
+    isPrivileged = securityContext["privileged"]?.bool == true
     ports = node["ports"].items
     environment = node["env"].items
     arguments = node["command"].items + node["args"].items
@@ -48,9 +53,6 @@ public final class Container: Sendable {
   /// `container web`, or only `container` if it has no name.
   public var phrase: String { name.isEmpty ? "container" : "container \(name)" }
   public var imageLocation: Location { node["image"]?.location ?? node.location }
-  public var securityContext: Node? { node["securityContext"] }
-  /// Whether it runs in privileged mode.
-  public var isPrivileged: Bool { securityContext["privileged"]?.bool == true }
 
   /// Whether it runs for as long as the pod does.
   public var runsAlong: Bool { role == .main || role == .sidecar }

@@ -21,9 +21,12 @@ public struct Quantity: Sendable, Hashable, Comparable {
   /// (`n u m k M G T P E`) suffix or an exponent.
   public init?(_ text: String) {
     // `Quantity.UnmarshalJSON` takes blanks around the amount.
-    let words = text.pieces(atAnyOf: " \t\n\r")
-    guard words.count == 1 else { return nil }
-    let bytes = Array(words[0].utf8)
+    var bytes = Array(text.utf8)
+    if bytes.contains(where: { $0 <= 0x20 }) {
+      let words = text.pieces(atAnyOf: " \t\n\r")
+      guard words.count == 1 else { return nil }
+      bytes = Array(words[0].utf8)
+    }
     var at = 0
     var negative = false
     if at < bytes.count, bytes[at] == UInt8(ascii: "-") || bytes[at] == UInt8(ascii: "+") {

@@ -1,18 +1,22 @@
 public import YAML
 
 /// A core Service.
-public struct Service: Sendable {
+///
+/// A class, so that what was read of it is read once.
+public final class Service: Sendable {
   public let object: Object
+  public let type: String
+  public let ports: [Node]
 
   public init?(_ object: Object) {
     guard object.group.isEmpty, object.kind == "Service" else { return nil }
     self.object = object
+    type = object.spec["type"].given?.text ?? "ClusterIP"
+    ports = object.spec["ports"].items
   }
 
   public var name: String { object.name }
   public var namespace: String? { object.namespace }
-  public var type: String { object.spec["type"].given?.text ?? "ClusterIP" }
-  public var ports: [Node] { object.spec["ports"].items }
   public var isHeadless: Bool { object.spec["clusterIP"]?.text == "None" }
   public var selector: Labels { Labels(object.spec["selector"]) }
 

@@ -12,6 +12,9 @@ extension Workload {
 
   /// The image of the program for which the pod exists: the first one that is not a common sidecar.
   public var program: ImageReference? {
+    if template.running.count == 1, let only = template.running.first, only.role == .main {
+      return only.image
+    }
     let images = template.running.filter { $0.role == .main }.compactMap(\.image)
     if images.count < 2 { return images.first }
     let others = images.filter { image in !Self.helpers.contains(where: image.baseName.holds) }

@@ -6,6 +6,7 @@ extension Array {
   public func map<Mapped, Failure>(
     _ transform: (Element) throws(Failure) -> Mapped
   ) throws(Failure) -> [Mapped] {
+    if isEmpty { return [] }
     var mapped: [Mapped] = []
     mapped.reserveCapacity(count)
     for index in 0..<count { mapped.append(try transform(self[index])) }
@@ -14,6 +15,7 @@ extension Array {
 
   /// The same as `Sequence.compactMap(_:)`.
   public func compactMap<Mapped>(_ transform: (Element) throws -> Mapped?) rethrows -> [Mapped] {
+    if isEmpty { return [] }
     var mapped: [Mapped] = []
     for index in 0..<count { if let one = try transform(self[index]) { mapped.append(one) } }
     return mapped
@@ -21,8 +23,14 @@ extension Array {
 
   /// The same as `Sequence.filter(_:)`.
   public func filter(_ isIncluded: (Element) throws -> Bool) rethrows -> [Element] {
+    // Most often all elements stay or none, and neither needs a new array.
+    var kept = 0
+    while kept < count, try isIncluded(self[kept]) { kept += 1 }
+    if kept == count { return self }
     var included: [Element] = []
-    for index in 0..<count where try isIncluded(self[index]) { included.append(self[index]) }
+    for index in 0..<count where try index < kept || index > kept && isIncluded(self[index]) {
+      included.append(self[index])
+    }
     return included
   }
 }

@@ -73,6 +73,15 @@ extension Substring {
 }
 
 extension String {
+  /// As that of any text, without making a `Substring` first.
+  @inline(never) @_semantics("optimize.no.crossmodule")
+  public func holds(_ word: StaticString) -> Bool {
+    var text = self
+    return text.withUTF8 { bytes in
+      word.withUTF8Buffer { search(bytes, bytes.indices, for: $0) != nil }
+    }
+  }
+
   /// The text with another one in every place of a word.
   public func replacing(_ word: String, with other: String) -> String {
     var (text, end) = ("", startIndex)
@@ -93,6 +102,25 @@ extension [UInt8] {
   public func firstPlace(of word: StaticString, in range: Range<Int>) -> Int? {
     withUnsafeBufferPointer { bytes in
       word.withUTF8Buffer { search(bytes, range.clamped(to: bytes.indices), for: $0) }
+    }
+  }
+
+  /// The first place of any of some bytes in a part of the text.
+  @inline(never) @_semantics("optimize.no.crossmodule")
+  public func firstPlace(ofAny signs: StaticString, in range: Range<Int>) -> Int? {
+    withUnsafeBufferPointer { bytes in
+      signs.withUTF8Buffer { signs in
+        let range = range.clamped(to: bytes.indices)
+        var at = range.lowerBound
+        while at &+ ByteBlock.scalarCount <= range.upperBound {
+          let block = ByteBlock(bytes, at: at)
+          var found = SIMDMask<SIMD16<Int8>>()
+          for sign in signs { found .|= block.matches(sign) }
+          if found.hasAny { return at &+ found.lanes.trailingZeroBitCount / 8 }
+          at &+= ByteBlock.scalarCount
+        }
+        return (at..<range.upperBound).first { signs.contains(bytes[$0]) }
+      }
     }
   }
 

@@ -2,21 +2,27 @@
 public struct Origins: Sendable {
   private var offsets: [Int] = []
   private var places: [Location] = []
-  /// The parts that are the same text as at their place, so that each character has its own.
-  private var verbatim: Set<Int> = []
+  /// Whether a part is the same text as at its place, so that each character has its own.
+  private var verbatim: [Bool] = []
 
   public init() {}
 
   /// Says that what begins at `offset` was written at `place`. Offsets may not fall.
   public mutating func append(_ offset: Int, _ place: Location, isVerbatim: Bool = false) {
     if offsets.last == offset { return }
-    if isVerbatim { verbatim.insert(offsets.count) }
+    verbatim.append(isVerbatim)
     offsets.append(offset)
     places.append(place)
   }
 
   /// The paths of the files in which its parts were written.
-  public var paths: Set<String> { Set(places.lazy.map(\.file.path)) }
+  public var paths: Set<String> {
+    var paths: Set<String> = []
+    for index in places.indices where index == 0 || places[index].file !== places[index - 1].file {
+      paths.insert(places[index].file.path)
+    }
+    return paths
+  }
 
   /// Where the part was written that a place in the text is in; nil for an empty list.
   func place(of location: Location) -> Location? {
@@ -29,7 +35,7 @@ public struct Origins: Sendable {
     let index = max(low - 1, 0)
     guard places.indices.contains(index) else { return nil }
     let place = places[index]
-    guard verbatim.contains(index) else { return place }
+    guard verbatim[index] else { return place }
     let distance = min(max(location.absoluteOffset - offsets[index], 0), place.length)
     return Location(
       file: place.file, offset: place.offset + distance,

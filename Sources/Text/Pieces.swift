@@ -94,7 +94,13 @@ extension Substring {
     }
   }
 
+  @usableFromInline func beforeLastSlash() -> Substring {
+    var text = self
+    return text.withUTF8 { $0.lastIndex(of: UInt8(ascii: "/")) }.map { part(0..<$0) } ?? ""
+  }
+
   private func part(_ bytes: Range<Int>) -> Substring {
+    if bytes.count == utf8.count { return self }
     let start = base.utf8.index(startIndex, offsetBy: bytes.lowerBound)
     return base[start..<base.utf8.index(start, offsetBy: bytes.count)]
   }
@@ -121,10 +127,7 @@ extension [Substring] {
 
 extension StringProtocol where SubSequence == Substring {
   /// Of a path, what comes before its last slash; empty if it has none.
-  public var folder: Substring {
-    let path = self[...]
-    return path.utf8.lastIndex(of: UInt8(ascii: "/")).map { path[..<$0] } ?? ""
-  }
+  @inlinable public var folder: Substring { self[...].beforeLastSlash() }
 }
 
 extension String {

@@ -35,7 +35,17 @@ public struct Node: Sendable {
 
   var record: Record { tree.records[index] }
   var leaf: Leaf { tree.leaf(index) }
-  var scalar: Scalar? { record.kind == .scalar ? tree.reader.scalar(leaf) : nil }
+  var scalar: Scalar? {
+    let record = record
+    if tree.reader.isWord(record) { return .string }
+    return record.kind == .scalar ? tree.reader.scalar(leaf) : nil
+  }
+
+  /// The text of a plain scalar that can only be a string, as most are.
+  @inline(__always) private var word: String? {
+    let record = record
+    return tree.reader.isWord(record) ? tree.reader.word(record) : nil
+  }
 
   public var kind: Kind {
     switch record.kind {
@@ -65,7 +75,8 @@ public struct Node: Sendable {
 
   /// The text of a scalar that is a string; nil for anything else.
   public var string: String? {
-    switch scalar {
+    if let word { return word }
+    return switch scalar {
     case .string, .mismatch: tree.reader.string(leaf)
     case .binary: tree.reader.binaryString(leaf)
     default: nil
@@ -74,7 +85,8 @@ public struct Node: Sendable {
 
   /// The text of any scalar but null: `"8080"` for 8080, `"true"` for yes; nil for collections.
   public var text: String? {
-    switch scalar {
+    if let word { return word }
+    return switch scalar {
     case nil, .null: nil
     case .bool(let value): value ? "true" : "false"
     case .int(let value): String(value)
@@ -130,7 +142,9 @@ public struct Node: Sendable {
   /// The items of a sequence; empty for anything else.
   public var items: [Node] {
     guard isSequence else { return [] }
-    return tree.items(index).map { Node(tree, $0) }
+    var items: [Node] = []
+    tree.forEachItem(of: index) { items.append(Node(tree, $0)) }
+    return items
   }
 }
 

@@ -81,9 +81,20 @@ public struct Audit: Sendable {
     self.findings = findings
     self.checklists = checklists
     self.statements = statements
-    let scored = context.isOfApplications ? outcomes.filter { !$0.isOfHosts } : outcomes
+    var scored: [RuleResult] = []
+    for index in outcomes.indices where outcomes[index].status != .notApplicable {
+      if !context.isOfApplications || !outcomes[index].isOfHosts { scored.append(outcomes[index]) }
+    }
     score = Score(scored)
-    let byArea = Dictionary(grouping: outcomes) { $0.rule.area }
+    var byArea: [String: [RuleResult]] = [:]
+    var rest = outcomes.indices
+    // The rules of an area follow one another, so it is looked up once for all of them.
+    while let first = rest.first {
+      let area = outcomes[first].rule.area
+      let run = rest.prefix { outcomes[$0].rule.area == area }
+      byArea[area, default: []] += outcomes[run]
+      rest = run.upperBound..<rest.upperBound
+    }
     self.areas = areas.compactMap { area in
       byArea[area.id].map { AreaScore(id: area.id, title: area.title, outcomes: $0) }
     }

@@ -53,7 +53,10 @@ public enum Auditor {
     _ options: AuditOptions
   ) -> Audit {
     let (chosen, choice) = options.chosen(of: rules)
-    let results = chosen.judge(cluster)
+    var outcomes = chosen.judge(cluster)
+    // Most rules have only numbers to report.
+    let places = outcomes.indices.filter { !outcomes[$0].judgements.isEmpty }
+    let results = places.map { outcomes[$0] }
     let copies = Copies(files: cluster.inputs.copies)
     let annotations = options.readsAnnotations ? InlineWaivers.annotations(in: cluster) : []
     let waivers = options.waivers + annotations
@@ -73,20 +76,22 @@ public enum Auditor {
       var outcome = result
       outcome.keep(judgements)
       outcome.mitigated = judgements.count { mitigations.reason(for: $0, of: result.rule) != nil }
-      outcome.items = options.itemsByRule[result.rule.id] ?? []
       return (
         outcome: outcome,
         findings: Self.findings(
           result.rule, judgements, cluster, book, owners, mitigations, leads, below: options.root)
       )
     }
-    let outcomes = judged.map(\.outcome)
-    let judge = ItemJudge(outcomes: outcomes, cluster: cluster)
+    for index in places.indices { outcomes[places[index]] = judged[index].outcome }
+    for index in chosen.indices {
+      outcomes[index].items = options.itemsByRule[chosen[index].id] ?? []
+    }
     let findings = worstFirst(judged.flatMap(\.findings))
     var audit = Audit(
       context: context(cluster, options), gate: options.gate, areas: areas, outcomes: outcomes,
       findings: findings,
-      checklists: options.checklists.map(judge.result),
+      checklists: options.checklists.isEmpty
+        ? [] : options.checklists.map(ItemJudge(outcomes: outcomes, cluster: cluster).result),
       statements: cluster.evidence.isEmpty
         ? []
         : RecordJudge(now: cluster.now).statements(

@@ -40,13 +40,14 @@ public struct Problem: Sendable {
         effects[root, default: []].append(rule)
       }
     }
+    let urgencies = roots.map(\.urgency)
     let ranked = roots.enumerated().sorted { a, b in
       if a.element.severity != b.element.severity {
         return a.element.severity > b.element.severity
       }
       // Other rules miss the object that a lost `---` swallows.
       let places = [a, b].map { $0.element.id == "input/separated-documents" ? -1 : $0.offset }
-      return (a.element.urgency, places[0]) < (b.element.urgency, places[1])
+      return (urgencies[a.offset], places[0]) < (urgencies[b.offset], places[1])
     }
     return ranked.map { _, rule in
       Problem(rule: rule, findings: groups[rule.group] ?? [], effects: effects[rule.group] ?? [])

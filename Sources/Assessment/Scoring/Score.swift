@@ -102,7 +102,7 @@ public struct AreaScore: Sendable {
     self.title = title
     self.score = score.uncapped
     coverage = score.coverage
-    let statuses = outcomes.map(\.status)
+    let statuses = outcomes.indices.map { outcomes[$0].status }
     passed = statuses.count { $0 == .passed }
     failed = statuses.count { $0 == .failed }
     notAssessed = statuses.count { $0 == .notAssessed }

@@ -279,7 +279,9 @@ extension BackupCoverage {
 
 extension BackupFacts {
   /// The flag of Velero's server that makes file-system backups the default of all schedules.
-  public var fileBackupFlag: Node? {
+  public var fileBackupFlag: Node? { cluster.cache.fileBackupFlag.value(findFileBackupFlag) }
+
+  private func findFileBackupFlag() -> Node? {
     let flags = ["--default-volumes-to-fs-backup", "--default-volumes-to-restic"]
     for workload in cluster.workloads where workload.isLongRunning && workload.runs(["velero"]) {
       for word in workload.template.containers.flatMap(\.arguments) {

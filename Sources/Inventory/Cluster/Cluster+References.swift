@@ -77,6 +77,15 @@ extension Cluster {
 
   /// The workloads a Service sends traffic to, of its own file or folder when they stand there.
   public func workloads(of service: Service) -> [Workload] {
+    let all = cache.selected.value {
+      var all: [ObjectIdentifier: [Workload]] = [:]
+      for one in services { all[ObjectIdentifier(one.object)] = findWorkloads(of: one) }
+      return all
+    }
+    return all[ObjectIdentifier(service.object)] ?? findWorkloads(of: service)
+  }
+
+  private func findWorkloads(of service: Service) -> [Workload] {
     guard service.type != "ExternalName" else { return [] }
     let all = workloads(selectedBy: service.selector, of: service.object)
     // Elsewhere in a repository, there may be variants that never run together.

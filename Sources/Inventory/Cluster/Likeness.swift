@@ -7,9 +7,10 @@ public enum Likeness: Sendable {
   /// nil if they differ more.
   public init?(_ a: String, _ b: String) {
     guard a.utf8.count < 254, b.utf8.count < 254 else { return nil }
-    let (x, y) = (Set(a.pieces(atAnyOf: "-.")), Set(b.pieces(atAnyOf: "-.")))
-    let (own, other) = (x.subtracting(y), y.subtracting(x))
-    if a.filter({ $0 != "-" }) == b.filter({ $0 != "-" }) {
+    let (x, y) = (a.pieces(atAnyOf: "-."), b.pieces(atAnyOf: "-."))
+    let (own, other) = (Self.words(x, notIn: y), Self.words(y, notIn: x))
+    let dash = UInt8(ascii: "-")
+    if a.utf8.lazy.filter({ $0 != dash }).elementsEqual(b.utf8.lazy.filter { $0 != dash }) {
       self = .typo
     } else if own.count + other.count <= 1 {
       self = .oneMoreWord
@@ -19,9 +20,16 @@ public enum Likeness: Sendable {
         one.filter(\.isLetter) != two.filter(\.isLetter)
       else { return nil }
       let isTypo = one.count > 3 && nearest(to: String(one), among: [String(two)]) != nil
-      guard isTypo || x.count > 2 else { return nil }
+      guard isTypo || Self.words(x, notIn: []).count > 2 else { return nil }
       self = isTypo ? .typo : .otherWord
     }
+  }
+
+  /// Each only once. For the few words of a name, sets take longer.
+  private static func words(_ words: [Substring], notIn others: [Substring]) -> [Substring] {
+    var found: [Substring] = []
+    for word in words where !others.contains(word) && !found.contains(word) { found.append(word) }
+    return found
   }
 
   /// Whether one letter is wrong, missing or out of place: `github-token` is not `gitlab-token`.
@@ -32,9 +40,10 @@ public enum Likeness: Sendable {
 
   /// `shop-env-uat` and `shop-env-prod`.
   static func differInEnvironment(_ a: String, _ b: String) -> Bool {
-    let words = Set(a.pieces("-")).symmetricDifference(b.pieces("-"))
-    return words.count == 2 && a.pieces("-").count == b.pieces("-").count
-      && words.allSatisfy { EnvironmentRank(String($0)) != .unknown }
+    let (x, y) = (a.pieces("-"), b.pieces("-"))
+    guard x.count == y.count else { return false }
+    let words = Set(x).symmetricDifference(y)
+    return words.count == 2 && words.allSatisfy { EnvironmentRank(String($0)) != .unknown }
   }
 
   /// `shop-dev-env` and `shop-env`.

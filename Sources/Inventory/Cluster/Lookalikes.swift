@@ -59,47 +59,20 @@ extension Cluster {
     if isEntry { return true }
     if reference.isWithinFlux || kind == "ObjectStore" { return false }
     // No release makes its own values, and no operator its own credentials.
-    let isRelease = source.kind == "HelmRelease"
-    let isInput = isRelease || reference.isByConvention
+    let isInput = source.kind == "HelmRelease" || reference.isByConvention
     let made = maker(of: kind, name, for: source, in: reference.namespace) {
       !$0.onlyConfigures && !(isInput && $0 === source)
     }
     if made != nil || reference.isByConvention { return made != nil }
-    let isOfChart =
-      !isRelease
-      && releases.contains {
-        $0.mayMake(reference) && (!byName && !$0.isOfScript || $0.isNamesake(name))
-      }
-    if isOfChart { return true }
-    return inputs.deployment.missing.contains { missing in
-      let isBeside = missing.place.outermost.path.folder == source.sourceFolder
-      switch missing.kind {
-      case .plugin: return isBeside
-      case .remote: return Self.mayBring(name, from: missing.name, isBeside: isBeside && !byName)
-      case .chart where isBeside && !isRelease:
-        if !byName { return true }
-        // Kustomizations have charts without a release.
-        return name.contains(missing.name) && !releases.contains { $0.object.name == missing.name }
-      default: return false
-      }
-    }
-  }
-
-  /// Whether what a kustomization takes from an address may have an object of the name.
-  private static func mayBring(_ name: String, from address: String, isBeside: Bool) -> Bool {
-    // Generators put these into a ConfigMap.
-    if ["sql", "sh", "conf", "txt", "pem", "crt"].contains(address.lastPiece(".")) { return false }
-    if isBeside { return true }
-    let first: Substring = name.prefix { $0.isLetter || $0.isNumber }
-    let words: [Substring] = address.pieces(where: { !$0.isLetter && !$0.isNumber })
-    // `tekton-dashboard` comes from `tektoncd`.
-    return words.contains { $0 == first || first.count > 4 && $0.hasPrefix(first) }
+    let unseen = cache.unseenMakers.value { UnseenMakers(releases, inputs.deployment.missing) }
+    return unseen.mayMake(reference, byName: byName)
   }
 
   /// What was most likely meant by a reference that leads nowhere.
   public func lookalike(for reference: ObjectReference) -> Lookalike? {
+    let folder = reference.source.sourceFolder
     let all =
-      unused["\(reference.kind) \(reference.source.sourceFolder)", default: []].prefix(200)
+      unused["\(reference.kind) \(folder)", default: []].prefix(200)
       + unused["\(reference.kind)/\(reference.namespace ?? "")", default: []].prefix(200)
     return all.first { other in
       let isBeside = other.isInNamespace(of: reference)
@@ -115,7 +88,7 @@ extension Cluster {
         return !isBeside && kind != "Secret" && (kind != "ConfigMap" || object.annotations.isEmpty)
       }
       guard isBeside, other.hasPort(of: reference) else { return false }
-      let isInFolder = object.sourceFolder == reference.source.sourceFolder
+      let isInFolder = object.sourceFolder == folder
       // The chart may make what is named, and use the other one under any key.
       if reference.isByConvention {
         return (isInFolder || object.file === reference.source.file)
@@ -243,24 +216,6 @@ extension Cluster {
       }
       return found
     }
-  }
-}
-
-extension ChartRelease {
-  fileprivate func mayMake(_ reference: ObjectReference) -> Bool {
-    if let own = targetNamespace, let wanted = reference.namespace, !hasPlaceholder(own) {
-      return own == wanted
-    }
-    return reference.name.contains(object.name) || chart.map(reference.name.contains) == true
-      || object.sourceFolder == reference.source.sourceFolder
-  }
-
-  /// Whether the chart or the release is part of the name. An Application with several sources gives
-  /// its name to plain manifests too.
-  fileprivate func isNamesake(_ name: String) -> Bool {
-    let own = [chart, values["fullnameOverride"].text, values["nameOverride"].text]
-    if own.contains(where: { $0.map { !$0.isEmpty && name.contains($0) } == true }) { return true }
-    return object.spec["sources"].items.count > 1 ? name == object.name : name.contains(object.name)
   }
 }
 

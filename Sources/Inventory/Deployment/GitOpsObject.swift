@@ -140,7 +140,7 @@ struct GitOpsObject {
     let marks: [StaticString] = [
       "kustomize.toolkit.fluxcd.io", "argoproj.io", "fluxcd.controlplane.io", "flux-instance",
     ]
-    return marks.contains { file.bytes.holds($0) } && ManifestSigns.mayBeManifest(file.path)
+    return ManifestSigns.mayBeManifest(file.path) && marks.contains { file.bytes.holds($0) }
   }
 
   /// One for each source of each object.

@@ -78,15 +78,19 @@ private struct Pipe {
   /// The number of headings above it.
   let section: Int
 
+  /// A line without any of these neither applies anything nor changes what a later one applies.
+  private static let signs: [StaticString] = ["apply", "create", "delete", "cd", ">", "|"]
+
   static func all(in file: SourceFile) -> [Pipe] {
     let isText = file.path.hasSuffix(".md")
     var (section, isFenced) = (0, false)
     var pipes: [Pipe] = []
     var start: [Substring] = []
     for line in Instructions.commands(in: file) {
-      let words = line.pieces(atAnyOf: " \t\r")
-      if words.first?.hasPrefix("```") == true { isFenced.toggle() }
+      if line.holds("```"), line.drop(while: \.isWhitespace).hasPrefix("```") { isFenced.toggle() }
       if isText, !isFenced, line.hasPrefix("#") { section += 1 }
+      guard !start.isEmpty || signs.contains(where: line.holds) else { continue }
+      let words = line.pieces(atAnyOf: " \t\r")
       // `#12` is the number of an issue.
       let code = words.prefix { !$0.hasPrefix("#") || $0.dropFirst().first?.isNumber == true }
       start += code

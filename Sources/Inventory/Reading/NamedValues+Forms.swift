@@ -6,7 +6,9 @@ extension NamedValues {
   static func inOtherForms(in bytes: [UInt8], _ range: Range<Int>) -> [NamedValue] {
     guard range.count > 10 else { return [] }
     var found: [NamedValue] = []
-    for at in range.lowerBound + 1..<range.upperBound - 2 {
+    var rest = range.lowerBound + 1..<range.upperBound - 2
+    while let at = bytes.firstPlace(ofAny: "-@<(_", in: rest) {
+      rest = at + 1..<rest.upperBound
       let one: NamedValue?
       switch bytes[at] {
       case UInt8(ascii: "-") where bytes[at - 1] == 0x20 && ClientPassword.mayBegin(bytes[at...]):

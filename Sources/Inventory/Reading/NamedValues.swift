@@ -14,9 +14,11 @@ enum NamedValues {
     let range = range.clamped(to: bytes.indices)
     var found: [NamedValue] = []
     var at = range.lowerBound
-    while at < range.upperBound {
-      let isSign = bytes[at] == UInt8(ascii: "=") || bytes[at] == UInt8(ascii: ":")
-      if isSign, let name = name(before: at, in: bytes, from: range.lowerBound),
+    while at < range.upperBound,
+      let sign = bytes.firstPlace(ofAny: "=:", in: at..<range.upperBound)
+    {
+      at = sign
+      if let name = name(before: at, in: bytes, from: range.lowerBound),
         let value = value(after: at, in: bytes, to: range.upperBound)
       {
         // `token = Vault.token.create` is program code.
@@ -116,12 +118,13 @@ enum NamedValues {
     guard end > start, lastLetters.contains(bytes[end - 1] | 0x20) else { return nil }
     var first = end
     while first > start, end - first <= longestName, isNameByte(bytes[first - 1]) { first -= 1 }
-    guard end - first <= longestName, !isComment(at: first, in: bytes, from: start) else {
-      return nil
-    }
+    guard end - first <= longestName else { return nil }
     let name = String(decoding: bytes[first..<end], as: UTF8.self)
+    let speaks = LiteralCredential.speaks(name)
+    let isPwd = end - first == 3 && name.lowercased() == "pwd"
+    guard speaks || isPwd, !isComment(at: first, in: bytes, from: start) else { return nil }
     // Alone, `pwd` is the working directory; `;Pwd=` is a field of a connection string.
-    if name.lowercased() == "pwd",
+    if isPwd,
       let before = bytes[start..<first].suffix(2).last(where: { $0 != 0x20 }),
       ";?&".utf8.contains(before),
       end == sign, bytes[sign] == UInt8(ascii: "="),
@@ -129,11 +132,11 @@ enum NamedValues {
     {
       return "connection.\(name)"
     }
-    return LiteralCredential.speaks(name) ? name : nil
+    return speaks ? name : nil
   }
 
   /// The last letters of the words that promise a credential.
-  private static let lastLetters = Set("destny".utf8)
+  private static let lastLetters = Array("destny".utf8)
 
   static func isComment(at place: Int, in bytes: [UInt8], from start: Int) -> Bool {
     // A comment begins its line; nobody reads back over more than a few words.

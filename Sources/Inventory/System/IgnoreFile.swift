@@ -11,10 +11,13 @@ struct IgnoreFile {
     /// Whether the whole path below the file's folder has to match, not only the name.
     let isOfPath: Bool
 
-    func matches(_ path: ArraySlice<UInt8>, isFolder: Bool) -> Bool {
-      let name = path.lastIndex(of: UInt8(ascii: "/")).map { path[($0 + 1)...] } ?? path
-      return (isFolder || !isOfFolders) && glob.matches(isOfPath ? path : name)
+    func matches(_ path: ArraySlice<UInt8>, named name: ArraySlice<UInt8>, isFolder: Bool) -> Bool {
+      (isFolder || !isOfFolders) && glob.matches(isOfPath ? path : name)
     }
+  }
+
+  private static func name(in path: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
+    path.lastIndex(of: UInt8(ascii: "/")).map { path[($0 + 1)...] } ?? path
   }
 
   private let patterns: [Pattern]
@@ -57,7 +60,8 @@ struct IgnoreFile {
   /// Whether the path, relative to the file's folder, is left out; nil if no pattern matches.
   /// Of several that match, the last decides.
   func ignores(_ path: ArraySlice<UInt8>, isFolder: Bool) -> Bool? {
-    patterns.last { $0.matches(path, isFolder: isFolder) }.map { !$0.isNegated }
+    let name = Self.name(in: path)
+    return patterns.last { $0.matches(path, named: name, isFolder: isFolder) }.map { !$0.isNegated }
   }
 
   /// The same for a file, where a pattern that matches a folder above it matches the file, too
@@ -65,8 +69,8 @@ struct IgnoreFile {
   func ignores(fileOrFolders path: ArraySlice<UInt8>) -> Bool? {
     let folders = path.indices.filter { path[$0] == UInt8(ascii: "/") }.map { path[..<$0] }
     let match = patterns.last { pattern in
-      pattern.matches(path, isFolder: false)
-        || folders.contains { pattern.matches($0, isFolder: true) }
+      pattern.matches(path, named: Self.name(in: path), isFolder: false)
+        || folders.contains { pattern.matches($0, named: Self.name(in: $0), isFolder: true) }
     }
     return match.map { !$0.isNegated }
   }

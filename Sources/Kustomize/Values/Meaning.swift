@@ -16,6 +16,7 @@ extension Scalar {
     guard form == .plain, let first = text.utf8.first else {
       return form == .plain ? .null : .string
     }
+    if first > UInt8(ascii: "9"), text.utf8.count > 5 { return .string }
     switch first {
     case UInt8(ascii: "~"), UInt8(ascii: "n"), UInt8(ascii: "N"):
       return ["~", "null", "Null", "NULL"].contains(text) ? .null : .string

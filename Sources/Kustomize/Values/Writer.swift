@@ -115,8 +115,10 @@ struct Writer {
     default: put("|+\n")
     }
     var source = BlockLines(place)
-    for line in utf8[..<end].split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
-    {
+    var start = 0
+    while start <= end {
+      let line = utf8[start..<(utf8.firstPlace(ofAny: "\n", in: start..<end) ?? end)]
+      start = line.endIndex + 1
       let written = source?.next(line)
       if !line.isEmpty {
         pad(indent)
@@ -133,7 +135,8 @@ struct Writer {
   /// A string, in quotes unless each reader takes it for one.
   private mutating func text(_ text: String, isKey: Bool) {
     if PlainText.isSafe(text) {
-      bytes.append(contentsOf: text.utf8)
+      var text = text
+      text.withUTF8 { bytes.append(contentsOf: $0) }
     } else {
       JSONText.append(text, to: &bytes)
     }
@@ -163,7 +166,7 @@ private struct BlockLines {
   mutating func next(_ line: ArraySlice<UInt8>) -> Location? {
     let bytes = file.bytes
     guard offset < bytes.count else { return nil }
-    var end = bytes[offset...].firstIndex(of: UInt8(ascii: "\n")) ?? bytes.count
+    var end = bytes.firstPlace(ofAny: "\n", in: offset..<bytes.count) ?? bytes.count
     let start = offset
     offset = end + 1
     if end > start, bytes[end - 1] == UInt8(ascii: "\r") { end -= 1 }

@@ -85,7 +85,8 @@ extension Review {
     let own = addresses.map {
       $0.text.flatMap { IPAddress($0) }.map { $0.unmapped.isIPv4 ? "IPv4" : "IPv6" }
     }
-    for (address, (found, due)) in zip(addresses, zip(own, families)) {
+    for index in 0..<min(addresses.count, families.count) {
+      let (address, found, due) = (addresses[index], own[index], families[index])
       guard let found, let due, found != due, due == "IPv4" || due == "IPv6" else { continue }
       refuse(address, "must be an \(due) address, as ipFamilies says")
     }

@@ -69,12 +69,12 @@ extension Scanner {
   /// Moves over printable ASCII, up to one of two signs.
   @inline(__always)
   private mutating func skipOrdinary(until one: UInt8, or other: UInt8) {
-    var (at, byte) = (position, self[position])
-    while byte >= 0x20, byte < 0x80, byte != one, byte != other {
-      at &+= 1
-      byte = self[at]
+    position = bytes.withUnsafeBufferPointer { [position, end] bytes in
+      var at = position
+      let end = min(end, bytes.count)
+      while at < end, bytes[at] &- 0x20 < 0x60, bytes[at] != one, bytes[at] != other { at &+= 1 }
+      return at
     }
-    position = at
   }
 
   private mutating func decodeEscape(into out: inout [UInt8]) {
@@ -159,10 +159,17 @@ extension Scanner {
       lineBreak.removeAll(keepingCapacity: true)
       emptyLines.removeAll(keepingCapacity: true)
       wasIndented = isIndented
-      let first = position
+      var first = position
       while !isBreakOrEnd(position) {
         advance()
         skipOrdinary(until: 0, or: 0)
+        // Of a literal block, most lines are copied with their line break, and the next one follows.
+        if isLiteral, self[position] == 0x0A, hasText(at: position + 1, indent: indent) {
+          out.append(contentsOf: bytes[first...position])
+          skipBreak()
+          position += indent
+          first = position
+        }
       }
       out.append(contentsOf: bytes[first..<position])
       appendBreak(to: &lineBreak)
@@ -171,6 +178,11 @@ extension Scanner {
     if header.chomping != .strip { out.append(contentsOf: lineBreak) }
     if header.chomping == .keep { out.append(contentsOf: emptyLines) }
     return out
+  }
+
+  /// Whether a line has printable ASCII after so many spaces.
+  @inline(__always) private func hasText(at start: Int, indent: Int) -> Bool {
+    self[start + indent] &- 0x20 < 0x60 && (start..<start + indent).allSatisfy { self[$0] == 0x20 }
   }
 
   /// The indentation of the first line with text, and of empty lines above it.

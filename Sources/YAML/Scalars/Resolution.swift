@@ -11,6 +11,8 @@ extension ScalarReader {
       return resolveInfinity(text) ?? resolveSigned(text)
     case UInt8(ascii: "~"): return text.count == 1 ? .null : .string
     default:
+      if text.elementsEqual("true".utf8) { return .bool(true) }
+      if text.elementsEqual("false".utf8) { return .bool(false) }
       guard text.count <= 5, let word = Self.words[Array(text)] else { return .string }
       return word
     }

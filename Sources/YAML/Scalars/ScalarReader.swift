@@ -41,6 +41,15 @@ struct ScalarReader {
     return isText(at: Int(record.start), count: record.extent)
   }
 
+  /// The text of such a record.
+  @inline(__always)
+  func word(_ record: Record) -> String {
+    let start = Int(record.start)
+    return bytes.withUnsafeBufferPointer {
+      String(decoding: $0[start..<start + record.extent], as: UTF8.self)
+    }
+  }
+
   /// Whether no truth value, null or number of YAML 1.1 is written so.
   @inline(__always)
   func isText(_ text: UnsafeBufferPointer<UInt8>) -> Bool {

@@ -10,11 +10,20 @@ extension Tree {
     return key.withUTF8 { find($0, in: mapping) }
   }
 
+  @inline(__always)
   private func find(_ key: UnsafeBufferPointer<UInt8>, in mapping: Int) -> (key: Int, value: Int)? {
     let end = self.end(of: mapping)
-    if reader.isText(key), let run = records.run(from: mapping, to: end) {
-      return find(key, in: mapping, run)
+    if reader.isText(key), let run = records.run(from: mapping, to: end),
+      let place = text.withUnsafeBufferPointer({ Self.place(of: key, amongPlain: run, in: $0) })
+    {
+      return place == 0 ? nil : (mapping &+ place, mapping &+ place &+ 1)
     }
+    return findAmongAnyKeys(key, in: mapping, to: end)
+  }
+
+  @inline(never) private func findAmongAnyKeys(
+    _ key: UnsafeBufferPointer<UInt8>, in mapping: Int, to end: Int
+  ) -> (key: Int, value: Int)? {
     var found: (key: Int, value: Int)?
     var hasMerge = false
     var at = mapping + 1
@@ -30,30 +39,26 @@ extension Tree {
     return hasMerge ? findMerged(key, in: mapping) : found
   }
 
-  /// The same for a key that only its own bytes can mean, so that plain keys are compared as they
-  /// stand: rules spend most of their time here.
-  private func find(
-    _ key: UnsafeBufferPointer<UInt8>, in mapping: Int, _ run: UnsafeBufferPointer<Record>
-  ) -> (key: Int, value: Int)? {
-    var found: (key: Int, value: Int)?
-    var hasMerge = false
-    text.withUnsafeBufferPointer { text in
-      var at = 1
-      while at + 1 < run.count {
-        let record = run[at]
-        if record.isPlain, record.extent != 2 {
-          if record.extent == key.count, record.holds(key, in: text) {
-            found = (mapping + at, mapping + at + 1)
-          }
-        } else if isMerge(mapping + at) {
-          hasMerge = true
-        } else if isKey(mapping + at, equalTo: key) {
-          found = (mapping + at, mapping + at + 1)
-        }
-        at = run[at + 1].after(at + 1)
+  /// Where in the records of a mapping a key stands that only its own bytes can mean: 0 if nowhere, and nil
+  /// if the mapping has a key that must be decoded or merged. Rules spend most of their time here.
+  @inline(__always) private static func place(
+    of key: UnsafeBufferPointer<UInt8>, amongPlain run: UnsafeBufferPointer<Record>,
+    in text: UnsafeBufferPointer<UInt8>
+  ) -> Int? {
+    var (at, found) = (1, 0)
+    while at &+ 1 < run.count {
+      let (record, value) = (run[at], run[at &+ 1])
+      if record.isPlain {
+        if record.extent == 2, text[Int(record.start)] == UInt8(ascii: "<") { return nil }
+        if record.extent == key.count, record.holds(key, in: text) { found = at }
+      } else if record.isOnlyQuoted {
+        if record.extent == key.count &+ 2, record.holds(key, in: text, after: 1) { found = at }
+      } else {
+        return nil
       }
+      at &+= 1 &+ (value.isCollection ? value.extent : 1)
     }
-    return hasMerge ? findMerged(key, in: mapping) : found
+    return found
   }
 
   private func findMerged(
@@ -102,13 +107,17 @@ extension Tree {
 
   func items(_ sequence: Int) -> [Int] {
     var out: [Int] = []
+    forEachItem(of: sequence) { out.append($0) }
+    return out
+  }
+
+  @inline(__always) func forEachItem(of sequence: Int, _ visit: (Int) -> Void) {
     var at = sequence + 1
     let end = self.end(of: sequence)
     while at < end {
-      out.append(at)
+      visit(at)
       at = after(at)
     }
-    return out
   }
 
   /// The entries of a mapping as they stand in the end.
@@ -124,7 +133,10 @@ extension Tree {
     return all.enumerated().filter { last[$1.text] == $0 }.map(\.element)
   }
 
-  func keyText(_ key: Int) -> String { reader.key(leaf(resolved(key))) }
+  func keyText(_ key: Int) -> String {
+    let record = records[key]
+    return reader.isWord(record) ? reader.word(record) : reader.key(leaf(resolved(key)))
+  }
 
   func isMerge(_ key: Int) -> Bool {
     let record = records[key]
@@ -149,11 +161,11 @@ extension Record {
   /// Whether the bytes of a scalar of the same length are those of `key`.
   @inline(__always)
   fileprivate func holds(
-    _ key: UnsafeBufferPointer<UInt8>, in text: UnsafeBufferPointer<UInt8>
+    _ key: UnsafeBufferPointer<UInt8>, in text: UnsafeBufferPointer<UInt8>, after quote: Int = 0
   ) -> Bool {
-    let start = Int(start)
+    let start = Int(start) &+ quote
     guard start + key.count <= text.count else { return false }
-    for index in key.indices where text[start + index] != key[index] { return false }
+    for index in key.indices where text[start &+ index] != key[index] { return false }
     return true
   }
 }

@@ -71,6 +71,10 @@ struct Record: Equatable, Sendable {
   @inline(__always)
   var isPlain: Bool { word & 31 == UInt32(Shape.plain.rawValue) }
 
+  /// A scalar that stands for the bytes between its quotes, without a tag.
+  @inline(__always)
+  var isOnlyQuoted: Bool { !isDetailed && (shape == .json || shape == .double || shape == .single) }
+
   @inline(__always)
   var isMapping: Bool { word & 15 == UInt32(Shape.mapping.rawValue) }
 

@@ -26,9 +26,9 @@ final class Tree: Sendable {
     records = Records(sharing: other.records)
   }
 
-  func resolved(_ index: Int) -> Int { records.resolved(index) }
-  func after(_ index: Int) -> Int { records.after(index) }
-  func end(of collection: Int) -> Int { records.end(of: collection) }
+  @inline(__always) func resolved(_ index: Int) -> Int { records.resolved(index) }
+  @inline(__always) func after(_ index: Int) -> Int { records.after(index) }
+  @inline(__always) func end(of collection: Int) -> Int { records.end(of: collection) }
   func leaf(_ index: Int) -> Leaf { records.leaf(index) }
 
   var reader: ScalarReader { ScalarReader(bytes: text) }
@@ -42,16 +42,16 @@ final class Tree: Sendable {
 
 extension Records {
   /// Follows an alias; what it stands for is never an alias itself.
-  func resolved(_ index: Int) -> Int {
+  @inline(__always) func resolved(_ index: Int) -> Int {
     let record = self[index]
     return record.shape == .alias ? index - record.extent : index
   }
 
   /// The record behind the value at `index` and all it holds.
-  func after(_ index: Int) -> Int { self[index].after(index) }
+  @inline(__always) func after(_ index: Int) -> Int { self[index].after(index) }
 
   /// The record behind the last one that a collection holds.
-  func end(of collection: Int) -> Int { collection + self[collection].extent }
+  @inline(__always) func end(of collection: Int) -> Int { collection + self[collection].extent }
 
   func leaf(_ index: Int) -> Leaf {
     let record = self[index]

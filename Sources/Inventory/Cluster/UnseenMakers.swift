@@ -1,0 +1,94 @@
+import Kubernetes
+import Text
+import YAML
+
+/// The charts, plugins and remote bases whose objects are not in the input.
+final class UnseenMakers: Sendable {
+  private let charts: [Chart]
+  /// Under the empty name are the charts whose namespace is unknown.
+  private let chartsByNamespace: [String: [Int]]
+  private let namesOfReleases: Set<String>
+  private let missing: [DeploymentNotes.Missing]
+  private let missingByFolder: [String: [Int]]
+  /// The words in the addresses of remote bases.
+  private let remoteWords: Set<Substring>
+
+  init(_ releases: [ChartRelease], _ missing: [DeploymentNotes.Missing]) {
+    let charts = releases.map(Chart.init)
+    self.charts = charts
+    self.missing = missing
+    chartsByNamespace = Dictionary(grouping: charts.indices) { charts[$0].namespace ?? "" }
+    namesOfReleases = Set(releases.map(\.object.name))
+    missingByFolder = Dictionary(grouping: missing.indices) {
+      String(missing[$0].place.path.folder)
+    }
+    remoteWords = Set(
+      missing.filter(\.bringsObjects).flatMap { $0.name.pieces { !$0.isLetter && !$0.isNumber } })
+  }
+
+  /// Whether one of them may create the target. `byName` leaves out those that have nothing to do with
+  /// its name.
+  func mayMake(_ reference: ObjectReference, byName: Bool) -> Bool {
+    let (name, folder) = (reference.name, reference.source.sourceFolder)
+    // No release makes its own values.
+    let isRelease = reference.source.kind == "HelmRelease"
+    let near = reference.namespace.map {
+      chartsByNamespace[$0, default: []] + chartsByNamespace["", default: []]
+    }
+    for index in near ?? Array(charts.indices) where !isRelease {
+      let chart = charts[index]
+      guard chart.mayMake(reference, from: folder) else { continue }
+      if !byName && !chart.release.isOfScript || chart.isNamesake(name) { return true }
+    }
+    for index in missingByFolder[String(folder)] ?? [] {
+      let one = missing[index]
+      if one.kind == .plugin || one.bringsObjects && !byName { return true }
+      guard one.kind == .chart, !isRelease else { continue }
+      // Kustomizations have charts without a release.
+      if !byName || name.contains(one.name) && !namesOfReleases.contains(one.name) { return true }
+    }
+    // `tekton-dashboard` comes from `tektoncd`.
+    let first = String(name.prefix { $0.isLetter || $0.isNumber })
+    return first.count > 4
+      ? remoteWords.contains { $0.hasPrefix(first) } : remoteWords.contains(first[...])
+  }
+
+  /// A release with what each reference asks about it.
+  private final class Chart: Sendable {
+    let release: ChartRelease
+    let namespace: String?
+    private let folder: Substring
+    private let names: [String]
+    private let hasOtherSources: Bool
+
+    init(_ release: ChartRelease) {
+      self.release = release
+      namespace = release.targetNamespace.flatMap { hasPlaceholder($0) ? nil : $0 }
+      folder = release.object.sourceFolder
+      let values = release.values
+      names = [release.chart, values["fullnameOverride"].text, values["nameOverride"].text]
+        .compactMap { $0 == "" ? nil : $0 }
+      hasOtherSources = release.object.spec["sources"].items.count > 1
+    }
+
+    func mayMake(_ reference: ObjectReference, from source: Substring) -> Bool {
+      if let namespace, let wanted = reference.namespace { return namespace == wanted }
+      return folder == source || reference.name.contains(release.object.name)
+        || release.chart.map(reference.name.contains) == true
+    }
+
+    /// Whether the chart or the release is part of the name. An Application with several sources gives
+    /// its name to plain manifests too.
+    func isNamesake(_ name: String) -> Bool {
+      names.contains { name.contains($0) }
+        || (hasOtherSources ? name == release.object.name : name.contains(release.object.name))
+    }
+  }
+}
+
+extension DeploymentNotes.Missing {
+  /// Whether it is a remote base, and not a file that a generator puts into a ConfigMap.
+  fileprivate var bringsObjects: Bool {
+    kind == .remote && !["sql", "sh", "conf", "txt", "pem", "crt"].contains(name.lastPiece("."))
+  }
+}
