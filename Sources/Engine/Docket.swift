@@ -46,10 +46,11 @@ extension RuleResult {
   fileprivate mutating func add(_ subject: some Subject, _ verdict: Verdict, in cluster: Cluster) {
     switch verdict {
     case .notApplicable: return
-    case .passes where subject.hasUnknownSwitch(for: rule.fix, in: cluster):
+    case .passes where subject.hasHiddenValue(for: rule.fix, in: cluster):
       add(Judgement(subject, .notAssessed(missing: .finalValues)))
     case .fails(let failure)
-    where subject.hasUnknownSwitch(for: failure.fix ?? rule.fix, in: cluster):
+    where subject.hasHiddenValue(for: failure.fix ?? rule.fix, in: cluster)
+      && failure.location ?? subject.location == subject.location:
       add(Judgement(subject, .notAssessed(missing: .finalValues)))
     case .passes where subject.isPartial:
       add(Judgement(subject, .notAssessed(missing: .objects("Pod"))))
@@ -79,11 +80,9 @@ extension Subject {
   /// Comparing types is much faster than a cast that fails.
   fileprivate var component: Component? { Self.self == Component.self ? self as? Component : nil }
 
-  /// Whether a template decides if the installer sets the options that the fix is about. Such a switch is
-  /// read as its default, which proves nothing.
-  fileprivate func hasUnknownSwitch(for fix: Fix, in cluster: Cluster) -> Bool {
-    guard let component, component.source == .installer else { return false }
-    return cluster.variable(for: fix.changes, of: component, isSwitch: true)?.holdsUnknown == true
+  /// Whether a template of the installer decides the options that the fix is about.
+  fileprivate func hasHiddenValue(for fix: Fix, in cluster: Cluster) -> Bool {
+    component.map { cluster.hidesValue(for: fix.changes, of: $0) } ?? false
   }
 
   /// Whether it is a component whose flags all stand in a file that is not in the input, or an

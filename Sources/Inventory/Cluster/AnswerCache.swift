@@ -14,6 +14,7 @@ final class AnswerCache: Sendable {
   let groups = Once<[PodGroup]>()
   let placement = Once<Placement>()
   let versionedParts = Once<[VersionedPart]>()
+  let kubespray = Once<KubesprayReader.Variables>()
   let rancherSetups = Once<[RancherReader.Setup]>()
   let hasOpenShiftGitOps = Once<Bool>()
   let growth = Once<Bool>()

@@ -6,13 +6,33 @@ import YAML
 /// Reads Kubespray's inventory and group variables: which machine is what, with which options.
 enum KubesprayReader {
   /// Everything that stands in `group_vars`, the more particular group over the more general.
-  struct Variables {
-    var nodes: [String: Node] = [:]
+  struct Variables: Sendable {
+    private(set) var nodes: [String: Node] = [:]
     var patches: [KubeadmPatch] = []
+
+    init(_ documents: [Object]) {
+      // `all` comes before `k8s_cluster` and that before `kube_control_plane`.
+      for document in documents.sorted(by: { $0.file.path < $1.file.path }) {
+        for entry in document.node.entries { nodes[entry.key] = entry.value }
+      }
+    }
+
+    /// The value, or that of the variable which a plain `{{ name }}` refers to.
+    func resolved(_ name: String) -> Node? {
+      var node = nodes[name]
+      // Variables may refer to each other.
+      for _ in 0..<8 {
+        guard let text = node?.string, text.hasPrefix("{{"), text.hasSuffix("}}") else { break }
+        let words = text.dropFirst(2).dropLast(2).pieces(" ")
+        guard words.count == 1, let next = nodes[String(words[0])] else { break }
+        node = next
+      }
+      return node
+    }
 
     subscript(_ name: String) -> Node? {
       // A template is filled in by Ansible, from what is not here.
-      guard let node = nodes[name], !node.isNull, node.text?.contains("{{") != true else {
+      guard let node = resolved(name), !node.isNull, node.text?.contains("{{") != true else {
         return nil
       }
       // The templates pass over an empty list or map.
@@ -26,16 +46,28 @@ enum KubesprayReader {
 
     /// A variable that counts: templates pass some over, depending on others.
     func effective(_ name: String) -> Node? {
-      let counts =
-        switch name {
-        case "audit_log_path", "audit_log_maxage", "audit_log_maxbackups", "audit_log_maxsize":
-          isOn("kubernetes_audit")
-        case "kube_api_anonymous_auth": !isOn("kube_apiserver_use_authentication_config_file")
-        case "authorization_modes": !isOn("kube_apiserver_use_authorization_config_file")
-        case "kube_oidc_url", "kube_oidc_client_id": isOn("kube_oidc_auth")
-        default: true
-        }
-      return counts ? self[name] : nil
+      Self.condition(of: name).map { isOn($0.name) == $0.isOn } ?? true ? self[name] : nil
+    }
+
+    /// Whether a template or encryption hides its value, or whether it counts.
+    func isUnknown(_ name: String) -> Bool {
+      if let condition = Self.condition(of: name) {
+        if resolved(condition.name).isUnknown { return true }
+        if isOn(condition.name) != condition.isOn { return false }
+      }
+      return resolved(name).isUnknown
+    }
+
+    /// The switch that has to be on or off for a variable to count.
+    private static func condition(of name: String) -> (name: String, isOn: Bool)? {
+      switch name {
+      case "audit_log_path", "audit_log_maxage", "audit_log_maxbackups", "audit_log_maxsize":
+        ("kubernetes_audit", true)
+      case "kube_api_anonymous_auth": ("kube_apiserver_use_authentication_config_file", false)
+      case "authorization_modes": ("kube_apiserver_use_authorization_config_file", false)
+      case "kube_oidc_url", "kube_oidc_client_id": ("kube_oidc_auth", true)
+      default: nil
+      }
     }
   }
 
@@ -71,11 +103,7 @@ enum KubesprayReader {
   }
 
   private static func variables(_ documents: [Object], _ draft: Draft) -> Variables {
-    var variables = Variables()
-    // `all` comes before `k8s_cluster` and that before `kube_control_plane`.
-    for document in documents.sorted(by: { $0.file.path < $1.file.path }) {
-      for entry in document.node.entries { variables.nodes[entry.key] = entry.value }
-    }
+    var variables = Variables(documents)
     // Older releases copy a directory, newer ones have a list (roles/kubernetes/kubeadm_common).
     guard let patches = variables["kubeadm_patches"] else { return variables }
     if patches["enabled"]?.text.flatMap(GoValue.bool) == true {
@@ -156,26 +184,36 @@ extension Cluster {
       || configurations(InstallerDocuments.kubespray).contains { $0.file === place.file }
   }
 
-  func kubesprayVariable(_ name: String) -> Node? {
-    configurations(InstallerDocuments.kubespray).compactMap { $0.node[name] }.last
+  func kubesprayVariable(_ name: String) -> Node? { kubesprayVariables.nodes[name] }
+
+  private var kubesprayVariables: KubesprayReader.Variables {
+    cache.kubespray.value { .init(configurations(InstallerDocuments.kubespray)) }
   }
 
-  /// The variable of Kubespray that leaves one of the options of a component unset, such as
-  /// `kubernetes_audit: false`. With `isSwitch`, only those count that turn an option on or off.
-  public func variable(for changes: [OptionChange], of component: Component, isSwitch: Bool = false)
-    -> Location?
-  {
+  /// The names of the variables with which Kubespray sets these options of a component.
+  private func variableNames(for changes: [OptionChange], of component: Component) -> [String] {
     guard component.source == .installer, isOfKubespray(component.location),
       let mapping = Kubespray.options(of: component.program)
-    else { return nil }
+    else { return [] }
+    var names: [String] = []
     for change in changes {
       let field = component.program.field(of: change.option)
       for (option, key) in mapping.keys where option == change.option || option == field {
-        guard let node = kubesprayVariable(key.path) else { continue }
-        if case .on = key.meaning { return node.location }
-        if !isSwitch { return node.location }
+        names.append(key.path)
       }
     }
-    return nil
+    return names
+  }
+
+  /// The variable of Kubespray that leaves one of the options of a component unset, such as
+  /// `kubernetes_audit: false`.
+  public func variable(for changes: [OptionChange], of component: Component) -> Location? {
+    variableNames(for: changes, of: component).compactMap(kubesprayVariable).first?.location
+  }
+
+  /// Whether a template or encryption hides what Kubespray sets one of the options to. The component has
+  /// the default in its place, which proves nothing.
+  public func hidesValue(for changes: [OptionChange], of component: Component) -> Bool {
+    variableNames(for: changes, of: component).contains { kubesprayVariables.isUnknown($0) }
   }
 }
