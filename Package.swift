@@ -127,25 +127,30 @@ func fewerOptimisations() -> [String] {
   ]
 }
 
+/// Whether it holds little but files, each as an array literal on one line. The optimiser and line
+/// tables each double the time to compile these.
+func embedsFiles(_ module: String) -> Bool { ["Checklists", "Collection"].contains(module) }
+
 /// How the optimiser works in releases: with all it can where audits spend their time, else for size.
 func optimisation(of module: String) -> [String] {
   switch module {
   case "Flags", "Kubernetes", "Kustomize", "Validation", "Inventory", "Rules", "Assessment",
     "Survival", "Reports", "Engine", "Loops", "kready", "kready-dev":
     ["-Osize"] + fewerOptimisations()
-  case "Checklists", "Collection", "Archives", "Certificates": []
+  case _ where embedsFiles(module): ["-Onone"]
+  case "Archives", "Certificates": []
   default: ["-cross-module-optimization"]
   }
 }
 
 /// Compiles each module of a debug build in one process, which takes 40 % less time than file by file.
 /// With `KREADY_DEBUG=1`, builds are incremental and a debugger can show variables.
-func quickDebugBuild() -> [String] {
+func quickDebugBuild(of module: String) -> [String] {
   if Context.environment["KREADY_DEBUG"] == "1" { return [] }
   return [
     "-whole-module-optimization", "-num-threads", "4", "-disable-batch-mode",
     "-no-emit-module-separately-wmo", "-index-ignore-system-modules",
-    "-Xfrontend", "-gline-tables-only",
+    "-Xfrontend", embedsFiles(module) ? "-gnone" : "-gline-tables-only",
   ]
 }
 
@@ -154,7 +159,7 @@ for target in package.targets {
     .enableUpcomingFeature("ExistentialAny"),
     .enableUpcomingFeature("MemberImportVisibility"),
     .treatAllWarnings(as: .error),
-    .unsafeFlags(quickDebugBuild(), .when(configuration: .debug)),
+    .unsafeFlags(quickDebugBuild(of: target.name), .when(configuration: .debug)),
   ]
   // Tests read 32 MB of manifests, unpack thousands of archives and verify as many signatures.
   // Overflow and bounds stay checked with -O.

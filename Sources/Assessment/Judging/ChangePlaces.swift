@@ -49,18 +49,17 @@ extension SourceFile {
     func holds(_ word: StaticString, in range: Range<Int>) -> Bool {
       bytes.firstPlace(of: word, in: range) != nil
     }
-    let end = min(bytes.count, 1_500)
-    var start = 0
-    var lines: [Range<Int>] = []
-    while start < end, "#-/\n".utf8.contains(bytes[start]) {
-      let stop = bytes.firstPlace(ofAny: "\n", in: start..<end) ?? end
-      lines.append(start..<stop)
-      start = stop + 1
-    }
-    for sign in signs where holds(sign, in: 0..<start) {
-      for line in lines where holds(sign, in: line) {
-        if !starters.contains(where: { holds($0, in: line) }) { return true }
+    let head = 0..<min(bytes.count, 1_500)
+    let found = signs.filter { holds($0, in: head) }
+    var rest = bytes[head]
+    while !found.isEmpty, let first = rest.first, "#-/\n".utf8.contains(first) {
+      let line = rest.prefix { $0 != UInt8(ascii: "\n") }.indices
+      if found.contains(where: { holds($0, in: line) }),
+        !starters.contains(where: { holds($0, in: line) })
+      {
+        return true
       }
+      rest = rest.dropFirst(line.count + 1)
     }
     return holds("controller-gen.kubebuilder.io/version", in: 0..<500)
   }
