@@ -1,12 +1,13 @@
 // The standard library's versions of these methods are compiled anew for each closure that calls them.
 // Inventory and the modules above it get these instead, which exist once and keep the program under its
 // limit of size. They cost a few hundred instructions for each element, so write `for` where it is hot.
+// `isEmpty` would go through a protocol here, which takes longer than most of these calls.
 extension Array {
   /// The same as `Collection.map(_:)`.
   public func map<Mapped, Failure>(
     _ transform: (Element) throws(Failure) -> Mapped
   ) throws(Failure) -> [Mapped] {
-    if isEmpty { return [] }
+    if count == 0 { return [] }
     var mapped: [Mapped] = []
     mapped.reserveCapacity(count)
     for index in 0..<count { mapped.append(try transform(self[index])) }
@@ -15,7 +16,7 @@ extension Array {
 
   /// The same as `Sequence.compactMap(_:)`.
   public func compactMap<Mapped>(_ transform: (Element) throws -> Mapped?) rethrows -> [Mapped] {
-    if isEmpty { return [] }
+    if count == 0 { return [] }
     var mapped: [Mapped] = []
     for index in 0..<count { if let one = try transform(self[index]) { mapped.append(one) } }
     return mapped

@@ -22,4 +22,14 @@ import Testing
     }
     #expect(seen == [1, 2])
   }
+
+  @Test func aFilterAsksOnceAboutEachElement() {
+    var seen: [Int] = []
+    let kept = [1, 3, 2, 5].filter { number in
+      seen.append(number)
+      return number != 2
+    }
+    #expect(kept == [1, 3, 5])
+    #expect(seen == [1, 3, 2, 5])
+  }
 }

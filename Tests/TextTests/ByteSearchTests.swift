@@ -26,6 +26,8 @@ import Text
           + [UInt8](repeating: 0, count: after)
         #expect(bytes.firstPlace(of: "kind", in: bytes.indices) == before + 4)
         #expect(bytes.firstPlace(of: "kind", in: 0..<before + 7) == nil)
+        #expect(bytes.firstPlace(ofAny: "ni", in: bytes.indices) == before + 5)
+        #expect(bytes.firstPlace(ofAny: "ni", in: 0..<before + 5) == nil)
         #expect(bytes.firstPlace(ofPairs: "--nd", from: 0) == before + 6)
         #expect(bytes.firstPlace(ofPairs: "--nd", from: before + 7) == nil)
       }

@@ -18,4 +18,12 @@ import Text
     #expect(file.location(at: 70).template == "shop/b.yaml")
     #expect(SourceFile(path: "a", text: "kind: A\n").location(at: 3).template == nil)
   }
+
+  @Test func aPartKeepsThePlacesOfItsFile() {
+    let file = SourceFile(path: "a", text: "ä\r\nb\n  c\n    d\ne\n")
+    let place = file.part(6..<16).part(4..<10).location(at: 4)
+    #expect(place.description == "a:4:5")
+    #expect(place.absoluteOffset == 14)
+    #expect(place.file.holding(place.file.bytes).location(at: 4).description == "a:4:5")
+  }
 }

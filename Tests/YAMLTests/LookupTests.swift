@@ -68,4 +68,9 @@ import YAML
     let errors = read("l: &l [{a: 1}]\nb:\n  \(text)\n").errors
     #expect(errors.map(\.message) == ["only mappings can be merged with '<<'"])
   }
+
+  @Test(arguments: ["{ab: 1, 'ab': 2}", "{\"ab\": 1, ab: 2, abcd: 3}", "{ab: 1, <<: {ab: 2}}"])
+  func theLastKeyCountsHoweverItIsWritten(_ text: String) {
+    #expect(read("a: \(text)\n").documents.first["a"]["ab"]?.int == 2)
+  }
 }

@@ -13,7 +13,9 @@ public struct CopiedFiles: Sendable {
     for sized in Dictionary(grouping: all, by: \.bytes.count).values where sized.count > 1 {
       for files in Dictionary(grouping: sized, by: \.contentHash).values where files.count > 1 {
         for (index, file) in files.enumerated() where groups[ObjectIdentifier(file)] == nil {
-          let equals = files[(index + 1)...].filter { $0.bytes == file.bytes }
+          let equals = files[(index + 1)...].filter {
+            $0.skipped == file.skipped && $0.bytes == file.bytes
+          }
           if equals.isEmpty { continue }
           for each in equals + [file] { groups[ObjectIdentifier(each)] = self.files.count }
           self.files.append((equals + [file]).sorted { $0.path < $1.path })

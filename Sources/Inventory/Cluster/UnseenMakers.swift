@@ -7,21 +7,20 @@ final class UnseenMakers: Sendable {
   private let charts: [Chart]
   /// Under the empty name are the charts whose namespace is unknown.
   private let chartsByNamespace: [String: [Int]]
-  private let namesOfReleases: Set<String>
-  private let missing: [DeploymentNotes.Missing]
-  private let missingByFolder: [String: [Int]]
+  private let folders: [String: Folder]
   /// The words in the addresses of remote bases.
   private let remoteWords: Set<Substring>
 
   init(_ releases: [ChartRelease], _ missing: [DeploymentNotes.Missing]) {
     let charts = releases.map(Chart.init)
     self.charts = charts
-    self.missing = missing
     chartsByNamespace = Dictionary(grouping: charts.indices) { charts[$0].namespace ?? "" }
-    namesOfReleases = Set(releases.map(\.object.name))
-    missingByFolder = Dictionary(grouping: missing.indices) {
-      String(missing[$0].place.path.folder)
+    let released = Set(releases.map(\.object.name))
+    var folders: [String: Folder] = [:]
+    for one in missing {
+      folders[String(one.place.path.folder), default: Folder()].add(one, besides: released)
     }
+    self.folders = folders
     remoteWords = Set(
       missing.filter(\.bringsObjects).flatMap { $0.name.pieces { !$0.isLetter && !$0.isNumber } })
   }
@@ -40,17 +39,29 @@ final class UnseenMakers: Sendable {
       guard chart.mayMake(reference, from: folder) else { continue }
       if !byName && !chart.release.isOfScript || chart.isNamesake(name) { return true }
     }
-    for index in missingByFolder[String(folder)] ?? [] {
-      let one = missing[index]
-      if one.kind == .plugin || one.bringsObjects && !byName { return true }
-      guard one.kind == .chart, !isRelease else { continue }
-      // Kustomizations have charts without a release.
-      if !byName || name.contains(one.name) && !namesOfReleases.contains(one.name) { return true }
+    if let own = folders[String(folder)] {
+      if own.hasPlugin || !byName && (own.hasBase || own.hasChart && !isRelease) { return true }
+      if !isRelease, own.chartsWithoutRelease.contains(where: name.contains) { return true }
     }
     // `tekton-dashboard` comes from `tektoncd`.
     let first = String(name.prefix { $0.isLetter || $0.isNumber })
     return first.count > 4
       ? remoteWords.contains { $0.hasPrefix(first) } : remoteWords.contains(first[...])
+  }
+
+  /// What the files of one folder bring from elsewhere.
+  private struct Folder {
+    var (hasPlugin, hasBase, hasChart) = (false, false, false)
+    /// The names of those that kustomizations render.
+    var chartsWithoutRelease: [String] = []
+
+    mutating func add(_ one: DeploymentNotes.Missing, besides releases: Set<String>) {
+      if one.kind == .plugin { hasPlugin = true }
+      if one.bringsObjects { hasBase = true }
+      guard one.kind == .chart else { return }
+      hasChart = true
+      if !releases.contains(one.name) { chartsWithoutRelease.append(one.name) }
+    }
   }
 
   /// A release with what each reference asks about it.

@@ -41,7 +41,7 @@ struct KubectlCommand {
     var found: [KubectlCommand] = []
     // By a file that the script writes, those that it is made from.
     var origins: [Substring: [Substring]] = [:]
-    for pipe in Pipe.all(in: file) {
+    for pipe in Pipe.all(in: file) where Pipe.mayMatter(pipe.text) {
       var source: [Substring] = []
       var read: [Substring] = []
       for command in pipe.text.pieces("|") {
@@ -78,8 +78,10 @@ private struct Pipe {
   /// The number of headings above it.
   let section: Int
 
-  /// A line without any of these neither applies anything nor changes what a later one applies.
-  private static let signs: [StaticString] = ["apply", "create", "delete", "cd", ">", "|"]
+  /// Whether it may apply something, or change what a later command applies.
+  static func mayMatter(_ text: Substring) -> Bool {
+    ["apply", "create", "delete", "cd", ">"].contains(where: text.holds)
+  }
 
   static func all(in file: SourceFile) -> [Pipe] {
     let isText = file.path.hasSuffix(".md")
@@ -89,7 +91,7 @@ private struct Pipe {
     for line in Instructions.commands(in: file) {
       if line.holds("```"), line.drop(while: \.isWhitespace).hasPrefix("```") { isFenced.toggle() }
       if isText, !isFenced, line.hasPrefix("#") { section += 1 }
-      guard !start.isEmpty || signs.contains(where: line.holds) else { continue }
+      guard !start.isEmpty || line.holds("|") || mayMatter(line) else { continue }
       let words = line.pieces(atAnyOf: " \t\r")
       // `#12` is the number of an issue.
       let code = words.prefix { !$0.hasPrefix("#") || $0.dropFirst().first?.isNumber == true }

@@ -33,8 +33,8 @@ extension TrafficFacts {
   public var addressesInConfigMaps: Set<Substring> {
     cluster.cache.addressesInConfigMaps.value {
       var found: Set<Substring> = []
-      for entry in cluster.objects("ConfigMap", group: "").flatMap({ $0.node["data"].entries }) {
-        for line in (entry.value.text ?? "").pieces("\n") where line.holds(":") {
+      for value in cluster.objects("ConfigMap", group: "").flatMap(\.valuesWithoutDashboards) {
+        for line in (value.text ?? "").pieces("\n") where line.holds(":") {
           let words = line.prefix { $0 != "#" }.pieces(atAnyOf: " \t\r;,\"'=@[]")
           // Of a URL the host counts, and of an image such as `acme/web:587` the owner.
           found.formUnion(words.compactMap { $0.pieces("/").first { !$0.hasSuffix(":") } })

@@ -60,7 +60,7 @@ extension TrafficFacts {
     case "APIService": [object.spec["service"]["name"]]
     case "VirtualService":
       object.spec["http"].items.flatMap { $0["route"].items }.map { $0["destination"]["host"] }
-    case "ConfigMap": object.node["data"].entries.map(\.value)
+    case "ConfigMap": object.valuesWithoutDashboards
     default:
       (object.template?.containers ?? []).flatMap { container -> [Node?] in
         container.environment.map { $0["value"] } + container.arguments.map(Optional.some)

@@ -46,7 +46,7 @@ struct FieldTable: Sendable {
   /// The kinds of widespread add-ons, in one recent release of each.
   static let addOns = FieldTable(addOnsTable.withUTF8Buffer(Array.init), known: 0...0)
 
-  @_optimize(speed) init(_ bytes: [UInt8], known: ClosedRange<Int>) {
+  init(_ bytes: [UInt8], known: ClosedRange<Int>) {
     self.bytes = bytes
     self.known = known
     kinds.reserveCapacity(400)

@@ -96,7 +96,7 @@ struct GrafanaSettings: ObjectSubject {
 extension Cluster {
   var grafanaSettings: [GrafanaSettings] {
     let maps = objects("ConfigMap", group: "").flatMap { map in
-      map.node["data"].entries.compactMap { GrafanaSettings(map, text: $0.value) }
+      map.valuesWithoutDashboards.compactMap { GrafanaSettings(map, text: $0) }
     }
     let charts =
       releases.map { ($0.object, $0.values) }
