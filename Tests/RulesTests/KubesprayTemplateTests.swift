@@ -6,21 +6,19 @@ import Text
 /// A variable that Ansible fills in does not have its default.
 @Suite struct KubesprayTemplateTests {
   @Test(arguments: [
-    ("kubernetes_audit: '{{ audit }}'\naudit: true", RuleResult.Status.passed),
-    ("kubernetes_audit: '{{ audit }}'\naudit: false", .failed),
-    ("kubernetes_audit: '{{ not quiet }}'\nquiet: true", .notAssessed),
-    ("kubernetes_audit: '{{ a }}'\na: '{{ kubernetes_audit }}'", .notAssessed),
+    ("kubernetes_audit: true", RuleResult.Status.passed),
+    ("kubernetes_audit: '{{ audit }}'\naudit: false", .notAssessed),
     ("kubernetes_audit: false\naudit_log_maxage: '{{ days }}'", .failed),
   ])
-  func aSwitchIsLookedUp(_ variables: String, _ expected: RuleResult.Status) {
+  func aValueCountsOnlyWithItsSwitch(_ variables: String, _ expected: RuleResult.Status) {
     #expect(status(of: "apiserver/audit-log", variables) == expected)
   }
 
   @Test(arguments: [
     ("", RuleResult.Status.passed), ("kube_read_only_port: '{{ port }}'", .notAssessed),
-    ("kube_read_only_port: '{{ port }}'\nport: 10255", .failed),
+    ("kube_read_only_port: 10255", .failed),
   ])
-  func aValueIsLookedUp(_ variables: String, _ expected: RuleResult.Status) {
+  func aTemplateProvesNothing(_ variables: String, _ expected: RuleResult.Status) {
     #expect(status(of: "nodes/no-read-only-port", variables) == expected)
   }
 

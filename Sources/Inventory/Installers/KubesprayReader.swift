@@ -17,22 +17,9 @@ enum KubesprayReader {
       }
     }
 
-    /// The value, or that of the variable which a plain `{{ name }}` refers to.
-    func resolved(_ name: String) -> Node? {
-      var node = nodes[name]
-      // Variables may refer to each other.
-      for _ in 0..<8 {
-        guard let text = node?.string, text.hasPrefix("{{"), text.hasSuffix("}}") else { break }
-        let words = text.dropFirst(2).dropLast(2).pieces(" ")
-        guard words.count == 1, let next = nodes[String(words[0])] else { break }
-        node = next
-      }
-      return node
-    }
-
     subscript(_ name: String) -> Node? {
       // A template is filled in by Ansible, from what is not here.
-      guard let node = resolved(name), !node.isNull, node.text?.contains("{{") != true else {
+      guard let node = nodes[name], !node.isNull, node.text?.contains("{{") != true else {
         return nil
       }
       // The templates pass over an empty list or map.
@@ -49,13 +36,14 @@ enum KubesprayReader {
       Self.condition(of: name).map { isOn($0.name) == $0.isOn } ?? true ? self[name] : nil
     }
 
-    /// Whether a template or encryption hides its value, or whether it counts.
+    /// Whether a template or encryption hides its value, or its switch. Even a plain `{{ name }}` is not
+    /// looked up, because files that are not read can override that variable.
     func isUnknown(_ name: String) -> Bool {
       if let condition = Self.condition(of: name) {
-        if resolved(condition.name).isUnknown { return true }
+        if nodes[condition.name].isUnknown { return true }
         if isOn(condition.name) != condition.isOn { return false }
       }
-      return resolved(name).isUnknown
+      return nodes[name].isUnknown
     }
 
     /// The switch that has to be on or off for a variable to count.
