@@ -197,6 +197,16 @@ extension Problem {
     return "\(first.sentence(below: root)) (and \(counted(findings.count - 1, "similar finding")))"
   }
 
+  /// The first finding in full, if `sentence` only lists names, and the fix depends on a host, a claim or
+  /// another name that only the messages contain.
+  func example(below root: String?) -> String? {
+    guard ["objects", "input", "network", "tls", "storage", "versions"].contains(rule.area),
+      let first = findings.first, findings.contains(where: { $0.message != first.message }),
+      !rule.fix.needsMessage, Set(names(below: root)).count > 1
+    else { return nil }
+    return "For example, \(first.sentence(below: root))"
+  }
+
   /// `This also causes: One zone holds the etcd quorum and 2 more.`
   var consequence: String? {
     guard let effect = effects.first else { return nil }

@@ -113,4 +113,17 @@ import Text
   @Test func aRiskThatDoesNotBlockShowsItsSeverity() {
     #expect(words([finding("web", fix: "Mend it.", .medium)]).contains("is wrong (medium)"))
   }
+
+  @Test(arguments: [(nil, true), (1, false)] as [(Int?, Bool)])
+  func aListOfNamesGetsAnExampleWhereThereIsRoom(_ mostProblems: Int?, _ isShown: Bool) throws {
+    let rule = try #require(Catalog.rules.first { $0.id == "objects/resolved-references" })
+    let findings = ["web", "cart"].map { name in
+      Finding(
+        id: name, rule: rule, subject: name,
+        location: SourceFile(path: "\(name).yaml", text: "a: 1\n").location(),
+        message: "refers to Secret \(name)-env", advice: Advice(rule.fix))
+    }
+    let report = words(findings, mostProblems: mostProblems)
+    #expect(report.contains("web, cart For example, web refers to Secret web-env") == isShown)
+  }
 }

@@ -14,7 +14,7 @@ import Testing
     ("livenessProbe: {exec: {command: [a]}, successThreshold: 2}", "successThreshold to 2"),
     ("lifecycle: {preStop: {sleep: {seconds: 31}}}", "must be between 0 and termination"),
     ("volumeMounts: [{name: data, mountPath: /a, subPath: /b}]", "must be a relative path"),
-    ("resources: {limits: {gpu: 1}}", "has the key gpu, which must be a resource"),
+    ("resources: {limits: {gpu: 1}}", "resources.limits, but it must be a resource"),
     ("resources: {limits: {hugepages-2Mi: 101Mi}}", "must be a multiple"),
     ("restartPolicy: unless-stopped", "or Never (from Kubernetes 1.35 on)"),
     ("resources: {limits: {cpu: -1}}", "must be at least 0"),

@@ -279,7 +279,8 @@ public enum Auditor {
         "Most workloads are not in the input: they come from charts, templates or other repositories."
     }
     if !cluster.isWhole, cluster.traffic.countOfUnseenServices > max(2, workloads.count) {
-      return "Most workloads are not in the input: its routes lead to Services that it lacks."
+      return
+        "Most workloads are not in the input: the routes lead to Services that are missing from it."
     }
     let scalable = workloads.filter { $0.declaredReplicas != nil }
     if scalable.count(where: cluster.isParked) > max(2, scalable.count * 3 / 4) {

@@ -11,6 +11,8 @@ public struct Refusal: Sendable, Hashable {
   public let reason: String
   public let isMissing: Bool
   public let location: Location
+  /// The key that is refused, if `field` is a mapping with such a key; `reason` is then about the key.
+  var key: String?
 
   /// Whether the value asks a person to fill it in, as `your_host` does.
   public var isOfPlaceholder: Bool { reason.hasSuffix(Review.placeholderHint) }
@@ -18,6 +20,7 @@ public struct Refusal: Sendable, Hashable {
   /// The refusal as a predicate, without the name of the object.
   public var message: String {
     if isMissing { return "has no \(field), which \(reason)" }
+    if let key { return "has the key \(key) in \(field), but it \(reason)" }
     return value.map { "sets \(field) to \($0), but it \(reason)" }
       ?? "sets \(field), but it \(reason)"
   }

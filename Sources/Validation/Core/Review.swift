@@ -54,8 +54,7 @@ struct Review {
     refusals.append(
       Refusal(
         field: object.node.path(to: mapping), value: nil,
-        reason: "has the key \(Self.short(key)), which \(reason)", isMissing: false,
-        location: place))
+        reason: reason, isMissing: false, location: place, key: Self.short(key)))
   }
 
   /// The field is missing or empty.

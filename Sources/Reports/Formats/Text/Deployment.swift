@@ -30,7 +30,7 @@ extension Paper {
       : "--cluster NAME selects another one"
     line(ink("   " + note, .faint))
     if audit.others.contains(where: { $0.readiness == .incomplete }) {
-      line(ink("   INCOMPLETE: too little of the cluster is in the input for a verdict", .faint))
+      line(ink("   INCOMPLETE: too little of the cluster could be judged for a verdict", .faint))
     }
     line()
   }

@@ -15,6 +15,9 @@ extension Paper {
     var isShortened = false
     for (index, problem) in fitting.enumerated() {
       heading(problem, number: index + 1)
+      if room ?? .max > 5, let example = problem.example(below: style.root) {
+        paragraph(visible(example), indent: 4)
+      }
       if !fixes(of: problem, in: audit, lines: room) { isShortened = true }
       place(of: problem, in: audit)
     }
@@ -54,7 +57,7 @@ extension Paper {
     }
     if audit.readiness == .incomplete, audit.context.gap != nil {
       // The coverage can be high: it leaves out checks that have nothing to judge.
-      pieces.append(("no verdict, because an essential part of the input is missing", nil))
+      pieces.append(("no verdict, because an essential part could not be judged", nil))
     } else if audit.readiness != .notAudited {
       pieces.append(("\(audit.score.coverage) % of the checks could run", nil))
     }
