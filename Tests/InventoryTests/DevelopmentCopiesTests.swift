@@ -82,4 +82,10 @@ import Text
     let cluster = ClusterReader.read(files, options: ReadingOptions(now: Timestamp(seconds: 0)))
     #expect(cluster.objects.filter(cluster.isForDevelopment).map(\.name) == copies)
   }
+
+  @Test func aMarkWithoutADashNeedsItsTwin() throws {
+    let names = ["store-web", "storedev-web", "cloudsdev-web", "net-agent", "netdev-agent"]
+    let cluster = try #require(clusters(names.map { ("\($0).yaml", Self.deployment($0, 1)) })[""])
+    #expect(cluster.objects.filter(cluster.isForDevelopment).map(\.name) == ["storedev-web"])
+  }
 }

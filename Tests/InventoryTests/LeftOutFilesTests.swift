@@ -280,4 +280,29 @@ import YAML
     let maps = files.keys.count { !$0.hasPrefix("pre-") }
     #expect(objects.count { $0.kind == "ConfigMap" } == maps && objects.count == maps + 1)
   }
+
+  @Test(arguments: [
+    ("", "", 0), ("name: a", "", 1), ("", ", image: 'a:1'", 1),
+    ("", ", env: [{name: DB_PASSWORD, value: changeme}]", 1),
+    ("", ", securityContext: {capabilities: {add: [SYS_ADMIN]}}", 1),
+  ])
+  func aProgramCompletesAJobWithoutNameAndImage(_ name: String, _ more: String, _ judged: Int) {
+    let job = """
+      apiVersion: batch/v1
+      kind: Job
+      metadata: {\(name)}
+      spec: {template: {spec: {containers: [{name: flow\(more)}]}}}
+      """
+    #expect(clusters([("job.yaml", job)])[""]?.objects.count == judged)
+  }
+
+  @Test(arguments: [("# - scheduler.yaml\n", true), ("# - scheduler.yaml.old\n", false)])
+  func aConfigurationMayBeCommentedOut(_ line: String, _ isLeftOut: Bool) {
+    let head = "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n"
+    let notes = read([
+      Self.flux(to: "web"), ("web/kustomization.yaml", "resources:\n- a.yaml\n" + line),
+      ("web/a.yaml", Self.map("a")), ("web/scheduler.yaml", head + "metadata: {name: s}\n"),
+    ]).notes
+    #expect(notes.undeployed.contains("web/scheduler.yaml") == isLeftOut)
+  }
 }

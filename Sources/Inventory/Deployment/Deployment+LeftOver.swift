@@ -33,6 +33,13 @@ extension Deployment {
       ["backup", "backups"].contains(folder.lastPiece("/"))
       || name.pieces(atAnyOf: "-_.").dropLast().last == "backup"
     if isBackup, file.bytes.holds(" uid: ") { return true }
+    // No component reads a configuration that somebody once tried to apply as an object.
+    if file.bytes.holds(".config.k8s.io/"), Manifests.onlyObjects(in: file).isEmpty,
+      tree.kustomization(in: folder)?.bytes.firstRange(of: Array("- \(name)\n".utf8)) != nil,
+      !instructions.mention(String(name))
+    {
+      return true
+    }
     // The templates of a chart are deployed without a list.
     let isBelowList =
       built.contains(folder) || built.contains(above) && !tree.hasFile(above + "/Chart.yaml")

@@ -231,9 +231,9 @@ extension DeploymentNotes {
 
   private static let fixes: [BuildRemark.Kind: String] = [
     .unusedImage: """
-    If another kustomization has the image, move the entry there. Otherwise, first set newTag to \
-    the version that runs now, and then correct the name to that of the image in the resources. \
-    Delete the entry only if no file uses the image, not even one that a script adds.
+    If the entry should apply, first set its tag to the version that runs now, because it may be \
+    out of date. Then correct its name, or move it to the kustomization that has the image. If that one \
+    already sets the image, delete this entry, unless a script edits it or adds resources.
     """,
     .lostPatch:
       "Check that the patch is still wanted, then put a line with --- before its first line.",

@@ -49,7 +49,7 @@ struct KustomizedFiles {
 enum Fragment {
   /// Whether an object is marked as a patch, and lacks what its kind requires.
   static func isOne(_ object: Object, of file: SourceFile, named: [String]) -> Bool {
-    if isOne(object) { return true }
+    if isOne(object) || isSkeleton(object) { return true }
     guard isCalledPatch(file.path, named: named) || isAppliedInPart(object) && !opensHost(object)
     else {
       return false
@@ -79,6 +79,22 @@ enum Fragment {
     }
     let problems = FieldWalk.problems(in: object, minor: nil) ?? FieldWalk.problems(inAddOn: object)
     return problems?.contains { $0.kind == .missing } ?? false
+  }
+
+  /// Whether it is a Job or Pod to which a program, such as Prefect or Spark, adds the name and the image.
+  private static func isSkeleton(_ object: Object) -> Bool {
+    guard object.name.isEmpty, object.kind == "Job" || object.kind == "Pod",
+      let containers = object.template?.containers, !containers.isEmpty,
+      containers.allSatisfy({ $0.image == nil && $0.securityContext == nil })
+    else { return false }
+    // What is dangerous in it must not be missed.
+    return !opensHost(object)
+      && containers.allSatisfy { LiteralCredential.taken(fromArguments: $0.arguments).isEmpty }
+      && containers.flatMap(\.environment).allSatisfy { variable in
+        guard let name = variable["name"]?.text, let value = variable["value"] else { return true }
+        return LiteralCredential.taken(fromName: name, value: value).isEmpty
+          && LiteralCredential.knownPasswords(in: value, named: name).isEmpty
+      }
   }
 
   /// Whether a workload has nothing but labels or annotations for its pods.

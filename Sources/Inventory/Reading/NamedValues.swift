@@ -32,6 +32,9 @@ enum NamedValues {
           bytes[at] == UInt8(ascii: "=") && value.lowerBound == at + 1
           && bytes[value.upperBound...].starts(with: ",\n".utf8)
           && bytes[value].reversed().starts(with: "_\(name)".utf8.reversed())
+        // And `connect(dbpass=dbpass)`.
+        let isPassedOn =
+          bytes[at] == UInt8(ascii: "=") && bytes[(at + 1)...].starts(with: "\(name))".utf8)
         // A script that replaces the initial password of a program has to name it.
         let isReplaced =
           name == "currentPassword" && value.count < 8 && bytes[value].allSatisfy { $0 >= 0x61 }
@@ -42,7 +45,7 @@ enum NamedValues {
           && bytes[value.lowerBound] == UInt8(ascii: "(")
           && bytes[value].dropFirst().allSatisfy(isNameByte)
           && bytes[value.upperBound...].first == 0x20
-        if !isMember, !isArgument, !isReplaced, !isExpression,
+        if !isMember, !isArgument, !isPassedOn, !isReplaced, !isExpression,
           !isVariable(value, in: bytes, from: range.lowerBound)
         {
           found.append(NamedValue(name: name, value: value))

@@ -144,6 +144,9 @@ enum Redaction {
         secretKeys.words.contains($0) || LiteralCredential.speaks($0)
       }
       k3sTexts(K3sAnsible.variables(in: node, path: node.location.path), &ranges)
+    case "Kustomization":
+      for variable in ResourceCredentials.found(in: object) ?? [] { add(variable.value, &ranges) }
+      fallthrough
     default:
       keyed(node, &ranges, &harmless, among: secretKeys, where: secretKeys.words.contains)
     }

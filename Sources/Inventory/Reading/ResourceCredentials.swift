@@ -13,8 +13,32 @@ enum ResourceCredentials {
     "SopsSecret", "CustomResourceDefinition",
   ]
 
-  /// The fields of an untouched object that can hold one, in their order.
-  static func fields(in object: ListedObject) -> [Node.Entry] {
+  /// The fields of an untouched object that hold one, in their order; nil if none of its fields can.
+  static func found(in object: ListedObject) -> [Node.Entry]? {
+    let variables = object.node["spec"]["postBuild"]["substitute"].entries
+    if object.kind == "Kustomization", !variables.isEmpty {
+      return variables.filter(isSecretVariable)
+    }
+    let fields = fields(in: object)
+    return fields.isEmpty ? nil : fields.filter(holdsCredential)
+  }
+
+  /// Whether a variable of Flux has a credential. Many name a Secret: `APP_SECRET: oauth2proxy`.
+  private static func isSecretVariable(_ variable: Node.Entry) -> Bool {
+    guard let text = variable.value.string, !hasPlaceholder(text) else { return false }
+    // A short one may be only the user in `ssh://git@host`.
+    if textualSecrets(Array(text.utf8)).contains(where: { $0.count >= 32 }) { return true }
+    guard holdsCredential(variable) else { return false }
+    if keys.contains(variable.key) || variable.key.lowercased().hasSuffix("password") {
+      return true
+    }
+    // Names and paths are made of shorter words.
+    return text.pieces(atAnyOf: "-_./").contains {
+      $0.utf8.count >= 20 && $0.count(where: \.isNumber) > 1
+    }
+  }
+
+  private static func fields(in object: ListedObject) -> [Node.Entry] {
     guard object.apiVersion.holds("."),
       !object.apiVersion.holds(".k8s.io/"),
       !otherKinds.contains(object.kind), let spec = object.node["spec"] ?? object.node["config"]
@@ -40,7 +64,7 @@ enum ResourceCredentials {
   }
 
   /// No schema says whether the field takes a value or the name of one, so words do not count.
-  static func holdsCredential(_ field: Node.Entry) -> Bool {
+  private static func holdsCredential(_ field: Node.Entry) -> Bool {
     let text = field.value.text ?? ""
     let isRandom = text.pieces(atAnyOf: "-_./:").contains { word in
       word.utf8.count >= 8 && word.contains(where: \.isNumber) && word.contains(where: \.isLetter)

@@ -151,10 +151,8 @@ public struct SecretTraits: Sendable {
           else { continue }
           digests[place(secret)] = SHA256.hex(bytes)
         }
-      } else {
-        let fields = ResourceCredentials.fields(in: object)
-        if fields.isEmpty { continue }
-        ofResources[place(object.node)] = fields.filter(ResourceCredentials.holdsCredential).map {
+      } else if let fields = ResourceCredentials.found(in: object) {
+        ofResources[place(object.node)] = fields.map {
           TakenCredential(name: $0.key, location: place($0.value))
         }
       }

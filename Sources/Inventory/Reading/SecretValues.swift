@@ -225,7 +225,7 @@ extension Redaction {
       let isFilledIn =
         value.hasPrefix("${") && value.hasSuffix("}")
         && value.dropFirst(2).dropLast().allSatisfy { $0.isLetter || $0.isNumber || $0 == "_" }
-      return value.isEmpty || isFilledIn || value.lowercased() == "placeholder"
+      return value.isEmpty || isFilledIn || ["placeholder", "unused"].contains(value.lowercased())
         || !LiteralCredential.speaks(name)
     }
   }

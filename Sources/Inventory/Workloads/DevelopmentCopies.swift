@@ -90,6 +90,7 @@ struct DevelopmentCopies: Sendable {
       || places(of: object).contains(where: hasTwin)
       // `shop-sandbox` in the namespace `shop` may be the part that runs the code of its users.
       || object.name != "\(object.namespace ?? "")-sandbox" && hasTwin(object.name[...])
+      || hasJoinedTwin(object.name)
       || Self.hasStage(object) && Self.image(of: object).map(images.contains) == true
       || Self.stem(of: object, before: ["staging", "uat", "preprod"]).map(stems.contains) == true
       || Self.fileStem(of: object, before: ["staging", "dev"]).map(fileStems.contains) == true
@@ -184,6 +185,19 @@ struct DevelopmentCopies: Sendable {
     let words = name.pieces("-")
     let rest = words.filter { !Self.certain.contains($0) && !Self.possible.contains($0) }
     return rest.count < words.count && known.contains(rest)
+  }
+
+  /// Whether the same name is there without a mark that ends a word: `storedev-web` beside `store-web`.
+  private func hasJoinedTwin(_ name: String) -> Bool {
+    ["dev", "staging"].contains { (mark: String) in
+      guard name.contains(mark) else { return false }
+      let words = name.pieces("-")
+      // `webdev` and `netdev` are words of their own.
+      let rest = words.map {
+        $0.hasSuffix(mark) && $0.count > mark.count + 4 ? $0.dropLast(mark.count) : $0
+      }
+      return rest != words && rest.count > 1 && known.contains(rest)
+    }
   }
 }
 

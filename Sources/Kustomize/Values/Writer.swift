@@ -122,7 +122,7 @@ struct Writer {
       let written = source?.next(line)
       if !line.isEmpty {
         pad(indent)
-        if let written { origins.append(bytes.count, written, isVerbatim: true) }
+        if let written { origins.append(bytes.count, written.place, isVerbatim: written.isSame) }
         bytes.append(contentsOf: line)
       }
       bytes.append(UInt8(ascii: "\n"))
@@ -162,8 +162,9 @@ private struct BlockLines {
     offset = header + 1
   }
 
-  /// Where the next line stands without its indentation; nil when it has other text.
-  mutating func next(_ line: ArraySlice<UInt8>) -> Location? {
+  /// Where the next line stands without its indentation; if it has other text, where its first
+  /// variable stands, or nil.
+  mutating func next(_ line: ArraySlice<UInt8>) -> (place: Location, isSame: Bool)? {
     let bytes = file.bytes
     guard offset < bytes.count else { return nil }
     var end = bytes.firstPlace(ofAny: "\n", in: offset..<bytes.count) ?? bytes.count
@@ -171,9 +172,9 @@ private struct BlockLines {
     offset = end + 1
     if end > start, bytes[end - 1] == UInt8(ascii: "\r") { end -= 1 }
     guard end - start >= line.count, bytes[end - line.count..<end].elementsEqual(line) else {
-      return nil
+      return bytes.firstPlace(of: "${", in: start..<end).map { (file.location(at: $0), false) }
     }
-    return file.location(at: end - line.count, length: line.count)
+    return (file.location(at: end - line.count, length: line.count), true)
   }
 }
 

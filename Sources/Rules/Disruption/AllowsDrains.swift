@@ -131,8 +131,8 @@ extension Disruption {
 
   private static let fixForBudgets: Fix = """
     If only one instance may run, as with a scheduler, delete the budget. Otherwise run at least \
-    two replicas, set maxUnavailable: 1, and remove minAvailable. If the budget protects sessions \
-    or jobs on purpose, waive the finding.
+    two replicas, spread them over nodes, set maxUnavailable: 1, and remove minAvailable. If the \
+    budget protects sessions or jobs on purpose, waive the finding.
     """
 
   private static func fixOfBudget(over workloads: [Workload], in cluster: Cluster) -> Fix? {

@@ -164,7 +164,8 @@ extension Images {
 
   private static let fixForLegacyCharts: Fix = """
     Migrate to a chart or operator whose images are still patched. Its values and volumes differ, \
-    so test the migration with a copy of the data first.
+    so test the migration with a copy of the data first, and keep the old volumes until it is done. \
+    Give a database a replica and backups.
     """
 
   /// bitnami/charts issues 35164 and 36530.

@@ -15,8 +15,8 @@ extension Images {
       """,
     fix: """
       Upgrade to a supported release. For a database, take a backup and follow its upgrade guide: \
-      a new major version may not start with the old data. MongoDB and MySQL cannot skip major \
-      versions.
+      a new major version may not start with the old data. Many databases, such as MongoDB, MySQL and \
+      Elasticsearch, cannot skip major versions.
       """,
     aliases: ["SEC034"],
     needs: [.manifests],

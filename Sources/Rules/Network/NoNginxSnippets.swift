@@ -22,8 +22,8 @@ extension Network {
       annotations to work. Move fixed responses and redirects (return) to the backend or to \
       permanent-redirect. Keep an auth-snippet while auth-signin uses its variables. Check that no \
       Ingress in the cluster still has a snippet, including modsecurity-snippet and snippets added \
-      by charts. Then set allow-snippet-annotations: "false" in the controller's ConfigMap. In the \
-      chart, set controller.allowSnippetAnnotations: false, without quotes.
+      by charts or operators. Then set allow-snippet-annotations: "false" in the controller's \
+      ConfigMap. In the chart, set controller.allowSnippetAnnotations: false, without quotes.
       """,
     aliases: [
       "CKV_K8S_152", "CKV_K8S_153", "CKV_K8S_154", "C-0059", "KCV-0093",
@@ -143,11 +143,14 @@ extension Network {
   /// These get no findings of their own, but their Ingresses stop working without the setting.
   private static func snippetsInValues(_ cluster: Cluster) -> [Related] {
     var found: [Related] = []
-    for part in cluster.chartsWithValues.flatMap(\.values.activeParts) where found.count < 50 {
+    let custom = cluster.objects.filter { $0.isCustomResource && !$0.isChartRelease }
+      .compactMap { $0.spec["ingress"] }.map { ChartValues(documents: [$0]) }
+    for part in (cluster.chartsWithValues.map(\.values) + custom).flatMap(\.activeParts)
+    where found.count < 50 {
       for (key, value) in part.entries
       where key.hasPrefix("nginx.ingress.kubernetes.io/") && key.hasSuffix("-snippet") {
         if let place = value.node?.location {
-          found.append(Related("a snippet in values", at: place))
+          found.append(Related("a snippet for an Ingress", at: place))
         }
       }
     }

@@ -44,6 +44,9 @@ extension Objects {
       status.conditions: [{type: Ready, status: Unknown, lastHeartbeatTime: "2026-11-10T08:00:00Z"}]
       -- Pod --
       metadata.deletionTimestamp: ↓"2026-11-10T08:00:30Z"
+      # not assessed: nothing blocks it, and no node tells when it was saved
+      -- ConfigMap a --
+      metadata.deletionTimestamp: "2026-11-01T08:00:00Z"
       """,
     judging: \.deletedObjects
   ) { object, cluster in
@@ -69,6 +72,8 @@ extension Objects {
           pod with kubectl delete pod --force.
           """)
     }
+    // It may have been gone a second after it was saved.
+    if cluster.dumpTime == nil { return .notAssessed(missing: .nodes) }
     return .fails(
       "\(found), although it has no finalizers", at: node.location,
       fix: "Check with kubectl get whether it still exists: without finalizers, nothing blocks it.")

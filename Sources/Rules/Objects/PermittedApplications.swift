@@ -91,6 +91,13 @@ extension Objects {
       kind: Application
       metadata: {name: web}
       spec: {project: trial, destination: {name: ↓production, namespace: web}}
+      # not assessed: the Application was saved from a cluster, but the project was not
+      -- web.yaml --
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: web}
+      spec: {project: shop, source: {repoURL: "https://git.example/other/web.git"}}
+      status: {reconciledAt: "2026-08-09T00:00:00Z"}
       """,
     judging: \.projectMembers
   ) { member, cluster in
@@ -98,6 +105,11 @@ extension Objects {
     let name = spec["project"]?.text ?? "default"
     guard let project = member.project else {
       if name == "default" || cluster.isWhole { return .notApplicable }
+      return .notAssessed(missing: .objects("AppProject"))
+    }
+    // A saved Application may come from another cluster, or from another time.
+    if member.application.node["status"]["reconciledAt"].given != nil, !project.object.isFromCluster
+    {
       return .notAssessed(missing: .objects("AppProject"))
     }
     let unknown = Verdict.notAssessed(missing: .other("what else Argo CD adds to its projects"))
