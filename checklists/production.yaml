@@ -428,6 +428,7 @@ items:
       - rbac/identity-provider
       - observability/grafana-login
       - observability/grafana-auth-proxy
+      - observability/redacted-access-logs
       - rbac/argocd-login
       - rbac/argocd-default-role
   - id: K-40

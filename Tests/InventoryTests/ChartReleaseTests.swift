@@ -130,4 +130,19 @@ import Text
     let text = String(decoding: cluster.objects.first?.file.bytes ?? [], as: UTF8.self)
     #expect(!text.contains("Zu7kkq9Lm2") && text.contains("secret: a"))
   }
+
+  @Test(arguments: [("gha-runner-scale-set", true), ("shop", false)])
+  func theChartOfRunnersCopiesItsInitContainers(_ chart: String, _ isCertain: Bool) {
+    let text = """
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: a}
+      spec:
+        chart: {spec: {chart: \(chart)}}
+        values: {template: {spec: {initContainers: [{securityContext: {privileged: true}}]}}}
+      """
+    let cluster = ClusterReader.read(
+      [SourceFile(path: "a.yaml", text: text)], options: ReadingOptions(now: Timestamp(seconds: 0)))
+    #expect(cluster.privilegedReleases.flatMap(\.contexts).map(\.isCertain) == [isCertain])
+  }
 }

@@ -72,7 +72,11 @@ public struct PrivilegedRelease: Sendable {
     let pod: ChartValues = isInController ? values["controllers"][part.keys[1]] : values
     let controller: ChartValues = isInController ? pod : values["controller"]
     let isDaemon = controller["type"].text?.lowercased() == "daemonset"
-    let isCertain = release.isAppTemplate && (isInController || hasOne)
+    // The chart of GitHub's runners copies these as they are (`templates/autoscalingrunnerset.yaml`).
+    let isCopied =
+      release.chart == "gha-runner-scale-set"
+      && part.keys == ["template", "spec", "initContainers", "securityContext"]
+    let isCertain = isCopied || release.isAppTemplate && (isInController || hasOne)
     // Other charts do not tell what kind of workload they make.
     if isDaemon || !isCertain {
       var images = isInController ? [] : ValueImage.find(in: part.parent)

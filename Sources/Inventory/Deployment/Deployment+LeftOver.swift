@@ -20,8 +20,8 @@ extension Deployment {
       || built.contains { $0.hasPrefix(folder + "/") }
   }
 
-  /// Whether a file that no GitOps object takes is a backup, has an ending that switches it off, or is
-  /// unreadable and not listed in the kustomization of its folder or of the one above.
+  /// Whether a file that no GitOps object takes is a backup, is switched off by its ending or by a comment,
+  /// or is unreadable and not listed in the kustomization of its folder or of the one above.
   private func isLeftOver(_ file: SourceFile, _ path: String, _ built: Set<String>) -> Bool {
     guard file.bytes.holds("apiVersion:"), file.bytes.holds("\nmetadata:"),
       !tree.used.contains(path),
@@ -33,7 +33,7 @@ extension Deployment {
       ["backup", "backups"].contains(folder.lastPiece("/"))
       || name.pieces(atAnyOf: "-_.").dropLast().last == "backup"
     if isBackup, file.bytes.holds(" uid: ") { return true }
-    // No component reads a configuration that somebody once tried to apply as an object.
+    // A component's configuration that is in a list, but that no build has read, is commented out there.
     if file.bytes.holds(".config.k8s.io/"), Manifests.onlyObjects(in: file).isEmpty,
       tree.kustomization(in: folder)?.bytes.firstRange(of: Array("- \(name)\n".utf8)) != nil,
       !instructions.mention(String(name))

@@ -68,8 +68,9 @@ extension MarkdownWriter {
       ["Severity", "Problem", "Where", "Fix"],
       problems.map { problem in
         let place = problem.place(below: style.root)
+        let example = problem.example(below: style.root).map { ". " + $0 } ?? ""
         return [
-          problem.severity.rawValue, plain(problem.sentence(below: style.root)),
+          problem.severity.rawValue, plain(problem.sentence(below: style.root) + example),
           plain(place.first + place.more),
           plain(
             problem.fixes(below: style.root).map(\.whole).joined(

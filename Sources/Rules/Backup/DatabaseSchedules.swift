@@ -73,6 +73,13 @@ extension Backup {
       apiVersion: psmdb.percona.com/v1
       kind: PerconaServerMongoDB
       metadata: {name: shop}
+      # fails: the values of Percona's chart turn backups off
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: ↓shop}
+      spec:
+        chart: {spec: {chart: psmdb-db}}
+        values: {backup: {enabled: false}}
       """,
     judging: \.operatedDatabases
   ) { operated, cluster in
@@ -110,8 +117,8 @@ private struct OperatedDatabase: ObjectSubject {
   var hasSchedule: Bool
   /// How to add one.
   let step: String
-  /// The mapping with the `storageClassName` of its data.
-  let storage: Node?
+  /// The name of the StorageClass of its data.
+  let storageClass: Node?
   /// What the names of the programs and images that dump it have in them.
   let tools: [StaticString]
   var isSuspended = false
@@ -119,10 +126,30 @@ private struct OperatedDatabase: ObjectSubject {
 
   private static let ofMySQL: [StaticString] = ["mysql", "mariadb", "mydumper", "xtrabackup"]
 
+  /// A database of percona/percona-helm-charts whose values turn backups off; nil for other releases.
+  /// The default schedules depend on the version of the chart.
+  init?(release: ChartRelease) {
+    let (values, isMongo) = (release.values, release.chart == "psmdb-db")
+    guard isMongo || release.chart == "pxc-db", release.showsAllValues, values["backup"].isOff,
+      values["pause"].node?.bool != true, values["unmanaged"].node?.bool != true
+    else { return nil }
+    (object, hasSchedule) = (release.object, false)
+    step =
+      "In the values, set backup.enabled: true and backup.storages, and add "
+      + (isMongo ? "an enabled entry to backup.tasks" : "an entry to backup.schedule")
+    storageClass =
+      values[
+        path: isMongo
+          ? "replsets.rs0.volumeSpec.pvc.storageClassName" : "pxc.persistence.storageClass"
+      ].node
+    tools = isMongo ? ["mongo"] : Self.ofMySQL
+  }
+
   /// From `deploy/cr.yaml` of Percona's operators, and the documentation of Crunchy's.
   init(_ object: Object) {
     self.object = object
     let backup = object.spec["backup"] ?? object.spec["backups"]
+    let storage: Node?
     switch object.kind {
     case "PerconaServerMongoDB":
       let switches = backup["tasks"].items.map { [backup["enabled"], $0["enabled"]] }
@@ -150,6 +177,7 @@ private struct OperatedDatabase: ObjectSubject {
       storage = object.spec["instances"].items.first["dataVolumeClaimSpec"]
       tools = ["postgres", "pg_dump", "pgbackrest"]
     }
+    storageClass = storage["storageClassName"]
   }
 }
 
@@ -162,7 +190,8 @@ extension Cluster {
       ("PostgresCluster", "postgres-operator.crunchydata.com"),
     ]
     var found = kinds.flatMap { objects($0, group: $1) }.filter { $0.controller == nil }.map(
-      OperatedDatabase.init)
+      OperatedDatabase.init(_:))
+    found += releases.compactMap(OperatedDatabase.init(release:))
     if found.isEmpty { return [] }
     let backups = Dictionary(
       grouping: objects("Backup", group: group) + objects("PhysicalBackup", group: group)
@@ -172,6 +201,7 @@ extension Cluster {
     let (jobs, coverage) = (backupJobs, BackupCoverage(self))
     let places = Set(jobs.map(\.namespace))
     let texts = jobs.map(\.text).joined(separator: " ")
+    // Databases of one kind have the same step.
     var dumped: [String: Bool] = [:]
     for index in found.indices {
       let (database, object) = (found[index], found[index].object)
@@ -182,14 +212,14 @@ extension Cluster {
       found[index].hasSchedule =
         saved.contains(object.title) || schedules.contains { $0["suspend"]?.bool != true }
       found[index].isSuspended = !schedules.isEmpty
-      let isDumped = dumped[object.kind] ?? database.tools.contains(where: texts.holds)
-      dumped[object.kind] = isDumped
+      let isDumped = dumped[database.step] ?? database.tools.contains(where: texts.holds)
+      dumped[database.step] = isDumped
       // The schedule of MariaDB is an object of its own, which a part of the input may lack.
       let isShown = object.kind != "MariaDB" || isWhole || inputs.deployment.isGitOps
       found[index].mayBeSavedOtherwise =
         !isShown || isDumped || places.contains(object.namespace) || hasChartForBackups
         || coverage.mayCover(
-          volumesOf: object, className: database.storage["storageClassName"]?.text)
+          volumesOf: object, className: database.storageClass?.text)
     }
     return found
   }

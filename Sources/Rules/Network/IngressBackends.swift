@@ -141,8 +141,10 @@ extension Network {
         !services.contains(where: { has($0, shown, for: ingress) })
       {
         let hasTCP = services.flatMap(\.ports).contains { $0["protocol"]?.text ?? "TCP" == "TCP" }
+        let meant = services.flatMap(\.ports).first { $0["targetPort"]?.text == shown }
+        let hint = meant["port"]?.text.map { "; it is the targetPort of port \($0)" } ?? ""
         let verdict = Verdict.fails(
-          "routes to port \(shown), which Service \(backend.name) does not expose",
+          "routes to port \(shown), which Service \(backend.name) does not expose\(hint)",
           at: port.location, related: [Related("the Service", at: service.object.location)],
           fix: hasTCP
             ? nil
@@ -156,7 +158,7 @@ extension Network {
           continue
         }
         guard hasClassOfNginx(ingress, in: cluster),
-          services.flatMap(\.ports).contains(where: { $0["targetPort"]?.text == shown })
+          meant != nil
         else { return verdict }
         lesser = lesser ?? verdict.mitigated(by: "ingress-nginx also accepts the target port")
       }

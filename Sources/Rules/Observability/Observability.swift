@@ -9,6 +9,6 @@ enum Observability: Area {
     nodeHealth, logsOfEveryNode, terminationMessages, grafanaLogin, grafanaAuthProxy,
     monitoringApart, validRules,
     firingAlerts, selectedMonitors, fittingRetention, scrapeTimeouts, readableLogs, timelyAlerts,
-    quietAlerts, expiringLogs,
+    quietAlerts, expiringLogs, redactedAccessLogs,
   ]
 }
