@@ -127,18 +127,13 @@ func fewerOptimisations() -> [String] {
   ]
 }
 
-/// Whether it holds little but files, each as an array literal on one line. The optimiser and line
-/// tables each double the time to compile these.
-func embedsFiles(_ module: String) -> Bool { ["Checklists", "Collection"].contains(module) }
-
 /// How the optimiser works in releases: with all it can where audits spend their time, else for size.
 func optimisation(of module: String) -> [String] {
   switch module {
   case "Flags", "Kubernetes", "Kustomize", "Validation", "Inventory", "Rules", "Assessment",
     "Survival", "Reports", "Engine", "Loops", "kready", "kready-dev":
     ["-Osize"] + fewerOptimisations()
-  case _ where embedsFiles(module): ["-Onone"]
-  case "Archives", "Certificates": []
+  case "Checklists", "Collection", "Archives", "Certificates": []
   default: ["-cross-module-optimization"]
   }
 }
@@ -147,10 +142,12 @@ func optimisation(of module: String) -> [String] {
 /// With `KREADY_DEBUG=1`, builds are incremental and a debugger can show variables.
 func quickDebugBuild(of module: String) -> [String] {
   if Context.environment["KREADY_DEBUG"] == "1" { return [] }
+  // An embedded file is an array literal on one line, for which line tables double the time.
+  let embedsFiles = ["Checklists", "Collection"].contains(module)
   return [
     "-whole-module-optimization", "-num-threads", "4", "-disable-batch-mode",
     "-no-emit-module-separately-wmo", "-index-ignore-system-modules",
-    "-Xfrontend", embedsFiles(module) ? "-gnone" : "-gline-tables-only",
+    "-Xfrontend", embedsFiles ? "-gnone" : "-gline-tables-only",
   ]
 }
 
