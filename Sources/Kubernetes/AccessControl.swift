@@ -98,7 +98,7 @@ public struct Binding: Sendable {
       let isAccount = parts.count == 4
       self.kind = isAccount ? "ServiceAccount" : kind
       self.name = isAccount ? String(parts[3]) : name
-      namespace = isAccount ? String(parts[2]) : node["namespace"]?.text
+      namespace = isAccount ? String(parts[2]) : node["namespace"].given?.text
     }
 
     public var location: Location { node["name"]?.location ?? node.location }

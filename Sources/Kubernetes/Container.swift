@@ -24,6 +24,8 @@ public final class Container: Sendable {
   public let livenessProbe: Node?
   public let ports: [Node]
   public let environment: [Node]
+  /// Whether it takes variables from a ConfigMap.
+  public let loadsConfigMaps: Bool
   /// `command` and `args`, the whole argument vector as far as the manifest tells it.
   public let arguments: [Node]
   public let securityContext: Node?
@@ -44,6 +46,10 @@ public final class Container: Sendable {
     isPrivileged = securityContext["privileged"]?.bool == true
     ports = node["ports"].items
     environment = node["env"].items
+    loadsConfigMaps =
+      (node["envFrom"].items + environment).contains {
+        ($0["configMapRef"] ?? $0["valueFrom"]["configMapKeyRef"]) != nil
+      }
     arguments = node["command"].items + node["args"].items
   }
 
@@ -89,6 +95,11 @@ extension Container {
   /// Whether a port of this name or number is among the container's ports.
   public func declares(_ port: String) -> Bool {
     ports.contains { $0["name"]?.text == port || $0["containerPort"]?.text == port }
+  }
+
+  /// Whether it has a `hostPort`. 0 means none.
+  public var hasHostPort: Bool {
+    ports.contains { $0["hostPort"].given != nil && $0["hostPort"]?.int != 0 }
   }
 
   /// The innermost volume mount that contains an absolute path.

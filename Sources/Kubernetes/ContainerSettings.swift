@@ -15,6 +15,10 @@ extension Container {
     public let name: Substring
     public let value: Substring
     public let node: Node
+
+    public init(name: Substring, value: Substring, node: Node) {
+      (self.name, self.value, self.node) = (name, value, node)
+    }
   }
 
   /// Its arguments, then the variables whose values are written in it.

@@ -53,6 +53,14 @@ public final class ImageReference: Sendable {
     baseName = parts.last.map { String(Substring($0)) } ?? ""
   }
 
+  /// The name of an official image of Docker Hub, or of its copy in a mirror.
+  public var officialName: String? {
+    guard let folder = repository.pieces("/").dropLast().last else {
+      return registry.hasSuffix("docker.io") || registry == "mirror.gcr.io" ? repository : nil
+    }
+    return folder == "library" || folder == "docker.io" ? baseName : nil
+  }
+
   private static func isRegistry(_ part: Substring) -> Bool {
     part == "localhost"
       || part.utf8.contains { $0 == UInt8(ascii: ".") || $0 == UInt8(ascii: ":") }

@@ -13,6 +13,11 @@ public struct LabelSelector: Sendable {
     self.node = node
   }
 
+  /// The selector of a NetworkPolicy, which selects all pods if it is left out.
+  public init?(podsOf policy: Object) {
+    self.init(policy.spec["podSelector"].given ?? PodTemplate.nothing)
+  }
+
   public var isEmpty: Bool {
     node["matchLabels"].entries.isEmpty && node["matchExpressions"].items.isEmpty
   }

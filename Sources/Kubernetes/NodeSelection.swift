@@ -45,17 +45,7 @@ public struct NodeSelection: Sendable {
   /// Where a template asks for one zone and allows no other; nil if it allows several.
   public static func onlyZone(of template: PodTemplate) -> Node? {
     let keys = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"]
-    if let zone = keys.lazy.compactMap({ template.spec["nodeSelector"][$0].given }).first {
-      return zone
-    }
-    let terms = NodeSelection(template).terms ?? []
-    let zones = terms.compactMap { term in
-      term["matchExpressions"].items.first {
-        keys.contains($0["key"]?.text ?? "") && $0["operator"]?.text == "In"
-          && $0["values"].items.count == 1
-      }?["values"].items.first
-    }
-    return zones.count == terms.count && Set(zones.map(\.text)).count == 1 ? zones.first : nil
+    return keys.compactMap(template.requiredNodeLabel).first
   }
 
   /// A pair of labels that every fitting node has, to look them up by.
@@ -127,6 +117,48 @@ public struct NodeSelection: Sendable {
       return own < bound
     default: return false
     }
+  }
+}
+
+extension PodTemplate {
+  /// The terms of the required node affinity, any of which suffices.
+  private var nodeTerms: [Node] {
+    spec["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"][
+      "nodeSelectorTerms"
+    ].items
+  }
+
+  /// The only value of a node label that `nodeSelector` or the node affinity allows; nil if there are several.
+  public func requiredNodeLabel(_ key: String) -> Node? {
+    if let value = spec["nodeSelector"][key].given { return value }
+    let values: [Node?] = nodeTerms.map { term in
+      (term["matchExpressions"].items + term["matchFields"].items).first {
+        $0["key"]?.text == key && $0["operator"]?.text == "In" && $0["values"].items.count == 1
+      }?["values"].items.first
+    }
+    guard let first = values.first else { return nil }
+    return values.allSatisfy { $0?.text == first?.text } ? first : nil
+  }
+
+  /// The labels that every node of the pods has.
+  public var requiredNodeLabels: [(key: String, value: String)] {
+    let keys = nodeTerms.first["matchExpressions"].items.prefix(16).compactMap { $0["key"]?.text }
+    return Labels(spec["nodeSelector"]).pairs
+      + keys.compactMap { key in requiredNodeLabel(key)?.text.map { (key, $0) } }
+  }
+
+  /// The name of the only node on which the pods can run.
+  public var onlyNode: Node? {
+    spec["nodeName"].given ?? requiredNodeLabel("kubernetes.io/hostname")
+      ?? requiredNodeLabel("metadata.name")
+  }
+
+  /// Whether the pods ask more of their nodes than an operating system and an architecture.
+  public var choosesNodes: Bool {
+    let expressions = nodeTerms.flatMap { $0["matchExpressions"].items + $0["matchFields"].items }
+    let keys = spec["nodeSelector"].entries.map(\.key) + expressions.compactMap { $0["key"]?.text }
+    return spec["nodeName"].given != nil
+      || keys.contains { !$0.hasSuffix("kubernetes.io/os") && !$0.hasSuffix("kubernetes.io/arch") }
   }
 }
 

@@ -132,7 +132,7 @@ extension Workload {
         ($0.kind, Optional($0.name))
       }
       + template.volumes.map { ("PersistentVolumeClaim", $0["persistentVolumeClaim"]["claimName"]) }
-      + [("ServiceAccount", template.spec["serviceAccountName"])]
+      + [("ServiceAccount", template.serviceAccount)]
     return named.compactMap { kind, node in
       guard let node = node.given, let name = node.text else { return nil }
       return ObjectReference(from: object, to: kind, name, in: namespace, node: node)

@@ -92,7 +92,8 @@ public final class PodTemplate: Sendable {
     nothing.map { PodTemplate($0.apart, spec: $0.apart, containers: containers) }
   }
 
-  private static let nothing = Stream(reading: SourceFile(path: "", text: "{}")).documents.first
+  /// An empty mapping.
+  static let nothing = Stream(reading: SourceFile(path: "", text: "{}")).documents.first
 
   /// A container of which only the image is known, since a chart makes the rest of the pod.
   public static func ofChart(_ container: Container) -> PodTemplate {
@@ -116,8 +117,17 @@ public final class PodTemplate: Sendable {
   public var hostNetwork: Bool { spec["hostNetwork"]?.bool ?? false }
   public var tolerations: [Node] { spec["tolerations"].items }
   public var priorityClassName: String? { spec["priorityClassName"]?.string }
-  public var serviceAccountName: String {
-    (spec["serviceAccountName"].given ?? spec["serviceAccount"].given)?.text ?? "default"
+  /// The field that names the service account, in its current or its deprecated spelling.
+  public var serviceAccount: Node? {
+    spec["serviceAccountName"].given ?? spec["serviceAccount"].given
+  }
+  public var serviceAccountName: String { serviceAccount?.text ?? "default" }
+
+  /// The names of the ConfigMaps in its volumes, also in projected ones.
+  public var mountedConfigMaps: [String] {
+    volumes.flatMap { [$0] + $0["projected"]["sources"].items }.compactMap {
+      $0["configMap"]["name"]?.text
+    }
   }
 
   /// The value at `path` of the container's security context, else of the pod's.

@@ -98,9 +98,7 @@ public final class Workload: Sendable {
     let spec = template.spec
     if spec["os"]["name"]?.text == "windows" { return true }
     let keys = ["kubernetes.io/os", "beta.kubernetes.io/os"]
-    if let selector = spec["nodeSelector"],
-      keys.contains(where: { selector[$0]?.text == "windows" })
-    {
+    if keys.contains(where: { template.requiredNodeLabel($0)?.text == "windows" }) {
       return true
     }
     let terms = spec["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"][

@@ -22,10 +22,10 @@ extension Workload {
     }
   }
 
-  /// Whether the program brings its database along, in a container behind its own.
+  /// Whether the program brings its database along, in another container.
   public var carriesDatabase: Bool {
-    guard keepsData, let first = template.running.first else { return false }
-    return !(first.image.map { $0.isDatabase || $0.isCache } ?? false) && !first.servesDatabase
+    guard keepsData, let main = mainContainer else { return false }
+    return !(main.image.map { $0.isDatabase || $0.isCache } ?? false) && !main.servesDatabase
   }
 
   /// Whether it holds only copies of data, so that its loss costs time but stops nothing: memcached, or
@@ -92,7 +92,9 @@ extension Container {
     guard let folder = Self.dataFolders[name.lastPiece("-")], arguments.isEmpty, runsAlong,
       !["backup", "dump", "restore"].contains(where: name.holds)
     else { return false }
-    return volumeMounts.contains { $0["mountPath"]?.text == folder && $0["readOnly"]?.bool != true }
+    return volumeMounts.contains {
+      $0["mountPath"]?.text?.plainPath == folder && $0["readOnly"]?.bool != true
+    }
   }
 
   private static let dataFolders: [Substring: String] = [

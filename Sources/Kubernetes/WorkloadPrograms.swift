@@ -10,19 +10,25 @@ extension Workload {
     }
   }
 
-  /// The image of the program for which the pod exists: the first one that is not a common sidecar.
-  public var program: ImageReference? {
+  /// The container for which the pod exists: the one that has the name of the workload, or else the first
+  /// that is not a common sidecar.
+  public var mainContainer: Container? {
     if template.running.count == 1, let only = template.running.first, only.role == .main {
-      return only.image
+      return only
     }
-    let images = template.running.filter { $0.role == .main }.compactMap(\.image)
-    if images.count < 2 { return images.first }
-    let others = images.filter { image in !Self.helpers.contains(where: image.baseName.holds) }
+    let all = template.running.filter { $0.role == .main }
+    if let named = all.first(where: { $0.name == name }) { return named }
+    func runs(_ container: Container, noneOf names: [StaticString]) -> Bool {
+      container.image.map { !names.contains(where: $0.baseName.holds) } ?? false
+    }
+    let others = all.filter { runs($0, noneOf: Self.helpers) }
     // These run both alone and beside an application.
     let collectors: [StaticString] = ["opentelemetry-collector", "thanos", "jaeger", "swagger-ui"]
-    return others.first { !collectors.contains(where: $0.baseName.holds) } ?? others.first
-      ?? images.first
+    return others.first { runs($0, noneOf: collectors) } ?? others.first ?? all.first
   }
+
+  /// The image of `mainContainer`.
+  public var program: ImageReference? { mainContainer?.image }
 
   private static let helpers: [StaticString] = [
     "-proxy", "proxyv2", "reload", "exporter", "sidecar", "git-sync", "fluent-bit", "busybox",

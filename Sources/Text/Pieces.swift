@@ -131,6 +131,9 @@ extension StringProtocol where SubSequence == Substring {
 }
 
 extension String {
+  /// The absolute path without repeated slashes and without one at its end.
+  public var plainPath: String { "/" + pieces("/").joined(separator: "/") }
+
   /// Whether the path is that of the folder, or of something in it.
   public func isInside(_ folder: String) -> Bool { pieces("/").starts(with: folder.pieces("/")) }
 }

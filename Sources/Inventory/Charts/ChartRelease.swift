@@ -210,11 +210,6 @@ extension Object {
 
   /// The sources of an object of Argo CD that are charts of a repository.
   var chartSources: [Node] { argoSources.filter { $0["chart"] != nil } }
-
-  fileprivate var argoSources: [Node] {
-    let spec = kind == "ApplicationSet" ? spec["template"]["spec"] : spec
-    return [spec["source"]].compactMap(\.self) + spec["sources"].items
-  }
 }
 
 extension Cluster {

@@ -7,7 +7,7 @@ enum DeployedCharts {
   /// The source with such a chart.
   static func source(of object: Object) -> Node? {
     guard object.kind == "Application", object.group == "argoproj.io" else { return nil }
-    return (object.spec["sources"].given?.items ?? [object.spec["source"]].compactMap(\.self))
+    return object.argoSources
       .first { $0["path"] != nil && $0["chart"] == nil && $0["helm"].given != nil }
   }
 

@@ -13,8 +13,7 @@ struct DeployedValues {
     self.files = files
     for object in objects
     where object.group == "argoproj.io" && object.kind.hasPrefix("Application") {
-      let spec = object.spec["template"]["spec"] ?? object.spec
-      for source in spec["sources"].given?.items ?? [spec["source"]].compactMap(\.self) {
+      for source in object.argoSources {
         guard let path = source["path"]?.text else { continue }
         let helm = source["helm"]
         let names = helm["valueFiles"].items.compactMap(\.text)

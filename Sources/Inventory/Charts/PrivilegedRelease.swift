@@ -129,7 +129,7 @@ public struct PrivilegedRelease: Sendable {
 extension ChartRelease {
   /// The namespace in which the chart is installed, if the object tells it.
   public var targetNamespace: String? {
-    let spec = object.spec["template"]["spec"] ?? object.spec
+    let spec = object.applicationSpec
     return (spec["targetNamespace"] ?? spec["destination"]["namespace"])?.text ?? object.namespace
   }
 

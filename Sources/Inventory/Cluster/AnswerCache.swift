@@ -49,6 +49,7 @@ final class AnswerCache: Sendable {
   let neededServices = Once<Set<Substring>>()
   let hasManyApplications = Once<Bool>()
   let workloadsByAccount = Once<[String: [Workload]]>()
+  let sharedEnvironments = Once<Set<String>>()
   let missingAccounts = Once<Set<String>>()
   let unbound = Once<[String: Workload]>()
   let showsStartOfFlux = Once<Bool>()

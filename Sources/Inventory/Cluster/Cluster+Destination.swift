@@ -10,7 +10,7 @@ extension Cluster {
         // One that deploys to the namespace of Argo CD brings the others.
         .filter { $0.spec["destination"]["namespace"]?.text != $0.namespace ?? "argocd" }
       let places: [[UInt8]] = all.map { application in
-        let place = (application.spec["template"]["spec"] ?? application.spec)["destination"]
+        let place = application.applicationSpec["destination"]
         let name = (place["server"].given ?? place["name"])?.text ?? "in-cluster"
         if name == "in-cluster" || name.holds("kubernetes.default") { return [] }
         let generators = application.spec["generators"]?.descendants(limit: 500) ?? []

@@ -124,7 +124,7 @@ extension GitOpsObject {
     if object.kind == "Kustomization", !isElsewhere, spec["suspend"]?.bool != true {
       add(spec["path"]?.string, spec["path"], from: spec["sourceRef"]["name"]?.text ?? "")
     }
-    let sources = spec["sources"].given?.items ?? [spec["source"]].compactMap(\.self)
+    let sources = object.argoSources
     // A tag or another branch has other files.
     func name(_ source: Node) -> String? {
       ["HEAD", "main", "master"].contains(source["targetRevision"].given?.text ?? "HEAD")

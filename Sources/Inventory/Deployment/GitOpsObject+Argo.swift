@@ -50,7 +50,7 @@ extension GitOpsObject {
   /// `overlays/prod in github.com/acme/shop`, if it names a repository.
   func title(ofPath path: String) -> String {
     if let source = object.spec["sourceRef"]["name"]?.text { return "\(path) in \(source)" }
-    let sources = [application["source"]] + application["sources"].items
+    let sources = object.argoSources
     let addresses = Set(sources.filter { $0["path"] != nil }.compactMap { $0["repoURL"]?.text })
     // A query may have a token, and what comes before the host may be a login.
     guard addresses.count == 1, let address = addresses.first, !address.holds("?"),
@@ -88,8 +88,8 @@ extension GitOpsObject {
 
   /// Whether Argo CD chooses the tool by the files of the folder, as no source sets `directory` or `plugin`.
   var detectsTool: Bool {
-    let sources = application["sources"].items + [application["source"]].compactMap(\.self)
-    return !kustomizesAll && sources.allSatisfy { $0["directory"] == nil && $0["plugin"] == nil }
+    !kustomizesAll
+      && object.argoSources.allSatisfy { $0["directory"] == nil && $0["plugin"] == nil }
   }
 }
 

@@ -271,10 +271,8 @@ struct GitOpsObject {
 
   /// https://argo-cd.readthedocs.io/en/stable/user-guide/application-specification/
   private static func sources(of object: Object) -> [Node] {
-    let spec = object.kind == "ApplicationSet" ? object.spec["template"]["spec"] : object.spec
-    let single: Node? = spec["sourceHydrator"]["drySource"] ?? spec["source"]
-    // With `sources`, Argo CD ignores `source`.
-    let sources: [Node] = spec["sources"].given?.items ?? [single].compactMap(\.self)
+    let sources =
+      object.applicationSpec["sourceHydrator"]["drySource"].map { [$0] } ?? object.argoSources
     return sources.filter { $0["path"] != nil && $0["chart"] == nil }
   }
 

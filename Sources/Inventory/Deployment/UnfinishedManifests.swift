@@ -13,13 +13,15 @@ enum UnfinishedManifests {
   static func removeTunings(from objects: inout [Object]) -> [Location] {
     let tunings = objects.filter(onlyTunes)
     if tunings.isEmpty { return [] }
-    let sources = objects.filter { $0.kind == "Application" }.map { application in
-      let path = (application.spec["source"]["path"]?.text ?? "").pieces("/").filter { $0 != "." }
+    let sources = objects.filter { $0.kind == "Application" }.flatMap { application in
       let options = application.spec["syncPolicy"]["syncOptions"].items.map(\.text)
-      return (
-        folder: "/\(path.joined(separator: "/"))/",
-        isOnServer: options.contains("ServerSideApply=true")
-      )
+      return application.argoSources.map { source in
+        let path = (source["path"]?.text ?? "").pieces("/").filter { $0 != "." }
+        return (
+          folder: "/\(path.joined(separator: "/"))/",
+          isOnServer: options.contains("ServerSideApply=true")
+        )
+      }
     }
     let applied = tunings.filter { object in
       let folder = "/\(object.file.path.folder)/"

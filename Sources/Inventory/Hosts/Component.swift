@@ -1,6 +1,7 @@
 public import Flags
 public import Kubernetes
 public import Text
+import YAML
 
 /// A control-plane or node component on one host, with its effective options.
 public struct Component: Sendable {
@@ -22,6 +23,12 @@ public struct Component: Sendable {
   public let problems: [Problem]
   /// The pod that runs it, when it is one.
   public let pod: PodTemplate?
+  /// Its container in that pod, which may have sidecars and init containers too.
+  public var container: Container? {
+    let all = pod?.containers.filter { $0.role == .main } ?? []
+    return all.first { $0.name == program.rawValue }
+      ?? all.first { $0.arguments.first?.text?.hasSuffix(program.rawValue) == true } ?? all.first
+  }
 
   /// Whether the command line is all that the component is started with.
   public let isComplete: Bool

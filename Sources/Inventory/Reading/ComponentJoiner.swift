@@ -76,7 +76,7 @@ extension HostAssembler {
     found.pod?.containers.contains { container in
       container.node["envFrom"].given != nil
         || container.environment.contains {
-          $0["valueFrom"] != nil && $0["name"]?.text?.hasPrefix("ETCD_") == true
+          $0["valueFrom"].given != nil && $0["name"]?.text?.hasPrefix("ETCD_") == true
         }
     } ?? false
   }

@@ -16,7 +16,8 @@ enum ComponentReader {
         draft.staticPods.insert(index)
         continue
       }
-      let host = HostPath.host(of: object.file.path) ?? workload.template.spec["nodeName"]?.text
+      let host =
+        HostPath.host(of: object.file.path) ?? workload.template.spec["nodeName"].given?.text
       let isPod = object.kind == "Pod"
       for container in workload.template.containers where container.role == .main {
         guard let invocation = invocation(of: container) else { continue }
@@ -190,7 +191,7 @@ enum ComponentReader {
         ? found.filled(from: environment(of: container), inScript: inScript) : nil
     }
     // The image's own entry point runs the component when only flags are given.
-    guard container.node["command"] == nil, let image = container.image,
+    guard container.node["command"].given == nil, let image = container.image,
       let program = Program(rawValue: image.baseName), words.first?.text.hasPrefix("-") == true
     else { return nil }
     return Invocation(program: program, words: words, location: container.location)

@@ -57,7 +57,7 @@ enum Fragment {
     // The installer has made the rest of it, as for CoreDNS.
     if object.namespace == "kube-system", let template = object.template,
       object.annotations["kustomize.toolkit.fluxcd.io/ssa"]?.lowercased() == "merge",
-      template.spec["serviceAccountName"] == nil, !opensHost(object)
+      template.serviceAccount == nil, !opensHost(object)
     {
       return true
     }
@@ -166,7 +166,7 @@ enum Fragment {
     }
     let template = object.template
     // A script adds the image of the running release, and creates one Job after the other.
-    if object.metadata["generateName"] != nil,
+    if object.metadata["generateName"].given != nil,
       template?.spec["containers"].items.contains(where: { $0["image"] == nil }) == true
     {
       return true

@@ -30,7 +30,7 @@ extension Cluster {
     let isLocal = classes.allSatisfy { VolumeDriver.isLocal($0.node["provisioner"]?.text ?? "") }
     if !classes.isEmpty, isLocal { return true }
     let volumes = objects("PersistentVolume", group: "").filter { volume in
-      if let bound = claim.spec["volumeName"]?.text { return volume.name == bound }
+      if let bound = claim.spec["volumeName"].given?.text { return volume.name == bound }
       if let selector = LabelSelector(claim.spec["selector"]), !selector.isEmpty {
         return selector.matches(volume.labels)
       }
@@ -42,10 +42,7 @@ extension Cluster {
   /// Whether its pods can run on one node only: they name it, or select the label by which a local
   /// volume finds its node.
   public func isPinned(_ workload: Workload) -> Bool {
-    let spec = workload.template.spec
-    if spec["nodeName"].given != nil || spec["nodeSelector"]["kubernetes.io/hostname"] != nil {
-      return true
-    }
+    if workload.template.onlyNode != nil { return true }
     let labels = cache.labelsOfLocalVolumes.value {
       var labels: Set<String> = []
       for volume in objects("PersistentVolume", group: "") where volume.spec["local"].given != nil {
@@ -58,8 +55,8 @@ extension Cluster {
       }
       return labels
     }
-    return spec["nodeSelector"].entries.contains {
-      labels.contains("\($0.key)=\($0.value.text ?? "")")
+    return workload.template.requiredNodeLabels.contains {
+      labels.contains("\($0.key)=\($0.value)")
     }
   }
 
@@ -101,7 +98,7 @@ extension Cluster {
     if claim.spec["accessModes"].items.contains(where: { $0.text == "ReadWriteOncePod" }) {
       return false
     }
-    let bound = claim.spec["volumeName"]?.text.flatMap {
+    let bound = claim.spec["volumeName"].given?.text.flatMap {
       referenced("PersistentVolume", $0, from: claim, clusterScoped: true)
     }
     // Without the class, its name has to tell.

@@ -73,7 +73,7 @@ extension TrafficFacts {
   /// Whether clients can reach it at the address of its node.
   public func listensOnNode(_ workload: Workload) -> Bool {
     workload.template.spec["hostNetwork"]?.bool == true
-      || workload.template.running.flatMap(\.ports).contains { $0["hostPort"].given != nil }
+      || workload.template.running.contains(where: \.hasHostPort)
   }
 
   private var hasManyApplications: Bool {

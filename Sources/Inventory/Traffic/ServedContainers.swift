@@ -90,7 +90,8 @@ extension TrafficFacts {
     let isAgent =
       (workload.isDaemon
         || workload.template.annotations["dapr.io/enabled"] == "true"
-          && workload.template.annotations["dapr.io/app-port"] != ports.first["targetPort"]?.text)
+          && workload.template.annotations["dapr.io/app-port"]
+            != ports.first["targetPort"].given?.text)
       && service.type == "ClusterIP" && ports.count == 1
     guard scraped.contains(true), isAgent || cluster.isController(workload) else { return ports }
     return zip(ports, scraped).filter { !$0.1 }.map(\.0)
@@ -101,7 +102,7 @@ extension TrafficFacts {
     let annotations = service.object.annotations
     if annotations["prometheus.io/scrape"] != "false",
       let scraped = annotations["prometheus.io/port"],
-      port["port"]?.text == scraped || port["targetPort"]?.text == scraped
+      port["port"]?.text == scraped || port["targetPort"].given?.text == scraped
     {
       return true
     }
@@ -114,7 +115,7 @@ extension TrafficFacts {
     guard annotations["prometheus.io/scrape"]?.text == "true",
       let scraped = annotations["prometheus.io/port"]?.text
     else { return false }
-    return (port["targetPort"] ?? port["port"])?.text == scraped
+    return (port["targetPort"].given ?? port["port"])?.text == scraped
   }
 
   /// Whether a variable such as `METRICS_PORT` has the number, and no other variable has.
@@ -148,7 +149,7 @@ extension TrafficFacts {
 
   /// Whether the port is for operating the workload, such as metrics, and not for its users.
   private static func isForUpkeep(_ port: Node) -> Bool {
-    [port["name"]?.text, port["targetPort"]?.text, port["port"]?.text].contains { text in
+    [port["name"]?.text, port["targetPort"].given?.text, port["port"]?.text].contains { text in
       guard let text else { return false }
       return text.holds("metrics") || text.holds("exporter") || text.hasPrefix("prom")
         || text.hasSuffix("-prom") || text.hasSuffix("servicemonitor")
@@ -163,6 +164,6 @@ extension TrafficFacts {
   private static func requestTarget(_ port: Node) -> String? {
     // A datagram is no connection that a probe could try.
     if port["protocol"]?.text == "UDP" { return nil }
-    return port["targetPort"]?.text ?? port["port"]?.text
+    return port["targetPort"].given?.text ?? port["port"]?.text
   }
 }

@@ -13,7 +13,7 @@ public struct ServiceCall: Sendable {
   public let isPortImplied: Bool
   /// The Services that it can mean; none if it is not in the input.
   public let services: [Service]
-  /// Whether it comes from `envFrom`, where it may be meant for other programs.
+  /// Whether it comes from a ConfigMap that other programs load too, and may be meant for them.
   public let isShared: Bool
   public let location: Location
   /// The Service that the host names.
@@ -86,8 +86,7 @@ extension TrafficFacts {
           || port ?? 0 >= 80 && !services.isEmpty
         guard isAddress else { continue }
         let labels = address.host.pieces(".").map(String.init)
-        let isShared =
-          index < all.count && !container.environment.contains { $0["name"]?.text == name }
+        let isShared = index < all.count && all[index].isShared
         found.append(
           ServiceCall(
             client: workload, host: address.host, port: port,

@@ -9,7 +9,7 @@ extension Cluster {
     func group(_ workload: Workload) -> String? {
       let number = workload.name.lastPiece("-")
       guard number.utf8.count < 3, Int(number) != nil else { return nil }
-      let image = workload.template.running.first?.image?.repository ?? ""
+      let image = workload.program?.repository ?? ""
       return "\(workload.namespace ?? "")/\(workload.name.dropLast(number.count))/\(image)"
     }
     guard let own = group(workload) else { return false }

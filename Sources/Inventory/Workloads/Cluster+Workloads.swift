@@ -180,7 +180,7 @@ extension Cluster {
   /// The same by the name alone.
   public func workloads(withAccountNamed name: String) -> [Workload] {
     cache.workloadsByAccount.value {
-      Dictionary(grouping: workloads) { $0.template.spec["serviceAccountName"]?.text ?? "default" }
+      Dictionary(grouping: workloads) { $0.template.serviceAccountName }
     }[name] ?? []
   }
 }

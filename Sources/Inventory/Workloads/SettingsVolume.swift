@@ -127,13 +127,15 @@ extension Cluster {
 }
 
 extension Cluster {
-  /// The values of the ConfigMaps in the input that are volumes of a workload.
-  public func mountedTexts(of workload: Workload) -> [String] {
-    workload.template.volumes.flatMap { volume -> [String] in
-      guard let name = volume["configMap"]["name"]?.text,
-        let map = referenced("ConfigMap", name, from: workload.object)
-      else { return [] }
-      return map.node["data"].entries.compactMap(\.value.text)
+  /// The ConfigMaps in the input that are volumes of a workload.
+  public func mountedConfigMaps(of workload: Workload) -> [Object] {
+    workload.template.mountedConfigMaps.compactMap {
+      referenced("ConfigMap", $0, from: workload.object)
     }
+  }
+
+  /// The values of `mountedConfigMaps`.
+  public func mountedTexts(of workload: Workload) -> [String] {
+    mountedConfigMaps(of: workload).flatMap { $0.node["data"].entries.compactMap(\.value.text) }
   }
 }

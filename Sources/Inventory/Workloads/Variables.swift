@@ -1,4 +1,5 @@
 public import Kubernetes
+import Text
 public import YAML
 
 /// The environment of a container, with what it takes from ConfigMaps of the input
@@ -9,12 +10,20 @@ public struct Variables: Sendable {
     public let name: String
     /// nil if it is in a Secret, comes from outside the input, or is not written.
     public let value: Node?
+    /// Whether its value is written in the container itself.
+    var isInline = false
+    /// Whether it comes from `envFrom` of an object that other containers load too, so that it may be
+    /// meant only for those.
+    public var isShared = false
   }
 
   /// In the order in which they are set, each name once.
   public let all: [Variable]
   /// Whether `envFrom` may bring variables that are not among `all`.
   public let isPartial: Bool
+
+  /// Those that are meant for this container.
+  public var own: [Variable] { all.filter { !$0.isShared } }
 
   public subscript(name: String) -> Variable? { all.last { $0.name == name } }
 }
@@ -32,11 +41,14 @@ extension Cluster {
     var isPartial = false
     for item in container.node["envFrom"].items {
       let prefix = item["prefix"]?.text ?? ""
+      let isShared = !container.runsAlong || sharedEnvironments.contains(Self.name(ofEnvFrom: item))
       if let map = source("ConfigMap", item["configMapRef"]) {
-        all += map["data"].entries.map { .init(name: prefix + $0.key, value: $0.value) }
+        all += map["data"].entries.map {
+          .init(name: prefix + $0.key, value: $0.value, isShared: isShared)
+        }
       } else if let secret = source("Secret", item["secretRef"]) {
         all += (secret["data"].entries + secret["stringData"].entries).map {
-          .init(name: prefix + $0.key, value: nil)
+          .init(name: prefix + $0.key, value: nil, isShared: isShared)
         }
       } else {
         isPartial = true
@@ -44,12 +56,56 @@ extension Cluster {
     }
     for item in container.environment {
       let reference = item["valueFrom"]["configMapKeyRef"]
+      // Charts write `value: ""` beside `valueFrom`.
+      let isInline = item["valueFrom"].given == nil || item["value"].given != nil
       let value =
-        item["value"] ?? source("ConfigMap", reference)["data"][reference["key"]?.text ?? ""]
-      all.append(.init(name: item["name"]?.text ?? "", value: value))
+        isInline
+        ? item["value"] : source("ConfigMap", reference)["data"][reference["key"]?.text ?? ""]
+      all.append(.init(name: item["name"]?.text ?? "", value: value, isInline: isInline))
     }
     var seen: Set<String> = []
     return Variables(
       all: all.reversed().filter { seen.insert($0.name).inserted }.reversed(), isPartial: isPartial)
+  }
+
+  /// The variables of all containers that run as long as the pods do.
+  public func variables(of workload: Workload) -> [Variables.Variable] {
+    workload.template.running.flatMap { variables(of: $0, in: workload).all }
+  }
+
+  /// `Container.settings`, and the variables from ConfigMaps that are meant for this container.
+  public func settings(of container: Container, in workload: Workload) -> [Container.Setting] {
+    guard container.loadsConfigMaps else { return container.settings }
+    var settings = container.settings
+    for variable in variables(of: container, in: workload).own where !variable.isInline {
+      guard let node = variable.value, let text = node.text else { continue }
+      settings.append(.init(name: variable.name[...], value: text[...], node: node))
+    }
+    return settings
+  }
+
+  /// The names of the `envFrom` sources that several programs load. Namespaces do not matter, because
+  /// common settings are often copied to each of them.
+  private var sharedEnvironments: Set<String> {
+    cache.sharedEnvironments.value {
+      var users: [String: String] = [:]
+      var shared: Set<String> = []
+      for workload in podSpecs {
+        for container in workload.template.containers {
+          for item in container.node["envFrom"].items {
+            let name = Self.name(ofEnvFrom: item)
+            // An init container prepares the main one, and has its settings.
+            let program = container.runsAlong ? container : workload.mainContainer
+            let user = "\(workload.name) \(program?.name ?? "")"
+            if users.updateValue(user, forKey: name) ?? user != user { shared.insert(name) }
+          }
+        }
+      }
+      return shared
+    }
+  }
+
+  private static func name(ofEnvFrom item: Node) -> String {
+    (item["configMapRef"].given ?? item["secretRef"])["name"]?.text ?? ""
   }
 }

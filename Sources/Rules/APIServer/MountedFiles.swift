@@ -122,7 +122,7 @@ extension APIServer {
           at: setting.location, fix: "Remove the quotes, or put them around the whole argument.")
       }
       guard path.hasPrefix("/"), isFile(setting.name) else { continue }
-      if setting.name == "audit-log-path", let mount = pod.containers.first?.mount(of: path),
+      if setting.name == "audit-log-path", let mount = server.container?.mount(of: path),
         mount["readOnly"]?.bool == true
       {
         return .fails(

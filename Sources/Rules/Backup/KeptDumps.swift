@@ -60,14 +60,15 @@ extension Backup {
     }
     let text = lines.joined(separator: "\n")
     let lasting = pod.volumes.filter {
-      $0["hostPath"].given != nil || $0["emptyDir"] == nil && !isInput($0)
+      $0["hostPath"].given != nil || !$0.isEmptyDir && !isInput($0)
     }
     let paths = pod.containers.flatMap(\.volumeMounts).filter { mount in
       lasting.contains { $0["name"]?.text == mount["name"]?.text }
     }.compactMap { $0["mountPath"]?.text }
     if namesUpload(text) || paths.contains(where: { text.contains($0) }) { return .passes }
     // A variable may name the volume, and who discards the dump only tests it.
-    guard lasting.isEmpty, pod.containers.count == 1, pod.containers[0].node["lifecycle"] == nil,
+    guard lasting.isEmpty, pod.containers.count == 1,
+      pod.containers[0].node["lifecycle"].entries.isEmpty,
       dumpCommands.contains(where: text.holds), staysInPod(text),
       !text.replacing("2>/dev/null", with: "").pieces(atAnyOf: "\n;&").contains(where: {
         $0.holds("/dev/null") && dumpCommands.contains(where: $0.holds)

@@ -73,11 +73,11 @@ extension Backup {
     let isShortName =
       parts.count == 2
       && cluster.objects("Service", named: String(parts[0])).contains {
-        $0.namespace == String(parts[1]) && $0.spec["selector"].given != nil
+        $0.namespace == String(parts[1]) && !$0.spec["selector"].entries.isEmpty
       }
     if isService || isShortName || parts.count == 1 && IPAddress(host) == nil {
       let leadsOut = cluster.objects("Service", named: String(parts.first ?? "")).contains {
-        $0.group.isEmpty && $0.spec["selector"].given == nil
+        $0.group.isEmpty && $0.spec["selector"].entries.isEmpty
           && (parts.count == 1 || $0.namespace == String(parts[1]))
       }
       if leadsOut { return .notAssessed(missing: .other("where the Service \(host) points")) }

@@ -60,14 +60,9 @@ extension Backup {
     if !template.hostNetwork {
       return .fails("connects to etcd on localhost, but does not use hostNetwork")
     }
-    // Workers have these labels too.
-    let choosesNodes = template.spec["nodeSelector"].entries.contains {
-      !["os", "arch"].contains($0.key.lastPiece("/"))
-    }
-    let isBound = ["nodeAffinity", "podAffinity"].contains {
-      template.spec["affinity"][$0]["requiredDuringSchedulingIgnoredDuringExecution"].given != nil
-    }
-    if choosesNodes || isBound || template.spec["nodeName"].given != nil { return .passes }
+    let ties = template.spec["affinity"]["podAffinity"][
+      "requiredDuringSchedulingIgnoredDuringExecution"]
+    if template.choosesNodes || ties.given != nil { return .passes }
     if cluster.nodes.isEmpty { return .notAssessed(missing: .nodes) }
     return cluster.workerNodes.isEmpty
       ? .passes : .fails("connects to etcd on localhost, but can run on a worker node")

@@ -172,7 +172,7 @@ extension Backup {
 
   /// Whether a volume only contains certificates, scripts or tools for the job.
   static func isInput(_ volume: Node) -> Bool {
-    if volume["hostPath"].given == nil, volume["emptyDir"] == nil {
+    if volume["hostPath"].given == nil, !volume.isEmptyDir {
       return volume["configMap"].given != nil || volume["secret"].given != nil
         || volume["projected"].given != nil
     }
@@ -183,7 +183,7 @@ extension Backup {
   }
 
   private static func leavesHost(_ volume: Node) -> Bool {
-    volume["hostPath"].given == nil && volume["emptyDir"] == nil
+    volume["hostPath"].given == nil && !volume.isEmptyDir
   }
 
   /// Whether the name of a directory shows that it is on another host.

@@ -42,14 +42,13 @@ extension Backup {
     judging: \.scheduledSnapshots
   ) { job, _ in
     let spec = job.workload.template.spec
-    let pinned = spec["nodeName"] ?? spec["nodeSelector"]["kubernetes.io/hostname"]
-    if let pinned, let name = pinned.text, !name.isEmpty {
+    if let pinned = job.workload.template.onlyNode, let name = pinned.text {
       return .fails("can run only on the host \(name)", at: pinned.location)
     }
     let object = job.workload.object
     let deadline =
-      object.spec["jobTemplate"]["spec"]["activeDeadlineSeconds"]
-      ?? spec["activeDeadlineSeconds"]
+      object.spec["jobTemplate"]["spec"]["activeDeadlineSeconds"].given
+      ?? spec["activeDeadlineSeconds"].given
     if deadline == nil {
       return object.spec["concurrencyPolicy"]?.text == "Replace"
         ? .passes : .fails("has no activeDeadlineSeconds, so a hung run is never terminated")

@@ -127,16 +127,12 @@ extension Cluster {
 extension Component {
   /// The path on the host of a path in the component's pod; the path itself without a pod.
   fileprivate func hostPath(of path: String) -> String {
-    guard let pod else { return path }
-    let mounts = pod.containers.flatMap(\.volumeMounts).filter {
-      $0["mountPath"]?.text.map { path == $0 || path.hasPrefix($0 + "/") } ?? false
-    }
-    guard let mount = mounts.max(by: { $0["mountPath"]?.text ?? "" < $1["mountPath"]?.text ?? "" }),
+    guard let pod, let mount = container?.mount(of: path),
       let inside = mount["mountPath"]?.text, let name = mount["name"]?.text,
       let volume = pod.volumes.first(where: { $0["name"]?.text == name }),
       let outside = volume["hostPath"]["path"]?.text
     else { return path }
-    return outside + path.dropFirst(inside.count)
+    return "\(outside)/\(path.plainPath.dropFirst(inside.plainPath.count))".plainPath
   }
 
   /// Whether its member list contains a member of the cluster.

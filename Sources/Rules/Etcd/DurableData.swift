@@ -73,12 +73,12 @@ extension Etcd {
         return .notApplicable
       }
       guard let pod = process.pod else { return judge(path, at: option.location) }
-      guard let mount = pod.mount(holding: path) else {
+      guard let mount = process.container?.mount(of: path)["name"]?.text else {
         return .fails("stores its data in \(path), which is not on a volume", at: option.location)
       }
       guard let volume = pod.volumes.first(where: { $0["name"]?.text == mount })
       else { return .passes }
-      if volume["emptyDir"] != nil {
+      if volume.isEmptyDir {
         return .fails(
           "stores its data in \(path), which is on an emptyDir volume", at: option.location)
       }
@@ -94,18 +94,5 @@ extension Etcd {
     return isTemporary
       ? .fails("stores its data in \(path), which is cleared when the host restarts", at: location)
       : .passes
-  }
-}
-
-extension PodTemplate {
-  /// The volume that contains a path: the one with the longest mountPath.
-  fileprivate func mount(holding path: String) -> String? {
-    let mounts = containers.flatMap { $0.node["volumeMounts"].items }
-    let holding = mounts.compactMap { mount -> (depth: Int, name: String)? in
-      guard let point = mount["mountPath"]?.text, let name = mount["name"]?.text else { return nil }
-      let prefix = point.hasSuffix("/") ? point : "\(point)/"
-      return "\(path)/".hasPrefix(prefix) ? (prefix.utf8.count, name) : nil
-    }
-    return holding.max { $0.depth < $1.depth }?.name
   }
 }

@@ -86,7 +86,7 @@ extension Cluster {
     var found: [String: Set<String>] = [:]
     for object in objects("Pod", group: "") {
       // One file of a dump holds the pods of all hosts.
-      let node = object.spec["nodeName"]?.text
+      let node = object.spec["nodeName"].given?.text
       guard node == nil || object.annotations["kubernetes.io/config.mirror"] != nil,
         let pod = PodTemplate(object.node),
         let host = node ?? servers[String(object.file.path.folder)], hosts.contains(host)

@@ -39,7 +39,7 @@ extension HA {
     judging: \.staticComponents
   ) { component, _ in
     guard [.etcd, .kubeAPIServer].contains(component.program) else { return .notApplicable }
-    let limit = component.pod?.containers.first?.resources["limits"]["memory"]
+    let limit = component.container?.resources["limits"]["memory"]
     guard let bytes = Quantity(limit)?.units, bytes > 0, bytes <= 1 << 29 else { return .passes }
     return .fails(
       "is killed when it uses more than \(limit?.text ?? "") of memory", at: limit?.location)

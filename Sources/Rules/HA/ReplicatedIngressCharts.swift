@@ -169,8 +169,8 @@ extension HA {
       release.values["replicas"].node == nil
     else { return .notAssessed(missing: .other("the rendered chart")) }
     if pods["kind"].text ?? "Deployment" != "Deployment" {
-      let selector = (isTraefik ? release.values : pods)["nodeSelector"].node
-      return replication(ofDaemon: release.object, on: selector, in: cluster)
+      let host = (isTraefik ? release.values : pods)["nodeSelector"]["kubernetes.io/hostname"].node
+      return replication(ofDaemon: release.object, on: host.given, in: cluster)
     }
     let scaler = (isTraefik ? ["autoscaling"] : ["controller.keda", "controller.autoscaling"]).first
     {

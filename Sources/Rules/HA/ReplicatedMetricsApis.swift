@@ -46,7 +46,7 @@ extension HA {
   static func replication(of workload: Workload, as part: String?, in cluster: Cluster) -> Verdict {
     if workload.isDaemon {
       return replication(
-        ofDaemon: workload.object, on: workload.template.spec["nodeSelector"], in: cluster)
+        ofDaemon: workload.object, on: workload.template.onlyNode, in: cluster)
     }
     guard let part, let replicas = cluster.leastReplicas(of: workload), replicas > 0 else {
       return .notApplicable
@@ -80,16 +80,16 @@ extension HA {
     ).mitigated(by: cluster.limitOfOneNode)
   }
 
-  /// A DaemonSet has a pod on each node that it selects.
-  static func replication(ofDaemon object: Object, on selector: Node?, in cluster: Cluster)
+  /// A DaemonSet has a pod on each node that it selects. `host` is the only one, if it names it.
+  static func replication(ofDaemon object: Object, on host: Node?, in cluster: Cluster)
     -> Verdict
   {
-    guard let host = selector["kubernetes.io/hostname"].given, let name = host.text else {
+    guard let host, let name = host.text else {
       return .passes
     }
     if cluster.isForDevelopment(object) { return .notApplicable }
     return .fails(
-      "has only one pod, because its nodeSelector pins it to node \(name)", at: host.location,
+      "has only one pod, because it is pinned to node \(name)", at: host.location,
       fix:
         "Select a label that at least two nodes have, and make sure that clients can reach each of them."
     ).mitigated(by: cluster.limitOfOneNode)

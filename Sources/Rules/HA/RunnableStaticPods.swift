@@ -82,13 +82,13 @@ extension HA {
       """,
     judging: \.staticComponents
   ) { component, _ in
-    guard let pod = component.pod, let container = pod.containers.first else {
+    guard let pod = component.pod, let container = component.container else {
       return .notApplicable
     }
     // Excerpts and patches have no image.
     guard let image = container.image else { return .notApplicable }
     if !pod.hostNetwork, !pod.spec["hostNetwork"].isUnknown,
-      component.program != .etcd || !container.ports.contains(where: { $0["hostPort"] != nil })
+      component.program != .etcd || !container.hasHostPort
     {
       return .fails(
         "does not use hostNetwork", at: pod.spec["hostNetwork"]?.location ?? pod.spec.location

@@ -88,7 +88,7 @@ extension HA {
       """,
     judging: \.staticComponents
   ) { component, cluster in
-    guard let container = component.pod?.containers.first else { return .notApplicable }
+    guard let container = component.container else { return .notApplicable }
     let requests = [container.livenessProbe, container.startupProbe].compactMap {
       $0["httpGet"].given
     }

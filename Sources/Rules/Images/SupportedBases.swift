@@ -122,7 +122,7 @@ extension Images {
     judging: releasedImages
   ) { use, cluster in
     let image = use.value
-    guard let product = product(image) ?? rebuilds[image.repository] ?? mirrored(image) else {
+    guard let product = image.officialName ?? rebuilds[image.repository] ?? mirrored(image) else {
       return .notApplicable
     }
     // WordPress, Drupal and Joomla have a variant for each release of PHP: `6.1-php7.4-apache`.
@@ -215,12 +215,4 @@ extension Images {
     return found
   }
 
-  /// The name of an official image of Docker Hub, or of its copy in a mirror.
-  static func product(_ image: ImageReference) -> String? {
-    if image.registry == "docker.io" && !image.repository.utf8.contains(UInt8(ascii: "/")) {
-      return image.repository
-    }
-    return image.repository.hasPrefix("library/") || image.repository.holds("/library/")
-      ? image.baseName : nil
-  }
 }

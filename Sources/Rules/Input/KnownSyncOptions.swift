@@ -86,7 +86,7 @@ extension Input {
   private static func syncOptions(of object: Object) -> [Node] {
     let own = [object.annotations.node["argocd.argoproj.io/sync-options"]].compactMap(\.self)
     guard object.group == "argoproj.io" else { return own }
-    return own + (object.spec["template"]["spec"] ?? object.spec)["syncPolicy"]["syncOptions"].items
+    return own + object.applicationSpec["syncPolicy"]["syncOptions"].items
   }
 
   private static func objectsWithSyncOptions(_ cluster: Cluster) -> [Object] {

@@ -77,11 +77,15 @@ extension Input {
         goTemplate: true
         generators: [{git: {repoURL: "https://example.com/a.git", directories: [{path: "apps/*"}]}}]
         template: {metadata: {name: "{{.path.basename}}"}, spec: {source: {path: ↓"{{.path}}"}}}
+      # passes: with sources, Argo CD ignores source
+      -- app.yaml --
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: web}
+      spec: {source: {path: /web}, sources: [{path: web}]}
       """,
     judging: argoApplications
   ) { application, _ in
-    let spec =
-      application.kind == "Application" ? application.spec : application.spec["template"]["spec"]
     if let (node, message) = wrongParameter(in: application) {
       return .fails(
         message, at: node.location,
@@ -91,7 +95,7 @@ extension Input {
           """,
         whateverValue: true)
     }
-    for source in [spec["source"]].compactMap(\.self) + spec["sources"].items {
+    for source in application.argoSources {
       // argo-cd `util/app/path/path.go`, `Path`.
       if let path = source["path"], path.text?.hasPrefix("/") == true, source["chart"].given == nil
       {

@@ -27,7 +27,7 @@ struct AddressRequest: ObjectSubject {
     ]
     object = service.object
     let notes = object.annotations.node
-    guard service.type == "LoadBalancer", object.spec["loadBalancerClass"] == nil,
+    guard service.type == "LoadBalancer", object.spec["loadBalancerClass"].given == nil,
       !notes.entries.contains(where: { note in Self.ofOthers.contains(where: note.key.holds) }),
       let node = keys.compactMap({ notes[$0] }).first ?? object.spec["loadBalancerIP"]
     else { return nil }

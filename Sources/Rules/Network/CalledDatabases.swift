@@ -80,7 +80,9 @@ extension Network {
       release.values.activeParts.flatMap(\.entries).map { (release.object, $0.value.node) }
     }
     for subject in cluster.allContainers {
-      texts += subject.container.environment.map { (subject.workload.object, $0["value"]) }
+      texts += cluster.settings(of: subject.container, in: subject.workload).map {
+        (subject.workload.object, $0.node)
+      }
     }
     return texts.compactMap { object, node in node.flatMap { DatabaseAddress($0, of: object) } }
   }

@@ -90,7 +90,7 @@ extension Network {
     judging: \.workloads
   ) { workload, cluster in
     let spec = workload.template.spec
-    let policy = spec["dnsPolicy"]
+    let policy = spec["dnsPolicy"].given
     let usesNodeServers =
       policy?.text == "Default"
       || workload.template.hostNetwork && policy?.text ?? "ClusterFirst" == "ClusterFirst"
@@ -100,9 +100,10 @@ extension Network {
     if spec["hostAliases"].given != nil { return .notApplicable }
     let values = workload.template.running.flatMap { container in
       // An audience or a name in a certificate is only compared.
-      let compared = container.settings.filter { !TrafficFacts.namesServer($0.name) }.map(
-        \.node.location)
-      return (container.arguments + container.environment.compactMap { $0["value"] }).filter {
+      let settings = cluster.settings(of: container, in: workload)
+      let compared = Set(
+        settings.filter { !TrafficFacts.namesServer($0.name) }.map(\.node.location))
+      return (container.arguments + settings.map(\.node)).filter {
         !compared.contains($0.location)
       }
     }

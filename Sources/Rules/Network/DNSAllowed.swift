@@ -169,7 +169,7 @@ extension Network {
     }
     if let meant {
       let pods =
-        LabelSelector(policy.spec["podSelector"]).map {
+        LabelSelector(podsOf: policy).map {
           cluster.workloads(selectedBy: $0, of: policy)
         } ?? []
       if !pods.isEmpty,
@@ -198,7 +198,7 @@ extension Network {
 
   /// Whether a network plugin's own policy selects pods that this one selects.
   private static func mayObeyPlugin(_ policy: Object, in cluster: Cluster) -> Bool {
-    let workloads = LabelSelector(policy.spec["podSelector"]).map {
+    let workloads = LabelSelector(podsOf: policy).map {
       cluster.workloads(selectedBy: $0, of: policy)
     }
     return (workloads ?? []).contains { cluster.traffic.mayObeyPlugin($0, .egress) }
@@ -240,9 +240,9 @@ extension Network {
 
   /// Whether `other` selects every pod that `policy` does.
   private static func covers(_ other: Object, _ policy: Object, in cluster: Cluster) -> Bool {
-    guard let wide = LabelSelector(other.spec["podSelector"]) else { return false }
+    guard let wide = LabelSelector(podsOf: other) else { return false }
     if wide.isEmpty { return true }
-    guard let narrow = LabelSelector(policy.spec["podSelector"]), !narrow.isEmpty else {
+    guard let narrow = LabelSelector(podsOf: policy), !narrow.isEmpty else {
       return false
     }
     let workloads = cluster.workloads(selectedBy: narrow, of: policy)

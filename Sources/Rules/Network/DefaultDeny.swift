@@ -130,7 +130,7 @@ extension Network {
     var isolated: Set<Location> = []
     for policy in namespace.networkPolicies where NetworkReach.limits(policy, .ingress) {
       // Who opens the pods of one workload to all has decided it.
-      guard let selector = LabelSelector(policy.spec["podSelector"]),
+      guard let selector = LabelSelector(podsOf: policy),
         limitsIngress(policy) || !selector.isEmpty
       else { continue }
       isolated.formUnion(cluster.workloads(selectedBy: selector, of: policy).map(\.location))
@@ -153,7 +153,7 @@ extension Network {
 
   /// Whether the policy isolates every pod of its namespace.
   private static func isolatesNamespace(_ policy: Object) -> Bool {
-    guard let selector = LabelSelector(policy.spec["podSelector"]), selector.isEmpty else {
+    guard let selector = LabelSelector(podsOf: policy), selector.isEmpty else {
       return false
     }
     return limitsIngress(policy)

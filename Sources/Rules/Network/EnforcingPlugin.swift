@@ -110,7 +110,7 @@ extension Network {
           // Otherwise, it only replaces kube-proxy, or announces routes.
           || $0.baseName == "kube-router"
             && workload.template.volumes.contains {
-              $0["hostPath"]["path"]?.text == "/etc/cni/net.d"
+              $0["hostPath"]["path"]?.text?.plainPath == "/etc/cni/net.d"
             }
       }
   }

@@ -38,11 +38,7 @@ extension Network {
     let workloads = cluster.workloads(of: service)
     let daemons = workloads.filter(\.isDaemon)
     if !daemons.isEmpty {
-      let isEverywhere = daemons.contains { daemon in
-        daemon.template.spec["nodeSelector"].entries.allSatisfy {
-          $0.key.hasSuffix("kubernetes.io/os")
-        }
-      }
+      let isEverywhere = daemons.contains { !$0.template.choosesNodes }
       return isEverywhere ? .passes : .notAssessed(missing: .other("the nodes of its clients"))
     }
     if cluster.nodes.isEmpty { return .notAssessed(missing: .nodes) }

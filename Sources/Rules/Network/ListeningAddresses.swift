@@ -53,7 +53,7 @@ extension Network {
     else {
       return .notApplicable
     }
-    let settings = container.settings
+    let settings = cluster.settings(of: container, in: workload)
     for setting in settings
     where setting.value.holds("127.0.0.1") || setting.value.holds("localhost") {
       let name = setting.name.lowercased()

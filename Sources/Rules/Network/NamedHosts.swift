@@ -54,7 +54,7 @@ extension Network {
     if kind.isEmpty, isOfGKE { return .notApplicable }
     let rules = ingress.spec["rules"].items
     if rules.isEmpty {
-      let backend = ingress.spec["defaultBackend"] ?? ingress.spec["backend"]
+      let backend = ingress.spec["defaultBackend"].given ?? ingress.spec["backend"]
       return backend == nil
         ? .notApplicable : .fails("receives all requests that no other Ingress matches")
     }

@@ -182,7 +182,9 @@ extension Network {
         .text, container.declares(probed),
       let number = cluster.traffic.target(of: ports[0], in: selected[0]).number,
       number != own,
-      !container.settings.contains(where: { $0.value.contains("\(number)") }),
+      !cluster.settings(of: container, in: selected[0]).contains(where: {
+        $0.value.contains("\(number)")
+      }),
       !["health", "metric", "probe", "manage", "admin", "actuator", "mgmt", "status"].contains(
         where: (container.ports[0]["name"]?.text ?? "").holds)
     else { return nil }

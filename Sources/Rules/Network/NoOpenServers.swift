@@ -174,8 +174,9 @@ extension Network {
     judging: openedServers
   ) { exposed, cluster in
     guard let server = server(of: exposed) else { return .notApplicable }
-    guard let opening = opening(of: server) else {
-      return showsLogin(server)
+    let variables = cluster.variables(of: server, in: exposed.workload)
+    guard let opening = opening(of: server, with: variables) else {
+      return showsLogin(server, with: variables)
         ? .passes : .notAssessed(missing: .other("a manual review of the server's login"))
     }
     return .fails(
@@ -247,7 +248,7 @@ extension Network {
         .contains(
           serverName(of: container))
         && exposed.service.ports.allSatisfy { port in
-          let target = (port["targetPort"] ?? port["port"])?.text
+          let target = (port["targetPort"].given ?? port["port"])?.text
           return running.count == 1 || target.map(container.declares) ?? false
         }
     }

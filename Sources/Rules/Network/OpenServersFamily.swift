@@ -32,7 +32,7 @@ extension Network {
     ["6.", "7."].contains { container.image?.tag?.hasPrefix($0) == true }
   }
 
-  static func opening(of container: Container) -> Opening? {
+  static func opening(of container: Container, with variables: Variables) -> Opening? {
     let words = container.arguments
     switch serverName(of: container) {
     case "argocli":
@@ -96,19 +96,18 @@ extension Network {
       if isClosedRedis(container) || mayBeConfiguredElsewhere(redis: container) { return nil }
       return Opening(
         "lets anyone read and change its data without a password", container.imageLocation)
-    case "elasticsearch", "opensearch": return openingOfSearch(container)
+    case "elasticsearch", "opensearch": return openingOfSearch(container, variables)
     default: return nil
     }
   }
 
   /// Whether the settings that a server without an opening has in the input prove that it has none.
-  static func showsLogin(_ container: Container) -> Bool {
+  static func showsLogin(_ container: Container, with variables: Variables) -> Bool {
     switch serverName(of: container) {
     case "redis": isClosedRedis(container)
     case "elasticsearch", "opensearch":
-      container.environment.contains {
-        $0["name"]?.text == "xpack.security.enabled" && $0["value"]?.text == "true"
-      } || !mayBeConfiguredElsewhere(search: container) && !isBeforeEight(container)
+      variables["xpack.security.enabled"]?.value?.text == "true"
+        || !mayBeConfiguredElsewhere(search: container, variables) && !isBeforeEight(container)
     default: true
     }
   }
@@ -134,25 +133,25 @@ extension Network {
       "pass", "acl", "--user", ".conf", ".sh", "$", "tls", "mode yes", "include", "sentinel",
       "/data/",
     ]
-    return container.image.flatMap(Images.product) != "redis"
+    return container.image?.officialName != "redis"
       || container.node["lifecycle"]["postStart"].given != nil
       || container.arguments.contains { signs.contains(where: ($0.text ?? "$").lowercased().holds) }
-      || container.volumeMounts.contains { $0["mountPath"]?.text != "/data" }
+      || container.volumeMounts.contains { $0["mountPath"]?.text?.plainPath != "/data" }
   }
 
   /// Whether a file, another variable or an argument may decide about the login.
-  private static func mayBeConfiguredElsewhere(search container: Container) -> Bool {
-    container.node["envFrom"].given != nil || !container.arguments.isEmpty
+  private static func mayBeConfiguredElsewhere(search container: Container, _ variables: Variables)
+    -> Bool
+  {
+    variables.isPartial || !container.arguments.isEmpty
       || container.volumeMounts.contains { $0["mountPath"]?.text?.holds("config") == true }
-      || container.environment.contains { $0["name"]?.text?.lowercased().holds("security") == true }
+      || variables.all.contains { $0.name.lowercased().holds("security") }
   }
 
   /// elastic.co, "Enable Elasticsearch security features" (7.3); docs.opensearch.org, "Installation
   /// quickstart".
-  private static func openingOfSearch(_ container: Container) -> Opening? {
-    func value(_ name: String) -> Node? {
-      container.environment.last { $0["name"]?.text == name }?["value"]
-    }
+  private static func openingOfSearch(_ container: Container, _ variables: Variables) -> Opening? {
+    func value(_ name: String) -> Node? { variables[name]?.value }
     let message = "lets anyone read and delete its indices"
     let doubt: String? =
       isOwnElasticsearch(container) ? "its custom image may require a login" : nil
@@ -169,7 +168,7 @@ extension Network {
       || ["/library/elasticsearch", "/elasticsearch/elasticsearch"].contains(
         where: repository.hasSuffix)
     guard isOfficial || doubt != nil, isBeforeEight(container),
-      !mayBeConfiguredElsewhere(search: container)
+      !mayBeConfiguredElsewhere(search: container, variables)
     else { return nil }
     return Opening(
       "\(message), the default with the free license before 8.0", container.imageLocation,

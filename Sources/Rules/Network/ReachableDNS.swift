@@ -60,7 +60,7 @@ extension Network {
     }
     if closed.count < clients.count || clients.isEmpty {
       let client = closed.first {
-        $0.template.spec["dnsPolicy"]?.text?.hasPrefix("ClusterFirst") ?? true
+        $0.template.spec["dnsPolicy"].given?.text?.hasPrefix("ClusterFirst") ?? true
       }
       guard let client else { return .passes }
       return blocked(

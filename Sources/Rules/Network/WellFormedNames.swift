@@ -36,10 +36,17 @@ extension Network {
       -- Deployment --
       spec.template.spec.containers:
       - {name: web, env: [{name: NO_PROXY, value: "localhost,shop.svc.cluster.local"}]}
+      # not applicable: the variable may be meant for the other program
+      -- ConfigMap common --
+      data: {ORDERS_URL: "http://orders.shop.cluster.local"}
+      -- Deployment web-{1..2} --
+      spec.template.spec.containers: [{name: web, envFrom: [{configMapRef: {name: common}}]}]
       """,
     judging: \.runningContainers
   ) { subject, cluster in
-    let settings = subject.container.settings.filter { $0.value.holds(".cluster.local") }
+    let settings = cluster.settings(of: subject.container, in: subject.workload).filter {
+      $0.value.holds(".cluster.local")
+    }
     if settings.isEmpty || subject.workload.template.spec["hostAliases"].given != nil {
       return .notApplicable
     }

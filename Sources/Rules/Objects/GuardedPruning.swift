@@ -52,7 +52,7 @@ extension Objects {
       """,
     judging: \.applications
   ) { object, _ in
-    let spec = object.kind == "ApplicationSet" ? object.spec["template"]["spec"] : object.spec
+    let spec = object.applicationSpec
     let policy = spec["syncPolicy"]
     guard let automated = policy["automated"], automated["enabled"]?.bool != false else {
       return .notApplicable

@@ -128,9 +128,7 @@ extension Objects {
         .mitigated(
           by: showsAll || part == "namespace" ? nil : "a Secret may add the cluster to the project")
     }
-    let several: [Node] = spec["sources"].items
-    let sources: [Node?] = several.isEmpty ? [spec["source"]] : several
-    for source in sources {
+    for source in member.application.argoSources {
       guard let node = source["repoURL"].given, let text = node.text else { continue }
       let url = normalRepository(text)
       if !patterns.contains("!" + url),

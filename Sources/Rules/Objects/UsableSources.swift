@@ -57,7 +57,7 @@ extension Objects {
       """,
     judging: \.chartSources
   ) { object, _ in
-    let spec = object.kind == "ApplicationSet" ? object.spec["template"]["spec"] : object.spec
+    let spec = object.applicationSpec
     if let url = spec["url"], let text = url.text, let schemes = urlSchemes[object.kind] {
       if schemes.contains(where: { text.hasPrefix($0) }) { return .passes }
       return .fails(

@@ -185,10 +185,8 @@ extension Cluster {
     }
     if texts.isEmpty { return nil }
     let readers = workloads.filter { workload in
-      workload.template.volumes.contains { volume in
-        guard volume["configMap"]["name"]?.text == map.name else { return false }
-        return candidates("ConfigMap", map.name, from: workload.object).contains { $0 === map }
-      }
+      workload.template.mountedConfigMaps.contains(map.name)
+        && candidates("ConfigMap", map.name, from: workload.object).contains { $0 === map }
     }
     let containers: [Container] = readers.flatMap(\.template.containers).filter {
       $0.image?.baseName.holds("loki") == true

@@ -77,7 +77,7 @@ extension Observability {
     if store.isPersistent { return .passes }
     if store.object.template == nil {
       return .fails(
-        "stores its data in \(store.object.spec["storage"]["ephemeral"] == nil ? "an emptyDir" : "an ephemeral volume")"
+        "stores its data in \(store.object.spec["storage"]["ephemeral"].given == nil ? "an emptyDir" : "an ephemeral volume")"
       )
     }
     return .fails(
@@ -109,7 +109,9 @@ extension Cluster {
         // The replicas of an Alertmanager share their state.
         let isShared = object.kind == "Alertmanager" && spec["replicas"]?.int ?? 1 > 1
         let storage = spec["storage"]
-        let isVolume = storage != nil && storage["emptyDir"] == nil && storage["ephemeral"] == nil
+        let isVolume =
+          !storage.entries.isEmpty && storage["emptyDir"].given == nil
+          && storage["ephemeral"].given == nil
         return MetricStore(object: object, isPersistent: isRemote || isVolume || isShared)
       }
     let plain = workloads.filter {
@@ -134,14 +136,7 @@ extension Cluster {
 
   /// Whether it mounts a configuration of Prometheus that names a remote store.
   private func hasRemoteWrite(_ workload: Workload) -> Bool {
-    workload.template.volumes.contains { volume in
-      guard let name = volume["configMap"]["name"]?.text,
-        let map = referenced("ConfigMap", name, from: workload.object)
-      else { return false }
-      return map.node["data"].entries.contains { entry in
-        (entry.value.text ?? "").pieces("\n").contains { $0 == "remote_write:" }
-      }
-    }
+    mountedTexts(of: workload).contains { $0.pieces("\n").contains("remote_write:") }
   }
 }
 

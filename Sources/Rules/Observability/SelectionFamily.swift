@@ -88,8 +88,8 @@ extension Observability {
       return "\(namespace)-\(object.name)"
     }
     guard object.kind == "Application" else { return nil }
-    let source = spec["sources"].items.first { $0["chart"]?.text == "kube-prometheus-stack" }
-    let helm: Node? = (source ?? spec["source"])["helm"]
+    let source = object.argoSources.first { $0["chart"]?.text == "kube-prometheus-stack" }
+    let helm: Node? = (source ?? object.argoSources.first)["helm"]
     return helm["releaseName"]?.text ?? object.name
   }
 

@@ -81,6 +81,6 @@ extension Quotas {
 extension PodTemplate {
   /// The emptyDir volumes that are on the disk of the node.
   fileprivate var diskVolumes: [Node] {
-    volumes.filter { $0["emptyDir"] != nil && $0["emptyDir"]["medium"]?.text != "Memory" }
+    volumes.filter { $0.isEmptyDir && $0["emptyDir"]["medium"]?.text != "Memory" }
   }
 }

@@ -147,10 +147,7 @@ extension Quotas {
     let servers = subject.workload.template.running.count { $0.image?.baseName == image?.baseName }
     let line =
       servers < 2 ? "" : subject.container.arguments.compactMap(\.text).joined(separator: " ")
-    return subject.workload.template.volumes.flatMap { volume -> [MemorySize] in
-      guard let name = volume["configMap"]["name"]?.text,
-        let map = cluster.referenced("ConfigMap", name, from: subject.workload.object)
-      else { return [] }
+    return cluster.mountedConfigMaps(of: subject.workload).flatMap { map -> [MemorySize] in
       // The containers of a pod may share the ConfigMap, and each name a file of their own.
       let all = map.node["data"].entries
       let named = all.prefix(32).filter { line.contains($0.key) }
@@ -202,10 +199,9 @@ struct MemorySize {
     let direct = environment["JAVA_TOOL_OPTIONS"]?.value?.location
     // Java itself reads JAVA_TOOL_OPTIONS, and most start scripts JAVA_OPTS; of JVM_OPTS, only that of
     // Cassandra is known to be read.
-    // A ConfigMap in envFrom is often shared with programs in other languages.
-    let own = Set(container.environment.compactMap { $0["name"]?.text })
+    // Programs in other languages may share the ConfigMap.
     let variables = environment.all.filter {
-      (own.contains($0.name) || isJava && $0.name == "JAVA_TOOL_OPTIONS")
+      (!$0.isShared || isJava && $0.name == "JAVA_TOOL_OPTIONS")
         && ($0.name != "JVM_OPTS" || container.image?.baseName.holds("cassandra") == true)
     }
     for node in container.arguments + variables.compactMap({ $0.value }) {

@@ -45,14 +45,14 @@ extension Quotas {
       spec.template.spec.containers: [{name: web, command: [java, -Xmx$(HEAP)m, -jar, web.jar]}]
       """,
     judging: \.runningContainers
-  ) { subject, _ in
+  ) { subject, cluster in
     let container = subject.container
     let isJava = container.arguments.first?.text?.lastPiece("/") == "java"
     // What follows is for the program.
     var texts = isJava ? Array(container.arguments.prefix { $0.text != "-jar" }) : []
     var isJudged = false
-    for variable in container.environment {
-      guard let name = variable["name"]?.text, let node = variable["value"] else { continue }
+    for setting in cluster.settings(of: container, in: subject.workload) {
+      let (name, node) = (setting.name, setting.node)
       if javaVariables.contains(name) || !isJava && scriptVariables.contains(name) {
         texts.append(node)
       }
@@ -79,12 +79,12 @@ extension Quotas {
     return isJudged ? .passes : .notApplicable
   }
 
-  private static let javaVariables: Set<String> = [
+  private static let javaVariables: Set<Substring> = [
     "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS",
   ]
   /// Variables that the start scripts of Elasticsearch and Kafka pass on. Whether a script reads
   /// `JAVA_OPTS`, only its image tells.
-  private static let scriptVariables: Set<String> = ["ES_JAVA_OPTS", "KAFKA_HEAP_OPTS"]
+  private static let scriptVariables: Set<Substring> = ["ES_JAVA_OPTS", "KAFKA_HEAP_OPTS"]
 
   private static func mistake(inJavaSizes words: [Substring], isFinal: Bool) -> String? {
     func bytes(_ word: Substring) -> Int? { MemorySize.bytes(word.dropFirst(4), isRedis: false) }

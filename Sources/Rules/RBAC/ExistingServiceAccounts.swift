@@ -105,9 +105,7 @@ private struct AccountReference: Subject {
   }
 
   init?(workload: Workload) {
-    let spec = workload.template.spec
-    let node = spec["serviceAccountName"] ?? spec["serviceAccount"]
-    guard let node, let name = node.text, !name.isEmpty else { return nil }
+    guard let node = workload.template.serviceAccount, let name = node.text else { return nil }
     self.init(workload.object, name: name, namespace: workload.namespace, at: node.location)
   }
 

@@ -140,7 +140,7 @@ extension RBAC {
       subject.isServiceAccount
         && servers.contains {
           $0.namespace == subject.namespace
-            && $0.template.spec["serviceAccountName"]?.text == subject.name
+            && $0.template.serviceAccountName == subject.name
         }
     }
   }

@@ -184,7 +184,9 @@ extension RBAC {
   /// Whether its file binds other roles, as a rendered chart does, and no label can aggregate it.
   private static func isSpare(_ role: Role, _ cluster: Cluster) -> Bool {
     let path = role.object.location.path
-    let aggregates = cluster.objects("ClusterRole").contains { $0.node["aggregationRule"] != nil }
+    let aggregates = cluster.objects("ClusterRole").contains {
+      $0.node["aggregationRule"].given != nil
+    }
     return !role.object.isFromCluster
       && !role.object.labels.pairs.contains { aggregates || $0.key.holds("aggregate") }
       && cluster.objects("RBACDefinition").isEmpty

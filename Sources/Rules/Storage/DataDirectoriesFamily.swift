@@ -74,7 +74,7 @@ extension Storage {
   /// directory, which older images do not set.
   private static func defaultDirectory(of image: ImageReference) -> String? {
     // Other registries have other builds under the names of official images.
-    switch Images.product(image) ?? (image.repository.holds("/") ? image.repository : "") {
+    switch image.officialName ?? (image.repository.holds("/") ? image.repository : "") {
     case "qdrant/qdrant", "qdrant/qdrant/qdrant": "/qdrant/storage"
     case "clickhouse", "clickhouse/clickhouse-server": "/var/lib/clickhouse"
     case "elasticsearch", "elasticsearch/elasticsearch": "/usr/share/elasticsearch/data"
@@ -113,7 +113,7 @@ extension Storage {
 
   /// The VOLUME in the Dockerfile of an official image (docker-library/postgres, issues 696 and 1163).
   static func declaredVolume(of image: ImageReference) -> String? {
-    switch Images.product(image) {
+    switch image.officialName {
     case "mysql", "mariadb": "/var/lib/mysql"
     case "mongo": "/data/db"
     case "postgres":

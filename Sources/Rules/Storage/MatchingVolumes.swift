@@ -55,7 +55,8 @@ extension Storage {
       """,
     judging: \.claimObjects
   ) { claim, cluster in
-    guard let name = claim.spec["volumeName"]?.text, claim.node["status"]["phase"]?.text != "Bound"
+    guard let name = claim.spec["volumeName"].given?.text,
+      claim.node["status"]["phase"]?.text != "Bound"
     else { return .notApplicable }
     let volumes = cluster.candidates("PersistentVolume", name, from: claim, clusterScoped: true)
     guard volumes.count == 1, let volume = volumes.first, volume.name == name else {

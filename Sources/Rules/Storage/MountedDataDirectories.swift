@@ -193,7 +193,7 @@ extension Storage {
   {
     let (container, workload) = (subject.container, subject.workload)
     guard workload.isReplicated,
-      container.name == workload.template.containers.first(where: { $0.role == .main })?.name,
+      container.name == workload.mainContainer?.name,
       let image = container.image,
       image.isDatabase || image.baseName.hasPrefix("postgres-") && !workload.isExporter,
       container.node["command"].given == nil

@@ -154,11 +154,13 @@ extension Storage {
     {
       return .notApplicable
     }
-    if workload.isArbiter || workload.runs(["loki"]) && workload.isStatelessPart {
+    if cluster.isArbiter(workload) || workload.runs(["loki"]) && workload.isStatelessPart {
       return .notApplicable
     }
     // People use the clients of a database in such pods.
-    let running = workload.template.running.filter { !$0.rests && !onlyForwards($0) }
+    let running = workload.template.running.filter {
+      !$0.rests && !onlyForwards($0, of: workload, cluster)
+    }
     let local = workload.template.volumes.first {
       $0["hostPath"].given != nil && Workloads.holdsData($0)
     }
@@ -191,7 +193,9 @@ extension Storage {
       ).mitigated(by: "it may only be a cache")
     }
     guard workload.kind == "StatefulSet",
-      !workload.template.containers.contains(where: { runsCache($0) || usesDatabase($0) }),
+      !workload.template.containers.contains(where: {
+        runsCache($0) || usesDatabase(cluster.variables(of: $0, in: workload))
+      }),
       let volume = workload.template.volumes.first(where: isLocalData),
       !cluster.usesObjectStore(workload)
     else { return .passes }
@@ -208,7 +212,7 @@ extension Storage {
   /// The volume with the data, if a name tells which one this is.
   private static func placeOfData(_ workload: Workload) -> Location? {
     workload.template.volumes.first {
-      $0["emptyDir"] != nil && ($0["name"]?.text?.holds("data") == true || isLocalData($0))
+      $0.isEmptyDir && ($0["name"]?.text?.holds("data") == true || isLocalData($0))
         || $0["hostPath"].given != nil && Workloads.holdsData($0)
     }?.location
   }
@@ -217,9 +221,12 @@ extension Storage {
   private static let second = ["workloads/replicas", "workloads/standby-replicas"]
 
   /// Whether the image of a database runs a part of it that holds no data.
-  static func onlyForwards(_ container: Container) -> Bool {
+  static func onlyForwards(_ container: Container, of workload: Workload, _ cluster: Cluster)
+    -> Bool
+  {
+    let settings = cluster.settings(of: container, in: workload)
     func sets(_ name: String, to value: String) -> Bool {
-      container.environment.contains { $0["name"]?.text == name && $0["value"]?.text == value }
+      settings.contains { $0.name == name && $0.value == value }
     }
     return ["mongos", "connect-distributed.sh"].contains(
       container.arguments.first?.text?.lastPiece("/"))
@@ -234,13 +241,13 @@ extension Storage {
   }
 
   /// Whether a variable names the address of a database: `DATABASE_HOST`, `PG_URL`.
-  private static func usesDatabase(_ container: Container) -> Bool {
+  private static func usesDatabase(_ variables: Variables) -> Bool {
     let kinds: Set<Substring> = ["DATABASE", "DB", "PG", "POSTGRES", "POSTGRESQL", "MYSQL", "JDBC"]
     let parts: Set<Substring> = [
       "HOST", "HOSTNAME", "URL", "URI", "ADDR", "ADDRESS", "SERVER", "DSN",
     ]
-    return container.environment.contains { variable in
-      let words = variable["name"]?.text?.uppercased().pieces("_") ?? []
+    return variables.all.contains { variable in
+      let words = variable.name.uppercased().pieces("_")
       return words.contains(where: kinds.contains) && words.contains(where: parts.contains)
     }
   }
@@ -249,7 +256,7 @@ extension Storage {
     let name = volume["name"]?.text ?? ""
     let holdsData = name.hasSuffix("data") || name.hasSuffix("storage") || name.hasSuffix("db")
     let copies: Set<Substring> = ["dags", "cache", "tmp", "temp", "logs", "config", "plugins"]
-    return holdsData && copies.isDisjoint(with: name.pieces("-")) && volume["emptyDir"] != nil
+    return holdsData && copies.isDisjoint(with: name.pieces("-")) && volume.isEmptyDir
       && volume["emptyDir"]["medium"]?.text != "Memory"
   }
 }
@@ -259,22 +266,22 @@ extension Workload {
   var followsPrimary: Bool {
     ["replica", "replicas", "secondary", "slave"].contains(where: name.hasSuffix)
   }
-
-  /// Whether it is the arbiter of a MongoDB replica set, which votes and has no data. A set should
-  /// have only one.
-  var isArbiter: Bool {
-    template.running.flatMap(\.environment).contains {
-      $0["name"]?.text == "MONGODB_REPLICA_SET_MODE" && $0["value"]?.text == "arbiter"
-    }
-  }
 }
 
 extension Cluster {
+  /// Whether it is the arbiter of a MongoDB replica set, which votes and has no data. A set should
+  /// have only one.
+  func isArbiter(_ workload: Workload) -> Bool {
+    variables(of: workload).contains {
+      $0.name == "MONGODB_REPLICA_SET_MODE" && $0.value?.text == "arbiter"
+    }
+  }
+
   /// Whether its variables, arguments or ConfigMaps name a store for objects, such as S3.
   func usesObjectStore(_ workload: Workload) -> Bool {
     let isNamed = workload.template.running.contains { container in
-      container.environment.contains { variable in
-        let words = variable["name"]?.text?.uppercased().pieces("_") ?? []
+      variables(of: container, in: workload).all.contains { variable in
+        let words = variable.name.uppercased().pieces("_")
         return words.contains { $0.hasPrefix("BUCKET") } || words.first == "S3"
       }
         || container.arguments.contains { Self.namesObjectStore($0.text ?? "") }

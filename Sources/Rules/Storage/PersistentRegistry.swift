@@ -47,7 +47,7 @@ extension Storage {
     judging: \.runningContainers
   ) { subject, cluster in
     let (container, workload) = (subject.container, subject.workload)
-    guard container.image.flatMap(Images.product) == "registry", workload.isReplicated,
+    guard container.image?.officialName == "registry", workload.isReplicated,
       workload.declaredReplicas != 0, !cluster.isForDevelopment(workload.object)
     else { return .notApplicable }
     // distribution.github.io/distribution/about/configuration

@@ -104,11 +104,11 @@ extension Cluster {
   }
 
   private func claimingDatabase(_ workload: Workload, _ volumes: VolumeIndex) -> ClaimingDatabase? {
-    guard workload.hasClaimedVolumes, !workload.followsPrimary, !workload.isArbiter else {
+    guard workload.hasClaimedVolumes, !workload.followsPrimary, !isArbiter(workload) else {
       return nil
     }
     let servers = workload.template.running.filter { container in
-      if container.rests || Storage.onlyForwards(container) { return false }
+      if container.rests || Storage.onlyForwards(container, of: workload, self) { return false }
       if container.image?.isCache == true { return false }
       return container.image?.isDatabase == true || container.servesDatabase
     }

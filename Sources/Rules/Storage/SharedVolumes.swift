@@ -194,10 +194,7 @@ extension Storage {
     judging: \.claimingWorkloads
   ) { workload, cluster in
     if workload.kind != "Deployment" { return rivalry(workload, cluster) ?? .passes }
-    let spec = workload.template.spec
-    let isPinned =
-      spec["nodeName"].given != nil || spec["nodeSelector"]["kubernetes.io/hostname"] != nil
-      || requires("podAffinity", workload) || namesOneNode(spec["affinity"]["nodeAffinity"])
+    let isPinned = workload.template.onlyNode != nil || requires("podAffinity", workload)
     if isPinned, !overlapsOnData(workload) { return .passes }
     if !isPinned, let failure = contestedDisk(workload, cluster) { return failure }
     var unknown = false
@@ -250,15 +247,6 @@ extension Storage {
     }
     if let failure = rivalry(workload, cluster) { return failure }
     return unknown ? .notAssessed(missing: .objects("PersistentVolumeClaim")) : .passes
-  }
-
-  private static func namesOneNode(_ affinity: Node?) -> Bool {
-    let terms = affinity["requiredDuringSchedulingIgnoredDuringExecution"]["nodeSelectorTerms"]
-    return terms.items.count == 1
-      && terms.items[0]["matchExpressions"].items.contains {
-        $0["key"]?.text == "kubernetes.io/hostname" && $0["operator"]?.text == "In"
-          && $0["values"].items.count == 1
-      }
   }
 
   /// Whether the pods have such a term about each other and their nodes.

@@ -124,9 +124,9 @@ extension TLS {
     if isExempt(ingress) { return .passes }
     let rules = ingress.spec["rules"].items
     // Without a backend, it only gives its hosts to ExternalDNS.
-    let hasBackend = ingress.spec["defaultBackend"] ?? ingress.spec["backend"] != nil
+    let hasBackend = ingress.spec["defaultBackend"].given ?? ingress.spec["backend"].given != nil
     if rules.isEmpty
-      || !hasBackend && rules.allSatisfy({ $0["http"] == nil })
+      || !hasBackend && rules.allSatisfy({ $0["http"].given == nil })
         && ingress.annotations["external-dns.alpha.kubernetes.io/target"] != nil
     {
       return .notApplicable

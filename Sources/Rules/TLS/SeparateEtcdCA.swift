@@ -2,6 +2,7 @@ import Certificates
 import Flags
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 extension TLS {
@@ -86,12 +87,12 @@ extension Component {
   fileprivate func seesHostFile(at path: String) -> Bool {
     guard let pod else { return true }
     let mounts = pod.containers.flatMap(\.volumeMounts).filter {
-      $0["mountPath"]?.text.map(path.hasPrefix) ?? false
+      $0["mountPath"]?.text.map(path.isInside) ?? false
     }
     return mounts.contains { mount in
       pod.volumes.contains {
         $0["name"]?.text == mount["name"]?.text
-          && $0["hostPath"]["path"]?.text == mount["mountPath"]?.text
+          && $0["hostPath"]["path"]?.text?.plainPath == mount["mountPath"]?.text?.plainPath
       }
     }
   }

@@ -45,16 +45,15 @@ extension TLS {
       -- Deployment --
       """,
     judging: \.podSpecs
-  ) { workload, _ in
+  ) { workload, cluster in
     var isSet = false
     for container in workload.template.containers {
-      for variable in container.environment {
-        guard let name = variable["name"]?.text, let value = variable["value"],
-          let isOff = turnsOffVerification(name, value.text ?? "", in: container)
-        else { continue }
+      let settings = cluster.settings(of: container, in: workload)
+      for setting in settings {
+        guard let isOff = turnsOffVerification(setting, among: settings) else { continue }
         if isOff {
           return .fails(
-            "accepts any certificate, because of \(name)", at: value.location)
+            "accepts any certificate, because of \(setting.name)", at: setting.node.location)
         }
         isSet = true
       }
@@ -63,15 +62,16 @@ extension TLS {
   }
 
   /// nil for other variables. Sources: Node.js, `doc/api/cli.md`; Git, `http.c`; Vault, `api/client.go`.
-  private static func turnsOffVerification(_ name: String, _ value: String, in container: Container)
-    -> Bool?
-  {
-    switch name {
+  private static func turnsOffVerification(
+    _ setting: Container.Setting, among settings: [Container.Setting]
+  ) -> Bool? {
+    let value = setting.value
+    switch setting.name {
     case "NODE_TLS_REJECT_UNAUTHORIZED": return value == "0"
     case "GIT_SSL_NO_VERIFY": return true
     case "VAULT_SKIP_VERIFY":
       let address =
-        container.environment.last { $0["name"]?.text == "VAULT_ADDR" }["value"]?.text ?? ""
+        String(settings.last { $0.name == "VAULT_ADDR" }?.value ?? "")
       return ["1", "t", "true"].contains(value.lowercased()) && !address.hasPrefix("http://")
         && URLHost.of(address).map(URLHost.isLoopback) != true
     default: return nil

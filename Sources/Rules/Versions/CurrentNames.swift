@@ -151,7 +151,7 @@ enum OldNames {
     let isOwned = !object.metadata["ownerReferences"].items.isEmpty
     guard let template = object.template, !(object.kind == "Pod" && isOwned) else { return found }
     let spec = template.spec
-    if let old = spec["serviceAccount"], spec["serviceAccountName"].given == nil, old.text != "" {
+    if let old = spec["serviceAccount"].given, spec["serviceAccountName"].given == nil {
       found.append(
         OldName(old: "serviceAccount", new: "serviceAccountName", location: old.location))
     }

@@ -88,7 +88,7 @@ extension Versions {
 
   private static func isReplaced(_ key: String, by field: String, in template: PodTemplate) -> Bool
   {
-    if field != "seccompProfile" { return template.spec[field] != nil }
+    if field != "seccompProfile" { return template.spec[field].given != nil }
     let isOfPod = !key.hasPrefix("container.")
     return template.containers.allSatisfy {
       !isOfPod && key.lastPiece("/") != $0.name

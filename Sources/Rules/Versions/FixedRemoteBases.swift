@@ -110,10 +110,7 @@ extension Cluster {
       !$0.name.hasSuffix(".json") && seen.insert($0.place).inserted
     }.compactMap { GitHubAddress($0.name, at: $0.place) }
     if addresses.isEmpty { return [] }
-    let specs: [Node?] =
-      objects("Application").map(\.spec)
-      + objects("ApplicationSet").map { $0.spec["template"]["spec"] }
-    let sources: [Node?] = specs.flatMap { [$0["source"]] + $0["sources"].items }
+    let sources = (objects("Application") + objects("ApplicationSet")).flatMap(\.argoSources)
     let ofArgo = sources.filter {
       GitHubAddress.isBranch(($0["targetRevision"]?.text ?? "head").lowercased()[...])
     }

@@ -62,7 +62,7 @@ extension Versions {
       sources = object.template?.volumes ?? []
     }
     for source in sources {
-      for entry in source.entries {
+      for entry in source.entries where !entry.value.isNull {
         guard let end = ends[entry.key], end <= minor else { continue }
         return .fails(
           "uses a volume of type \(entry.key), which was removed in Kubernetes 1.\(end)",

@@ -128,7 +128,7 @@ extension Workloads {
     // kubernetes `SetDefaults_HorizontalPodAutoscaler`: 80 % of CPU when no metrics are set.
     if metrics.isEmpty { return [("cpu", nil)] }
     return metrics.compactMap { metric in
-      let source = metric["resource"] ?? metric["containerResource"]
+      let source = metric["resource"].given ?? metric["containerResource"]
       guard let source, let name = source["name"]?.text,
         source["target"]["averageUtilization"].given != nil
           || source["targetAverageUtilization"] != nil

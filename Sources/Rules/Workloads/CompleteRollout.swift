@@ -45,7 +45,7 @@ extension Workloads {
     let strategy = workload.spec["updateStrategy"]
     if let type = strategy["type"], type.text == "OnDelete" {
       // developer.hashicorp.com/vault, "Run Vault on Kubernetes": standby members are updated first.
-      let isVault = workload.template.running.first.map {
+      let isVault = workload.mainContainer.map {
         ["vault", "vault-enterprise", "openbao"].contains($0.image?.baseName)
       }
       if workload.kind == "StatefulSet", isVault == true { return .notApplicable }

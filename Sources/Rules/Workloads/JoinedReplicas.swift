@@ -84,10 +84,10 @@ extension Workloads {
     let servers = ["postgres", "mysqld", "mariadbd", "mongod", "redis-server", "valkey-server"]
     let program = container.arguments.first?.text ?? "-"
     let isStock =
-      official.contains { image.repository == $0 || image.repository == "library/\($0)" }
+      official.contains { image.repository == $0 || image.officialName == $0 }
       && (program.hasPrefix("-") || servers.contains(program))
     // Other volumes may have settings, or are one claim for all, which storage/shared-volumes reports.
-    return isStock && template.volumes.allSatisfy { $0["emptyDir"] != nil }
+    return isStock && template.volumes.allSatisfy { $0.isEmptyDir }
       && cluster.services(of: workload).contains { service in
         service.object.spec["clusterIP"]?.text != "None"
           && service.object.spec["selector"]["statefulset.kubernetes.io/pod-name"] == nil

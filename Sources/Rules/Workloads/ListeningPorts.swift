@@ -56,7 +56,8 @@ extension Workloads {
       subject.workload.template.running.count == 1
     else { return .notApplicable }
     let name = container.ports[0]["name"]?.text ?? ""
-    let settings = container.settings.filter { portSettings.contains($0.name) }
+    let all = cluster.settings(of: container, in: subject.workload)
+    let settings = all.filter { portSettings.contains($0.name) }
     guard settings.count == 1, let port = Int(settings[0].value.lastPiece(":")), port > 0,
       !["health", "probe", "metric", "status", "admin", "manage", "read"].contains(
         where: name.holds)
@@ -68,7 +69,7 @@ extension Workloads {
     let isTarget = cluster.services(of: subject.workload).flatMap(\.ports).contains {
       cluster.traffic.target(of: $0, in: subject.workload).number == port
     }
-    let isOfClient = container.settings.contains {
+    let isOfClient = all.contains {
       $0.name.lowercased().hasSuffix("host") && $0.name.count < 9
         && Endpoint(String($0.value))?.isWildcard != true
     }

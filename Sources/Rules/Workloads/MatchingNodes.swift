@@ -96,7 +96,7 @@ extension Workloads {
   private static func missingPool(of group: PodGroup, in cluster: Cluster) -> Verdict? {
     let pools = cluster.objects("NodePool", group: "karpenter.sh").map(\.name)
     guard cluster.isWhole, !pools.isEmpty, !pools.contains(where: hasPlaceholder),
-      let wanted = group.workload.template.spec["nodeSelector"]["karpenter.sh/nodepool"],
+      let wanted = group.workload.template.requiredNodeLabel("karpenter.sh/nodepool"),
       let name = wanted.text, !pools.contains(name)
     else { return nil }
     return .fails(

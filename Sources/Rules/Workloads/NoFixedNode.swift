@@ -39,24 +39,8 @@ extension Workloads {
       """,
     judging: \.longRunningWorkloads, where: concerns
   ) { workload, _ in
-    let spec = workload.template.spec
-    let selected = spec["nodeName"].given ?? spec["nodeSelector"]["kubernetes.io/hostname"]
-    let named = selected ?? requiredNode(of: workload.template)
-    guard let named, let node = named.text, !node.isEmpty else { return .passes }
+    guard let named = workload.template.onlyNode, let node = named.text else { return .passes }
     return .fails("can run only on node \(node)", at: named.location)
-  }
-
-  /// The name of the only node that the node affinity allows.
-  private static func requiredNode(of template: PodTemplate) -> Node? {
-    let affinity = template.spec["affinity"]["nodeAffinity"]
-    let terms = affinity["requiredDuringSchedulingIgnoredDuringExecution"]["nodeSelectorTerms"]
-    guard terms.items.count == 1 else { return nil }
-    for expression in terms.items[0]["matchExpressions"].items
-    where expression["key"]?.text == "kubernetes.io/hostname" {
-      let names = expression["values"].items
-      if expression["operator"]?.text == "In", names.count == 1 { return names.first }
-    }
-    return nil
   }
 
   private static func concerns(_ workload: Workload, in _: Cluster) -> Bool {

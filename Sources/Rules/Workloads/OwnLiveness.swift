@@ -64,7 +64,7 @@ extension Workloads {
         "checks readiness in its livenessProbe, and liveness in its readinessProbe",
         at: path.location, fix: "Swap the paths of the two probes.")
     }
-    if let path = pathOfSpring(in: subject.container) {
+    if let path = pathOfSpring(in: subject, cluster) {
       return .fails(
         "has a livenessProbe on /actuator/health, which fails when its database is down",
         at: path.location,
@@ -96,18 +96,18 @@ extension Workloads {
   }
 
   /// docs.spring.io, "Kubernetes Probes": the path without a group includes every data source.
-  private static func pathOfSpring(in container: Container) -> Node? {
-    guard let path = container.livenessProbe["httpGet"]["path"],
+  private static func pathOfSpring(in subject: WorkloadContainer, _ cluster: Cluster) -> Node? {
+    guard let path = subject.container.livenessProbe["httpGet"]["path"],
       path.text?.hasSuffix("/actuator/health") == true
     else { return nil }
-    let names = container.environment.compactMap { $0["name"]?.text }
-    return names.contains("SPRING_DATASOURCE_URL")
-      && !names.contains("MANAGEMENT_HEALTH_DB_ENABLED")
+    let variables = cluster.variables(of: subject.container, in: subject.workload)
+    return variables["SPRING_DATASOURCE_URL"]?.isShared == false
+      && variables["MANAGEMENT_HEALTH_DB_ENABLED"] == nil
       ? path : nil
   }
 
-  private static func concerns(_ subject: WorkloadContainer, in _: Cluster) -> Bool {
+  private static func concerns(_ subject: WorkloadContainer, in cluster: Cluster) -> Bool {
     subject.container.livenessProbe["exec"].given != nil
-      || swappedPath(of: subject.container) != nil || pathOfSpring(in: subject.container) != nil
+      || swappedPath(of: subject.container) != nil || pathOfSpring(in: subject, cluster) != nil
   }
 }

@@ -108,7 +108,7 @@ extension Workloads {
   }
 
   private static func pauses(_ workload: Workload) -> Bool {
-    let main = workload.template.running.first { $0.role == .main }
+    let main = workload.mainContainer
     return workload.template.running.contains { container in
       // The hook of a helper without ports does not delay the SIGTERM of the server.
       let mayServe = !container.ports.isEmpty || main?.ports.isEmpty != false

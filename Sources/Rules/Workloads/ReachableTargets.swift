@@ -75,7 +75,8 @@ extension Workloads {
       autoscaler.annotations["autoscaling.alpha.kubernetes.io/metrics"] == nil
       ? spec["targetCPUUtilizationPercentage"].given : nil
     let sources: [Node?] =
-      ofCPU == nil ? spec["metrics"].items.map { $0["resource"] ?? $0["containerResource"] } : [nil]
+      ofCPU == nil
+      ? spec["metrics"].items.map { $0["resource"].given ?? $0["containerResource"] } : [nil]
     for source in sources {
       guard let name = ofCPU == nil ? source["name"]?.text : "cpu" else { continue }
       let target = source["target"]

@@ -258,7 +258,7 @@ extension Workloads {
     else { return nil }
     // An application may also stand after its database among the containers.
     let isApplication =
-      subject.container !== workload.template.running.first && !subject.container.servesDatabase
+      subject.container !== workload.mainContainer && !subject.container.servesDatabase
       && subject.container.image.map { !$0.isDatabase && !$0.isCache } == true
       && !["bouncer", "pgpool", "pgcat", "proxysql"].contains(
         where: (subject.container.image?.baseName ?? "").holds)

@@ -23,7 +23,7 @@ extension Workloads {
       return .notAssessed(missing: .finalValues)
     }
     if declared > 1 || cluster.hasTwin(workload) { return .passes }
-    if workload.isMeantToBeAlone || workload.isArbiter { return .notApplicable }
+    if workload.isMeantToBeAlone || cluster.isArbiter(workload) { return .notApplicable }
     let scalers = otherAutoscalers.flatMap {
       cluster.placement.objects($0, beside: workload.object)
     }
@@ -124,7 +124,7 @@ extension Workloads {
     let mounts = workload.template.containers.flatMap(\.volumeMounts).filter {
       $0["name"]?.text == volume["name"]?.text
     }
-    return holdsData(volume) && !mounts.contains { $0["mountPath"]?.text == "/tmp" }
+    return holdsData(volume) && !mounts.contains { $0["mountPath"]?.text?.plainPath == "/tmp" }
       && (mounts.isEmpty || mounts.contains { $0["readOnly"]?.bool != true })
   }
 
@@ -132,10 +132,10 @@ extension Workloads {
   static func isDisk(_ volume: Node) -> Bool {
     // kubernetes.io, "Volumes": several nodes can mount these if they only read.
     ["fc", "gcePersistentDisk", "iscsi", "rbd"].contains {
-      volume[$0] != nil && volume[$0]["readOnly"]?.bool != true
+      volume[$0].given != nil && volume[$0]["readOnly"]?.bool != true
     }
       || ["awsElasticBlockStore", "azureDisk", "cinder", "vsphereVolume"].contains {
-        volume[$0] != nil
+        volume[$0].given != nil
       }
   }
 
@@ -204,7 +204,7 @@ extension Cluster {
 
   /// Whether a variable chooses SQLite, or names a database of it.
   func usesSQLite(_ workload: Workload) -> Bool {
-    workload.template.running.flatMap { variables(of: $0, in: workload).all }.contains {
+    variables(of: workload).contains {
       let text = $0.value?.text ?? ""
       return text.hasPrefix("sqlite") || text.hasSuffix(".sqlite") || text.hasSuffix(".sqlite3")
         // The connection string of .NET.

@@ -113,7 +113,7 @@ extension Workloads {
       cluster.objects("Application", group: "argoproj.io")
       + cluster.objects("ApplicationSet", group: "argoproj.io")
     return applications.contains { object in
-      let spec = object.kind == "ApplicationSet" ? object.spec["template"]["spec"] : object.spec
+      let spec = object.applicationSpec
       let options = spec["syncPolicy"]["syncOptions"].items
       guard options.contains(where: { $0.text == "RespectIgnoreDifferences=true" }) else {
         return false

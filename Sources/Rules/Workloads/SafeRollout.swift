@@ -123,7 +123,7 @@ extension Workloads {
       !workload.keepsData, !workload.isMeantToBeAlone
     else { return false }
     let surge = workload.spec["strategy"]["rollingUpdate"]["maxSurge"]?.text ?? ""
-    let hasHostPort = workload.template.running.flatMap(\.ports).contains { $0["hostPort"] != nil }
+    let hasHostPort = workload.template.running.contains(where: \.hasHostPort)
     if surge == "0" || surge == "0%" || hasHostPort { return false }
     if workload.template.spec["hostNetwork"]?.bool == true { return false }
     return !workload.template.volumes.contains(where: holdsData)

@@ -204,7 +204,7 @@ extension Workloads {
       )
     }
     // No term can spread pods that name their node.
-    if !terms.isEmpty { return pod.namesItsNode ? .notApplicable : .passes }
+    if !terms.isEmpty { return pod.onlyNode != nil ? .notApplicable : .passes }
     // workloads/even-spread covers constraints that select other pods.
     if !pod.spec["topologySpreadConstraints"].items.isEmpty { return .notApplicable }
     guard let first = own.first else {
@@ -288,11 +288,7 @@ extension PodTemplate {
   }
 
   /// Whether the pods must all run on one node.
-  var sharesOneNode: Bool { namesItsNode || !tiesToPods.isEmpty }
-
-  fileprivate var namesItsNode: Bool {
-    spec["nodeName"].given != nil || spec["nodeSelector"]["kubernetes.io/hostname"] != nil
-  }
+  var sharesOneNode: Bool { onlyNode != nil || !tiesToPods.isEmpty }
 
   fileprivate var tiesToPods: [Node] {
     spec["affinity"]["podAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"].items

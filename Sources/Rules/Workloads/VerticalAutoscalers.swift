@@ -164,7 +164,7 @@ extension Object {
     if kind != "HorizontalPodAutoscaler" { return [] }
     if apiVersion == "autoscaling/v1" || spec["metrics"].items.isEmpty { return ["cpu"] }
     let sources: [Node] = spec["metrics"].items.compactMap {
-      $0["resource"] ?? $0["containerResource"]
+      $0["resource"].given ?? $0["containerResource"]
     }
     let relative = sources.filter { $0["target"]["averageValue"].given == nil }
     return Set(relative.compactMap { $0["name"]?.text })

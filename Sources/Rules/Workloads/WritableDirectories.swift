@@ -59,8 +59,8 @@ extension Workloads {
     let folders: [String] =
       switch image.baseName {
       case "nginx-unprivileged": ["/tmp"]
-      case "nginx" where Images.product(image) == "nginx": ["/var/cache/nginx", "/run"]
-      case "postgres" where Images.product(image) == "postgres":
+      case "nginx" where image.officialName == "nginx": ["/var/cache/nginx", "/run"]
+      case "postgres" where image.officialName == "postgres":
         ["/run/postgresql"]
       default: []
       }

@@ -56,7 +56,7 @@ extension ConnectionTable {
 
   private func asked(_ object: Object, _ title: String, _ settings: Node?) -> Connection {
     let place = settings?.location ?? object.location
-    let url = settings["url"]
+    let url = settings["url"].given
     let text = url?.text ?? settings["service"].map(Self.name) ?? ""
     let isLoopback = url.flatMap(\.text).flatMap { Endpoint($0) }?.isLoopback == true
     let answers: (Answer, Answer, Answer)
