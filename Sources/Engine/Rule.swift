@@ -91,7 +91,7 @@ public final class Rule: Sendable {
     // What charts tell of their pods is enough for some rules, without any workload.
     if unmet == [.manifests],
       !cluster.chartPods.isEmpty
-        || cluster.privilegedReleases.contains(where: { !$0.contexts.isEmpty })
+        || cluster.privilegedReleases.contains(where: \.hasContainers)
     {
       let told = subjects(cluster)
       if told.count > 0 { return told }

@@ -45,6 +45,9 @@ private struct ShellScanner {
       at += 1
     case UInt8(ascii: "&"):
       takeAmpersand()
+    // A command line that was copied from `ps` has no quotes around `memory.available<200Mi`.
+    case UInt8(ascii: "<") where word.starts(with: "--eviction-".utf8):
+      append(byte)
     case UInt8(ascii: "<"), UInt8(ascii: ">"):
       takeRedirection()
     case UInt8(ascii: "#") where wordStart == nil:

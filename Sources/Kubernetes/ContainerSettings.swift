@@ -21,13 +21,34 @@ extension Container {
     }
   }
 
+  /// Its arguments, and after the script of `sh -c` the words of the command in which that ends.
+  public var words: [(text: String, node: Node)] {
+    let all = arguments.compactMap { node in node.text.map { (text: $0, node: node) } }
+    guard all.count == 3, all[0].text.hasSuffix("sh"), all[1].text.hasPrefix("-"),
+      all[1].text.hasSuffix("c")
+    else { return all }
+    return all + Self.lastCommand(of: all[2].text).map { (String($0), all[2].node) }
+  }
+
+  /// Empty if the script may skip it, copy its files or run something beside it, or if only a shell can
+  /// tell its words.
+  private static func lastCommand(of script: String) -> [Substring] {
+    guard script.utf8.count < 4096, script.holds(" -") else { return [] }
+    let text = script.replacing("\\\n", with: " ").replacing("&&", with: ";")
+    // nginx and services go to the background by themselves.
+    guard !["&", "nginx", "service ", "if ", "cp "].contains(where: text.holds),
+      let line = text.pieces("\n").last,
+      !line.utf8.contains(where: "#|`'\"".utf8.contains)
+    else { return [] }
+    return line.pieces(";").last?.pieces(" ") ?? []
+  }
+
   /// Its arguments, then the variables whose values are written in it.
   public var settings: [Setting] {
     knownSettings.value {
       var found: [Setting] = []
       var flag: Substring = ""
-      for node in arguments {
-        guard let text = node.text else { continue }
+      for (text, node) in words {
         let isFlag = text.utf8.first == UInt8(ascii: "-")
         let parts = isFlag ? text.drop { $0 == "-" }.pieces("=", atMost: 2) : [flag, text[...]]
         flag = parts.count == 1 ? parts[0] : ""

@@ -61,6 +61,11 @@ public final class ImageReference: Sendable {
     return folder == "library" || folder == "docker.io" ? baseName : nil
   }
 
+  /// Whether it is that official image, or has its name at the top of another registry.
+  public func resemblesOfficial(_ name: String) -> Bool {
+    repository == name || officialName == name
+  }
+
   private static func isRegistry(_ part: Substring) -> Bool {
     part == "localhost"
       || part.utf8.contains { $0 == UInt8(ascii: ".") || $0 == UInt8(ascii: ":") }

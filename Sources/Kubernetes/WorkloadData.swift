@@ -22,6 +22,12 @@ extension Workload {
     }
   }
 
+  /// The container of a database: the main one, or else the first that has the image of one.
+  public var databaseContainer: Container? {
+    if let main = mainContainer, main.image?.isDatabase == true { return main }
+    return template.running.first { $0.image?.isDatabase == true }
+  }
+
   /// Whether the program brings its database along, in another container.
   public var carriesDatabase: Bool {
     guard keepsData, let main = mainContainer else { return false }

@@ -225,9 +225,12 @@ extension Container {
   /// Whether it sets up the kernel with a script, and then only keeps its pod alive.
   var restsAfterWork: Bool {
     let script = arguments.last?.text ?? ""
-    return script.pieces(atAnyOf: " ;\n").suffix(2) == ["sleep", "infinity"]
-      && ["sysctl", "modprobe", "/proc/sys/", "/sys/kernel/", "ip route ", "ip rule ", "iptables "]
-        .contains(where: script.holds)
+    return script.pieces(atAnyOf: " ;\n/'\"").suffix(2) == ["sleep", "infinity"]
+      && [
+        "sysctl", "modprobe", "/proc/sys/", "/sys/kernel/", "/sys/fs/cgroup", "ip route ",
+        "ip rule ", "iptables ",
+      ]
+      .contains(where: script.holds)
   }
 
   private static let idleWords: Set<Substring> = [

@@ -145,4 +145,16 @@ import Text
       [SourceFile(path: "a.yaml", text: text)], options: ReadingOptions(now: Timestamp(seconds: 0)))
     #expect(cluster.privilegedReleases.flatMap(\.contexts).map(\.isCertain) == [isCertain])
   }
+
+  @Test(arguments: [
+    ("40.9.1", true), ("^40.1.0", true), ("40.x", true), (">=40.0.0 <41.0.0", true), ("<41", true),
+    ("41.0.0", false), ("41.x", false), (">=41.0.0 <42.0.0", false), (">=30.0.0", false),
+    ("<=41.0.0", false), ("*", false),
+  ])
+  func theEndOfARangeDecidesItsAge(_ version: String, _ isOlder: Bool) {
+    let cluster = read(
+      release(
+        "{chart: {spec: {chart: a, version: '\(version)', sourceRef: {kind: HelmRepository}}}}"))
+    #expect(cluster.releases.map { $0.isOlder(than: "41.0.0") } == [isOlder])
+  }
 }

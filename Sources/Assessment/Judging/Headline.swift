@@ -24,6 +24,11 @@ public struct Headline: Sendable {
   /// The headlines: one for each of the two most severe rules with findings, or a general one.
   static func sentences(_ audit: Audit) -> [Headline] {
     if audit.readiness == .notAudited {
+      if audit.choice.notChosen > 0, audit.context.inputs.objects > 0 {
+        return [
+          Headline(text: "The selected rules found nothing to assess in this input.", rule: nil)
+        ]
+      }
       let text = """
         The input contains nothing that kready can audit. Name a folder with manifests or host \
         files, or query a running cluster: kubectl get all -A -o yaml | kready audit -

@@ -113,7 +113,7 @@ public struct ChartRelease: Sendable {
   }
 
   /// https://docs.k3s.io/helm
-  private static func k3s(_ object: Object) -> ChartRelease {
+  fileprivate static func k3s(_ object: Object) -> ChartRelease {
     let chart = object.spec["chart"]
     let isFile = object.spec["chartContent"] != nil || chart?.text?.hasSuffix(".tgz") ?? true
     return ChartRelease(
@@ -221,6 +221,12 @@ extension Cluster {
       let sources = object.argoSources.filter { $0["chart"] == nil && $0["helm"] != nil }
       return sources.isEmpty ? [] : ChartRelease.argo(object, sources, ValueFiles([]))
     }
+  }
+
+  /// The releases of Traefik, and the values with which k3s or RKE2 install their own.
+  public var valuesOfTraefik: [ChartRelease] {
+    chartsWithValues.filter { $0.chart == "traefik" }
+      + objects("HelmChartConfig").filter { $0.name.hasSuffix("traefik") }.map(ChartRelease.k3s)
   }
 
   /// The releases that install their charts in a namespace.

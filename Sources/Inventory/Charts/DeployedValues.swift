@@ -17,7 +17,7 @@ struct DeployedValues {
         guard let path = source["path"]?.text else { continue }
         let helm = source["helm"]
         let names = helm["valueFiles"].items.compactMap(\.text)
-        let isLast = ["values", "valuesObject", "parameters"].allSatisfy { helm[$0] == nil }
+        let isLast = ["values", "valuesObject", "parameters"].allSatisfy { helm[$0].given == nil }
         let isForTrials = (names + [object.name]).contains { EnvironmentRank($0) > .unknown }
         lists[path.pieces("/").filter { $0 != "." }, default: []].append(
           isLast && !isForTrials && names.count <= 16 ? names : [])

@@ -24,11 +24,19 @@ public struct PrivilegedRelease: Sendable {
   /// Without those of node agents that need privileged mode. It is empty too where only a switch of
   /// the chart's own has the name `privileged`.
   public let contexts: [Context]
+  /// The value for which the chart of GitHub's runners adds a privileged Docker daemon.
+  public let dockerMode: Location?
+
+  /// Whether the values ask for a privileged container that is not a node agent.
+  public var hasContainers: Bool { !contexts.isEmpty || dockerMode != nil }
 
   /// nil if the values have no such setting.
   init?(_ release: ChartRelease) {
     let parts = Self.privilegedParts(of: release.values)
-    if parts.isEmpty { return nil }
+    let mode = release.values[path: "containerMode.type"].node
+    dockerMode =
+      release.isOfRunners && mode?.text == "dind" ? mode?.location : nil
+    if parts.isEmpty, dockerMode == nil { return nil }
     self.release = release
     contexts = parts.compactMap { Self.context($0, of: release) }
   }
@@ -74,9 +82,12 @@ public struct PrivilegedRelease: Sendable {
     let isDaemon = controller["type"].text?.lowercased() == "daemonset"
     // The chart of GitHub's runners copies these as they are (`templates/autoscalingrunnerset.yaml`).
     let isCopied =
-      release.chart == "gha-runner-scale-set"
-      && part.keys == ["template", "spec", "initContainers", "securityContext"]
-    let isCertain = isCopied || release.isAppTemplate && (isInController || hasOne)
+      release.isOfRunners
+      && part.keys.count == 4 && part.keys.starts(with: ["template", "spec"])
+    // Patches can change what kustomize renders.
+    let isCertain =
+      (isCopied || release.isAppTemplate && (isInController || hasOne))
+      && release.object.group != "kustomize.config.k8s.io"
     // Other charts do not tell what kind of workload they make.
     if isDaemon || !isCertain {
       var images = isInController ? [] : ValueImage.find(in: part.parent)
@@ -132,6 +143,9 @@ extension ChartRelease {
     let spec = object.applicationSpec
     return (spec["targetNamespace"] ?? spec["destination"]["namespace"])?.text ?? object.namespace
   }
+
+  /// Whether it installs runners for GitHub Actions.
+  public var isOfRunners: Bool { chart == "gha-runner-scale-set" }
 
   /// Whether the chart is app-template of bjw-s, whose values describe the pods field by field.
   fileprivate var isAppTemplate: Bool {

@@ -127,7 +127,9 @@ public final class Cluster: Sendable {
     let isDump = workloads.contains(where: \.object.isFromCluster)
     let unrendered = draft.releases.filter { !isDump || !$0.object.isFromCluster }
     chartPods = ChartPods.find(for: unrendered) + (isDump ? [] : ChartPods.kustomized(in: draft))
-    privilegedReleases = unrendered.compactMap { PrivilegedRelease($0) }
+    privilegedReleases = (unrendered + (isDump ? [] : draft.kustomizedCharts)).compactMap {
+      PrivilegedRelease($0)
+    }
     let images = allContainers.filter {
       $0.container.image?.text.isEmpty == false && !$0.workload.hasImageTrigger(for: $0.container)
     }

@@ -33,9 +33,9 @@ extension Deployment {
       ["backup", "backups"].contains(folder.lastPiece("/"))
       || name.pieces(atAnyOf: "-_.").dropLast().last == "backup"
     if isBackup, file.bytes.holds(" uid: ") { return true }
-    // A component's configuration that is in a list, but that no build has read, is commented out there.
+    // The configuration of a component is not an object.
     if file.bytes.holds(".config.k8s.io/"), Manifests.onlyObjects(in: file).isEmpty,
-      tree.kustomization(in: folder)?.bytes.firstRange(of: Array("- \(name)\n".utf8)) != nil,
+      isCommentedOut(path),
       !instructions.mention(String(name))
     {
       return true
@@ -61,12 +61,15 @@ extension Deployment {
     }
   }
 
-  /// Whether a file that no build has read stands in a list of the kustomization beside it.
-  private func isCommentedOut(_ path: String, _ built: Set<String>) -> Bool {
-    let (folder, name) = (TreePath.parent(path), TreePath.lastPart(path))
-    guard built.contains(folder), let list = tree.kustomization(in: folder) else { return false }
-    return ["- ", "path: "].contains {
-      list.bytes.firstRange(of: Array("\($0)\(name)".utf8)) != nil
+  /// Whether the kustomization beside a file has its entry in a comment.
+  private func isCommentedOut(_ path: String) -> Bool {
+    let name = TreePath.lastPart(path)
+    guard let list = tree.kustomization(in: TreePath.parent(path))?.bytes,
+      list.firstRange(of: Array(name.utf8)) != nil
+    else { return false }
+    return String(decoding: list, as: UTF8.self).pieces("\n").contains { line in
+      let comment = line.drop { $0 != "#" }.pieces(atAnyOf: " \r").joined(separator: " ") + " "
+      return ["- ", "- ./", "path: "].contains { comment.contains($0 + name + " ") }
     }
   }
 
@@ -149,12 +152,8 @@ extension Deployment {
     guard
       objects.allSatisfy({ $0.kind == "AppProject" && !known.contains("AppProject/" + $0.name) })
     else { return false }
-    let name = TreePath.lastPart(path)
-    if let list = tree.kustomization(in: TreePath.parent(path)) {
-      let lines: [Substring] = String(decoding: list.bytes, as: UTF8.self).pieces("\n")
-      if lines.contains(where: { $0.holds("#") && $0.hasSuffix(name) }) { return false }
-    }
-    return lister(of: path, among: built) == nil || instructions.mention(name)
+    if isCommentedOut(path) { return false }
+    return lister(of: path, among: built) == nil || instructions.mention(TreePath.lastPart(path))
   }
 
   /// Whether a command applies the file, and not one of its name in another folder.
@@ -170,7 +169,11 @@ extension Deployment {
     if objects.isEmpty || !withSecrets && objects.contains(where: { $0.kind == "Secret" }) {
       return false
     }
-    return objects.allSatisfy { !known.contains("\($0.kind)/\($0.name)") }
+    // Several tools may each create the namespace.
+    let others = objects.filter { $0.kind != "Namespace" }
+    return (others.isEmpty ? objects : others).allSatisfy {
+      !known.contains("\($0.kind)/\($0.name)")
+    }
   }
 
   /// Whether a file beside a kustomization changes objects that are built, and nothing names it.
@@ -231,7 +234,7 @@ extension Deployment {
     let workloads = objects.filter { $0.template != nil }
     let telling = workloads.isEmpty ? objects : workloads
     if telling.count > 1 || !workloads.isEmpty,
-      isAllInOne(objects, path, built), !isCommentedOut(path, built),
+      isAllInOne(objects, path, built), !isCommentedOut(path),
       hasGitOps || !EnvironmentFiles.areForDevelopment(built, below: TreePath.parent(path)),
       telling.allSatisfy({ known.contains("\($0.kind)/\($0.name)") })
     {

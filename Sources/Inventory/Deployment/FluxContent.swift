@@ -150,6 +150,12 @@ extension Cluster {
     !showsStartOfFlux || inputs.deployment.flux.mayPatch(field, of: "Kustomization")
   }
 
+  /// Whether a Flux Kustomization is given to several clusters only because none of them lists it.
+  public func isUnassigned(_ kustomization: Object) -> Bool {
+    inputs.deployment.hasOtherClusters && kustomization.file.origins == nil
+      && !kustomization.folder.pieces("/").contains(inputs.deployment.names.own[...])
+  }
+
   /// Whether the input has the object with which Flux begins, which usually deploys itself.
   public var showsStartOfFlux: Bool {
     inputs.deployment.isGitOps

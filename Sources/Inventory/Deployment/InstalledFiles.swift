@@ -81,7 +81,7 @@ enum InstalledFiles {
     guard file.bytes.holds("extraManifests:") else { return [] }
     let urls = Stream(reading: file).documents.flatMap { $0["cluster"]["extraManifests"].items }
     return urls.compactMap(\.text).compactMap { url in
-      let parts = url.pieces("/")
+      let parts = url.prefix { $0 != "?" && $0 != "#" }.pieces("/")
       guard parts.count > 5, parts[1] == "raw.githubusercontent.com" else { return nil }
       // After the owner and the repository comes `main` or `refs/heads/main`.
       let path = parts.dropFirst(parts[4] == "refs" ? 7 : 5)

@@ -108,9 +108,14 @@ enum TalosReader {
         return nil
       }
       let hostname = machine["network"]["hostname"] ?? documents["HostnameConfig"]?["hostname"]
+      // The name of the file stands for one that SOPS has encrypted.
+      let name =
+        hostname?.text?.hasPrefix("ENC[") == true
+        ? String(object.file.path.lastPiece("/").prefix { $0 != "." }) : hostname?.text
       return Setup(
         machine: machine, cluster: cluster, documents: documents,
-        host: HostPath.host(of: object.file.path) ?? hostname?.text, location: machine.location,
+        host: HostPath.host(of: object.file.path) ?? name,
+        location: machine.location,
         endpoint: endpoint?.text,
         common: cluster["controlPlane"]["endpoint"] == nil ? common?.node : nil)
     }

@@ -125,6 +125,8 @@ enum Fragment {
     [object.annotations, object.labels].contains { marks in
       let mark =
         marks["kustomize.toolkit.fluxcd.io/ssa"] ?? marks["kustomize.toolkit.fluxcd.io/reconcile"]
+      // With any policy, Flux can add labels and annotations to the Service of a chart.
+      if mark != nil, object.kind == "Service", object.spec == nil { return true }
       return mark.map { ["merge", "ignore", "disabled"].contains($0.lowercased()) } ?? false
     }
   }

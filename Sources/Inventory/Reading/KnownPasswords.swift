@@ -89,7 +89,8 @@ extension LiteralCredential {
         ? TakenCredential(name: password.name, location: argument.location) : nil
     }
     let scripts = arguments.filter { $0.text?.holds(" -") == true }
-    let names = [ClientPassword.mysql, .redis].map(\.nameOfPassword)
+    let names =
+      [ClientPassword.mysql, .redis].map(\.nameOfPassword) + ["requirepass", "masterauth"]
     return (inList + scripts.flatMap { knownPasswords(in: $0, named: "") }).filter {
       names.contains($0.name ?? "")
     }

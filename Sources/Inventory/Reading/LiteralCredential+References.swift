@@ -1,6 +1,13 @@
 import Text
 
 extension LiteralCredential {
+  /// Whether kubeseal wrote it: the length of an RSA-4096 block, that block, and the value with its tag
+  /// (bitnami-labs/sealed-secrets, `HybridEncrypt`).
+  private static func isSealed(_ value: String) -> Bool {
+    guard value.hasPrefix("Ag"), let bytes = Base64.decode(value.utf8) else { return false }
+    return bytes.starts(with: [2, 0]) && bytes.count >= 2 + 512 + 16
+  }
+
   /// Whether the untouched value names a secret in a store (1Password, Vault, vals, Argo CD's
   /// plugin for them, Traefik's `urn:k8s:secret:`), or somebody or something fills it in later.
   static func isReference(_ value: String) -> Bool {
@@ -31,7 +38,7 @@ extension LiteralCredential {
     if value.holds("<path:") || value.hasSuffix("@azurekeyvault") || isAddressOfDatabase(value) {
       return true
     }
-    if isFormInJSON(value) { return true }
+    if isFormInJSON(value) || isSealed(value) { return true }
     // A file of SOPS, age or Ansible as the whole value.
     if value.holds("ENC[AES256_GCM,") || value.hasPrefix("$ANSIBLE_VAULT")
       || value.hasPrefix("-----BEGIN AGE ENCRYPTED FILE")

@@ -39,12 +39,14 @@ enum NamedValues {
         let isReplaced =
           name == "currentPassword" && value.count < 8 && bytes[value].allSatisfy { $0 >= 0x61 }
           && Array(bytes[value.upperBound..<range.upperBound].prefix(40)).holds("newPassword")
-        // And `token = (FOLDER / "token").read_text()`.
+        // And `token = (FOLDER / "token").read_text()`, or `token = (data.get("token") or …)`.
         let isExpression =
           bytes[value.lowerBound - 1] == 0x20 && bytes[at] == UInt8(ascii: "=")
           && bytes[value.lowerBound] == UInt8(ascii: "(")
-          && bytes[value].dropFirst().allSatisfy(isNameByte)
-          && bytes[value.upperBound...].first == 0x20
+          && bytes[value.lowerBound...].dropFirst().prefix(80).first {
+            !isNameByte($0) && $0 != UInt8(ascii: ".")
+          }
+          .map(" ([".utf8.contains) == true
         if !isMember, !isArgument, !isPassedOn, !isReplaced, !isExpression,
           !isVariable(value, in: bytes, from: range.lowerBound)
         {
@@ -85,7 +87,7 @@ enum NamedValues {
       while let place = bytes.firstPlace(of: words, in: rest) {
         let first = place + words.utf8CodeUnitCount
         let end = (first..<range.upperBound).first { endsValue(at: $0, in: bytes) }
-        let value = first..<(end ?? first)
+        let value = first..<(end ?? range.upperBound)
         if !value.isEmpty, !isComment(at: place, in: bytes, from: range.lowerBound) {
           found.append(NamedValue(name: name, value: value))
         }

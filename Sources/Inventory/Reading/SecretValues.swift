@@ -236,7 +236,9 @@ extension Redaction {
     if isVariable || IPAddress(item) != nil { return true }
     // The last part of a path may be a topic, which nobody else knows.
     if item.hasPrefix("http"), item.lastPiece("/").utf8.count > 12 { return false }
-    let rest = item.hasPrefix("http") ? item.pieces(around: "://").last ?? "" : item[...]
+    var rest = item.hasPrefix("http") ? item.pieces(around: "://").last ?? "" : item[...]
+    let port = rest.lastPiece(":")
+    if rest.holds(".svc"), UInt16(port) != nil { rest = rest.dropLast(port.count + 1) }
     return rest.pieces(atAnyOf: "_./-").allSatisfy { word in
       word.utf8.count < 20 && word.utf8.allSatisfy { (97...122).contains($0) } || word.count < 4
     }

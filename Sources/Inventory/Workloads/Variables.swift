@@ -13,7 +13,7 @@ public struct Variables: Sendable {
     /// Whether its value is written in the container itself.
     var isInline = false
     /// Whether it comes from `envFrom` of an object that other containers load too, so that it may be
-    /// meant only for those.
+    /// meant only for those. So do defaults that a ConfigMap outside the input may override.
     public var isShared = false
   }
 
@@ -39,6 +39,7 @@ extension Cluster {
     }
     var all: [Variables.Variable] = []
     var isPartial = false
+    var defaults = 0
     for item in container.node["envFrom"].items {
       let prefix = item["prefix"]?.text ?? ""
       let isShared = !container.runsAlong || sharedEnvironments.contains(Self.name(ofEnvFrom: item))
@@ -52,8 +53,10 @@ extension Cluster {
         }
       } else {
         isPartial = true
+        if item["configMapRef"].given != nil { defaults = all.count }
       }
     }
+    for index in 0..<defaults { all[index].isShared = true }
     for item in container.environment {
       let reference = item["valueFrom"]["configMapKeyRef"]
       // Charts write `value: ""` beside `valueFrom`.
@@ -77,8 +80,13 @@ extension Cluster {
   public func settings(of container: Container, in workload: Workload) -> [Container.Setting] {
     guard container.loadsConfigMaps else { return container.settings }
     var settings = container.settings
+    // `--server.port` overrides SERVER_PORT.
+    let flags = Set(
+      settings.map { $0.name.uppercased().pieces(atAnyOf: ".-").joined(separator: "_") })
     for variable in variables(of: container, in: workload).own where !variable.isInline {
-      guard let node = variable.value, let text = node.text else { continue }
+      guard let node = variable.value, let text = node.text, !flags.contains(variable.name) else {
+        continue
+      }
       settings.append(.init(name: variable.name[...], value: text[...], node: node))
     }
     return settings
@@ -101,7 +109,9 @@ extension Cluster {
           }
         }
       }
-      return shared
+      if users.isEmpty { return [] }
+      let inValues = chartsWithValues.flatMap(\.documents).flatMap { $0.descendants() }
+      return shared.union(inValues.compactMap(\.node.string).filter { users[$0] != nil })
     }
   }
 

@@ -80,11 +80,36 @@ extension Backup {
       spec:
         chart: {spec: {chart: psmdb-db}}
         values: {backup: {enabled: false}}
+      # fails: the chart has no schedule by default
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: ↓shop}
+      spec:
+        chart: {spec: {chart: pxc-db}}
+        values: {backup: {enabled: true}}
+      # passes
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: a}
+      spec:
+        chart: {spec: {chart: pxc-db}}
+        values: {backup: {schedule: [{name: daily, schedule: 0 1 * * *}]}}
+      # not applicable: it follows a primary elsewhere
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: a}
+      spec:
+        chart: {spec: {chart: pxc-db}}
+        values: {pxc: {replicationChannels: [{name: a, isSource: false}]}}
       """,
     judging: \.operatedDatabases
   ) { operated, cluster in
     let database = operated.object
-    if takesNoWrites(database) || cluster.isForDevelopment(database) { return .notApplicable }
+    if takesNoWrites(ChartValues(documents: [database.spec].compactMap(\.self)))
+      || cluster.isForDevelopment(database)
+    {
+      return .notApplicable
+    }
     if operated.hasSchedule { return .passes }
     if operated.isSuspended {
       return .fails(
@@ -102,13 +127,12 @@ extension Backup {
   }
 
   /// Whether it is stopped, or follows a primary elsewhere.
-  private static func takesNoWrites(_ database: Object) -> Bool {
-    let spec = database.spec
-    let channels = spec["pxc"]["replicationChannels"].items
-    return [spec["standby"]["enabled"], spec["unmanaged"], spec["pause"], spec["shutdown"]].contains
-    {
-      $0?.bool == true
-    } || !channels.isEmpty && !channels.contains { $0["isSource"]?.bool == true }
+  fileprivate static func takesNoWrites(_ spec: ChartValues) -> Bool {
+    let channels = spec[path: "pxc.replicationChannels"].node.items
+    return ["standby.enabled", "unmanaged", "pause", "shutdown"].contains {
+      spec[path: $0].node?.bool == true
+    }
+      || !channels.isEmpty && !channels.contains { $0["isSource"]?.bool == true }
   }
 }
 
@@ -126,14 +150,26 @@ private struct OperatedDatabase: ObjectSubject {
 
   private static let ofMySQL: [StaticString] = ["mysql", "mariadb", "mydumper", "xtrabackup"]
 
-  /// A database of percona/percona-helm-charts whose values turn backups off; nil for other releases.
-  /// The default schedules depend on the version of the chart.
+  /// A database of percona/percona-helm-charts; nil for other releases, and if its schedules are unknown.
   init?(release: ChartRelease) {
     let (values, isMongo) = (release.values, release.chart == "psmdb-db")
-    guard isMongo || release.chart == "pxc-db", release.showsAllValues, values["backup"].isOff,
-      values["pause"].node?.bool != true, values["unmanaged"].node?.bool != true
+    guard isMongo || release.chart == "pxc-db", release.showsAllValues,
+      !Backup.takesNoWrites(values)
     else { return nil }
-    (object, hasSchedule) = (release.object, false)
+    let schedules = values["backup"][isMongo ? "tasks" : "schedule"].node
+    // Before 1.13.0, pxc-db had schedules by default.
+    let hasDefaults =
+      !isMongo && schedules == nil
+      && (release.isOlder(than: "1.13.0") || release.version.isUnknown)
+    if !values["backup"].isOff, hasDefaults || schedules.isUnknown || values["backup"].text != nil {
+      return nil
+    }
+    object = release.object
+    hasSchedule =
+      !values["backup"].isOff
+      && schedules.items.contains {
+        !isMongo || $0["enabled"]?.bool == true || $0["enabled"].isUnknown
+      }
     step =
       "In the values, set backup.enabled: true and backup.storages, and add "
       + (isMongo ? "an enabled entry to backup.tasks" : "an entry to backup.schedule")
@@ -201,7 +237,6 @@ extension Cluster {
     let (jobs, coverage) = (backupJobs, BackupCoverage(self))
     let places = Set(jobs.map(\.namespace))
     let texts = jobs.map(\.text).joined(separator: " ")
-    // Databases of one kind have the same step.
     var dumped: [String: Bool] = [:]
     for index in found.indices {
       let (database, object) = (found[index], found[index].object)
@@ -212,8 +247,9 @@ extension Cluster {
       found[index].hasSchedule =
         saved.contains(object.title) || schedules.contains { $0["suspend"]?.bool != true }
       found[index].isSuspended = !schedules.isEmpty
-      let isDumped = dumped[database.step] ?? database.tools.contains(where: texts.holds)
-      dumped[database.step] = isDumped
+      let tool = database.tools.first?.description ?? ""
+      let isDumped = dumped[tool] ?? database.tools.contains(where: texts.holds)
+      dumped[tool] = isDumped
       // The schedule of MariaDB is an object of its own, which a part of the input may lack.
       let isShown = object.kind != "MariaDB" || isWhole || inputs.deployment.isGitOps
       found[index].mayBeSavedOtherwise =

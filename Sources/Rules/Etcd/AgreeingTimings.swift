@@ -61,9 +61,11 @@ extension Cluster {
           let isDefault = name == "quota-backend-bytes" && option.int == 0
           let text = isDefault ? "2147483648" : option.value ?? ""
           // server/embed/etcd.go, `parseCompactionRetention`: a number alone means hours.
-          let isInHours = name == "auto-compaction-retention" && Int(text) != nil
+          let duration =
+            name == "auto-compaction-retention"
+            ? GoValue.seconds(Int(text) == nil ? text : text + "h") : nil
           return SharedOption.Value(
-            component: process, isSet: true, key: isInHours ? text + "h" : text,
+            component: process, isSet: true, key: duration?.description ?? text,
             words: text.isEmpty ? "not set" : text,
             location: option.location)
         }

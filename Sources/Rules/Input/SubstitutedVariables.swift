@@ -118,7 +118,8 @@ extension Input {
     let isForMany = kustomization.spec["path"]?.location.outermost.file.bytes.holds("${") == true
     let sources = after["substituteFrom"].items
     guard sources.allSatisfy(cluster.showsKeys),
-      sources.isEmpty || !cluster.definesVariable(open.name),
+      sources.isEmpty
+        || !cluster.definesVariable(open.name) && !cluster.isUnassigned(kustomization),
       !cluster.mayPatchFlux(with: "postBuild"),
       // This webhook adds the variables of a ConfigMap to every Kustomization.
       cluster.releases(ofChart: "kustomize-mutating-webhook").isEmpty,

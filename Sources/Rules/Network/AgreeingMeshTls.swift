@@ -74,7 +74,8 @@ extension Network {
     }
     guard !isOutside, let policy = policies.first,
       policies.allSatisfy({
-        $0.spec["mtls"]["mode"]?.text == "STRICT" && $0.spec["selector"] == nil
+        $0.spec["mtls"]["mode"]?.text == "STRICT"
+          && $0.spec["selector"]["matchLabels"].entries.isEmpty
       })
     else { return .notApplicable }
     return .fails(

@@ -80,8 +80,8 @@ extension Network {
       release.values.activeParts.flatMap(\.entries).map { (release.object, $0.value.node) }
     }
     for subject in cluster.allContainers {
-      texts += cluster.settings(of: subject.container, in: subject.workload).map {
-        (subject.workload.object, $0.node)
+      texts += cluster.variables(of: subject.container, in: subject.workload).own.map {
+        (subject.workload.object, $0.value)
       }
     }
     return texts.compactMap { object, node in node.flatMap { DatabaseAddress($0, of: object) } }

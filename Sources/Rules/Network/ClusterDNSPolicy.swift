@@ -102,7 +102,9 @@ extension Network {
       // An audience or a name in a certificate is only compared.
       let settings = cluster.settings(of: container, in: workload)
       let compared = Set(
-        settings.filter { !TrafficFacts.namesServer($0.name) }.map(\.node.location))
+        settings.filter { !TrafficFacts.namesServer($0.name) }.map(\.node.location)
+      )
+      .subtracting(settings.filter { TrafficFacts.namesServer($0.name) }.map(\.node.location))
       return (container.arguments + settings.map(\.node)).filter {
         !compared.contains($0.location)
       }

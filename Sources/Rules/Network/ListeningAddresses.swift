@@ -41,6 +41,12 @@ extension Network {
       spec.template.spec.containers:
       - name: web
         env: [{name: LISTEN_ADDR, value: ↓"localhost:8080"}]
+      # passes: the flag overrides the variable
+      -- ConfigMap defaults --
+      data: {LISTEN_ADDR: "localhost:8080"}
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, args: ["--listen-addr=:8080"], envFrom: [{configMapRef: {name: defaults}}]}
       """,
     judging: \.runningContainers
   ) { subject, cluster in

@@ -103,7 +103,9 @@ extension Cluster {
         let matches = rule["matches"].items.prefix(64)
         let paths: [Node?] =
           matches.isEmpty
-          ? [nil] : matches.filter { $0.entries.count == 1 }.compactMap { $0["path"] }
+          ? [nil]
+          : matches.filter { $0.entries.count { Optional($0.value).given != nil } == 1 }.compactMap
+          { $0["path"] }
         for host in route.spec["hostnames"].items.prefix(16) where !host.isUnknown {
           for path in paths {
             let text = path["value"]?.text ?? "/"

@@ -14,7 +14,7 @@ extension Objects {
       own files in that directory. A subPath with no matching key is mounted as an empty directory.
       """,
     fix: """
-      Make the key match the file name in the path. If the file is no longer needed, remove the \
+      Add the missing key, or correct the file name. If the file is no longer needed, remove the \
       mount or the setting.
       """,
     needs: [.manifests],

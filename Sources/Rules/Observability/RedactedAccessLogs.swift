@@ -10,11 +10,13 @@ extension Observability {
     problem: "Access log contains tokens or session cookies",
     severity: .medium,
     why: """
-      In JSON format, Traefik logs every header that it is told to keep. Anyone who can read the logs \
+      In JSON format and over OTLP, Traefik logs every header that it is told to keep. \
+      Anyone who can read the logs \
       can then act as the users whose Authorization or Cookie headers are in them.
       """,
     fix: """
-      In the access log's fields.headers, set defaultmode to drop. Under names, keep only the headers \
+      In the access log's fields.headers, set defaultmode to drop (defaultMode since chart 41). \
+      Under names, keep only the headers \
       that your dashboards and log parsers need, such as User-Agent. Then restrict access to the \
       existing logs, and replace long-lived tokens that they contain.
       """,
@@ -69,10 +71,31 @@ extension Observability {
                 headers:
                   defaultmode: keep
                   names: {Authorization: redact, Cookie: drop, Set-Cookie: drop}
+      # fails: chart 41 renamed the keys, and Traefik ignores an unknown mode
+      -- release.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: a}
+      spec:
+        chart: {spec: {chart: traefik}}
+        values:
+          accessLog:
+            enabled: true
+            format: json
+            fields:
+              headers: {defaultMode: ↓keep, names: {Authorization: redacted, Cookie: drop, Set-Cookie: drop}}
+      # fails
+      -- k3s.yaml --
+      apiVersion: helm.cattle.io/v1
+      kind: HelmChartConfig
+      metadata: {name: traefik}
+      spec:
+        valuesContent: |
+          additionalArguments: [--accesslog.otlp=true, ↓--accesslog.fields.headers.defaultmode=keep]
       """,
     judging: \.accessLogs
   ) { log, _ in
-    guard log.settings["format"]?.text == "json" else { return .notApplicable }
+    guard log.hasHeaders else { return .notApplicable }
     let headers = ["Authorization", "Cookie", "Set-Cookie"]
     let kept = headers.filter { log.mode(of: $0)?.text == "keep" }
     guard let first = kept.first else {
@@ -104,22 +127,42 @@ private struct AccessLog: ObjectSubject {
   /// traefik/traefik-helm-chart, `templates/_podtemplate.tpl`.
   init(_ release: ChartRelease) {
     object = release.object
-    isWhole = release.showsAllValues
-    let access = release.values[path: "logs.access"]
+    isWhole =
+      release.showsAllValues
+      || release.object.kind == "HelmChartConfig" && object.spec["valuesSecrets"].given == nil
+    // Version 41 renamed the keys.
+    let isRenamed = release.values["accessLog"].node != nil && !release.isOlder(than: "41.0.0")
+    let access = release.values[path: isRenamed ? "accessLog" : "logs.access"]
     let names = access[path: "fields.headers.names"].entries.map {
       "fields.headers.names.\($0.key)"
     }
-    for path in ["format", "fields.headers.defaultmode"] + names
+    for path in [
+      "format", "otlp.enabled", "fields.headers.default" + (isRenamed ? "Mode" : "mode"),
+    ] + names
     where access["enabled"].node?.bool == true {
       settings[path.lowercased()] = access[path: path].node.map { ($0.text ?? "", $0.location) }
     }
     read(release.values["additionalArguments"].node.items)
   }
 
-  /// `keep`, `drop` or `redact`; nil for the default, which is `drop` (traefik/traefik, `KeepHeader`).
+  /// Whether its format has room for headers.
+  var hasHeaders: Bool {
+    settings["format"]?.text == "json"
+      || settings.contains { $0.key.hasPrefix("otlp") && $0.value.text != "false" }
+  }
+
+  /// `keep`, `drop`, `redact` or a placeholder; nil for the default, which is `drop`. Any other word for
+  /// a header is ignored, and as the default mode it means `keep` (traefik/traefik, `KeepHeader`).
   func mode(of header: String) -> Value? {
-    settings["fields.headers.names." + header.lowercased()]
-      ?? settings["fields.headers.defaultmode"]
+    func isValid(_ mode: Value) -> Bool {
+      ["keep", "drop", "redact"].contains(mode.text) || hasPlaceholder(mode.text)
+    }
+    if let own = settings["fields.headers.names." + header.lowercased()], isValid(own) {
+      return own
+    }
+    return settings["fields.headers.defaultmode"].map {
+      isValid($0) || $0.text.isEmpty ? $0 : ("keep", $0.place)
+    }
   }
 
   private mutating func read(_ arguments: [Node]) {
@@ -139,6 +182,6 @@ private struct AccessLog: ObjectSubject {
 extension Cluster {
   fileprivate var accessLogs: [AccessLog] {
     workloads.filter { $0.runs(["traefik"]) }.map(AccessLog.init)
-      + chartsWithValues.filter { $0.chart == "traefik" }.map(AccessLog.init)
+      + valuesOfTraefik.map(AccessLog.init)
   }
 }

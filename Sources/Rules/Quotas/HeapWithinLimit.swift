@@ -102,6 +102,12 @@ extension Quotas {
       spec.template.spec.containers:
       - {name: b, image: "redis:8", command: [/a/server.sh]}
       - {name: a, image: "redis:8", command: [/a/watch.sh], resources: {limits: {memory: 128Mi}}}
+      # not applicable: the option is for another program
+      -- ConfigMap java --
+      data: {SPARK_EXECUTOR_OPTS: -Xmx4g}
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, envFrom: [{configMapRef: {name: java}}], resources: {limits: {memory: 1Gi}}}
       """,
     judging: \.runningContainers
   ) { subject, cluster in
@@ -199,9 +205,14 @@ struct MemorySize {
     let direct = environment["JAVA_TOOL_OPTIONS"]?.value?.location
     // Java itself reads JAVA_TOOL_OPTIONS, and most start scripts JAVA_OPTS; of JVM_OPTS, only that of
     // Cassandra is known to be read.
-    // Programs in other languages may share the ConfigMap.
+    // A ConfigMap in envFrom may also have the options of other programs.
+    let written = Set(container.environment.compactMap { $0["name"]?.text })
+    let usual = [
+      "JAVA_OPTS", "JAVA_TOOL_OPTIONS", "NODE_OPTIONS", "ES_JAVA_OPTS", "KAFKA_HEAP_OPTS",
+    ]
     let variables = environment.all.filter {
-      (!$0.isShared || isJava && $0.name == "JAVA_TOOL_OPTIONS")
+      (written.contains($0.name) || !$0.isShared && usual.contains($0.name)
+        || isJava && $0.name == "JAVA_TOOL_OPTIONS")
         && ($0.name != "JVM_OPTS" || container.image?.baseName.holds("cassandra") == true)
     }
     for node in container.arguments + variables.compactMap({ $0.value }) {

@@ -171,7 +171,13 @@ extension RBAC {
         ? "it lists one person, and the README describes a home lab" : nil
     )
     .mitigated(
-      by: subjects.allSatisfy { isUsedByFlux($0, cluster) } ? "Flux deploys with this account" : nil
+      by: subjects.allSatisfy { isUsedByController($0, cluster) }
+        ? "a GitOps controller deploys with this account" : nil
+    )
+    .mitigated(
+      by: subjects.map(\.name) == ["longhorn-support-bundle"]
+        && cluster.workloads(runningAs: subject).isEmpty
+        ? "Longhorn uses it only to collect a support bundle" : nil
     )
   }
 
@@ -197,9 +203,11 @@ extension RBAC {
         && object.annotations["objectset.rio.cattle.io/owner-gvk"]?.hasSuffix("=HelmChart") == true
   }
 
-  /// Whether the controllers of Flux impersonate the account, and no pod runs with it.
-  private static func isUsedByFlux(_ subject: Binding.Subject, _ cluster: Cluster) -> Bool {
-    let deployers = cluster.objects("Kustomization") + cluster.objects("HelmRelease")
+  /// Whether the controllers of Flux or Carvel deploy with the account, and no pod runs with it.
+  static func isUsedByController(_ subject: Binding.Subject, _ cluster: Cluster) -> Bool {
+    let deployers = ["Kustomization", "HelmRelease", "PackageInstall"].flatMap {
+      cluster.objects($0)
+    }
     return subject.isServiceAccount
       // The extension of AKS creates flux-applier.
       && (subject.name == "flux-applier"

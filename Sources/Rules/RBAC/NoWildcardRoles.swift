@@ -146,6 +146,7 @@ extension RBAC {
       !holders.isEmpty
       && holders.allSatisfy {
         $0.isServiceAccount && (isDeployer($0.name) || $0.name == "olm-operator-serviceaccount")
+          || isUsedByController($0, cluster)
       }
     // They can use every account of the namespace, and those in kube-system lead to the whole cluster.
     // A RoleBinding limits a ClusterRole to its own namespace.
@@ -154,7 +155,9 @@ extension RBAC {
       !namespaces.contains("kube-system") && !namespaces.contains(nil)
       && !holders.isEmpty
       && holders.allSatisfy {
-        $0.isServiceAccount ? isOfPipeline($0, cluster) : !$0.name.hasPrefix("system:")
+        $0.isServiceAccount
+          ? isOfPipeline($0, cluster)
+          : !$0.name.hasPrefix("system:")
       }
       && !cluster.bindings.contains { binding in
         binding.isClusterWide

@@ -25,11 +25,12 @@ extension Storage {
   }
 
   /// The option with which Redis is told to write its data to disk.
-  static func persistence(ofRedis container: Container) -> Node? {
+  static func persistence(ofRedis container: Container) -> (text: String, node: Node)? {
     guard ["redis", "valkey"].contains(container.image?.baseName) else { return nil }
-    return zip(container.arguments, container.arguments.dropFirst()).first { option, value in
+    let words = container.words
+    return zip(words, words.dropFirst()).first { option, value in
       option.text == "--appendonly" && value.text == "yes"
-        || option.text == "--save" && value.text?.first?.isNumber == true
+        || option.text == "--save" && value.text.first?.isNumber == true
     }?.0
   }
 

@@ -193,7 +193,7 @@ extension Storage {
   {
     let (container, workload) = (subject.container, subject.workload)
     guard workload.isReplicated,
-      container.name == workload.mainContainer?.name,
+      container.name == (workload.databaseContainer ?? workload.mainContainer)?.name,
       let image = container.image,
       image.isDatabase || image.baseName.hasPrefix("postgres-") && !workload.isExporter,
       container.node["command"].given == nil

@@ -187,8 +187,8 @@ extension Storage {
       !Workloads.evictsAnyKey(workload, cluster)
     {
       return .fails(
-        "saves its Redis data (\(option.text ?? "")), but has no persistent volume",
-        at: option.location,
+        "saves its Redis data (\(option.text)), but has no persistent volume",
+        at: option.node.location,
         fix: fixForRedis
       ).mitigated(by: "it may only be a cache")
     }
@@ -246,7 +246,7 @@ extension Storage {
     let parts: Set<Substring> = [
       "HOST", "HOSTNAME", "URL", "URI", "ADDR", "ADDRESS", "SERVER", "DSN",
     ]
-    return variables.all.contains { variable in
+    return variables.own.contains { variable in
       let words = variable.name.uppercased().pieces("_")
       return words.contains(where: kinds.contains) && words.contains(where: parts.contains)
     }
@@ -280,7 +280,7 @@ extension Cluster {
   /// Whether its variables, arguments or ConfigMaps name a store for objects, such as S3.
   func usesObjectStore(_ workload: Workload) -> Bool {
     let isNamed = workload.template.running.contains { container in
-      variables(of: container, in: workload).all.contains { variable in
+      variables(of: container, in: workload).own.contains { variable in
         let words = variable.name.uppercased().pieces("_")
         return words.contains { $0.hasPrefix("BUCKET") } || words.first == "S3"
       }

@@ -90,13 +90,28 @@ extension Cluster {
     where endsTLS(ChartValues(documents: [service.annotations.node].compactMap(\.self))) {
       found.insert("nginx")
     }
-    for release in releases(ofChart: "traefik") {
+    func redirects(_ arguments: [Node]) -> Bool {
+      arguments.contains { argument in
+        ["web", "http"].contains {
+          (argument.text ?? "").lowercased().hasPrefix("--entrypoints.\($0).http.redirections.")
+        }
+      }
+    }
+    if workloads.contains(where: {
+      $0.runs(["traefik"]) && redirects($0.template.running.flatMap(\.arguments))
+    }) {
+      found.insert("traefik")
+    }
+    for release in valuesOfTraefik {
       // The key has changed with the versions of the chart.
       let targets = [
         "redirectTo", "redirectTo.port", "redirections.entryPoint.to",
         "http.redirections.entryPoint.to",
       ].map { release.values[path: "ports.web." + $0].text }
-      if targets.contains("websecure") || endsTLS(release.values[path: "service.annotations"]) {
+      if targets.contains("websecure")
+        || redirects(release.values["additionalArguments"].node.items)
+        || endsTLS(release.values[path: "service.annotations"])
+      {
         found.insert(release.values[path: "ingressClass.name"].text ?? "traefik")
       }
     }

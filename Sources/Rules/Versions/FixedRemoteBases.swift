@@ -16,7 +16,8 @@ extension Versions {
       """,
     fix: """
       Pin the tag or commit of the running version: use ?ref= for a repository, or replace the \
-      branch in a file's URL. Pinning an older version would cause a downgrade.
+      branch in a file's URL. For releases/latest/download, write releases/download/TAG. \
+      Pinning an older version would cause a downgrade.
       """,
     traits: [.severalInOneFile],
     examples: """
@@ -52,8 +53,9 @@ extension Versions {
     let moving = list.addresses.filter(\.followsBranch)
     guard let first = moving.first else { return .passes }
     let what = moving.count == 1 ? "a resource" : "\(moving.count) resources"
+    let source = moving.allSatisfy(\.isOfRelease) ? "the latest release" : "a branch"
     return .fails(
-      "pulls \(what) from a branch of \(moving.map(\.repository).firstNames)", at: first.location,
+      "pulls \(what) from \(source) of \(moving.map(\.repository).firstNames)", at: first.location,
       related: moving.dropFirst().prefix(9).map { Related("another", at: $0.location) })
   }
 }
@@ -63,6 +65,7 @@ private struct GitHubAddress {
   /// `owner/name`, in lower case.
   let repository: String
   let followsBranch: Bool
+  let isOfRelease: Bool
   let location: Location
 
   init?(_ url: String, at location: Location) {
@@ -76,6 +79,7 @@ private struct GitHubAddress {
     repository = "\(steps[host + 1])/\(name.dropLast(name.hasSuffix(".git") ? 4 : 0))"
     self.location = location
     var path = steps.dropFirst(host + 3)
+    isOfRelease = path.first == "releases"
     if steps[host] != "github.com" || ["raw", "blob", "releases"].contains(path.first) {
       if steps[host] == "github.com" { path = path.dropFirst() }
       followsBranch = Self.isBranch(

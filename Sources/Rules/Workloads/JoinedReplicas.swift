@@ -84,7 +84,7 @@ extension Workloads {
     let servers = ["postgres", "mysqld", "mariadbd", "mongod", "redis-server", "valkey-server"]
     let program = container.arguments.first?.text ?? "-"
     let isStock =
-      official.contains { image.repository == $0 || image.officialName == $0 }
+      official.contains(where: image.resemblesOfficial)
       && (program.hasPrefix("-") || servers.contains(program))
     // Other volumes may have settings, or are one claim for all, which storage/shared-volumes reports.
     return isStock && template.volumes.allSatisfy { $0.isEmptyDir }

@@ -77,8 +77,8 @@ extension Workloads {
   }
 
   private static let fixForWideTolerations: Fix = """
-    Replace the toleration with one for each taint that the pods have to tolerate, such as \
-    node-role.kubernetes.io/control-plane, or they may become unschedulable. Do not tolerate \
-    node.kubernetes.io/unreachable without tolerationSeconds.
+    Add {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, \
+    tolerationSeconds: 300} as the first toleration, because only the first match counts. Keep the \
+    existing one: the pods may need it to start on nodes that are not ready yet.
     """
 }
