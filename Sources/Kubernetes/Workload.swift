@@ -98,7 +98,9 @@ public final class Workload: Sendable {
     let spec = template.spec
     if spec["os"]["name"]?.text == "windows" { return true }
     let keys = ["kubernetes.io/os", "beta.kubernetes.io/os"]
-    if keys.contains(where: { template.requiredNodeLabel($0)?.text == "windows" }) {
+    if let selector = spec["nodeSelector"],
+      keys.contains(where: { selector[$0]?.text == "windows" })
+    {
       return true
     }
     let terms = spec["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"][

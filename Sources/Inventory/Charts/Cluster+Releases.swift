@@ -58,18 +58,11 @@ extension ChartRelease {
   /// `15.10`, which then means another version.
   var highestVersion: Version? { version?.string.flatMap(VersionRange.highest) }
 
-  /// Whether the version of the chart is known to be below `limit`. Of `^1.2` and `~1.2` the start counts,
-  /// and of `>=1.2 <2.0` the end, because Helm takes the newest version in a range.
+  /// Whether the newest version of the chart that the release allows is below `limit`, such as `4.12`.
   public func isOlder(than limit: String) -> Bool {
-    let text = version?.text ?? ""
-    if text.holds("|") || text.holds(">") && !text.holds("<") { return false }
-    let bound = text.lastPiece("<").drop { "^~=v ".contains($0) }.prefix {
-      $0.isNumber || $0 == "."
-    }
-    let numbers: [Int] = bound.pieces(".").compactMap { Int($0) }
-    let rest = text.holds("<") && !text.holds("<=") ? Int.min : .max
-    return !numbers.isEmpty
-      && (numbers + [rest]).lexicographicallyPrecedes(
-        limit.pieces(".").compactMap { Int($0) } + [0, 0, 0])
+    guard let highest = version?.text.flatMap(VersionRange.highest),
+      let last = VersionRange.highest("<" + limit)
+    else { return false }
+    return highest <= last
   }
 }

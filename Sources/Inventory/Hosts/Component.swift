@@ -1,7 +1,6 @@
 public import Flags
 public import Kubernetes
 public import Text
-import YAML
 
 /// A control-plane or node component on one host, with its effective options.
 public struct Component: Sendable {
@@ -26,8 +25,12 @@ public struct Component: Sendable {
   /// Its container in that pod, which may have sidecars and init containers too.
   public var container: Container? {
     let all = pod?.containers.filter { $0.role == .main } ?? []
-    return all.first { $0.name == program.rawValue }
-      ?? all.first { $0.arguments.first?.text?.hasSuffix(program.rawValue) == true } ?? all.first
+    // One pod can run a program twice, so only the place of the command tells.
+    let place = location.outermost
+    return all.last {
+      let start = $0.location.outermost
+      return start.path == place.path && start.offset <= place.offset
+    } ?? all.first
   }
 
   /// Whether the command line is all that the component is started with.

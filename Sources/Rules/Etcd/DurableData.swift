@@ -63,6 +63,20 @@ extension Etcd {
       spec.volumes: [{name: data, hostPath: {path: /var/lib/etcd}}]
       # not applicable: the directory is not known
       etcd-1$ etcd --name=etcd-1
+      # passes: each of two members in one pod has its own volume
+      -- hosts/cp-1/etc/kubernetes/manifests/etcd.yaml --
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: etcd}
+      spec:
+        containers:
+        - image: registry.k8s.io/etcd:3.6.14-0
+          command: [etcd, --name=main, --initial-cluster=main=https://a:2380, --data-dir=/main]
+          volumeMounts: [{name: main, mountPath: /main}]
+        - image: registry.k8s.io/etcd:3.6.14-0
+          command: [etcd, --name=events, --initial-cluster=events=https://a:2381, --data-dir=/events]
+          volumeMounts: [{name: events, mountPath: /events}]
+        volumes: [{name: main, hostPath: {path: /srv/main}}, {name: events, hostPath: {path: /srv/events}}]
       """,
     judging: \.etcd.members
   ) { member, _ in
