@@ -3,8 +3,31 @@ import Kubernetes
 import Text
 import YAML
 
+extension RuleResult {
+  /// The result in which failures that the objects of invalid documents would prevent are not assessed.
+  func withoutFollowUpErrors(in cluster: Cluster) -> RuleResult {
+    guard failed > 0, let recovered = cluster.withRecoveredObjects else { return self }
+    let remaining = rule.docket(recovered).judge(part: 0, of: 1, by: rule).judgements.filter {
+      $0.failure != nil
+    }
+    let places = Set(remaining.map(\.location))
+    // A finding about several objects may point to a recovered one now.
+    let known = Set(judgements.map(\.location))
+    let moved = Set(remaining.filter { !known.contains($0.location) }.map(\.subject))
+    var result = self
+    result.keep([])
+    for each in judgements {
+      let stays =
+        each.failure == nil || places.contains(each.location) || moved.contains(each.subject)
+      result.add(stays ? each : Judgement(each, missing: .readableFiles))
+    }
+    return result
+  }
+}
+
 extension Cluster {
-  /// Whether a finding says that something is missing that a file which could not be read may hold.
+  /// Whether a finding says that something is missing that an unreadable file may hold, even in a part
+  /// that cannot be recovered.
   func mayHide(_ failure: Failure, about subject: some Subject) -> Bool {
     if inputs.unreadable.isEmpty || !failure.tellsAbsence { return false }
     let files = inputs.unreadable.map(\.location.file)

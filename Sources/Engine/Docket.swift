@@ -144,6 +144,7 @@ extension [Rule] {
     }
     return concurrently(count) { index in
       judged.dropFirst().reduce(into: judged[0][index]) { $0.add($1[index]) }
+        .withoutFollowUpErrors(in: cluster)
     }
   }
 }

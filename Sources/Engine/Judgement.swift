@@ -28,6 +28,13 @@ public final class Judgement: Sendable {
     }
   }
 
+  /// The same subject, not assessed.
+  init(_ other: Judgement, missing: Need) {
+    (subject, object, host) = (other.subject, other.object, other.host)
+    (configured, location) = (other.configured, other.location)
+    verdict = .notAssessed(missing: missing)
+  }
+
   public var failure: Failure? {
     if case .fails(let failure) = verdict { failure } else { nil }
   }

@@ -76,7 +76,7 @@ public final class Rule: Sendable {
   /// What the rule says of the cluster: the needs are looked at first, then each subject.
   public func judge(_ cluster: Cluster) -> RuleResult {
     let docket = docket(cluster)
-    return docket.judge(part: 0, of: 1, by: self)
+    return docket.judge(part: 0, of: 1, by: self).withoutFollowUpErrors(in: cluster)
   }
 
   /// What there is to judge, when the needs are met.

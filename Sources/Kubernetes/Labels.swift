@@ -22,7 +22,7 @@ public struct Labels: Sendable {
   /// Labels that controllers add to each of their pods, and those with which Vault marks its leader.
   public static let ofSinglePods: Set<String> = [
     "statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index", "pod-template-hash",
-    "controller-revision-hash", "pod-template-generation",
+    "controller-revision-hash", "pod-template-generation", "rollouts-pod-template-hash",
     "batch.kubernetes.io/job-completion-index", "batch.kubernetes.io/job-name", "job-name",
     "batch.kubernetes.io/controller-uid", "controller-uid", "jobset.sigs.k8s.io/jobset-name",
     "jobset.sigs.k8s.io/replicatedjob-name", "jobset.sigs.k8s.io/job-index",

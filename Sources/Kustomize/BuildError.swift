@@ -14,6 +14,8 @@ public struct BuildError: Error, Sendable {
   public let place: Location
   /// The file that is named but does not exist.
   public let missingFile: String?
+  /// The path in the tree of the folder that is named but has no kustomization.
+  public internal(set) var plainFolder: String?
   /// What to do, where the general advice does not fit.
   public let fix: String?
 

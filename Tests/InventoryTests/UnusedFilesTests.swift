@@ -35,4 +35,27 @@ import Testing
     ]
     #expect(try #require(clusters(files)[""]).releases.map(\.hasUnknownValues) == [isUnknown])
   }
+
+  @Test func productionLeavesOutAPartOfItsBase() {
+    let parts = ["a", "b", "c", "db"].flatMap {
+      [
+        ("base/\($0)/kustomization.yaml", "resources: [map.yaml]"),
+        ("base/\($0)/map.yaml", Self.map($0)),
+      ]
+    }
+    let lists = [
+      ("base/kustomization.yaml", "resources: [a/, b/, c/, db/]"),
+      ("prod/kustomization.yaml", "resources: [../base/a, ../base/b, ../base/c]"),
+    ]
+    #expect(Array(read(parts + lists).clusters.values) == [["a", "b", "c"]])
+  }
+
+  @Test(arguments: [("nodes/kustomization.yaml", 0), ("other", 1)])
+  func aKustomizationThatGitIgnoresIsGenerated(_ ignored: String, _ errors: Int) {
+    let files = [
+      (".gitignore", ignored), ("nodes/Makefile", "all:"),
+      ("web/kustomization.yaml", "resources: [../nodes]"),
+    ]
+    #expect(read(files).notes.refused.count == errors)
+  }
 }

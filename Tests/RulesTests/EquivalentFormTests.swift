@@ -69,7 +69,9 @@ import Testing
 
   @Test(arguments: [
     "quotas/heap-within-limit", "storage/no-local-state", "observability/kept-metrics",
-    "observability/expiring-logs",
+    "observability/expiring-logs", "objects/mounted-keys", "objects/file-modes",
+    "objects/followed-files",
+    "workloads/writable-sentinel-config",
   ])
   func aProjectedConfigMap(_ id: String) throws {
     try expectSameOutcomes(id) {
@@ -78,13 +80,12 @@ import Testing
   }
 
   @Test(arguments: [
-    "workloads/complete-rollout", "apiserver/mounted-files",
+    "workloads/complete-rollout", "apiserver/mounted-files", "ha/working-probes",
+    "ha/control-plane-probes",
   ])
   func aSidecarBeforeTheMainContainer(_ id: String) throws {
     try expectSameOutcomes(id) {
-      // The static pod of a scheduler is only judged if it has one container.
-      if $0.contains("kube-scheduler") { return $0 }
-      return $0.replacing(/(\n +)containers:/) {
+      $0.replacing(/(\n +)containers:/) {
         "\($0.1)initContainers: [{name: logs, image: fluent/fluent-bit, restartPolicy: Always}]\($0.0)"
       }
     }

@@ -69,4 +69,58 @@ import Text
       """
     #expect(try fix("input/required-fields", text).hasPrefix("Add pathType: Prefix, and path: /"))
   }
+
+  private func overlay(_ changes: String, beside object: String) -> String {
+    """
+    -- prod/kustomization.yaml --
+    resources: [../base]
+    \(changes)
+    -- base/kustomization.yaml --
+    resources: [web.yaml]
+    -- base/web.yaml --
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: web}
+    spec:
+      replicas: 1
+      selector: {matchLabels: {app: web}}
+      template:
+        metadata: {labels: {app: web}}
+        spec:
+          containers: [{name: web, image: "web:1", volumeMounts: [{name: pages, mountPath: /pages, readOnly: true}]}]
+          volumes: [{name: pages, hostPath: {path: /srv/pages}}]
+    ---
+    {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+    ---
+    \(object)
+    """
+  }
+
+  @Test(arguments: ["", "replicas: [{name: web, count: 3}]"])
+  func theReplicasOfABaseMustNotComeBack(_ changes: String) throws {
+    let scaler = """
+      apiVersion: autoscaling/v2
+      kind: HorizontalPodAutoscaler
+      metadata: {name: web}
+      spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, maxReplicas: 6}
+      """
+    let text = try fix("workloads/replicas-left-to-autoscaler", overlay(changes, beside: scaler))
+    #expect(text.holds("op: remove") == !changes.isEmpty)
+  }
+
+  @Test func theSuffixOfAnOverlayStaysOutOfTheBase() throws {
+    let route = """
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: HTTPRoute
+      metadata: {name: web}
+      spec: {rules: [{backendRefs: [{name: web, port: 80}]}]}
+      """
+    #expect(
+      try fix("objects/resolved-references", overlay("nameSuffix: -prod", beside: route)).holds(
+        "not in the base"))
+  }
+
+  @Test func anotherNodeMayLackTheFiles() throws {
+    #expect(try fix("workloads/replicas", overlay("", beside: "")).holds("every node has them"))
+  }
 }

@@ -110,4 +110,16 @@ import Testing
       """
     }
   }
+
+  @Test func aRemovedFieldWithItsOldDefault() throws {
+    try expectOnlySecondFails("input/known-configuration-fields", "/kube-proxy", "/other") {
+      "apiVersion: kubeproxy.config.k8s.io/v1alpha1\nkind: KubeProxyConfiguration\nresourceContainer: \($0)"
+    }
+  }
+
+  @Test func theOfficialImageOfVault() throws {
+    try expectOnlySecondFails("workloads/production-mode", "acme/vault", "vault") {
+      "apiVersion: v1\nkind: Pod\nmetadata: {name: vault}\nspec: {containers: [{name: vault, image: \($0)}]}"
+    }
+  }
 }

@@ -58,6 +58,8 @@ final class AnswerCache: Sendable {
   let mixesDestinations = Once<Bool>()
   let hasOtherTraefik = Once<Bool>()
   let hasUnreadSources = Once<Bool>()
+  let rivals = Once<Set<ObjectIdentifier>>()
+  let recovered = Once<Cluster?>()
   let hasRemoteComponents = Once<Bool>()
   let hasKustomizations = Once<Bool>()
   let kindsInValues = Once<Set<String>>()

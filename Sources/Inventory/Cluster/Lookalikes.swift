@@ -10,6 +10,12 @@ public struct Lookalike: Sendable {
   public let name: String
   public let object: Object
 
+  /// Whether namePrefix or nameSuffix may have changed its name, but not the reference.
+  public func isRenamed(from reference: ObjectReference) -> Bool {
+    object.file.origins != nil && object.file === reference.source.file
+      && name.contains(reference.name)
+  }
+
   fileprivate func isInNamespace(of reference: ObjectReference) -> Bool {
     reference.namespace == nil || object.namespace ?? reference.namespace == reference.namespace
   }
@@ -25,7 +31,7 @@ extension Cluster {
   public var references: [ObjectReference] {
     cache.references.value {
       objects.flatMap { $0.references + $0.conventionalReferences }
-        + workloads.filter { $0.declaredReplicas != 0 }.flatMap(\.references)
+        + workloads.filter { !isParked($0) }.flatMap(\.references)
     }
   }
 

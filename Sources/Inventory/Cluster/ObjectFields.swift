@@ -35,6 +35,12 @@ extension ObjectFields {
     }
     let place = problem.path.pieces(".").reduce(object.node as Node?) { $0[String($1)] }
     guard let value = place[problem.name] else { return false }
+    // The defaults of kube-proxy, before these fields were removed.
+    if ["udpIdleTimeout 250ms", "resourceContainer /kube-proxy"].contains(
+      "\(problem.name) \(value.text ?? "")")
+    {
+      return true
+    }
     return value.entries.isEmpty && value.items.isEmpty
       && ["", "0", "0s", "null", "~"].contains(value.text ?? "")
   }

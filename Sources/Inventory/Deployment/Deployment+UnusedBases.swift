@@ -23,6 +23,21 @@ extension Deployment {
       })
   }
 
+  /// Those of `overlays` that are called `base` and only list folders, most of which production lists
+  /// itself: it leaves out the others on purpose.
+  func bypassedBases(among overlays: [String]) -> [String] {
+    let bases = overlays.filter { TreePath.lastPart($0) == "base" && !applied.contains($0) }
+    if bases.isEmpty { return [] }
+    let used = reached(from: overlays.filter { $0.lastPiece("/").isCalledProduction })
+    return bases.filter { base in
+      guard let list = tree.kustomization(in: base), let parts = outline(of: base)?.folders else {
+        return false
+      }
+      return parts.count(where: used.contains) > max(2, parts.count / 2)
+        && listed("resources", in: list, from: base).allSatisfy(parts.contains)
+    }
+  }
+
   /// Those of `overlays` that are called `base`, while a folder `prod` beside them has all their objects
   /// as plain manifests: a pipeline has built these with overlays from elsewhere.
   func renderedBases(among overlays: [String]) -> Set<String> {

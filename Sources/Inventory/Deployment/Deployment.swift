@@ -122,6 +122,7 @@ struct Deployment {
         ? []
         : unusedBases(among: overlays, of: folders).union(takenOut(of: overlays, among: folders))
           .union(renderedBases(among: overlays)).union(unusedProviders(among: overlays))
+          .union(bypassedBases(among: overlays))
       leaveOut(unused, from: &files, besides: overlays)
       let all = overlays.filter { !unused.contains($0) }.flatMap { buildWholeOrParts($0) }
       roots = withoutBundles(judgesAll ? all : withoutTests(all))

@@ -15,6 +15,7 @@ extension Environments {
       }
         ?? folders.first {
           ["staging", "stage", "stg", "preprod", "uat"].contains($0.prefix { $0 != "-" })
+            || $0.hasSuffix("-staging")
         }
     }
     let byDestination = Dictionary(grouping: roots) { $0.cluster ?? "" }

@@ -16,6 +16,7 @@ struct Excuses {
       return true
     }
     if isInAbsentSubmodule(error) { return true }
+    if let plain = error.plainFolder, isGenerated("kustomization.yaml", in: plain) { return true }
     // A plugin of Argo CD writes the output of `helm template` there.
     if let file = error.missingFile, tree.hasFile(folder + "/Chart.yaml"),
       ["all", "manifest", "helm", "rendered"].contains(where: file.lastPiece("/").hasPrefix)

@@ -45,7 +45,11 @@ struct KubectlCommand {
       var source: [Substring] = []
       var read: [Substring] = []
       for command in pipe.text.pieces("|") {
-        let words = command.pieces(atAnyOf: " `\"';")
+        // The full stop of a sentence is not a path.
+        let text =
+          command.holds("`.")
+          ? command.replacing("-k`.", with: "-k").replacing("-f`.", with: "-f")[...] : command
+        let words = text.pieces(atAnyOf: " `\"';")
         read = Array((read + values(of: ["<", "cat"], in: words)).suffix(mostFilesOfPipe))
         for target in values(of: [">"], in: words) { origins[target] = read }
         if let path = words.drop(while: { $0 != "cd" }).dropFirst().first {

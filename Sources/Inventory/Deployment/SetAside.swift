@@ -24,8 +24,7 @@ enum SetAside {
   /// Folders with texts, whose manifests illustrate them.
   private static let texts: Set<String> = [
     "docs", "doc", "documentation", "design", "designs", "proposals", "proposal", "enhancements",
-    "rfcs",
-    "poc",
+    "rfcs", "poc", "pocs", "incubator",
   ]
 
   /// `clusters/test`

@@ -109,7 +109,8 @@ extension Object {
       field = node.at("cluster.apiServer.image") ?? node.at("machine.kubelet.image")
     case InstallerDocuments.k3sAnsible:
       field = K3sAnsible.variables(in: node, path: file.path)["k3s_version"]
-    case InstallerDocuments.rke: field = node["kubernetes_version"]
+    case InstallerDocuments.rke:
+      field = node["kubernetes_version"].given ?? node["system_images"]["kubernetes"]
     case InstallerDocuments.hetznerK3s: field = node["k3s_version"]
     case InstallerDocuments.omni: field = node["kubernetes"]["version"]
     case InstallerDocuments.kubespray: field = node["kube_version"]

@@ -103,7 +103,9 @@ struct InstallerRecogniser {
     if object.kind == "Pod", labels["tier"] == "control-plane", labels["k8s-app"] == nil,
       labels["app.kubernetes.io/managed-by"] ?? "kubeadm" == "kubeadm",
       object.metadata["annotations"]["talos.dev/config-version"] == nil,
-      let component = labels["component"], component == "etcd" || component.hasPrefix("kube-")
+      let component = labels["component"], component == "etcd" || component.hasPrefix("kube-"),
+      // Installers of self-hosted control planes copy the labels.
+      !isSelfHosted
     {
       add(.kubeadm, "the labels tier and component", object.location)
     }
@@ -114,6 +116,11 @@ struct InstallerRecogniser {
       let place = container.node["image"]?.location ?? container.location
       add(installer, "the image \(image.repository)", place)
     }
+  }
+
+  private var isSelfHosted: Bool {
+    draft.hosted.contains { $0.program == .kubeAPIServer }
+      && !draft.hosts.contains { $0.components.contains { $0.program == .kubeAPIServer } }
   }
 
   private mutating func readComponents() {

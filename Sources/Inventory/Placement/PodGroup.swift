@@ -11,10 +11,7 @@ public struct PodGroup: Sendable {
   public let least: Int?
   /// The maximum number of pods with an autoscaler; nil as above.
   public let most: Int?
-  /// How many a rollout adds before it takes old ones away.
-  public let surge: Int
-  /// How many old ones a rollout may take away first.
-  public let unavailable: Int
+  public let strategy: UpdateStrategy?
   /// What one pod requests.
   public let cpu: Quantity
   public let memory: Quantity
@@ -56,11 +53,10 @@ extension PlacementFacts {
   private func group(of workload: Workload, standardClass: String) -> PodGroup {
     let bounds = limitRanges(of: workload)
     let (least, most) = counts(of: workload)
-    let rollout = Rollout(of: workload, replicas: most ?? 0)
     let named = workload.template.priorityClassName ?? ""
     return PodGroup(
-      workload: workload, bounds: bounds, least: least, most: most, surge: rollout.surge,
-      unavailable: rollout.unavailable, cpu: workload.podAmount("requests", "cpu", bounds),
+      workload: workload, bounds: bounds, least: least, most: most,
+      strategy: cluster.strategy(of: workload), cpu: workload.podAmount("requests", "cpu", bounds),
       memory: workload.podAmount("requests", "memory", bounds),
       priorityClassName: named.isEmpty ? standardClass : named)
   }
@@ -79,34 +75,6 @@ extension PlacementFacts {
         cluster.leastReplicas(of: workload).map { max(0, $0) },
         cluster.mostReplicas(of: workload).map { max(0, $0) }
       )
-    }
-  }
-}
-
-/// How many pods a rollout adds and takes away at a time.
-public struct Rollout: Sendable {
-  public let surge: Int
-  public let unavailable: Int
-
-  /// kubernetes `ResolveFenceposts`: a surge is rounded up and what may be away down; both are
-  /// 25% in a Deployment that says nothing, and when both come to none, one may be away.
-  public init(of workload: Workload, replicas: Int) {
-    let spec = workload.spec
-    switch workload.kind {
-    case "Deployment" where spec["strategy"]["type"]?.text != "Recreate":
-      let rolling = spec["strategy"]["rollingUpdate"]
-      let surge = IntOrPercent(rolling["maxSurge"]) ?? .percent(25)
-      let unavailable = IntOrPercent(rolling["maxUnavailable"]) ?? .percent(25)
-      self.surge = max(0, surge.roundedUp(of: replicas))
-      let away = max(0, unavailable.roundedDown(of: replicas))
-      self.unavailable = away == 0 && self.surge == 0 ? 1 : away
-    case "DaemonSet":
-      let rolling = spec["updateStrategy"]["rollingUpdate"]
-      surge = max(0, (IntOrPercent(rolling["maxSurge"]) ?? .count(0)).roundedUp(of: replicas))
-      unavailable = 1
-    default:
-      surge = 0
-      unavailable = max(1, replicas)
     }
   }
 }

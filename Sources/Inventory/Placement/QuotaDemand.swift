@@ -23,12 +23,13 @@ public struct QuotaDemand: Sendable {
       users = groups.compactMap { group in
         guard let pods = group.peak(cluster) else { return nil }
         let one = perPod(group)
-        let isStuck = group.workload.isReplicated && group.surge > 0 && group.unavailable == 0
+        // A blue-green update can wait until the load is low.
+        let extra = min(group.strategy?.extraPods(for: pods) ?? 0, max(1, group.least ?? pods))
         if one == .zero { return nil }
         return User(
           title: group.workload.title, amount: one * pods,
-          surge: one * (isStuck && pods > 0 ? 1 : 0),
-          location: cluster.autoscaler(of: group.workload)?.spec["maxReplicas"]?.location
+          surge: one * extra,
+          location: cluster.autoscaler(ofPodsOf: group.workload)?.spec["maxReplicas"]?.location
             ?? group.workload.location,
           least: group.least.flatMap { !group.workload.isDaemon && $0 < pods ? one * $0 : nil })
       }

@@ -44,7 +44,9 @@ extension PodGroup {
   }
 
   private func isOfOneVersion(_ term: Node) -> Bool {
-    term["matchLabelKeys"].items.contains { $0.text == "pod-template-hash" }
+    term["matchLabelKeys"].items.contains {
+      $0.text == "pod-template-hash" || $0.text == "rollouts-pod-template-hash"
+    }
   }
 
   /// kubernetes `plugins/interpodaffinity`: nodes without the label are not restricted.

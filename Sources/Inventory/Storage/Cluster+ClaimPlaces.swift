@@ -153,10 +153,28 @@ extension Cluster {
     return owner
   }
 
+  /// Whether it has a `rival` for one of its claims, or is that of another workload.
+  public func sharesAttachedClaim(_ workload: Workload) -> Bool {
+    cache.rivals.value {
+      var found: Set<ObjectIdentifier> = []
+      for user in workloads {
+        for volume in user.unreplacedVolumes {
+          guard let name = volume["persistentVolumeClaim"]["claimName"]?.text,
+            let claim = referenced("PersistentVolumeClaim", name, from: user.object),
+            let owner = rival(of: user, for: claim)
+          else { continue }
+          found.formUnion([user.object, owner.object].map(ObjectIdentifier.init))
+        }
+      }
+      return found
+    }.contains(ObjectIdentifier(workload.object))
+  }
+
   /// Whether it keeps pods with claims running, and says nothing about their nodes.
   private static func runsOnAnyNode(_ workload: Workload) -> Bool {
     let spec = workload.template.spec
-    guard ["Deployment", "StatefulSet"].contains(workload.kind), workload.hasClaimedVolumes,
+    guard workload.kind == "StatefulSet" || UpdateStrategy(workload.object) != nil,
+      workload.hasClaimedVolumes,
       workload.declaredReplicas != 0, !workload.template.running.allSatisfy(\.rests),
       spec["nodeName"].given == nil, spec["affinity"]["podAffinity"].given == nil,
       spec["affinity"]["nodeAffinity"].given == nil

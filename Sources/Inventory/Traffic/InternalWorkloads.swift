@@ -60,13 +60,13 @@ extension TrafficFacts {
 
   private func isProtected(_ workload: Workload) -> Bool {
     workload.isLongRunning
-      && (workload.declaredReplicas ?? 2 > 1 || cluster.autoscaler(of: workload) != nil
+      && (cluster.mostReplicas(of: workload) ?? 2 > 1 || cluster.autoscaler(of: workload) != nil
         || !cluster.budgets(of: workload).isEmpty)
   }
 
   /// What such a proxy names gets requests from outside, too.
   private func isRoutedProxy(_ workload: Workload) -> Bool {
-    workload.runs(["envoy", "haproxy", "varnish"])
+    workload.runs(["envoy", "haproxy", "varnish", "nginx", "nginx-unprivileged", "caddy"])
       && cluster.services(of: workload).contains { !entrances(of: $0).isEmpty }
   }
 

@@ -13,7 +13,7 @@ extension TrafficFacts {
 
   private func findServedContainers() -> [WorkloadContainer] {
     cluster.longRunningWorkloads.filter {
-      !$0.isExporter && !$0.runs(["prometheus-operator"]) && $0.declaredReplicas != 0
+      !$0.isExporter && !$0.runs(["prometheus-operator"]) && !cluster.isParked($0)
         && !onlyChangesWorkloads($0)
     }.flatMap { workload -> [WorkloadContainer] in
       let services = nearServices(of: workload).filter {

@@ -25,7 +25,7 @@ extension TrafficFacts {
   public var calls: [ServiceCall] {
     cluster.cache.calls.value {
       if cluster.services.isEmpty { return [] }
-      return cluster.workloads.filter { $0.declaredReplicas != 0 }.flatMap(calls(of:))
+      return cluster.workloads.filter { !cluster.isParked($0) }.flatMap(calls(of:))
     }
   }
 

@@ -40,6 +40,11 @@ extension Cluster {
   public func target(of autoscaler: Object) -> Workload? {
     let target = autoscaler.spec["scaleTargetRef"]
     guard let kind = autoscaler.targetKind, let name = target["name"]?.text else { return nil }
+    let object = referenced(kind, name, from: autoscaler)
+    let template = object?.spec["workloadRef"]
+    guard let kind = template["kind"]?.text, let name = template["name"]?.text else {
+      return object.flatMap(Workload.init)
+    }
     return referenced(kind, name, from: autoscaler).flatMap(Workload.init)
   }
 
@@ -111,18 +116,26 @@ extension Cluster {
     }
   }
 
+  /// The object that runs and replaces the pods: the workload, or its Argo Rollout.
+  public func controller(of workload: Workload) -> Object {
+    rollout(of: workload) ?? workload.object
+  }
+
+  /// The autoscaler of the workload's Argo Rollout, or else its own.
+  public func autoscaler(ofPodsOf workload: Workload) -> Object? {
+    rollout(of: workload).flatMap {
+      autoscalers(ofKind: $0.kind, named: $0.name, in: $0.namespace).first
+    } ?? autoscaler(of: workload)
+  }
+
   /// The minimum number of pods: that of the autoscaler, or `replicas`; nil if there is none or
   /// only a proportional autoscaler knows it.
   public func leastReplicas(of workload: Workload) -> Int? {
     guard let declared = workload.declaredReplicas, !isScaledProportionally(workload) else {
       return nil
     }
-    let rollout = rollout(of: workload)
-    let scaler = rollout.flatMap {
-      autoscalers(ofKind: $0.kind, named: $0.name, in: $0.namespace).first
-    }
-    guard let autoscaler = scaler ?? autoscaler(of: workload) else {
-      guard let rollout else { return declared }
+    guard let autoscaler = autoscaler(ofPodsOf: workload) else {
+      guard let rollout = rollout(of: workload) else { return declared }
       return rollout.spec["replicas"].isUnknown ? nil : rollout.spec["replicas"]?.int ?? 1
     }
     let least = autoscaler.spec["minReplicas"] ?? autoscaler.spec["minReplicaCount"]
@@ -142,8 +155,10 @@ extension Cluster {
 
   /// The maximum number of pods of the workload.
   public func mostReplicas(of workload: Workload) -> Int? {
-    guard let declared = workload.declaredReplicas else { return nil }
-    guard let autoscaler = autoscaler(of: workload) else { return declared }
+    let written = controller(of: workload).spec["replicas"]
+    guard workload.isReplicated, !written.isUnknown else { return nil }
+    let declared = written?.int ?? 1
+    guard let autoscaler = autoscaler(ofPodsOf: workload) else { return declared }
     if autoscaler.kind == "ScaledObject" {
       // KEDA's `defaultHPAMaxReplicas`.
       return max(declared, autoscaler.spec["maxReplicaCount"]?.int ?? 100)

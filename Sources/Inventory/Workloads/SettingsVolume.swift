@@ -2,14 +2,29 @@ public import Kubernetes
 import Text
 public import YAML
 
-/// A volume that is made of one ConfigMap or Secret.
+/// A volume that is made of ConfigMaps or Secrets.
 public struct SettingsVolume: Sendable {
-  /// `ConfigMap web`
+  /// One ConfigMap or Secret of the volume.
+  public struct Source: Sendable {
+    public let kind: String
+    public let name: String
+    /// The selected keys with their paths; empty if all keys are mounted.
+    public let items: [Node]
+    let files: [String]?
+  }
+
+  /// `ConfigMap web`, or `volume config` if it has several sources.
   public let title: String
-  /// The field `configMap` or `secret` of the volume.
-  public let source: Node
+  public let sources: [Source]
+  public let defaultMode: Node?
   /// The paths in it; nil if they are not all known.
   public let files: [String]?
+  fileprivate let hasOneSource: Bool
+
+  /// Where the file at a path in the volume comes from; nil if that is not known.
+  public func source(of path: String) -> Source? {
+    hasOneSource ? sources.first : sources.last { $0.files?.contains(path) == true }
+  }
 }
 
 extension Workload {
@@ -35,15 +50,31 @@ extension Cluster {
   public func settingsVolume(of mount: Node, in workload: Workload) -> SettingsVolume? {
     let wanted = mount["name"]?.text
     let volume = workload.template.volumes.first { $0["name"]?.text == wanted }
+    guard let volume else { return nil }
+    let projected = volume["projected"].given
+    let all = projected == nil ? [volume] : projected["sources"].items
+    let sources = all.compactMap { source($0, for: workload.object) }
+    guard let first = sources.first else { return nil }
+    let files = sources.compactMap(\.files)
+    return SettingsVolume(
+      title: all.count == 1 ? "\(first.kind) \(first.name)" : "volume \(wanted ?? "")",
+      sources: sources,
+      defaultMode: (projected ?? volume["secret"].given ?? volume["configMap"])["defaultMode"]
+        .given,
+      files: files.count == all.count ? files.flatMap(\.self) : nil, hasOneSource: all.count == 1)
+  }
+
+  private func source(_ volume: Node, for user: Object) -> SettingsVolume.Source? {
     let kind = volume["secret"].given == nil ? "ConfigMap" : "Secret"
     guard let source = volume["secret"].given ?? volume["configMap"].given,
       let name = (source["secretName"] ?? source["name"])?.text
     else { return nil }
-    let paths = source["items"].items.compactMap { $0["path"]?.text }
-    let files = paths.isEmpty ? keys(of: kind, name, for: workload.object) : paths
+    let items = Array(source["items"].items)
+    let paths = items.compactMap { $0["path"]?.text }
+    let files = paths.isEmpty ? keys(of: kind, name, for: user) : paths
     let isKnown =
       source["optional"]?.bool != true && files?.contains(where: hasPlaceholder) == false
-    return SettingsVolume(title: "\(kind) \(name)", source: source, files: isKnown ? files : nil)
+    return .init(kind: kind, name: name, items: items, files: isKnown ? files : nil)
   }
 
   /// The keys of the ConfigMap or Secret that an object uses; nil if it may have others in the cluster.

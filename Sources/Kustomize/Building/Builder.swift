@@ -81,9 +81,11 @@ public final class Builder {
     }
     guard let (file, path) = files.first else {
       let place = place ?? SourceFile(path: folder, bytes: []).location()
-      throw BuildError(
+      var error = BuildError(
         "refers to the folder \(TreePath.lastPart(folder)), which has no kustomization.yaml",
         at: place)
+      error.plainFolder = folder
+      throw error
     }
     if files.count > 1 {
       throw BuildError("stands beside another kustomization file", at: files[1].file.location())

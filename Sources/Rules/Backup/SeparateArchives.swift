@@ -73,7 +73,8 @@ extension Backup {
     guard let source = spec["bootstrap"]["recovery"]["source"], let name = source.text,
       let origin = spec["externalClusters"].items.first(where: { $0["name"]?.text == name }),
       skip?.text != "enabled",
-      spec["replica"].given == nil, !database.isFromCluster
+      spec["replica"].given == nil || spec["replica"]["enabled"]?.bool == false,
+      !database.isFromCluster
     else { return .notApplicable }
     let archiver = spec["plugins"].items.first {
       $0["isWALArchiver"]?.bool == true && $0["enabled"]?.bool != false

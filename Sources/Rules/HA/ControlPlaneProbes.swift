@@ -48,8 +48,7 @@ extension HA {
       """,
     judging: \.staticComponents
   ) { component, cluster in
-    let own = component.pod?.containers.first { $0.location.isBefore(component.location) }
-    guard let own else { return .notApplicable }
+    guard let own = component.container else { return .notApplicable }
     if own.livenessProbe != nil { return .passes }
     let needsLogin =
       component.program == .kubeAPIServer

@@ -163,7 +163,7 @@ extension HA {
       """
     case .rke:
       """
-      Take an etcd snapshot. Add nodes with the controlplane and etcd roles until there are three, \
+      Take an etcd snapshot. Add nodes until the controlplane and etcd roles each have three, \
       and run rke up. RKE reached end of life in July 2025, so plan a migration too.
       """
     case .omni:

@@ -173,9 +173,7 @@ extension Network {
     {
       return .notApplicable
     }
-    if workload.declaredReplicas == 0, cluster.autoscaler(of: workload) == nil,
-      cluster.placement.objects("Rollout", beside: workload.object).isEmpty
-    {
+    if cluster.isParked(workload) {
       return .notApplicable
     }
     let entry = [Related("the \(exposed.entry.kind) that exposes it", at: exposed.entry.location)]

@@ -57,16 +57,10 @@ extension Objects {
       return .notApplicable
     }
     for mount in mounts {
-      guard let path = mount["subPath"], path.text?.isEmpty == false,
-        let volume = subject.workload.template.volumes.first(where: {
-          $0["name"]?.text == mount["name"]?.text
-        })
+      guard let path = mount["subPath"], let file = path.text, !file.isEmpty,
+        let source = cluster.settingsVolume(of: mount, in: subject.workload)?.source(of: file)
       else { continue }
-      let kind =
-        volume["configMap"].given != nil
-        ? "ConfigMap" : volume["secret"].given != nil ? "Secret" : ""
-      if kind.isEmpty { continue }
-      let name = volume["configMap"]["name"]?.text ?? volume["secret"]["secretName"]?.text ?? ""
+      let (kind, name) = (source.kind, source.name)
       let object = cluster.referenced(kind, name, from: subject.workload.object)
       // A change gives a generated object another hash in its name, which replaces the pods.
       let hash = name.lastPiece("-")

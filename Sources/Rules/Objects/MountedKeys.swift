@@ -102,7 +102,7 @@ extension Objects {
         }
         return !files.contains { $0.pieces("/").first { $0 != "." } == name }
       }
-      let isSelected = !volume.source["items"].items.isEmpty
+      let isSelected = volume.sources.allSatisfy { !$0.items.isEmpty }
       let fix: Fix? =
         isSelected
         ? "If the key exists, add it to the volume's items. Otherwise, correct the path." : nil

@@ -239,7 +239,8 @@ extension Objects {
     if let meant, meant.name != reference.name {
       return .fails(
         "\(wanted), which is not in the input; did you mean \(meant.name)?",
-        related: [Related("nothing refers to this one", at: meant.object.location)])
+        related: [Related("nothing refers to this one", at: meant.object.location)],
+        fix: meant.isRenamed(from: reference) ? fixForRenamedObjects : nil)
     }
     if let other = meant?.object
       ?? ((reference.isWithinFlux || reference.kind == "Gateway") && elsewhere.count == 1
@@ -292,6 +293,11 @@ extension Objects {
   private static let fixForAutoscalers: Fix = """
     If the workload can run with minReplicas to maxReplicas pods, move the autoscaler to the \
     workload's namespace, where it will override replicas. Otherwise, remove the autoscaler.
+    """
+
+  private static let fixForRenamedObjects: Fix = """
+    Correct the reference. If the name comes from namePrefix or nameSuffix, kustomize does not \
+    update this field: set it with a patch in each overlay, not in the base.
     """
 
   private static let fixForRoles: Fix = """

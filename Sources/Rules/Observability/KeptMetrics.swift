@@ -115,7 +115,7 @@ extension Cluster {
         return MetricStore(object: object, isPersistent: isRemote || isVolume || isShared)
       }
     let plain = workloads.filter {
-      $0.isReplicated && $0.declaredReplicas != 0 && $0.object.manager == nil
+      $0.isReplicated && !isParked($0) && $0.object.manager == nil
         && $0.runs(["prometheus", "loki", "victoria-metrics"]) && !$0.isStatelessPart
     }
     return operated

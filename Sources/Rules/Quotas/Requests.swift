@@ -105,6 +105,7 @@ extension Quotas {
   static func setByAutoscaler(_ workload: Workload, _ cluster: Cluster, resource: String? = nil)
     -> String?
   {
+    let owner = cluster.controller(of: workload)
     let isScaled = cluster.placement.objects("VerticalPodAutoscaler", beside: workload.object)
       .contains {
         let (target, mode) = ($0.spec["targetRef"], $0.spec["updatePolicy"]["updateMode"])
@@ -116,7 +117,7 @@ extension Quotas {
         {
           return false
         }
-        return target["name"]?.text == workload.name && target["kind"]?.text == workload.kind
+        return target["name"]?.text == owner.name && target["kind"]?.text == owner.kind
           && mode?.text != "Off" && mode?.bool != false
       }
     // Goldilocks creates one for each workload of a namespace.

@@ -299,6 +299,6 @@ extension Cluster {
   }
 
   var longRunningReplicated: [Workload] {
-    workloads.filter { $0.isReplicated && $0.isLongRunning && $0.declaredReplicas != 0 }
+    workloads.filter { $0.isReplicated && $0.isLongRunning && !isParked($0) }
   }
 }

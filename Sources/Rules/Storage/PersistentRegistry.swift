@@ -48,7 +48,7 @@ extension Storage {
   ) { subject, cluster in
     let (container, workload) = (subject.container, subject.workload)
     guard container.image?.officialName == "registry", workload.isReplicated,
-      workload.declaredReplicas != 0, !cluster.isForDevelopment(workload.object)
+      !cluster.isParked(workload), !cluster.isForDevelopment(workload.object)
     else { return .notApplicable }
     // distribution.github.io/distribution/about/configuration
     let variables = cluster.variables(of: container, in: workload)

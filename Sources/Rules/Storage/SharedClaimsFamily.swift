@@ -35,7 +35,7 @@ extension Storage {
         "mounts disk \(name) in \(replicas) replicas, but only one node can attach it",
         at: disk["name"]?.location)
     }
-    if !surges(workload) { return nil }
+    if !surges(workload, cluster) { return nil }
     return .fails(
       "can get stuck during a rolling update, because the old pod is still using disk \(name)",
       at: disk["name"]?.location, fix: fixOfStrategy(workload, cluster)
@@ -43,22 +43,39 @@ extension Storage {
   }
 
   /// Whether an update starts a new pod while the old one runs.
-  static func surges(_ workload: Workload) -> Bool {
+  static func surges(_ workload: Workload, _ cluster: Cluster) -> Bool {
     // In this old version, maxUnavailable is 1 by default.
     let isOld =
       workload.object.apiVersion == "extensions/v1beta1" && workload.spec["strategy"].given == nil
-    return !workload.stopsFirst && !isOld
+    return cluster.strategy(of: workload)?.extraPods(for: 1) == 1 && !isOld
   }
 
   static func fixOfStrategy(_ workload: Workload, _ cluster: Cluster) -> Fix {
     let isProbed = workload.template.running.contains { $0.readinessProbe != nil }
-    return fixOfRecreate(workload, cluster)
-      .adding(isProbed || !cluster.traffic.isServed(workload) ? nil : "Add a readinessProbe too.")
+    var fix = fixOfRecreate(workload, cluster)
+    // The new pod may get another node, while the other workload keeps the volume attached.
+    if cluster.sharesAttachedClaim(workload) {
+      fix = Fix("Another workload mounts the claim too, so fix that first.").adding(
+        sharedClaimFix.text
+      ).adding(fix.text)
+    }
+    return fix.adding(
+      isProbed || !cluster.traffic.isServed(workload) ? nil : "Add a readinessProbe too.")
   }
 
   /// Flux applies on the server, where a null removes nothing, and the API server refuses Recreate beside
   /// the rollingUpdate that it has filled in (kubernetes/kubernetes issue 24198).
   private static func fixOfRecreate(_ workload: Workload, _ cluster: Cluster) -> Fix {
+    if cluster.controller(of: workload).kind == "Rollout" {
+      return """
+        A Rollout runs two versions at once. If they can share the files, copy these to a new \
+        ReadWriteMany claim. Otherwise, use a Deployment with strategy Recreate instead.
+        """
+    }
+    if workload.kind == "DeploymentConfig" {
+      return
+        "Set strategy.type: Recreate, which stops the old pod first, and move any hooks from rollingParams to recreateParams."
+    }
     if cluster.objects("Kustomization", group: "kustomize.toolkit.fluxcd.io").isEmpty {
       return Fix(
         "Set strategy: {type: Recreate, rollingUpdate: null}, which stops the old pod first. "

@@ -193,7 +193,9 @@ extension Storage {
       """,
     judging: \.claimingWorkloads
   ) { workload, cluster in
-    if workload.kind != "Deployment" { return rivalry(workload, cluster) ?? .passes }
+    guard let strategy = cluster.strategy(of: workload) else {
+      return rivalry(workload, cluster) ?? .passes
+    }
     let isPinned = workload.template.onlyNode != nil || requires("podAffinity", workload)
     if isPinned, !overlapsOnData(workload) { return .passes }
     if !isPinned, let failure = contestedDisk(workload, cluster) { return failure }
@@ -215,7 +217,7 @@ extension Storage {
         return .fails(
           "starts a second server on claim \(name) in each rolling update, which can get stuck or corrupt the data",
           at: reference.location, fix: fixOfStrategy(workload, cluster)
-        ).relying(on: [workload.spec["strategy"]])
+        ).relying(on: [strategy.node])
       }
       let related = [Related("the PersistentVolumeClaim", at: claim.location)]
       let harm = overlapsOnData(workload) ? "get stuck or corrupt its data" : "get stuck"
@@ -224,20 +226,21 @@ extension Storage {
         && !requires("podAntiAffinity", workload)
       let doubt = mayShareNode ? cluster.whyOnOneNode(claim) : nil
       if let replicas = cluster.mostReplicas(of: workload), replicas > 1 {
-        let scaled = replicas == workload.declaredReplicas ? "" : " at its autoscaler's maximum"
+        let written = cluster.controller(of: workload).spec["replicas"]?.int
+        let scaled = replicas == written ? "" : " at its autoscaler's maximum"
         return .fails(
           "mounts claim \(name) in \(replicas) replicas\(scaled), but only one node can attach it",
           at: reference.location, related: related
         ).mitigated(by: doubt)
       }
-      if surges(workload) {
+      if surges(workload, cluster) {
         return .fails(
           doubt == nil
             ? "can \(harm) during a rolling update, because the old pod is still using PVC \(name)"
             : "shares claim \(name) between two pods during a rolling update, which works only on one node",
           at: reference.location, related: related, fix: fixOfStrategy(workload, cluster),
           leading: doubt == nil ? ["workloads/readiness-probe"] : []
-        ).relying(on: [workload.spec["strategy"]])
+        ).relying(on: [strategy.node])
           .mitigated(by: doubt)
           .mitigated(
             by: cluster.traffic.sideRole(of: workload).flatMap {
@@ -296,8 +299,8 @@ extension Storage {
 extension Cluster {
   fileprivate var claimingWorkloads: [Workload] {
     workloads.filter {
-      if $0.kind != "Deployment", Storage.rivalry($0, self) == nil { return false }
-      return $0.declaredReplicas != 0
+      if strategy(of: $0) == nil, Storage.rivalry($0, self) == nil { return false }
+      return controller(of: $0).spec["replicas"]?.int != 0
         && $0.template.volumes.contains {
           $0["persistentVolumeClaim"].given != nil || Workloads.isDisk($0)
         }

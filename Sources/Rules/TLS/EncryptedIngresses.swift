@@ -166,7 +166,7 @@ extension TLS {
       let others = Set(plain.compactMap { $0["host"]?.text }).subtracting([host, ""]).count
       let what = host + (others == 0 ? "" : " and \(counted(others, "more host"))")
       return .fails(
-        "has no TLS configuration for \(host.isEmpty ? "all hosts" : what)",
+        "has no TLS configuration for \(host.isEmpty ? "its rule without a host" : what)",
         at: first["host"]?.location ?? ingress.location,
         fix: fix(for: ingress, in: cluster)
       ).relying(on: ingress.spec["tls"].items.map { $0["hosts"] })

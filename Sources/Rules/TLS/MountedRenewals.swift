@@ -46,14 +46,15 @@ extension TLS {
     let workload = subject.workload
     var verdict = Verdict.notApplicable
     for mount in subject.container.volumeMounts where workload.isLongRunning {
-      let volume = workload.template.volumes.first { $0["name"]?.text == mount["name"]?.text }
-      guard let name = volume["secret"]["secretName"]?.text,
+      let path = mount["subPath"]
+      guard
+        let source = cluster.settingsVolume(of: mount, in: workload)?.source(of: path?.text ?? ""),
+        source.kind == "Secret", case let name = source.name,
         cluster.maker(
           of: "Secret", name, for: workload.object, in: nil, where: { $0.kind == "Certificate" })
           != nil
       else { continue }
-      let path = mount["subPath"]
-      let item = volume["secret"]["items"].items.first { $0["path"]?.text == path?.text }
+      let item = source.items.first { $0["path"]?.text == path?.text }
       // The certificate of the authority changes far less often.
       if let key = (item["key"] ?? path)?.text, key.hasPrefix("tls") || key.hasPrefix("key"),
         !workload.isReloaded(after: "Secret", name)

@@ -51,14 +51,15 @@ extension Workloads {
       return tooMany || overflow ? Int.max : sum
     }
     if most <= pods { return .passes }
-    let scaler = cluster.autoscaler(of: group.workload)
+    let scaler = cluster.autoscaler(ofPodsOf: group.workload)
     return .fails(
       "can scale to \(most) replicas, but the nodes have room for only \(pods), even when empty",
       at: (scaler?.spec["maxReplicas"] ?? scaler?.spec["maxReplicaCount"])?.location)
   }
 
   private static func concerns(_ group: PodGroup, in cluster: Cluster) -> Bool {
-    (group.cpu > .zero || group.memory > .zero) && cluster.autoscaler(of: group.workload) != nil
+    (group.cpu > .zero || group.memory > .zero)
+      && cluster.autoscaler(ofPodsOf: group.workload) != nil
   }
 }
 

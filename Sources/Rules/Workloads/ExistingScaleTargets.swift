@@ -66,7 +66,7 @@ extension Workloads {
         "targets the kind \(kind), which cannot be scaled", at: target["kind"]?.location)
     }
     guard let kind = autoscaler.targetKind, let name = target["name"], let text = name.text,
-      ["Deployment", "StatefulSet", "ReplicaSet", "ReplicationController"].contains(kind)
+      ["Deployment", "StatefulSet", "ReplicaSet", "ReplicationController", "Rollout"].contains(kind)
     else { return .notApplicable }
     if let found = cluster.referenced(kind, text, from: autoscaler) {
       // KEDA takes apps/v1 where nothing is written.
@@ -82,6 +82,10 @@ extension Workloads {
     }
     guard cluster.isWhole else {
       return .notAssessed(missing: .wholeCluster)
+    }
+    // Dumps often leave out custom resources.
+    if kind == "Rollout", cluster.objects(kind).isEmpty {
+      return .notAssessed(missing: .objects(kind))
     }
     return .fails("targets \(kind)/\(text), which does not exist", at: name.location)
   }

@@ -42,7 +42,7 @@ extension Workloads {
     let terms = workload.template.spec["affinity"]["podAffinity"][
       "requiredDuringSchedulingIgnoredDuringExecution"
     ].items
-    if terms.isEmpty || workload.declaredReplicas == 0 { return .notApplicable }
+    if terms.isEmpty || cluster.isParked(workload) { return .notApplicable }
     for term in terms
     where term["namespaces"].given == nil && term["namespaceSelector"].given == nil {
       guard let selector = LabelSelector(term["labelSelector"]),

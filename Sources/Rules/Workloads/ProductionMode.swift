@@ -92,7 +92,9 @@ extension Workloads {
     let arguments = subject.container.arguments
     if arguments.isEmpty {
       // The CMD of both Dockerfiles.
-      guard ["hashicorp/vault", "hashicorp/consul"].contains(subject.container.image?.upstream)
+      guard
+        ["hashicorp/vault", "hashicorp/consul"].contains(subject.container.image?.upstream)
+          || ["vault", "consul"].contains(subject.container.image?.officialName)
       else {
         return .notAssessed(missing: .other("the image's command"))
       }

@@ -299,7 +299,8 @@ extension Workloads {
 
   /// Whether a rolling update starts a second pod that may not get the volume of the first.
   private static func waitsForVolume(_ workload: Workload, in cluster: Cluster) -> Bool {
-    guard workload.kind == "Deployment", workload.declaredReplicas == 1, !workload.stopsFirst else {
+    guard workload.declaredReplicas == 1, cluster.strategy(of: workload)?.extraPods(for: 1) == 1
+    else {
       return false
     }
     return workload.template.volumes.contains { volume in

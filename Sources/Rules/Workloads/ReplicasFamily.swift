@@ -156,16 +156,18 @@ extension Workload {
   /// `replicas: 1  # Do not scale up.`
   var isMeantToBeAlone: Bool { spec["replicas"].map(Workloads.isMeantToBeAlone) ?? false }
 
+  /// Where a kustomization or its patch sets `replicas`; nil if the manifest itself does.
+  var patchedReplicas: Location? {
+    guard object.file.origins != nil, let place = spec["replicas"]?.location else { return nil }
+    return place.path == object.node["kind"]?.location.path ? nil : place
+  }
+
   /// Whether the strategy is Recreate, with which two pods never run at the same time.
   var neverOverlaps: Bool { spec["strategy"]["type"]?.text == "Recreate" }
 
   /// Whether an update stops its only pod before it starts the next one, as `maxUnavailable: 1` does.
   var stopsFirst: Bool {
-    if kind == "StatefulSet" || neverOverlaps { return true }
-    let update = spec["strategy"]["rollingUpdate"]
-    // If no pod may be added, one may be unavailable (`ResolveFenceposts` of the Deployment controller).
-    return update["maxUnavailable"]?.int ?? 0 >= 1 || update["maxUnavailable"]?.text == "100%"
-      || ["0", "0%"].contains(update["maxSurge"]?.text)
+    kind == "StatefulSet" || UpdateStrategy(object)?.extraPods(for: 1) == 0
   }
 }
 

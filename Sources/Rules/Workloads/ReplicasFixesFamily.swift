@@ -24,9 +24,7 @@ extension Workloads {
 
   /// Whether a patch with a wide target gives the number to other workloads too.
   private static func sharesReplicas(_ workload: Workload, in cluster: Cluster) -> Bool {
-    guard workload.object.file.origins != nil, let place = workload.spec["replicas"]?.location,
-      place.path != workload.object.node["kind"]?.location.path
-    else { return false }
+    guard let place = workload.patchedReplicas else { return false }
     return cluster.workloads.prefix(200).contains {
       $0.object.file === workload.object.file && $0.name != workload.name
         && $0.spec["replicas"]?.location.outermost == place.outermost
@@ -146,6 +144,10 @@ extension Workloads {
         """
     }
     if workload.leaderElectionFlag == true { return fixForLeaders }
+    if workload.template.volumes.contains(where: { $0["hostPath"].given != nil && holdsData($0) }) {
+      return
+        "The pod uses files on its node. First check that every node has them, or move them to the image or a shared volume. If it is stateless, then set replicas: 2."
+    }
     let isTimed = workload.name.pieces("-").contains {
       ["cron", "scheduler", "beat", "bot", "master"].contains($0)
     }

@@ -13,12 +13,7 @@ extension Workloads {
       Each time the manifest is applied, its replicas value overrides the autoscaler and can stop \
       pods that are needed under load.
       """,
-    fix: """
-      Check with kubectl describe that the autoscaler works and has a high enough minimum. Then \
-      remove spec.replicas from the manifest while load is low: the next apply or Helm upgrade can \
-      scale the workload to one pod until the autoscaler reacts. With kubectl apply, avoid this by \
-      removing the field first with kubectl apply edit-last-applied.
-      """,
+    fix: fixForWrittenReplicas,
     aliases: ["deployment-targeted-by-hpa-does-not-have-replicas-configured"],
     needs: [.manifests],
     examples: """
@@ -94,18 +89,33 @@ extension Workloads {
       status["currentReplicas"]?.int ?? status["desiredReplicas"]?.int
       ?? (isLive ? workload.spec["replicas"]?.int : nil)
     let related = [Related("autoscaler", at: scaler.location)]
+    let fix = workload.patchedReplicas == nil ? nil : fixForPatchedReplicas
     let isKept = keepsReplicas(of: workload, cluster)
     if let now, now > replicas, !isKept {
       return .fails(
         "sets replicas: \(replicas), but \(scaler.kind) \(scaler.name) now runs \(now) pods: "
           + "the next apply stops \(counted(now - max(0, replicas), "pod"))",
-        at: place, related: related)
+        at: place, related: related, fix: fix)
     }
     return .fails(
       "sets replicas, but \(scaler.kind) \(scaler.name) manages the replica count", at: place,
-      related: related
+      related: related, fix: fix
     ).mitigated(by: isKept ? "Argo CD is set to preserve the replica count" : nil)
   }
+
+  private static let fixForWrittenReplicas: Fix = """
+    Check with kubectl describe that the autoscaler works and has a high enough minimum. Then \
+    remove spec.replicas from the manifest while load is low: the next apply or Helm upgrade can \
+    scale the workload to one pod until the autoscaler reacts. With kubectl apply, avoid this by \
+    removing the field first with kubectl apply edit-last-applied.
+    """
+
+  private static let fixForPatchedReplicas = Fix(
+    """
+    Do not just delete this value, or the base's replicas apply. If the base sets replicas, also \
+    remove it with the patch {op: remove, path: /spec/replicas}.
+    """
+  ).adding(fixForWrittenReplicas.text)
 
   /// Whether an Application that seems to deploy the workload leaves its replicas alone in a sync.
   private static func keepsReplicas(of workload: Workload, _ cluster: Cluster) -> Bool {

@@ -14,8 +14,8 @@ extension Workloads {
       outage lasts until you roll back.
       """,
     fix: """
-      First check that the old and new versions can run at the same time. Then use strategy \
-      RollingUpdate with maxUnavailable: 0 (or 25%) and maxSurge: 1 or more. If host ports or \
+      First check that the old and new versions can run at the same time. Then use a rolling \
+      update with maxUnavailable: 0 (or 25%) and maxSurge: 1 or more. If host ports or \
       required anti-affinity leave no node for an extra pod, use maxUnavailable: 1 and maxSurge: \
       0, which needs at least two replicas.
       """,
@@ -81,11 +81,11 @@ extension Workloads {
           "Set updateStrategy.rollingUpdate.maxUnavailable to 1 or 10%.",
           .write("spec.updateStrategy.rollingUpdate.maxUnavailable", as: "1")))
     }
-    let strategy = workload.spec["strategy"]
-    if let type = strategy["type"], type.string == "Recreate" {
+    guard let strategy = cluster.strategy(of: workload) else { return .notApplicable }
+    if let type = strategy.node["type"], type.string == "Recreate" {
       return .fails("stops all pods before it starts new ones (Recreate)", at: type.location)
     }
-    let rolling = strategy["rollingUpdate"]
+    let rolling = strategy.limits
     guard let node = rolling["maxUnavailable"], let unavailable = IntOrPercent(node),
       let replicas = cluster.leastReplicas(of: workload)
     else { return .passes }
@@ -103,7 +103,7 @@ extension Workloads {
         "can stop all \(replicas) replicas at once (maxUnavailable: \(unavailable))",
         at: node.location)
     }
-    if isZero(unavailable), surge == 0 {
+    if strategy.kind == "Deployment", isZero(unavailable), surge == 0 {
       return .fails(
         "sets both maxUnavailable and maxSurge to 0, which the API server rejects",
         at: node.location)
@@ -113,7 +113,7 @@ extension Workloads {
 
   private static func concerns(_ workload: Workload, in cluster: Cluster) -> Bool {
     workload.isDaemon
-      || workload.kind == "Deployment"
+      || cluster.strategy(of: workload) != nil
         && (cluster.keepsSeveral(workload) || stopsNeedlessly(workload, in: cluster))
   }
 
@@ -122,7 +122,7 @@ extension Workloads {
     guard workload.stopsFirst, !workload.neverOverlaps, cluster.leastReplicas(of: workload) == 1,
       !workload.keepsData, !workload.isMeantToBeAlone
     else { return false }
-    let surge = workload.spec["strategy"]["rollingUpdate"]["maxSurge"]?.text ?? ""
+    let surge = cluster.strategy(of: workload)?.limits["maxSurge"]?.text ?? ""
     let hasHostPort = workload.template.running.contains(where: \.hasHostPort)
     if surge == "0" || surge == "0%" || hasHostPort { return false }
     if workload.template.spec["hostNetwork"]?.bool == true { return false }

@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 extension Workloads {
@@ -129,7 +130,7 @@ extension Workloads {
     let placement = cluster.placement.current
     // workloads/matching-nodes reports pods that no node matches.
     if placement.nodes(for: group).isEmpty { return .notApplicable }
-    let rollout = Rollout(of: group.workload, replicas: least)
+    let extra = group.strategy?.extraPods(for: least) ?? 0
     for limit in group.spreadLimits(placement) {
       guard let most = limit.most else { continue }
       if least > most {
@@ -137,7 +138,15 @@ extension Workloads {
           "has \(least) replicas, but \(limit.demand) allows only \(most) on \(limit.domains)",
           at: limit.location)
       }
-      if least == most, rollout.unavailable == 0, rollout.surge > 0, !limit.countsOneVersion {
+      if extra > most - least, !limit.countsOneVersion {
+        if group.strategy?.routesTraffic == true {
+          return .fails(
+            "cannot roll out: it needs \(counted(extra, "more pod")), but \(limit.demand) allows only \(most) in total on \(limit.domains)",
+            at: limit.location,
+            fix:
+              "Add nodes, or make the rule a preference (ScheduleAnyway or preferred anti-affinity)."
+          )
+        }
         return .fails(
           """
           cannot roll out: its \(least) replicas fill \(limit.domains) (\(limit.demand)), and none \

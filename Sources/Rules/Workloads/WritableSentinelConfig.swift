@@ -52,7 +52,7 @@ extension Workloads {
   ) { subject, cluster in
     // redis/redis, `src/sentinel.c`: sentinelCheckConfigFile. Scripts may copy the file first.
     let words = subject.container.arguments
-    guard words.count > 1, subject.workload.declaredReplicas != 0,
+    guard words.count > 1, !cluster.isParked(subject.workload),
       let program = words[0].text?.lastPiece("/"),
       ["redis-sentinel", "valkey-sentinel"].contains(program)
         || ["redis-server", "valkey-server"].contains(program)

@@ -1,0 +1,49 @@
+import Rules
+import Testing
+
+/// A syntax error in one document causes no finding about another.
+@Suite struct SyntaxErrorTests {
+  private static let mistakes = [
+    "  note: a: b", "\tpaused: true", "   paused: true", "  note: [a", "  note: \"a", "{% endif %}",
+  ]
+
+  private func deployment(_ name: String, _ line: String = "") -> String {
+    """
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: \(name), namespace: shop}
+    spec:
+      selector: {matchLabels: {app: a}}
+      template: {metadata: {labels: {app: a}}, spec: {containers: [{name: a, image: a}]}}
+      replicas: 2
+    \(line)
+    """
+  }
+
+  @Test(arguments: mistakes, ["orders", "other"])
+  func theTargetOfAReference(_ mistake: String, _ name: String) throws {
+    let text = """
+      apiVersion: autoscaling/v2
+      kind: HorizontalPodAutoscaler
+      metadata: {name: orders, namespace: shop}
+      spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: orders}, maxReplicas: 3}
+      ---
+      \(deployment("orders-queue"))
+      -- broken.yaml --
+      \(deployment("first"))
+      ---
+      \(deployment(name, mistake))
+      ---
+      \(deployment("last"))
+      """
+    let result = try Judged.result("objects/resolved-references", text)
+    #expect(result.status == (name == "orders" ? .notAssessed : .failed))
+  }
+
+  @Test(arguments: mistakes)
+  func aRecoveredObjectIsNotJudged(_ mistake: String) throws {
+    let text = "\(deployment("web"))\n-- broken.yaml --\n\(deployment("other", mistake))"
+    let result = try Judged.result("images/pinned-tags", text)
+    #expect(result.failed == 1 && result.judgements.count == 1)
+  }
+}
