@@ -8,20 +8,26 @@ extension Workload {
   /// openshift/api `apps/v1/types.go`, `DeploymentTriggerImageChangeParams`, and openshift/library-go
   /// `pkg/image/trigger`, whose annotation names the container by its name or number.
   public func hasImageTrigger(for container: Container) -> Bool {
-    if object.group == "apps.openshift.io" {
-      return object.spec["triggers"].items.contains { trigger in
+    // In a Template, the workload is one of its objects.
+    let owner =
+      object.kind == "Template"
+      ? object.node["objects"].items.last { $0.location.offset <= template.spec.location.offset }
+      : object.node
+    if owner["kind"]?.text == "DeploymentConfig" {
+      return owner["spec"]["triggers"].items.contains { trigger in
         trigger["imageChangeParams"]["containerNames"].items.contains {
           $0.text == container.name
         }
       }
     }
-    guard let triggers = object.annotations["image.openshift.io/triggers"] else { return false }
+    guard let triggers = owner["metadata"]["annotations"]["image.openshift.io/triggers"]?.text
+    else { return false }
     let text = triggers.filter { $0 != "\\" && $0 != " " }
     for quote in ["\"", "'"] where text.contains("@.name==\(quote)\(container.name)\(quote)") {
       return true
     }
     let list = container.role == .main ? "containers" : "initContainers"
-    let place = object.template?.spec[list].items.firstIndex {
+    let place = template.spec[list].items.firstIndex {
       $0["name"]?.text == container.name
     }
     return place.map { text.contains(".\(list)[\($0)].image") } ?? false

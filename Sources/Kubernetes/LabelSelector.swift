@@ -27,9 +27,11 @@ public struct LabelSelector: Sendable {
   /// Whether it matches pods of the workload: all of them, or one by a label that its controller
   /// gives to each.
   public func matches(podsOf workload: Workload) -> Bool {
-    let labels = workload.template.labels
+    let labels = workload.podLabels
     let keys = keys
-    guard keys.contains(where: Labels.ofSinglePods.contains) else { return matches(labels) }
+    guard keys.contains(where: Labels.ofSinglePods.contains) else {
+      return workload.hasPods(where: matches)
+    }
     if let pod = node["matchLabels"]["statefulset.kubernetes.io/pod-name"]?.text {
       guard workload.kind == "StatefulSet", pod.hasPrefix(workload.name + "-"),
         Int(pod.dropFirst(workload.name.count + 1)) != nil

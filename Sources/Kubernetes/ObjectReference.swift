@@ -109,6 +109,10 @@ extension Object {
       ("Receiver", "notification.toolkit.fluxcd.io"):
       [("spec.secretRef", "Secret")]
 
+    case ("Rollout", "argoproj.io"):
+      ["blueGreen.active", "blueGreen.preview", "canary.stable", "canary.canary"].map {
+        ("spec.strategy.\($0)Service", "Service")
+      }
     case ("Application", "argoproj.io"): [("spec.project", "AppProject")]
     case ("ExternalSecret", _): [("spec.secretStoreRef", "SecretStore")]
     case ("HorizontalPodAutoscaler", _): [("spec.scaleTargetRef", "")]

@@ -7,10 +7,15 @@ public import YAML
 public final class Workload: Sendable {
   public let object: Object
   public let template: PodTemplate
-  /// `spec.replicas`, 1 when absent; nil for kinds without it, and where a placeholder is.
+  /// `spec.replicas`, 1 when absent; nil for kinds without it, and if it is not a number.
   public let declaredReplicas: Int?
   /// Whether a controller keeps several like pods of it.
   public let isReplicated: Bool
+
+  /// The Flagger Canary that releases it.
+  public let canary: Object?
+  /// The labels of the pods that run between updates, with those that OpenShift or Flagger set.
+  public let podLabels: Labels
 
   /// Which of the object's pods it is, such as `workerGroupSpecs[small]`; empty for the only one.
   public let part: String
@@ -25,18 +30,24 @@ public final class Workload: Sendable {
   public convenience init?(_ object: Object) { self.init(object, others: 0) }
 
   /// A workload that stands for others of the same controller.
-  public init?(_ object: Object, others: Int) {
+  public init?(_ object: Object, others: Int, canary: Object? = nil) {
     guard let template = object.template, !template.containers.isEmpty else { return nil }
     self.object = object
     self.template = template
     self.others = others
+    self.canary = canary
+    podLabels = template.labels.setting(
+      canary != nil
+        ? object.primaryLabel
+        : object.kind == "DeploymentConfig" ? ("deploymentconfig", object.name) : nil)
     part = ""
     // The Deployment divides the pods between its ReplicaSets.
     isReplicated =
       Self.replicatedKinds.contains(object.kind)
       && !(object.kind == "ReplicaSet" && object.controller != nil)
     let replicas = object.spec["replicas"]
-    declaredReplicas = isReplicated && !replicas.isUnknown ? replicas?.int ?? 1 : nil
+    declaredReplicas =
+      isReplicated && !replicas.isUnknown && replicas?.string == nil ? replicas?.int ?? 1 : nil
   }
 
   /// One of the pods in an object, of which nobody knows how many run.
@@ -45,6 +56,7 @@ public final class Workload: Sendable {
     self.template = template
     self.part = part
     self.others = others
+    (canary, podLabels) = (nil, template.labels)
     isReplicated = false
     declaredReplicas = nil
   }

@@ -4,7 +4,7 @@ import Testing
 /// A syntax error in one document causes no finding about another.
 @Suite struct SyntaxErrorTests {
   private static let mistakes = [
-    "  note: a: b", "\tpaused: true", "   paused: true", "  note: [a", "  note: \"a", "{% endif %}",
+    "  note: a: b", "\tpaused: true", "   paused: true", "  note: [a", "  note: \"a",
   ]
 
   private func deployment(_ name: String, _ line: String = "") -> String {
@@ -45,5 +45,19 @@ import Testing
     let text = "\(deployment("web"))\n-- broken.yaml --\n\(deployment("other", mistake))"
     let result = try Judged.result("images/pinned-tags", text)
     #expect(result.failed == 1 && result.judgements.count == 1)
+  }
+
+  @Test func aTemplateHidesNoFinding() throws {
+    let text = """
+      \(deployment("web"))
+      -- budget.yaml --
+      {% if protected %}
+      apiVersion: policy/v1
+      kind: PodDisruptionBudget
+      metadata: {name: web, namespace: shop}
+      spec: {maxUnavailable: 1, selector: {matchLabels: {app: a}}}
+      {% endif %}
+      """
+    #expect(try Judged.failures("disruption/every-workload", text).count == 1)
   }
 }

@@ -59,6 +59,7 @@ final class AnswerCache: Sendable {
   let hasOtherTraefik = Once<Bool>()
   let hasUnreadSources = Once<Bool>()
   let rivals = Once<Set<ObjectIdentifier>>()
+  let rollouts = Once<[String: [Object]]>()
   let recovered = Once<Cluster?>()
   let hasRemoteComponents = Once<Bool>()
   let hasKustomizations = Once<Bool>()

@@ -8,9 +8,12 @@ extension Cluster {
   /// reported: they only show which findings are caused by a syntax error elsewhere.
   public var withRecoveredObjects: Cluster? {
     cache.recovered.value {
-      let notes = inputs.deployment.refused + inputs.deployment.undeployable
+      // Only errors that fail the audit may hide other findings.
+      let notes = (inputs.deployment.refused + inputs.deployment.undeployable).filter {
+        $0.doubt == nil
+      }
       var paths: Set<String> = []
-      let errors = (read.invalidManifests + notes.map(\.place.outermost.file))
+      let errors = (inputs.unreadable.map(\.location) + notes.map(\.place)).map(\.outermost.file)
         .filter { $0.bytes.count < Self.largestFile && paths.insert($0.path).inserted }
         .prefix(Self.mostErrors).flatMap { Stream(reading: $0).errors }
       let objects = errors.prefix(Self.mostErrors).flatMap { recover(around: $0.location) }
@@ -27,11 +30,7 @@ extension Cluster {
 
   private func recover(around error: Location) -> [Object] {
     let lineFeed = UInt8(ascii: "\n")
-    let all = error.file.bytes
-    let separators = all.split(separator: lineFeed).filter { $0.starts(with: "---".utf8) }
-    let start = separators.last { $0.endIndex < error.offset }?.endIndex ?? 0
-    let end = separators.first { $0.endIndex >= error.offset }?.startIndex ?? all.count
-    var bytes = Array(all[start..<end])
+    var bytes = Array(ManifestSigns.document(around: error.offset, in: error.file.bytes))
     for attempt in 1...Self.mostAttempts {
       let file = error.file.holding(bytes)
       let stream = Stream(reading: file)

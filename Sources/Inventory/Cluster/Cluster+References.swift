@@ -10,9 +10,8 @@ extension Cluster {
       return workloads(ofOnePod: selector, beside: object)
     }
     let found = candidates.map { workloads[$0] }.filter { workload in
-      let labels = workload.template.labels
-      return sharesNamespace(workload.object, object)
-        && wanted.allSatisfy { labels[$0.key] == $0.value }
+      sharesNamespace(workload.object, object)
+        && workload.hasPods { labels in wanted.allSatisfy { labels[$0.key] == $0.value } }
     }
     return found.isEmpty ? workloads(thatMayCarry: wanted, beside: object) : found
   }

@@ -99,7 +99,7 @@ struct ClusterIndex: Sendable {
 
   private mutating func add(_ workload: Workload, _ index: Int) {
     var isUnknown = workload.namespace.map(hasPlaceholder) ?? false
-    for pair in workload.template.labels.pairs {
+    for pair in workload.everyPodLabel {
       workloadsByLabel.insert(index, under: Self.key(pair), in: workload.namespace)
       isUnknown = isUnknown || hasPlaceholder(pair.value)
     }
@@ -180,6 +180,6 @@ extension ClusterIndex {
   }
 
   private static func found(in index: PlacedIndex, _ workload: Workload) -> [Int] {
-    workload.template.labels.pairs.flatMap { index[key($0), beside: workload.namespace] }
+    workload.everyPodLabel.flatMap { index[key($0), beside: workload.namespace] }
   }
 }

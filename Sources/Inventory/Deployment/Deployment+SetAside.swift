@@ -39,6 +39,7 @@ extension Deployment {
         !(reason.hasPrefix("example") && joining.contains(folder) && joining.count < 3),
         // Evidence for people may lie beside the texts, and so may what users install.
         !SetAside.isOfTexts(reason) || Self.isKustomization(file)
+          || path.lastPiece("/").holds(".yaml.")
           || Manifests.mayStand(in: file) && !instructions.install(file)
       else {
         kept.append((path, file))

@@ -40,7 +40,6 @@ enum DocumentsReader {
         draft.inputs.encrypted.append(.init(path: file.path, reason: "an unknown tool"))
         return
       }
-      if isManifest { draft.invalidManifests.append(file) }
       if isManifest,
         isTerraformTemplate(file.bytes)
           || stream.errors.contains(where: { isTemplateAction(at: $0.location) })

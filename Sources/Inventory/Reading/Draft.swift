@@ -28,8 +28,6 @@ struct Draft {
   var possibleTalosPatches: [Node] = []
   /// By its path, the words for scripts that make a file unreadable.
   var markers: [String: [Substring]] = [:]
-  /// Manifests with syntax errors, which may be due to template actions.
-  var invalidManifests: [SourceFile] = []
   var listedControlPlanes: [ListedControlPlane] = []
   var topologies: [Object] = []
   /// Prometheus' own files with rules.

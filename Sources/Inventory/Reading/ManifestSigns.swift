@@ -35,7 +35,7 @@ enum ManifestSigns {
   }
 
   /// The text between the separators before and after the place.
-  private static func document(around offset: Int, in bytes: [UInt8]) -> ArraySlice<UInt8> {
+  static func document(around offset: Int, in bytes: [UInt8]) -> ArraySlice<UInt8> {
     let separator = Array("\n---".utf8)
     let offset = max(0, min(offset, bytes.count))
     var start = offset

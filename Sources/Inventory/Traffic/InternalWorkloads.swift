@@ -61,7 +61,7 @@ extension TrafficFacts {
   private func isProtected(_ workload: Workload) -> Bool {
     workload.isLongRunning
       && (cluster.mostReplicas(of: workload) ?? 2 > 1 || cluster.autoscaler(of: workload) != nil
-        || !cluster.budgets(of: workload).isEmpty)
+        || workload.canary != nil || !cluster.budgets(of: workload).isEmpty)
   }
 
   /// What such a proxy names gets requests from outside, too.

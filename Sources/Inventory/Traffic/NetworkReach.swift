@@ -125,11 +125,12 @@ extension TrafficFacts {
   }
 
   private func allPolicies(of workload: Workload) -> [Object] {
-    let labels = workload.template.labels
-    return cluster.index.policies.candidates(for: workload).map { cluster.objects[$0] }
+    cluster.index.policies.candidates(for: workload).map { cluster.objects[$0] }
       .filter { policy in
         // A selector that is not there selects every pod, as an empty one does.
-        let selects = LabelSelector(policy.spec["podSelector"])?.matches(labels) ?? true
+        let selects =
+          LabelSelector(policy.spec["podSelector"]).map { workload.hasPods(where: $0.matches) }
+          ?? true
         return selects && cluster.sharesNamespace(policy, workload.object)
       }
   }
@@ -151,7 +152,7 @@ extension TrafficFacts {
     if peer["ipBlock"].given != nil { return nil }
     // Selectors do not see pods on the host's network.
     if workload.template.hostNetwork { return nil }
-    if let pods = LabelSelector(peer["podSelector"]), !pods.matches(workload.template.labels) {
+    if let pods = LabelSelector(peer["podSelector"]), !workload.hasPods(where: pods.matches) {
       return false
     }
     guard let spaces = LabelSelector(peer["namespaceSelector"]) else {
@@ -238,7 +239,7 @@ extension TrafficFacts {
     let candidates =
       cluster.index.workloads(carrying: Labels(selector.node["matchLabels"]).pairs)
       ?? Array(cluster.workloads.indices)
-    return candidates.map { cluster.workloads[$0] }.filter { selector.matches($0.template.labels) }
+    return candidates.map { cluster.workloads[$0] }.filter { $0.hasPods(where: selector.matches) }
   }
 }
 

@@ -91,7 +91,7 @@ public struct PluginPolicy: Sendable {
   }
 
   private func selects(_ workload: Workload, _ spec: Node, in cluster: Cluster) -> Bool? {
-    let labels = workload.template.labels
+    let labels = workload.podLabels
     let space = workload.namespace.flatMap { name in
       cluster.objects("Namespace", named: name).first(where: \.group.isEmpty)
     }
@@ -131,7 +131,7 @@ public struct PluginPolicy: Sendable {
   private func matchesEndpoint(_ selector: LabelSelector, _ workload: Workload, _ space: Object?)
     -> Bool?
   {
-    let (labels, namespace) = (workload.template.labels, workload.namespace)
+    let (labels, namespace) = (workload.podLabels, workload.namespace)
     let prefix = "io.cilium.k8s.namespace.labels."
     var isUnknown = false
     let matches = selector.matches { key in

@@ -45,7 +45,7 @@ struct PolicyIndex: Sendable {
   func candidates(for workload: Workload) -> [Int] {
     if byPlace.isEmpty { return [] }
     var found: Set<Int> = []
-    let labels = [""] + workload.template.labels.pairs.map { "\($0.key)=\($0.value)" }
+    let labels = [""] + workload.everyPodLabel.map { "\($0.key)=\($0.value)" }
     let folder = "folder \(workload.object.folder)"
     let places = workload.namespace.map { ["namespace \($0)", "unplaced in \(folder)"] }
     for place in places ?? [folder] {

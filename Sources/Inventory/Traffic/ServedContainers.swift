@@ -19,9 +19,9 @@ extension TrafficFacts {
       let services = nearServices(of: workload).filter {
         $0.object.spec["publishNotReadyAddresses"]?.bool != true
       }
-      let targets = services.flatMap { service in
-        requestPorts(of: service, to: workload).compactMap(Self.requestTarget)
-      }
+      let ports =
+        services.flatMap { requestPorts(of: $0, to: workload) } + Self.portsOfCanary(workload)
+      let targets = ports.compactMap(Self.requestTarget)
       if targets.isEmpty { return [] }
       // Except in a gateway, a pod declares the proxy of a mesh only to change what the injector adds.
       let own = workload.template.running.filter { container in
@@ -46,13 +46,23 @@ extension TrafficFacts {
 
   /// Whether a Service sends requests to the workload, other than for metrics and health checks.
   public func isServed(_ workload: Workload) -> Bool {
+    if !Self.portsOfCanary(workload).isEmpty { return true }
     // The only port of ExternalDNS is for metrics, although its chart calls it http.
-    !workload.isExporter && !workload.runs(["external-dns"]) && !onlyChangesWorkloads(workload)
+    return !workload.isExporter && !workload.runs(["external-dns"])
+      && !onlyChangesWorkloads(workload)
       && nearServices(of: workload).contains { service in
         service.ports.isEmpty
           ? !isOnlyForNames(service, of: workload)
           : !requestPorts(of: service, to: workload).isEmpty
       }
+  }
+
+  /// The port for requests of the Service that Flagger creates.
+  private static func portsOfCanary(_ workload: Workload) -> [Node] {
+    guard let port = workload.canary?.spec["service"], !isForUpkeep(port),
+      port["portName"]?.text?.holds("metrics") != true
+    else { return [] }
+    return [port]
   }
 
   /// Whether it changes Deployments and tells neither ports nor probes, as a program that deploys

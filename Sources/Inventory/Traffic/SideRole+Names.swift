@@ -100,7 +100,7 @@ extension Workload {
   ]
   private static let tools: Set<String> = [
     "argocd", "argocli", "keel", "gcsweb", "boskos", "parca", "librenms", "backstage", "atlantis",
-    "prometheus", "alertmanager", "triage-party", "jenkins", "docker-android",
+    "prometheus", "alertmanager", "triage-party", "jenkins",
   ]
   private static let logCollectors: Set<String> = [
     "vector", "fluent-bit", "fluentd", "promtail", "filebeat",

@@ -73,7 +73,7 @@ extension TrafficFacts {
     if isInternal, workload.isPartOfTool || services.contains(where: interceptsEvents) {
       return .tooling
     }
-    if ["webtop", "code-server", "openvscode-server"].contains(where: {
+    if ["webtop", "code-server", "openvscode-server", "docker-android"].contains(where: {
       workload.program?.baseName.hasPrefix($0) == true
     }) {
       return .personal

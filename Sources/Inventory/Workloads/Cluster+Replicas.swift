@@ -90,7 +90,7 @@ extension Cluster {
       // kubernetes.io, "Horizontal Pod Autoscaling": "Implicit maintenance-mode deactivation".
       let scalers =
         objects("HorizontalPodAutoscaler").filter { $0.spec["minReplicas"]?.int == 0 }
-        + ["ScaledObject", "HTTPScaledObject", "Canary", "Rollout"].flatMap { objects($0) }
+        + ["ScaledObject", "HTTPScaledObject", "Canary"].flatMap { objects($0) } + runningRollouts
       var found: [String?: Set<String?>] = [:]
       for scaler in scalers {
         let spec = scaler.spec
@@ -107,12 +107,31 @@ extension Cluster {
 
   /// The Argo Rollout that takes its pod template from the workload, and runs the pods in its place.
   public func rollout(of workload: Workload) -> Object? {
-    if objects("Rollout").isEmpty { return nil }
-    return placement.objects("Rollout", beside: workload.object).first {
-      let reference = $0.spec["workloadRef"]
-      return reference["kind"]?.text == workload.kind
-        && (reference["name"]?.text == workload.name
-          || $0.file === workload.object.file && $0.renamedTargets.contains(workload.name))
+    if index.objectsByKind["Rollout"] == nil { return nil }
+    let byTarget = cache.rollouts.value {
+      var found: [String: [Object]] = [:]
+      for rollout in runningRollouts {
+        guard let kind = rollout.spec["workloadRef"]["kind"]?.text,
+          let name = rollout.spec["workloadRef"]["name"]?.text
+        else { continue }
+        for name in [name] + rollout.renamedTargets {
+          found["\(kind)/\(name)", default: []].append(rollout)
+        }
+      }
+      return found
+    }
+    return byTarget["\(workload.kind)/\(workload.name)"]?.first {
+      sharesNamespace($0, workload.object)
+        && ($0.file === workload.object.file
+          || $0.spec["workloadRef"]["name"]?.text == workload.name)
+    }
+  }
+
+  /// Not those of OpenKruise, which run no pods, and not those that are scaled to zero.
+  private var runningRollouts: [Object] {
+    objects("Rollout", group: "argoproj.io").filter {
+      $0.spec["replicas"]?.int != 0
+        || !autoscalers(ofKind: $0.kind, named: $0.name, in: $0.namespace).isEmpty
     }
   }
 
@@ -123,9 +142,9 @@ extension Cluster {
 
   /// The autoscaler of the workload's Argo Rollout, or else its own.
   public func autoscaler(ofPodsOf workload: Workload) -> Object? {
-    rollout(of: workload).flatMap {
-      autoscalers(ofKind: $0.kind, named: $0.name, in: $0.namespace).first
-    } ?? autoscaler(of: workload)
+    guard let rollout = rollout(of: workload) else { return autoscaler(of: workload) }
+    return autoscalers(ofKind: rollout.kind, named: rollout.name, in: rollout.namespace).first
+      ?? (workload.declaredReplicas == 0 ? nil : autoscaler(of: workload))
   }
 
   /// The minimum number of pods: that of the autoscaler, or `replicas`; nil if there is none or
@@ -156,7 +175,7 @@ extension Cluster {
   /// The maximum number of pods of the workload.
   public func mostReplicas(of workload: Workload) -> Int? {
     let written = controller(of: workload).spec["replicas"]
-    guard workload.isReplicated, !written.isUnknown else { return nil }
+    guard workload.declaredReplicas != nil, !written.isUnknown else { return nil }
     let declared = written?.int ?? 1
     guard let autoscaler = autoscaler(ofPodsOf: workload) else { return declared }
     if autoscaler.kind == "ScaledObject" {

@@ -137,7 +137,7 @@ extension Cluster {
 
   private func findServices(of workload: Workload) -> [Service] {
     index.services(of: workload).map { services[$0] }.filter {
-      sharesNamespace($0.object, workload.object) && $0.selects(workload.template.labels)
+      sharesNamespace($0.object, workload.object) && workload.hasPods(where: $0.selects)
     }
   }
 
@@ -154,7 +154,7 @@ extension Cluster {
 
   private func findBudgets(of workload: Workload) -> [DisruptionBudget] {
     index.budgets(of: workload).map { budgets[$0] }.filter {
-      sharesNamespace($0.object, workload.object) && $0.matches(workload.template.labels)
+      sharesNamespace($0.object, workload.object) && $0.matches(workload.podLabels)
     }
   }
 

@@ -64,8 +64,19 @@ struct JudgedPods {
       if staticPods.contains(index) || object.template?.containers.isEmpty ?? true { continue }
       add(object)
     }
-    workloads = groups.compactMap { Workload($0.first, others: $0.others) }
-      .filter { !$0.isStaticPod }
+    // A dump has the workloads that Flagger has created.
+    let canaries = Dictionary(
+      grouping: objects.filter { $0.group == "flagger.app" && !$0.isFromCluster }
+    ) { $0.spec["targetRef"]["name"]?.text ?? "" }
+    workloads = groups.compactMap { group in
+      let canary = canaries[group.first.name]?.first {
+        $0.spec["targetRef"]["kind"]?.text == group.first.kind
+          && $0.namespace == group.first.namespace
+          && ($0.namespace != nil || $0.folder == group.first.folder)
+      }
+      return Workload(group.first, others: group.others, canary: canary)
+    }
+    .filter { !$0.isStaticPod }
     fragments = additions.compactMap { pod, containers, others in
       PodTemplate.only(containers).map { Workload(pod, template: $0, others: others) }
     }

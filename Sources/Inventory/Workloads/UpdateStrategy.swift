@@ -31,7 +31,7 @@ public struct UpdateStrategy: Sendable {
     kind == "Rollout" && (node["blueGreen"] ?? node["canary"]["trafficRouting"])?.isNull == false
   }
 
-  /// The number of additional pods without which an update cannot finish.
+  /// The number of additional pods that an update needs at least.
   ///
   /// kubernetes `ResolveFenceposts`: both limits are 25% by default. maxSurge is rounded up and
   /// maxUnavailable down, and if both are zero, one pod may be unavailable.

@@ -74,6 +74,23 @@ extension Disruption {
         at: budget.limit?.location,
         fix: "Set maxUnavailable: 1 in the budget, and remove minAvailable.")
     }
+    if workload.canary != nil, let label = workload.object.primaryLabel {
+      return .fails(
+        "has no PodDisruptionBudget for the primary pods that Flagger runs",
+        fix: Fix(
+          "Create a PodDisruptionBudget that selects \(label.key): \(label.value), with maxUnavailable: 1 and unhealthyPodEvictionPolicy: AlwaysAllow."
+        ))
+    }
+    if workload.kind == "Rollout" {
+      for budget in cluster.placement.objects("PodDisruptionBudget", beside: workload.object)
+        .prefix(200)
+      {
+        let selector = Labels(budget.spec["selector"]["matchLabels"])
+        if let verdict = Workloads.missedRollout(workload, by: selector, of: budget, cluster) {
+          return verdict
+        }
+      }
+    }
     return .fails(
       "has no PodDisruptionBudget", fix: workload.template.sharesOneNode ? fixForOneNode : nil)
   }

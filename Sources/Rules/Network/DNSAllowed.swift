@@ -247,7 +247,7 @@ extension Network {
     }
     let workloads = cluster.workloads(selectedBy: narrow, of: policy)
     if !workloads.isEmpty {
-      return workloads.allSatisfy { wide.matches($0.template.labels) }
+      return workloads.allSatisfy { $0.hasPods(where: wide.matches) }
     }
     return wide.matches(Labels(narrow.node["matchLabels"]))
   }

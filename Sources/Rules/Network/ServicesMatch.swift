@@ -146,6 +146,15 @@ extension Network {
           "A Service selects pods only in its own namespace. Move it to the pods' namespace, and correct the address in its clients."
       )
     }
+    for rollout in cluster.placement.objects("Rollout", beside: service.object).prefix(200)
+      .compactMap(Workload.init)
+    {
+      if let verdict = Workloads.missedRollout(
+        rollout, by: service.selector, of: service.object, cluster)
+      {
+        return verdict
+      }
+    }
     // Charts give their pods the name of the release in this label.
     if !cluster.isWhole, let name = service.selector["app.kubernetes.io/instance"],
       cluster.chartsWithValues.contains(where: { $0.object.name == name && !$0.isOfChartFile }),

@@ -10,7 +10,8 @@ extension ObjectReference: Subject {
 
   /// Whether another rule reports it where the input is the whole cluster.
   var hasOwnRule: Bool {
-    source.template != nil || source.group.hasSuffix(".k8s.io") || source.group == "autoscaling"
+    source.template != nil && kind != "Service" || source.group.hasSuffix(".k8s.io")
+      || source.group == "autoscaling"
       || kind == "ServiceAccount"
   }
 }
@@ -171,11 +172,15 @@ extension Objects {
   }
 
   static func port(of reference: ObjectReference, among services: [Service]) -> Verdict {
-    guard !reference.hasOwnRule, let port = reference.port, let text = port.text,
+    let isOfRoute = reference.source.group == "route.openshift.io"
+    guard !reference.hasOwnRule,
+      let port = isOfRoute ? reference.source.spec["port"]["targetPort"].given : reference.port,
+      let text = port.text,
       let service = services.first,
-      service.name == reference.name, reference.source.group != "route.openshift.io",
+      service.name == reference.name,
       !services.contains(where: { $0.type == "ExternalName" })
     else { return .passes }
+    if isOfRoute { return targetPort(port, among: services, service) }
     let ports = services.flatMap(\.ports).flatMap { [$0["port"], $0["name"]] }
     if ports.contains(where: { $0?.text == text }) { return .passes }
     return .fails(
@@ -184,6 +189,27 @@ extension Objects {
       fix: Fix(
         "Use a port of the Service: \(service.ports.compactMap { $0["port"]?.text }.firstNames).")
     ).relying(on: ports)
+  }
+
+  /// A Route names the port of an endpoint: its name or the pod's number (openshift/router, `endpointsForAlias`).
+  private static func targetPort(_ port: Node, among services: [Service], _ service: Service)
+    -> Verdict
+  {
+    let all = services.flatMap(\.ports)
+    let targets = all.map { $0["targetPort"].given ?? $0["port"] }
+    let valid = targets.filter { $0?.int != nil } + all.map { $0["name"] }
+    if valid.contains(where: { $0?.text == port.text }) { return .passes }
+    if all.isEmpty || service.selector.isEmpty
+      || Int(port.text ?? "") != nil && targets.contains(where: { $0?.int == nil })
+    {
+      return .notApplicable
+    }
+    return .fails(
+      "has targetPort \(port.text ?? ""), which is neither a port name nor a targetPort of Service \(service.name)",
+      at: port.location, related: [Related("the Service", at: service.location)],
+      fix:
+        "Set port.targetPort to the name of the Service's port, or to the number of the pod's port."
+    ).relying(on: valid)
   }
 }
 

@@ -197,7 +197,7 @@ extension Storage {
       return rivalry(workload, cluster) ?? .passes
     }
     let isPinned = workload.template.onlyNode != nil || requires("podAffinity", workload)
-    if isPinned, !overlapsOnData(workload) { return .passes }
+    if isPinned, !overlapsOnData(workload, cluster) { return .passes }
     if !isPinned, let failure = contestedDisk(workload, cluster) { return failure }
     var unknown = false
     for volume in workload.template.volumes {
@@ -211,7 +211,8 @@ extension Storage {
         || claim.map(cluster.isOnFileShare) == true
       guard let claim, !isShared, !isPinned, !cluster.isNodeLocal(claim) else {
         unknown = unknown || claim == nil
-        guard overlapsOnData(workload), !isShared || isOfDatabase(volume, in: workload) else {
+        guard overlapsOnData(workload, cluster), !isShared || isOfDatabase(volume, in: workload)
+        else {
           continue
         }
         return .fails(
@@ -220,7 +221,7 @@ extension Storage {
         ).relying(on: [strategy.node])
       }
       let related = [Related("the PersistentVolumeClaim", at: claim.location)]
-      let harm = overlapsOnData(workload) ? "get stuck or corrupt its data" : "get stuck"
+      let harm = overlapsOnData(workload, cluster) ? "get stuck or corrupt its data" : "get stuck"
       let mayShareNode =
         !workload.template.running.contains(where: ownsFiles)
         && !requires("podAntiAffinity", workload)
@@ -257,14 +258,17 @@ extension Storage {
     workload.template.spec["affinity"][affinity]["requiredDuringSchedulingIgnoredDuringExecution"]
       .items.contains {
         $0["topologyKey"]?.text == "kubernetes.io/hostname"
-          && LabelSelector($0["labelSelector"])?.matches(workload.template.labels) == true
+          && LabelSelector($0["labelSelector"])?.matches(podsOf: workload) == true
       }
   }
 
   /// On one node, two pods can mount a ReadWriteOnce volume, which no database server expects.
-  private static func overlapsOnData(_ workload: Workload) -> Bool {
+  private static func overlapsOnData(_ workload: Workload, _ cluster: Cluster) -> Bool {
+    let replicas =
+      cluster.rollout(of: workload) == nil
+      ? workload.declaredReplicas : cluster.leastReplicas(of: workload)
     // Only Recreate waits until the old pod has ended.
-    workload.declaredReplicas == 1 && !workload.neverOverlaps
+    return replicas == 1 && cluster.strategy(of: workload)?.isRecreate == false
       && workload.template.running.contains { ownsFiles($0) && !$0.rests }
   }
 

@@ -80,6 +80,20 @@ extension Workloads {
         "targets \(kind)/\(text) with \(used) instead of \(found.apiVersion)",
         at: version?.location ?? target?.location)
     }
+    if text.hasSuffix("-primary"),
+      cluster.workloads(besides: autoscaler).contains(where: {
+        $0.canary != nil && $0.name + "-primary" == text
+      })
+    {
+      return .passes
+    }
+    if let rollout = cluster.referenced("Rollout", text, from: autoscaler), rollout.template != nil,
+      rollout.name == text, rollout.folder == autoscaler.folder
+    {
+      return .fails(
+        "targets \(kind)/\(text), but that workload is a Rollout", at: name.location,
+        leading: ["objects/resolved-references"])
+    }
     guard cluster.isWhole else {
       return .notAssessed(missing: .wholeCluster)
     }

@@ -63,7 +63,7 @@ extension Workloads {
       guard let selector = LabelSelector(term["labelSelector"]) else { continue }
       let names = term["namespaces"].items.map(\.text)
       let isMatched = cluster.workloads.contains {
-        selector.matches($0.template.labels)
+        $0.hasPods(where: selector.matches)
           && (term["namespaceSelector"].given != nil || names.contains($0.namespace))
       }
       if !isMatched { return .notAssessed(missing: .objects("Pod")) }

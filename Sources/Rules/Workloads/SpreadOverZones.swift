@@ -56,7 +56,7 @@ extension Workloads {
     judging: subjects, where: concerns
   ) { workload, _ in
     let own = workload.template.spreadTerms.filter {
-      LabelSelector($0["labelSelector"])?.matches(workload.template.labels) == true
+      LabelSelector($0["labelSelector"])?.matches(podsOf: workload) == true
     }
     if own.isEmpty { return .notApplicable }
     let keys = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"]

@@ -1,0 +1,35 @@
+import Text
+import YAML
+
+extension Workload {
+  /// Whether the labels of some of its pods pass the test.
+  public func hasPods(where matches: (Labels) -> Bool) -> Bool {
+    matches(podLabels) || canary != nil && matches(template.labels)
+  }
+
+  /// Each label that one of its pods has.
+  public var everyPodLabel: [(key: String, value: String)] {
+    if canary == nil { return podLabels.pairs }
+    return podLabels.pairs + template.labels.pairs.filter { podLabels[$0.key] != $0.value }
+  }
+}
+
+extension Object {
+  /// The label of the pods that Flagger runs in place of the workload's own (flagger, `getSelectorLabel`).
+  public var primaryLabel: (key: String, value: String)? {
+    for key in ["app", "name", "app.kubernetes.io/name"] {
+      if let value = spec["selector"]["matchLabels"][key]?.text { return (key, value + "-primary") }
+    }
+    return nil
+  }
+}
+
+extension Labels {
+  /// A copy with one more label or another value, which is not in any input file.
+  func setting(_ label: (key: String, value: String)?) -> Labels {
+    guard let label, self[label.key] != label.value else { return self }
+    let all = pairs.filter { $0.key != label.key } + [label]
+    let text = all.map { "'\($0.key)': '\($0.value)'" }.joined(separator: "\n")
+    return Labels(Stream(reading: SourceFile(path: "", text: text)).documents.first ?? node)
+  }
+}

@@ -1,0 +1,37 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Workloads {
+  /// The verdict on a selector that misses the pods of a Rollout only by labels that kustomize has added
+  /// to it; nil for any other selector (argo-rollouts.readthedocs.io, "Kustomize Integration").
+  static func missedRollout(
+    _ rollout: Workload, by selector: Labels, of object: Object, _ cluster: Cluster
+  ) -> Verdict? {
+    guard rollout.kind == "Rollout", object.file.origins != nil, object.file === rollout.object.file
+    else { return nil }
+    let missed = selector.node.entries.filter { rollout.podLabels[$0.key] != $0.value.text }
+    guard let first = missed.first,
+      missed.count < selector.pairs.count || object.name == rollout.name,
+      missed.allSatisfy({
+        $0.value.location.path.lastPiece("/").hasPrefix("kustomization.")
+          && rollout.object.labels[$0.key] == $0.value.text
+      })
+    else { return nil }
+    let isConfigured = cluster.configurations("Kustomization").contains {
+      $0.node["configurations"].items.contains { $0.text?.holds("://") == true }
+    }
+    if isConfigured || cluster.hasRemoteComponents { return .notAssessed(missing: .finalValues) }
+    let what =
+      object.kind == "Service"
+      ? "selects no pods of Rollout \(rollout.name)"
+      : "is not selected by \(object.kind) \(object.name)"
+    return .fails(
+      "\(what): kustomize adds \(missed.map(\.key).firstNames) to the selector, but not to a Rollout's pods",
+      at: first.value.location,
+      fix:
+        "Add these labels to the Rollout's pod template. NetworkPolicies that select them then apply to the pods too."
+    )
+  }
+}
