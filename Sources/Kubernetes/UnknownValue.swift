@@ -5,11 +5,14 @@ public import YAML
 // a person. What is not known yet is neither right nor wrong, and the rest of the object can be
 // judged. Readers of typed values ask here, and so does the engine before it reports a finding.
 
+/// Only in values: as a key, `SEARCH_PLACEHOLDER` is an ordinary setting.
+private let markerForSed = "_PLACEHOLDER"
+
 extension Node {
   /// Whether the value, or part of it, is a placeholder or encrypted.
   public var isUnknown: Bool {
     switch kind {
-    case .string: string.map(hasPlaceholder) ?? false
+    case .string: string.map { hasPlaceholder($0) || $0.hasSuffix(markerForSed) } ?? false
     // ytt writes the value as a comment: `replicas: #@ data.values.replicas`.
     case .null: location.isBeforeComment(of: "#@")
     default: false
@@ -48,6 +51,9 @@ extension Location {
   /// Whether the value at this place, or part of it, is a placeholder or encrypted.
   public var holdsUnknown: Bool {
     let range = (offset..<offset + length).clamped(to: file.bytes.indices)
+    if file.bytes[range].suffix(markerForSed.utf8.count).elementsEqual(markerForSed.utf8) {
+      return true
+    }
     return file.bytes.withUnsafeBufferPointer {
       hasPlaceholder(UnsafeBufferPointer(rebasing: $0[range]))
     }

@@ -25,6 +25,7 @@ public func hasCapitalPlaceholder(_ text: some StringProtocol) -> Bool {
   return words.contains { word in
     let isCapital = word.allSatisfy { !(UInt8(ascii: "a")...UInt8(ascii: "z")).contains($0) }
     return isCapital && word.dropFirst().dropLast().contains(UInt8(ascii: "_"))
+      || word.elementsEqual("PLACEHOLDER".utf8)
   }
 }
 

@@ -80,7 +80,7 @@ import Testing
   }
 
   @Test(arguments: [
-    "workloads/complete-rollout", "apiserver/mounted-files", "ha/working-probes",
+    "workloads/complete-rollout", "apiserver/mounted-files",
     "ha/control-plane-probes",
   ])
   func aSidecarBeforeTheMainContainer(_ id: String) throws {

@@ -122,4 +122,95 @@ import Testing
       "apiVersion: v1\nkind: Pod\nmetadata: {name: vault}\nspec: {containers: [{name: vault, image: \($0)}]}"
     }
   }
+
+  @Test(arguments: [("8080", "80"), ("http", "web")])
+  func thePortOfARoute(_ right: String, _ wrong: String) throws {
+    try expectOnlySecondFails("objects/resolved-references", right, wrong) {
+      """
+      apiVersion: route.openshift.io/v1
+      kind: Route
+      metadata: {name: web}
+      spec: {to: {name: web}, port: {targetPort: \($0)}}
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata: {name: web}
+      spec: {selector: {app: web}, ports: [{name: http, port: 80, targetPort: 8080}]}
+      """
+    }
+  }
+
+  @Test func anImageTriggerInATemplate() throws {
+    try expectOnlySecondFails("images/valid-references", "web", "other") {
+      """
+      apiVersion: template.openshift.io/v1
+      kind: Template
+      metadata: {name: web}
+      objects:
+      - kind: DeploymentConfig
+        spec:
+          template: {spec: {containers: [{name: web, image: " "}]}}
+          triggers: [{imageChangeParams: {containerNames: [\($0)]}}]
+      - kind: Service
+      """
+    }
+  }
+
+  @Test func idleReplicas() throws {
+    try expectOnlySecondFails("workloads/autoscaler-range", "0", "1") {
+      "apiVersion: keda.sh/v1alpha1\nkind: ScaledObject\nmetadata: {name: web}\nspec: {idleReplicaCount: \($0), minReplicaCount: \($0)}"
+    }
+  }
+
+  @Test func aPlaceholderForANumber() throws {
+    try expectOnlySecondFails("input/field-types", "PORT_PLACEHOLDER", "http") {
+      "apiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {ports: [{port: \($0)}]}"
+    }
+  }
+
+  @Test(arguments: [
+    "registry: registry.k8s.io, image: ingress-nginx/controller, tag: v1.11.2",
+    "registry: mirror.example", "repository: registry.k8s.io/ingress-nginx/controller, tag: ''",
+    "repository: registry.k8s.io/ingress-nginx/controller, tag: v1.11.2",
+  ])
+  func valuesThatRepeatTheImageOfTheChart(_ image: String) throws {
+    try expectOnlySecondFails(
+      "versions/patched-ingress-nginx", "registry: acme.example, image: edge", image
+    ) {
+      release(
+        "ingress-nginx, version: 4.11.2, sourceRef: {kind: HelmRepository, name: a}",
+        "controller: {image: {\($0)}}")
+    }
+  }
+
+  @Test func aProbeThatASidecarAnswers() throws {
+    try expectOnlySecondFails("ha/working-probes", "  - {name: health, image: health}", "") {
+      """
+      -- hosts/cp-1/etc/kubernetes/manifests/kube-apiserver.yaml --
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: kube-apiserver}
+      spec:
+        containers:
+        - command: [kube-apiserver]
+          livenessProbe: {httpGet: {port: 3990, scheme: HTTPS}}
+      \($0)
+      """
+    }
+  }
+
+  @Test func aMarkerForSed() throws {
+    try expectOnlySecondFails("pods/no-credentials-in-values", "#DB_SECRET#", "#k3Vx9QzL72mP#") {
+      release("web", "password: '\($0)'")
+    }
+  }
+
+  @Test func aGlobalRegistryReplacesTheDefault() throws {
+    try expectOnlySecondFails("images/live-registries", "mirror.example", "") {
+      release(
+        "redis",
+        "global: {imageRegistry: '\($0)'}, image: {registry: docker.io, repository: bitnami/redis, tag: 7.2.4}"
+      )
+    }
+  }
 }

@@ -31,7 +31,13 @@ enum ChartPods {
     images.removeAll { KnownChart.ignores($0.path, in: release) }
     if let known = KnownChart.of(release), let text = known.image(of: release) {
       let place = release.version?.location ?? release.location
-      images.insert(ValueImage(text: text, place: place), at: 0)
+      if let index = images.firstIndex(where: known.isMain) {
+        if ImageReference(images[index].text).tag == nil, ImageReference(text).tag != nil {
+          (images[index].text, images[index].place) = (text, place)
+        }
+      } else {
+        images.insert(ValueImage(text: text, place: place), at: 0)
+      }
     }
     if images.isEmpty { return [] }
     let names = images.count == 1 ? [""] : images.map(\.path)

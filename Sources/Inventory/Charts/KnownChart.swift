@@ -1,4 +1,5 @@
 import Flags
+import Kubernetes
 import Text
 import YAML
 
@@ -36,6 +37,8 @@ struct KnownChart: Sendable {
     // A sidecar that labels the master for its Service (`templates/sentinel/statefulset.yaml`).
     case ("redis", "kubectl"), ("valkey", "kubectl"):
       !release.hasUnknownValues && release.values["sentinel"]["enabled"].node?.bool != true
+    // Only `helm test` runs these.
+    case ("cloudnative-pg", "test"), (_, "testFramework"): true
     default: false
     }
   }
@@ -80,28 +83,51 @@ struct KnownChart: Sendable {
   func image(of release: ChartRelease) -> String? {
     let values = release.values
     let own = path.reduce(values) { $0[$1] }
-    // The chart of Envoy Gateway has a second place for its image.
-    let second = name == "gateway-helm" ? values[path: "deployment.envoyGateway.image"] : own
-    let others = [
-      second["repository"], own["repository"], own["registry"],
-      values["global"]["imageRegistry"], own,
-    ]
-    if others.contains(where: { $0.node?.string?.isEmpty == false }) { return nil }
+    guard let image = imageName(in: values) else { return nil }
     // Some charts have, or had, other names for these values.
-    let keys = [
-      "postgresql-ha": "postgresqlImage",
-      "istiod": "global.hub global.tag hub tag image pilot.hub pilot.image",
-      "gatekeeper": "image.release",
-    ]
-    if keys[name]?.pieces(" ").contains(where: { values[path: String($0)].node != nil }) == true {
-      return nil
+    func others(_ keys: [String: String]) -> [Node] {
+      (keys[name] ?? "").pieces(" ").compactMap { values[path: String($0)].node.given }
     }
+    let names = others([
+      "postgresql-ha": "postgresqlImage", "istiod": "global.hub hub image pilot.hub pilot.image",
+    ])
+    guard names.allSatisfy({ ["pilot", "docker.io/istio"].contains($0.text) }) else { return nil }
     if release.hasUnknownValues { return image }
     // Argo CD has a tag for each of its parts too, and Argo Workflows one for all its images.
     let parts = [values["controller"]["image"], own, values["images"]]
-    let tag =
-      parts.compactMap { $0["tag"].text }.first { !$0.isEmpty } ?? self.tag(of: release)
+    let tags =
+      parts.compactMap { $0["tag"].node.given }
+      + others(["istiod": "tag global.tag", "gatekeeper": "image.release"])
+    let tag = tags.first?.text ?? self.tag(of: release)
     return tag.map { "\(image):\($0)" } ?? image
+  }
+
+  /// Copies of the default values repeat the name, and a mirror has the same program; nil for another image.
+  private func imageName(in values: ChartValues) -> String? {
+    func text(_ part: ChartValues) -> String? { part.node.given?.string }
+    let own = path.reduce(values) { $0[$1] }
+    // The charts of Cilium and Envoy Gateway have a second place for their image.
+    guard text(own) == nil, text(own["override"]) == nil,
+      text(values[path: "deployment.envoyGateway.image.repository"]) == nil
+    else { return nil }
+    let registry = ValueImage.registry(
+      own, global: values["global"]["imageRegistry"].node?.string ?? "")
+    let written = text(own["repository"]) ?? (registry == nil ? nil : text(own["image"]))
+    if registry == nil, written == nil { return image }
+    let usual = image.drop { $0 != "/" }
+    let repository = written ?? String(usual.dropFirst())
+    let name =
+      ValueImage.isWhole(repository)
+      ? repository : "\(registry?[...] ?? image.prefix { $0 != "/" })/\(repository)"
+    let isPinned = text(own["digest"]) != nil && own["tag"].node.given == nil
+    let isPlain = name.allSatisfy { $0.isLetter || $0.isNumber || "./:_-${}".contains($0) }
+    return name.hasSuffix(usual) && isPlain && !name.holds("//") && !isPinned ? name : nil
+  }
+
+  /// Whether an image in the values is that of the main program.
+  func isMain(_ image: ValueImage) -> Bool {
+    image.path == path.dropLast().joined(separator: ".")
+      && ImageReference(image.text).baseName == self.image.lastPiece("/")
   }
 
   /// The tag for the version of the chart, or for the end of its range; without a patch if that is open.

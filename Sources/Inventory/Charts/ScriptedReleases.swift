@@ -72,6 +72,7 @@ struct ScriptedReleases {
     let path = SetAside.part(of: path, below: found.named)
     let own = path.hasPrefix(".github/workflows/") ? path.lastPiece("/") : path
     return SetAside.folder(in: own) == nil && EnvironmentRank(String(own)) <= .unknown
+      && !["revert", "rollback"].contains(where: own.lastPiece("/").hasPrefix)
   }
 
   /// A README counts only for charts that nothing else installs, and without its version: what runs is

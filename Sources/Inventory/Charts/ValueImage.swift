@@ -5,11 +5,11 @@ import YAML
 /// `image: {registry, repository, tag, digest}`, or `image` with a whole reference.
 struct ValueImage {
   /// The whole reference; without a tag where the chart has its own.
-  let text: String
+  var text: String
   let policy: Node?
   /// `controllers.web.containers.app`: where the image is in the values.
   let path: String
-  let place: Location
+  var place: Location
 
   static func find(in values: ChartValues) -> [ValueImage] {
     var found: [ValueImage] = []
@@ -65,8 +65,7 @@ struct ValueImage {
         !repository.hasSuffix("/"), part["name"].node == nil, part["image"].node == nil
       else { return nil }
       var text = repository
-      let registry = part["registry"].node?.string ?? ""
-      if let prefix = [registry, global].first(where: { !$0.isEmpty }), !Self.isWhole(repository) {
+      if let prefix = Self.registry(part, global: global), !Self.isWhole(repository) {
         text = prefix.hasSuffix("/") ? prefix + text : "\(prefix)/\(text)"
       }
       if let tag = part["tag"].text, !tag.isEmpty { text += ":\(tag)" }
@@ -81,6 +80,12 @@ struct ValueImage {
     guard isPlain else { return nil }
   }
 
+  /// `global.imageRegistry` replaces the default (bitnami/charts, `common/templates/_images.tpl`).
+  static func registry(_ image: ChartValues, global: String) -> String? {
+    let own = image["registry"].node?.string ?? ""
+    return (own == "docker.io" ? [global, own] : [own, global]).first { !$0.isEmpty }
+  }
+
   private static func policy(_ part: ChartValues) -> Node? {
     ["Always", "IfNotPresent", "Never"].contains(part.text) ? part.node : nil
   }
@@ -90,7 +95,7 @@ struct ValueImage {
   }
 
   /// Whether the name begins with a registry.
-  private static func isWhole(_ repository: String) -> Bool {
+  static func isWhole(_ repository: String) -> Bool {
     guard let slash = repository.utf8.firstIndex(of: UInt8(ascii: "/")) else { return false }
     return repository[..<slash].utf8.contains { $0 == UInt8(ascii: ".") || $0 == UInt8(ascii: ":") }
   }

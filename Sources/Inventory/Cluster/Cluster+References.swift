@@ -175,10 +175,23 @@ extension Cluster {
 
   /// Whether a kustomization has a component that is not in the input, and may patch any object.
   public var hasRemoteComponents: Bool {
-    cache.hasRemoteComponents.value {
-      configurations("Kustomization").contains { kustomization in
-        kustomization.node["components"].items.contains { $0.text?.holds("://") == true }
-      }
+    cache.hasRemoteComponents.value { kustomizationsLoad("components") }
+  }
+
+  /// Whether a kustomization loads transformer configurations from a URL, and so may change more fields.
+  public var hasRemoteConfigurations: Bool {
+    cache.hasRemoteConfigurations.value { kustomizationsLoad("configurations") }
+  }
+
+  private func kustomizationsLoad(_ field: String) -> Bool {
+    var paths: Set<String> = []
+    // Those that were built are not among the configurations.
+    let built = inputs.deployment.missing.filter {
+      $0.kind == .remote && paths.insert($0.place.path).inserted
+    }
+    .flatMap { Stream(reading: $0.place.file).documents }
+    return (configurations("Kustomization").map(\.node) + built).contains {
+      $0[field].items.contains { $0.text?.holds("://") == true }
     }
   }
 

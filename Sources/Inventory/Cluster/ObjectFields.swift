@@ -86,8 +86,9 @@ extension ObjectFields {
         }
         let metadata = FieldWalk.problems(inMetadataOf: object)
         guard let all = FieldWalk.problems(inAddOn: object) else {
+          let known = metadata + FieldWalk.problems(inTemplateOf: object)
           return ObjectFields(
-            object: object, problems: metadata.isEmpty ? nil : metadata, definition: nil)
+            object: object, problems: known.isEmpty ? nil : known, definition: nil)
         }
         let own = all.filter { problem in !metadata.contains { $0.location == problem.location } }
         func isDoubt(_ problem: FieldProblem) -> Bool {

@@ -289,6 +289,15 @@ extension Deployment {
     let made = objects.flatMap(MadeSettings.secrets).map { "Secret/\($0)" }
     for name in names + made { notes.unlistedObjects[name] = file.path.shownPath }
     if isMentioned || TreePath.lastPart(path).hasPrefix("_") { return }
+    // Its first comment says why it is not listed.
+    let head = String(
+      decoding: file.bytes.prefix(min(500, object.node.location.offset)), as: UTF8.self
+    ).lowercased()
+    if head.holds("kustomization"),
+      ["intentionally", "deliberately", "on purpose"].contains(where: head.holds)
+    {
+      return
+    }
     let message = "is not listed in its kustomization, so it is not applied"
     let fix = """
       If the file is a template, add .example to its name. Do not list it before you have checked \

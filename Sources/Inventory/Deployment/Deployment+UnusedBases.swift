@@ -34,6 +34,7 @@ extension Deployment {
         return false
       }
       return parts.count(where: used.contains) > max(2, parts.count / 2)
+        && !parts.contains(where: applied.contains)
         && listed("resources", in: list, from: base).allSatisfy(parts.contains)
     }
   }

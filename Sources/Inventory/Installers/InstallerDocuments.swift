@@ -39,7 +39,10 @@ enum InstallerDocuments {
     if ListedControlPlane.isOfOmni(node) { return omni }
     if ListedControlPlane.isOfHetznerK3s(node) { return hetznerK3s }
     if isTalosPatch(node) { return talosPatch }
-    if path.holds("talos"), node["machine"]?.isMapping ?? node["cluster"]?.isMapping ?? false {
+    // The settings of a script can have a section `cluster` too.
+    if path.holds("talos"),
+      node["machine"]?.isMapping ?? (node["cluster"]?.isMapping == true && hasKeysOfTalos(node))
+    {
       return talosPatch
     }
     if path.holds("/etc/rancher/k3s/") || path.holds("/etc/rancher/rke2/") {
@@ -77,10 +80,15 @@ enum InstallerDocuments {
     node["machine"]["type"] != nil && node["cluster"]?.isMapping == true
   }
 
+  private static func hasKeysOfTalos(_ node: Node) -> Bool {
+    node.entries.allSatisfy {
+      ["machine", "cluster", "version", "debug", "persist"].contains($0.key)
+    }
+  }
+
   /// Whether it has the keys of a machine configuration and no others, wherever it lies.
   static func isTalosPatch(_ node: Node) -> Bool {
     guard node["machine"] != nil || node["cluster"] != nil else { return false }
-    let tops = ["machine", "cluster", "version", "debug", "persist"]
     let signs = [
       "machine.kubelet", "machine.install.disk", "machine.install.image", "machine.certSANs",
       "machine.network.interfaces", "machine.ca.key", "cluster.apiServer.extraArgs",
@@ -88,7 +96,7 @@ enum InstallerDocuments {
       "cluster.etcd.extraArgs", "cluster.network.podSubnets", "cluster.network.serviceSubnets",
       "cluster.allowSchedulingOnControlPlanes", "cluster.secretboxEncryptionSecret",
     ]
-    return node.entries.allSatisfy { tops.contains($0.key) }
+    return hasKeysOfTalos(node)
       && signs.contains { node.at($0) != nil }
   }
 

@@ -119,7 +119,7 @@ struct InstallerRecogniser {
   }
 
   private var isSelfHosted: Bool {
-    draft.hosted.contains { $0.program == .kubeAPIServer }
+    draft.hosted.contains { $0.program == .kubeAPIServer && $0.pod?.hostNetwork == true }
       && !draft.hosts.contains { $0.components.contains { $0.program == .kubeAPIServer } }
   }
 

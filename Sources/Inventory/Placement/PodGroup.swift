@@ -11,6 +11,7 @@ public struct PodGroup: Sendable {
   public let least: Int?
   /// The maximum number of pods with an autoscaler; nil as above.
   public let most: Int?
+  /// nil if an update adds no pods, as in a StatefulSet.
   public let strategy: UpdateStrategy?
   /// What one pod requests.
   public let cpu: Quantity

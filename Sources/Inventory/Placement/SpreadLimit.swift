@@ -39,7 +39,7 @@ extension PodGroup {
   private func selectsOwnPods(_ term: Node) -> Bool {
     let labels = workload.template.labels
     let others = term["mismatchLabelKeys"].items.compactMap(\.text)
-    return LabelSelector(term["labelSelector"])?.matches(labels) == true
+    return LabelSelector(term["labelSelector"]).map { workload.hasPods(where: $0.matches) } == true
       && others.allSatisfy { labels[$0] == nil }
   }
 

@@ -30,6 +30,7 @@ extension LiteralCredential {
     guard kind == .password else { return false }
     let defaults = [
       "default", "password", "admin", "postgres", "root", "guest", "promoperator", "harbor12345",
+      "harborregistrypassword",
     ]
     return defaults.contains(plain) || plain == words.last
   }

@@ -19,9 +19,9 @@ extension LiteralCredential {
     for start in ["$__", "{env:", "{file:"] where value.hasPrefix(start) && value.hasSuffix("}") {
       return true
     }
-    // A pipeline replaces `__ADMIN_PASSWORD__`.
-    if value.hasPrefix("__"), value.hasSuffix("__"),
-      value.allSatisfy({ $0.isUppercase || $0 == "_" })
+    // A pipeline replaces `__ADMIN_PASSWORD__` and `#ADMIN_PASSWORD#`.
+    if ["__", "#"].contains(where: { value.hasPrefix($0) && value.hasSuffix($0) }),
+      value.allSatisfy({ $0.isUppercase || $0 == "_" || $0 == "#" })
     {
       return true
     }

@@ -50,7 +50,11 @@ extension LiteralCredential {
     if value.hasPrefix("$_ENV[") || value.hasPrefix("$_SERVER[") { return true }
     // The name of Django's cookie.
     if lower.hasSuffix("csrftoken") { return true }
-    if value.hasPrefix("@"), value.hasSuffix("@"), hasCapitalPlaceholder(value) { return true }
+    if value.hasPrefix("@") || value.hasPrefix("#"), value.first == value.last,
+      hasCapitalPlaceholder(value)
+    {
+      return true
+    }
     // `{DB_PASSWORD}` is filled in by the program.
     if value.hasPrefix("{") && value.hasSuffix("}")
       && value.utf8.dropFirst().dropLast().allSatisfy(isNameByte)

@@ -6,7 +6,9 @@ public import YAML
 extension Object {
   /// A dashboard may be the product, unless its name says what it is about.
   var isNamedForAdministrators: Bool {
-    name.pieces("-").contains { ["admin", "backoffice", "backstage"].contains($0) }
+    name.pieces("-").contains {
+      ["admin", "backoffice", "backstage", "bastion", "jumphost"].contains($0)
+    }
       || ["admin-ui", "admin-console"].contains(labels["app.kubernetes.io/component"])
       || ["-ops-dashboard", "-cost-dashboard"].contains(where: name.hasSuffix)
   }

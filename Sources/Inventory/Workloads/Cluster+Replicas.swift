@@ -1,6 +1,6 @@
 public import Kubernetes
 import Text
-import YAML
+public import YAML
 
 extension Cluster {
   /// Whether it is one of three or more workloads that differ by a number, as `zookeeper-1` to
@@ -40,12 +40,21 @@ extension Cluster {
   public func target(of autoscaler: Object) -> Workload? {
     let target = autoscaler.spec["scaleTargetRef"]
     guard let kind = autoscaler.targetKind, let name = target["name"]?.text else { return nil }
-    let object = referenced(kind, name, from: autoscaler)
-    let template = object?.spec["workloadRef"]
-    guard let kind = template["kind"]?.text, let name = template["name"]?.text else {
-      return object.flatMap(Workload.init)
+    var object = referenced(kind, name, from: autoscaler)
+    if let template = object?.spec["workloadRef"] {
+      object = referenced(
+        template["kind"]?.text ?? "", template["name"]?.text ?? "", from: autoscaler)
     }
-    return referenced(kind, name, from: autoscaler).flatMap(Workload.init)
+    return object.flatMap(workload(of:))
+  }
+
+  /// The workload with its Canary, if it has one.
+  public func workload(of object: Object) -> Workload? {
+    cache.canaries.value {
+      Dictionary(workloads.filter { $0.canary != nil }.map { (ObjectIdentifier($0.object), $0) }) {
+        $1
+      }
+    }[ObjectIdentifier(object)] ?? Workload(object)
   }
 
   /// The autoscalers in a namespace whose target has this kind and name.
@@ -60,7 +69,17 @@ extension Cluster {
     let matching = autoscalers(
       ofKind: workload.kind, named: workload.name, in: workload.namespace
     ).filter { sharesNamespace($0, workload.object) && !isOfSibling($0, workload) }
-    return nearest(matching, to: workload.object) { $0 }.first
+    return nearest(matching, to: workload.object) { $0 }.first ?? autoscaler(ofPrimary: workload)
+  }
+
+  /// Flagger copies the autoscaler that a Canary names, whatever its target (`reconcilePrimaryHpaV2`).
+  private func autoscaler(ofPrimary workload: Workload) -> Object? {
+    guard let canary = workload.canary else { return nil }
+    let reference = canary.spec["autoscalerRef"]
+    return referenced(reference["kind"]?.text ?? "", reference["name"]?.text ?? "", from: canary)
+      ?? autoscalers(
+        ofKind: workload.kind, named: workload.name + "-primary", in: workload.namespace
+      ).first
   }
 
   /// Whether another workload of the same name stands beside the autoscaler, as in folders with one
@@ -157,6 +176,7 @@ extension Cluster {
       guard let rollout = rollout(of: workload) else { return declared }
       return rollout.spec["replicas"].isUnknown ? nil : rollout.spec["replicas"]?.int ?? 1
     }
+    if let own = workload.boundsOfPrimary["minReplicas"].given { return own.int }
     let least = autoscaler.spec["minReplicas"] ?? autoscaler.spec["minReplicaCount"]
     return least.isUnknown ? nil : autoscaler.leastScaled
   }
@@ -178,6 +198,7 @@ extension Cluster {
     guard workload.declaredReplicas != nil, !written.isUnknown else { return nil }
     let declared = written?.int ?? 1
     guard let autoscaler = autoscaler(ofPodsOf: workload) else { return declared }
+    if let own = workload.boundsOfPrimary["maxReplicas"].given { return own.int }
     if autoscaler.kind == "ScaledObject" {
       // KEDA's `defaultHPAMaxReplicas`.
       return max(declared, autoscaler.spec["maxReplicaCount"]?.int ?? 100)
@@ -206,6 +227,9 @@ extension Object {
 }
 
 extension Workload {
+  /// The minimum and maximum that Flagger gives to its copy of the autoscaler.
+  public var boundsOfPrimary: Node? { canary?.spec["autoscalerRef"]["primaryScalerReplicas"] }
+
   /// Whether it runs the cluster-proportional-autoscaler, or RKE2's build of it.
   public var isProportionalAutoscaler: Bool {
     template.containers.compactMap(\.image).contains {

@@ -17,6 +17,8 @@ public struct SettingsVolume: Sendable {
   public let title: String
   public let sources: [Source]
   public let defaultMode: Node?
+  /// Whether a file has a mode of its own.
+  public let hasOwnModes: Bool
   /// The paths in it; nil if they are not all known.
   public let files: [String]?
   fileprivate let hasOneSource: Bool
@@ -61,6 +63,9 @@ extension Cluster {
       sources: sources,
       defaultMode: (projected ?? volume["secret"].given ?? volume["configMap"])["defaultMode"]
         .given,
+      hasOwnModes: all.flatMap(\.entries).flatMap { $0.value["items"].items }.contains {
+        $0["mode"].given != nil
+      },
       files: files.count == all.count ? files.flatMap(\.self) : nil, hasOneSource: all.count == 1)
   }
 

@@ -46,6 +46,16 @@ public struct FieldWalk {
     return problems(in: object, of: .addOns, minor: nil)
   }
 
+  /// Those in the pod template of a Rollout or DeploymentConfig, which is that of a Deployment.
+  public static func problems(inTemplateOf object: Object) -> [FieldProblem] {
+    guard object.template != nil, ["Rollout", "DeploymentConfig"].contains(object.kind),
+      !object.isFromCluster,
+      let kind = FieldTable.objects.kinds["apps/v1 Deployment"]
+    else { return [] }
+    var walk = FieldWalk(.objects, object.node, type: kind.type, minor: nil)
+    return walk.run().filter { $0.path.hasPrefix("spec.template.spec") && $0.kind != .missing }
+  }
+
   private static func problems(
     in object: Object, of table: FieldTable, minor: Int?
   ) -> [FieldProblem]? {

@@ -78,7 +78,7 @@ extension Disruption {
       return .fails(
         "has no PodDisruptionBudget for the primary pods that Flagger runs",
         fix: Fix(
-          "Create a PodDisruptionBudget that selects \(label.key): \(label.value), with maxUnavailable: 1 and unhealthyPodEvictionPolicy: AlwaysAllow."
+          "Create a PodDisruptionBudget that selects them (\(label.key): \(label.value), unless Flagger has other -selector-labels), with maxUnavailable: 1 and unhealthyPodEvictionPolicy: AlwaysAllow."
         ))
     }
     if workload.kind == "Rollout" {

@@ -31,7 +31,9 @@ extension Cluster {
   var staticComponents: [Component] {
     (apiServers + controllerManagers + schedulers + etcdProcesses).filter { component in
       component.source == .staticPod && !component.isHiddenByManager
-        && component.container != nil
+        // OpenShift and kOps write such pods themselves, and undo changes.
+        && (component.pod?.containers.count == 1
+          || component.container != nil && !isOpenShift && installer != .kops)
         // Bootstrap pods are gone after the first reboot.
         && !component.location.path.pieces("/").suffix(2).contains { $0.holds("bootstrap") }
         && !component.host.holds("bootstrap")

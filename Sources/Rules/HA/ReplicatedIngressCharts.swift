@@ -269,10 +269,11 @@ extension HA {
     guard values["service"]["type"].text == "ClusterIP", cluster.objects("IngressRoute").isEmpty,
       cluster.objects("HTTPRoute").isEmpty
     else { return false }
-    let parts = values.activeParts
-    for key in ["hostPort", "hostNetwork", "externalIPs"] {
-      if parts.contains(where: { $0[key].node != nil }) { return false }
+    let ways = values.activeParts.flatMap {
+      [$0["hostPort"], $0["hostNetwork"], $0["externalIPs"]]
     }
+    let isOpen = ways.contains { $0.node.given != nil && $0.text != "false" && !$0.isOff }
+    if isOpen { return false }
     let named = cluster.traffic.ingresses.filter { ingress in
       !ingress.ingressClass.isEmpty || ingress.spec["rules"].items.contains { $0["host"] != nil }
     }

@@ -102,6 +102,8 @@ extension HA {
       let scheme = request["scheme"].given?.text?.lowercased() ?? "http"
       let host = request["host"].given?.text
       let open = listeners.filter { $0.port == "\(port)" }
+      // A sidecar may answer the probe.
+      if open.isEmpty, component.pod?.running.count != 1 { return .notApplicable }
       // Until 1.24 there were ports without TLS, whose flags and defaults changed often.
       if open.isEmpty, scheme == "http", component.program != .etcd,
         component.version?.minor ?? 0 < 24

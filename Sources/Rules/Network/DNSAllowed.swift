@@ -247,7 +247,9 @@ extension Network {
     }
     let workloads = cluster.workloads(selectedBy: narrow, of: policy)
     if !workloads.isEmpty {
-      return workloads.allSatisfy { $0.hasPods(where: wide.matches) }
+      return workloads.allSatisfy {
+        $0.hasPods(where: wide.matches) && !$0.hasPods { narrow.matches($0) && !wide.matches($0) }
+      }
     }
     return wide.matches(Labels(narrow.node["matchLabels"]))
   }

@@ -173,9 +173,7 @@ extension Network {
     {
       return .notApplicable
     }
-    if cluster.isParked(workload) {
-      return .notApplicable
-    }
+    if cluster.isParked(workload) { return .notApplicable }
     let entry = [Related("the \(exposed.entry.kind) that exposes it", at: exposed.entry.location)]
     if let container = workload.template.running.first(where: {
       $0.securityContext["privileged"]?.bool == true

@@ -155,6 +155,18 @@ extension Network {
         return verdict
       }
     }
+    let isUsed = cluster.traffic.hasClients(service)
+    if let label = service.selector.node["deploymentconfig"],
+      let meant = cluster.workloads(besides: service.object).prefix(200).first(where: {
+        $0.object.folder == service.object.folder && service.selects($0.template.labels)
+      })
+    {
+      return .fails(
+        "selects no pods: OpenShift replaces their deploymentconfig label with \(meant.name)",
+        at: label.location,
+        fix: Fix("Select deploymentconfig: \(meant.name).")
+      ).mitigated(by: isUsed ? nil : "the Service is not used in the input")
+    }
     // Charts give their pods the name of the release in this label.
     if !cluster.isWhole, let name = service.selector["app.kubernetes.io/instance"],
       cluster.chartsWithValues.contains(where: { $0.object.name == name && !$0.isOfChartFile }),
@@ -164,7 +176,6 @@ extension Network {
     }
     let isClosed =
       cluster.isClosed(around: service.object) && !cluster.mayBeServedByOperator(service)
-    let isUsed = cluster.traffic.hasClients(service)
     let meant =
       isClosed && !isUsed
       ? nil

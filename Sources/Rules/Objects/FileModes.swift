@@ -62,7 +62,7 @@ extension Objects {
     for mount in container.volumeMounts {
       guard let volume = cluster.settingsVolume(of: mount, in: subject.workload),
         !subject.workload.isForWindows,
-        volume.sources.flatMap(\.items).allSatisfy({ $0["mode"].given == nil })
+        !volume.hasOwnModes
       else { continue }
       let written = volume.defaultMode
       guard let mode = written == nil ? 0o644 : written?.int, (0...0o777).contains(mode) else {

@@ -180,7 +180,11 @@ extension Objects {
       service.name == reference.name,
       !services.contains(where: { $0.type == "ExternalName" })
     else { return .passes }
-    if isOfRoute { return targetPort(port, among: services, service) }
+    if isOfRoute {
+      // With several backends, another port would break those that work.
+      return reference.source.spec["alternateBackends"].given == nil
+        ? targetPort(port, among: services, service) : .passes
+    }
     let ports = services.flatMap(\.ports).flatMap { [$0["port"], $0["name"]] }
     if ports.contains(where: { $0?.text == text }) { return .passes }
     return .fails(
@@ -196,7 +200,9 @@ extension Objects {
     -> Verdict
   {
     let all = services.flatMap(\.ports)
-    let targets = all.map { $0["targetPort"].given ?? $0["port"] }
+    let targets = all.map {
+      $0["targetPort"]?.int == 0 ? $0["port"] : $0["targetPort"].given ?? $0["port"]
+    }
     let valid = targets.filter { $0?.int != nil } + all.map { $0["name"] }
     if valid.contains(where: { $0?.text == port.text }) { return .passes }
     if all.isEmpty || service.selector.isEmpty

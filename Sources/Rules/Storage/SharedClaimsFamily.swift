@@ -68,8 +68,9 @@ extension Storage {
   private static func fixOfRecreate(_ workload: Workload, _ cluster: Cluster) -> Fix {
     if cluster.controller(of: workload).kind == "Rollout" {
       return """
-        A Rollout runs two versions at once. If they can share the files, copy these to a new \
-        ReadWriteMany claim. Otherwise, use a Deployment with strategy Recreate instead.
+        A Rollout runs two versions at once. If they can share files, which database servers cannot, \
+        copy the files to a new ReadWriteMany claim. Otherwise, use a Deployment with one replica \
+        and strategy Recreate.
         """
     }
     if workload.kind == "DeploymentConfig" {

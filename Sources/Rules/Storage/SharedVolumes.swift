@@ -231,7 +231,8 @@ extension Storage {
         let scaled = replicas == written ? "" : " at its autoscaler's maximum"
         return .fails(
           "mounts claim \(name) in \(replicas) replicas\(scaled), but only one node can attach it",
-          at: reference.location, related: related
+          at: reference.location, related: related,
+          fix: strategy.kind == "Rollout" ? fixOfStrategy(workload, cluster) : nil
         ).mitigated(by: doubt)
       }
       if surges(workload, cluster) {

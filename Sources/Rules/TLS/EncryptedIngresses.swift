@@ -180,6 +180,9 @@ extension TLS {
 
   private static func fix(for ingress: Object, in cluster: Cluster) -> Fix? {
     if ingress.ingressClass == "alb" { return fixForALB }
+    if ingress.annotations["konghq.com/protocols"] == "http" {
+      return fixForSecrets.adding("Also add https to konghq.com/protocols.")
+    }
     let fix =
       ingress.mayBeForIngressNginx && nginxHasCertificate(cluster) ? fixForDefaultCertificate : nil
     guard ingress.annotations["nginx.ingress.kubernetes.io/ssl-redirect"] == "false" else {

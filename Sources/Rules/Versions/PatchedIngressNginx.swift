@@ -160,7 +160,11 @@ extension Versions {
     if isFixed || !controller.value.hasWebhook { return .passes }
     return .fails(
       "\(controller.runs("ingress-nginx", version)), whose admission webhook allows code execution from any pod (CVE-2025-1974)",
-      at: controller.place, fix: controller.apiObject?.isChartRelease == true ? fixForCharts : nil
+      at: controller.place,
+      fix: controller.apiObject?.isChartRelease == true
+        ? fixForCharts.adding(
+          controller.value.hasTagOfChart
+            ? nil : "When you upgrade, remove the image's tag and digest from the values.") : nil
     ).mitigated(by: controller.value.isCustom ? "a custom build may have the patch" : nil)
       .mitigated(
         by: controller.value.lacksCertificate
@@ -227,7 +231,8 @@ extension Cluster {
       controller.hasTagOfChart =
         use.isOfChart
         && chartsWithValues.contains {
-          $0.object === use.workload.object && $0.values[path: "controller.image.tag"].node == nil
+          $0.object === use.workload.object
+            && $0.values[path: "controller.image.tag"].node.given == nil
         }
       controller.lacksCertificate =
         use.container.node["volumeMounts"].given == nil

@@ -96,13 +96,7 @@ extension Workloads {
     let limits = ["minReplicas", "maxReplicas", "minReplicaCount", "maxReplicaCount"]
     let ones = limits.compactMap { autoscaler.spec[$0] }.filter { $0.int == 1 }
     if ones.contains(where: isMeantToBeAlone) { return .notApplicable }
-    // Flagger gives its copy of the autoscaler this minimum.
-    let copies = cluster.placement.objects("Canary", beside: autoscaler).map {
-      $0.spec["autoscalerRef"]
-    }
-    if copies.first(where: { $0["name"]?.text == autoscaler.name })?["primaryScalerReplicas"][
-      "minReplicas"]?.int ?? 0 > 1
-    {
+    if cluster.target(of: autoscaler)?.boundsOfPrimary["minReplicas"]?.int ?? 0 > 1 {
       return .passes
     }
     if autoscaler.kind == "ScaledObject" { return floor(ofKEDA: autoscaler, in: cluster) }

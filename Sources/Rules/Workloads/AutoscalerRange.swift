@@ -47,6 +47,16 @@ extension Workloads {
     let isOfKEDA = autoscaler.kind == "ScaledObject"
     let upper = isOfKEDA ? "maxReplicaCount" : "maxReplicas"
     let lower = isOfKEDA ? "minReplicaCount" : "minReplicas"
+    // keda, `CheckReplicaCountBoundsAreValid`, takes a written minimum of 0 for 1.
+    if let idle = autoscaler.spec["idleReplicaCount"],
+      idle.int ?? -1 >= autoscaler.spec[lower]?.int.map({ max(1, $0) }) ?? 0
+    {
+      return .fails(
+        "has an idleReplicaCount that is not below minReplicaCount, which KEDA rejects",
+        at: idle.location,
+        fix: "Check the minimum and maximum, which then take effect, and remove idleReplicaCount."
+      ).relying(on: [autoscaler.spec[lower]])
+    }
     guard let written = autoscaler.spec[upper], let most = written.int else {
       return .notApplicable
     }

@@ -72,6 +72,8 @@ extension Workloads {
       if let failure = unknownKey(of: term, in: cluster) { return failure }
     }
     for constraint in workload.template.spec["topologySpreadConstraints"].items {
+      // The template's labels count too, because Flagger rewrites the selector.
+      if fault(of: constraint, for: workload.podLabels) == nil { continue }
       if let failure = fault(of: constraint, for: workload.template.labels) { return failure }
     }
     return .passes

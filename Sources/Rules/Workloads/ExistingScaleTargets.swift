@@ -81,9 +81,9 @@ extension Workloads {
         at: version?.location ?? target?.location)
     }
     if text.hasSuffix("-primary"),
-      cluster.workloads(besides: autoscaler).contains(where: {
-        $0.canary != nil && $0.name + "-primary" == text
-      })
+      let original = cluster.referenced(
+        kind, String(text.dropLast("-primary".count)), from: autoscaler),
+      cluster.workload(of: original)?.canary != nil
     {
       return .passes
     }

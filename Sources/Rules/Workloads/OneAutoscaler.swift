@@ -77,9 +77,17 @@ extension Workloads {
         ? autoscaler.location.offset < rival.location.offset
         : autoscaler.file.path < rival.file.path)
     if isFirst { return .passes }
+    let namesake = cluster.referenced(kind, autoscaler.name, from: autoscaler).flatMap(
+      Workload.init)
+    let isMistargeted =
+      namesake.map { $0.name == autoscaler.name && cluster.autoscaler(of: $0) == nil } == true
     return .fails(
       "scales \(kind)/\(name), which \(rival.kind) \(rival.name) also scales",
-      related: [Related("other autoscaler", at: rival.location)])
+      related: [Related("other autoscaler", at: rival.location)],
+      fix: isMistargeted
+        ? Fix(
+          "If it is meant for \(kind) \(autoscaler.name), correct scaleTargetRef.name. Otherwise, merge the two autoscalers."
+        ) : nil)
   }
 
   /// keda.sh, "Transferring ownership of an existing HPA".

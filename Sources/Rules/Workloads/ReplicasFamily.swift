@@ -22,6 +22,9 @@ extension Workloads {
     guard let declared = workload.declaredReplicas else {
       return .notAssessed(missing: .finalValues)
     }
+    if let kind = workload.canary?.spec["autoscalerRef"]["kind"]?.text {
+      return .notAssessed(missing: .objects(kind))
+    }
     if declared > 1 || cluster.hasTwin(workload) { return .passes }
     if workload.isMeantToBeAlone || cluster.isArbiter(workload) { return .notApplicable }
     let scalers = otherAutoscalers.flatMap {
@@ -174,7 +177,10 @@ extension Workload {
 extension Workloads {
   /// Whether a comment beside a number of pods forbids more of them.
   static func isMeantToBeAlone(_ replicas: Node) -> Bool {
-    guard let comment = replicas.location.reason else { return false }
+    // Charts say when a value is used.
+    guard let comment = replicas.location.reason,
+      !["only applie", "only used"].contains(where: comment.lowercased().holds)
+    else { return false }
     let words = Set(comment.lowercased().pieces { !$0.isLetter && !$0.isNumber && $0 != "'" })
     // `only for now` is no decision.
     return words.isDisjoint(with: undecided) && !words.isDisjoint(with: limits)

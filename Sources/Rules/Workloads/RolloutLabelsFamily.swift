@@ -19,10 +19,10 @@ extension Workloads {
           && rollout.object.labels[$0.key] == $0.value.text
       })
     else { return nil }
-    let isConfigured = cluster.configurations("Kustomization").contains {
-      $0.node["configurations"].items.contains { $0.text?.holds("://") == true }
+    // The configuration with which kustomize labels these pods too is usually loaded from a URL.
+    if cluster.hasRemoteConfigurations || cluster.hasRemoteComponents {
+      return .notAssessed(missing: .finalValues)
     }
-    if isConfigured || cluster.hasRemoteComponents { return .notAssessed(missing: .finalValues) }
     let what =
       object.kind == "Service"
       ? "selects no pods of Rollout \(rollout.name)"
