@@ -23,15 +23,18 @@ extension Workloads {
     if cluster.hasRemoteConfigurations || cluster.hasRemoteComponents {
       return .notAssessed(missing: .finalValues)
     }
+    let labels = missed.map(\.key).firstNames
     let what =
       object.kind == "Service"
       ? "selects no pods of Rollout \(rollout.name)"
       : "is not selected by \(object.kind) \(object.name)"
     return .fails(
-      "\(what): kustomize adds \(missed.map(\.key).firstNames) to the selector, but not to a Rollout's pods",
+      "\(what): kustomize adds \(labels) to the selector, but not to a Rollout's pods",
       at: first.value.location,
       fix:
-        "Add these labels to the Rollout's pod template. NetworkPolicies that select them then apply to the pods too."
+        Fix(
+          "kustomize does not label a Rollout's pods, so add \(labels) to its pod template, with a patch if the values differ between overlays. NetworkPolicies that select these labels then apply too."
+        )
     )
   }
 }
