@@ -105,6 +105,11 @@ var staticExecutable: LinkerSetting {
   // Only the report of a crash decodes the names of C++ symbols, which takes 44 KB.
   options += ["--wrap=__cxa_demangle", "--defsym=__wrap___cxa_demangle=abort"]
   #if arch(x86_64)
+    // Nothing prints a vector. The script discards the code for it, which takes 84 KB.
+    for type in [2, 3, 4, 8, 16, 32, 64].map({ "SIMD\($0)" }) {
+      let getter = "$ss\(type.count)\(type)V16debugDescriptionSSvg"
+      options += ["--wrap=\(getter)", "--defsym=__wrap_\(getter)=abort"]
+    }
     options += [
       "--no-eh-frame-hdr", "--script=\(Context.packageDirectory)/.ci/no-unwind-tables.ld",
     ]

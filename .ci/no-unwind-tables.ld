@@ -6,3 +6,5 @@ SECTIONS { swift5_backtrace (NOLOAD) : { *(swift5_backtrace) } } INSERT BEFORE .
 /* The standard library keeps its operators for vectors although they are always inlined. Saves 90 KB;
    a call of one would fail the link. */
 SECTIONS { /DISCARD/ : { *libswiftCore.a:Swift.o(.text.$s*SIMD*oi*) } } INSERT AFTER .text;
+/* Package.swift redirects the references to the debug descriptions of vectors. */
+SECTIONS { /DISCARD/ : { *libswiftCore.a:Swift.o(.text.$ss*SIMD*V16debugDescriptionSSvg) } } INSERT AFTER .text;
