@@ -26,3 +26,10 @@ public final class Service: Sendable {
     type != "ExternalName" && !selector.isEmpty && labels.contains(selector)
   }
 }
+
+extension Node {
+  /// Of a Service's port, the name or number of the pod's port (kubernetes `SetDefaults_Service`).
+  public var targetPort: Node? {
+    self["targetPort"]?.int == 0 ? self["port"] : self["targetPort"].given ?? self["port"]
+  }
+}

@@ -61,7 +61,7 @@ struct Leads {
   private static func stopsForChanges(_ workload: Workload) -> Bool {
     workload.isLongRunning
       && (workload.kind != "Deployment" || workload.keepsData || workload.hasPersistentVolumes
-        || workload.spec["strategy"]["type"]?.text == "Recreate")
+        || UpdateStrategy(workload.object)?.isRecreate == true)
   }
 
   /// The judgements of a rule without those that another finding leads.

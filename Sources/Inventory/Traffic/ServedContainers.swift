@@ -125,7 +125,7 @@ extension TrafficFacts {
     guard annotations["prometheus.io/scrape"]?.text == "true",
       let scraped = annotations["prometheus.io/port"]?.text
     else { return false }
-    return (port["targetPort"].given ?? port["port"])?.text == scraped
+    return port.targetPort?.text == scraped
   }
 
   /// Whether a variable such as `METRICS_PORT` has the number, and no other variable has.
@@ -174,6 +174,6 @@ extension TrafficFacts {
   private static func requestTarget(_ port: Node) -> String? {
     // A datagram is no connection that a probe could try.
     if port["protocol"]?.text == "UDP" { return nil }
-    return port["targetPort"].given?.text ?? port["port"]?.text
+    return port.targetPort?.text
   }
 }

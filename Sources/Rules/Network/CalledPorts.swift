@@ -68,7 +68,7 @@ extension Network {
   /// nil unless the Service is the one that is wrong: its pods have the caller's port, and not its own.
   private static func fix(for service: Service, calledAt port: Int, _ cluster: Cluster) -> Fix? {
     let containers = cluster.workloads(of: service).flatMap(\.template.running)
-    let targets = service.ports.compactMap { ($0["targetPort"].given ?? $0["port"])?.text }
+    let targets = service.ports.compactMap { $0.targetPort?.text }
     guard containers.contains(where: { $0.declares("\(port)") }),
       !containers.contains(where: { targets.contains(where: $0.declares) })
     else { return nil }

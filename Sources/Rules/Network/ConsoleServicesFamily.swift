@@ -23,7 +23,7 @@ extension Network {
       let own = server.ports.first { $0["containerPort"]?.text == number }?["name"]?.text ?? number
       guard
         let port = service.ports.first(where: {
-          [number, own].contains(($0["targetPort"].given ?? $0["port"])?.text)
+          [number, own].contains($0.targetPort?.text)
         })
       else { return nil }
       return RoutedConsole(.traefik, service: service, at: port.location, in: cluster)

@@ -190,7 +190,7 @@ extension Network {
     else { return nil }
     return .fails(
       "forwards to port \(number), but its pods listen on \(own)",
-      at: (ports[0]["targetPort"].given ?? ports[0]["port"])?.location,
+      at: ports[0].targetPort?.location,
       related: [Related("the container port", at: container.ports[0].location)],
       fix:
         "Set targetPort: \(own). If the application listens on \(number) too, declare that port instead.",

@@ -160,7 +160,7 @@ extension Network {
   /// The database that listens behind a port; brokers and object stores are often meant to be public.
   private static func database(at port: Node, of service: Service, in cluster: Cluster) -> String? {
     let containers = cluster.workloads(of: service).flatMap(\.template.running)
-    let target = (port["targetPort"].given ?? port["port"])?.text ?? ""
+    let target = port.targetPort?.text ?? ""
     let listening = containers.filter { $0.declares(target) }
     let others = containers.filter { $0.image?.baseName.hasSuffix("exporter") != true }
     let images = (listening.isEmpty ? others : listening).compactMap(\.image)
@@ -173,7 +173,7 @@ extension Network {
 
   /// Loki has no login, but can ask for certificates (grafana.com/docs/loki, "Authentication").
   private static func loki(at port: Node, of service: Service, in cluster: Cluster) -> String? {
-    let target = (port["targetPort"].given ?? port["port"])?.text
+    let target = port.targetPort?.text
     let isOpen = cluster.workloads(of: service).filter { $0.runs(["loki"]) }.contains { workload in
       let named = workload.template.running.flatMap(\.ports).first { $0["name"]?.text == target }
       guard named?["containerPort"]?.text ?? target == "3100" else { return false }

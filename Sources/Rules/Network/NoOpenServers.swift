@@ -248,7 +248,7 @@ extension Network {
         .contains(
           serverName(of: container))
         && exposed.service.ports.allSatisfy { port in
-          let target = (port["targetPort"].given ?? port["port"])?.text
+          let target = port.targetPort?.text
           return running.count == 1 || target.map(container.declares) ?? false
         }
     }

@@ -28,7 +28,7 @@ struct ClusterResolver: Sendable {
     if let udp, let server = pods.first {
       port = cluster.traffic.target(of: udp, in: server).number
     } else {
-      port = (udp["targetPort"].given ?? udp["port"])?.int
+      port = udp?.targetPort?.int
     }
     let isCached = cluster.localDNSCache?.template.hostNetwork == true
     let addresses: [String] = cluster.kubelets.map { $0["cluster-dns"].list.first ?? "" }

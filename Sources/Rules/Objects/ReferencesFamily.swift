@@ -200,9 +200,7 @@ extension Objects {
     -> Verdict
   {
     let all = services.flatMap(\.ports)
-    let targets = all.map {
-      $0["targetPort"]?.int == 0 ? $0["port"] : $0["targetPort"].given ?? $0["port"]
-    }
+    let targets = all.map(\.targetPort)
     let valid = targets.filter { $0?.int != nil } + all.map { $0["name"] }
     if valid.contains(where: { $0?.text == port.text }) { return .passes }
     if all.isEmpty || service.selector.isEmpty

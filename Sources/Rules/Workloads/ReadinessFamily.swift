@@ -8,7 +8,7 @@ extension Workloads {
     let declared = subject.container.ports.map { $0["containerPort"]?.int }
     let targets = Set(
       cluster.services(of: subject.workload).flatMap(\.ports).map {
-        ($0["targetPort"].given ?? $0["port"])?.int
+        $0.targetPort?.int
       })
     if subject.workload.template.running.count == 1, !declared.isEmpty, !declared.contains(nil),
       targets.count == 1,

@@ -166,7 +166,7 @@ extension Workload {
   }
 
   /// Whether the strategy is Recreate, with which two pods never run at the same time.
-  var neverOverlaps: Bool { spec["strategy"]["type"]?.text == "Recreate" }
+  var neverOverlaps: Bool { UpdateStrategy(object)?.isRecreate == true }
 
   /// Whether an update stops its only pod before it starts the next one, as `maxUnavailable: 1` does.
   var stopsFirst: Bool {
