@@ -213,4 +213,25 @@ import Testing
       )
     }
   }
+
+  @Test func swappedPortsOfAService() throws {
+    try expectOnlySecondFails("network/named-ports", "8080", "3000") {
+      """
+      apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata: {name: web}
+      spec: {defaultBackend: {service: {name: web, port: {number: \($0)}}}}
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata: {name: web}
+      spec: {selector: {app: web}, ports: [{port: 8080, targetPort: 3000}]}
+      ---
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: web, image: web, ports: [{containerPort: 8080}]}]}
+      """
+    }
+  }
 }

@@ -178,8 +178,6 @@ extension Network {
       cluster.services(of: selected[0]).count == 1,
       let container = selected[0].template.running.first,
       container.ports.count == 1, let own = container.ports[0]["containerPort"]?.int,
-      let probed = (container.readinessProbe ?? container.livenessProbe).map(Probe.init)?.port?
-        .text, container.declares(probed),
       let number = cluster.traffic.target(of: ports[0], in: selected[0]).number,
       number != own,
       !cluster.settings(of: container, in: selected[0]).contains(where: {
@@ -188,6 +186,12 @@ extension Network {
       !["health", "metric", "probe", "manage", "admin", "actuator", "mgmt", "status"].contains(
         where: (container.ports[0]["name"]?.text ?? "").holds)
     else { return nil }
+    guard
+      let probed = (container.readinessProbe ?? container.livenessProbe).map(Probe.init)?.port?.text
+    else {
+      return ports[0]["port"]?.int == own ? swapped(ports[0], of: service, in: cluster) : nil
+    }
+    guard container.declares(probed) else { return nil }
     return .fails(
       "forwards to port \(number), but its pods listen on \(own)",
       at: ports[0].targetPort?.location,
@@ -195,5 +199,22 @@ extension Network {
       fix:
         "Set targetPort: \(own). If the application listens on \(number) too, declare that port instead.",
       leading: ["network/open-service-ports"])
+  }
+
+  /// For a port that has the container's number: the failure if a route uses its targetPort as the port.
+  private static func swapped(_ port: Node, of service: Service, in cluster: Cluster) -> Verdict? {
+    guard let target = port.targetPort, let number = target.int,
+      cluster.traffic.entrances(of: service).flatMap(\.references).contains(where: {
+        $0.name == service.name && $0.port?.int == number
+      })
+    else { return nil }
+    let own = port["port"]?.text ?? ""
+    return .fails(
+      "seems to have port and targetPort swapped: its route uses \(number), and its pods declare \(own)",
+      at: target.location,
+      fix: Fix(
+        "If the application listens on \(own), swap port and targetPort. Otherwise, correct containerPort."
+      )
+    ).mitigated(by: "no probe shows which port the application listens on")
   }
 }

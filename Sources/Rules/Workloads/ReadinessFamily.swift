@@ -15,7 +15,7 @@ extension Workloads {
       let target = targets.first ?? nil, !declared.contains(target)
     {
       return Fix(
-        "Add a readinessProbe that fails while the container cannot serve requests. Probe port \(target), which the Service targets; the container declares another one."
+        "Add a readinessProbe that fails while the container cannot serve requests. First check which port the application listens on: the Service targets \(target), but the container declares another one."
       )
     }
     guard subject.container.ports.isEmpty, subject.workload.template.running.count > 1 else {
