@@ -38,12 +38,12 @@ struct ValueImage {
     return found
   }
 
-  /// The image of a chart's own program.
-  init(text: String, place: Location) {
+  /// An image in a chart's default values.
+  init(text: String, place: Location, path: String = "") {
     self.text = text
     self.place = place
+    self.path = path
     policy = nil
-    path = ""
   }
 
   private static func isImage(_ key: String) -> Bool { key == "image" || key.hasSuffix("Image") }

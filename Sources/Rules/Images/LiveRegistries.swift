@@ -152,6 +152,9 @@ extension Images {
 
   static func adviceOnBitnami(for use: WorkloadContainer) -> Fix {
     if use.isOfChart {
+      if use.workload.part == "policyReportsCleanup", use.container.image.map(hasLostTags) == true {
+        return fixForKyverno
+      }
       if use.container.image?.repository == "bitnamilegacy/kubectl" { return fixForTasks }
       return use.container.image?.repository.hasPrefix("bitnamilegacy") == true
         ? fixForLegacyCharts : fixForCharts
@@ -162,6 +165,12 @@ extension Images {
     return fixForBitnami.adding(hasData ? "Test the migration with a copy of the data first." : nil)
   }
 
+  private static let fixForKyverno: Fix = """
+    Upgrade to chart 3.5.1 or later, because this hook makes Helm upgrades fail. Until then, set \
+    image.repository to bitnamilegacy/kubectl under policyReportsCleanup, webhooksCleanup and, before \
+    chart 3.3, each of the cleanupJobs; images/updated-registries reports that image as unpatched.
+    """
+
   private static let fixForLegacyCharts: Fix = """
     Migrate to a chart or operator whose images are still patched. Its values and volumes differ, \
     so test the migration with a copy of the data first, and keep the old volumes until it is done. \
@@ -170,9 +179,10 @@ extension Images {
 
   /// bitnami/charts issues 35164 and 36530.
   private static let fixForCharts: Fix = """
-    In the chart values, change each image repository from bitnami/ to bitnamilegacy/, keep the \
-    tags, and set global.security.allowInsecureImages to true. These images are no longer patched, \
-    so migrate to a maintained chart or operator next.
+    In the chart values, change each image repository from bitnami/ to bitnamilegacy/, including those \
+    of enabled parts such as metrics and volumePermissions. Keep the tags, and set \
+    global.security.allowInsecureImages to true. These images are no longer patched, so migrate to a \
+    maintained chart or operator next.
     """
 
   /// Whether Bitnami has removed its version tags. Two images keep theirs (bitnami/sealed-secrets issue
