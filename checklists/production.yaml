@@ -256,6 +256,7 @@ items:
       - objects/existing-keys
       - objects/permitted-stores
       - objects/fetched-keys
+      - objects/mounted-secret-providers
       - objects/enabled-superusers
       - objects/parsable-files
       - objects/usable-sources

@@ -91,6 +91,7 @@ extension Object {
       ("BackendTrafficPolicy", "gateway.envoyproxy.io"),
       ("ClientTrafficPolicy", "gateway.envoyproxy.io"):
       [("spec.targetRef", ""), ("spec.targetRefs", "")]
+    case ("TargetGroupBinding", _): [("spec.serviceRef", "Service")]
     case (_, "k8s.mariadb.com"): [("spec.mariaDbRef", "MariaDB")]
     case ("NodePool", "karpenter.sh"): [("spec.template.spec.nodeClassRef", "")]
     case ("HelmRelease", "helm.toolkit.fluxcd.io"):
@@ -114,6 +115,7 @@ extension Object {
         ("spec.strategy.\($0)Service", "Service")
       }
     case ("Application", "argoproj.io"): [("spec.project", "AppProject")]
+    case ("ApplicationSet", "argoproj.io"): [("spec.template.spec.project", "AppProject")]
     case ("ExternalSecret", _): [("spec.secretStoreRef", "SecretStore")]
     case ("HorizontalPodAutoscaler", _): [("spec.scaleTargetRef", "")]
     case ("ScaledObject", _): [("spec.triggers.authenticationRef", "TriggerAuthentication")]

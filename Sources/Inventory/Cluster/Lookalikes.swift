@@ -138,6 +138,14 @@ extension Cluster {
   public func usualTarget(for reference: ObjectReference) -> (meant: Lookalike, isTypo: Bool)? {
     let shared = ["ClusterSecretStore", "AppProject", "GitRepository", "Gateway", "ObjectStore"]
     let kinds = shared + ["Secret", "ConfigMap", "Service", "ServiceAccount"]
+    // Backups and poolers are written beside their database, which is rarely one of several.
+    if reference.kind == "Cluster",
+      let near = unused["used Cluster \(reference.source.sourceFolder)"], near.count == 1,
+      near[0].isInNamespace(of: reference),
+      [.typo, .oneMoreWord].contains(Likeness(near[0].name, reference.name))
+    {
+      return (near[0], false)
+    }
     guard kinds.contains(reference.kind) else { return nil }
     let all = cache.sharedTargets.value {
       var counts: [String: [String: Int]] = [:]

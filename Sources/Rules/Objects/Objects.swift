@@ -13,7 +13,6 @@ enum Objects: Area {
     guardedPruning, mountedKeys, fileModes, runnableCommands, noTrailingNewlines,
     resolvedReferences, usableSources, parsableFiles, oneSecretOwner, acceptedExtensions,
     intendedNamespaces, permittedApplications, permittedKinds, enabledSuperusers, fetchedKeys,
-    permittedStores,
-    existingKeys, orderedSyncs,
+    permittedStores, existingKeys, orderedSyncs, mountedSecretProviders,
   ]
 }

@@ -127,11 +127,12 @@ extension Objects {
       }
   }
 
-  /// The service account of the same name that is written beside a binding, if the binding leaves it out.
+  /// The service account of the same name that is written beside a binding or workload, if that does not name it.
   static func unboundAccount(for subject: ObjectReference, among accounts: [Object])
     -> Object?
   {
-    guard subject.kind == "ServiceAccount", subject.source.kind.hasSuffix("Binding"),
+    guard subject.kind == "ServiceAccount",
+      subject.source.kind.hasSuffix("Binding") || subject.source.template != nil,
       accounts.count == 1,
       let account = accounts.first, account.sourceFolder == subject.source.sourceFolder,
       account.file === subject.source.file,
@@ -140,6 +141,19 @@ extension Objects {
       })
     else { return nil }
     return account
+  }
+
+  /// The verdict if the kind in a reference of Flux differs from a valid one only in case.
+  static func wrongCase(of reference: ObjectReference, _ wanted: String) -> Verdict? {
+    let kinds = [
+      "GitRepository", "HelmRepository", "OCIRepository", "HelmChart", "ConfigMap", "Secret",
+    ]
+    guard reference.isWithinFlux,
+      let kind = kinds.first(where: { $0.lowercased() == reference.kind.lowercased() }),
+      kind != reference.kind
+    else { return nil }
+    return .fails(
+      "\(wanted), but kinds are case-sensitive", fix: Fix("Set kind: \(kind) in the reference."))
   }
 
   /// The verdict if the object exists for a namespace and is wanted for the cluster, or the reverse.

@@ -199,6 +199,7 @@ extension Objects {
     let unknown = Verdict.notAssessed(
       missing: cluster.isWhole ? .objects(reference.kind) : .wholeCluster)
     let wanted = "refers to \(reference.kind) \(reference.name)"
+    if let wrong = wrongCase(of: reference, wanted) { return wrong }
     if cluster.mayMakeTarget(of: reference) {
       if cluster.isWhole { return .notApplicable }
       guard let meant = cluster.misspeltTarget(of: reference) else {
@@ -247,6 +248,7 @@ extension Objects {
         ? elsewhere[0] : nil)
       ?? unboundAccount(for: reference, among: elsewhere)
     {
+      if hasCapitalPlaceholder(other.namespace ?? "") { return unknown }
       let more = Set(elsewhere.map(\.namespace)).count > 1 ? " and other namespaces" : ""
       return .fails(
         "\(wanted) in \(reference.namespace ?? ""), but it exists only in \(other.namespace ?? "")\(more)",
