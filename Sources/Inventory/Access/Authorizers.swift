@@ -31,7 +31,7 @@ public enum Authorizers: Sendable {
     }
     let modes = server["authorization-mode"]
     if modes.isSet {
-      self = .listed(modes.list, modes.location)
+      self = modes.isUnknown ? .unknown(missing: .flags) : .listed(modes.list, modes.location)
     } else if server.showsCommandLine {
       self = .none
     } else {

@@ -50,15 +50,26 @@ struct LooseFiles {
       String(tree.folders(of: $0).first { $0.hasPrefix(first[...dash]) } ?? "")
     }
     let built = Set(clusters.flatMap(\.roots).flatMap(\.objects).map { "\($0.kind)/\($0.name)" })
-    return byFolder.filter { folder, files in
+    let production = byFolder.filter { folder, files in
       // Any other may be an application with a database of the same name.
-      let own = String(folder.dropFirst(first[...dash].count))
-      return (EnvironmentRank(own) == .production || EnvironmentRank.suggestsProduction(own))
+      isProduction(folder)
         && files.flatMap(Manifests.onlyObjects).count {
           $0.template != nil && $0.spec["selector"] != nil
             && built.contains("\($0.kind)/\($0.name)")
         } > 1
     }
+    // Then `shop-test` is a cluster too.
+    return production.isEmpty
+      ? [:]
+      : byFolder.filter {
+        production[$0.key] != nil || EnvironmentRank($0.key) > .unknown && !names.contains($0.key)
+      }
+  }
+
+  /// Whether a name such as `shop-main` ends like that of a production cluster.
+  private static func isProduction(_ folder: String) -> Bool {
+    let own = String(folder.drop { $0 != "-" }.dropFirst())
+    return EnvironmentRank(own) == .production || EnvironmentRank.suggestsProduction(own)
   }
 
   /// The files for the cluster at a position: not those in a folder that has the name of another. A

@@ -27,6 +27,21 @@ extension Object {
     return !ways.isEmpty && annotations["tailscale.com/funnel"] != "true"
       && ways.allSatisfy { soundsPrivate($0 ?? "") }
   }
+
+  /// Whether an Ingress or Service configures an Application Load Balancer of Google Cloud.
+  public var isForGoogleLoadBalancer: Bool {
+    if kind == "Ingress" {
+      let prefixes = [
+        "networking.gke.io/", "ingress.gcp.kubernetes.io/",
+        "kubernetes.io/ingress.global-static-ip-name",
+      ]
+      // Without a class, GKE makes a load balancer for each Ingress.
+      return ["gce", "gce-internal"].contains(ingressClass)
+        || ingressClass.isEmpty
+          && annotations.pairs.contains { prefixes.contains(where: $0.key.hasPrefix) }
+    }
+    return annotations["cloud.google.com/neg"]?.holds("exposed_ports") == true
+  }
 }
 
 /// Whether it is a private address, or a name such as `nginx-internal`.

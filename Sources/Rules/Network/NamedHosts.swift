@@ -44,14 +44,9 @@ extension Network {
       """,
     judging: \.traffic.ingresses
   ) { ingress, _ in
-    let kind = ingress.ingressClass
-    if ["alb", "gce", "gce-internal", "tailscale"].contains(kind) { return .notApplicable }
-    // Without a class, GKE makes a load balancer for each Ingress.
-    let isOfGKE = ingress.metadata["annotations"].entries.contains { entry in
-      entry.key.hasPrefix("networking.gke.io/") || entry.key.hasPrefix("ingress.gcp.kubernetes.io/")
-        || entry.key == "kubernetes.io/ingress.global-static-ip-name"
+    if ["alb", "tailscale"].contains(ingress.ingressClass) || ingress.isForGoogleLoadBalancer {
+      return .notApplicable
     }
-    if kind.isEmpty, isOfGKE { return .notApplicable }
     let rules = ingress.spec["rules"].items
     if rules.isEmpty {
       let backend = ingress.spec["defaultBackend"].given ?? ingress.spec["backend"]

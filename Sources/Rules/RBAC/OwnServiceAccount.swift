@@ -51,7 +51,7 @@ extension RBAC {
     if binding.roleName == "cluster-admin", binding.isClusterWide { return .notApplicable }
     let namespace = subject.namespace ?? binding.object.namespace
     let users = cluster.workloads.filter {
-      $0.namespace == namespace && $0.template.serviceAccountName == "default"
+      $0.namespace ?? namespace == namespace && $0.template.serviceAccountName == "default"
     }
     return .fails(
       "grants \(binding.roleName) to the default service account of \(namespace ?? "its namespace")",

@@ -180,6 +180,7 @@ extension TLS {
 
   private static func fix(for ingress: Object, in cluster: Cluster) -> Fix? {
     if ingress.ingressClass == "alb" { return fixForALB }
+    if ingress.isForGoogleLoadBalancer { return fixForGoogle }
     if ingress.annotations["konghq.com/protocols"] == "http" {
       return fixForSecrets.adding("Also add https to konghq.com/protocols.")
     }
@@ -195,9 +196,15 @@ extension TLS {
   private static let fixForSecrets: Fix = """
     First create a Secret with the certificate, for example with a cert-manager Certificate. \
     Then add the host and the Secret to spec.tls. Switch clients to https:// URLs; ingress-nginx \
-    redirects HTTP automatically, but Traefik does not. If a load balancer or CDN terminates TLS, \
-    switch its backend connection to HTTPS at the same time; otherwise the ingress controller can \
-    cause a redirect loop.
+    redirects HTTP automatically, but Traefik does not. If a load balancer or CDN in front of \
+    the controller terminates TLS, switch its backend connection to HTTPS at the same time; \
+    otherwise the controller can cause a redirect loop.
+    """
+
+  private static let fixForGoogle: Fix = """
+    Point a DNS name at the Ingress, and add a Secret with its certificate to spec.tls. An external \
+    Ingress can instead name a ManagedCertificate in networking.gke.io/managed-certificates, and \
+    redirect HTTP with a FrontendConfig once HTTPS works.
     """
 
   /// kubernetes-sigs.github.io/aws-load-balancer-controller, "Ingress annotations".

@@ -80,7 +80,7 @@ extension Workloads {
     let bounds = cluster.placement.limitRanges(of: workload)
     for (resource, only) in resources where !workload.hasPodLevel("requests", resource) {
       let bare = workload.template.running.filter { container in
-        (only == nil || only == container.name)
+        (only == nil || only == container.name) && !workload.template.isInjected(container)
           && workload.effectiveRequest(resource, of: container, bounds) == nil
           && !container.writes("requests", resource) && !container.writes("limits", resource)
       }

@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 extension Workloads {
@@ -52,6 +53,10 @@ extension Workloads {
 
   /// nil if a controller with its defaults is enough.
   private static func fix(forPod pod: Workload, in cluster: Cluster) -> Fix? {
+    if pod.name.pieces("-").contains("debug") || pod.program?.baseName == "netshoot" {
+      return
+        "If it is for debugging, delete it and use kubectl debug when needed. Otherwise, run it as a Deployment."
+    }
     if pod.template.takesHostPorts || pod.hasPersistentVolumes {
       return """
         Run it as a Deployment with the Recreate strategy, because a second pod may be unable to \

@@ -94,8 +94,16 @@ extension Workloads {
     let fault = hasHook ? "no preStop hook that keeps its server listening" : "no preStop delay"
     return .fails(
       "has \(fault), but receives traffic from \(balanced.source.kind) \(balanced.source.name)",
-      related: [Related("the source of its requests", at: balanced.source.location)])
+      related: [Related("the source of its requests", at: balanced.source.location)],
+      fix: balanced.source.isForGoogleLoadBalancer ? fixForGoogle : nil)
   }
+
+  /// cloud.google.com/knowledge, "502 503 errors on external HTTP(s) Load Balancer".
+  private static let fixForGoogle: Fix = """
+    Google's load balancers are slow to remove a pod. Set terminationGracePeriodSeconds to at least \
+    70, and add lifecycle.preStop.sleep with seconds: 40 to every container that handles requests. \
+    Before Kubernetes 1.30, or if there is a hook already, start an exec hook with sleep 40.
+    """
 
   /// What a fix that adds a second pod has to add, so that this rule passes afterwards.
   static func pauseForSecondPod(of workload: Workload, in cluster: Cluster) -> String? {

@@ -11,7 +11,7 @@ extension Workloads {
       The Service keeps sending traffic to an unresponsive container, so requests time out. A \
       startup probe does not help, because it stops running after its first success.
       """,
-    fix: "Add a readinessProbe that fails while the container cannot serve requests.",
+    fix: readinessProbe.fix,
     needs: [.manifests],
     traits: [.availability, .design],
     examples: """
