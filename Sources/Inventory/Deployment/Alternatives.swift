@@ -7,6 +7,18 @@ import YAML
 /// Files of one folder that define the same workloads in different ways, such as `zookeeper-1-node.yaml`
 /// and `zookeeper-3-nodes.yaml`: people apply one of them.
 enum Alternatives {
+  /// Removes the variants, and notes which they are.
+  static func remove(from draft: inout Draft) {
+    let variants = remove(from: &draft.objects)
+    if variants.isEmpty { return }
+    for (path, judged) in variants {
+      draft.inputs.deployment.variants.append(path)
+      draft.inputs.deployment.judgedInstead[path] = judged
+    }
+    draft.inputs.deployment.partlyJudged = Set(variants.map(\.path)).intersection(
+      draft.objects.map(\.file.path))
+  }
+
   /// Removes the objects of all but the one that is nearest to production, and returns the paths of the
   /// others, each with that of the one that counts.
   static func remove(from objects: inout [Object]) -> [(path: String, judged: String)] {

@@ -37,9 +37,7 @@ struct Deployment {
           || GitOpsObject.mayStand(in: file) || SetAside.isExpected(file.path)
           || SetAside.configuresKind(file)
       }
-    if isPlain {
-      found.deployment.replacedContainers = Instructions(found.files).replacedContainers
-    }
+    if isPlain { Pipelines(found).record(in: &found.deployment) }
     var clusters = [ClusterInputs(name: nil, isDecisive: true, found: found)]
     if !isPlain {
       var deployment = Deployment(found, judgesAll: judgesAll)
@@ -184,9 +182,8 @@ struct Deployment {
     }
     // A controller deploys what is committed.
     if deployed == nil {
-      notes.replacedImages = instructions.replacedImages
+      Pipelines(found).record(in: &notes)
       notes.installsByScript = instructions.installsDefinitions
-      notes.replacedContainers = instructions.replacedContainers
     }
     notes.overlaysOfFleet = found.deployment.overlaysOfFleet
     notes.variants += environments.variants + notes.overlaysOfFleet

@@ -146,6 +146,8 @@ public struct DeploymentNotes: Sendable {
   public var installsByScript = false
   /// As `workload/container` or `path/container`, those whose images a pipeline sets in the cluster.
   var replacedContainers: Set<String> = []
+  /// What scripts change in manifests before they apply them.
+  var substitutions: [SedSubstitution] = []
   /// The names of the Secrets whose values KSOPS replaces with encrypted ones.
   public var replacedSecrets: [ReplacedSecret] = []
   /// The folders of kustomizations that are variants of those that are judged.
@@ -154,6 +156,8 @@ public struct DeploymentNotes: Sendable {
   public var overlaysOfFleet: [String] = []
   /// By the path of a variant, what is judged in its place; not known for all.
   public var judgedInstead: [String: String] = [:]
+  /// The variants with objects of their own, which are judged.
+  public var partlyJudged: Set<String> = []
   /// The folders of kustomizations that nothing deploys.
   public var forgotten: [String] = []
   /// The names of the submodules of Git that are not checked out.

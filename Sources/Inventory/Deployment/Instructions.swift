@@ -5,8 +5,6 @@ import Text
 struct Instructions {
   let texts: [SourceFile]
   private let readme: SourceFile?
-  /// The pipelines that give images to Skaffold or Cloud Deploy.
-  private let releases: [SourceFile]
 
   init(_ files: [SourceFile]) {
     let endings = [
@@ -15,12 +13,6 @@ struct Instructions {
     texts = files.filter { file in
       let path = file.path.lowercased()
       return endings.contains(where: path.hasSuffix) || path.contains(".github/workflows/")
-    }
-    releases = files.filter {
-      !$0.path.hasSuffix(".md") && $0.bytes.holds("--images")
-        // Cloud Deploy promotes the same release to all its targets.
-        && (EnvironmentRank(TreePath.lastPart($0.path)) <= .unknown
-          || $0.bytes.holds("--delivery-pipeline"))
     }
     readme = texts.filter { $0.path.hasSuffix("README.md") }.min {
       $0.path.utf8.count < $1.path.utf8.count
@@ -71,76 +63,6 @@ struct Instructions {
             && line.split(separator: 0x20).dropLast().last?.last == UInt8(ascii: ">")
         }
     }
-  }
-
-  /// The names of the images whose tags scripts and workflows fill in with `kustomize edit set image`,
-  /// or with `--images NAME=IMAGE`.
-  var replacedImages: Set<String> {
-    var names: Set<String> = []
-    for file in releases {
-      let text = Self.commands(in: file).filter { !$0.drop(while: \.isWhitespace).hasPrefix("#") }
-        .joined(separator: "\n")
-      for rest in text.pieces(around: "--images").dropFirst() {
-        let pairs = rest.dropFirst().pieces(atAnyOf: " \t\r\n\"',\\").prefix { $0.holds("=") }
-        names.formUnion(pairs.filter { $0.holds("/") }.map { String($0.prefix { $0 != "=" }) })
-      }
-    }
-    for file in texts where !file.path.hasSuffix(".md") && file.bytes.holds("edit set image") {
-      let text = String(decoding: file.bytes, as: UTF8.self)
-      // What only deploys other environments changes nothing in production.
-      let overlays = text.pieces(around: "overlays/").dropFirst().map { rest in
-        EnvironmentRank(String(rest.prefix(40).prefix { $0.isLetter || $0 == "-" }))
-      }
-      if overlays.min() ?? .unknown > .unknown { continue }
-      for line in text.pieces("\n")
-      where line.holds("$") && !line.drop(while: \.isWhitespace).hasPrefix("#") {
-        guard let rest = line.pieces(around: "edit set image").dropFirst().first else { continue }
-        for word in rest.pieces(atAnyOf: " \t\r\"'=") {
-          names.insert(String(word.prefix { $0 != ":" && $0 != "@" }))
-        }
-      }
-    }
-    return names
-  }
-
-  /// The containers whose tags scripts and workflows fill in with `kubectl set image`, as
-  /// `workload/container`, or as `path/container` where they change a manifest on its way.
-  var replacedContainers: Set<String> {
-    var found: Set<String> = []
-    for file in texts where !file.path.hasSuffix(".md") && file.bytes.holds("set image") {
-      if EnvironmentRank(TreePath.lastPart(file.path)) > .unknown { continue }
-      let lines = Self.commands(in: file)
-      var jobs: [EnvironmentRank] = []
-      for line in lines { jobs.append(Self.rank(ofJob: line) ?? jobs.last ?? .unknown) }
-      let commands = zip(lines, jobs).filter { $0.0.holds("kubectl") && !$0.0.holds("#") }
-      let nearest = max(commands.map(\.1).min() ?? .unknown, .unknown)
-      for (line, job) in commands {
-        // What only the job for staging sets stays as it is in production.
-        let isOfOwnFile =
-          line.holds("--local")
-          && line.pieces(" ").contains { $0.holds("/") && EnvironmentRank(String($0)) > .unknown }
-        guard job <= nearest || isOfOwnFile,
-          let rest = line.pieces(around: "set image ").dropFirst().first
-        else { continue }
-        // `${{ vars.REGISTRY }}` of GitHub is one word.
-        let words: [Substring] = String(rest).replacing("{{ ", with: "").replacing(" }}", with: "")
-          .pieces(atAnyOf: " \t\r|").map { $0.filter { $0 != "\"" && $0 != "'" }[...] }
-        var owner: Substring?
-        for (before, word) in zip([""] + words, words.prefix(64)) where !word.hasPrefix("-") {
-          if word.holds("=") {
-            // `${SHA:0:7}` has colons of its own.
-            let tag = word.lastPiece("/").drop { $0 != ":" }
-            guard let owner, (tag.isEmpty ? word : tag).holds("$") else { continue }
-            found.insert("\(owner)/\(word.prefix { $0 != "=" })")
-          } else if before == "-f", line.holds("--local") {
-            owner = word.hasPrefix("./") ? word.dropFirst(2) : word
-          } else if !before.hasPrefix("-") || word.holds("/") && before != "-f" {
-            owner = word.lastPiece("/")
-          }
-        }
-      }
-    }
-    return found
   }
 
   /// The environment of the job that begins at a line of a workflow; nil for other lines.

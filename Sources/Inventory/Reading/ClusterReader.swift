@@ -55,6 +55,7 @@ public enum ClusterReader {
     // Sorted by path, so that the order of the arguments does not matter.
     readFiles(
       found.files.sorted { $0.path < $1.path }, named: found.named, found.memory, into: &draft)
+    MissingType.confirm(in: &draft)
     DumpedObjects.removeCopies(from: &draft.objects)
     ScriptMarkers.findTemplates(among: found.files, in: &draft)
     attachFiles(found, to: &draft)
@@ -81,10 +82,7 @@ public enum ClusterReader {
       draft.inputs.deployment.variants += BundledCopies.remove(from: &draft.objects)
       draft.inputs.fragments += UnfinishedManifests.removeTunings(from: &draft.objects)
       draft.inputs.templates += UnfinishedManifests.remove(from: &draft.objects)
-      for (path, judged) in Alternatives.remove(from: &draft.objects) {
-        draft.inputs.deployment.variants.append(path)
-        draft.inputs.deployment.judgedInstead[path] = judged
-      }
+      Alternatives.remove(from: &draft)
       draft.inputs.deployment.variants += KubeadmAlternatives.remove(from: &draft.configurations)
     }
     readCharts(found, into: &draft)

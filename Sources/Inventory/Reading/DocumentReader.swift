@@ -58,9 +58,9 @@ struct DocumentReader {
     }
     // Skaffold sets the tags of images.
     if object.group == "skaffold" { draft.configurations.append(object) }
-    if apiVersion.isEmpty, let (message, place) = lostVersion(of: object) {
-      draft.inputs.unreadable.append(
-        .init(message: message, location: place, excerpt: ExcerptMaker.excerpt(at: place)))
+    if apiVersion.isEmpty, !patches.contains(file.path), let error = MissingType.evident(in: object)
+    {
+      draft.inputs.unreadable.append(error)
       return true
     }
     if apiVersion.isEmpty || Self.isOfAnotherTool(object) { return false }
@@ -78,28 +78,6 @@ struct DocumentReader {
     draft.inputs.objects += 1
     CertificateReader.readEmbedded(in: object, host: host, into: &draft)
     return true
-  }
-
-  /// What shows that a document without an apiVersion is meant to have one: a key that is nearly that, or a
-  /// kustomization that has built it.
-  private func lostVersion(of object: Object) -> (message: String, place: Location)? {
-    guard !object.name.isEmpty, !patches.contains(file.path), object.node["apiVersion"] == nil
-    else { return nil }
-    let hasGroup = object.node["version"]?.text.map {
-      let meant = Object(object.node, apiVersion: $0, kind: object.kind, in: file)
-      return object.spec != nil
-        && (KindNames.isKnown($0, object.kind) || FieldWalk.problems(inAddOn: meant) != nil)
-    }
-    let key = object.node.entries.map(\.key).first { key in
-      key.hasSuffix("apiVersion") || key == "version" && hasGroup == true
-        || !["api_version", "version"].contains(key.lowercased())
-          && nearest(to: key, among: ["apiVersion"]) != nil
-    }
-    if let key, let place = object.node.keyLocation(key) {
-      return ("the object has no apiVersion; is \(key) a typo?", place)
-    }
-    let isBuilt = file.origins != nil && !KindNames.versions(of: object.kind).isEmpty
-    return isBuilt ? ("the \(object.kind) has no apiVersion", object.location) : nil
   }
 
   /// Documents that say by their keys what they are: etcd's configuration file.

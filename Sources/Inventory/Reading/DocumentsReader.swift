@@ -23,6 +23,19 @@ enum DocumentsReader {
         return
       }
     }
+    let mayHaveNames =
+      !stream.errors.isEmpty
+      || stream.documents.contains { $0["metadata"]["name"]?.isMapping == true }
+    if file.origins == nil,
+      let marked = ScriptMarkers.withReadableTokens(file)
+        ?? (mayHaveNames ? ScriptMarkers.withReadableNames(file) : nil),
+      draft.inputs.deployment.sourcesOfFiles[file.path] == nil,
+      !listed.resources.contains(Fragment.joined("", file.path)),
+      case let again = Stream(reading: marked), again.errors.isEmpty
+    {
+      read(again, of: marked, listed: listed, into: &draft)
+      return
+    }
     draft.inputs.documents += stream.documents.count + stream.errors.count
     var (isManifest, waitsForValues) = (false, false)
     if !stream.errors.isEmpty {
@@ -51,6 +64,12 @@ enum DocumentsReader {
     let reader = DocumentReader(
       file: file, host: HostPath.host(of: file.path), patches: listed.patches)
     let unknown = stream.documents.filter { !reader.read($0, into: &draft) }
+    if stream.errors.isEmpty, !listed.patches.contains(file.path) {
+      let named = draft.named
+      draft.missingTypes += unknown.compactMap {
+        MissingType.suspected(in: $0, of: file, named: named)
+      }
+    }
     if PEM.mayStand(in: file.bytes) {
       let embedded = EmbeddedCertificates(file: file, host: HostPath.host(of: file.path))
       for document in stream.documents { embedded.read(document, into: &draft) }
@@ -61,7 +80,7 @@ enum DocumentsReader {
     if isManifest, waitsForValues {
       draft.inputs.templates.append(file.path)
     } else if isManifest {
-      report(stream.errors, into: &draft)
+      draft.inputs.unreadable += stream.errors.map { .init($0.message, showing: $0.location) }
     }
     var paths: Set<String> = []
     for document in stream.documents {
@@ -88,15 +107,6 @@ enum DocumentsReader {
 
   private static let notAnObject = "not a Kubernetes object (no apiVersion or kind)"
 
-  private static func report(_ errors: [SyntaxError], into draft: inout Draft) {
-    for error in errors {
-      draft.inputs.unreadable.append(
-        .init(
-          message: error.message, location: error.location,
-          excerpt: ExcerptMaker.excerpt(at: error.location)))
-    }
-  }
-
   /// Objects that are missing, although the documents before can be read.
   private static func reportGap(in stream: Stream, of file: SourceFile, into draft: inout Draft) {
     if let offset = CommandOutput.error(in: file.bytes) {
@@ -113,8 +123,7 @@ enum DocumentsReader {
     if let place = stream.brokenText {
       let message =
         "invalid UTF-8, which Kubernetes replaces without a warning; save the file as UTF-8"
-      draft.inputs.unreadable.append(
-        .init(message: message, location: place, excerpt: ExcerptMaker.excerpt(at: place)))
+      draft.inputs.unreadable.append(.init(message, showing: place))
     }
     draft.inputs.duplicateKeys += stream.duplicateKeys
     draft.inputs.remarks += stream.remarks

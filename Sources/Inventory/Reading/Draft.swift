@@ -28,6 +28,8 @@ struct Draft {
   var possibleTalosPatches: [Node] = []
   /// By its path, the words for scripts that make a file unreadable.
   var markers: [String: [Substring]] = [:]
+  /// Errors that count only if the documents beside them are manifests.
+  var missingTypes: [Inputs.Unreadable] = []
   var listedControlPlanes: [ListedControlPlane] = []
   var topologies: [Object] = []
   /// Prometheus' own files with rules.

@@ -106,7 +106,7 @@ enum Fragment {
   }
 
   /// `patches/probe.yaml`, `add-probe-patch.yaml`. The folders above the named one say nothing.
-  private static func isCalledPatch(_ path: String, named: [String]) -> Bool {
+  static func isCalledPatch(_ path: String, named: [String]) -> Bool {
     let path = path.lowercased()
     guard path.holds("patch") else { return false }
     let whole: [Substring] = path.pieces("/")

@@ -75,10 +75,7 @@ enum InputKind: Equatable {
       self = .foreign("a file for podman")
       return
     }
-    // `image: #{NAME}` is a comment to YAML, and filled in by a program before.
-    if Self.isTemplate(file.path) && !Self.hasOnlyPlaceholders(file)
-      || Self.holdsGap(bytes, in: head.indices)
-    {
+    if Self.isTemplate(file.path), !Self.hasOnlyPlaceholders(file) {
       self = .foreign(Self.template)
       return
     }
@@ -169,23 +166,6 @@ enum InputKind: Equatable {
   }
 
   static let template = "a template"
-
-  /// Whether `#{NAME}` stands where a value would, outside of comments.
-  private static func holdsGap(_ bytes: [UInt8], in range: Range<Int>) -> Bool {
-    var rest = range
-    while let place = bytes.firstPlace(of: ": #{", in: rest) {
-      let name = bytes[(place + 4)..<range.upperBound].prefix { byte in
-        byte == UInt8(ascii: "_") || (byte >= 0x41 && byte <= 0x5A)
-          || (byte >= 0x30 && byte <= 0x39)
-      }
-      let isClosed = name.endIndex < range.upperBound && bytes[name.endIndex] == UInt8(ascii: "}")
-      let line = bytes[range.lowerBound..<place].lastIndex(of: UInt8(ascii: "\n")).map { $0 + 1 }
-      let first = bytes[(line ?? range.lowerBound)...].first { $0 > 0x20 }
-      if !name.isEmpty, isClosed, first != UInt8(ascii: "#") { return true }
-      rest = (place + 4)..<range.upperBound
-    }
-    return false
-  }
 
   private static func isForPodman(_ comment: [UInt8]) -> Bool {
     let signs: [StaticString] = ["podman kube play", "podman play kube", "podman deployment"]

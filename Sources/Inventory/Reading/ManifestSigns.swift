@@ -49,14 +49,23 @@ enum ManifestSigns {
     let start = text.drop { $0 <= 0x20 }
     // Two braces are a template's.
     if start.starts(with: "{".utf8), !start.starts(with: "{{".utf8) { return areInBrackets(text) }
-    var (hasVersion, hasKind) = (false, false)
+    var (hasVersion, hasKind, hasMetadata) = (false, false, false)
+    var isIndented = false
     var next = text.startIndex
     while next < text.endIndex {
       var line = text[next...]
       if line.first == UInt8(ascii: "\"") { line = line.dropFirst() }
       hasVersion = hasVersion || isKey("apiVersion", at: line)
       hasKind = hasKind || isKey("kind", at: line)
-      if hasVersion && hasKind { return true }
+      hasMetadata = hasMetadata || isKey("metadata", at: line)
+      // The mistake may be the indentation of one of the two.
+      if !hasMetadata, line.first == 0x20 || line.first == 0x09 {
+        let rest = line.drop { $0 == 0x20 || $0 == 0x09 }
+        isIndented = isIndented || isKey("apiVersion", at: rest) || isKey("kind", at: rest)
+      }
+      if hasVersion && hasKind || hasMetadata && isIndented && (hasVersion || hasKind) {
+        return true
+      }
       next = text[next...].firstIndex(of: UInt8(ascii: "\n")).map { $0 + 1 } ?? text.endIndex
     }
     return false

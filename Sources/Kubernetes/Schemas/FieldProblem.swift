@@ -44,6 +44,8 @@ public enum FieldPlace: Sendable, Equatable {
   case above(levels: Int, key: String)
   /// It repeats the key that it stands under.
   case repeated
+  /// In the field before it, which has this name.
+  case outdented(String)
   /// Deeper, in the object under these keys.
   case below(String)
   /// Elsewhere in the kind, under these keys.
@@ -84,6 +86,7 @@ extension FieldPlace {
     switch self {
     case .named(let name): return "did you mean \(name)?"
     case .repeated: return "the key is repeated: move its fields up one level"
+    case .outdented(let key): return "indent it under \(key)"
     case .above(_, ""): return "it belongs at the top level"
     case .above(let levels, let key):
       let keys = path.pieces(".")
@@ -100,7 +103,7 @@ extension FieldProblem {
   /// level up or down.
   public var mayBeOfOtherRelease: Bool {
     switch kind {
-    case .unknown(.named), .unknown(.repeated): false
+    case .unknown(.named), .unknown(.repeated), .unknown(.outdented): false
     case .unknown(.above(let levels, _)): levels > 1
     case .unknown(.below(let keys)): keys.holds(".")
     case .unknown: true

@@ -15,6 +15,9 @@ extension FieldWalk {
     }
     let misspelt = metadata.entries.compactMap { entry -> FieldProblem? in
       if entry.key == "name" || names.contains(entry.key) { return nil }
+      if entry.key == "spec", object.spec == nil {
+        return problem("spec", in: metadata, path: "metadata", .above(levels: 1, key: ""))
+      }
       return nearest(to: entry.key, among: names).map {
         problem(entry.key, in: metadata, path: "metadata", .named($0))
       }

@@ -22,6 +22,8 @@ struct PlaceFinder {
       return .named(other)
     }
     if let other = FieldPlace.otherNames[name], free.contains(other) { return .named(other) }
+    let parent = outdented(name, in: type, of: node)
+    if let parent, parent.isCertain { return .outdented(parent.key) }
     // A selector that is written like that of a Service.
     if table.name(ofType: type) == "meta.v1.LabelSelector", node[name]?.text != nil,
       node["matchLabels"].entries.isEmpty, node["matchExpressions"].items.isEmpty
@@ -32,19 +34,50 @@ struct PlaceFinder {
     if name == "name", let other = free.first(where: ["secretName", "claimName"].contains) {
       return .named(other)
     }
-    if trail.steps.last?.key.lastPiece(".") == name[...], node[name]?.isMapping == true {
+    if trail.steps.last?.key.lastPiece(".") == name[...],
+      node[name].entries.contains(where: { free.contains($0.key) || node[$0.key] != nil })
+    {
       return .repeated
     }
     // Three edits turn runAsRoot into runAsGroup, and mountPath into hostPath.
-    let similar = nearest(to: name, among: free).flatMap { other in
+    let similar = nearest(to: name, among: free).flatMap { other -> String? in
       let isNear = editDistance(Array(name.utf8), Array(other.utf8)) < 3
+      // The terms of nodeAntiAffinity, which does not exist, are not those of podAntiAffinity.
+      if name == "nodeAntiAffinity" { return nil }
       return isNear || other.hasPrefix(name) || name.hasPrefix(other) ? other : nil
     }
     let plural = free.first { $0 == name + "s" }
-    return above(name) ?? plural.map { .named($0) } ?? below(name, from: type, depth: 2).map {
-      .below($0)
+    if let place = above(name) { return place }
+    if let plural { return .named(plural) }
+    if let keys = below(name, from: type, depth: 2) { return .below(keys) }
+    return similar.map { .named($0) } ?? elsewhere(name) ?? parent.map { .outdented($0.key) }
+  }
+
+  /// The known field before an unknown one, if that seems to be its child without the indentation.
+  private func outdented(_ name: String, in type: Int, of node: Node) -> (
+    key: String, isCertain: Bool
+  )? {
+    guard
+      let before = node.entries.prefix(while: { $0.key != name }).last(where: {
+        table.field(type, named: $0.key) != nil
+      }),
+      let field = table.field(type, named: before.key), node[name]?.text != ""
+    else { return nil }
+    let isEmpty = before.value.isNull
+    switch FieldCode(number: table.fields[field].code) {
+    case .object:
+      return (isEmpty || name == "spec" && before.value[name] == nil) && has(name, field)
+        ? (before.key, true) : nil
+    case .anything:
+      return isEmpty && ["metadata", "values", "valuesObject"].contains(before.key)
+        ? (before.key, before.key == "metadata") : nil
+    case .map:
+      // Unlike the names of fields, the keys of settings are rarely words in camel case.
+      let isKey = name.contains { "/._-".contains($0) } || name.first?.isUppercase == true
+      let isEntry = isEmpty || name.holds("/") || isKey && before.key.lowercased().hasSuffix("data")
+      return isEntry && name != "type" && node[name]?.string != nil ? (before.key, false) : nil
+    default: return nil
     }
-      ?? similar.map { .named($0) } ?? elsewhere(name)
   }
 
   /// Fields of the same name in what the field stands in, from the inside.
@@ -61,8 +94,10 @@ struct PlaceFinder {
       // A list and its items are one level to the reader.
       if type != nil { levels += 1 }
       guard let type, table.field(type, named: name) != nil else { continue }
-      // The object has metadata of its own.
-      if key.isEmpty, name == "metadata" { return nil }
+      // The object has metadata and a spec of its own.
+      if key.isEmpty, name == "metadata" || name == "spec" && trail.path.hasPrefix("spec") {
+        return nil
+      }
       return .above(levels: levels, key: key)
     }
     return nil

@@ -269,5 +269,6 @@ extension Images {
     // Istio's injector replaces the word "auto".
     if text == "auto" || text == "Auto" { return true }
     return cluster.isRewritten(image, of: use.workload.object)
+      || cluster.isReplacedByScript(use.container.imageLocation)
   }
 }

@@ -119,11 +119,13 @@ extension Input {
         externalName: {name}
       """,
     judging: \.objectFields
-  ) { fields, _ in
-    let found = verdict(on: fields) { isOfType($0, in: fields.object) }
-    guard
-      case .outOfRange = fields.problems?.first(where: { isOfType($0, in: fields.object) })?.kind
-    else { return found }
+  ) { fields, cluster in
+    func isOwn(_ problem: FieldProblem) -> Bool {
+      isOfType(problem, in: fields.object)
+        && !cluster.isReplacedByScript(problem.location, asMarker: true)
+    }
+    let found = verdict(on: fields, isOwn)
+    guard case .outOfRange = fields.problems?.first(where: isOwn)?.kind else { return found }
     return found.advising("Use a number with fewer digits.")
   }
 

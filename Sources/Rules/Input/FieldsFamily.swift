@@ -57,7 +57,10 @@ extension FieldProblem {
     case .unknown(.named(let meant)):
       return name == "name" || FieldPlace.otherNames[name] == meant
         || editDistance(Array(name.lowercased().utf8), Array(meant.lowercased().utf8)) < 3
-    case .unknown(.below("matchLabels")): return true
+    case .unknown(.below("matchLabels")), .unknown(.repeated), .unknown(.outdented): return true
+    case .unknown(.below) where name == "spec" && object.template == nil && path == "spec":
+      return true
+    case .unknown(.above) where name == "spec" && path.hasSuffix("metadata"): return true
     case .unknown(.below), .unknown(.above), .unknown(.elsewhere):
       if path.isEmpty, let text = object.node[name]?.text, text == object.metadata[name]?.text {
         return false

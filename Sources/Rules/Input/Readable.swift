@@ -12,7 +12,7 @@ extension Input {
       check its content.
       """,
     fix: """
-      Correct the syntax at this line, or restore the file from its source if it is truncated or \
+      Correct the error at this line, or restore the file from its source if it is truncated or \
       contains stray command output. Then run kready again, because one error can hide others.
       """,
     aliases: ["invalid-yaml"],

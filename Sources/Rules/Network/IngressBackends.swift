@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 extension Network {
@@ -163,8 +164,24 @@ extension Network {
         lesser = lesser ?? verdict.mitigated(by: "ingress-nginx also accepts the target port")
       }
     }
-    if let lesser { return lesser }
+    if let lesser = lesser ?? strayDash(in: ingress) { return lesser }
     return unknown ? .notAssessed(missing: .wholeCluster) : .passes
+  }
+
+  /// The failure of a rule with only a host, before one with only paths.
+  private static func strayDash(in ingress: Object) -> Verdict? {
+    let rules = ingress.spec["rules"].items
+    guard ingress.spec["defaultBackend"] ?? ingress.spec["backend"] == nil,
+      let (first, second) = zip(rules, rules.dropFirst()).first(where: {
+        $0["http"] == nil && $1["host"] == nil
+      }),
+      let host = first["host"]?.text, let place = second.keyLocation("http")
+    else { return nil }
+    return .fails(
+      "has no backend for \(host), because the dash before http starts another rule", at: place,
+      fix:
+        "Remove the dash, so that host and http are one rule. Requests for other hosts will no longer reach these paths."
+    ).mitigated(by: "some controllers apply the second rule to that host")
   }
 
   /// Whether it is the default backend, and only requests for unknown hosts get there.

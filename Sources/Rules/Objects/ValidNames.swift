@@ -52,14 +52,18 @@ extension Objects {
     judging: \.objects, where: isForAPIServer
   ) { object, cluster in
     // No flag of the API server changes what metadata may be.
-    let refusals = object.metadataRefusals(by: Server(minor: cluster.version?.minor))
+    let refusals = object.metadataRefusals(by: Server(minor: cluster.version?.minor)).filter {
+      !cluster.isReplacedByScript($0.location, asMarker: true)
+    }
     return verdict(on: refusals).mitigated(
       by: refusals.allSatisfy(\.isOfPlaceholder) && !cluster.inputs.deployment.isGitOps
         ? "it may be filled in before it is applied" : nil)
   }
 
   private static func isForAPIServer(_ object: Object, in cluster: Cluster) -> Bool {
-    Object.isOfKubernetes(object, in: cluster) || object.isCustomResource
+    // `oc process` reads a Template.
+    if object.kind == "Template", object.node["objects"] != nil { return false }
+    return Object.isOfKubernetes(object, in: cluster) || object.isCustomResource
   }
 
   /// Whether a program sets the name later: a placeholder, or `_` for a kustomization to replace.

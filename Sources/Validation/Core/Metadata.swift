@@ -10,7 +10,9 @@ extension Review {
     let needsName =
       nameForm != nil && !object.isCustomResource && !["Pod", "LimitRange"].contains(object.kind)
 
-    guard let metadata = object.metadata, metadata.isMapping else { return }
+    guard let metadata = object.node["metadata"], metadata.isMapping || metadata.isNull else {
+      return
+    }
     if needsName, metadata["name"]?.isBlank ?? true, metadata["generateName"]?.isBlank ?? true {
       miss("name", in: metadata)
     }

@@ -144,7 +144,7 @@ struct StreamReader: ~Copyable {
         faults.append(
           Fault(
             line.allSatisfy { $0 == UInt8(ascii: "-") }
-              ? "this separator has \(line.count) dashes instead of three"
+              ? "this separator has \(line.count) dashes instead of 3"
               : "only a blank or a comment may follow '---'", at: stop))
         // Nothing is sure until the next proper one.
         first = behindProperSeparator(first, quick.lines)

@@ -124,7 +124,7 @@ extension DeploymentNotes {
       let reason =
         overlaysOfFleet.contains(first)
         ? "which Fleet applies only to other clusters"
-        : "which repeats objects of \(judged) (\(audit))"
+        : "\(partlyJudged.contains(first) ? "where it" : "which") repeats objects of \(judged) (\(audit))"
       texts.append("\(count)\(naming(first, of: variants)), \(reason)")
     }
     if !setAside.isEmpty {

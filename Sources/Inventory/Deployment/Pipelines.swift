@@ -1,0 +1,183 @@
+import Kustomize
+import Text
+
+/// What scripts and CI pipelines change in manifests on their way to the cluster.
+struct Pipelines {
+  private let scripts: [SourceFile]
+  /// The files that give images to Skaffold or Cloud Deploy.
+  private let releases: [SourceFile]
+  private let found: FoundInputs
+
+  init(_ found: FoundInputs) {
+    let names: [StaticString] = [
+      "Jenkinsfile", ".gitlab-ci", "-pipelines", "buildspec", "cloudbuild", ".circleci/", ".groovy",
+    ]
+    scripts =
+      (Instructions(found.files).texts + found.files.filter { names.contains(where: $0.path.holds) })
+      .filter { !$0.path.hasSuffix(".md") }
+    releases = found.files.filter {
+      !$0.path.hasSuffix(".md") && $0.bytes.holds("--images")
+        // Cloud Deploy promotes the same release to all its targets.
+        && (EnvironmentRank(TreePath.lastPart($0.path)) <= .unknown
+          || $0.bytes.holds("--delivery-pipeline"))
+    }
+    self.found = found
+  }
+
+  func record(in notes: inout DeploymentNotes) {
+    notes.replacedImages = replacedImages.union(imagesOfAzure)
+    notes.replacedContainers = replacedContainers
+    notes.substitutions = substitutions
+  }
+
+  /// In the name of a pipeline, `ci` is not an environment, unless it creates a cluster for tests.
+  private func mayDeployProduction(_ file: SourceFile) -> Bool {
+    let words = TreePath.lastPart(file.path).pieces(atAnyOf: "-_.").filter {
+      $0.lowercased() != "ci" || ScriptedReleases.makesClusterForTests(file)
+    }
+    return EnvironmentRank(words.joined(separator: "-")) <= .unknown
+  }
+
+  /// The lines of a file without comments, each with the environment of its job, stage or target.
+  private func lines(of file: SourceFile) -> [(text: Substring, job: EnvironmentRank)] {
+    let hasJobsAtTop = file.path.holds(".gitlab-ci") || file.path.hasSuffix("akefile")
+    let isWorkflow =
+      file.path.holds(".github/") || file.path.holds(".circleci/") || file.path.holds("askfile")
+    var job = EnvironmentRank.unknown
+    return Instructions.commands(in: file).compactMap { line in
+      let text = line.drop(while: \.isWhitespace)
+      if text.hasPrefix("#") || text.hasPrefix("//") { return nil }
+      if let mark = ["- stage:", "stage(", "stage ("].first(where: text.hasPrefix) {
+        job = EnvironmentRank(String(text.dropFirst(mark.count)))
+      } else if hasJobsAtTop, line.first?.isLetter == true, line.holds(":") {
+        job = EnvironmentRank(String(line.prefix { $0 != " " }))
+      } else if isWorkflow {
+        job = Instructions.rank(ofJob: line) ?? job
+      }
+      return (line, job)
+    }
+  }
+
+  private var substitutions: [SedSubstitution] {
+    let applying = scripts.filter {
+      $0.bytes.holds(" apply ") && mayDeployProduction($0)
+        && !ScriptedReleases.makesClusterForTests($0)
+    }
+    if applying.isEmpty { return [] }
+    let paths = Set(found.files.map(\.path))
+    var all: [SedSubstitution] = []
+    for file in scripts where file.bytes.holds("sed ") && mayDeployProduction(file) {
+      let name = Array(TreePath.lastPart(file.path).utf8)
+      guard [nil, "scripts", ".github"].contains(SetAside.folder(of: file, named: found.named)),
+        applying.prefix(100).contains(where: { $0 === file || $0.bytes.firstRange(of: name) != nil }
+        )
+      else { continue }
+      let own = lines(of: file).filter { $0.job <= .unknown && $0.text.holds("sed ") }
+      for command in own.flatMap({ $0.text.pieces(around: " && ") })
+      where all.count < Self.mostSubstitutions {
+        all += SedSubstitution.all(in: command) { path in
+          let beside =
+            file.path.dropLast(TreePath.lastPart(file.path).count)
+            + path.dropFirst(path.hasPrefix("./") ? 2 : 0)
+          return String(paths.contains(String(beside)) ? beside : path)
+        }
+      }
+    }
+    return all
+  }
+
+  /// Each image is compared with each of them.
+  private static let mostSubstitutions = 500
+
+  /// The images to which the KubernetesManifest task or the k8s-deploy action gives the tag of a build.
+  private var imagesOfAzure: [String] {
+    var names: [String] = []
+    for file in scripts
+    where ["KubernetesManifest@", "/k8s-deploy@"].contains(where: file.bytes.holds)
+      && mayDeployProduction(file)
+    {
+      var variables: [Substring: Substring] = [:]
+      var key: Substring?
+      for (line, job) in lines(of: file) where job <= .unknown && line.utf8.count < 400 {
+        let words = line.replacing("{{ ", with: "(").replacing(" }}", with: ")").pieces(
+          atAnyOf: " \t\r\"'")
+        if words.count == 2 { variables[words[0].dropLast()] = words[1] }
+        key = words.first { $0.hasSuffix(":") } ?? key
+        guard ["containers:", "images:"].contains(key),
+          let image = words.last, image.holds(":$")
+        else { continue }
+        let parts = image.pieces(around: ":$")[0].pieces(atAnyOf: "$)")
+        names.append(
+          parts.map { $0.hasPrefix("(") ? variables[$0.dropFirst().lastPiece(".")] ?? $0 : $0 }
+            .joined())
+      }
+    }
+    return names
+  }
+
+  /// The names of the images whose tags scripts and workflows fill in with `kustomize edit set image`,
+  /// or with `--images NAME=IMAGE`.
+  private var replacedImages: Set<String> {
+    var names: Set<String> = []
+    for file in releases {
+      let text = lines(of: file).map(\.text).joined(separator: "\n")
+      for rest in text.pieces(around: "--images").dropFirst() {
+        let pairs = rest.dropFirst().pieces(atAnyOf: " \t\r\n\"',\\").prefix { $0.holds("=") }
+        names.formUnion(pairs.filter { $0.holds("/") }.map { String($0.prefix { $0 != "=" }) })
+      }
+    }
+    for file in scripts where file.bytes.holds("edit set image") {
+      let text = String(decoding: file.bytes, as: UTF8.self)
+      // What only deploys other environments changes nothing in production.
+      let overlays = text.pieces(around: "overlays/").dropFirst().map { rest in
+        EnvironmentRank(String(rest.prefix(40).prefix { $0.isLetter || $0 == "-" }))
+      }
+      if overlays.min() ?? .unknown > .unknown { continue }
+      for line in text.pieces("\n")
+      where line.holds("$") && !line.drop(while: \.isWhitespace).hasPrefix("#") {
+        guard let rest = line.pieces(around: "edit set image").dropFirst().first else { continue }
+        for word in rest.pieces(atAnyOf: " \t\r\"'=") {
+          names.insert(String(word.prefix { $0 != ":" && $0 != "@" }))
+        }
+      }
+    }
+    return names
+  }
+
+  /// The containers whose tags scripts and workflows fill in with `kubectl set image`, as
+  /// `workload/container`, or as `path/container` where they change a manifest on its way.
+  private var replacedContainers: Set<String> {
+    var found: Set<String> = []
+    for file in scripts where file.bytes.holds("set image") {
+      guard mayDeployProduction(file) else { continue }
+      let commands = lines(of: file).filter { $0.text.holds("kubectl") && !$0.text.holds("#") }
+      let nearest = max(commands.map(\.job).min() ?? .unknown, .unknown)
+      for (line, job) in commands {
+        // What only the job for staging sets stays as it is in production.
+        let isOfOwnFile =
+          line.holds("--local")
+          && line.pieces(" ").contains { $0.holds("/") && EnvironmentRank(String($0)) > .unknown }
+        guard job <= nearest || isOfOwnFile,
+          let rest = line.pieces(around: "set image ").dropFirst().first
+        else { continue }
+        // `${{ vars.REGISTRY }}` of GitHub is one word.
+        let words: [Substring] = String(rest).replacing("{{ ", with: "").replacing(" }}", with: "")
+          .pieces(atAnyOf: " \t\r|").map { $0.filter { $0 != "\"" && $0 != "'" }[...] }
+        var owner: Substring?
+        for (before, word) in zip([""] + words, words.prefix(64)) where !word.hasPrefix("-") {
+          if word.holds("=") {
+            // `${SHA:0:7}` has colons of its own.
+            let tag = word.lastPiece("/").drop { $0 != ":" }
+            guard let owner, (tag.isEmpty ? word : tag).holds("$") else { continue }
+            found.insert("\(owner)/\(word.prefix { $0 != "=" })")
+          } else if before == "-f", line.holds("--local") {
+            owner = word.hasPrefix("./") ? word.dropFirst(2) : word
+          } else if !before.hasPrefix("-") || word.holds("/") && before != "-f" {
+            owner = word.lastPiece("/")
+          }
+        }
+      }
+    }
+    return found
+  }
+}
