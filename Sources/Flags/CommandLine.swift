@@ -61,6 +61,15 @@ public struct CommandLine: Sendable {
         add(.unknownFlag, "the flag --\(name) is unknown", word.location)
       }
       check(name, value, kind, place)
+      if value.holds(" --"), [.string, .list, .map].contains(kind),
+        let other = value.pieces(" ").dropFirst().compactMap({
+          Self.flag(String($0), invocation.program)?.name
+        }).first, table.kind(of: other) != nil
+      {
+        add(
+          .malformedValue,
+          "--\(other) is part of the value of --\(name); make it a separate argument", place)
+      }
       settings.append(Setting(name: name, value: value, location: place, origin: .flag))
     }
     if !invocation.isExact || invocation.isRunning { problems = [] }

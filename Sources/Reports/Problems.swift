@@ -201,7 +201,8 @@ extension Problem {
   /// another name that only the messages contain.
   func example(below root: String?) -> String? {
     guard ["objects", "input", "network", "tls", "storage", "versions"].contains(rule.area),
-      let first = findings.first, findings.contains(where: { $0.message != first.message }),
+      let first = findings.first,
+      first.severity == .critical || findings.contains(where: { $0.message != first.message }),
       !rule.fix.needsMessage, Set(names(below: root)).count > 1
     else { return nil }
     return "For example, \(first.sentence(below: root))"

@@ -21,6 +21,7 @@ import Text
     ("catalog.yaml", "apiVersion: backstage.io/v1alpha1\nkind: API\nmetadata: {name: A}\n"),
     ("web.yaml.orig", "apiVersion: v1\nkind: Pod\nmetadata: [\n"),
     ("pod.yaml", "# Run: podman kube play pod.yaml\napiVersion: v1\nkind: Pod\n"),
+    ("agent.yaml", "apiVersion: v1\nkind: Pod\nspec: {containers: [{name: a}]}\na: #{IMAGE}\n"),
     ("web.yaml.tmpl", "apiVersion: v1\nkind: Pod\nmetadata: {name: a}\n"),
     ("certs/ca.crt", "-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n"),
     ("settings.yaml", "apiVersion: v1\nkind: Full\ndomain: a.com\nmetadata: {region: local}\n"),

@@ -1,3 +1,4 @@
+import Inventory
 import Rules
 import Testing
 
@@ -66,5 +67,59 @@ import Testing
         \(start)http: {paths: [{path: /, backend: {service: {name: web, port: {number: 80}}}}]}
       """
     #expect(try Judged.failures("network/ingress-backends", text).count == (start == "- " ? 1 : 0))
+  }
+
+  @Test(arguments: [
+    ("hosts/a/etc/rancher/k3s/config.yaml", "node-name: a\n  debug: true", 1),
+    ("controlplane.yaml", "version: v1alpha1\nmachine:\n  type: init\n   a: b\ncluster: {}", 1),
+    ("group_vars/all.yml", "kube_version: v1.34.0\n  a: b", 1),
+    ("group_vars/all.yml", "mail_host: a\n  a: b", 0),
+    ("web/Chart.yaml", "apiVersion: v2\nname: web\n  version: 1.0.0", 1),
+    (
+      "hosts/a/var/lib/kubelet/config.yaml", "apiVersion: kubelet.config.k8s.io/v1beta1\nport: 1", 1
+    ),
+    ("hosts/a/etc/kubernetes/audit.yaml", "kind: Policy\nrules: []", 1),
+    ("hosts/a/etc/kubernetes/patches/a.yaml", "kind: KubeletConfiguration\nport: 1", 0),
+    ("iam/policy.yaml", "kind: Policy\nrules: []", 0),
+  ])
+  func aDamagedConfiguration(_ path: String, _ text: String, _ count: Int) throws {
+    #expect(try Judged.failures("input/readable", "-- \(path) --\n\(text)").count == count)
+  }
+
+  @Test(arguments: [("hosts/a/etc/kubernetes/kubelet.conf", 1), ("home/config.yaml", 0)])
+  func aContextThatDoesNotExist(_ path: String, _ count: Int) throws {
+    let text =
+      "apiVersion: v1\nkind: Config\nclusters: []\ncontexts: [{name: a}]\ncurrent-context: b"
+    #expect(try Judged.failures("input/valid-kubeconfigs", "-- \(path) --\n\(text)").count == count)
+  }
+
+  @Test(arguments: [
+    ("- --v=2", "objects/runnable-commands"),
+    ("- kube-scheduler\n      --v=2", "objects/runnable-commands"),
+    ("- kube-scheduler\n    - --kubeconfig=/a.conf\n      --v=2", "versions/valid-options"),
+  ])
+  func theCommandOfAStaticPod(_ command: String, _ rule: String) throws {
+    let text = """
+      -- hosts/a/etc/kubernetes/manifests/kube-scheduler.yaml --
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: kube-scheduler, namespace: kube-system}
+      spec:
+        containers:
+        - name: kube-scheduler
+          image: registry.k8s.io/kube-scheduler:v1.35.0
+          command:
+          \(command)
+      -- web.yaml --
+      {apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: a}]}}
+      """
+    #expect(try Judged.failures(rule, text).count == 1)
+  }
+
+  @Test func anErrorInTheFileOfAnInstallerHasNoExcerpt() {
+    let text =
+      "version: v1alpha1\nmachine: {}\ncluster:\n  kind: Policy\n  key: a\nrestOfTheKey\n  id: b"
+    let errors = Judged.cluster(text).inputs.unreadable
+    #expect(errors.count == 1 && errors.first?.excerpt == nil)
   }
 }

@@ -1,3 +1,4 @@
+import Inventory
 import Rules
 import Testing
 
@@ -79,8 +80,8 @@ import Testing
 
   @Test(arguments: ["#{IMAGE}", "#{build.image}#"])
   func aTokenThatLooksLikeAComment(_ token: String) throws {
-    let text = manifest(image: token) + "    securityContext: {privileged: true}"
+    let text = manifest(image: token)
     #expect(try Judged.failures("objects/accepted-workloads", text).isEmpty)
-    #expect(try Judged.failures("pods/no-privileged", text).count == 1)
+    #expect(Judged.cluster(text).inputs.templates == ["k8s/web.yaml"])
   }
 }

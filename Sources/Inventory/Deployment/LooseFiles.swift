@@ -62,7 +62,9 @@ struct LooseFiles {
     return production.isEmpty
       ? [:]
       : byFolder.filter {
-        production[$0.key] != nil || EnvironmentRank($0.key) > .unknown && !names.contains($0.key)
+        production[$0.key] != nil
+          || ["test", "dev", "staging"].contains($0.key.dropFirst(first[...dash].count))
+            && !names.contains($0.key)
       }
   }
 

@@ -45,9 +45,7 @@ enum InstallerDocuments {
     {
       return talosPatch
     }
-    if path.holds("/etc/rancher/k3s/") || path.holds("/etc/rancher/rke2/") {
-      return isRancher(path) ? rancher : nil
-    }
+    if isOnRancherHost(path) { return isRancher(path) ? rancher : nil }
     if node["KubernetesVersion"] != nil, node["Assets"] != nil || node["KubeletConfig"] != nil {
       return nodeup
     }
@@ -67,6 +65,20 @@ enum InstallerDocuments {
     // Groups may stand at the top, without `all`.
     if node["kube_control_plane"]["hosts"] != nil { return inventory }
     return nil
+  }
+
+  /// Whether a file that cannot be parsed is a configuration of k3s, RKE2, Talos or Kubespray.
+  static func isRecognisable(_ file: SourceFile) -> Bool {
+    let path = file.path
+    if isOnRancherHost(path) { return isRancher(path) }
+    guard path.holds("group_vars/") || file.bytes.holds("version: v1alpha1") else { return false }
+    let keys = Set(
+      String(decoding: file.bytes, as: UTF8.self).pieces("\n").map {
+        String($0.prefix { $0 != ":" })
+      })
+    return path.holds("group_vars/")
+      ? keys.contains(where: Kubespray.variables.contains)
+      : keys.isSuperset(of: ["machine", "cluster"])
   }
 
   /// Whether variables of such a document are named by people, so that their names have to do.
@@ -98,6 +110,10 @@ enum InstallerDocuments {
     ]
     return hasKeysOfTalos(node)
       && signs.contains { node.at($0) != nil }
+  }
+
+  private static func isOnRancherHost(_ path: String) -> Bool {
+    path.holds("/etc/rancher/k3s/") || path.holds("/etc/rancher/rke2/")
   }
 
   private static func isRancher(_ path: String) -> Bool {

@@ -27,8 +27,7 @@ enum DocumentsReader {
       !stream.errors.isEmpty
       || stream.documents.contains { $0["metadata"]["name"]?.isMapping == true }
     if file.origins == nil,
-      let marked = ScriptMarkers.withReadableTokens(file)
-        ?? (mayHaveNames ? ScriptMarkers.withReadableNames(file) : nil),
+      mayHaveNames, let marked = ScriptMarkers.withReadableNames(file),
       draft.inputs.deployment.sourcesOfFiles[file.path] == nil,
       !listed.resources.contains(Fragment.joined("", file.path)),
       case let again = Stream(reading: marked), again.errors.isEmpty
@@ -66,8 +65,14 @@ enum DocumentsReader {
     let unknown = stream.documents.filter { !reader.read($0, into: &draft) }
     if stream.errors.isEmpty, !listed.patches.contains(file.path) {
       let named = draft.named
-      draft.missingTypes += unknown.compactMap {
-        MissingType.suspected(in: $0, of: file, named: named)
+      let errors = stream.documents.compactMap {
+        MissingType.certain(in: $0, of: file, named: named)
+      }
+      draft.inputs.unreadable += errors
+      if errors.isEmpty {
+        draft.missingTypes += unknown.compactMap {
+          MissingType.suspected(in: $0, of: file, named: named)
+        }
       }
     }
     if PEM.mayStand(in: file.bytes) {
@@ -80,7 +85,13 @@ enum DocumentsReader {
     if isManifest, waitsForValues {
       draft.inputs.templates.append(file.path)
     } else if isManifest {
-      draft.inputs.unreadable += stream.errors.map { .init($0.message, showing: $0.location) }
+      // Any line of an installer's file can be part of a key.
+      let isSecret = InstallerDocuments.isRecognisable(file)
+      draft.inputs.unreadable += stream.errors.map {
+        isSecret
+          ? .init(message: $0.message, location: $0.location)
+          : .init($0.message, showing: $0.location)
+      }
     }
     var paths: Set<String> = []
     for document in stream.documents {

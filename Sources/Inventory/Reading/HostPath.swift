@@ -2,6 +2,11 @@ import Text
 
 /// The host that a file is from, judged by its path.
 enum HostPath {
+  /// Whether the path is in a folder from which the components on a host read their files.
+  static func isOfComponent(_ path: String) -> Bool {
+    path.holds("etc/kubernetes/") || path.holds("var/lib/kubelet/")
+  }
+
   /// The name after `hosts/` in the path; nil when there is none.
   static func host(of path: String) -> String? {
     guard path.holds("hosts/") else { return nil }

@@ -75,7 +75,10 @@ enum InputKind: Equatable {
       self = .foreign("a file for podman")
       return
     }
-    if Self.isTemplate(file.path), !Self.hasOnlyPlaceholders(file) {
+    // `image: #{NAME}` is a comment to YAML, and filled in by a program before.
+    if Self.isTemplate(file.path) && !Self.hasOnlyPlaceholders(file)
+      || Self.holdsGap(bytes, in: head.indices)
+    {
       self = .foreign(Self.template)
       return
     }
@@ -166,6 +169,22 @@ enum InputKind: Equatable {
   }
 
   static let template = "a template"
+
+  /// Whether `#{NAME}` stands where a value would, outside of comments.
+  private static func holdsGap(_ bytes: [UInt8], in range: Range<Int>) -> Bool {
+    var rest = range
+    while let place = bytes.firstPlace(of: ": #{", in: rest) {
+      let name = bytes[(place + 4)..<range.upperBound].prefix(while: NamedValues.isNameByte)
+      // Azure Pipelines close their tokens with `}#`, so these need no capitals to be told from comments.
+      let end = name.contains { $0 > 0x60 } ? "}#" : "}"
+      let isClosed = bytes[name.endIndex...].starts(with: end.utf8)
+      let line = bytes[range.lowerBound..<place].lastIndex(of: UInt8(ascii: "\n")).map { $0 + 1 }
+      let first = bytes[(line ?? range.lowerBound)...].first { $0 > 0x20 }
+      if !name.isEmpty, isClosed, first != UInt8(ascii: "#") { return true }
+      rest = (place + 4)..<range.upperBound
+    }
+    return false
+  }
 
   private static func isForPodman(_ comment: [UInt8]) -> Bool {
     let signs: [StaticString] = ["podman kube play", "podman play kube", "podman deployment"]

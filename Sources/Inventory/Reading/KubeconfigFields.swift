@@ -1,3 +1,4 @@
+import Kubernetes
 import Text
 import YAML
 
@@ -25,6 +26,21 @@ struct KubeconfigFields {
       }
     }
     for item in node["clusters"].items { checkServer(item["cluster"]["server"]) }
+    if let item = node["clusters"].items.first(where: { $0["cluster"]["server"] == nil }),
+      let place = item.keyLocation("server")
+    {
+      problems.append(
+        .init(message: "has server beside cluster instead of under it", location: place))
+    }
+    // kubectl can merge several files, but a component reads only one.
+    if HostPath.isOfComponent(node.location.path), let current = node["current-context"],
+      let name = current.string, !name.isEmpty,
+      case let contexts = node["contexts"].items, !contexts.isEmpty,
+      !contexts.contains(where: { $0["name"]?.text == name || $0["name"].isUnknown })
+    {
+      problems.append(
+        .init(message: "has a current-context that is not in contexts", location: current.location))
+    }
   }
 
   private static let lists: [(list: String, inner: String, fields: [(String, Due)])] = [

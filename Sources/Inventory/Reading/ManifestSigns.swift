@@ -9,6 +9,10 @@ enum ManifestSigns {
   static func areIn(_ stream: Stream, of file: SourceFile) -> Bool {
     guard mayBeManifest(file.path) else { return false }
     if isKustomization(file.path) { return true }
+    let isChart = file.path.lastPiece("/") == "Chart.yaml" && file.bytes.holds("apiVersion: v")
+    if isChart || InstallerDocuments.isRecognisable(file) {
+      return !stream.errors.contains { isForAnotherParser(at: $0.location) }
+    }
     // A command to paste into a shell.
     if ["cat <<", "kubectl "].contains(where: { file.bytes.starts(with: $0.utf8) }) {
       return false
@@ -20,6 +24,16 @@ enum ManifestSigns {
       let bytes = error.location.file.bytes
       return areIn(document(around: error.location.offset, in: bytes))
     }
+  }
+
+  /// Whether an error is in a template of Jinja or ERB, or at what only Ansible's parser accepts: `\/`, or
+  /// a URL in brackets.
+  private static func isForAnotherParser(at place: Location) -> Bool {
+    let bytes = place.file.bytes
+    let line = Array(
+      bytes[ExcerptMaker.line(around: max(0, min(place.offset, bytes.count)), in: bytes)])
+    return bytes.holds("{# ") || bytes.holds("<%")
+      || place.path.holds("group_vars/") && (line.holds("\\/") || line.holds("?"))
   }
 
   /// By its name: YAML and JSON, kubeconfigs, and files without an ending, such as `<stdin>`.

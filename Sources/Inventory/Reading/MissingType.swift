@@ -28,22 +28,11 @@ enum MissingType {
 
   /// The error of an unrecognised document that has the form of a complete object.
   static func suspected(in node: Node, of file: SourceFile, named: [String]) -> Inputs.Unreadable? {
-    let entries = node.entries
-    // The parser stops at the first line that is indented less than the first key.
-    if entries.count == 1, let first = entries.first, ["apiVersion", "kind"].contains(first.key),
-      ManifestSigns.areIn(ManifestSigns.document(around: first.keyLocation.offset, in: file.bytes)),
-      first.keyLocation.position.column > 1
-    {
-      return .init(
-        "\(first.key) is indented, so the rest of the object is not read",
-        showing: first.keyLocation)
-    }
     let (version, kind) = (node["apiVersion"], node["kind"])
     let object = Object(node, apiVersion: version?.text ?? "", kind: kind?.text ?? "", in: file)
-    // JKube completes its fragments, and Ansible has a default for the version.
+    // Ansible and Teleport have other keys for the version.
     guard isEmpty(version) != isEmpty(kind), !object.name.isEmpty, object.metadata["uid"] == nil,
-      !Fragment.isCalledPatch(file.path, named: named),
-      !["/jkube/", "/fabric8/", "values"].contains(where: file.path.holds),
+      !mayBePartial(file, named: named),
       node["api_version"] == nil, node["version"] == nil,
       !isPartOfWorkload(node)
     else { return nil }
@@ -52,11 +41,43 @@ enum MissingType {
       let isKnown = !KindNames.versions(of: object.kind).isEmpty
       return isKnown || object.spec != nil && object.namespace != nil ? withoutVersion(object) : nil
     }
-    guard KindNames.isBuiltIn(object.apiVersion) || object.group.holds(".") else { return nil }
-    let typo = entries.first { $0.key != "kind" && nearest(to: $0.key, among: ["kind"]) != nil }
-    return .init(
-      "the object \(object.name) has no kind" + (typo.map { "; is \($0.key) a typo?" } ?? ""),
-      showing: typo?.keyLocation ?? node.keyLocation("apiVersion") ?? object.location)
+    return KindNames.isBuiltIn(object.apiVersion) || object.group.holds(".")
+      ? withoutKind(object) : nil
+  }
+
+  /// The error of a document whose first line is indented, or that only a component or installer reads.
+  static func certain(in node: Node, of file: SourceFile, named: [String]) -> Inputs.Unreadable? {
+    let (version, kind) = (node["apiVersion"], node["kind"])
+    guard isEmpty(version) != isEmpty(kind), file.origins == nil else { return nil }
+    if let key = indentedStart(of: node) {
+      return .init(
+        "\(key.key) is indented, so the rest of the object is not read", showing: key.keyLocation)
+    }
+    if mayBePartial(file, named: named) { return nil }
+    let object = Object(node, apiVersion: version?.text ?? "", kind: kind?.text ?? "", in: file)
+    let isOnHost = HostPath.isOfComponent(file.path)
+    if isEmpty(version) {
+      let isConfiguration = object.kind.hasSuffix("Configuration") || object.kind == "Policy"
+      let isOfInstaller =
+        object.spec["etcdClusters"] != nil
+        || object.kind == "ClusterConfiguration" && file.path.lastPiece("/").hasPrefix("kubeadm")
+      return isOnHost && isConfiguration || isOfInstaller ? withoutVersion(object) : nil
+    }
+    let isOfTool =
+      object.group == "kubeadm.k8s.io"
+      || object.spec != nil
+        && ["kops.k8s.io", "kustomize.toolkit.fluxcd.io"].contains(object.group)
+    let isOfComponent = object.group.hasSuffix(".k8s.io") || object.spec["containers"] != nil
+    return isOfTool || isOnHost && isOfComponent ? withoutKind(object) : nil
+  }
+
+  /// The only key of a document, if the parser stopped after it because the next one is indented less.
+  private static func indentedStart(of node: Node) -> Node.Entry? {
+    guard node.entries.count == 1, let first = node.entries.first,
+      first.keyLocation.position.column > 1
+    else { return nil }
+    let rest = first.keyLocation.file.bytes.dropFirst(first.keyLocation.offset).drop { $0 != 0x0A }
+    return ["\nkind:", "\napiVersion:"].contains { rest.starts(with: $0.utf8) } ? first : nil
   }
 
   /// Reports the suspected errors in folders in which at least half of the objects are complete.
@@ -72,10 +93,28 @@ enum MissingType {
     }
   }
 
+  /// Whether the path is that of a patch, of variables, or of a fragment that JKube completes.
+  private static func mayBePartial(_ file: SourceFile, named: [String]) -> Bool {
+    let signs: [StaticString] = [
+      "jkube/", "fabric8/", "values", "defaults/", "vars/", "+strategic", "+merge",
+    ]
+    return Fragment.isCalledPatch(file.path, named: named)
+      || signs.contains(where: SetAside.part(of: file.path, below: named).holds)
+  }
+
   /// Whether it only scales a workload or changes a part of its pods, as a file for `kubectl patch` does.
   private static func isPartOfWorkload(_ node: Node) -> Bool {
     ["Deployment", "StatefulSet", "DaemonSet"].contains(node["kind"]?.text)
       && node["spec"]["selector"] == nil
+  }
+
+  private static func withoutKind(_ object: Object) -> Inputs.Unreadable {
+    let typo = object.node.entries.first {
+      $0.key != "kind" && nearest(to: $0.key, among: ["kind"]) != nil
+    }
+    return .init(
+      "the object has no kind" + (typo.map { "; is \($0.key) a typo?" } ?? ""),
+      showing: typo?.keyLocation ?? object.node.keyLocation("apiVersion") ?? object.location)
   }
 
   private static func withoutVersion(_ object: Object) -> Inputs.Unreadable {

@@ -42,37 +42,18 @@ enum ScriptMarkers {
   /// The file with `<name>` for each value that begins with `{name}`, which YAML would read as a mapping;
   /// nil if it has none. Both are placeholders of the same length, so no position changes.
   static func withReadableNames(_ file: SourceFile) -> SourceFile? {
-    respelling(" {", in: file) { bytes, braces in
-      let before = bytes[..<(braces.lowerBound - 1)].last ?? 0
-      let after = bytes[(braces.upperBound + 1)...].first { $0 != 0x20 } ?? 0x0A
-      // `{SSHA}abc` and `{level} text` are texts that lack their quotes.
-      guard ":-".utf8.contains(before), "\r\n#-_.:/".utf8.contains(after) else { return }
-      bytes[braces.lowerBound] = UInt8(ascii: "<")
-      bytes[braces.upperBound] = UInt8(ascii: ">")
-    }
-  }
-
-  /// The file with `${name}` for each value that begins with `#{name}`, a token of Azure Pipelines or
-  /// Octopus that YAML would read as a comment; nil if it has none.
-  static func withReadableTokens(_ file: SourceFile) -> SourceFile? {
-    respelling(": #{", in: file) { bytes, braces in bytes[braces.lowerBound - 1] = UInt8(ascii: "$")
-    }
-  }
-
-  /// Calls `change` for each name in braces that begins with `opening`; nil if nothing changes.
-  private static func respelling(
-    _ opening: StaticString, in file: SourceFile,
-    _ change: (inout [UInt8], ClosedRange<Int>) -> Void
-  ) -> SourceFile? {
     var bytes = file.bytes
     var rest = bytes.indices
-    while let place = bytes.firstPlace(of: opening, in: rest) {
-      let name = bytes[(place + opening.utf8CodeUnitCount)...].prefix(while: NamedValues.isNameByte)
-        .indices
-      rest = name.upperBound..<bytes.count
-      if !name.isEmpty, bytes[rest].first == UInt8(ascii: "}") {
-        change(&bytes, name.lowerBound - 1...name.upperBound)
-      }
+    while let blank = bytes.firstPlace(of: " {", in: rest) {
+      let end = bytes[(blank + 2)...].prefix(while: NamedValues.isNameByte).endIndex
+      rest = end..<bytes.count
+      guard end > blank + 2, bytes[rest].first == UInt8(ascii: "}"),
+        ":-".utf8.contains(bytes[..<blank].last ?? 0),
+        // `{SSHA}abc` and `{level} text` are texts that lack their quotes.
+        "\r\n#+-_.:/".utf8.contains(bytes[rest].dropFirst().first { $0 != 0x20 } ?? 0x0A)
+      else { continue }
+      bytes[blank + 1] = UInt8(ascii: "<")
+      bytes[end] = UInt8(ascii: ">")
     }
     return bytes == file.bytes ? nil : file.holding(bytes)
   }

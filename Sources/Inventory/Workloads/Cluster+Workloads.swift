@@ -11,7 +11,7 @@ public struct WorkloadContainer: Sendable {
 
 extension Workload {
   /// Its containers, each with the workload.
-  var ownContainers: [WorkloadContainer] {
+  public var ownContainers: [WorkloadContainer] {
     template.containers.map { WorkloadContainer(container: $0, workload: self) }
   }
 }

@@ -66,7 +66,9 @@ extension FieldProblem {
         return false
       }
       // A second field of the name is in the right place, or in that of another object.
-      return (KindNames.isBuiltIn(object.apiVersion) || type == "meta.v1.ObjectMeta")
+      return
+        (KindNames.isBuiltIn(object.apiVersion) || type == "meta.v1.ObjectMeta"
+        || object.group.hasSuffix(".fluxcd.io"))
         && (["namespace", "labels", "annotations"].contains(name)
           ? path.isEmpty || path == "spec"
           : object.node.descendants().count { $0.node[name] != nil } == 1)

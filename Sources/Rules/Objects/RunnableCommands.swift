@@ -50,7 +50,7 @@ extension Objects {
       -- Deployment --
       spec.template.spec.containers: [{name: web, command: [sh, -ec], args: [web migrate, ↓web serve]}]
       """,
-    judging: \.allContainers
+    judging: containersWithCommands
   ) { subject, _ in
     let container = subject.container
     let own = container.node["command"].items.isEmpty ? [] : container.arguments
@@ -65,6 +65,13 @@ extension Objects {
     for words in commands {
       guard let program = words[0].text, !program.holds("\\"), !program.holds(".exe") else {
         continue
+      }
+      if program.hasPrefix("--") {
+        return .fails(
+          "uses an option as the executable name", at: words[0].location,
+          fix:
+            "Put the program before its options. In a container, args passes options to the image's entrypoint."
+        )
       }
       if program.holds(" ") {
         return .fails(
@@ -89,6 +96,17 @@ extension Objects {
       "has an option and its value in one argument", at: option.location,
       fix: "Join the option and its value with =, like the other options."
     ).mitigated(by: "a script in the image may split it")
+  }
+
+  /// All containers, and those of the control plane with a flag in the name of their program.
+  private static func containersWithCommands(_ cluster: Cluster) -> [WorkloadContainer] {
+    let pods = cluster.objects("Pod").filter { $0.file.path.holds("kubernetes/manifests/") }
+      .compactMap { Workload($0) }
+    return cluster.allContainers
+      + pods.flatMap(\.ownContainers).filter { use in
+        use.container.node["command"].items.first?.text?.holds("--") == true
+          && !cluster.allContainers.contains { $0.workload.object === use.workload.object }
+      }
   }
 
   /// The item after `sh -c`, which may be joined with other options, as in `-ec`.
