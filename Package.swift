@@ -138,7 +138,8 @@ func optimisation(of module: String) -> [String] {
   case "Flags", "Kubernetes", "Kustomize", "Validation", "Inventory", "Rules", "Assessment",
     "Survival", "Reports", "Engine", "Loops", "kready", "kready-dev":
     ["-Osize"] + fewerOptimisations()
-  case "Checklists", "Collection", "Archives", "Certificates": []
+  case "Certificates": ["-Osize"]
+  case "Checklists", "Collection", "Archives": []
   default: ["-cross-module-optimization"]
   }
 }
