@@ -5,13 +5,15 @@ import YAML
 /// foreign file that is reported costs more trust than a broken manifest that is only counted.
 enum ManifestSigns {
   /// Whether one of the documents, or the text around one of the mistakes, has `apiVersion` and
-  /// `kind` at its root.
+  /// `kind` at its root; or whether the file is a Chart.yaml or the configuration of an installer.
   static func areIn(_ stream: Stream, of file: SourceFile) -> Bool {
     guard mayBeManifest(file.path) else { return false }
     if isKustomization(file.path) { return true }
     let isChart = file.path.lastPiece("/") == "Chart.yaml" && file.bytes.holds("apiVersion: v")
     if isChart || InstallerDocuments.isRecognisable(file) {
-      return !stream.errors.contains { isForAnotherParser(at: $0.location) }
+      // Templates of Jinja and ERB.
+      if file.bytes.holds("{# ") || file.bytes.holds("<%") { return false }
+      return !stream.errors.contains { isAcceptedByAnsible(at: $0.location) }
     }
     // A command to paste into a shell.
     if ["cat <<", "kubectl "].contains(where: { file.bytes.starts(with: $0.utf8) }) {
@@ -26,14 +28,12 @@ enum ManifestSigns {
     }
   }
 
-  /// Whether an error is in a template of Jinja or ERB, or at what only Ansible's parser accepts: `\/`, or
-  /// a URL in brackets.
-  private static func isForAnotherParser(at place: Location) -> Bool {
+  /// Whether an error may be one that Ansible's parser accepts: `\/`, or a URL with a query in brackets.
+  private static func isAcceptedByAnsible(at place: Location) -> Bool {
     let bytes = place.file.bytes
     let line = Array(
       bytes[ExcerptMaker.line(around: max(0, min(place.offset, bytes.count)), in: bytes)])
-    return bytes.holds("{# ") || bytes.holds("<%")
-      || place.path.holds("group_vars/") && (line.holds("\\/") || line.holds("?"))
+    return place.path.holds("group_vars/") && (line.holds("\\/") || line.holds("?"))
   }
 
   /// By its name: YAML and JSON, kubeconfigs, and files without an ending, such as `<stdin>`.
