@@ -31,10 +31,14 @@ import Testing
 
   @Test(arguments: [
     ("3.4.4", "", 1), ("3.4.5", "", 0), ("3.5.0", "", 1), ("3.5.1", "", 0),
-    ("3.4.4", "policyReportsCleanup: {enabled: false}", 0),
-    ("3.4.4", "policyReportsCleanup: {image: {repository: bitnamilegacy/kubectl}}", 0),
+    ("3.4.4", "policyReportsCleanup: {enabled: false}", 1),
+    (
+      "3.4.4",
+      "policyReportsCleanup: {enabled: false}, webhooksCleanup: {image: {repository: a/kubectl}}", 0
+    ),
+    ("3.2.6", "policyReportsCleanup: {enabled: false}, webhooksCleanup: {enabled: false}", 1),
   ])
-  func theHookOfKyverno(_ version: String, _ values: String, _ count: Int) throws {
+  func theCleanupJobsOfKyverno(_ version: String, _ values: String, _ count: Int) throws {
     #expect(
       try Judged.failures("images/live-registries", release("kyverno", version, values)).count
         == count)

@@ -39,7 +39,7 @@ enum ChartPods {
         images.insert(ValueImage(text: text, place: place), at: 0)
       }
     }
-    if let hook = KnownChart.hookImage(of: release) { images.append(hook) }
+    if let image = KnownChart.cleanupImage(of: release) { images.append(image) }
     if images.isEmpty { return [] }
     let names = images.count == 1 ? [""] : images.map(\.path)
     return zip(containers(for: images, in: release.object.file), names).map { container, name in

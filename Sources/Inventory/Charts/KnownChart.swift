@@ -43,21 +43,27 @@ struct KnownChart: Sendable {
     }
   }
 
-  /// The image of Kyverno's upgrade hook, in the versions that take it from Bitnami (history of
+  /// The image of the first of Kyverno's cleanup Jobs that still takes it from Bitnami (history of
   /// `charts/kyverno/values.yaml`).
-  static func hookImage(of release: ChartRelease) -> ValueImage? {
+  static func cleanupImage(of release: ChartRelease) -> ValueImage? {
     guard release.chart == "kyverno", release.showsAllValues, let version = release.exactVersion,
       let place = release.version?.location,
       !release.isOlder(than: "3.1.4"), release.isOlder(than: "3.4.5") || "\(version)" == "3.5.0"
     else { return nil }
-    let hook = release.values["policyReportsCleanup"]
-    guard !hook.isOff,
-      ["registry", "repository", "tag"].allSatisfy({ hook["image"][$0].node == nil }),
-      release.values[path: "global.image.registry"].node.given == nil
+    let jobs = [
+      "policyReportsCleanup", "webhooksCleanup", "cleanupJobs.admissionReports",
+      "cleanupJobs.clusterAdmissionReports",
+    ]
+    let unchanged = jobs.first { path in
+      let job = release.values[path: path]
+      return !ignores(path, in: release) && !job.isOff
+        && ["registry", "repository", "tag"].allSatisfy { job["image"][$0].node == nil }
+    }
+    guard let unchanged, release.values[path: "global.image.registry"].node.given == nil
     else { return nil }
     let tag = version.minor < 3 ? "1.28.5" : version.minor == 3 ? "1.30.2" : "1.32.3"
     return ValueImage(
-      text: "docker.io/bitnami/kubectl:" + tag, place: place, path: "policyReportsCleanup")
+      text: "docker.io/bitnami/kubectl:" + tag, place: place, path: unchanged)
   }
 
   /// A chart of Bitnami that was published before its images moved to another project, as the history

@@ -141,10 +141,16 @@ extension Images {
     {
       return .notAssessed(missing: .other("the rendered chart"))
     }
+    let isOfKyverno =
+      image.baseName == "kubectl"
+      && cluster.releases(ofChart: "kyverno").contains {
+        $0.object === use.workload.object && $0.isOlder(than: "3.5.1")
+      }
     return .fails(
       "uses \(image.text), but \(flaw)", at: use.container.imageLocation,
       fix: flaw.holds("itnami")
-        ? adviceOnBitnami(for: use) : image.baseName == "kube-rbac-proxy" ? fixForProxies : nil
+        ? (isOfKyverno ? fixForKyverno : adviceOnBitnami(for: use))
+        : image.baseName == "kube-rbac-proxy" ? fixForProxies : nil
     ).mitigated(
       by: use.workload.kind == "Job" && cluster.isSkippedByFlux(use.workload.object)
         ? "Flux does not apply this Job" : nil)
@@ -152,9 +158,6 @@ extension Images {
 
   static func adviceOnBitnami(for use: WorkloadContainer) -> Fix {
     if use.isOfChart {
-      if use.workload.part == "policyReportsCleanup", use.container.image.map(hasLostTags) == true {
-        return fixForKyverno
-      }
       if use.container.image?.repository == "bitnamilegacy/kubectl" { return fixForTasks }
       return use.container.image?.repository.hasPrefix("bitnamilegacy") == true
         ? fixForLegacyCharts : fixForCharts
@@ -166,7 +169,7 @@ extension Images {
   }
 
   private static let fixForKyverno: Fix = """
-    Upgrade to chart 3.5.1 or later, because this hook makes Helm upgrades fail. Until then, set \
+    Upgrade to chart 3.5.1 or later, whose cleanup Jobs use another image. Until then, set \
     image.repository to bitnamilegacy/kubectl under policyReportsCleanup, webhooksCleanup and, before \
     chart 3.3, each of the cleanupJobs; images/updated-registries reports that image as unpatched.
     """
