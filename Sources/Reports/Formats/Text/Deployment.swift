@@ -121,10 +121,11 @@ extension DeploymentNotes {
       let isTop = shown(first) == shown(".")
       let audit =
         isTop ? "kubectl kustomize \(root ?? ".") | kready audit -" : "audit it separately"
+      let rest = partlyJudged.contains(first) ? "its other objects are judged; " : ""
       let reason =
         overlaysOfFleet.contains(first)
         ? "which Fleet applies only to other clusters"
-        : "\(partlyJudged.contains(first) ? "where it" : "which") repeats objects of \(judged) (\(audit))"
+        : "which repeats objects of \(judged) (\(rest)\(audit))"
       texts.append("\(count)\(naming(first, of: variants)), \(reason)")
     }
     if !setAside.isEmpty {
