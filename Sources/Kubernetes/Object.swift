@@ -128,4 +128,7 @@ extension Object {
   public var isCustomResource: Bool {
     group.holds(".") && !group.hasSuffix(".k8s.io") && namespace != nil
   }
+
+  /// Whether `oc process` reads it, not the API server.
+  public var isOpenShiftTemplate: Bool { kind == "Template" && node["objects"] != nil }
 }

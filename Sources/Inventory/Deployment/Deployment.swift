@@ -37,7 +37,7 @@ struct Deployment {
           || GitOpsObject.mayStand(in: file) || SetAside.isExpected(file.path)
           || SetAside.configuresKind(file)
       }
-    if isPlain { Pipelines(found).record(in: &found.deployment) }
+    if isPlain { Pipelines(found, Instructions(found.files)).record(in: &found.deployment) }
     var clusters = [ClusterInputs(name: nil, isDecisive: true, found: found)]
     if !isPlain {
       var deployment = Deployment(found, judgesAll: judgesAll)
@@ -182,7 +182,7 @@ struct Deployment {
     }
     // A controller deploys what is committed.
     if deployed == nil {
-      Pipelines(found).record(in: &notes)
+      Pipelines(found, instructions).record(in: &notes)
       notes.installsByScript = instructions.installsDefinitions
     }
     notes.overlaysOfFleet = found.deployment.overlaysOfFleet

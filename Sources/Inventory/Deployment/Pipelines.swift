@@ -8,13 +8,14 @@ struct Pipelines {
   private let releases: [SourceFile]
   private let found: FoundInputs
 
-  init(_ found: FoundInputs) {
+  init(_ found: FoundInputs, _ instructions: Instructions) {
     let names: [StaticString] = [
-      "Jenkinsfile", ".gitlab-ci", "-pipelines", "buildspec", "cloudbuild", ".circleci/", ".groovy",
+      "Jenkinsfile", ".gitlab-ci", "-pipelines", "buildspec", "cloudbuild", ".groovy",
     ]
-    scripts =
-      (Instructions(found.files).texts + found.files.filter { names.contains(where: $0.path.holds) })
-      .filter { !$0.path.hasSuffix(".md") }
+    let pipelines = found.files.filter {
+      names.contains(where: $0.path.lastPiece("/").holds) || $0.path.holds(".circleci/")
+    }
+    scripts = (instructions.texts + pipelines).filter { !$0.path.hasSuffix(".md") }
     releases = found.files.filter {
       !$0.path.hasSuffix(".md") && $0.bytes.holds("--images")
         // Cloud Deploy promotes the same release to all its targets.
@@ -40,9 +41,9 @@ struct Pipelines {
 
   /// The lines of a file without comments, each with the environment of its job, stage or target.
   private func lines(of file: SourceFile) -> [(text: Substring, job: EnvironmentRank)] {
-    let hasJobsAtTop = file.path.holds(".gitlab-ci") || file.path.hasSuffix("akefile")
-    let isWorkflow =
-      file.path.holds(".github/") || file.path.holds(".circleci/") || file.path.holds("askfile")
+    let path = file.path.lowercased()
+    let hasJobsAtTop = path.holds(".gitlab-ci") || path.hasSuffix("makefile")
+    let isWorkflow = [".github/", ".circleci/", "taskfile"].contains(where: path.holds)
     var job = EnvironmentRank.unknown
     return Instructions.commands(in: file).compactMap { line in
       let text = line.drop(while: \.isWhitespace)
@@ -133,8 +134,7 @@ struct Pipelines {
         EnvironmentRank(String(rest.prefix(40).prefix { $0.isLetter || $0 == "-" }))
       }
       if overlays.min() ?? .unknown > .unknown { continue }
-      for line in text.pieces("\n")
-      where line.holds("$") && !line.drop(while: \.isWhitespace).hasPrefix("#") {
+      for (line, _) in lines(of: file) where line.holds("$") {
         guard let rest = line.pieces(around: "edit set image").dropFirst().first else { continue }
         for word in rest.pieces(atAnyOf: " \t\r\"'=") {
           names.insert(String(word.prefix { $0 != ":" && $0 != "@" }))

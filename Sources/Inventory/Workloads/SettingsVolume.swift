@@ -76,10 +76,10 @@ extension Cluster {
     else { return nil }
     let items = Array(source["items"].items)
     let paths = items.compactMap { $0["path"]?.text }
-    let fetched =
-      kind == "Secret" && candidates(kind, name, from: user).isEmpty
-      ? fetchedKeys(of: name, for: user)?.1 : nil
-    let files = paths.isEmpty ? keys(of: kind, name, for: user) ?? fetched : paths
+    var files = paths.isEmpty ? keys(of: kind, name, for: user) : paths
+    if files == nil, kind == "Secret", candidates(kind, name, from: user).isEmpty {
+      files = fetchedKeys(of: name, for: user)?.1
+    }
     let isKnown =
       source["optional"]?.bool != true && files?.contains(where: hasPlaceholder) == false
     return .init(kind: kind, name: name, items: items, files: isKnown ? files : nil)

@@ -53,8 +53,7 @@ extension Objects {
   ) { object, _ in
     if KindNames.isKnown(object.apiVersion, object.kind) { return .passes }
     if APILifecycle.of(object.apiVersion, object.kind) != nil { return .passes }
-    // `oc process` reads it, not the API server.
-    if object.kind == "Template", object.node["objects"] != nil { return .notApplicable }
+    if object.isOpenShiftTemplate { return .notApplicable }
     let place = object.node["apiVersion"]?.location
     let found = "has apiVersion \(object.apiVersion), which has no kind \(object.kind)"
     let meant = KindNames.meant(by: object.apiVersion, object.kind)

@@ -61,8 +61,7 @@ extension Objects {
   }
 
   private static func isForAPIServer(_ object: Object, in cluster: Cluster) -> Bool {
-    // `oc process` reads a Template.
-    if object.kind == "Template", object.node["objects"] != nil { return false }
+    if object.isOpenShiftTemplate { return false }
     return Object.isOfKubernetes(object, in: cluster) || object.isCustomResource
   }
 
