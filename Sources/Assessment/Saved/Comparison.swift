@@ -2,7 +2,7 @@ import Engine
 import Inventory
 
 /// What changed between two audits of a cluster.
-public struct Comparison: Sendable {
+public final class Comparison: Sendable {
   /// A finding that only one of the audits could make, since the other could not run its check or
   /// has a worse finding in its place.
   public struct Incomparable: Sendable {

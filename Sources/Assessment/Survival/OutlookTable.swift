@@ -38,7 +38,7 @@ extension Outlook {
 }
 
 /// Chooses the columns, and fills the rows.
-struct OutlookTable {
+final class OutlookTable {
   struct Source {
     let column: Outlook.Column
     /// The workloads in it; none for the API.

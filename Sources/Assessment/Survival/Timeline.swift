@@ -9,7 +9,7 @@ extension Scenario {
     title =
       "\(loss.domain.kind) \(loss.domain.name) \(isAsNamed && members.count > 1 ? "fail" : "fails")"
     self.members = isAsNamed ? [] : members
-    var timeline = Timeline(loss, prospects)
+    let timeline = Timeline(loss, prospects)
     timeline.build()
     events = timeline.events
     down = timeline.down
@@ -27,7 +27,7 @@ extension Scenario {
 }
 
 /// Tells what happens after a failure.
-struct Timeline {
+final class Timeline {
   private let loss: Prospects.Loss
   private let prospects: Prospects
   private let workloads: [Impact.Workload]
@@ -54,7 +54,7 @@ struct Timeline {
   /// The last part of a title.
   static func name(_ title: String) -> String { String(title.lastPiece("/")) }
 
-  mutating func build() {
+  func build() {
     let purposes = Dictionary(
       prospects.state.demands.map { ($0.workload, $0.purpose) }, uniquingKeysWith: { $1 })
     func names(_ chosen: [Impact.Workload]) -> String {
@@ -134,7 +134,7 @@ struct Timeline {
     down += workloads.filter { $0.isDownForGood == true }.map { Self.name($0.title) }
   }
 
-  private mutating func stay(_ workload: Impact.Workload) {
+  private func stay(_ workload: Impact.Workload) {
     let left = "\(workload.left + workload.returning)/\(prospects.wanted(workload.title))"
     let isCertain = workload.returning + workload.uncertain < workload.lost
     var why = workload.stays.min()?.reason
@@ -153,7 +153,7 @@ struct Timeline {
       fix: why?.fix.map { $0.replacing("NODE", with: nodes) })
   }
 
-  private mutating func add(_ time: ClosedRange<Int>?, _ text: String, fix: String? = nil) {
+  private func add(_ time: ClosedRange<Int>?, _ text: String, fix: String? = nil) {
     events.append(Scenario.Event(time, text, fix: fix))
   }
 

@@ -207,7 +207,7 @@ extension Deployment {
   }
 
   /// Decides on a file that no build has taken.
-  mutating func sort(
+  func sort(
     _ file: SourceFile, _ path: String, _ built: Set<String>, _ hasGitOps: Bool,
     _ known: Set<String>, _ plain: inout [SourceFile]
   ) {

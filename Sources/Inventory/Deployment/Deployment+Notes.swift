@@ -6,7 +6,7 @@ import Text
 extension Deployment {
   /// Notes why a kustomization cannot be built. A file that a pipeline may add does not hide the others
   /// that are missing.
-  mutating func noteRefusal(_ error: BuildError, of folder: String, _ excuses: Excuses) {
+  func noteRefusal(_ error: BuildError, of folder: String, _ excuses: Excuses) {
     var others: [BuildError] = []
     if error.missingFile != nil, let build = try? rescuer.build(folder) {
       others = build.mistakes.filter {
@@ -59,7 +59,7 @@ extension Deployment {
   }
 
   /// Notes the reasons for leaving files out that no folder has as its name.
-  mutating func noteKindsSetAside() {
+  func noteKindsSetAside() {
     let names: [String] = notes.setAside.keys.filter { !$0.holds("/") }
     if names.isEmpty { return }
     var folders: Set<Substring> = []
@@ -68,7 +68,7 @@ extension Deployment {
   }
 
   /// Notes the judged kustomization that has most objects of the variant that the report names.
-  mutating func noteJudgedVariant(among roots: [Root], _ environments: Environments) {
+  func noteJudgedVariant(among roots: [Root], _ environments: Environments) {
     guard let variant = notes.variants.first else { return }
     var names: Set<String> = []
     if let root = roots.first(where: { $0.path == variant }) {
@@ -86,7 +86,7 @@ extension Deployment {
   }
 
   /// Gives each plugin the command that builds the nearest kustomization that can run it.
-  mutating func noteFoldersOfPlugins() {
+  func noteFoldersOfPlugins() {
     for index in notes.missing.indices where notes.missing[index].kind == .plugin {
       let path = tree.path(of: notes.missing[index].place.outermost.file)
       for folder in TreePath.folders(above: path) {

@@ -80,7 +80,7 @@ extension Deployment {
 
   /// The kustomizations that no GitOps object leads to, because instructions tell people to apply them,
   /// or because their Applications are kept elsewhere.
-  mutating func appliedByHand(among overlays: [String]) -> [BuiltRoot] {
+  func appliedByHand(among overlays: [String]) -> [BuiltRoot] {
     if notes.forgotten.isEmpty { return [] }
     return Set(applied.map(overlay(meantBy:)) + released(among: overlays)).sorted().compactMap {
       folder in
@@ -158,7 +158,7 @@ extension Deployment {
   }
 
   /// Leaves out the kustomizations for a namespace such as `shop-e2e`, if there are others.
-  mutating func withoutTests(_ roots: [BuiltRoot]) -> [BuiltRoot] {
+  func withoutTests(_ roots: [BuiltRoot]) -> [BuiltRoot] {
     func isForTests(_ built: BuiltRoot) -> Bool {
       let namespaces = built.root.objects.map(\.namespace).filter { !$0.isEmpty }
       return !namespaces.isEmpty && namespaces.allSatisfy { $0.lastPiece("-") == "e2e" }
@@ -170,7 +170,7 @@ extension Deployment {
 
   /// `operator-sdk generate bundle` reads kustomizations with a ClusterServiceVersion; what users
   /// install is what stands beside it, such as `config/default`.
-  mutating func withoutBundles(_ roots: [BuiltRoot]) -> [BuiltRoot] {
+  func withoutBundles(_ roots: [BuiltRoot]) -> [BuiltRoot] {
     func isBundle(_ root: BuiltRoot) -> Bool {
       root.root.objects.contains { $0.kind == "ClusterServiceVersion" }
     }

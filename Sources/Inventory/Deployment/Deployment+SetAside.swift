@@ -3,7 +3,7 @@ import Text
 
 extension Deployment {
   /// Leaves out what by convention does not run; examples are audited if there is nothing else.
-  mutating func withoutSetAside(
+  func withoutSetAside(
     _ files: [(path: String, file: SourceFile)]
   ) -> [(path: String, file: SourceFile)] {
     var kept: [(path: String, file: SourceFile)] = []

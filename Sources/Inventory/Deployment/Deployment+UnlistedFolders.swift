@@ -4,7 +4,7 @@ import Text
 extension Deployment {
   /// Notes the kustomizations that nothing deploys, although the one above lists the folders
   /// beside them.
-  mutating func noteUnlistedFolders(_ overlays: [String], _ built: Set<String>) {
+  func noteUnlistedFolders(_ overlays: [String], _ built: Set<String>) {
     for folder in overlays where !built.contains(folder) {
       let (above, name) = (TreePath.parent(folder), TreePath.lastPart(folder))
       guard built.contains(above), let list = tree.kustomization(in: above),

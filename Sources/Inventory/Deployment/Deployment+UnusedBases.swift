@@ -152,7 +152,7 @@ extension Deployment {
   }
 
   /// Removes the files of these kustomizations, and of those that only they build on.
-  mutating func leaveOut(
+  func leaveOut(
     _ unused: Set<String>, from files: inout [(path: String, file: SourceFile)],
     besides overlays: [String]
   ) {
@@ -179,7 +179,7 @@ extension Deployment {
 
   /// Whether instructions apply a workload of a kustomization with `-f`, and apply no kustomization that
   /// has it.
-  mutating func isAppliedFileByFile(_ folder: String) -> Bool {
+  func isAppliedFileByFile(_ folder: String) -> Bool {
     if let known = appliedFileByFile[folder] { return known }
     let paths = Set(
       tree.kustomization(in: folder).map { listed("resources", in: $0, from: folder) } ?? [])

@@ -4,7 +4,7 @@ import Text
 import YAML
 
 /// Finds out what of the inputs runs: kustomizations are built, and what nothing deploys is left out.
-struct Deployment {
+final class Deployment {
   let found: FoundInputs
   let judgesAll: Bool
   let tree: InputTree
@@ -40,7 +40,7 @@ struct Deployment {
     if isPlain { Pipelines(found, Instructions(found.files)).record(in: &found.deployment) }
     var clusters = [ClusterInputs(name: nil, isDecisive: true, found: found)]
     if !isPlain {
-      var deployment = Deployment(found, judgesAll: judgesAll)
+      let deployment = Deployment(found, judgesAll: judgesAll)
       clusters = deployment.clusters()
     }
     guard clusters.count == 1, let only = clusters.first else { return clusters }
@@ -84,7 +84,7 @@ struct Deployment {
       }
   }
 
-  private mutating func clusters() -> [ClusterInputs] {
+  private func clusters() -> [ClusterInputs] {
     var files: [(path: String, file: SourceFile)] = found.files.map { (tree.path(of: $0), $0) }
     if !judgesAll { files = withoutSetAside(files) }
     let folders = files.filter { Self.isKustomization($0.file) }.map {
@@ -95,7 +95,7 @@ struct Deployment {
     var deployed: Set<String>?
     var presumed: Set<String> = []
     if !judgesAll, files.contains(where: { GitOpsObject.mayStand(in: $0.file) }) {
-      var gitOps = GitOps(tree, found, builder) { [tree, applied, instructions] in
+      let gitOps = GitOps(tree, found, builder) { [tree, applied, instructions] in
         applied.union(instructions.appliedFiles(in: tree).map(TreePath.parent))
       }
       let loose = files.filter { !Self.isKustomization($0.file) }
@@ -205,7 +205,7 @@ struct Deployment {
 
   /// What an overlay brings. Where it cannot be built, that is all but its mistakes, or else the folders
   /// that it names, each alone.
-  private mutating func buildWholeOrParts(_ folder: String) -> [BuiltRoot] {
+  private func buildWholeOrParts(_ folder: String) -> [BuiltRoot] {
     let certain = notes.refused.count { $0.doubt == nil }
     if let root = build(folder) { return [root] }
     let isCertain = notes.refused.count { $0.doubt == nil } > certain
@@ -227,7 +227,7 @@ struct Deployment {
     return [root(of: folder, build)].compactMap(\.self)
   }
 
-  private mutating func buildAlone(_ parts: [String], isMistakeKnown: Bool) -> [BuiltRoot] {
+  private func buildAlone(_ parts: [String], isMistakeKnown: Bool) -> [BuiltRoot] {
     parts.compactMap { part in
       let before = notes
       let root = build(part)
@@ -239,7 +239,7 @@ struct Deployment {
     }
   }
 
-  mutating func build(_ folder: String) -> BuiltRoot? {
+  func build(_ folder: String) -> BuiltRoot? {
     do throws(BuildError) {
       return root(of: folder, try builder.build(folder))
     } catch {
@@ -275,7 +275,7 @@ struct Deployment {
     }
   }
 
-  private mutating func root(of folder: String, _ build: Build) -> BuiltRoot? {
+  private func root(of folder: String, _ build: Build) -> BuiltRoot? {
     notes.add(build)
     guard let file = tree.kustomization(in: folder) else { return nil }
     if FleetOverlays.addsChart(to: folder, in: tree) {

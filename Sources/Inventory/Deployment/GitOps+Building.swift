@@ -84,7 +84,7 @@ extension GitOps {
   }
 
   /// What a GitOps object brings from a folder; without one, an Application that is only a template.
-  mutating func deployed(_ folder: String, by object: GitOpsObject?) -> Step {
+  func deployed(_ folder: String, by object: GitOpsObject?) -> Step {
     var step = Step()
     step.paths = paths(ofApplicationsIn: folder)
     // The manifests of a chart lie in its subfolders.
@@ -140,7 +140,7 @@ extension GitOps {
   }
 
   /// Builds a kustomization; what kustomize refuses is noted and left out.
-  mutating func build(_ folder: String, _ finish: Finish?, _ step: inout Step) {
+  func build(_ folder: String, _ finish: Finish?, _ step: inout Step) {
     guard let file = tree.kustomization(in: folder) else { return }
     let isPlain = finish?.isEmpty ?? true
     if isPlain, let known = builds[folder] {
@@ -182,7 +182,7 @@ extension GitOps {
   }
 
   /// The mistakes of the repository; what it is only missing is noted as such.
-  private mutating func unexcused(
+  private func unexcused(
     _ mistakes: [BuildError], in folder: String, isByHand: Bool
   ) -> [DeploymentNotes.Note] {
     let excuses = Excuses(tree: tree, isByHand: isByHand)
@@ -194,7 +194,7 @@ extension GitOps {
   }
 
   /// Flux writes a kustomization of all manifests where there is none.
-  private mutating func kustomizeAll(
+  private func kustomizeAll(
     _ folder: String, _ object: GitOpsObject, _ step: inout Step
   ) -> Bool {
     var resources: [String] = []
@@ -241,7 +241,7 @@ extension GitOps {
   }
 
   /// A folder without a kustomization: its manifests, and what its subfolders build.
-  private mutating func gather(
+  private func gather(
     _ folder: String, _ finish: Finish?, _ filter: DirectoryFilter, _ step: inout Step,
     usesHelm: Bool = false
   ) {

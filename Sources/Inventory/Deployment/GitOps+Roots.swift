@@ -5,7 +5,7 @@ import Text
 // Which of the starts are clusters, and which only parts of one.
 extension GitOps {
   /// One root for each start that no other one leads to.
-  mutating func trees(_ starts: [(key: String, title: String)]) -> [Deployment.BuiltRoot] {
+  func trees(_ starts: [(key: String, title: String)]) -> [Deployment.BuiltRoot] {
     let reached = starts.map { reach(from: $0.key) }
     let deployed = reached.map { keys in
       keys.dropFirst().reduce(into: Set<String>()) { all, key in
@@ -179,7 +179,7 @@ extension GitOps {
     return roots
   }
 
-  private mutating func root(of steps: [Step], _ title: String) -> Deployment.BuiltRoot {
+  private func root(of steps: [Step], _ title: String) -> Deployment.BuiltRoot {
     var root = Deployment.BuiltRoot(root: Root(title: title), folders: [])
     var files: Set<ObjectIdentifier> = []
     // What people apply once may then deploy itself, with patches.

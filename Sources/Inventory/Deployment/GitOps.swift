@@ -6,7 +6,7 @@ import Text
 ///
 /// It begins with what people apply by hand: kustomizations that no other one names, and files. What
 /// these lead to is deployed; objects are read as they are built, since overlays change their paths.
-struct GitOps {
+final class GitOps {
   /// A folder or file that brings objects, and what the objects among them deploy in turn.
   struct Step {
     var files: [SourceFile] = []
@@ -113,7 +113,7 @@ struct GitOps {
   }
 
   /// What each start leads to; nil where nothing leads to a folder among the inputs.
-  mutating func roots(
+  func roots(
     overlays: [String], files: [(path: String, file: SourceFile)]
   ) -> [Deployment.BuiltRoot]? {
     var starts: [(key: String, title: String)] = []
@@ -201,7 +201,7 @@ struct GitOps {
   }
 
   /// The key of the step in which an object deploys a folder, and whether that step is new.
-  private mutating func step(
+  private func step(
     for folder: String, of path: String, by object: GitOpsObject, after lineage: [String]
   ) -> (key: String, isNew: Bool) {
     // The same folder may be deployed twice, to two namespaces.
@@ -244,7 +244,7 @@ struct GitOps {
   private static let mostVariants = 64
 
   /// Finds what the objects of a step deploy, and goes on from there.
-  private mutating func follow(_ key: String) {
+  private func follow(_ key: String) {
     var pending = [key]
     while let key = pending.popLast() {
       guard var step = steps[key], step.next.isEmpty else { continue }

@@ -2,7 +2,7 @@ import Kustomize
 import Text
 
 /// What scripts and CI pipelines change in manifests on their way to the cluster.
-struct Pipelines {
+final class Pipelines {
   private let scripts: [SourceFile]
   /// The files that give images to Skaffold or Cloud Deploy.
   private let releases: [SourceFile]

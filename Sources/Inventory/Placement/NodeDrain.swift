@@ -19,7 +19,7 @@ extension PlacementFacts {
   public var drains: [NodeDrain] {
     let open = current.nodes.indices.filter { !current.nodes[$0].isCordoned }
     guard open.count > 1 else { return [] }
-    guard var drains = DrainObstacles(cluster) else {
+    guard let drains = DrainObstacles(cluster) else {
       if cluster.workloads.isEmpty { return [] }
       let obstacles = workloadsOfOneNode
       return open.map {
@@ -38,7 +38,7 @@ extension PlacementFacts {
 }
 
 /// What is left on each node when it is drained, by the number of the node.
-private struct DrainObstacles {
+private final class DrainObstacles {
   private let cluster: Cluster
   private let state: ClusterState
   private var simulation: Simulation
@@ -51,7 +51,7 @@ private struct DrainObstacles {
     simulation = cluster.placement.simulation
   }
 
-  mutating func drain(_ node: Int, _ view: NodeView) -> NodeDrain {
+  func drain(_ node: Int, _ view: NodeView) -> NodeDrain {
     let drain = simulation.drain(node)
     let waits = state.waitsForOperator(drain)
     let isStuck = drain.answer == .never && !waits

@@ -5,10 +5,15 @@ import Rules
 import Text
 
 /// The audit of one of the clusters in the inputs.
-struct ClusterAudit {
+final class ClusterAudit {
   /// Whether its result is that of the program.
   let isDecisive: Bool
-  var audit: Audit
+  let audit: Audit
+
+  init(isDecisive: Bool, audit: Audit) {
+    self.isDecisive = isDecisive
+    self.audit = audit
+  }
 }
 
 /// The decisions of people that an audit respects: waivers and baselines.

@@ -4,7 +4,7 @@ import Text
 import YAML
 
 extension ConnectionTable {
-  mutating func addAPIServers() {
+  func addAPIServers() {
     for server in components(.kubeAPIServer) {
       if let row = toEtcd(server) { add(row) }
       add(listening(server))

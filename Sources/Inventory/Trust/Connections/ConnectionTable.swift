@@ -4,7 +4,7 @@ import Kubernetes
 import Text
 
 /// Builds the connection table from the input.
-struct ConnectionTable {
+final class ConnectionTable {
   typealias Answer = Connection.Answer
 
   let draft: Draft
@@ -15,7 +15,7 @@ struct ConnectionTable {
 
   /// Every connection of every host, sorted by kind and then by host.
   static func rows(of draft: Draft) -> [Connection] {
-    var table = ConnectionTable(draft)
+    let table = ConnectionTable(draft)
     table.addEtcd()
     table.addAPIServers()
     table.addKubelets()
@@ -44,7 +44,7 @@ struct ConnectionTable {
     certificatesByName = byName
   }
 
-  mutating func add(_ row: Connection) { rows.append(row) }
+  func add(_ row: Connection) { rows.append(row) }
 
   func components(_ program: Program) -> [Component] {
     components.filter { $0.program == program }

@@ -23,7 +23,7 @@ private struct EtcdListener {
 }
 
 extension ConnectionTable {
-  mutating func addEtcd() {
+  func addEtcd() {
     for cluster in draft.etcdClusters {
       for member in cluster.members {
         // A single member has no peers.

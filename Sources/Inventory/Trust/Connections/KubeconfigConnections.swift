@@ -11,7 +11,7 @@ extension ConnectionTable {
   ]
 
   /// The clients of the API server with a kubeconfig: components first, then all others.
-  mutating func addKubeconfigs() {
+  func addKubeconfigs() {
     var claimed: Set<String> = []
     for (program, hop, _) in Self.users {
       for component in components(program) {

@@ -3,7 +3,7 @@ import Text
 
 extension ConnectionTable {
   /// The listeners of the kubelets for logs, exec and metrics.
-  mutating func addKubelets() {
+  func addKubelets() {
     for kubelet in components(.kubelet) {
       add(
         Connection(

@@ -6,7 +6,7 @@ import YAML
 
 extension ConnectionTable {
   /// The servers that the API server connects to: aggregated API servers and webhooks.
-  mutating func addServices() {
+  func addServices() {
     for object in draft.objects {
       switch (object.group, object.kind) {
       case ("apiregistration.k8s.io", "APIService"): if let row = aggregated(object) { add(row) }
