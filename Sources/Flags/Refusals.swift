@@ -48,6 +48,22 @@ extension Options {
     ]
   }
 
+  /// Outside a pod with a ServiceAccount, a scheduler or controller manager exits unless it is told where
+  /// the API server is. With `--config`, the scheduler ignores `--kubeconfig`. Before 1.20, the API server
+  /// could have a local port that needed neither.
+  public var missingKubeconfig: [CommandLine.Problem] {
+    guard program == .kubeScheduler || program == .kubeControllerManager, !isSet("master"),
+      configFileIsRead, argumentsAreRead, (version?.minor ?? .max) >= 20
+    else {
+      return []
+    }
+    if isSet("config"), self["config"].value?.isEmpty != false { return [] }
+    let name = isSet("config") ? "clientConnection.kubeconfig" : "kubeconfig"
+    if settings.contains(where: { $0.name == name }) { return [] }
+    let needed = isSet("config") ? "\(name) in the file of --config" : "--kubeconfig"
+    return [problem("it needs \(needed) to reach the API server", self["config"])]
+  }
+
   /// Flags that are useless without another one. A file that is not in the input may set that.
   private var missingCompanions: [CommandLine.Problem] {
     var pairs = [("tls-cert-file", "tls-private-key-file")]

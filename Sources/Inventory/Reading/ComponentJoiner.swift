@@ -25,6 +25,7 @@ extension HostAssembler {
       : commandLine.problems
         + options.refusals(
           isComplete: isComplete && !(program == .etcd && Self.hasUnseenVariables(first)))
+        + (isComplete && Self.hasNoServiceAccount(first) ? options.missingKubeconfig : [])
     return Component(
       program: program, host: host, options: options, version: options.version,
       source: first.source, location: first.invocation.location,
@@ -79,6 +80,12 @@ extension HostAssembler {
           $0["valueFrom"].given != nil && $0["name"]?.text?.hasPrefix("ETCD_") == true
         }
     } ?? false
+  }
+
+  /// A second scheduler can be an ordinary pod.
+  private static func hasNoServiceAccount(_ found: FoundComponent) -> Bool {
+    (found.source == .unit || found.file.path.holds("etc/kubernetes/manifests/"))
+      && !found.environment.contains { $0.name.hasPrefix("KUBERNETES_") }
   }
 
   /// Whether nothing else can add to the command line.
