@@ -190,6 +190,8 @@ items:
       - input/valid-durations
       - input/nested-values
       - input/known-sync-options
+      - input/known-finalizers
+      - input/valid-charts
       - input/substituted-variables
       - input/acyclic-dependencies
       - input/decrypted-secrets
@@ -206,6 +208,8 @@ items:
       - input/field-types
       - input/required-fields
       - input/known-configuration-fields
+      - input/known-talos-fields
+      - input/known-installer-fields
       - input/configuration-field-types
       - input/valid-kubeconfigs
       - versions/served-fields

@@ -45,6 +45,8 @@ public final class Cluster: Sendable {
   public var chartsWithValues: [ChartRelease] { read.releases + read.kustomizedCharts }
   /// The other charts in the input, with the values that they have unless a release replaces them.
   public var chartDefaults: [ChartRelease] { read.chartDefaults }
+  /// The `Chart.yaml` of each chart in the input, without subcharts and libraries.
+  public var chartFiles: [SourceFile] { read.chartFiles }
   /// What is known of the pods of these charts: an image each.
   public let chartPods: [Workload]
   /// The releases whose values ask for privileged mode.

@@ -38,7 +38,7 @@ enum InstallerDocuments {
     if ListedControlPlane.isOfRKE(node) { return rke }
     if ListedControlPlane.isOfOmni(node) { return omni }
     if ListedControlPlane.isOfHetznerK3s(node) { return hetznerK3s }
-    if isTalosPatch(node) { return talosPatch }
+    if isTalosPatch(node) || isDamagedTalos(node) { return talosPatch }
     // The settings of a script can have a section `cluster` too.
     if path.holds("talos"),
       node["machine"]?.isMapping ?? (node["cluster"]?.isMapping == true && hasKeysOfTalos(node))
@@ -92,7 +92,14 @@ enum InstallerDocuments {
     node["machine"]["type"] != nil && node["cluster"]?.isMapping == true
   }
 
-  private static func hasKeysOfTalos(_ node: Node) -> Bool {
+  /// A machine configuration in which one of the two sections is missing or misspelt.
+  private static func isDamagedTalos(_ node: Node) -> Bool {
+    node["version"]?.text == "v1alpha1"
+      && (["controlplane", "worker", "init"].contains(node["machine"]["type"]?.text)
+        || node.at("cluster.controlPlane.endpoint") != nil)
+  }
+
+  static func hasKeysOfTalos(_ node: Node) -> Bool {
     node.entries.allSatisfy {
       ["machine", "cluster", "version", "debug", "persist"].contains($0.key)
     }

@@ -46,6 +46,7 @@ extension ClusterReader {
     draft.inputs.deployment.missing += DeployedCharts.missing(among: draft.objects, charts: charts)
     draft.inputs.deployment.missing += charts
     draft.inputs.deployment.missing += scripted.missing
+    draft.chartFiles = charts.filter { $0.kind == .localChart }.map(\.place.file)
     let deployed = DeployedValues(draft.objects, values)
     draft.chartDefaults = ChartRelease.defaults(
       in: found.files, besides: draft.releases + draft.kustomizedCharts, with: deployed)

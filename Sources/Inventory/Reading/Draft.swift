@@ -18,6 +18,8 @@ struct Draft {
   var releases: [ChartRelease] = []
   var kustomizedCharts: [ChartRelease] = []
   var chartDefaults: [ChartRelease] = []
+  /// Each `Chart.yaml`.
+  var chartFiles: [SourceFile] = []
   /// Positions in `objects` of the pods that a kubelet runs from files.
   var staticPods: Set<Int> = []
   var configurations: [Object] = []

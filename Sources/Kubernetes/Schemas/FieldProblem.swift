@@ -99,6 +99,11 @@ extension FieldPlace {
 }
 
 extension FieldProblem {
+  /// Whether no such field exists here.
+  public var isUnknown: Bool {
+    if case .unknown = kind { true } else { false }
+  }
+
   /// Whether another release may well have the field: it is not misspelt, and does not belong one
   /// level up or down.
   public var mayBeOfOtherRelease: Bool {

@@ -45,6 +45,8 @@ struct FieldTable: Sendable {
     configurationsTable.withUTF8Buffer(Array.init), known: 24...37)
   /// The kinds of widespread add-ons, in one recent release of each.
   static let addOns = FieldTable(addOnsTable.withUTF8Buffer(Array.init), known: 0...0)
+  /// The configurations of Talos, kops, k3s and RKE2, with the field names of all their releases.
+  static let installers = FieldTable(installersTable.withUTF8Buffer(Array.init), known: 0...0)
 
   init(_ bytes: [UInt8], known: ClosedRange<Int>) {
     self.bytes = bytes

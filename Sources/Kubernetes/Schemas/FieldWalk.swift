@@ -40,6 +40,18 @@ public struct FieldWalk {
     problems(in: object, of: .configurations, minor: minor)
   }
 
+  /// The unknown fields; nil unless it is a configuration of Talos, kops, k3s or RKE2.
+  public static func problems(inInstallerFile object: Object) -> [FieldProblem]? {
+    problems(in: object, of: .installers, minor: nil)?.filter(\.isUnknown)
+  }
+
+  /// Whether such a configuration can have the field at its top level.
+  public static func isTopField(_ name: String, ofInstallerFile object: Object) -> Bool {
+    let table = FieldTable.installers
+    guard let kind = table.kinds["\(object.apiVersion) \(object.kind)"] else { return false }
+    return table.field(kind.type, named: name) != nil
+  }
+
   /// nil when the kind is not of a known add-on, or an API server has accepted the object.
   public static func problems(inAddOn object: Object) -> [FieldProblem]? {
     guard object.group.holds("."), !object.isFromCluster else { return nil }

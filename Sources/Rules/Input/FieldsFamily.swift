@@ -28,11 +28,6 @@ extension Input {
 }
 
 extension FieldProblem {
-  /// Whether no such field exists here.
-  var isUnknown: Bool {
-    if case .unknown = kind { true } else { false }
-  }
-
   /// Whether the field protects the workload: a probe, a limit, a security setting or a policy.
   var isSafeguard: Bool {
     // A DeploymentConfig has resources there, for the pod that rolls it out.

@@ -11,7 +11,8 @@ enum Input: Area {
     effectivePatches, listedManifests,
     followedNames,
     separatedDocuments, knownAddOnFields, buildableProduction, decryptedSecrets,
-    substitutedVariables, validApplications, acyclicDependencies, knownSyncOptions,
+    substitutedVariables, validApplications, acyclicDependencies, knownSyncOptions, knownFinalizers,
+    validCharts, knownTalosFields, knownInstallerFields,
     earlierDefinitions, installedFluxControllers, nestedValues, validDurations,
   ]
 }

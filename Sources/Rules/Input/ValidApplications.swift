@@ -160,7 +160,7 @@ extension Input {
     return nil
   }
 
-  private static func argoApplications(_ cluster: Cluster) -> [Object] {
+  static func argoApplications(_ cluster: Cluster) -> [Object] {
     ["Application", "ApplicationSet"].flatMap { cluster.objects($0, group: "argoproj.io") }
   }
 }

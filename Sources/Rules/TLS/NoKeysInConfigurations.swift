@@ -78,7 +78,8 @@ extension TLS {
       """,
     judging: \.installerFiles
   ) { file, _ in
-    let secrets = file.node["sops"] == nil ? file.takenSecrets : []
+    // With encrypted_regex, SOPS leaves all other fields as they are.
+    let secrets = file.takenSecrets.filter { $0.name?.hasPrefix("sops.") != true }
     guard let first = secrets.first else { return .passes }
     let names = secrets.prefix(3).compactMap(\.name).joined(separator: ", ")
     let more = secrets.count > 3 ? " and \(secrets.count - 3) more" : ""
