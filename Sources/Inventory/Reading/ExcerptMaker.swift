@@ -94,14 +94,19 @@ struct ExcerptMaker {
   /// Whether the document is of a kind that holds secrets, or does not tell its kind.
   private var isSecretDocument: Bool {
     var kinds: [String] = []
+    var (hasTopKeys, hasTopKind) = (false, false)
     var line = firstLine
     while line.lowerBound < bytes.count {
+      let isAtTop = bytes[line].first.map { $0 != UInt8(ascii: "-") && Self.isWord($0) } == true
+      hasTopKeys = hasTopKeys || isAtTop
+      hasTopKind = hasTopKind || bytes[line].starts(with: "kind".utf8)
       if let kind = Self.kind(in: line, of: bytes) { kinds.append(kind) }
       let next = Self.nextLine(line, in: bytes)
       if next.lowerBound <= line.lowerBound || Self.isSeparator(next, in: bytes) { break }
       line = next
     }
-    return kinds.isEmpty
+    // A kind deeper down may be that of a reference or of an embedded manifest.
+    return kinds.isEmpty || hasTopKeys && !hasTopKind
       || kinds.contains { $0.hasSuffix("Secret") || $0.hasPrefix("Encryption") || $0 == "Config" }
   }
 
