@@ -8,7 +8,7 @@ extension Review {
   mutating func metadata() {
     // kubelets take static Pods without a name from installers, and a LimitRange is given one.
     let needsName =
-      nameForm != nil && !object.isCustomResource && !["Pod", "LimitRange"].contains(object.kind)
+      nameForm != nil && !["Pod", "LimitRange"].contains(object.kind)
 
     guard let metadata = object.node["metadata"], metadata.isMapping || metadata.isNull else {
       return
