@@ -127,7 +127,8 @@ extension Workload {
     template.labels["app.kubernetes.io/component"] == "dashboard"
       || name.hasSuffix("argocd-dex-server")
       || template.running.contains { $0.image?.upstream.hasPrefix("kubernetesui/") == true }
-      || program?.repository.hasSuffix("redpandadata/console") == true
+      || ["redpandadata/console", "temporalio/ui", "temporalio/web"].contains(
+        where: (program?.repository ?? "").hasSuffix)
       || Self.consoles.contains(program?.baseName ?? "")
       || Self.echoes.contains(program?.baseName ?? "") || guardsConsole
   }
@@ -180,7 +181,8 @@ extension Workload {
 
   /// Whether it is a controller that serves Ingresses or Gateways.
   public var isIngressController: Bool {
-    if isGatewayProvisioner { return false }
+    // The chart of the Dashboard has a Kong for itself.
+    if isGatewayProvisioner || name == "kubernetes-dashboard-kong" { return false }
     if template.labels["app.kubernetes.io/component"] == "ingress-controller"
       || name == "ingress-controller"
     {

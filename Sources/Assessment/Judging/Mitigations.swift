@@ -23,7 +23,7 @@ struct Mitigations {
     if isBesideProduction, cluster.inputs.deployment.isForDevelopment, rule.urgency != .broken,
       !rule.traits.contains(.leak)
     {
-      return "it is only for development"
+      return "this cluster is only for development"
     }
     if countsLessInStaging(rule, isSeparate: isBesideProduction),
       isBesideProduction || judgement.object.map(cluster.isForDevelopment) == true

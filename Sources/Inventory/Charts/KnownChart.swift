@@ -50,10 +50,14 @@ struct KnownChart: Sendable {
       let place = release.version?.location,
       !release.isOlder(than: "3.1.4"), release.isOlder(than: "3.4.5") || "\(version)" == "3.5.0"
     else { return nil }
-    let jobs = [
+    var jobs = [
       "policyReportsCleanup", "webhooksCleanup", "cleanupJobs.admissionReports",
       "cleanupJobs.clusterAdmissionReports",
     ]
+    if !release.isOlder(than: "3.2.4") {
+      jobs += ["cleanupJobs.ephemeralReports", "cleanupJobs.clusterEphemeralReports"]
+      if release.isOlder(than: "3.2.7") { jobs.append("cleanupJobs.updateRequests") }
+    }
     let unchanged = jobs.first { path in
       let job = release.values[path: path]
       return !ignores(path, in: release) && !job.isOff

@@ -68,7 +68,8 @@ struct ValueImage {
       if let prefix = Self.registry(part, global: global), !Self.isWhole(repository) {
         text = prefix.hasSuffix("/") ? prefix + text : "\(prefix)/\(text)"
       }
-      if let tag = part["tag"].text, !tag.isEmpty { text += ":\(tag)" }
+      // The chart of Netdata replaces `.auto` with the version of the cluster.
+      if let tag = part["tag"].text, !tag.isEmpty, tag != ".auto" { text += ":\(tag)" }
       if let digest = part["digest"].node?.string, !digest.isEmpty, !text.contains("@") {
         text += "@\(digest)"
       }

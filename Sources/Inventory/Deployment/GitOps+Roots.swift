@@ -100,6 +100,11 @@ extension GitOps {
             && own.isSubset(of: sources[other])
         }
     }
+    // Applications are switched off by moving them out of the folder that another start deploys.
+    func isParked(_ index: Int) -> Bool {
+      !hasSync[index] && ranks[index] != .production && hasMovedAway(starts[index].key)
+        && deployed.contains { deployed[index].isStrictSubset(of: $0) }
+    }
     let commented = commentedOut(in: Set(steps.values.flatMap(\.folders)))
     let off = switchedOff(among: starts.map(\.key))
     let homes = homes(of: starts.map(\.key))
@@ -129,7 +134,7 @@ extension GitOps {
           && !(ranks[index] == .production && ranks[other] >= .staging)
       }
       if isLedTo || isLeftOut(index) || isSingleCopy(index)
-        || start.key.hasSuffix("|") && (isRepeated(index) || isBypassed(index))
+        || start.key.hasSuffix("|") && (isRepeated(index) || isBypassed(index) || isParked(index))
       {
         continue
       }

@@ -1,6 +1,7 @@
 import Kubernetes
 import Kustomize
 import Text
+import YAML
 
 // What the place of a start says about it.
 extension GitOps {
@@ -37,6 +38,22 @@ extension GitOps {
     let folder = key.hasSuffix("|") ? String(key.dropLast()) : TreePath.parent(key)
     return step.next.contains { $0.hasPrefix(folder + "|") }
       && kustomizedFolder(above: folder) == nil
+  }
+
+  /// Whether most objects of a kustomization need a folder such as `apps/shop/web` that is gone, while it
+  /// lies in `parked/shop` beside `web`.
+  func hasMovedAway(_ key: String) -> Bool {
+    guard let step = steps[key], !key.holds("/clusters/"),
+      step.files.allSatisfy(GitOpsObject.areOfFlux)
+    else { return false }
+    let folder = String(key.dropLast())
+    let paths = step.files.flatMap(GitOpsObject.read).compactMap { $0.object.spec["path"]?.text }
+    let moved = paths.count { path in
+      let parts = path.pieces(around: "/\(folder.lastPiece("/"))/")
+      return parts.count == 2 && TreePath.join(folder, String(parts[1])).map(tree.hasFolder) == true
+    }
+    return moved * 2 > paths.count && !step.mistakes.isEmpty
+      && !step.next.contains { $0.hasPrefix(folder + "/") }
   }
 
   /// Whether the names of its objects have to be filled in before it can be applied.

@@ -85,7 +85,8 @@ extension Etcd {
     let effect = etcd.keepsEvents ? "the cluster loses its events" : "the Kubernetes API stops"
     if voters.count == 1 {
       return .fails(
-        "has only 1 member: if \(voters[0].name) fails, \(effect)", at: place?.location, fix: fix)
+        "has only 1 member: if \(voters[0].name.count < 3 ? "it" : voters[0].name) fails, \(effect)",
+        at: place?.location, fix: fix)
     }
     return .fails(
       "has only 2 members and needs both: if one fails, \(effect)", at: place?.location, fix: fix)

@@ -67,7 +67,9 @@ extension Input {
       case .outOfRange, .unquoted, .noQuantity: true
       default: false
       }
-    }.mitigated(by: fields.object.group == "kubeadm.k8s.io" ? "only kubeadm reads this file" : nil)
+    }.mitigated(
+      by: fields.object.group == "kubeadm.k8s.io"
+        ? "kubeadm fails, but running components do not" : nil)
   }
 
   private static func isCapitalWord(at place: Location) -> Bool {

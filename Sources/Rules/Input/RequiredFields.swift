@@ -204,13 +204,14 @@ extension Input {
         ? "it may just extend a chart's workload"
         : isPartForArgo(fields.object) ? "Argo CD may apply it as a partial object" : nil
     ).mitigated(
-      by: looksLikePatch(fields) ? "it has neither a selector nor containers, like a patch" : nil)
+      by: looksLikePatch(fields) ? "it has neither a selector nor an image, like a patch" : nil)
   }
 
   private static func looksLikePatch(_ fields: ObjectFields) -> Bool {
     let object = fields.object
     return object.group == "apps" && object.file.origins == nil && object.spec["selector"] == nil
-      && object.template?.spec != nil && object.template?.spec["containers"] == nil
+      && object.template?.spec != nil
+      && object.template?.containers.allSatisfy { $0.image == nil } == true
       && fields.problems?.allSatisfy { $0.kind == .missing } == true
       && object.file.path.pieces(atAnyOf: "/-_.").contains {
         ["overlays", "patch", "patches"].contains($0)

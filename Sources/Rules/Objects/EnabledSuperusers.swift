@@ -73,11 +73,12 @@ extension Objects {
     if cluster.releases(ofChart: "cloudnative-pg").contains(where: { $0.isOlder(than: "0.19.0") }) {
       return []
     }
-    // One object may take several keys of the Secret.
+    // One setting repairs all uses of the Secret.
     var seen: Set<String> = []
     return cluster.references.filter {
       $0.kind == "Secret" && $0.name.hasSuffix("-superuser")
-        && seen.insert("\($0.source.file.path) \($0.source.title) \($0.name)").inserted
+        && seen.insert("\($0.source.file.path.folder) \($0.source.namespace ?? "") \($0.name)")
+          .inserted
     }
   }
 }

@@ -63,7 +63,9 @@ extension RBAC {
         let first = wanted
       else { continue }
       return .fails(
-        "has a rule for \(written) in \"\(rule.apiGroups[0])\", but the resource is \(first.name) in \"\(first.group)\"",
+        rule.apiGroups[0] == first.group
+          ? "has a rule for \(written), but the resource is called \(first.name)"
+          : "has a rule for \(written) in API group \"\(rule.apiGroups[0])\", but the resource is \(first.name) in \"\(first.group)\"",
         at: rule.location)
     }
     return .passes

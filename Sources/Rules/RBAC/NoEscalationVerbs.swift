@@ -117,6 +117,9 @@ extension RBAC {
     }) {
       return "Crossplane needs it to create the roles of its providers"
     }
+    if subjects.allSatisfy({ $0.name == "configconnector-operator" }) {
+      return "Config Connector needs it to create the roles of its controllers"
+    }
     let areOfAgents = subjects.allSatisfy { account in
       let users = cluster.workloads(runningAs: account).prefix(50).filter {
         $0.namespace ?? account.namespace == account.namespace

@@ -77,7 +77,11 @@ extension Cluster {
   /// The classes whose load balancer has a certificate, or whose Traefik sends all requests to HTTPS.
   private var classesWithTLS: Set<String> {
     func endsTLS(_ annotations: ChartValues) -> Bool {
-      ["aws-load-balancer-ssl-cert", "do-loadbalancer-certificate-id"].contains {
+      // The certificate may be in values that are kept elsewhere.
+      [
+        "aws-load-balancer-ssl-cert", "aws-load-balancer-ssl-ports",
+        "do-loadbalancer-certificate-id",
+      ].contains {
         annotations["service.beta.kubernetes.io/" + $0].text?.isEmpty == false
       }
     }

@@ -105,7 +105,7 @@ extension DeploymentNotes {
         || $0.kind == .resourceSet && $0.place.file.bytes.holds("resourcesTemplate:")
     }
     let unused =
-      maker.map { "that only a \($0.kind.rawValue) may deploy" } ?? "that nothing here deploys"
+      maker.map { "that only a \($0.kind.rawValue) may deploy" } ?? "not known to be deployed"
     if let first = forgotten.first {
       let count = counted(forgotten.count, "kustomization")
       texts.append(
