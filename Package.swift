@@ -105,9 +105,17 @@ var staticExecutable: LinkerSetting {
   // Only the report of a crash decodes the names of C++ symbols, which takes 44 KB.
   options += ["--wrap=__cxa_demangle", "--defsym=__wrap___cxa_demangle=abort"]
   #if arch(x86_64)
-    // Nothing prints a vector. The script discards the code for it, which takes 84 KB.
-    for type in [2, 3, 4, 8, 16, 32, 64].map({ "SIMD\($0)" }) {
-      let getter = "$ss\(type.count)\(type)V16debugDescriptionSSvg"
+    // Nothing prints these types. The script discards the code for it, which takes 150 KB.
+    let vectors = [2, 3, 4, 8, 16, 32, 64].map { "SIMD\($0)" }.map { "\($0.count)\($0)V" }
+    let debugged =
+      vectors + ["13EncodingErrorO", "10AnyKeyPathC", "15CollectionOfOneV"]
+    let described = [
+      "9CodingKeyPsE", "4SIMDPsE", "6MirrorV", "18DiscontiguousSliceV5IndexV",
+      "7UnicodeO20_CharacterRecognizerV",
+    ]
+    for getter in debugged.map({ "$ss\($0)16debugDescriptionSSvg" })
+      + described.map({ "$ss\($0)11descriptionSSvg" })
+    {
       options += ["--wrap=\(getter)", "--defsym=__wrap_\(getter)=abort"]
     }
     options += [

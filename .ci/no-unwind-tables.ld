@@ -6,5 +6,15 @@ SECTIONS { swift5_backtrace (NOLOAD) : { *(swift5_backtrace) } } INSERT BEFORE .
 /* The standard library keeps its operators for vectors although they are always inlined. Saves 90 KB;
    a call of one would fail the link. */
 SECTIONS { /DISCARD/ : { *libswiftCore.a:Swift.o(.text.$s*SIMD*oi*) } } INSERT AFTER .text;
-/* Package.swift redirects the references to the debug descriptions of vectors. */
-SECTIONS { /DISCARD/ : { *libswiftCore.a:Swift.o(.text.$ss*SIMD*V16debugDescriptionSSvg) } } INSERT AFTER .text;
+/* Package.swift redirects the references to these descriptions of types that nothing prints. */
+SECTIONS { /DISCARD/ : { *libswiftCore.a:Swift.o(
+  .text.$ss*SIMD*V16debugDescriptionSSvg
+  .text.$ss13EncodingErrorO16debugDescriptionSSvg
+  .text.$ss10AnyKeyPathC16debugDescriptionSSvg
+  .text.$ss15CollectionOfOneV16debugDescriptionSSvg
+  .text.$ss9CodingKeyPsE11descriptionSSvg
+  .text.$ss4SIMDPsE11descriptionSSvg
+  .text.$ss6MirrorV11descriptionSSvg
+  .text.$ss18DiscontiguousSliceV5IndexV11descriptionSSvg
+  .text.$ss7UnicodeO20_CharacterRecognizerV11descriptionSSvg
+) } } INSERT AFTER .text;
