@@ -19,6 +19,7 @@ import yaml
 LIST, MAP = "[]", "{}"
 # Types of Kubernetes that kops embeds, and which would double the table.
 FOREIGN = {"affinity", "tolerations", "topologySpreadConstraints", "valueFrom", "metadata", "status"}
+STATIC_PODS = "kube-apiserver kube-scheduler kube-controller-manager kube-proxy etcd cloud-controller-manager".split()
 types = {}
 
 
@@ -82,14 +83,20 @@ def kops(repository, plural):
 
 
 def rancher(repository):
-    names = set()
+    """The flags of k3s, and those of RKE2."""
+    k3s, rke2 = set(), set()
     for tag in releases(repository, r"v1\.\d+\.\d+\+rke2r\d"):
-        text = "".join(git(repository, "show", f"{tag}:pkg/cli/cmds/{file}.go") for file in ("server", "agent", "root"))
+        text = "".join(git(repository, "show", f"{tag}:pkg/cli/cmds/{file}.go") for file in ("server", "agent"))
+        for name, action in re.findall(r'^\t\t"([\w-]+)":\s+(\{[^}]*|\w+)', text, re.M):
+            k3s.add(name)
+            if not action.startswith("drop") and "Drop:" not in action:
+                rke2.add(name)
+        text += git(repository, "show", f"{tag}:pkg/cli/cmds/root.go")
         images = dict(re.findall(r'(\w+)\s+= "(.*)"', git(repository, "show", f"{tag}:pkg/images/images.go")))
-        names.update(re.findall(r'^\t\t"([\w-]+)":\s', text, re.M))
-        names.update(re.findall(r'\bName:\s+"([\w-]+)', text))
-        names.update(images[name] for name in re.findall(r"\bName:\s+images\.(\w+)", text))
-    return dict.fromkeys(names)
+        rke2.update(re.findall(r'\bName:\s+"([\w-]+)', text))
+        rke2.update(images[name] for name in re.findall(r"\bName:\s+images\.(\w+)", text))
+        rke2.update(pod + end for end in re.findall(r'\bName:\s+[\w.]+ \+ "([\w-]+)"', text) for pod in STATIC_PODS)
+    return dict.fromkeys(k3s), dict.fromkeys(rke2)
 
 
 def code(shape):
@@ -103,14 +110,12 @@ def code(shape):
 
 
 def main():
-    machine = talos(sys.argv[1])
     kinds = {
-        " TalosMachineConfiguration": machine,
-        " TalosPatch": machine,
-        "kops.k8s.io/v1alpha2 Cluster": kops(sys.argv[2], "clusters"),
-        "kops.k8s.io/v1alpha2 InstanceGroup": kops(sys.argv[2], "instancegroups"),
-        " RancherConfiguration": rancher(sys.argv[3]),
+        "talos": talos(sys.argv[1]),
+        "Cluster": kops(sys.argv[2], "clusters"),
+        "InstanceGroup": kops(sys.argv[2], "instancegroups"),
     }
+    kinds["k3s"], kinds["rke2"] = rancher(sys.argv[3])
     lines = [f"={kind}\t{code(shape)[1:]}" for kind, shape in kinds.items()]
     for fields in types:
         lines += [":", *fields]

@@ -9,6 +9,7 @@ import Testing
     ("machine: {kubelet: {sysctls: {a: b}}}", "it belongs in machine"),
     ("machine: {network: {interfaces: [{dchp: true}]}}", "did you mean dhcp?"),
     ("machine: {kubelet: {extraConfig: {any: 1}}, nodeLabels: {$patch: delete}}", nil),
+    ("machine: {kubelet: {}}\ninstall: {}", "it belongs in machine"),
     ("machine: {cpus: 4, disk: 20}", nil),
     ("machine: {kubelet: {}}\nnodes: [a]", nil),
   ])
@@ -18,8 +19,11 @@ import Testing
     #expect(failures.allSatisfy { $0.message.contains(hint ?? "") })
   }
 
-  @Test(arguments: [("node-label: [a=b]\nnode-label+: [c=d]", 0), ("node-labels+: [a=b]", 1)])
-  func aPlusAppends(_ text: String, _ count: Int) throws {
+  @Test(arguments: [
+    ("node-label: [a=b]\nnode-label+: [c=d]", 0), ("node-labels+: [a=b]", 1),
+    ("etcd-extra-mount: [/a:/a]", 0), ("flannel-backend: none", 1),
+  ])
+  func rke2(_ text: String, _ count: Int) throws {
     let file = "-- hosts/cp-1/etc/rancher/rke2/config.yaml --\n" + text
     #expect(try Judged.failures("input/known-installer-fields", file).count == count)
   }
@@ -67,5 +71,14 @@ import Testing
         - {name: s, image: "registry.k8s.io/kube-scheduler:v1.35.0", command: [kube-scheduler, \(flag)]}
       """
     #expect(try Judged.failures("versions/valid-options", file).count == count)
+  }
+
+  @Test(arguments: ["password:hunter", "password: a,hunter", "hunter42x9QzL7: a"])
+  func aPasswordThatBecameAKeyIsNotPrinted(_ entry: String) throws {
+    let file = """
+      -- talos/a.yaml --
+      machine: {kubelet: {}, registries: {config: {r.io: {auth: {\(entry)}}}}}
+      """
+    #expect(try !Judged.failure("input/known-talos-fields", file).message.contains("hunter"))
   }
 }

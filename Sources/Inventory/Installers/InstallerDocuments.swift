@@ -99,7 +99,7 @@ enum InstallerDocuments {
         || node.at("cluster.controlPlane.endpoint") != nil)
   }
 
-  static func hasKeysOfTalos(_ node: Node) -> Bool {
+  private static func hasKeysOfTalos(_ node: Node) -> Bool {
     node.entries.allSatisfy {
       ["machine", "cluster", "version", "debug", "persist"].contains($0.key)
     }
@@ -107,6 +107,10 @@ enum InstallerDocuments {
 
   /// Whether it has the keys of a machine configuration and no others, wherever it lies.
   static func isTalosPatch(_ node: Node) -> Bool {
+    hasFieldsOfTalos(node) && hasKeysOfTalos(node)
+  }
+
+  static func hasFieldsOfTalos(_ node: Node) -> Bool {
     guard node["machine"] != nil || node["cluster"] != nil else { return false }
     let signs = [
       "machine.kubelet", "machine.install.disk", "machine.install.image", "machine.certSANs",
@@ -114,9 +118,10 @@ enum InstallerDocuments {
       "cluster.controllerManager.extraArgs", "cluster.scheduler.extraArgs",
       "cluster.etcd.extraArgs", "cluster.network.podSubnets", "cluster.network.serviceSubnets",
       "cluster.allowSchedulingOnControlPlanes", "cluster.secretboxEncryptionSecret",
+      "machine.sysctls", "machine.features.kubePrism", "machine.features.hostDNS",
+      "machine.time.servers", "machine.kernel.modules",
     ]
-    return hasKeysOfTalos(node)
-      && signs.contains { node.at($0) != nil }
+    return signs.contains { node.at($0) != nil }
   }
 
   private static func isOnRancherHost(_ path: String) -> Bool {

@@ -60,8 +60,28 @@ public enum FieldPlace: Sendable, Equatable {
 }
 
 extension FieldProblem {
+  /// A slip can turn a password into a key, as in `{name: TOKEN, value:hunter2}` and `{password: a,b}`.
+  private var printableName: String {
+    switch kind {
+    case .unknown(.named), .unknown(.above), .unknown(.below), .unknown(.elsewhere):
+      if !name.contains(where: ":=".contains) { return name }
+    default: break
+    }
+    if let end = name.firstIndex(where: ":=".contains), name[..<end].allSatisfy({ !$0.isNumber }) {
+      return name[...end] + "***"
+    }
+    let next = location.file.bytes.dropFirst(max(0, location.offset + location.length)).first {
+      $0 > 0x20
+    }
+    let isRandom =
+      name.utf8.count >= 12 && name.pieces(where: { !$0.isNumber }).count > 2 && !name.holds(".")
+    return isRandom || name.contains(where: ":=".contains) || next.map(",}".utf8.contains) == true
+      ? "***" : name
+  }
+
   /// The problem as a predicate, without the name of the object.
   public var message: String {
+    let name = isUnknown ? printableName : name
     let whole = path.isEmpty ? name : name.isEmpty ? path : "\(path).\(name)"
     switch kind {
     case .unknown(let place):

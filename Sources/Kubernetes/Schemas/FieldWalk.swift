@@ -40,16 +40,26 @@ public struct FieldWalk {
     problems(in: object, of: .configurations, minor: minor)
   }
 
-  /// The unknown fields; nil unless it is a configuration of Talos, kops, k3s or RKE2.
-  public static func problems(inInstallerFile object: Object) -> [FieldProblem]? {
-    problems(in: object, of: .installers, minor: nil)?.filter(\.isUnknown)
+  /// The configurations of installers whose fields are known.
+  public enum InstallerSchema: String {
+    case talos, k3s, rke2
+    case kopsCluster = "Cluster"
+    case kopsGroup = "InstanceGroup"
   }
 
-  /// Whether such a configuration can have the field at its top level.
-  public static func isTopField(_ name: String, ofInstallerFile object: Object) -> Bool {
-    let table = FieldTable.installers
-    guard let kind = table.kinds["\(object.apiVersion) \(object.kind)"] else { return false }
-    return table.field(kind.type, named: name) != nil
+  /// The fields that no release of the installer has.
+  public static func unknownFields(in object: Object, of schema: InstallerSchema) -> [FieldProblem]
+  {
+    guard let type = FieldTable.installers.kinds[schema.rawValue]?.type else { return [] }
+    var walk = FieldWalk(.installers, object.node, type: type, minor: nil)
+    return walk.run().filter { problem in
+      // For k3s and RKE2, `key+` appends to a list.
+      let appends =
+        [.k3s, .rke2].contains(schema) && problem.name.hasSuffix("+")
+        && FieldTable.installers.field(type, named: String(problem.name.dropLast())) != nil
+      return problem.isUnknown && !appends && !hasPlaceholder(problem.name)
+        && !hasCapitalPlaceholder(problem.name)
+    }
   }
 
   /// nil when the kind is not of a known add-on, or an API server has accepted the object.

@@ -66,7 +66,9 @@ struct PlaceFinder {
     let isEmpty = before.value.isNull
     switch FieldCode(number: table.fields[field].code) {
     case .object:
-      return (isEmpty || name == "spec" && before.value[name] == nil) && has(name, field)
+      // Both sections of a Talos configuration have a network.
+      return (isEmpty || ["spec", "network"].contains(name) && before.value[name] == nil)
+        && has(name, field)
         ? (before.key, true) : nil
     case .anything:
       return isEmpty && ["metadata", "values", "valuesObject"].contains(before.key)

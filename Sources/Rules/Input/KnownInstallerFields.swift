@@ -13,9 +13,9 @@ extension Input {
       """,
     fix: Fix(
       byMessage: """
-        Rename or move the field as the message suggests, or remove it. The setting then takes \
-        effect, so check first that a running cluster can change it: address ranges and data \
-        directories must keep their current values.
+        Look up the field in the documentation of your release, and rename, move or remove it. A \
+        corrected setting takes effect, so first check that a running cluster can change it: \
+        address ranges and data directories must keep their current values.
         """),
     examples: """
       # passes

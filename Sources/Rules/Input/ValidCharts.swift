@@ -47,7 +47,7 @@ private struct ChartMetadata: Subject {
   var location: Location { node.location }
 
   var shapeVerdict: Verdict? {
-    if node["name"].given?.text?.isEmpty ?? true { return .fails("has no name") }
+    if (node["name"] ?? node["Name"]).given?.text?.isEmpty ?? true { return .fails("has no name") }
     if let type = node["type"].given, let text = type.text, !hasPlaceholder(text),
       !["", "application", "library"].contains(text)
     {
@@ -72,6 +72,13 @@ private struct ChartMetadata: Subject {
         return .fails("has a dependency without a name", at: item.location)
       }
       let alias = item["alias"].given?.text ?? ""
+      if !hasPlaceholder(alias),
+        !alias.allSatisfy({ $0.isLetter || $0.isNumber || "-_".contains($0) })
+      {
+        return .fails(
+          "has an alias with characters other than letters, digits, - and _",
+          at: item["alias"]?.location)
+      }
       if !seen.insert(alias.isEmpty ? name : alias).inserted {
         return .fails(
           "has two dependencies with the same name or alias", at: item.location,
@@ -102,11 +109,12 @@ private struct ChartMetadata: Subject {
 }
 
 extension Cluster {
-  /// input/readable reports syntax errors.
+  /// input/readable reports syntax errors. People copy a chart such as `_base`, and fill it in.
   fileprivate var chartMetadata: [ChartMetadata] {
-    chartFiles.filter { !$0.bytes.holds("{{") }.compactMap { file in
-      let node = Stream(reading: file).documents.first
-      return ["v1", "v2"].contains(node["apiVersion"]?.text) ? node.map(ChartMetadata.init) : nil
-    }
+    chartFiles.filter { !$0.bytes.holds("{{") && !$0.path.folder.lastPiece("/").hasPrefix("_") }
+      .compactMap { file in
+        let node = Stream(reading: file).documents.first
+        return ["v1", "v2"].contains(node["apiVersion"]?.text) ? node.map(ChartMetadata.init) : nil
+      }
   }
 }
