@@ -314,5 +314,6 @@ extension Deployment {
       note.doubt = "the files of this folder are applied one by one"
     }
     notes.unlisted.append(note)
+    if judgesAll, !names.allSatisfy(known.contains) { plain.append(file) }
   }
 }

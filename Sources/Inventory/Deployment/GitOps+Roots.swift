@@ -103,7 +103,9 @@ extension GitOps {
     // Applications are switched off by moving them out of the folder that another start deploys.
     func isParked(_ index: Int) -> Bool {
       !hasSync[index] && ranks[index] != .production && hasMovedAway(starts[index].key)
-        && deployed.contains { deployed[index].isStrictSubset(of: $0) }
+        && deployed.contains {
+          $0.count > deployed[index].count && !$0.isDisjoint(with: deployed[index])
+        }
     }
     let commented = commentedOut(in: Set(steps.values.flatMap(\.folders)))
     let off = switchedOff(among: starts.map(\.key))

@@ -35,7 +35,7 @@ enum SetAside {
   /// Folders whose own folders are called after namespaces, applications or environments.
   private static let parents: Set<Substring> = [
     "overlays", "environments", "envs", "env", "clusters", "config", "apps", "namespaces",
-    "applications", "charts", "releases",
+    "applications", "charts", "releases", "services", "microservices",
   ]
 
   /// `demo/shop` and `sample-applications`.
@@ -183,6 +183,12 @@ enum SetAside {
       if parent == "hosts" { return false }
       // The name of a tenant may end in anything.
       if ["instances", "tenants", "customers"].contains(parent), name.hasSuffix("-testing") {
+        return false
+      }
+      // These are names of applications too.
+      if ["apps", "applications", "namespaces"].contains(parent),
+        ["recipe", "recipes", "snippets"].contains(name)
+      {
         return false
       }
       // A/B testing is a way to release.
