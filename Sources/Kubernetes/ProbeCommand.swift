@@ -14,6 +14,18 @@ public struct ProbeCommand: Sendable {
       }
   }
 
+  /// Whether the probe runs `true`, `exit 0`, `echo`, or one command whose failure it ignores.
+  public static func alwaysSucceeds(_ probe: Node) -> Bool {
+    let all = ProbeCommand(probe)?.words.map { $0.lastPiece("/") } ?? []
+    let words = all.filter { !["sh", "bash", "-c"].contains($0) }
+    if words == ["true"] || words == ["exit", "0"] { return true }
+    let lines = probe["exec"]["command"].items.last?.text?.pieces("\n") ?? []
+    guard lines.count == 1, let script = lines.first, !script.holds(";") else { return false }
+    if words.first == "echo", !script.contains(where: "|&<>$`".contains) { return true }
+    return all.contains("-c") && ["|| true", "|| exit 0"].contains(where: script.hasSuffix)
+      && !words.dropLast(2).contains { $0 == "exit" || $0 == "exec" }
+  }
+
   /// The other machine that a client program of a usual name asks; nil when it asks its own pod,
   /// or if it is not known.
   public var askedHost: String? {

@@ -7,6 +7,7 @@ public struct BackupCoverage {
   private let cluster: Cluster
   private let namespaced: Set<String>
   private let isEverywhere: Bool
+  private let takesSnapshots: Bool
   /// Templates that take whole namespaces.
   private let schedules: [Node]
   /// Templates that save only the volumes that an annotation of the pod lists.
@@ -44,11 +45,13 @@ public struct BackupCoverage {
     let byFiles = cluster.backups.fileBackupFlag != nil
     savesFiles = byFiles
     namespaced = Set(
-      plans.lazy.filter { $0.tool == .namespaced }.compactMap(\.object.namespace))
+      plans.lazy.filter { $0.tool == .namespaced && $0.onlyClaim == nil }.compactMap(
+        \.object.namespace))
     let active: [Node] =
       plans
       .filter { $0.tool == .velero && $0.object.spec["paused"]?.bool != true }
       .compactMap { $0.object.spec["template"] }
+    takesSnapshots = active.contains { $0["snapshotVolumes"]?.bool != false }
     let templates = active.filter { Self.savesVolumes($0, byFiles) }
     onRequest = active.filter { Self.takesClaims($0) && !Self.savesVolumes($0, byFiles) }
     schedules = templates.filter { !Self.selectsLabels($0) }
@@ -61,14 +64,18 @@ public struct BackupCoverage {
     if isEverywhere { return true }
     let namespace = workload.namespace ?? ""
     if namespaced.contains(namespace) || isSelected(workload) == true { return true }
+    if plans[workload.namespace]?.contains(where: { $0.savesClaim(of: workload) }) == true {
+      return true
+    }
     if isLeftOut(workload) { return false }
+    if optsOut(workload) { return false }
     if let known = wholeNamespaces[namespace], known { return true }
     if wholeNamespaces[namespace] == nil {
       let covered = schedules.contains { Self.includes($0, namespace) }
       wholeNamespaces[namespace] = covered
       if covered { return true }
     }
-    if Self.asksForAllClaims(workload) {
+    if Self.listsAllClaims(of: workload, in: "backup-volumes") {
       let isSaved = onRequest.contains {
         Self.includes($0, namespace)
           && (!Self.selectsLabels($0) || Self.selects($0, [workload.template.labels]))
@@ -106,8 +113,15 @@ public struct BackupCoverage {
   /// Whether a label excludes it from Velero's backups.
   public func isLeftOut(_ workload: Workload) -> Bool {
     let key = "velero.io/exclude-from-backup"
-    let claims = labels(of: workload).dropFirst(2)
+    let claims = labels(of: workload).dropFirst()
     return !claims.isEmpty && claims.allSatisfy { $0[key] == "true" }
+  }
+
+  /// Whether an annotation excludes its claims from file backups, and neither a snapshot nor a hook that
+  /// dumps the data replaces these.
+  public func optsOut(_ workload: Workload) -> Bool {
+    Self.listsAllClaims(of: workload, in: "backup-volumes-excludes") && !takesSnapshots
+      && workload.template.annotations["pre.hook.backup.velero.io/command"] == nil
   }
 
   /// Whether a backup template includes volume data, through snapshots or the node agent.
@@ -168,8 +182,8 @@ public struct BackupCoverage {
   }
 
   /// Whether the annotation of the pods lists each volume that is a claim.
-  private static func asksForAllClaims(_ workload: Workload) -> Bool {
-    guard let listed = workload.template.annotations["backup.velero.io/backup-volumes"] else {
+  private static func listsAllClaims(of workload: Workload, in annotation: String) -> Bool {
+    guard let listed = workload.template.annotations["backup.velero.io/" + annotation] else {
       return false
     }
     let mounted = workload.template.volumes.filter { $0["persistentVolumeClaim"].given != nil }
@@ -178,20 +192,20 @@ public struct BackupCoverage {
     return (mounted + own).allSatisfy { names.contains($0["name"]?.text ?? "") }
   }
 
-  /// Velero adds the claims of selected pods. So the first two `labels`, those of the workload and of
-  /// its pods, may match, or all the others, those of its claims.
+  /// Velero adds the claims of selected pods, but not the pods of a selected workload. So the first of
+  /// the `labels`, those of the pods, may match, or all the others, those of the claims.
   private static func selects(_ template: Node, _ labels: [Labels]) -> Bool {
     let selectors = selectors(of: template)
     func matches(_ labels: Labels) -> Bool { selectors.contains { $0.matches(labels) } }
-    return labels.prefix(2).contains(where: matches)
-      || labels.count > 2 && labels.dropFirst(2).allSatisfy(matches)
+    return labels.prefix(1).contains(where: matches)
+      || labels.count > 1 && labels.dropFirst().allSatisfy(matches)
   }
 
   private func labels(of workload: Workload) -> [Labels] {
     let claims =
       cluster.claims(of: workload)?.map(\.node)
       ?? workload.object.spec["volumeClaimTemplates"].items
-    return [workload.object.labels, workload.template.labels]
+    return [workload.template.labels]
       + claims.map { Labels($0["metadata"]["labels"]) }
   }
 }
@@ -217,7 +231,7 @@ extension BackupCoverage {
       switch plan.tool {
       case .velero:
         guard let template = spec["template"], let namespace = object.namespace else { return true }
-        return Self.includes(template, namespace)
+        return Self.includes(template, namespace) && Self.takesClaims(template)
       case .namespaced:
         // VolSync saves one claim.
         return spec["sourcePVC"]?.text?.hasPrefix(object.name + "-") ?? true

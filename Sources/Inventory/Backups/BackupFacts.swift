@@ -111,7 +111,8 @@ extension BackupFacts {
 
   /// The command lines of a workload's containers and the scripts of ConfigMaps they mount.
   private func script(of workload: Workload) -> String {
-    let words = workload.template.containers.flatMap(\.arguments).compactMap(\.text)
+    let words = workload.template.containers.flatMap(\.arguments).compactMap(
+      \.text?.withoutComments)
     return (words + cluster.mountedTexts(of: workload)).joined(separator: " ")
   }
 
@@ -140,7 +141,9 @@ extension BackupFacts {
     case "Policy":
       return plan.name != "k10-disaster-recovery-policy" && plan.spec["paused"]?.bool != true
         && plan.spec["actions"].items.contains { $0["action"]?.text == "backup" }
-    default: return true
+    // backup/schedule-active reports a paused schedule of Velero.
+    case "Schedule": return plan.group != "k8up.io" || plan.spec["backup"] != nil
+    default: return plan.spec["paused"]?.bool != true
     }
   }
 
@@ -203,4 +206,22 @@ private enum SnapshotWords {
 extension Workload {
   /// Whether it runs on a schedule.
   public var isScheduled: Bool { kind == "CronJob" }
+}
+
+extension BackupPlan {
+  /// The claim of a VolSync source, if its name is known.
+  var onlyClaim: String? {
+    object.spec["sourcePVC"].flatMap { $0.isUnknown ? nil : $0.text }
+  }
+
+  func savesClaim(of workload: Workload) -> Bool {
+    guard let claim = onlyClaim else { return false }
+    return workload.template.volumes.contains {
+      let name = $0["persistentVolumeClaim"]["claimName"]
+      return name?.text == claim || name.isUnknown
+    }
+      || workload.spec["volumeClaimTemplates"].items.contains {
+        claim.hasPrefix("\($0["metadata"]["name"]?.text ?? "")-\(workload.name)-")
+      }
+  }
 }

@@ -18,7 +18,8 @@ extension Object {
       return !routes.isEmpty
         && routes.allSatisfy { route in
           route["middlewares"].items.contains {
-            ["auth", "allowlist", "whitelist"].contains(where: ($0["name"]?.text ?? "").holds)
+            let name = $0["name"]?.text ?? ""
+            return namesLogin(name[...]) || ["allowlist", "whitelist"].contains(where: name.holds)
           }
             || admitsKnownAddresses(route["match"]?.text ?? "")
             || routes.count > 1 && Self.leadsToLogin(route["match"]?.text ?? "")
@@ -61,7 +62,7 @@ extension Object {
   private var limitsOfIngress: [Node.Entry] {
     guard kind == "Ingress" else { return [] }
     return annotations.node.entries.filter {
-      Labels.admitsOnlyKnownClients($0.key, $0.value.text ?? "")
+      annotations.admitsOnlyKnownClients($0.key, $0.value.text ?? "")
     }
   }
 
@@ -85,9 +86,14 @@ extension Node.Entry {
 
 extension Labels {
   /// Whether these annotations make an Ingress ask for a login, or let in only listed addresses.
-  public var admitOnlyKnownClients: Bool { pairs.contains(where: Self.admitsOnlyKnownClients) }
+  public var admitOnlyKnownClients: Bool { pairs.contains(where: admitsOnlyKnownClients) }
 
-  fileprivate static func admitsOnlyKnownClients(_ key: String, _ value: String) -> Bool {
+  fileprivate func admitsOnlyKnownClients(_ key: String, _ value: String) -> Bool {
+    if key.hasSuffix("/auth-tls-secret"),
+      self[key.dropLast("secret".count) + "verify-client"] == "off"
+    {
+      return false
+    }
     // The last two are those of F5's controller for NGINX.
     let logins = [
       "/auth-url", "/auth-type", "/auth-tls-secret", "nginx.org/basic-auth-secret",
@@ -96,7 +102,16 @@ extension Labels {
     return listsOfAddresses.contains(where: key.hasSuffix) && limits(value)
       || logins.contains(where: key.hasSuffix) && !value.isEmpty && value != "none"
       // What a middleware of Traefik does stands in its name, or nowhere here.
-      || key.holds("middleware") && value.holds("auth")
+      || key.holds("middleware") && value.pieces(",").contains(where: namesLogin)
+  }
+}
+
+/// `basic-auth` and `authelia`, but neither `chain-no-auth` nor `authors-compress`.
+private func namesLogin(_ middleware: Substring) -> Bool {
+  let words = middleware.pieces(atAnyOf: "-_@ ")
+  return zip([""] + words, words).contains { before, word in
+    word.holds("auth") && !["no", "skip"].contains(before)
+      && !["noauth", "author", "authors"].contains(word)
   }
 }
 
@@ -152,7 +167,7 @@ extension TrafficFacts {
 
   /// Whether a LoadBalancer Service gets an address that the internet cannot reach.
   public func isPrivate(_ service: Service) -> Bool {
-    Self.isInternal(service)
+    Self.isInternal(service) && !asksForPublicPool(service)
       || hasOnlyPrivatePools && service.object.spec["loadBalancerClass"].given == nil
   }
 
@@ -169,13 +184,23 @@ extension TrafficFacts {
 
   /// Whether MetalLB has addresses to give, and all of them are private.
   public var hasOnlyPrivatePools: Bool {
-    let ranges = cluster.objects("IPAddressPool", group: "metallb.io").flatMap {
-      $0.spec["addresses"].items
-    }
-    return !ranges.isEmpty
-      && ranges.allSatisfy { range in
-        Self.isPrivate(address: String(range.text?.pieces(atAnyOf: "/- ").first ?? ""))
-      }
+    let starts = cluster.objects("IPAddressPool", group: "metallb.io").flatMap(Self.firstAddresses)
+    return !starts.isEmpty && starts.allSatisfy(Self.isPrivate(address:))
+  }
+
+  /// Whether it names a pool of MetalLB that has only public addresses.
+  private func asksForPublicPool(_ service: Service) -> Bool {
+    guard
+      let name = service.object.annotations.pairs.first(where: { $0.key.hasSuffix("/address-pool") }
+      )?.value
+    else { return false }
+    let starts = cluster.objects("IPAddressPool", named: name).flatMap(Self.firstAddresses)
+    return !starts.isEmpty
+      && starts.allSatisfy { IPAddress($0) != nil && !Self.isPrivate(address: $0) }
+  }
+
+  private static func firstAddresses(of pool: Object) -> [String] {
+    pool.spec["addresses"].items.map { String($0.text?.pieces(atAnyOf: "/- ").first ?? "") }
   }
 
   /// Whether an address or an annotation makes the load balancer internal.

@@ -161,6 +161,7 @@ extension TrafficFacts {
   private static func isForUpkeep(_ port: Node) -> Bool {
     [port["name"]?.text, port["targetPort"].given?.text, port["port"]?.text].contains { text in
       guard let text else { return false }
+      if ["promo", "prompt", "biometric"].contains(where: text.hasPrefix) { return false }
       return text.holds("metrics") || text.holds("exporter") || text.hasPrefix("prom")
         || text.hasSuffix("-prom") || text.hasSuffix("servicemonitor")
         || text.hasSuffix("profiling") || text == "debug" || text == "probes" || text == "healthz"

@@ -173,8 +173,10 @@ extension Cluster {
     }
   }
 
-  /// The values of `mountedConfigMaps`.
+  /// The values of `mountedConfigMaps`, without comments.
   public func mountedTexts(of workload: Workload) -> [String] {
-    mountedConfigMaps(of: workload).flatMap { $0.node["data"].entries.compactMap(\.value.text) }
+    mountedConfigMaps(of: workload).flatMap {
+      $0.node["data"].entries.compactMap(\.value.text?.withoutComments)
+    }
   }
 }

@@ -87,7 +87,9 @@ extension APIServer {
     judging: \.apiServers
   ) { server, cluster in
     let policy = server["audit-policy-file"]
-    let sinks = ["audit-log-path", "audit-webhook-config-file"].filter { server.has($0) }
+    let sinks = ["audit-log-path", "audit-webhook-config-file"].filter {
+      server.has($0) && server[$0].value != "/dev/null"
+    }
     switch (server.has("audit-policy-file"), sinks.first) {
     case (true, .some):
       // The policy that RKE2 writes for its CIS profile records nothing (pkg/podtemplate/utils.go).

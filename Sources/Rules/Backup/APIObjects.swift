@@ -23,7 +23,7 @@ extension Backup {
       kind: Node
       metadata: {name: ↓cp-1, labels: {node-role.kubernetes.io/control-plane: ""}}
       # passes
-      {apiVersion: k8up.io/v1, kind: Schedule, metadata: {name: nightly}}
+      {apiVersion: k8up.io/v1, kind: Schedule, metadata: {name: nightly}, spec: {backup: {schedule: "@daily"}}}
       # not assessed
       -- Node cp-1 --
       # not assessed: this policy of Kasten only writes reports

@@ -242,7 +242,8 @@ extension Cluster {
       }
     }
     let names = Set(databases.map { $0.name[...] })
-    let dumped = workloads.filter(\.isScheduled).compactMap { dumpedNames(by: $0, among: names) }
+    let dumped = workloads.filter { $0.isScheduled && $0.spec["suspend"]?.bool != true }.compactMap
+    { dumpedNames(by: $0, among: names) }
     // A job that names none of them may dump any.
     let hasOthers =
       dumped.contains(where: \.isEmpty)

@@ -262,7 +262,8 @@ extension Cluster {
 
   /// The workloads that speak of backups or dumps, with their names, images and scripts.
   private var backupJobs: [(namespace: String?, text: String)] {
-    let jobs = workloads.map { workload -> (namespace: String?, text: String) in
+    let jobs = workloads.filter { $0.spec["suspend"]?.bool != true }.map {
+      workload -> (namespace: String?, text: String) in
       let containers = workload.template.containers
       let scripts =
         workload.isScheduled

@@ -46,9 +46,9 @@ extension Backup {
         }
       }
       guard let script else { continue }
-      let isChecked = container.settings.contains {
-        $0.value.holds("pipefail") || $0.value.holds("PIPESTATUS")
-          || $0.value.holds("ump complete") && $0.value.holds("grep")
+      let isChecked = container.settings.map { String($0.value).withoutComments }.contains {
+        $0.holds("pipefail") || $0.holds("PIPESTATUS")
+          || $0.holds("ump complete") && $0.holds("grep")
       }
       return isChecked
         ? .passes

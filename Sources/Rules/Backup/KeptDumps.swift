@@ -52,20 +52,17 @@ extension Backup {
   ) { job, _ in
     guard let pod = job.template else { return .notApplicable }
     let script = pod.containers.flatMap(\.arguments).last
-    let lines = (script?.text ?? "").replacing("\\\n", with: " ").pieces("\n").map {
-      line -> String in
-      let command = String(" \(line)".pieces(around: " #").first ?? "")
-      // Between quotes, the sign begins no comment.
-      return command.utf8.count(where: "\"'".utf8.contains) % 2 == 0 ? command : String(line)
-    }
-    let text = lines.joined(separator: "\n")
+    let text = (script?.text ?? "").withoutComments.replacing("\\\n", with: " ")
     let lasting = pod.volumes.filter {
       $0["hostPath"].given != nil || !$0.isEmptyDir && !isInput($0)
     }
     let paths = pod.containers.flatMap(\.volumeMounts).filter { mount in
       lasting.contains { $0["name"]?.text == mount["name"]?.text }
     }.compactMap { $0["mountPath"]?.text }
-    if namesUpload(text) || paths.contains(where: { text.contains($0) }) { return .passes }
+    let words = text.replacing(":-", with: " ").replacing("./", with: " /").pieces(
+      atAnyOf: " \t\n\"'=>;()")
+    let namesVolume = words.contains { word in paths.contains { word.hasPrefix($0) } }
+    if namesUpload(text) && !staysInPod(text) || namesVolume { return .passes }
     // A variable may name the volume, and who discards the dump only tests it.
     guard lasting.isEmpty, pod.containers.count == 1,
       pod.containers[0].node["lifecycle"].entries.isEmpty,

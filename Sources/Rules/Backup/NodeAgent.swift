@@ -61,7 +61,9 @@ extension Backup {
       return .notApplicable
     }
     let runs = cluster.workloads.contains { workload in
-      workload.isDaemon && (workload.runs(["velero"]) || workload.name == "node-agent")
+      workload.isDaemon
+        && (workload.runs(["velero"])
+          || workload.name == "node-agent" && cluster.sharesNamespace(workload.object, schedule))
     }
     let release = cluster.onlyRelease(of: "velero")
     let asked: [Node] = ["deployNodeAgent", "deployRestic"].compactMap { release?.values[$0].node }

@@ -90,12 +90,25 @@ extension Backup {
       }
       return failure("in the cluster itself, at \(host)")
     }
+    if routesToOwnStore(String(host), in: cluster) {
+      return failure("in the cluster itself, at \(host)")
+    }
     if let address = IPAddress(host),
       let machine = cluster.traffic.machineAddresses.first(where: { $0.address == address })
     {
       return failure("on \(machine.host), one of the cluster's hosts (\(host))")
     }
     return .passes
+  }
+
+  /// Whether an Ingress leads from the host to a MinIO server of this cluster. A gateway stores nothing.
+  private static func routesToOwnStore(_ host: String, in cluster: Cluster) -> Bool {
+    guard cluster.isOneCluster, let store = cluster.firstWorkload(running: ["minio"]),
+      store.hasPersistentVolumes
+    else { return false }
+    return cluster.services(of: store).flatMap(cluster.traffic.entrances).contains { entrance in
+      entrance.spec["rules"].items.contains { $0["host"]?.text == host }
+    }
   }
 
   private static let fixForOwnArchives: Fix = """

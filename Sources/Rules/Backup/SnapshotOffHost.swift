@@ -155,7 +155,7 @@ extension Backup {
     let sends = script.pieces(atAnyOf: " \t\n=").contains { word in
       ["--upload-file", "--form", "--data-binary"].contains(word) || word.hasPrefix("-T")
         || word.hasPrefix("-F")
-        || word.hasPrefix("-") && (word.hasSuffix("T") || word.hasSuffix("F"))
+        || word.hasPrefix("-") && !word.holds("X") && (word.hasSuffix("T") || word.hasSuffix("F"))
     }
     return script.holds("curl ") && sends
   }

@@ -68,6 +68,15 @@ extension Backup {
       return .notAssessed(
         missing: .other("a review of the volumes that Kasten or Longhorn backs up"))
     }
+    if saved.mayBeDumped {
+      return .notAssessed(missing: .other("a review of the databases that CronJobs dump"))
+    }
+    if saved.optsOut {
+      return Verdict.fails(
+        "lists its claims in the annotation backup.velero.io/backup-volumes-excludes",
+        fix: "Remove the annotation, unless the data is disposable or backed up elsewhere."
+      ).mitigated(by: "the annotation may be set on purpose")
+    }
     if saved.isLeftOut {
       return Verdict.fails(
         "has claims with the label velero.io/exclude-from-backup",
@@ -93,6 +102,9 @@ struct SavedWorkload: Subject {
   let workload: Workload
   let isCovered: Bool
   let mayBeCovered: Bool
+  /// Whether it is a database beside a job whose dumps are in a backup.
+  let mayBeDumped: Bool
+  let optsOut: Bool
   let isLeftOut: Bool
   let hasPlans: Bool
   let savesFiles: Bool
@@ -105,10 +117,16 @@ struct SavedWorkload: Subject {
 extension Cluster {
   fileprivate var savedWorkloads: [SavedWorkload] {
     var coverage = BackupCoverage(self)
+    let savedJobs = dumpJobs.compactMap { Workload($0) }.filter {
+      $0.hasPersistentVolumes && coverage.covers($0)
+    }
+    let dumping = Set(savedJobs.map(\.namespace))
     return statefulWorkloads.map { workload in
       SavedWorkload(
         workload: workload, isCovered: coverage.covers(workload),
-        mayBeCovered: coverage.isSelected(workload) == nil, isLeftOut: coverage.isLeftOut(workload),
+        mayBeCovered: coverage.isSelected(workload) == nil,
+        mayBeDumped: workload.databaseContainer != nil && dumping.contains(workload.namespace),
+        optsOut: coverage.optsOut(workload), isLeftOut: coverage.isLeftOut(workload),
         hasPlans: coverage.hasPlans, savesFiles: coverage.savesFiles)
     }
   }

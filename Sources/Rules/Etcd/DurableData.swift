@@ -82,23 +82,35 @@ extension Etcd {
   ) { member, _ in
     judge(member) { process in
       if process.isSeed { return .notApplicable }
-      let option = process["data-dir"]
-      guard option.isSet, let path = option.value, path.hasPrefix("/"), !path.contains("$") else {
-        return .notApplicable
-      }
-      guard let pod = process.pod else { return judge(path, at: option.location) }
-      guard let mount = process.container?.mount(of: path)["name"]?.text else {
-        return .fails("stores its data in \(path), which is not on a volume", at: option.location)
-      }
-      guard let volume = pod.volumes.first(where: { $0["name"]?.text == mount })
-      else { return .passes }
-      if volume.isEmptyDir {
-        return .fails(
-          "stores its data in \(path), which is on an emptyDir volume", at: option.location)
-      }
-      guard let source = volume["hostPath"]["path"]?.text else { return .passes }
-      return judge(source, at: option.location)
+      let log = judge(directory: "wal-dir", of: process)
+      if case .fails = log { return log.advising(fixForLog) }
+      return judge(directory: "data-dir", of: process)
     }
+  }
+
+  private static let fixForLog: Fix = """
+    First take a snapshot: a member that loses its write-ahead log cannot restart. Then remove \
+    --wal-dir or put it on a persistent disk, replacing one member at a time (etcdctl member remove, \
+    member add). Restore the snapshot only if etcd has just one member.
+    """
+
+  private static func judge(directory name: String, of process: Component) -> Verdict {
+    let option = process[name]
+    guard option.isSet, let path = option.value, path.hasPrefix("/"), !path.contains("$") else {
+      return .notApplicable
+    }
+    guard let pod = process.pod else { return judge(path, at: option.location) }
+    guard let mount = process.container?.mount(of: path)["name"]?.text else {
+      return .fails("stores its data in \(path), which is not on a volume", at: option.location)
+    }
+    guard let volume = pod.volumes.first(where: { $0["name"]?.text == mount })
+    else { return .passes }
+    if volume.isEmptyDir {
+      return .fails(
+        "stores its data in \(path), which is on an emptyDir volume", at: option.location)
+    }
+    guard let source = volume["hostPath"]["path"]?.text else { return .passes }
+    return judge(source, at: option.location)
   }
 
   private static func judge(_ path: String, at location: Location) -> Verdict {

@@ -10,7 +10,7 @@ extension HA {
       Without a health check, HAProxy keeps sending connections to an API server that is down.
       """,
     fix: """
-      Add check to every server line, or to default-server above them.
+      Add check to every server line, or to default-server above them. Remove any no-check.
       """,
     needs: [.apiServer],
     examples: """
@@ -32,7 +32,8 @@ extension HA {
     // nginx leaves out servers that fail by itself.
     if balancer.directives.isEmpty || balancer.backends.count < 2 { return .notApplicable }
     let blind = balancer.backends.first {
-      !$0.options.contains("check") && !$0.options.contains("track")
+      $0.options.last(where: { $0 == "check" || $0 == "no-check" }) != "check"
+        && !$0.options.contains("track")
     }
     guard let blind else { return .passes }
     return .fails(

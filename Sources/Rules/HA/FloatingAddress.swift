@@ -82,6 +82,17 @@ extension HA {
         at: own.location, related: [Related("the ID on \(first.host)", at: usual.location)],
         fix: "Use the same virtual_router_id on all hosts.")
     }
+    let file = first.location.file
+    if file.holdsUncommented("vrrp_script"),
+      !["track_", "include", "virtual_server"].contains(where: file.holdsUncommented)
+    {
+      return .fails(
+        "stays on \(first.host) when its check fails, because no track_script lists the vrrp_script",
+        at: first.location,
+        fix:
+          "Check that the script succeeds on all hosts. Then list it in a track_script block of the vrrp_instance."
+      )
+    }
     let onlyWeighs = first.checks.allSatisfy {
       $0.weight != 0 && !$0.command.contains("keepalived")
     }

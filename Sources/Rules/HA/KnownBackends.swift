@@ -13,7 +13,7 @@ extension HA {
       """,
     fix: """
       List every control-plane host once in the backend of each load balancer, with a health \
-      check, and remove all other hosts.
+      check and without disabled. Remove all other hosts.
       """,
     needs: [.apiServer],
     examples: """
@@ -84,7 +84,9 @@ extension HA {
       let own = hosts.filter {
         $0.addresses.contains(backend.host) || mayBeOneHost($0.name, backend.host)
       }
-      reached.formUnion(own.map(\.name))
+      if backend.options.last(where: { $0 == "enabled" || $0 == "disabled" }) != "disabled" {
+        reached.formUnion(own.map(\.name))
+      }
       if !own.isEmpty { continue }
       // Another name can belong to any host.
       guard IPAddress(backend.host) != nil else {

@@ -304,10 +304,11 @@ extension HA {
 
   /// Whether an autoscaler outside the chart may set the number.
   private static func hasAutoscaler(_ release: ChartRelease, _ cluster: Cluster) -> Bool {
-    ["HorizontalPodAutoscaler", "ScaledObject"].flatMap { cluster.objects($0) }.contains {
-      let target = $0.spec["scaleTargetRef"]["name"]?.text ?? ""
-      return target.contains(release.chart ?? "") || target.hasPrefix(release.object.name)
-    }
+    let home = release.values["namespaceOverride"].text ?? release.targetNamespace
+    return ["HorizontalPodAutoscaler", "ScaledObject"].flatMap { cluster.objects($0) }
+      .filter { home == nil || $0.namespace ?? home == home }
+      .compactMap { $0.spec["scaleTargetRef"]["name"]?.text }
+      .contains { $0.contains(release.chart ?? "") || $0.hasPrefix(release.object.name) }
   }
 
   private static func keepsCertificates(_ values: ChartValues) -> Bool {

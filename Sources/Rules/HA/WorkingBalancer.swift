@@ -96,8 +96,8 @@ extension HA {
         fix: "Set mode tcp in this backend and in its frontend.")
     }
     // Without the section global, another file may turn verification off.
-    let file = balancer.location.file.bytes
-    if file.holds("global"), !file.holds("ssl-server-verify"),
+    let file = balancer.location.file
+    if file.holdsUncommented("global"), !file.holdsUncommented("ssl-server-verify"),
       let backend = backends.first(where: lacksAuthority)
     {
       return .fails(
@@ -164,9 +164,12 @@ extension HA {
     let words = check.words + steps + backend.options
     // The check may go to another port, have credentials, or expect an error.
     let isSpecial = words.contains { word in
-      ["port", "crt", "rstatus", "!"].contains(word) || word.lowercased().holds("authorization")
+      ["crt", "rstatus", "!"].contains(word) || word.lowercased().holds("authorization")
     }
-    if isSpecial || steps.contains(where: { $0.holds("4") }) { return .passes }
+    let hasOtherPort = zip(words, words.dropFirst()).contains {
+      $0 == "port" && $1 != backend.port?[...]
+    }
+    if isSpecial || hasOtherPort || steps.contains(where: { $0.holds("4") }) { return .passes }
     if !words.contains("check-ssl"), !words.contains("ssl") {
       return .fails(
         "checks the API servers with plain HTTP, so it marks them all as down", at: check.location,

@@ -204,7 +204,10 @@ extension Cluster {
     if kinds.contains(where: { !objects($0).isEmpty }) || hasInternalBalancer { return true }
     // Cloudflare Access is set up outside the cluster.
     if workloads.contains(where: { $0.runs(["cloudflared"]) })
-      || releases.contains(where: { ($0.object.name + ($0.chart ?? "")).holds("cloudflare") })
+      || releases.contains(where: {
+        let name = $0.object.name + ($0.chart ?? "")
+        return name.holds("cloudflare") && !name.holds("dns")
+      })
     {
       return true
     }

@@ -240,14 +240,19 @@ extension Network {
     }
   }
 
-  /// The server to which every port of the Service leads, not a proxy beside it.
+  /// The server to which every port of the Service leads but those for metrics, not a proxy beside it.
   private static func server(of exposed: ExposedWorkload) -> Container? {
     let running = exposed.workload.template.running
+    let exporters = running.filter { $0.image?.baseName.hasSuffix("exporter") == true }
+    let ports = exposed.service.ports.filter { port in
+      !exporters.contains { $0.declares(port.targetPort?.text ?? "") }
+    }
+    if ports.isEmpty { return nil }
     return running.first { container in
       ["argocli", "prometheus", "elasticsearch", "opensearch", "code-server", "headlamp", "redis"]
         .contains(
           serverName(of: container))
-        && exposed.service.ports.allSatisfy { port in
+        && ports.allSatisfy { port in
           let target = port.targetPort?.text
           return running.count == 1 || target.map(container.declares) ?? false
         }

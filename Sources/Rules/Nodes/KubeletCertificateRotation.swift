@@ -75,6 +75,7 @@ extension Nodes {
     let renewing: [Installer?] = [.k3s, .rke2, .kops]
     let usesPlugin = cluster.kubeconfigs.contains { kubeconfig in
       kubeconfig.host == kubelet.host && kubeconfig.users.contains(where: \.usesPlugin)
+        && !kubeconfig.isOfPerson
     }
     if usesPlugin || renewing.contains(cluster.installer) { return .notApplicable }
     return judge("rotate-certificates", of: kubelet) { option in
@@ -96,4 +97,9 @@ extension Nodes {
         } ?? [])
     }
   }
+}
+
+extension Kubeconfig {
+  /// Whether it is in a home directory, where no component reads it.
+  var isOfPerson: Bool { location.path.holds("/.kube/") }
 }

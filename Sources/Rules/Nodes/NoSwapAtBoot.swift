@@ -53,9 +53,9 @@ extension Nodes {
       }
       guard let swap, option.bool != false,
         !cluster.possibleUnits(on: kubelet.host).contains(where: {
-          $0.location.file.bytes.holds("swapoff")
+          $0.location.file.holdsUncommented("swapoff")
         }),
-        cluster.systemFiles[kubelet.host]?.contains(where: { $0.file.bytes.holds("swapoff") })
+        cluster.systemFiles[kubelet.host]?.contains(where: { $0.file.holdsUncommented("swapoff") })
           != true
       else { return .passes }
       return .fails(

@@ -113,11 +113,19 @@ extension Nodes {
       $0.contains(".") && $0.last?.isLetter == true && !$0.holds("localhost")
         && !$0.holds("localdomain")
     }
-    let servers = cluster.kubeconfigs.filter { $0.host == environment.hostName }.flatMap(\.clusters)
+    let servers = cluster.kubeconfigs.filter { $0.host == environment.hostName && !$0.isOfPerson }
+      .flatMap(\.clusters)
       .compactMap { Endpoint($0.server) }
     let usesAddress =
       !servers.isEmpty && servers.allSatisfy { !$0.isLoopback && IPAddress($0.host) != nil }
-    if !isOwn, hasDomain, !usesAddress {
+    // No address range matches a name.
+    let missesName =
+      !environment.callsWebhooks
+      && servers.contains { server in
+        !server.isLoopback && IPAddress(server.host) == nil
+          && !names.contains { server.host.hasSuffix($0.drop { $0 == "*" }.prefix { $0 != ":" }) }
+      }
+    if isOwn ? missesName : hasDomain && !usesAddress {
       return .notAssessed(
         missing: .other("a check that NO_PROXY covers the API server's name"))
     }

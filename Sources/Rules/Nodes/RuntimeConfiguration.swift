@@ -69,7 +69,7 @@ extension Nodes {
       kubelet.version?.minor ?? 31 >= 31
       && (runtime?.holds("://2.") == true || file.lines.contains { $0.words == ["version", "3"] })
     let name = file.lines.first { $0.words[0] == "default_runtime_name" }?.words.last ?? "runc"
-    var isOfDefault = false
+    var (isOfDefault, listsDisabled) = (false, false)
     for line in file.lines {
       let words = line.words.flatMap { $0.pieces(atAnyOf: "[],") }
       if line.words[0].hasPrefix("[") { isOfDefault = words.joined().hasSuffix(".\(name).options") }
@@ -77,7 +77,9 @@ extension Nodes {
       if words.first == "imports", words.count > 1 || line.words.last?.hasSuffix("]") != true {
         return .notAssessed(missing: .other("a manual review of the files that containerd imports"))
       }
-      if words.first == "disabled_plugins", words.contains(where: { $0.lastPiece(".") == "cri" }) {
+      listsDisabled = listsDisabled || words.first == "disabled_plugins"
+      defer { if line.words.last?.hasSuffix("]") == true { listsDisabled = false } }
+      if listsDisabled, words.contains(where: { $0.lastPiece(".") == "cri" }) {
         return .fails(
           "uses containerd, whose CRI plugin is disabled", at: line.location,
           fix: """
@@ -109,9 +111,8 @@ extension Nodes {
         fix: "Move the mirrors to hosts.toml files under config_path before containerd restarts.")
     }
     let namesDriver = file.lines.contains { line in
-      line.words.contains {
-        $0.holds("SystemdCgroup") || $0 == "systemd_cgroup"
-      }
+      line.words.contains { $0.holds("SystemdCgroup") }
+        || line.words.starts(with: ["systemd_cgroup", "true"])
     }
     if !namesDriver, runtime?.hasPrefix("containerd://1.") == true,
       kubelet["cgroup-driver"].value == "systemd"

@@ -106,7 +106,7 @@ extension Objects {
     -> String?
   {
     if refusal.location.reason?.lowercased().holds("range") == true
-      || namesWiderRange(refusal.location.file.bytes)
+      || namesWiderRange(refusal.location.outermost.file.bytes)
     {
       return "a comment mentions the port range, so it may be wider"
     }

@@ -64,6 +64,9 @@ extension Observability {
       + list.items.map {
         $0.text?.filter { !" \"".contains($0) }
           ?? "\($0["name"]?.text ?? "")\($0["matchType"]?.text ?? "=")\($0["value"]?.text ?? "")"
+      }.map { matcher in
+        // A pattern of letters matches only itself.
+        matcher.lastPiece("~").allSatisfy(\.isLetter) ? matcher.replacing("=~", with: "=") : matcher
       }
   }
 }

@@ -91,7 +91,7 @@ extension Observability {
       words: ["nodenotready", "kubenodeunreachable", "kubeletdown", "kube_node_status_condition"]),
     KindOfFailure(
       title: "full disks",
-      words: ["filesystem", "fillingup", "diskpressure", "diskspace", "node_filesystem"]),
+      words: ["filesystem", "diskfillingup", "diskpressure", "diskspace", "node_filesystem"]),
     KindOfFailure(
       title: "full pod volumes",
       words: ["persistentvolumefillingup", "kubelet_volume_stats", "volumefull", "pvcfull"]),

@@ -42,7 +42,11 @@ extension Observability {
       """,
     judging: \.observedCluster
   ) { _, cluster in
-    if kinds.contains(where: { !cluster.objects($0).isEmpty }) { return .passes }
+    if kinds.contains(where: { kind in
+      cluster.objects(kind).contains { $0.spec["replicas"]?.int != 0 }
+    }) {
+      return .passes
+    }
     let isScraped = cluster.objects("OpenTelemetryCollector").contains { collector in
       let config = collector.spec["config"]
       return mayScrape(config?.text.map { [$0] } ?? config["receivers"].entries.map(\.key))
@@ -51,7 +55,7 @@ extension Observability {
     // Their images are named agent too, as those of Datadog and Grafana are.
     let others: [StaticString] = ["portainer/", "buildkite/"]
     let collects = cluster.workloads.contains { workload in
-      workload.runs(collectors)
+      workload.runs(collectors) && !cluster.isParked(workload)
         && !others.contains(where: (workload.program?.repository ?? "").holds)
         && (workload.program?.baseName.hasPrefix("opentelemetry") != true
           || mayScrape(cluster.mountedTexts(of: workload).filter { $0.holds("receivers") }))

@@ -48,7 +48,15 @@ extension Observability {
         "has a metrics.k8s.io API that is not available", at: first["status"]?.location,
         fix: "Repair metrics-server. The APIService's Available condition shows the error.")
     }
-    if !apis.isEmpty || cluster.firstWorkload(running: ["metrics-server"]) != nil { return .passes }
+    let servers = cluster.workloads.filter { $0.runs(["metrics-server"]) }
+    if let server = servers.first, servers.allSatisfy(cluster.isParked), cluster.isWhole,
+      apis.allSatisfy({ $0.spec["service"]["name"]?.text?.holds("metrics-server") == true })
+    {
+      return .fails(
+        "has its metrics-server scaled to zero", at: server.spec["replicas"]?.location,
+        fix: "Scale metrics-server up again.")
+    }
+    if !apis.isEmpty || !servers.isEmpty { return .passes }
     return cluster.isWhole
       ? .fails("does not serve the metrics.k8s.io API")
       : .notAssessed(missing: .wholeCluster)

@@ -65,14 +65,14 @@ extension RBAC {
       return .notApplicable
     }
     let groups = binding.subjects.filter {
-      $0.kind == "Group" && !isOfKubernetes($0) && !$0.name.lowercased().holds("admin")
+      $0.kind == "Group" && !isOfKubernetes($0) && !namesAdministrators($0.name)
         && !["system:node", "system:bootstrappers", "kubeadm:", "eks:"].contains(
           where: $0.name.hasPrefix)
     }
     // rbac/no-takeover-accounts reports the accounts of pods.
     let singles = binding.subjects.filter {
       isBuiltIn && !binding.object.name.hasPrefix("system:") && !$0.name.hasPrefix("system:")
-        && !$0.name.lowercased().holds("admin")
+        && !namesAdministrators($0.name)
         && ($0.kind == "User"
           || $0.isServiceAccount && binding.isClusterWide && !isDeployer($0.name)
             && cluster.workloads(runningAs: $0).isEmpty)
@@ -121,6 +121,14 @@ extension RBAC {
       return isKnown ? .passes : .notAssessed(missing: .roles)
     }
     return .fails("lets the group \(people.name) write to kube-system", at: people.location)
+  }
+
+  /// `cluster-admins`, but neither `non-admins` nor `sales-administration`.
+  static func namesAdministrators(_ name: String) -> Bool {
+    let name = name.lowercased()
+    return name.holds("admin")
+      && !["non-admin", "nonadmin", "administration", "readonly", "read-only"].contains(
+        where: name.holds)
   }
 
   /// A group of Entra ID has only a number, so the name of its binding has to tell.

@@ -208,7 +208,9 @@ extension RBAC {
         || $0.group == usersOfOpenShift && binding.roleName != "self-provisioner"
     }
       ?? binding.subjects.first {
-        (binding.isClusterWide || ["cluster-admin", "admin", "edit"].contains(binding.roleName))
+        (binding.isClusterWide || ["cluster-admin", "admin", "edit"].contains(binding.roleName)
+          || binding.object.namespace == "kube-system" && !$0.name.hasSuffix(":kube-system")
+            && !binding.namesBootstrapRole)
           && $0.group?.hasPrefix("system:serviceaccounts:") == true
       }
   }
@@ -225,7 +227,13 @@ extension RBAC {
   /// Whether all users may have it: to use a policy, to review their own access, or to read named
   /// objects or custom resources.
   static func isHarmless(_ rule: PolicyRule, within binding: Binding) -> Bool {
-    if rule.verbs.allSatisfy({ $0 == "use" }) { return true }
+    if rule.verbs.allSatisfy({ $0 == "use" }) {
+      // These constraints of OpenShift give pods access to their node. Agents get them for their namespace.
+      return !rule.resources.contains("securitycontextconstraints")
+        || broadGroup(of: binding)?.name.hasPrefix("system:serviceaccounts:") == true
+        || rule.isNarrowed
+          && !rule.resourceNames.contains { $0 == "privileged" || $0.hasPrefix("host") }
+    }
     if rule.verbs == ["create"] {
       return rule.resources.allSatisfy { $0.hasPrefix("self") && $0.hasSuffix("reviews") }
     }

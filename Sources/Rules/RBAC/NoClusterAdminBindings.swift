@@ -246,7 +246,7 @@ private struct AdminGrant: Subject {
   /// The group that has cluster-admin, if there is exactly one.
   let onlyGroup: String?
 
-  var administrators: String? { onlyGroup?.lowercased().holds("admin") == true ? onlyGroup : nil }
+  var administrators: String? { onlyGroup.flatMap { RBAC.namesAdministrators($0) ? $0 : nil } }
   var title: String { binding.object.title }
   var location: Location { binding.object.location }
   var apiObject: Object? { binding.object }

@@ -148,6 +148,17 @@ extension Storage {
   ) { subject, cluster in
     let (container, workload) = (subject.container, subject.workload)
     if let unused = unmountedClaim(of: subject), !cluster.isForDevelopment(workload.object) {
+      // In the volume of a web server, the files of the database could be downloaded.
+      if workload.template.running.flatMap(\.volumeMounts).contains(where: {
+        $0["name"]?.text == unused.text
+      }) {
+        return .fails(
+          "has no persistent volume; only another container mounts \(unused.text ?? "")",
+          at: unused.location,
+          fix:
+            "Dump the database first, because this change restarts it without its data. Then mount a new claim at its data directory, and restore the dump."
+        )
+      }
       return .fails(
         "does not mount its volume \(unused.text ?? "")", at: unused.location, fix: fixWithoutMount)
     }
@@ -157,7 +168,8 @@ extension Storage {
     // With a command, the image may run a client.
     guard let image = container.image, let declared = declaredVolume(of: image),
       workload.isReplicated,
-      container.node["command"].given == nil, !cluster.isForDevelopment(workload.object)
+      container.node["command"].given == nil || startsServer(container),
+      !cluster.isForDevelopment(workload.object)
     else { return .notApplicable }
     let lasting = lastingVolumes(of: workload).map(\.text)
     let paths = container.volumeMounts.filter { lasting.contains($0["name"]?.text) }.compactMap {
@@ -228,7 +240,12 @@ extension Storage {
     )
   }
 
-  /// The name of a claim of a database whose pod mounts none of its claims.
+  private static func startsServer(_ container: Container) -> Bool {
+    let program = container.arguments.first?.text ?? "-"
+    return program.hasPrefix("-") || ["mysqld", "mariadbd", "mongod", "postgres"].contains(program)
+  }
+
+  /// The name of a claim in the pod of a database that mounts none of them.
   private static func unmountedClaim(of subject: WorkloadContainer) -> Node? {
     let workload = subject.workload
     guard let image = subject.container.image,
@@ -236,7 +253,11 @@ extension Storage {
       workload.isReplicated, !workload.isPartial, !subject.container.rests
     else { return nil }
     let names = lastingVolumes(of: workload)
-    let used = workload.template.containers.flatMap {
+    // With a command, it may be a client beside the server.
+    let isServer =
+      image.isDatabase && subject.container.name == workload.databaseContainer?.name
+      && startsServer(subject.container)
+    let used = (isServer ? [subject.container] : workload.template.containers).flatMap {
       $0.volumeMounts + $0.node["volumeDevices"].items
     }
     let isUsed = used.contains { mount in

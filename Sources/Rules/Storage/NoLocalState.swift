@@ -145,7 +145,10 @@ extension Storage {
     {
       return .notApplicable
     }
-    if workload.followsPrimary { return .notApplicable }
+    // All members of a MongoDB replica set have such a name.
+    if workload.followsPrimary, !(workload.runs(["mongo"]) && workload.declaredReplicas ?? 1 > 2) {
+      return .notApplicable
+    }
     // thanos.io, "Store" and "Compactor": their folders are caches of the bucket.
     if workload.runs(["thanos"]),
       workload.template.running.contains(where: {

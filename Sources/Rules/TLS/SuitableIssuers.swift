@@ -214,7 +214,10 @@ extension TLS {
     }
     // Repositories keep a staging copy of a Certificate to try changes.
     if issuers.allSatisfy({ $0.spec["acme"]["server"]?.text?.holds("acme-staging") == true }),
-      cluster.isWhole || name.holds("prod"), !use.title.holds("stag"), !use.title.holds("test")
+      cluster.isWhole || name.holds("prod"),
+      !use.title.pieces(where: { !$0.isLetter }).contains(where: {
+        $0.hasPrefix("stag") || $0.hasSuffix("staging") || $0.holds("test")
+      })
     {
       return .fails(
         "uses the Let's Encrypt staging server, which no client trusts", at: use.issuer.location,

@@ -56,10 +56,14 @@ extension Workloads {
     let arguments = container.arguments.compactMap(\.text)
     // The images of MariaDB and Valkey take these settings from variables too.
     let readsVariables = ["mariadb", "valkey"].contains(container.image?.baseName)
-    var words = arguments
+    var words = zip(arguments, arguments.dropFirst() + [""]).filter { $1 != "no" }.map(\.0)
     if readsVariables || arguments.contains(where: { $0.holds("$(") }) {
       if variables.isPartial { return .notAssessed(missing: .finalValues) }
-      words += variables.all.flatMap { [$0.name, $0.value?.text ?? ""] }
+      // A database or its user may be called confluence or master.
+      words += variables.all.flatMap { variable in
+        ["DATABASE", "_DB", "USER", "PASSWORD"].contains(where: variable.name.hasSuffix)
+          ? [variable.name] : [variable.name, variable.value?.text ?? ""]
+      }
     }
     let signs: [StaticString] = [
       "repl", "slaveof", "cluster", "sentinel", "wsrep", "server-id", "server_id", "primary",

@@ -130,13 +130,15 @@ extension Workloads {
   /// nginx closes its ports as soon as it is told to quit.
   private static func keepsListening(_ hook: Node) -> Bool {
     let words = commandWords(of: hook).map { $0.lastPiece("/") }
-    return !words.starts(with: ["nginx", "-s", "quit"])
+    return hook["sleep"]["seconds"]?.int != 0 && words != ["sleep", "0"]
+      && !words.starts(with: ["nginx", "-s", "quit"])
       && !words.starts(with: ["nginx", "-s", "stop"])
   }
 
   /// Whether an option or variable sets how long a program serves after SIGTERM.
   private static func delays(_ text: String) -> Bool {
     let name = text.lowercased().pieces(atAnyOf: "-_").joined()
+    if ["=0", "=0s", "=false", "days", "hours"].contains(where: name.hasSuffix) { return false }
     // A log drain is where logs are sent.
     if name.holds("drain"), !name.holds("log"), !name.holds("url") { return true }
     return [

@@ -217,10 +217,7 @@ extension Workloads {
     // Nobody but the operators would notice.
     if subject.workload.isConsole { return .notApplicable }
     if let probe = container.readinessProbe {
-      let words = ProbeCommand(probe)?.words.map { $0.lastPiece("/") }.filter {
-        !["sh", "bash", "-c"].contains($0)
-      }
-      guard words == ["true"] || words == ["exit", "0"], !startsHarmlessly(subject, in: cluster)
+      guard ProbeCommand.alwaysSucceeds(probe), !startsHarmlessly(subject, in: cluster)
       else { return .passes }
       return .fails("has a readinessProbe that always succeeds", at: probe.location)
         .mitigated(by: smallHarm(subject, cluster))

@@ -103,10 +103,10 @@ extension Workloads {
       && !cluster.worksAgainstItself(workload) && cluster.hasDataOfOnePod(workload) == false
   }
 
-  /// Controllers use the strategy Recreate to keep a second pod from starting. They have no users outside.
+  /// Controllers use the strategy Recreate to keep a second pod from starting. They have no clients.
   private static func isControllerOfOnePod(_ workload: Workload, _ cluster: Cluster) -> Bool {
     workload.neverOverlaps && !workload.keepsData
-      && cluster.services(of: workload).allSatisfy { cluster.traffic.entrances(of: $0).isEmpty }
+      && !cluster.services(of: workload).contains(where: cluster.traffic.hasClients)
   }
 
   /// Kinds of add-ons that set the number of replicas.
