@@ -65,9 +65,10 @@ struct Environments {
         let joined = areClusters ? labels : Self.joiningJobs(labels, of: group.map { roots[$0] })
         environments.append(
           Dictionary(zip(joined, group.map { [roots[$0]] }), uniquingKeysWith: +))
-      } else if let main = group.min(by: { roots[$0].rankOfVariant < roots[$1].rankOfVariant }) {
-        shared.append(roots[main])
-        variants += group.filter { $0 != main }.map { roots[$0].path }
+      } else {
+        let mains = Root.mainVariants(of: group, in: roots)
+        shared += mains.map { roots[$0] }
+        variants += group.filter { !mains.contains($0) }.map { roots[$0].path }
       }
     }
     if environments.isEmpty {
