@@ -130,6 +130,8 @@ struct RoutedConsole: ObjectSubject {
       || Self.hasPrivateHosts(entries)
     mayBeGuarded =
       (entries.map(\.key) + route.annotations.pairs.map(\.key)).contains(where: Self.mayCheck)
+      // A policy engine may add a login to routes with such a label.
+      || route.labels.pairs.contains { $0.key.holds("oidc") || $0.key.holds("auth") }
       // OpenShift passes these on to a proxy in the pod.
       || ["reencrypt", "passthrough"].contains(route.spec["tls"]["termination"]?.text)
   }

@@ -182,7 +182,7 @@ extension Network {
         $0["mountPropagation"]?.text == "Bidirectional"
       }
       return .fails(
-        "accepts external requests and runs the privileged \(container.phrase)",
+        "\(exposed.exposure) and runs the privileged \(container.phrase)",
         related: entry, fix: propagates ? fixForPropagation : nil)
     }
     if let volume = workload.template.volumes.first(where: {
@@ -190,7 +190,7 @@ extension Network {
     }) {
       let path = volume["hostPath"]["path"]?.text ?? ""
       return .fails(
-        "accepts external requests and mounts \(path) from its node", related: entry,
+        "\(exposed.exposure) and mounts \(path) from its node", related: entry,
         fix: workload.runs(["spegel"]) ? fixForSpegel : nil)
     }
     if cluster.access.mountsToken(workload) == true,
@@ -206,7 +206,7 @@ extension Network {
       // A login at an Ingress does not guard the port on the nodes.
       let isNodePort = exposed.entry.spec["type"]?.text == "NodePort"
       return .fails(
-        "accepts external requests\(isNodePort ? " on a NodePort" : ""), and its token allows \(Power.reaching(words))",
+        "\(exposed.exposure), and its token allows \(Power.reaching(words))",
         related: entry + [Related("the binding", at: held.binding.object.location)],
         fix: (isNodePort ? nil : fixForToken(of: workload, held.power))
           ?? RBAC.fixOfBorrowedAccount(workload, cluster)
@@ -270,6 +270,13 @@ struct ExposedWorkload: Subject {
   let workload: Workload
   let service: Service
   let entry: Object
+
+  /// The start of a message.
+  var exposure: String {
+    entry.spec["type"]?.text == "NodePort"
+      ? "accepts external requests on a NodePort"
+      : entry.isForStaff ? "accepts requests from outside the cluster" : "accepts external requests"
+  }
 
   var title: String { workload.title }
   var location: Location { workload.location }

@@ -180,7 +180,7 @@ extension Network {
         ? .passes : .notAssessed(missing: .other("a manual review of the server's login"))
     }
     return .fails(
-      "accepts external requests and \(opening.message)", at: opening.location,
+      "\(exposed.exposure) and \(opening.message)", at: opening.location,
       related: [Related("the \(exposed.entry.kind) that exposes it", at: exposed.entry.location)],
       fix: fixesForServers[server.image?.baseName ?? ""] ?? fixForSearch
     ).mitigated(by: exposed.entry.isForStaff ? SideRole.forStaff.reason : nil)
