@@ -22,7 +22,8 @@ public enum Verdict: Sendable {
   ) -> Verdict {
     .fails(
       Failure(
-        message: message, location: location, related: related, fix: fix, leads: leading,
+        message: message.withoutCredentialsInURLs, location: location, related: related, fix: fix,
+        leads: leading,
         isOfAnyValue: whateverValue))
   }
 

@@ -58,7 +58,7 @@ public struct CommandLine: Sendable {
         value = kind == nil ? "true" : ""
       }
       if kind == nil, knowsAll, !Self.carried.contains(name) {
-        add(.unknownFlag, "the flag --\(name) is unknown", word.location)
+        add(.unknownFlag, "the flag \(Self.printable(flag: name)) is unknown", word.location)
       }
       check(name, value, kind, place)
       if value.holds(" --"), [.string, .list, .map].contains(kind),
@@ -137,5 +137,13 @@ public struct CommandLine: Sendable {
 
   private mutating func add(_ kind: Problem.Kind, _ message: String, _ location: Location) {
     problems.append(Problem(kind: kind, message: message, location: location))
+  }
+}
+
+extension CommandLine {
+  /// `--name`, without a value that a space or a colon has made a part of the name.
+  public static func printable(flag name: String) -> String {
+    guard let end = name.firstIndex(where: " :".contains) else { return "--" + name }
+    return "\"--\(name[...end])***\" (put = before the value)"
   }
 }

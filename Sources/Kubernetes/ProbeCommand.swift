@@ -75,7 +75,7 @@ public struct ProbeCommand: Sendable {
   private static func hostOfURL(_ url: Substring) -> String? {
     guard let scheme = url.utf8.firstIndex(of: UInt8(ascii: ":")) else { return nil }
     let rest = url[url.utf8.index(after: scheme)...].drop { $0 == "/" }
-    return rest.pieces { $0 == "/" || $0 == ":" || $0 == "?" }.first.map(String.init)
+    return rest.prefix { $0 != "/" && $0 != "?" }.lastPiece("@").pieces(":").first.map(String.init)
   }
 
   private static func value(of names: [String], in words: [Substring]) -> String? {

@@ -1,13 +1,28 @@
-import Text
-
 extension String {
   /// Of a URL, what may be printed: not its user and its parameters, which can hold a token, except
-  /// `ref`. Other texts stay as they are.
+  /// `ref`. The scheme may be missing, as in a remote base. Other texts stay as they are.
   public var withoutCredentials: String {
-    guard holds("://") else { return self }
-    var parts = prefix { $0 != "?" }.pieces("/", keepingEmpty: true)
-    if parts.count > 2 { parts[2] = parts[2].lastPiece("@") }
+    guard holds("@") || holds("?") else { return self }
+    let scheme = holds("://") ? pieces(around: "://")[0] + "://" : ""
+    var rest = dropFirst(scheme.count).prefix { $0 != "?" }
+    let authority = rest.prefix { $0 != "/" }
+    // People do not encode the slashes in a password.
+    let afterColon = authority.prefix { $0 != "@" }.drop { $0 != ":" }.dropFirst()
+    let hasPassword = !afterColon.allSatisfy(\.isNumber)
+    if hasPassword || !scheme.isEmpty, let at = (hasPassword ? rest : authority).lastIndex(of: "@")
+    {
+      rest = rest[at...].dropFirst()
+    }
     let revision = pieces(atAnyOf: "?&").first { $0.hasPrefix("ref=") }
-    return parts.joined(separator: "/") + (revision.map { "?\($0)" } ?? "")
+    return "\(scheme)\(rest)" + (revision.map { "?\($0)" } ?? "")
+  }
+
+  /// A sentence with each URL in it `withoutCredentials`.
+  public var withoutCredentialsInURLs: String {
+    guard holds("://") else { return self }
+    return pieces(" ", keepingEmpty: true).map { word in
+      word.holds("://") && (word.holds("@") || word.holds("="))
+        ? String(word).withoutCredentials : String(word)
+    }.joined(separator: " ")
   }
 }

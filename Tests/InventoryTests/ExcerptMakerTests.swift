@@ -25,8 +25,9 @@ import Text
       ("kind: Pod\nspec:\n  dbAuth:\n    first: a: b\n", "12     first: *: *"),
       ("kind: Pod\nspec:\n- name: TOKEN\n  value: a: b\n", "10   value: *: *"),
       ("kind: Pod\nspec:\n- value: a: b\n  name: TOKEN\n", "10 - value: *: *"),
-      ("kind: Pod\nargs: [--port=1, --secret=a\n", "6 args: [--port=1, --secret**"),
-      ("kind: Pod\nargs: {name: DSN, value: \"a\n", "25 args: {name: DSN, *****: \"*"),
+      ("kind: Pod\nargs: [-a, b\n", "6 args: [**, *"),
+      ("kind: Pod\nlist: [--port=1, --secret=a\n", "6 list: [--port=1, --secret**"),
+      ("kind: Pod\nitem: {name: DSN, value: \"a\n", "25 item: {name: DSN, *****: \"*"),
       // Kinds with secrets, and those that nobody knows.
       ("kind: Secret\nstringData:\n  user: a: b\n", "9   user: *: *"),
       ("stringData:\n  user: a: b\nkind: Secret\n", "9   user: *: *"),

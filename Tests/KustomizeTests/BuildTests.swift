@@ -60,7 +60,7 @@ struct BuildTests {
       "sets the replicas of x, which is not a workload here"
     ),
     ("resources: [../bsae]", "refers to ../bsae, which does not exist"),
-    ("configMapGenerator: [{name: a, literals: [x]}]", "has the literal x, which is not KEY=VALUE"),
+    ("configMapGenerator: [{name: a, literals: [x]}]", "has a literal that is not KEY=VALUE"),
     (
       "resources: [a.yaml]\npatches: [{patch: '{apiVersion: v1, kind: Secret, metadata: {name: a}}'}]",
       "patches Secret/a, which is not among the resources"

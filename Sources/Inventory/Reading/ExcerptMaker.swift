@@ -73,7 +73,8 @@ struct ExcerptMaker {
     if isSecretDocument || isUnderSecretKey || isNamedSecret {
       return key.map { $0.upperBound - line.lowerBound } ?? 0
     }
-    return firstSecretWord ?? line.count
+    let comment = bytes.firstPlace(of: " #", in: line).map { $0 + 2 - line.lowerBound }
+    return min(firstSecretWord ?? line.count, comment ?? line.count)
   }
 
   /// A line that version control or a template left has no value.
@@ -126,7 +127,7 @@ struct ExcerptMaker {
       let indent = Self.indent(of: line, in: bytes)
       if indent < depth || line == self.line {
         depth = indent
-        if let key = Self.key(in: line, of: bytes), Self.speaks(bytes[key]) { return true }
+        if let key = Self.key(in: line, of: bytes), Self.mayHoldSecret(bytes[key]) { return true }
       }
       if line.lowerBound == 0 || Self.isSeparator(line, in: bytes) { return false }
       repeat {
@@ -136,10 +137,18 @@ struct ExcerptMaker {
     return true
   }
 
+  /// Variables and command lines have secrets under any name.
+  private static func mayHoldSecret(_ key: ArraySlice<UInt8>) -> Bool {
+    speaks(key) || ["value", "args", "command"].contains { key.elementsEqual($0.utf8) }
+  }
+
   /// Whether this is the value of a variable whose name beside it speaks of a secret.
   private var isNamedSecret: Bool {
     let neighbours = [Self.previousLine(line, in: bytes), Self.nextLine(line, in: bytes)]
+    // Without a key, the line may be an item or the rest of the value above it.
+    let above = Self.key(in: line, of: bytes) == nil ? Self.key(in: neighbours[0], of: bytes) : nil
     return neighbours.contains { Self.speaks(bytes[$0]) }
+      || above.map { Self.mayHoldSecret(bytes[$0]) } == true
   }
 
   /// Where the word begins behind which the line may hold a secret.

@@ -169,8 +169,11 @@ public final class Builder {
     case .folder:
       throw BuildError("refers to the folder \(name.text) instead of a file", at: name.place)
     case nil:
+      // A literal may stand in a list of files.
+      let parts = name.text.withoutCredentials.pieces("=", keepingEmpty: true)
+      let shown = "\(parts.first ?? "")" + (parts.count > 1 ? "=***" : "")
       throw BuildError(
-        "refers to \(name.text), which does not exist", at: name.place, missingFile: name.text)
+        "refers to \(shown), which does not exist", at: name.place, missingFile: name.text)
     }
   }
 

@@ -152,7 +152,7 @@ extension Layer {
     for literal in fields.texts("literals") {
       guard let sign = literal.text.firstIndex(of: "="), sign > literal.text.startIndex else {
         throw BuildError(
-          "has the literal \(literal.text), which is not KEY=VALUE", at: literal.place)
+          "has a literal that is not KEY=VALUE", at: literal.place)
       }
       var value = literal.text[literal.text.index(after: sign)...]
       if value.utf8.count >= 2, let quote = value.first, quote == "\"" || quote == "'",
@@ -167,7 +167,7 @@ extension Layer {
       let parts = source.text.pieces("=", keepingEmpty: true)
       guard parts.count <= 2, parts.allSatisfy({ !$0.isEmpty }) else {
         throw BuildError(
-          "has the file \(source.text), which is not PATH or KEY=PATH", at: source.place)
+          "has an item in files that is not PATH or KEY=PATH", at: source.place)
       }
       let path = PlacedText(text: String(parts[parts.count - 1]), place: source.place)
       if path.text.hasPrefix("https://") || path.text.hasPrefix("http://") {

@@ -45,7 +45,7 @@ extension Shape<Connection> {
       .optionalText("host") { $0.host },
       .text("title") { $0.title },
       .texts("peers", "URLs or Services at the other end, or the listening addresses") {
-        $0.peers
+        $0.peers.map(\.withoutCredentialsInURLs)
       },
       .flag("loopback", "whether it stays on the same host") { $0.isLoopback },
       .flag("wrong", "whether it is insecure") { $0.isWrong },
@@ -62,7 +62,7 @@ extension Shape<Connection.Answer> {
     [
       .choice("is") { $0.value },
       .flag("wrong", "whether the answer is no and this is insecure") { $0.isWrong },
-      .optionalText("how") { $0.words.isEmpty ? nil : $0.words },
+      .optionalText("how") { $0.words.isEmpty ? nil : $0.words.withoutCredentialsInURLs },
       .optionalText("by", "the same in a word or two, such as ca.crt") {
         $0.short.isEmpty ? nil : $0.short
       },

@@ -51,7 +51,9 @@ extension Versions {
         at: setting.location)
     }
     if let setting = component.options.unknownFlags.first, !component.mayHaveOtherFlags {
-      return .fails("uses the unknown flag --\(setting.name)", at: setting.location)
+      return .fails(
+        "uses the unknown flag \(Flags.CommandLine.printable(flag: setting.name))",
+        at: setting.location)
     }
     if let problem = component.problems.first(where: { $0.kind == .unknownFlag }) {
       return .fails("cannot start: \(problem.message)", at: problem.location)

@@ -42,19 +42,29 @@ struct Review {
   mutating func refuse(_ node: Node, _ reason: String, isSecret: Bool = false) {
     if node.isUnknown || isFull { return }
     let hint = node.looksLikePlaceholder ? Self.placeholderHint : ""
+    let field = object.node.path(to: node)
+    // People put the value where its name or its source belongs.
+    let mayBeSecret =
+      [".valueFrom", "secretKeyRef.key"].contains(where: field.hasSuffix)
+      || field.holds("httpHeaders")
     refusals.append(
       Refusal(
-        field: object.node.path(to: node), value: isSecret ? nil : Self.shown(node),
+        field: field, value: isSecret || mayBeSecret ? nil : Self.shown(node),
         reason: reason + condition + hint, isMissing: false, location: node.location))
   }
 
   /// The key of a mapping is not one that the API server takes.
   mutating func refuseKey(_ key: String, of mapping: Node, _ reason: String) {
     guard !isFull, let place = mapping.keyLocation(key), !hasPlaceholder(key) else { return }
+    // In an env file, all of a line without `=` becomes a key.
+    let mayBeSecret =
+      object.kind == "Secret" && !object.node.path(to: mapping).hasPrefix("metadata")
+      || key.holds(":") && object.kind == "ConfigMap"
     refusals.append(
       Refusal(
         field: object.node.path(to: mapping), value: nil,
-        reason: reason, isMissing: false, location: place, key: Self.short(key)))
+        reason: reason, isMissing: false, location: place,
+        key: mayBeSecret ? "***" : Self.short(key)))
   }
 
   /// The field is missing or empty.
