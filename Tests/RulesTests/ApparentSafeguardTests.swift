@@ -186,6 +186,9 @@ import Text
     roleRef: {kind: ClusterRole, name: cluster-admin}
     subjects: [{kind: Group, name: ⟨cluster¦non⟩-admins}]
 
+    objects/valid-names
+    ⟨{apiVersion: install.istio.io/v1alpha1, kind: IstioOperator¦{apiVersion: cert-manager.io/v1, kind: Issuer⟩, metadata: {namespace: shop}, spec: {}}
+
     rbac/no-broad-groups
     -- ClusterRole scc --
     rules: [{apiGroups: [security.openshift.io], resources: [securitycontextconstraints], verbs: [use], resourceNames: [⟨restricted-v2¦privileged⟩]}]

@@ -40,8 +40,8 @@ extension GitOps {
       && kustomizedFolder(above: folder) == nil
   }
 
-  /// Whether most objects of a kustomization need a folder such as `apps/shop/web` that is gone, while it
-  /// lies in `parked/shop` beside `web`.
+  /// Whether a kustomization in `parked/shop` has mistakes, and most of its objects still name a path such
+  /// as `apps/shop/web` although `web` lies beside it.
   func hasMovedAway(_ key: String) -> Bool {
     guard let step = steps[key], !key.holds("/clusters/"),
       step.files.allSatisfy(GitOpsObject.areOfFlux)

@@ -176,7 +176,9 @@ extension Cluster {
   /// The values of `mountedConfigMaps`, without comments.
   public func mountedTexts(of workload: Workload) -> [String] {
     mountedConfigMaps(of: workload).flatMap {
-      $0.node["data"].entries.compactMap(\.value.text?.withoutComments)
+      $0.node["data"].entries.compactMap {
+        $0.key.hasSuffix(".json") ? $0.value.text : $0.value.text?.withoutComments
+      }
     }
   }
 }

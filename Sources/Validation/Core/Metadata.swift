@@ -9,6 +9,9 @@ extension Review {
     // kubelets take static Pods without a name from installers, and a LimitRange is given one.
     let needsName =
       nameForm != nil && !["Pod", "LimitRange"].contains(object.kind)
+      // Other custom kinds may be files for a command, such as istioctl.
+      && (!object.isCustomResource
+        || object.name.isEmpty && FieldWalk.problems(inAddOn: object) != nil)
 
     guard let metadata = object.node["metadata"], metadata.isMapping || metadata.isNull else {
       return

@@ -1,7 +1,9 @@
 import Inventory
+import Rules
 import Testing
 
-@Suite struct ParkedFolderTests {
+/// Which folders with similar objects are audited.
+@Suite struct SimilarFolderTests {
   private func application(_ name: String, in folder: String, path: String) -> String {
     """
     -- r/\(folder)/ks.yaml --
@@ -34,5 +36,23 @@ import Testing
     let mistakes = ClusterReader.clusters(in: found, options: options).flatMap(
       \.found.deployment.undeployable)
     #expect(mistakes.count == (isJudged ? 1 : 0))
+  }
+
+  @Test func applicationsWithTheirOwnBasesAreNotVariants() throws {
+    let text = ["shop", "wiki"].map { name in
+      """
+      -- r/\(name)/base/kustomization.yaml --
+      resources: [pod.yaml]
+      -- r/\(name)/base/pod.yaml --
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: web}
+      spec: {containers: [{name: a, image: \(name)}]}
+      -- r/\(name)/overlays/dev/kustomization.yaml --
+      resources: [../../base]
+
+      """
+    }
+    #expect(try Judged.failures("images/pinned-tags", text.joined()).count == 2)
   }
 }
