@@ -99,6 +99,12 @@ extension APIServer {
         return .notAssessed(missing: .other("the RKE2 audit policy"))
       }
       return .passes
+    case (true, nil) where server.has("audit-log-path"):
+      return .fails(
+        "writes its audit log to /dev/null", at: server["audit-log-path"].location,
+        fix:
+          "Mount a writable log directory, and then set --audit-log-path to a file in it. Limit its size with --audit-log-maxsize and --audit-log-maxbackup."
+      )
     case (true, nil):
       return server.verdictOnAbsence(
         .fails(

@@ -13,7 +13,7 @@ extension HA {
       """,
     fix: """
       List every control-plane host once in the backend of each load balancer, with a health \
-      check and without disabled. Remove all other hosts.
+      check, and remove all other hosts. Enable any server that is marked as disabled.
       """,
     needs: [.apiServer],
     examples: """

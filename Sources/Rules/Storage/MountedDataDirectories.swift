@@ -153,7 +153,7 @@ extension Storage {
         $0["name"]?.text == unused.text
       }) {
         return .fails(
-          "has no persistent volume; only another container mounts \(unused.text ?? "")",
+          "has no persistent volume; only another container mounts the volume \(unused.text ?? "")",
           at: unused.location,
           fix:
             "Dump the database first, because this change restarts it without its data. Then mount a new claim at its data directory, and restore the dump."
