@@ -84,8 +84,10 @@ extension Etcd {
       ?? (cluster.joinsByKubeadm(etcd) ? joining : nil)
     let effect = etcd.keepsEvents ? "the cluster loses its events" : "the Kubernetes API stops"
     if voters.count == 1 {
+      // kops names members after their zone, such as `a`.
+      let name = voters[0].name.count < 3 ? "it" : voters[0].name
       return .fails(
-        "has only 1 member: if \(voters[0].name.count < 3 ? "it" : voters[0].name) fails, \(effect)",
+        "has only 1 member: if \(name) fails, \(effect)",
         at: place?.location, fix: fix)
     }
     return .fails(

@@ -56,13 +56,14 @@ struct Review {
   /// The key of a mapping is not one that the API server takes.
   mutating func refuseKey(_ key: String, of mapping: Node, _ reason: String) {
     guard !isFull, let place = mapping.keyLocation(key), !hasPlaceholder(key) else { return }
+    let field = object.node.path(to: mapping)
     // In an env file, all of a line without `=` becomes a key.
     let mayBeSecret =
-      object.kind == "Secret" && !object.node.path(to: mapping).hasPrefix("metadata")
+      object.kind == "Secret" && !field.hasPrefix("metadata")
       || key.holds(":") && object.kind == "ConfigMap"
     refusals.append(
       Refusal(
-        field: object.node.path(to: mapping), value: nil,
+        field: field, value: nil,
         reason: reason, isMissing: false, location: place,
         key: mayBeSecret ? "***" : Self.short(key)))
   }
