@@ -49,8 +49,7 @@ public final class ImageReference: Sendable {
       return
     }
     upstream = Self.upstream(of: repository)
-    let parts = upstream.utf8.split(separator: UInt8(ascii: "/"))
-    baseName = parts.last.map { String(Substring($0)) } ?? ""
+    baseName = String(upstream.lastPiece("/"))
   }
 
   /// The name of an official image of Docker Hub, or of its copy in a mirror.
@@ -74,7 +73,6 @@ public final class ImageReference: Sendable {
   /// Mirrors have one folder for all, so they join the names of the project and of the image.
   private static func upstream(of repository: String) -> String {
     let slash = repository.utf8.lastIndex(of: UInt8(ascii: "/"))
-    let folder = slash.map { repository[...$0] } ?? ""
     var name = slash.map { repository[$0...].dropFirst() } ?? repository[...]
     let isMirrored = name.hasPrefix("mirrored-")
     let isHardened = name.hasPrefix("hardened-")
@@ -93,7 +91,7 @@ public final class ImageReference: Sendable {
     for project in isMirrored ? projects : projects.suffix(2) where name.hasPrefix(project + "-") {
       return "\(project)/\(name.dropFirst(project.count + 1))"
     }
-    return isMirrored || isHardened ? String(name) : String(folder + name)
+    return isMirrored || isHardened ? String(name) : repository
   }
 
   /// Longer names first. Only images of the last two are told by their names everywhere.

@@ -34,4 +34,9 @@ extension Array {
     }
     return included
   }
+
+  /// The same as `RangeReplaceableCollection.removeAll(where:)`.
+  public mutating func removeAll(where isRemoved: (Element) throws -> Bool) rethrows {
+    self = try filter { try !isRemoved($0) }
+  }
 }

@@ -128,6 +128,11 @@ extension [Substring] {
 extension StringProtocol where SubSequence == Substring {
   /// Of a path, what comes before its last slash; empty if it has none.
   @inlinable public var folder: Substring { self[...].beforeLastSlash() }
+
+  /// Whether the path has one of the two extensions of YAML.
+  @inlinable public var isYAMLFile: Bool {
+    self[...].hasSuffix(".yaml") || self[...].hasSuffix(".yml")
+  }
 }
 
 extension String {

@@ -9,6 +9,9 @@ import Testing
     let slice = numbers[...]
     #expect(numbers.map { $0 * 2 } == slice.map { $0 * 2 })
     #expect(numbers.filter { $0 > 2 } == slice.filter { $0 > 2 })
+    var rest = numbers
+    rest.removeAll { $0 > 2 }
+    #expect(rest == slice.filter { $0 <= 2 })
     #expect(numbers.compactMap { $0 > 2 ? $0 : nil } == slice.compactMap { $0 > 2 ? $0 : nil })
   }
 

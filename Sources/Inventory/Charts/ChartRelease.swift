@@ -26,9 +26,13 @@ public struct ChartRelease: Sendable {
   public let location: Location
   /// Whether a file of values that `valuesInline` wins over could not be read.
   var lacksValuesFile = false
+  private let parts = Once<[ChartValues]>()
 
   /// What the release sets in the end.
   public var values: ChartValues { ChartValues(documents: documents) }
+
+  /// The `activeParts` of its values, which many rules search.
+  public var activeParts: [ChartValues] { parts.value { values.activeParts } }
 
   /// Whether nothing but `values` and the chart's defaults decide what is installed. In k3s, a
   /// HelmChartConfig can change a release.

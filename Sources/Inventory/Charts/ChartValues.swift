@@ -8,8 +8,11 @@ public struct ChartValues: Sendable {
   private let layers: [Node]
 
   private init(_ nodes: [Node]) {
-    let start = nodes.lastIndex { !$0.isMapping }.map { min($0 + 1, nodes.count - 1) }
-    layers = Array(nodes[(start ?? 0)...])
+    guard nodes.count > 1, let last = nodes.lastIndex(where: { !$0.isMapping }) else {
+      layers = nodes
+      return
+    }
+    layers = Array(nodes[min(last + 1, nodes.count - 1)...])
   }
 
   /// The merge of whole documents. An empty one changes nothing.
@@ -24,7 +27,11 @@ public struct ChartValues: Sendable {
   /// Whether `enabled: false` switches this part of the chart off.
   public var isOff: Bool { self["enabled"].node?.bool == false }
 
-  public subscript(key: String) -> ChartValues { ChartValues(layers.compactMap { $0[key] }) }
+  public subscript(key: String) -> ChartValues {
+    var found: [Node] = []
+    for layer in layers { if let value = layer[key] { found.append(value) } }
+    return ChartValues(found)
+  }
 
   /// The part at keys that are joined by dots.
   public subscript(path path: String) -> ChartValues {
@@ -36,12 +43,15 @@ public struct ChartValues: Sendable {
     var parts = [self]
     var next = 0
     while next < parts.count, parts.count < Self.mostSteps {
-      let inner = parts[next].items + parts[next].entries.map(\.value)
-      parts += inner.filter { $0.text == nil && !$0.isOff }
+      let part = parts[next]
+      for item in part.items where item.isActivePart { parts.append(item) }
+      for entry in part.entries where entry.value.isActivePart { parts.append(entry.value) }
       next += 1
     }
     return parts
   }
+
+  private var isActivePart: Bool { text == nil && !isOff }
 
   /// Merged mappings can repeat each other without end; no real values have so many collections.
   public static let mostSteps = 20_000
@@ -51,7 +61,13 @@ public struct ChartValues: Sendable {
 
   /// The keys of a mapping in the order in which they are first set, with their values.
   public var entries: [(key: String, value: ChartValues)] {
-    if layers.count < 2 { return node.entries.map { ($0.key, ChartValues([$0.value])) } }
+    if layers.count < 2 {
+      let own = node.entries
+      var entries: [(key: String, value: ChartValues)] = []
+      entries.reserveCapacity(own.count)
+      for entry in own { entries.append((entry.key, ChartValues([entry.value]))) }
+      return entries
+    }
     var keys: [String] = []
     var values: [String: [Node]] = [:]
     for entry in layers.flatMap(\.entries) {

@@ -35,15 +35,15 @@ extension Value {
     scalar.text = text
     let isVariable = old.text.hasPrefix("${")
     let isPlain = !old.text.holds(": ") && !old.text.holds(" #") && !old.text.holds("\n")
-    let isWord = old.text.allSatisfy { Self.isOfWord($0) || "${}:=#".contains($0) }
+    var isWord: Bool { old.text.allSatisfy { Self.isOfWord($0) || "${}:=#".contains($0) } }
     if isVariable, text.count > 1, let quote = text.first, quote == "'" || quote == "\"",
       text.last == quote
     {
       scalar.text = String(text.dropFirst().dropLast())
       scalar.form = .quoted
-    } else if isWord, text.allSatisfy(Self.isOfWord), Double(text) != nil {
+    } else if Double(text) != nil, isWord, text.allSatisfy(Self.isOfWord) {
       scalar.form = .plain
-    } else if isWord, let truth = Self.truths[text] {
+    } else if let truth = Self.truths[text], isWord {
       (scalar.text, scalar.form) = (truth, .plain)
     } else if isVariable, old.text.hasSuffix("}"), isPlain, let collection = collection(in: text) {
       content = collection.content

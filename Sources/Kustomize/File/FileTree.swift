@@ -23,8 +23,12 @@ public enum TreePath {
   /// A path written in a file of `folder`; nil where it leads above the top.
   public static func join(_ folder: String, _ path: String) -> String? {
     let isAbsolute = path.hasPrefix("/")
-    if !isAbsolute, isPlain(path) {
-      return folder.isEmpty || folder.hasSuffix("/") ? folder + path : "\(folder)/\(path)"
+    // With `./`, the folder is normalised too, which most folders are already.
+    let isBelow =
+      path.hasPrefix("./") && isPlain(folder.hasPrefix("/") ? String(folder.dropFirst()) : folder)
+    let own = isBelow ? String(path.dropFirst(2)) : path
+    if isPlain(own) {
+      return folder.isEmpty || folder.hasSuffix("/") ? folder + own : "\(folder)/\(own)"
     }
     if isAbsolute, isPlain(String(path.dropFirst())) { return path }
     var parts = isAbsolute ? [] : folder.pieces("/")

@@ -1,3 +1,5 @@
+import Text
+
 extension Scalar {
   /// What kustomize's YAML library (go.yaml.in/yaml/v3, `resolve.go`) makes of a scalar.
   enum Meaning: Equatable {
@@ -32,6 +34,8 @@ extension Scalar {
   }
 
   private static func number(_ text: String) -> Meaning {
+    // Most are ports and counts. A leading zero or a sign may change the base.
+    if text.utf8.first ?? 0 > UInt8(ascii: "0"), let value = Int64(text) { return .integer(value) }
     if let time = Timestamp3339(text)?.text { return .time(time) }
     let digits = text.utf8.filter { $0 != UInt8(ascii: "_") }
     let plain = String(decoding: digits, as: UTF8.self)

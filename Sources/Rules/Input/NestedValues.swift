@@ -62,7 +62,7 @@ extension Input {
       """,
     judging: \.chartsWithValues
   ) { release, _ in
-    for (parent, values) in release.values.activeParts.flatMap(\.entries) {
+    for (parent, values) in release.activeParts.flatMap(\.entries) {
       guard let blocks = foreignBlocks(below: parent), let node = values.node,
         let entry = node.entries.first(where: {
           blocks.contains($0.key) && !($0.value.entries.isEmpty && $0.value.items.isEmpty)

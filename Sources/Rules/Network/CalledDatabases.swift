@@ -77,7 +77,7 @@ extension Network {
   private static func databaseAddresses(_ cluster: Cluster) -> [DatabaseAddress] {
     if cluster.isWhole || cluster.postgresClusters.isEmpty { return [] }
     var texts: [(Object, Node?)] = cluster.releases.flatMap { release in
-      release.values.activeParts.flatMap(\.entries).map { (release.object, $0.value.node) }
+      release.activeParts.flatMap(\.entries).map { (release.object, $0.value.node) }
     }
     for subject in cluster.allContainers {
       texts += cluster.variables(of: subject.container, in: subject.workload).own.map {

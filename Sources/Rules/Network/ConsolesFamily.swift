@@ -224,7 +224,7 @@ extension Cluster {
 
   private var controllerValues: [ChartValues] {
     (releases(ofChart: "ingress-nginx") + releases(ofChart: "traefik")).flatMap(
-      \.values.activeParts)
+      \.activeParts)
   }
 
   /// Whether an ingress controller or a Gateway gets an internal load balancer from its cloud.

@@ -109,7 +109,7 @@ extension Network {
   }
 
   private static func valuesHaveAllowlist(_ cluster: Cluster) -> Bool {
-    cluster.chartsWithValues.flatMap(\.values.activeParts).flatMap(\.entries).contains {
+    cluster.chartsWithValues.flatMap(\.activeParts).flatMap(\.entries).contains {
       $0.key.hasSuffix("list-source-range")
     }
   }
@@ -118,7 +118,8 @@ extension Network {
   /// right, so a client that bypasses the proxy chooses the address.
   private static func allowlistsReadHeader(_ cluster: Cluster) -> Bool {
     let own = cluster.objects("Middleware").map { ChartValues(documents: [$0.node]) }
-    return (own + cluster.chartsWithValues.map(\.values)).flatMap(\.activeParts).contains { part in
+    return (own.flatMap(\.activeParts) + cluster.chartsWithValues.flatMap(\.activeParts)).contains {
+      part in
       ["ipAllowList", "ipWhiteList"].map { part[$0]["ipStrategy"] }.contains {
         $0["depth"].node?.int ?? 0 > 0 || !$0["excludedIPs"].items.isEmpty
       }

@@ -69,7 +69,7 @@ extension Observability {
         ($0.namespace == home || $0.namespace == nil || home == nil)
           && ($0.kind != "NetworkPolicy" || NetworkReach.limits($0, .ingress))
       }
-      || release?.values.activeParts.contains { $0["networkPolicy"]["enabled"].node?.bool == true }
+      || release?.activeParts.contains { $0["networkPolicy"]["enabled"].node?.bool == true }
         == true
     if hasPolicy || subject.mayBeLimitedElsewhere {
       return .notAssessed(missing: .other("which clients reach Grafana"))

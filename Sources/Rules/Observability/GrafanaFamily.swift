@@ -99,9 +99,9 @@ extension Cluster {
       map.valuesWithoutDashboards.compactMap { GrafanaSettings(map, text: $0) }
     }
     let charts =
-      releases.map { ($0.object, $0.values) }
+      releases.map { ($0.object, $0.activeParts) }
       + (objects("Grafana") + objects("Application").filter { !$0.isChartRelease }).map {
-        ($0, ChartValues(documents: [$0.node]))
+        ($0, ChartValues(documents: [$0.node]).activeParts)
       }
     let guarded = guardedGrafanas
     return workloads.compactMap { GrafanaSettings($0, in: self) } + maps
@@ -109,17 +109,22 @@ extension Cluster {
   }
 
   /// The settings in the values of a chart, or in an object of Grafana's operator.
-  private func inValues(of object: Object, _ values: ChartValues, isGuarded: Bool)
+  private func inValues(of object: Object, _ parts: [ChartValues], isGuarded: Bool)
     -> [GrafanaSettings]
   {
-    let parts = values.activeParts
+    var found: [(settings: GrafanaSettings, place: Location?)] = []
+    for part in parts {
+      if let settings = GrafanaSettings(object, part: part) {
+        found.append((settings, part.node?.location))
+      }
+    }
+    if found.isEmpty { return [] }
     let guarded: [Location] = parts.filter(Self.hasGuardedIngress).flatMap { chart in
       [chart["grafana.ini"], chart["env"]].compactMap { $0.node?.location }
     }
-    return parts.compactMap { part in
-      guard var settings = GrafanaSettings(object, part: part) else { return nil }
-      settings.isGuarded =
-        part.node.map { guarded.contains($0.location) } == true || isGuarded
+    return found.map { settings, place in
+      var settings = settings
+      settings.isGuarded = isGuarded || place.map(guarded.contains) == true
       return settings
     }
   }

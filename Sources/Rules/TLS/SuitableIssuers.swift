@@ -265,7 +265,7 @@ extension Cluster {
     }
     let entrances: [Object] = traffic.ingresses + gateways
     let inValues = releases.flatMap { release in
-      release.values.activeParts.compactMap {
+      release.activeParts.compactMap {
         $0["annotations"]["cert-manager.io/cluster-issuer"].node
       }
       .filter { $0.string?.isEmpty == false }.prefix(1)

@@ -198,13 +198,17 @@ extension Cluster {
   /// The manifests of the projects, by the tag in their URL.
   private var remoteAddOns: [DatedAddOn] {
     var seen: Set<String> = []
+    // By image, because each answer searches all patches.
+    var replaced: [String: Bool] = [:]
     return (inputs.deployment.remoteResources + scriptedAddOns).compactMap { base in
-      let steps = base.name.pieces(atAnyOf: "/=&?")
-      guard let (name, image) = AddOnReleases.installed(by: base.name),
-        !inputs.deployment.mayReplace(image: image),
-        let version = steps.lazy.filter({ $0.hasPrefix("v") }).compactMap({ Version($0) }).first,
+      guard let (name, image) = AddOnReleases.installed(by: base.name) else { return nil }
+      let tags = base.name.pieces(atAnyOf: "/=&?").filter { $0.hasPrefix("v") }
+      guard let version = tags.compactMap({ Version($0) }).first,
         seen.insert(name + base.place.path).inserted
       else { return nil }
+      let isReplaced = replaced[image] ?? inputs.deployment.mayReplace(image: image)
+      replaced[image] = isReplaced
+      if isReplaced { return nil }
       return DatedAddOn(remote: name, at: base.place, (name, version))
     }
   }

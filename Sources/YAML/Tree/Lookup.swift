@@ -122,7 +122,7 @@ extension Tree {
 
   /// The entries of a mapping as they stand in the end.
   func entries(_ mapping: Int) -> [(text: String, key: Int, value: Int)] {
-    let all = flattened(mapping).map { (text: keyText($0.key), key: $0.key, value: $0.value) }
+    let all = writtenEntries(mapping)
     func isRepeated(_ index: Int) -> Bool {
       (0..<index).contains { all[$0].text == all[index].text }
     }
@@ -131,6 +131,20 @@ extension Tree {
     for (index, entry) in all.enumerated() { last[entry.text] = index }
     if last.count == all.count { return all }
     return all.enumerated().filter { last[$1.text] == $0 }.map(\.element)
+  }
+
+  /// As `flattened`, with the texts of the keys. Most mappings merge nothing.
+  private func writtenEntries(_ mapping: Int) -> [(text: String, key: Int, value: Int)] {
+    var all: [(text: String, key: Int, value: Int)] = []
+    all.reserveCapacity(8)
+    var at = mapping + 1
+    let end = self.end(of: mapping)
+    while at < end {
+      if isMerge(at) { return flattened(mapping).map { (keyText($0.key), $0.key, $0.value) } }
+      all.append((keyText(at), at, at + 1))
+      at = after(at + 1)
+    }
+    return all
   }
 
   func keyText(_ key: Int) -> String {
