@@ -11,7 +11,7 @@ import Text
     let nodes = workers.map { MadeCluster.node($0, zone: $0) }.joined()
     let mail = try MadeCluster.outlook(nodes, MadeCluster.pods("mail", on: "a"))
     #expect(
-      mail?.summary == "You may lose any node or any zone; mail is then down for up to 6 min.")
+      mail?.summary == "You may lose any node or any zone, but mail is then down for up to 6 min.")
     #expect(mail?.lines == ["zone a: DOWN 6 min"])
     let queue = try MadeCluster.outlook(
       nodes, MadeCluster.pods("queue", by: "StatefulSet", on: "a"))

@@ -108,14 +108,20 @@ public struct Audit: Sendable {
       if finding.state == .waived { accepted[finding.severity, default: 0] += 1 }
     }
     openCounts = open
-    gateFailures = gate.failures(score: score, counts: open)
-    readiness = Readiness(
-      score: score, failures: gateFailures, counts: counts, accepted: accepted,
-      isPartial: context.gap != nil)
+    let (score, isPartial) = (score, context.gap != nil)
+    func verdict(_ failures: [String]) -> Readiness {
+      Readiness(
+        score: score, failures: failures, counts: counts, accepted: accepted, isPartial: isPartial)
+    }
+    // A score that is not shown neither meets --min-score nor changes the verdict.
+    let first = verdict(gate.failures(score: 100, coverage: score.coverage, counts: open))
+    let shown = score.value(beside: first)
+    gateFailures = gate.failures(score: shown, coverage: score.coverage, counts: open)
+    readiness = shown == nil ? first : verdict(gateFailures)
   }
 
   /// The score as reports show it: none where too few checks ran for it to mean anything.
-  public var shownScore: Int? { readiness == .incomplete || score.coverage < 5 ? nil : score.value }
+  public var shownScore: Int? { score.value(beside: readiness) }
 
   public var nextSteps: [NextStep] { savedSteps ?? NextStep.steps(outcomes) }
 

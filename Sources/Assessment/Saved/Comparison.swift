@@ -65,7 +65,10 @@ public final class Comparison: Sendable {
       for finding in audit.findings where finding.state == .open && isNew(finding) {
         counts[finding.severity, default: 0] += 1
       }
-      if gate.failures(score: new.score, counts: counts).isEmpty { continue }
+      if gate.failures(score: new.shownScore, coverage: new.score.coverage, counts: counts).isEmpty
+      {
+        continue
+      }
       if index == 0 { break }
       failing.append(audit.context.environment ?? "")
     }
@@ -86,7 +89,7 @@ public final class Comparison: Sendable {
   public var gateFailures: [String] {
     var counts: [Severity: Int] = [:]
     for finding in appeared { counts[finding.severity, default: 0] += 1 }
-    return gate.failures(score: new.score, counts: counts)
+    return gate.failures(score: new.shownScore, coverage: new.score.coverage, counts: counts)
   }
 }
 

@@ -69,6 +69,7 @@ public struct SavedReport {
     audit.others = node["clusters"].items.dropFirst().map { saved in
       var context = Audit.Context(now: now, inputs: Inputs())
       context.environment = saved["name"]?.text
+      context.isBesideProduction = saved["besideProduction"]?.bool ?? false
       let own = findings.filter { $0.cluster == context.environment }.map(\.finding)
       var other = Audit(
         context: context, gate: gate, areas: [], outcomes: outcomes(of: saved, own), findings: own,

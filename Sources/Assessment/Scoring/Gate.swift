@@ -4,7 +4,7 @@ public import Engine
 public struct Gate: Sendable {
   /// Findings of this severity or higher fail the audit; with nil, findings never fail it.
   public var failOn: Severity? = .high
-  /// The minimum score.
+  /// The minimum score. An audit without a score does not reach it.
   public var minScore: Int?
   /// The minimum coverage in percent.
   public var minCoverage = 0
@@ -12,15 +12,15 @@ public struct Gate: Sendable {
   public init() {}
 
   /// The conditions that the audit does not meet, as command-line flags.
-  public func failures(score: Score, counts: [Severity: Int]) -> [String] {
+  func failures(score: Int?, coverage: Int, counts: [Severity: Int]) -> [String] {
     var failed: [String] = []
     if let failOn, counts.contains(where: { $0.key >= failOn && $0.value > 0 }) {
       failed.append("--fail-on \(failOn.rawValue)")
     }
-    if let minScore, score.value ?? 0 < minScore {
+    if let minScore, score ?? 0 < minScore {
       failed.append("--min-score \(minScore)")
     }
-    if score.coverage < minCoverage { failed.append("--min-coverage \(minCoverage)") }
+    if coverage < minCoverage { failed.append("--min-coverage \(minCoverage)") }
     return failed
   }
 }

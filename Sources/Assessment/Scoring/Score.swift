@@ -26,6 +26,11 @@ public struct Score: Sendable {
   /// The score as reported; nil if nothing was judged.
   public var value: Int? { uncapped.map { cappedBy == nil ? $0 : min($0, Self.mostWithHigh) } }
 
+  /// nil where too few checks ran for the score to mean anything.
+  func value(beside verdict: Readiness) -> Int? {
+    verdict == .incomplete || coverage < 5 ? nil : value
+  }
+
   /// A score that was computed before.
   init(uncapped: Int?, cappedBy: Severity?, weight: Int, coverage: Int) {
     self.uncapped = uncapped

@@ -51,7 +51,9 @@ enum LossSentence {
         (parts.isEmpty ? "The effect of a loss is not known for " : "not known for ")
           + open.joined(separator: " and "))
     }
-    if !may.isEmpty, let interruption { parts.insert(interruption, at: 1) }
+    if !may.isEmpty, let interruption {
+      parts[0] += (isSweeping && not.isEmpty ? ", but " : "; ") + interruption
+    }
     return parts.joined(separator: "; ") + "."
   }
 

@@ -126,9 +126,14 @@ extension Inputs {
     deployment.undeployed = node["notDeployedFiles"].items.compactMap(\.text)
     deployment.variants = node["variants"].texts
     deployment.showsOnlyExamples = node["onlyExamples"]?.bool ?? false
-    // The names of the folders are not kept.
-    let aside = count("setAside")
-    if aside > 0 { deployment.setAside = ["examples": aside] }
+    // Only the sum is kept, and older reports do not name the places.
+    let (aside, places) = (count("setAside"), node["setAsideIn"].texts)
+    for place in places.isEmpty ? ["example or test"] : places where aside > 0 {
+      let name = place.hasSuffix("/") ? String(place.dropLast()) : place
+      if name == place { deployment.kindsSetAside.insert(name) }
+      let share = deployment.setAside.isEmpty ? aside : 0
+      deployment.setAside[name, default: 0] += share
+    }
   }
 }
 

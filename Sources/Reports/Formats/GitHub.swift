@@ -9,8 +9,10 @@ extension Format {
   public static let github = Format(
     name: "github", summary: "annotations for a GitHub Actions job"
   ) { audit, style, out in
-    if audit.readiness == .notAudited {
-      for headline in audit.headlines { out += "::error title=\(Product.name)::\(headline.text)\n" }
+    for (command, texts) in [("error", audit.failuresBesideFindings), ("notice", audit.warnings)] {
+      for text in texts {
+        out += "::\(command) title=\(Product.name)::\(escaped(text, ["%", "\r", "\n"]))\n"
+      }
     }
     let annotations = audit.annotations(style)
     let open = annotations.filter { $0.state == .open }

@@ -20,9 +20,8 @@ extension Format {
       if audit.context.isOfApplications, outcome.isOfHosts { continue }
       cases[outcome.rule.id] = TestCase(outcome).map { [$0] }
     }
-    var general: [TestCase] = []
-    // Skipped tests alone would look like a success.
-    if audit.readiness == .notAudited { general += audit.headlines.map { TestCase($0.text) } }
+    // Without these, passed and skipped tests would look like a success.
+    var general = audit.failuresBesideFindings.map { TestCase($0) }
     let rest = findings.count - most
     if rest > 0 { general.append(TestCase("\(counted(rest, "more finding")) did not fit here.")) }
     var writer = XMLWriter()

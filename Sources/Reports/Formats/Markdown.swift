@@ -25,20 +25,22 @@ extension MarkdownWriter {
     let blocking = audit.blockingProblems.filter { $0.severity >= style.minSeverity }
     var words: [String] = []
     if let score = audit.shownScore { words.append("Score \(score) of 100") }
-    if audit.readiness != .notAudited {
+    if !blocking.isEmpty {
       words.append(
-        blocking.isEmpty
-          ? (audit.gateFailures.first.map { "failed gate \($0)" }
-            ?? "no \(audit.fixed == nil ? "" : "new ")problem blocks go-live")
-          : "\(counted(blocking.count, "problem")) \(blocking.count == 1 ? "blocks" : "block") go-live"
-      )
-      words.append("\(audit.score.coverage) % of the checks could run")
+        "\(counted(blocking.count, "problem")) \(blocking.count == 1 ? "blocks" : "block") go-live")
+    } else if let gate = audit.gateFailures.first {
+      words.append("\(words.isEmpty ? "Failed" : "failed") gate \(gate)")
+    } else if audit.shownScore != nil {
+      words.append("no \(audit.fixed == nil ? "" : "new ")problem blocks go-live")
     }
+    if audit.showsCoverage { words.append("\(audit.score.coverage) % of the checks could run") }
     if audit.readiness == .incomplete {
       for headline in audit.headlines { paragraph(plain(headline.text)) }
     }
     if !words.isEmpty { paragraph(words.joined(separator: ", ") + ".") }
+    if let caveat = audit.caveat { paragraph(plain(caveat)) }
     clusters(audit)
+    if let note = audit.noteOnExitCode { paragraph(plain(note)) }
     let problems = audit.problems.filter { $0.severity >= style.minSeverity }
     let open = blocking.isEmpty ? problems.filter { $0.severity == .medium } : blocking
     let shown = style.showsAll ? problems[...] : open.prefix(20)

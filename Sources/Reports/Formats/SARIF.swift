@@ -172,10 +172,14 @@ extension JSONWriter {
       json.object { json in
         json.bool("executionSuccessful", audit.readiness != .notAudited)
         json.array("toolExecutionNotifications") { json in
+          var warnings = audit.failuresBesideFindings + audit.warnings
           if leftOut > 0 {
+            warnings.append("\(counted(leftOut, "more finding")) did not fit here.")
+          }
+          for text in warnings {
             json.row { json in
               json.string("level", "warning")
-              json.text("message", "\(counted(leftOut, "more finding")) did not fit here.")
+              json.text("message", text)
             }
           }
           for (need, rules) in Unchecked(audit, withHosts: false).groups {

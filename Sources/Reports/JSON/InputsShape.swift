@@ -44,6 +44,9 @@ extension Shape<Audit.Context> {
       .number("setAside", "manifests in folders of examples and test data") {
         $0.inputs.deployment.setAside.values.reduce(0, +)
       },
+      .texts("setAsideIn", "these folders, with a slash at the end, or the kinds of files") {
+        $0.inputs.deployment.placesSetAside
+      },
     ])
 }
 

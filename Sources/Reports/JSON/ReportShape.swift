@@ -59,8 +59,10 @@ extension Shape<Audit> {
   fileprivate static let verdict = Shape(
     "clusterVerdict", nil,
     [
-      .optionalText("name") { $0.context.environment },
-      .choice("verdict") { $0.readiness },
+      .optionalText("name") { $0.context.environment }, .choice("verdict") { $0.readiness },
+      .flag("besideProduction", "whether it is judged less strictly than production") {
+        $0.context.isBesideProduction
+      },
       .optionalNumber("score", to: 100) { $0.shownScore },
       .number("coverage", to: 100) { $0.score.coverage },
       .object("counts", .counts) { $0.counts },

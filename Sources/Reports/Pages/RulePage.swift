@@ -82,6 +82,9 @@ extension Paper {
     line("      match: " + (isOfHosts ? "{file: PATH}" : "{namespace: NAMESPACE, name: NAME}"))
     line("      reason: REASON")
     if rule.severity >= .high { line("      until: YYYY-MM-DD") }
+    if !isOfHosts {
+      paragraph("If the finding names a file and no object, use match: {file: PATH}.", indent: 2)
+    }
     paragraph("To create this file, run: kready init waivers", indent: 2)
   }
 

@@ -17,6 +17,7 @@ extension HTMLWriter {
       }
       html.element(.h1, ["class": audit.readiness.kind], audit.readiness.rawValue)
       html.element(.p, ["class": "lead"], Self.lead(audit))
+      if let caveat = audit.caveat { html.element(.p, caveat) }
       if audit.readiness != .notAudited { html.score(audit) }
     }
   }
@@ -58,6 +59,7 @@ extension HTMLWriter {
     if audit.others.isEmpty { return }
     section("Clusters") { html in
       html.element(.p, "This report is about the first; the findings below cover all of them.")
+      if let note = audit.noteOnExitCode { html.element(.p, note) }
       html.table(["Cluster", "Verdict", "Score", "Critical", "High"], hasNumbers: true) { html in
         for (name, each) in audit.named {
           html.element(.tr) { html in

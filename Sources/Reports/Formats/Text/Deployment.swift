@@ -32,6 +32,7 @@ extension Paper {
     if audit.others.contains(where: { $0.readiness == .incomplete }) {
       line(ink("   INCOMPLETE: too little of the cluster could be judged for a verdict", .faint))
     }
+    if let note = audit.noteOnExitCode { paragraph(visible(note), indent: 3) }
     line()
   }
 
@@ -130,11 +131,14 @@ extension DeploymentNotes {
     }
     if !setAside.isEmpty {
       let count = counted(setAside.values.reduce(0, +), "manifest")
-      let folders = setAside.keys.sorted().map {
-        kindsSetAside.contains($0) ? "\($0) files" : "\($0)/"
-      }
+      let folders = placesSetAside.map { $0.hasSuffix("/") ? $0 : "\($0) files" }
       texts.append("\(count) in \(folders.joined(separator: ", ")) (--all-files)")
     }
     return texts
+  }
+
+  /// `examples/` for a folder, and `sample` for a kind of files.
+  var placesSetAside: [String] {
+    setAside.keys.sorted().map { kindsSetAside.contains($0) ? $0 : $0 + "/" }
   }
 }

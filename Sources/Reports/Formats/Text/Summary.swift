@@ -56,9 +56,8 @@ extension Paper {
         ))
     }
     if audit.readiness == .incomplete, audit.context.gap != nil {
-      // The coverage can be high: it leaves out checks that have nothing to judge.
       pieces.append(("no verdict, because an essential part could not be judged", nil))
-    } else if audit.readiness != .notAudited {
+    } else if audit.showsCoverage {
       pieces.append(("\(audit.score.coverage) % of the checks could run", nil))
     }
     flow(pieces, indent: 0)
@@ -66,8 +65,8 @@ extension Paper {
     if blocking == 0 {
       for headline in audit.headlines { paragraph(visible(headline.text), indent: 0) }
       line()
-    } else if let gap = audit.context.gap {
-      paragraph(visible(gap) + " The figures above cover only what was audited.", indent: 0)
+    } else if let caveat = audit.caveat {
+      paragraph(visible(caveat), indent: 0)
       line()
     }
   }

@@ -1,0 +1,46 @@
+import Assessment
+import Text
+
+// What the formats say beside the verdict.
+extension Audit {
+  /// What the input lacks. Without a blocking problem, the headlines say it.
+  var caveat: String? {
+    blockingProblems.isEmpty
+      ? nil : context.gap.map { $0 + " This report covers only what was audited." }
+  }
+
+  /// Whether the coverage may stand beside the verdict. It leaves out checks that have nothing to
+  /// judge, so it can be high although most of the cluster is missing.
+  var showsCoverage: Bool {
+    readiness != .notAudited && (context.gap == nil || score.coverage < Readiness.leastCoverage)
+  }
+
+  /// Why the audit passes although one of the other clusters would not.
+  var noteOnExitCode: String? {
+    let failing = others.filter { !$0.gateFailures.isEmpty }
+    guard gateFailures.isEmpty, let first = failing.first else { return nil }
+    let name = first.context.environment ?? "other"
+    let subject = failing.count == 1 ? "\(name) does" : "\(name) and \(failing.count - 1) more do"
+    return
+      "Only production decides the exit code, and \(subject) not count as production. To gate on another cluster, use --cluster NAME."
+  }
+
+  /// Why the audit fails, where no finding says so.
+  var failuresBesideFindings: [String] {
+    if readiness == .notAudited { return headlines.map(\.text) }
+    let figures =
+      (shownScore.map { "score \($0)" } ?? "no score") + ", coverage \(score.coverage) %"
+    return gateFailures.filter { !$0.hasPrefix("--fail-on") }.map {
+      "The audit fails the gate \($0) (\(figures))."
+    }
+  }
+
+  /// What a list of findings does not show, for formats without a verdict.
+  var warnings: [String] {
+    let lack =
+      readiness == .incomplete
+      ? "INCOMPLETE. " + (context.gap ?? "Only \(score.coverage) % of the checks could run.")
+      : caveat
+    return [lack, noteOnExitCode].compactMap { $0.map { visible($0) } }
+  }
+}
