@@ -15,7 +15,9 @@ public struct SettingsReference: Sendable {
     isOptional = node["optional"]?.bool ?? false
   }
 
-  public static func all(of template: PodTemplate) -> [SettingsReference] {
+  /// With `onlyMounted`, without the volumes that the kubelet skips (`processPodVolumes`).
+  public static func all(of template: PodTemplate, onlyMounted: Bool = false) -> [SettingsReference]
+  {
     var found: [SettingsReference?] = []
     for container in template.containers {
       for item in container.environment {
@@ -29,7 +31,7 @@ public struct SettingsReference: Sendable {
         found.append(SettingsReference("Secret", item["secretRef"]))
       }
     }
-    for volume in template.volumes {
+    for volume in template.volumes where !onlyMounted || template.mounts(volume) {
       func add(_ kind: String, _ source: Node?, name: String = "name") {
         found.append(SettingsReference(kind, source, name: name))
         // The kubelet prepares only volumes that are mounted.

@@ -79,9 +79,11 @@ extension Container {
     // Only at the end of a name: `kong-postgres` is a database.
     let gateways: [Substring] = [
       "controller", "traefik", "envoy", "kong", "socat", "cloudflared", "teleport", "pgadapter",
-      "pgdog", "supavisor", "nginx", "phpmyadmin",
+      "pgdog", "supavisor", "nginx", "phpmyadmin", "cube", "ferretdb",
     ]
-    if gateways.contains(name.lastPiece("-")) { return false }
+    let variants: [Substring] = ["distroless", "alpine", "unprivileged", "fips", "ent", "debug"]
+    let program = name.pieces("-").last { !variants.contains($0) }
+    if gateways.contains(program ?? "") { return false }
     let isMonitor = [name, self.name].contains {
       ["collect", "collector", "exporter"].contains($0.lastPiece("-"))
     }

@@ -35,6 +35,8 @@ import Text
       ("level: a: b\n", "8 level: *: *"),
       ("kind: Pod\n---\nlevel: a: b\n", "8 level: *: *"),
       ("kind: ConfigMap\ndata:\n  a.ini: b: c\n", "10   a.ini: *: *"),
+      // The rest of a value may look like a key.
+      ("kind: Secret\nstringData:\n  user: a\n    rest: b\n", "4     ****: *"),
       // A key or a token wherever it stands.
       (
         "kind: Pod\nspec: 4fzzzLQqkz8f3dd3g1b2: b\n", "26 spec: ********************: b"

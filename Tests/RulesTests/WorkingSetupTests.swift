@@ -138,6 +138,7 @@ import Text
     objects/existing-settings
     -- Deployment --
     spec.template.spec.volumes: [{name: a, configMap: {name: ⟨openshift-¦⟩service-ca.crt}}]
+    spec.template.spec.containers: [{name: web, volumeMounts: [{name: a, mountPath: /etc/web}]}]
 
     workloads/matching-nodes
     -- Node --

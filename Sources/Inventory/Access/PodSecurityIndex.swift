@@ -83,14 +83,15 @@ extension Object {
     case "MutatingAdmissionPolicy", "MutatingPolicy": return Self.setsRights(spec)
     case "Assign", "ModifySet":
       return group == "mutations.gatekeeper.sh" && Self.setsRights(spec)
+    case "Namespace": return annotations["openshift.io/sa.scc.uid-range"] != nil
     default: return group.hasSuffix(".openshift.io")
     }
   }
 
   private static func setsRights(_ node: Node?) -> Bool {
-    guard let place = node?.location else { return false }
-    let range = place.offset..<place.offset + place.length
-    return place.file.bytes.firstPlace(of: "securityContext", in: range) != nil
+    node?.descendants().contains {
+      $0.key.holds("securityContext") || $0.node.text?.holds("securityContext") == true
+    } ?? false
   }
 
   /// The words that policy libraries put into the names of such policies.

@@ -10,11 +10,11 @@ struct HelmCommand {
   /// The argument of the last `cd` in its section; a variable if that is not known.
   let folder: Substring?
 
-  /// Without those that are comments or are only printed.
-  static func all(in file: SourceFile) -> [HelmCommand] {
+  /// Without those that are comments or are only printed. A script may include one of `files`.
+  static func all(in file: SourceFile, among files: [SourceFile] = []) -> [HelmCommand] {
     let (isText, isWorkflow) = (file.path.hasSuffix(".md"), file.path.holds(".github/workflows/"))
     let home: Substring? = file.bytes.holds("working-directory:") ? "$" : nil
-    let variables = file.path.hasSuffix(".sh") ? assignments(in: file) : [:]
+    let variables = file.path.hasSuffix(".sh") ? assignments(in: file, among: files) : [:]
     var found: [HelmCommand] = []
     var sections: [String] = []
     var (folder, isFenced) = (home, false)
@@ -40,7 +40,9 @@ struct HelmCommand {
         let inner = words.first { $0.holds("helm ") }.flatMap {
           split(Array("helm \($0.pieces(around: "helm ").last ?? "") $".utf8), isText: false).first
         }
-        let own = words.drop { $0 != "helm" && $0 != "@helm" }
+        // Later in a command, `./bin/helm` is an argument.
+        let isByPath = words.first?.hasSuffix("/helm") == true && !words.contains("helm")
+        let own = words.drop { !isByPath && $0 != "helm" && $0 != "@helm" }
         guard let command = own.isEmpty ? inner : Array(own) else { continue }
         found.append(
           HelmCommand(
@@ -73,22 +75,40 @@ struct HelmCommand {
     return words
   }
 
-  /// All values that a script gives to each of its variables. A file that it includes may change those
-  /// that are set by then.
-  private static func assignments(in script: SourceFile) -> [Substring: [Substring]] {
+  /// All values that a script gives to each of its variables. An unknown file that it includes may
+  /// change those that are set by then.
+  private static func assignments(in script: SourceFile, among files: [SourceFile])
+    -> [Substring: [Substring]]
+  {
     let starts: [Substring] = ["export", "readonly", "local", "then", "else"]
     var values: [Substring: [Substring]] = [:]
     for line in script.bytes.split(separator: UInt8(ascii: "\n")) {
       for command in split(Array(line), isText: false) {
         // `--version) V=$2` in a `case`
         let words = command.drop { starts.contains($0) || $0.hasSuffix(")") && !$0.holds("=") }
-        if words.first == "source" || words.first == "." { values = [:] }
+        if words.first == "source" || words.first == "." {
+          if let file = included(words.dropFirst().first ?? "", by: script, among: files) {
+            values.merge(assignments(in: file, among: [])) { $0 + $1 }
+          } else {
+            values = [:]
+          }
+        }
         guard words.count == 1, let word = words.first, word.holds("=") else { continue }
         let name = word.prefix { $0 != "=" }
         values[name, default: []].append(word.dropFirst(name.count + 1))
       }
     }
     return values
+  }
+
+  /// The file at a path that begins in the folder of the script.
+  private static func included(_ path: Substring, by script: SourceFile, among files: [SourceFile])
+    -> SourceFile?
+  {
+    if path.hasPrefix("/") || path.holds("$") { return nil }
+    let whole = Fragment.joined("", Fragment.joined(String(script.path.folder), String(path)))
+    let name = path.lastPiece("/")
+    return files.first { $0.path.lastPiece("/") == name && Fragment.joined("", $0.path) == whole }
   }
 
   /// The lines, joined where a backslash continues them or, in a folded text of YAML, a flag does.

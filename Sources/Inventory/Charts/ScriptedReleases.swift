@@ -88,7 +88,7 @@ struct ScriptedReleases {
       let own: [HelmInstallation] =
         switch tool {
         case .shell, .readme:
-          HelmCommand.all(in: file).compactMap { command in
+          HelmCommand.all(in: file, among: found.files).compactMap { command in
             HelmInstallation(command, repositories: repositories.value { added(in: found.files) }) {
               values(at: $0, after: command.folder, beside: file, in: files)
             }
@@ -185,7 +185,9 @@ struct ScriptedReleases {
     var urls: [Substring: Substring] = [
       "bitnami": "https://charts.bitnami.com/bitnami", "stable": "https://charts.helm.sh/stable",
     ]
-    for command in files.filter({ $0.bytes.holds(" repo add ") }).flatMap(HelmCommand.all) {
+    for command in files.filter({ $0.bytes.holds(" repo add ") }).flatMap({
+      HelmCommand.all(in: $0)
+    }) {
       let words = command.parsed.arguments
       if words.count > 3, words.starts(with: ["repo", "add"]) { urls[words[2]] = words[3] }
     }

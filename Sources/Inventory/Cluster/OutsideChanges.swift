@@ -1,4 +1,5 @@
 import Kubernetes
+import Text
 import YAML
 
 /// What may change the objects of the input on their way to the cluster, or add others to them:
@@ -108,7 +109,7 @@ extension Object {
     return lists.contains { list in
       node[list].items.contains { item in
         let path = item.text ?? ""
-        return !(path.hasSuffix(".yaml") || path.hasSuffix(".yml")) || path.contains("/")
+        return !(path.isYAMLFile) || path.contains("/")
       }
     }
   }

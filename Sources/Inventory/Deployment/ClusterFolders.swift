@@ -212,6 +212,14 @@ enum ClusterFolders {
     return hasReal ? stock.map { "\($0.path.folder)/" } : []
   }
 
+  /// The name in a file of Omni or k0sctl that lists machines, which only one cluster can have.
+  static func owner(ofMachinesIn file: SourceFile) -> String? {
+    guard file.bytes.holds("kind: ControlPlane\n") || file.bytes.holds("k0sctl.k0sproject.io/"),
+      !file.bytes.holds("${"), !file.bytes.holds("{{")
+    else { return nil }
+    return cluster(of: file)
+  }
+
   /// The name or the address that tells the cluster of a file from others.
   private static func cluster(of file: SourceFile) -> String? {
     // Each inventory of Kubespray has a folder with its variables.

@@ -84,7 +84,7 @@ struct Excuses {
     // Pipelines write the files of generators, and Secrets.
     let last = name.lastPiece("/")
     guard !last.holds("secret"),
-      !last.holds(".") || last.hasSuffix(".yaml") || last.hasSuffix(".yml")
+      !last.holds(".") || last.isYAMLFile
     else { return false }
     let plain = name.pieces("/").drop { $0 == ".." || $0 == "." }.joined(separator: "/")
     if name.hasPrefix("../"),
@@ -138,7 +138,7 @@ struct Excuses {
       "chart", "skaffold", "compose", "taskfile",
     ]
     return tree.names(in: folder).contains { other in
-      (other.hasSuffix(".yaml") || other.hasSuffix(".yml")) && !other.hasPrefix(".")
+      other.isYAMLFile && !other.hasPrefix(".")
         && !other.lowercased().hasPrefix(stem + ".")
         && !otherFiles.contains(where: other.lowercased().holds)
         && list.bytes.firstRange(of: Array(other.utf8)) == nil

@@ -206,7 +206,7 @@ extension GitOps {
       if let top = topmost(from: TreePath.parent(path), below: folder) {
         if resources.last != top { resources.append(top) }
         first = first ?? tree.kustomization(in: top)
-      } else if path.hasSuffix(".yaml") || path.hasSuffix(".yml") {
+      } else if path.isYAMLFile {
         if Manifests.mayStand(in: file) {
           manifests.append((path, file))
         } else if !listsAll || SourceIgnore.isLeftOutByDefault(path) {

@@ -258,7 +258,7 @@ extension GitOps {
 
   /// `clusters/prod` for the files of Flux in it.
   private func title(of step: Step, _ title: String) -> String {
-    guard let folder = step.next.first?.pieces("|").first, title.hasSuffix(".yaml") else {
+    guard let folder = step.next.first?.pieces("|").first, title.isYAMLFile else {
       return title
     }
     // Two clusters may deploy the same folder.

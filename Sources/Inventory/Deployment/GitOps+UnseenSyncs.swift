@@ -29,7 +29,7 @@ extension GitOps {
     }
     if homes.isEmpty { return [] }
     var paths: Set<String> = []
-    for (path, file) in files where path.hasSuffix(".yaml") || path.hasSuffix(".yml") {
+    for (path, file) in files where path.isYAMLFile {
       let above = TreePath.folders(above: path)
       // A kustomization says itself which files it takes.
       guard !homes.isDisjoint(with: above), above.allSatisfy({ tree.kustomization(in: $0) == nil }),

@@ -74,6 +74,13 @@ final class InputTree: FileTree {
     isAtHome(path) ? String(path.dropFirst(home.count - home.lastPiece("/").count)) : path
   }
 
+  /// The path below the only named folder: what all inputs have in common tells none of them apart.
+  func innerPart(of path: String) -> String {
+    let whole = paths[path] ?? disk.path(of: path)
+    guard named.count == 1, whole.hasPrefix(named[0] + "/") else { return ownPart(of: path) }
+    return String(whole.dropFirst(named[0].count + 1))
+  }
+
   /// Whether the path begins with that of the repository.
   func isAtHome(_ path: String) -> Bool { path == home || path.hasPrefix(home + "/") }
 

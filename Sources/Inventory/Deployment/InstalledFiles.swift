@@ -91,7 +91,7 @@ enum InstalledFiles {
 
   /// What tasks give to the module `k8s`, or copy to where k0s, k3s and RKE2 apply it.
   private static func sources(_ file: SourceFile) -> [String] {
-    guard file.path.hasSuffix(".yaml") || file.path.hasSuffix(".yml"), file.bytes.holds(" src: "),
+    guard file.path.isYAMLFile, file.bytes.holds(" src: "),
       file.bytes.holds("/manifests") || file.bytes.holds("k8s:")
     else { return [] }
     var names: [String] = []

@@ -69,7 +69,7 @@ extension Instructions {
     return Set(
       tree.files(below: "/").filter { path, file in
         applied.contains(TreePath.parent(path))
-          && EnvironmentRank(tree.ownPart(of: file.path)) <= .unknown
+          && EnvironmentRank(tree.innerPart(of: file.path)) <= .unknown
       }.map(\.path))
   }
 

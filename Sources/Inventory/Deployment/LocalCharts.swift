@@ -46,10 +46,16 @@ enum LocalCharts {
     switch file.path.lastPiece(".") {
     case "jsonnet", "libsonnet", "cue":
       ["containers:", "/k.libsonnet", "'k.libsonnet", "kube-prometheus/main"].contains(
-        where: file.bytes.holds)
+        where: file.bytes.holds) || describesObject(file)
     case "dhall": file.bytes.holds("ubernetes")
     default: false
     }
+  }
+
+  /// Whether it has the fields of every object. Grafana's own objects do not go to a cluster.
+  private static func describesObject(_ file: SourceFile) -> Bool {
+    file.bytes.holds("apiVersion:") && file.bytes.holds("kind:") && file.bytes.holds("metadata:")
+      && !file.bytes.holds("grizzly.grafana.com")
   }
 
   /// Whether `oc process` makes workloads of the file.
@@ -66,7 +72,7 @@ enum LocalCharts {
 
   /// Whether the file has the releases of a helmfile, whatever it is called.
   static func listsReleases(_ file: SourceFile) -> Bool {
-    guard file.path.hasSuffix(".yaml"), file.bytes.holds("chart:"),
+    guard file.path.isYAMLFile, file.bytes.holds("chart:"),
       file.bytes.holds("\nreleases:") || file.bytes.starts(with: "releases:".utf8)
     else { return false }
     return !file.bytes.holds("apiVersion:")

@@ -13,6 +13,8 @@ struct LooseFiles {
   /// For each cluster, the account that tells it from another of its name.
   private let accounts: [String?]
   private var shared: [SourceFile] = []
+  /// By the path of a list of machines, the cluster that it names, or else the first.
+  private var owners: [String: Int] = [:]
   /// By their folder, the configurations of installers and the manifests of further clusters. Together
   /// they would make one cluster with the hosts of all.
   private(set) var others: [String: [SourceFile]] = [:]
@@ -35,6 +37,13 @@ struct LooseFiles {
     }
     let taken = Set(others.values.joined().map(\.path))
     shared = files.filter { !taken.contains($0.path) }
+    for file in unmarked where clusters.count > 1 {
+      guard let name = ClusterFolders.owner(ofMachinesIn: file) else { continue }
+      let named: Int? = clusters.firstIndex { $0.name == name }
+      // The first cluster does not take what is meant for staging.
+      let rank = EnvironmentRank("\(tree.innerPart(of: file.path))/\(name)")
+      if named != nil || rank <= .unknown { owners[file.path] = named ?? 0 }
+    }
   }
 
   /// The files of `shop-main` beside the clusters `shop-internal` and `shop-preview`, if it has several
@@ -102,6 +111,7 @@ struct LooseFiles {
   }
 
   func belongs(_ path: String, to cluster: Int) -> Bool {
+    if let owner = owners[path] { return owner == cluster }
     if let own = accounts[cluster], let account = Root(title: path).account, account != own,
       let other = accounts.firstIndex(of: account), belongs(path, to: other)
     {
@@ -119,7 +129,7 @@ struct LooseFiles {
       let named = allMarks.filter { name.contains("-\($0)-") }
       if let longest = named.max(by: { ($0.count, $0) < ($1.count, $1) }) { return [longest] }
     }
-    return tree.ownPart(of: path).pieces("/").dropLast().compactMap { folder in
+    return tree.innerPart(of: path).pieces("/").dropLast().compactMap { folder in
       if allMarks.contains(String(folder)) { return String(folder) }
       // `rke-edge` has the configuration of the installer for `edge`.
       let name = String(folder.drop { $0 != "-" }.dropFirst())

@@ -21,7 +21,7 @@ enum RemoteManifests {
     for line in Instructions(found.files).texts.flatMap(Instructions.commands) {
       let words = line.pieces(atAnyOf: " \t\r\"'`=;")
       if line.holds("helm ") { charts.formUnion(words.map { $0.lastPiece("/") }) }
-      for url in words where url.hasPrefix("https://") && url.hasSuffix(".yaml") {
+      for url in words where url.hasPrefix("https://") && url.isYAMLFile {
         versions[project(of: url), default: []].insert(version(in: url))
       }
     }

@@ -182,12 +182,12 @@ enum SetAside {
       // A host may have any name.
       if parent == "hosts" { return false }
       // The name of a tenant may end in anything.
-      if ["instances", "tenants", "customers"].contains(parent), name.hasSuffix("-testing") {
+      if name.hasSuffix("-testing"), ["instances", "tenants", "customers"].contains(parent) {
         return false
       }
       // These are names of applications too.
-      if ["apps", "applications", "namespaces"].contains(parent),
-        ["recipe", "recipes", "snippets", "vendor"].contains(name)
+      if ["recipe", "recipes", "snippets", "vendor"].contains(name),
+        ["apps", "applications", "namespaces"].contains(parent)
       {
         return false
       }
@@ -282,7 +282,7 @@ enum SetAside {
   /// `test_release.yaml`.
   private static func isOfTest(_ name: Substring) -> Bool {
     ["for-test", "for_test", "test-only", "tests-only"].contains(where: name.holds)
-      || name.hasPrefix("test_") && (name.hasSuffix(".yaml") || name.hasSuffix(".yml"))
+      || name.hasPrefix("test_") && name.isYAMLFile
       || name.hasPrefix("test-") && holdsKeys(name)
   }
 }

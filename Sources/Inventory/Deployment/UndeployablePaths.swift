@@ -2,6 +2,7 @@ import Flags
 import Kubernetes
 import Kustomize
 import Text
+import YAML
 
 extension Cluster {
   /// What kustomize refuses in the folders that GitOps objects deploy, with a doubt where the Argo CD or
@@ -51,6 +52,27 @@ extension Cluster {
         else { return nil }
         found = (isArgo ? "Argo CD " : "kustomize-controller ") + version.description
       }
+    }
+    return found ?? remoteArgo(before: argo)
+  }
+
+  /// The same for remote bases. Those of all clusters count, because one Argo CD may serve them all.
+  private func remoteArgo(before limit: String) -> String? {
+    var found: String?
+    for base in inputs.deployment.missing where base.kind == .remote {
+      if base.name.holds("fluxcd/flux2") { return nil }
+      guard base.name.holds("argoproj/argo-cd"), !base.name.holds("crd"), !base.name.holds("rbac")
+      else { continue }
+      let kustomization: Node? = Stream(reading: base.place.file).documents.first
+      let image: Node? = kustomization["images"].items.first {
+        $0["name"]?.text?.hasSuffix("/argocd") == true
+      }
+      let source: String = image["newTag"]?.text ?? base.name
+      let versions: [Version] = source.pieces(atAnyOf: "/=&?").compactMap { Version($0) }
+      guard let version = versions.first, let first = Version(limit), version < first else {
+        return nil
+      }
+      found = "Argo CD " + version.release.description
     }
     return found
   }

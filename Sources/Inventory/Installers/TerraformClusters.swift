@@ -65,7 +65,13 @@ struct TerraformClusters {
     knowsAllVersions = !found.files.contains {
       $0.path.hasSuffix(".tfvars.json") || $0.path.hasSuffix(".tf.json")
     }
-    for file in files { ranks[file.path] = rank(of: file.path) }
+    let own = found.deployment.names.own
+    for file in files {
+      // For the cluster `stage`, the folder `stage` is what production's is for production.
+      let rank = rank(of: file.path)
+      let isOwn = SetAside.part(of: file.path, below: named).pieces("/").contains(own[...])
+      ranks[file.path] = isOwn && rank == EnvironmentRank(own) ? min(rank, .unknown) : rank
+    }
     let blocks = files.sorted { $0.path < $1.path }.flatMap(TerraformBlock.all)
     for block in Self.overridden(blocks.filter { !$0.labels.isEmpty }) { add(block) }
     // Beside a cluster that is certainly one, a module called `eks` may only add to it.

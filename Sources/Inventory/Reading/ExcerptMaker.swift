@@ -71,6 +71,7 @@ struct ExcerptMaker {
     if isMark || listsManifest && !isSecretDocument { return line.count }
     let key = Self.key(in: line, of: bytes)
     if isSecretDocument || isUnderSecretKey || isNamedSecret {
+      if continuesSecret { return 0 }
       return key.map { $0.upperBound - line.lowerBound } ?? 0
     }
     let comment = bytes.firstPlace(of: " #", in: line).map { $0 + 2 - line.lowerBound }
@@ -88,7 +89,7 @@ struct ExcerptMaker {
   /// `- external-secret.yaml`, as in a kustomization.
   private var listsManifest: Bool {
     let words = String(decoding: bytes[line], as: UTF8.self).pieces(atAnyOf: " \t\r")
-    return words.count == 2 && words[0] == "-" && words[1].hasSuffix(".yaml")
+    return words.count == 2 && words[0] == "-" && words[1].isYAMLFile
       && words[1].allSatisfy { $0.isLowercase || "-_./".contains($0) }
   }
 
@@ -135,6 +136,24 @@ struct ExcerptMaker {
       } while line.lowerBound > 0 && bytes[line].allSatisfy { $0 <= 0x20 }
     }
     return true
+  }
+
+  /// Whether the line lies within a value that may be secret, so that its key may be none.
+  private var continuesSecret: Bool {
+    var depth = Self.indent(of: line, in: bytes)
+    var above = line
+    for _ in 0..<Self.deepest where depth > 0 && above.lowerBound > 0 {
+      above = Self.previousLine(above, in: bytes)
+      guard let key = Self.key(in: above, of: bytes), key.lowerBound - above.lowerBound < depth
+      else { continue }
+      depth = key.lowerBound - above.lowerBound
+      let value = bytes[key.upperBound..<above.upperBound].drop { $0 != UInt8(ascii: ":") }
+        .dropFirst()
+      if let first = value.first(where: { $0 > 0x20 }), !"#&{[".utf8.contains(first) {
+        return Self.mayHoldSecret(bytes[key]) || isSecretDocument
+      }
+    }
+    return false
   }
 
   /// Variables and command lines have secrets under any name.

@@ -39,7 +39,7 @@ struct KustomizedFiles {
       guard isInPatches, isComment, text.first == UInt8(ascii: "-") else { return nil }
       let words = text.dropFirst().split(separator: UInt8(ascii: " "))
       return words.last.map { String(decoding: $0, as: UTF8.self) }.flatMap { path in
-        path.hasSuffix(".yaml") || path.hasSuffix(".yml") ? path : nil
+        path.isYAMLFile ? path : nil
       }
     }
   }

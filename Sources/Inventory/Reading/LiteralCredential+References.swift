@@ -8,10 +8,10 @@ extension LiteralCredential {
     return bytes.starts(with: [2, 0]) && bytes.count >= 2 + 512 + 16
   }
 
-  /// Of 1Password, Vault, OpenBao, vals, Traefik, Datadog, Spinnaker and templates.
+  /// Of 1Password, Vault, OpenBao, vals, Traefik, Datadog, Spinnaker, Google Cloud and templates.
   private static let referenceStarts = [
     "op://", "vault:", "~vault:", "bao:", "ref+", "urn:k8s:secret:", "%%env_", "encrypted:", "{{",
-    "REPLACE_WITH_",
+    "REPLACE_WITH_", "gcp:secretmanager:",
   ]
 
   /// Whether the untouched value names a secret in a store, or somebody or something fills it in later.

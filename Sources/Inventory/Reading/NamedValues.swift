@@ -123,6 +123,7 @@ enum NamedValues {
     guard end > start, lastLetters.contains(bytes[end - 1] | 0x20) else { return nil }
     var first = end
     while first > start, end - first <= longestName, isNameByte(bytes[first - 1]) { first -= 1 }
+    if first < end, followsLineBreak(first + 1, in: bytes) { first += 1 }
     guard end - first <= longestName else { return nil }
     let name = String(decoding: bytes[first..<end], as: UTF8.self)
     let speaks = LiteralCredential.speaks(name)
@@ -143,10 +144,17 @@ enum NamedValues {
   /// The last letters of the words that promise a credential.
   private static let lastLetters = Array("destny".utf8)
 
+  /// kubectl and kustomize write some texts on one line, with `\n` for each line break.
+  private static func followsLineBreak(_ place: Int, in bytes: [UInt8]) -> Bool {
+    bytes[place - 1] == UInt8(ascii: "\n")
+      || place > 1 && bytes[place - 1] == UInt8(ascii: "n")
+        && bytes[place - 2] == UInt8(ascii: "\\")
+  }
+
   static func isComment(at place: Int, in bytes: [UInt8], from start: Int) -> Bool {
     // A comment begins its line; nobody reads back over more than a few words.
     var at = place
-    while at > start, place - at < 200, bytes[at - 1] != UInt8(ascii: "\n") { at -= 1 }
+    while at > start, place - at < 200, !followsLineBreak(at, in: bytes) { at -= 1 }
     while at < place, bytes[at] <= 0x20 { at += 1 }
     return bytes[at] == UInt8(ascii: "#") || bytes[at] == UInt8(ascii: ";")
       || bytes[at] == UInt8(ascii: "/") && at + 1 < place && bytes[at + 1] == UInt8(ascii: "/")

@@ -4,7 +4,7 @@ enum SecretReference {
   private static let beginnings: [StaticString] = [
     "os.environ", "os.getenv", "process.env", "env.", "env:", "env/", "file:", "vault:", "secret:",
     "k8s:", "arn:", "ssm:", "projects/", "ref+", "op://", "enc[", "enc(", "{cipher}", "base64+age:",
-    "bao:", "%%env_", "encrypted:",
+    "bao:", "%%env_", "encrypted:", "gcp:secretmanager:",
   ]
 
   static func begins(_ text: ArraySlice<UInt8>) -> Bool {

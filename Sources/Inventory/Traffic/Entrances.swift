@@ -11,7 +11,9 @@ extension Object {
       let ranges = spec["loadBalancerSourceRanges"].items.compactMap { $0.text?[...] }
       return spec["loadBalancerClass"]?.text == "tailscale" || areNarrow(ranges)
         || ranges.isEmpty
-          && ["load-balancer-source-ranges", "azure-allowed-ip-ranges"].contains {
+          && [
+            "load-balancer-source-ranges", "azure-allowed-ip-ranges", "do-loadbalancer-allow-rules",
+          ].contains {
             limits(annotations["service.beta.kubernetes.io/" + $0])
           }
     }

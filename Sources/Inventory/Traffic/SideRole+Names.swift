@@ -72,12 +72,19 @@ extension Workload {
 
   var isNamedForAdministrators: Bool { object.isNamedForAdministrators }
 
+  private var isOfProw: Bool {
+    program.map { $0.repository.holds("prow/") || $0.repository.holds("prow-images/") } ?? false
+  }
+
+  /// Whether it is a part of Prow that neither GitHub nor people call.
+  var isBackOfProw: Bool { isOfProw && !["hook", "deck"].contains(program?.baseName) }
+
   /// Whether it helps a tool whose own work is retried: a plugin of Prow, a solver of cert-manager,
   /// a receiver of Alertmanager, the log collector of a node.
   var isPartOfTool: Bool {
     if isDaemon, Self.logCollectors.contains(program?.baseName ?? "") { return true }
     let flags = template.running.flatMap(\.settings).map(\.name)
-    return name.hasPrefix("cert-manager-webhook-")
+    return isBackOfProw || name.hasPrefix("cert-manager-webhook-")
       || program?.baseName.hasPrefix("alertmanager-") == true
       || ["argocd", "argocli", "ghproxy"].contains(program?.baseName ?? "")
       || flags.contains { $0 == "github-endpoint" }
@@ -88,7 +95,7 @@ extension Workload {
     let image = program?.baseName ?? ""
     if Self.toolNamespaces.contains(namespace ?? "") && !keepsData
       || Self.tools.contains(image) || ["argocd-server", "argocd-repo-server"].contains(name)
-      || program?.repository.holds("prow/") == true
+      || isOfProw
     {
       return .tooling
     }
@@ -103,7 +110,8 @@ extension Workload {
     "scraper", "sync", "syncer", "updater", "sidekiq", "celery", "beat", "jobs", "bot",
   ]
   private static let accessories: Set<Substring> = [
-    "docs", "maint", "unavailable", "azurite", "403", "404", "404-page", "event-display", "swagger",
+    "docs", "documentation", "maint", "unavailable", "azurite", "403", "404", "404-page",
+    "event-display", "swagger",
     "storybook", "errors",
     "maintenance", "nginx-errors", "custom-error-pages",
     "error-pages", "speedtest", "librespeed", "it-tools", "cyberchef",

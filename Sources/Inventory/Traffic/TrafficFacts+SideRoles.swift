@@ -24,9 +24,9 @@ extension TrafficFacts {
     // The manifests of Prow give every part a NodePort.
     let isInternal =
       entrances.isEmpty
-      || workload.program?.repository.holds("prow/") == true
+      || workload.isBackOfProw
         && entrances.allSatisfy { $0.spec["type"]?.text == "NodePort" }
-        && !["hook", "deck"].contains(workload.program?.baseName)
+
     if isInternal, workload.isPartOfTool || services.contains(where: interceptsEvents) {
       return .tooling
     }
@@ -43,7 +43,7 @@ extension TrafficFacts {
     let isNeeded = services.contains { isCalled($0, beside: workload) }
     // A service for documents or maintenance that programs call is no page for people.
     if let role = workload.roleByName, hasApplication,
-      !(isNeeded && ["docs", "maintenance"].contains(workload.noun))
+      !(isNeeded && ["docs", "documentation", "maintenance"].contains(workload.noun))
     {
       return role
     }
@@ -178,7 +178,7 @@ extension TrafficFacts {
     // A chart can have routes of its own, and a tunnel or another application can be a client.
     let hasOthers =
       cluster.releases(into: namespace).contains { release in
-        release.values.activeParts.contains { part in
+        release.activeParts.contains { part in
           ["ingress", "route", "httpRoute"].contains { part[$0].node != nil && !part[$0].isOff }
         }
       } || services.contains { clients(of: $0).contains { $0.namespace != namespace } }

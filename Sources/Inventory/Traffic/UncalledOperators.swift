@@ -23,7 +23,22 @@ extension TrafficFacts {
   /// Whether it may write the status or the finalizers of custom resources.
   public func isOperator(_ workload: Workload) -> Bool {
     !workload.keepsData && !workload.isIngressController
-      && cluster.access.rights(of: workload).reconciles
+      && (cluster.access.rights(of: workload).reconciles || isOperatorByName(workload))
+  }
+
+  /// In a dump without roles, its image and an account of its own have to tell. The usual ports of
+  /// webhooks leave it open, because such a dump lacks their configurations too.
+  private func isOperatorByName(_ workload: Workload) -> Bool {
+    guard workload.object.isFromCluster, workload.program?.baseName.hasSuffix("-operator") == true,
+      workload.template.serviceAccountName != "default",
+      cluster.objects("ClusterRole").isEmpty, cluster.objects("Role").isEmpty
+    else { return false }
+    let ofWebhooks: Set<Int> = [443, 8443, 9443]
+    return cluster.services(of: workload).allSatisfy { service in
+      !requestPorts(of: service, to: workload).contains {
+        ofWebhooks.contains($0["port"]?.int ?? 0)
+      }
+    }
   }
 
   /// By the name of a Service, the objects that may call it because they name it.

@@ -49,7 +49,11 @@ extension Cluster {
       objects("ClusterPolicy", group: "kyverno.io").flatMap { $0.spec["rules"].items }
         .compactMap(Mutation.init)
     }
+    let local = objects("Policy", group: "kyverno.io").filter { $0.namespace == workload.namespace }
+      .flatMap { $0.spec["rules"].items }.compactMap(Mutation.init)
     return !workload.object.isFromCluster
-      && mutations.contains { !$0.fields.isDisjoint(with: fields) && $0.mayMatch(workload) }
+      && (mutations + local).contains {
+        !$0.fields.isDisjoint(with: fields) && $0.mayMatch(workload)
+      }
   }
 }

@@ -141,7 +141,7 @@ extension Cluster {
 
   /// The keys that the one ExternalSecret for the name writes; nil if it may write others. A template
   /// replaces the fetched keys unless it merges them (external-secrets, `ApplyTemplate`).
-  private func fetchedKeys(of name: String, for user: Object) -> (Object, [String])? {
+  func fetchedKeys(of name: String, for user: Object) -> (Object, [String])? {
     guard
       let secret = maker(
         of: "Secret", name, for: user, in: nil, where: { $0.kind == "ExternalSecret" }),

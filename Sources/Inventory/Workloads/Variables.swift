@@ -51,6 +51,11 @@ extension Cluster {
         all += (secret["data"].entries + secret["stringData"].entries).map {
           .init(name: prefix + $0.key, value: nil, isShared: isShared)
         }
+      } else if let name = item["secretRef"]["name"]?.text,
+        candidates("Secret", name, from: workload.object).isEmpty,
+        let keys = fetchedKeys(of: name, for: workload.object)?.1
+      {
+        all += keys.map { Variables.Variable(name: prefix + $0, value: nil, isShared: isShared) }
       } else {
         isPartial = true
         if item["configMapRef"].given != nil { defaults = all.count }

@@ -62,14 +62,22 @@ extension Etcd {
       }
     }
     if lists.count < 2 { return .notApplicable }
+    var doubt: Verdict?
     for (number, list) in lists.enumerated() {
       for other in lists.prefix(number) {
-        if let message = cluster.contradiction(of: list, to: other) {
-          return .fails(
-            message, at: list.location, related: [Related(other.title, at: other.location)])
-        }
+        guard let message = cluster.contradiction(of: list, to: other) else { continue }
+        let failure = Verdict.fails(
+          message, at: list.location, related: [Related(other.title, at: other.location)])
+        let joined = cluster.joinedMembers(lists)
+        if cluster.contradiction(of: list, to: other, except: joined) != nil { return failure }
+        doubt =
+          doubt
+          ?? failure.mitigated(
+            by: "the member may have been replaced, and etcd reads the flag only at its first start"
+          )
       }
     }
+    if let doubt { return doubt }
     let alone = lists.filter { $0.members.count == 1 && $0.title.hasPrefix("initial-cluster") }
     if alone.count > 1, lists.count == etcd.lists.count {
       return .notAssessed(missing: .etcdctl("member list"))
@@ -111,14 +119,21 @@ extension Cluster {
     process(of: list)?["initial-cluster-state"].value == "new"
   }
 
+  /// The names of the members that were added to a running cluster.
+  fileprivate func joinedMembers(_ lists: [EtcdCluster.MemberList]) -> [String] {
+    lists.filter { process(of: $0)?["initial-cluster-state"].value == "existing" }.compactMap {
+      ownName(of: $0)
+    }
+  }
+
   /// Why two lists cannot both be right; nil when one only has fewer members than the other.
   fileprivate func contradiction(
-    of list: EtcdCluster.MemberList, to other: EtcdCluster.MemberList
+    of list: EtcdCluster.MemberList, to other: EtcdCluster.MemberList, except ignored: [String] = []
   ) -> String? {
     let known = Dictionary(grouping: other.members, by: \.name).mapValues { entries in
       Set(entries.map { Endpoint($0.url) })
     }
-    for (name, url) in list.members {
+    for (name, url) in list.members where !ignored.contains(name) {
       guard let urls = known[name], !urls.contains(Endpoint(url)) else { continue }
       let theirs = other.members.first { $0.name == name }?.url ?? ""
       return "lists \(name) at \(url) in \(list.title), but at \(theirs) in \(other.title)"

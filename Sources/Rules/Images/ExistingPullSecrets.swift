@@ -83,8 +83,9 @@ extension Images {
     judging: \.workloads
   ) { workload, cluster in
     var listed = workload.template.spec["imagePullSecrets"].items
+    let inherits = listed.isEmpty
     // Pods without their own get those of their service account. OpenShift generates some.
-    if listed.isEmpty,
+    if inherits,
       let account = cluster.referenced(
         "ServiceAccount", workload.template.serviceAccountName, from: workload.object)
     {
@@ -101,7 +102,10 @@ extension Images {
       let secret = cluster.referenced("Secret", $0.text ?? "", from: workload.object)
       return types.contains(secret?.node["type"]?.text ?? "")
     }
-    let doubt = hasValid ? "the kubelet falls back to another of its pull Secrets" : nil
+    var doubt = hasValid ? "the kubelet falls back to another of its pull Secrets" : nil
+    if inherits {
+      doubt = doubt ?? "only its service account lists it, so its images may not need it"
+    }
     var isOpen = false
     for reference in references {
       guard let name = reference.text, !name.isEmpty else { continue }

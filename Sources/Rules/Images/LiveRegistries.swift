@@ -1,6 +1,7 @@
 import Inventory
 import Kubernetes
 import Text
+import YAML
 
 extension Images {
   static let liveRegistries = Rule(
@@ -151,9 +152,16 @@ extension Images {
       fix: flaw.holds("itnami")
         ? (isOfKyverno ? fixForKyverno : adviceOnBitnami(for: use))
         : image.baseName == "kube-rbac-proxy" ? fixForProxies : nil
-    ).mitigated(
-      by: use.workload.kind == "Job" && cluster.isSkippedByFlux(use.workload.object)
-        ? "Flux does not apply this Job" : nil)
+    ).mitigated(by: doubt(aboutJob: use.workload.object, in: cluster))
+  }
+
+  private static func doubt(aboutJob job: Object, in cluster: Cluster) -> String? {
+    guard job.kind == "Job" else { return nil }
+    if cluster.isSkippedByFlux(job) { return "Flux does not apply this Job" }
+    // kubectl apply refuses an object without a name. Argo CD and Helm create their hooks.
+    let isOnDemand =
+      job.metadata["name"] == nil && !job.annotations.pairs.contains { $0.key.hasSuffix("/hook") }
+    return isOnDemand ? "this Job is created on demand" : nil
   }
 
   static func adviceOnBitnami(for use: WorkloadContainer) -> Fix {

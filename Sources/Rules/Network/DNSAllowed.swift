@@ -202,6 +202,10 @@ extension Network {
     }
     return .fails("limits egress, but no policy allows DNS (port 53)")
       .mitigated(by: own.isEmpty && others.isEmpty ? nil : doubtAboutPolicies(in: cluster))
+      .mitigated(
+        by: rules.contains(where: ClusterResolver.opensPrivateNetwork)
+          ? "an allowed address range may include the DNS pods" : nil
+      )
   }
 
   /// Whether a network plugin's own policy may select pods that this one selects.

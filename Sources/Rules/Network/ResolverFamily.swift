@@ -59,6 +59,17 @@ struct ClusterResolver: Sendable {
       }
   }
 
+  /// Whether a rule allows all ports of a private range that is large enough for a cluster.
+  static func opensPrivateNetwork(_ rule: Node) -> Bool {
+    rule["ports"].items.isEmpty
+      && rule["to"].items.contains { peer in
+        guard let block = peer["ipBlock"].given, let range = block["cidr"]?.text,
+          let length = Int(range.lastPiece("/"))
+        else { return false }
+        return length <= 20 && mayHoldServers(block)
+      }
+  }
+
   /// RFC 1918, 6598 and 3927.
   private static let inner: [CIDR] = [
     "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "169.254.0.0/16",

@@ -49,6 +49,7 @@ extension Objects {
       # fails, complete
       -- Deployment --
       spec.template.spec.volumes: [{name: v, configMap: {name: ↓b}}]
+      spec.template.spec.containers: [{name: web, volumeMounts: [{name: v, mountPath: /etc/web}]}]
       # not assessed
       -- Deployment --
       spec.template.spec.containers:
@@ -62,6 +63,7 @@ extension Objects {
       # passes, complete: Kubernetes creates it in every namespace
       -- Deployment --
       spec.template.spec.volumes: [{name: v, configMap: {name: kube-root-ca.crt}}]
+      spec.template.spec.containers: [{name: web, volumeMounts: [{name: v, mountPath: /etc/web}]}]
       # passes, complete: a controller creates the Secret
       -- Secret other --
       -- sealed.yaml --
@@ -190,6 +192,7 @@ extension Objects {
       data: {Corefile: ".:53 {}"}
       -- Deployment --
       spec.template.spec.volumes: [{name: a, configMap: {name: coredns, items: [{key: NodeHosts, path: a}]}}]
+      spec.template.spec.containers: [{name: web, volumeMounts: [{name: a, mountPath: /etc/web}]}]
       # passes, complete: Reflector copies the Secret
       -- Secret certificates/shared --
       metadata.annotations:
@@ -197,15 +200,17 @@ extension Objects {
         reflector.v1.k8s.emberstack.com/reflection-auto-enabled: "true"
       -- Deployment --
       spec.template.spec.volumes: [{name: tls, secret: {secretName: shared}}]
+      spec.template.spec.containers: [{name: web, volumeMounts: [{name: tls, mountPath: /etc/web}]}]
       # fails, complete: it is copied to another namespace
       -- Secret certificates/shared --
       metadata.annotations: {replicator.v1.mittwald.de/replicate-to: blog}
       -- Deployment --
       spec.template.spec.volumes: [{name: tls, secret: {secretName: ↓shared}}]
+      spec.template.spec.containers: [{name: web, volumeMounts: [{name: tls, mountPath: /etc/web}]}]
       """,
     judging: \.workloads
   ) { workload, cluster in
-    let references = SettingsReference.all(of: workload.template)
+    let references = SettingsReference.all(of: workload.template, onlyMounted: true)
     if references.isEmpty { return .notApplicable }
     // Controllers write these into every namespace.
     let published = ["kube-root-ca.crt", "openshift-service-ca.crt", "istio-ca-root-cert"]

@@ -146,7 +146,7 @@ extension Objects {
     guard
       let first = cluster.firstTwin(of: object) ?? deployedTwin(of: object, in: cluster)
         ?? original(of: object, in: cluster) ?? builtTwin(of: object, in: cluster),
-      Canonical.text(first.node) != Canonical.text(object.node)
+      Canonical.text(first.node) != Canonical.text(object.node), !grantTheSame(first, object)
     else { return .passes }
     if object.kind == "CustomResourceDefinition" {
       // Bundles of one project bring the same definition, from different generators.
@@ -223,6 +223,23 @@ extension Objects {
     return first
   }
 
+  /// Whether two roles differ only in the order of their lists, or in what these repeat.
+  private static func grantTheSame(_ one: Object, _ other: Object) -> Bool {
+    func rights(_ role: Object) -> Set<String> {
+      Set(
+        role.node["rules"].items.map { rule in
+          let words = rule.entries.flatMap { list in
+            list.value.items.map { "\(list.key)=\($0.text ?? "")" }
+          }
+          return Set(words).sorted().joined(separator: " ")
+        })
+    }
+    return ["Role", "ClusterRole"].contains(one.kind) && rights(one) == rights(other)
+      && ["metadata", "aggregationRule"].allSatisfy {
+        one.node[$0].map(Canonical.text) == other.node[$0].map(Canonical.text)
+      }
+  }
+
   /// The object that this one was copied from without a new name: a folder of that one has the name, but
   /// none of this one.
   private static func original(of object: Object, in cluster: Cluster) -> Object? {
@@ -230,7 +247,6 @@ extension Objects {
       !object.kind.hasPrefix("Role"),
       !object.kind.hasSuffix("Repository")
     else { return nil }
-    let own = object.sourceFolder.pieces("/")
     let twins = cluster.objects(object.kind, named: object.name).prefix(20)
     // Flux can merge objects, and deploy to other clusters.
     if twins.count < 2
@@ -239,10 +255,10 @@ extension Objects {
       return nil
     }
     let original = twins.first { other in
-      let folders = other.sourceFolder.pieces("/")
-      guard other.namespace == object.namespace, other.group == object.group,
-        folders.count == own.count
+      guard other !== object, other.namespace == object.namespace, other.group == object.group
       else { return false }
+      let (folders, own) = (other.sourceFolder.pieces("/"), object.sourceFolder.pieces("/"))
+      guard folders.count == own.count else { return false }
       let different = zip(folders, own).filter { $0 != $1 }
       guard different.count == 1, let (named, copy) = different.first else { return false }
       return (object.name == named || object.name.hasPrefix(named + "-"))

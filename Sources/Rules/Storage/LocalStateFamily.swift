@@ -1,4 +1,5 @@
 import Engine
+import Inventory
 import Kubernetes
 import Text
 import YAML
@@ -14,7 +15,9 @@ extension Storage {
   static func fixForVolume(of workload: Workload, running image: ImageReference) -> Fix? {
     let steps = [
       "StatefulSet": "Recreate the StatefulSet with volumeClaimTemplates.",
-      "Deployment": "Add a PersistentVolumeClaim, and set strategy: {type: Recreate}.",
+      "Deployment": UpdateStrategy(workload.object)?.isRecreate == true
+        ? "Add a PersistentVolumeClaim."
+        : "Add a PersistentVolumeClaim, and set strategy: {type: Recreate}.",
     ]
     guard let step = steps[workload.kind],
       !["postgres", "timescale"].contains(where: image.baseName.holds)
