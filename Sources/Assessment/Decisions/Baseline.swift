@@ -83,6 +83,24 @@ public struct Baseline: Sendable {
     self.init(try keys.checked(entries))
   }
 
+  /// The baseline for these clusters. If `prod` is gone and `production` or `prod-eu` is new, it has
+  /// been renamed. What was accepted for `staging` does not pass to a new `prod`.
+  public func following(_ clusters: [String]) -> Baseline {
+    let known: Set<String> = Set(entries.compactMap(\.cluster))
+    let gone: Set<String> = known.subtracting(clusters)
+    let added: Set<String> = Set(clusters).subtracting(known)
+    guard clusters.count > 1, gone.count == 1, added.count == 1, let old = gone.first,
+      let new = added.first, old.hasPrefix(new) || new.hasPrefix(old)
+    else { return self }
+    let moved: [Entry] = entries.map { (entry: Entry) -> Entry in
+      guard entry.cluster == old else { return entry }
+      return Entry(
+        id: entry.id, rule: entry.rule, cluster: new, subject: entry.subject,
+        message: entry.message, isMitigated: entry.isMitigated)
+    }
+    return Baseline(moved)
+  }
+
   /// The findings, with those that the baseline has in their state; and the entries without one.
   fileprivate func marked(_ findings: [Finding], in cluster: String?) -> (
     findings: [Finding], fixed: [Entry]
@@ -103,6 +121,9 @@ public struct Baseline: Sendable {
         finding.severity >= .high
         && Self.containers(in: finding.message) > Self.containers(in: entry?.message ?? "")
       if hasSpread || Grants.haveGrown(in: finding, since: entry?.message) { return finding }
+      if let old = entry?.message, Self.mistakes(in: finding.message) > Self.mistakes(in: old) {
+        return finding
+      }
       return isKnown && finding.state == .open ? finding.with(.baseline) : finding
     }
     // A file may have got a new name: then its findings say the same.
@@ -127,6 +148,12 @@ public struct Baseline: Sendable {
     if words.count > 3, words[2] == "and" { return 2 }
     guard words.count > 4, words[1].hasSuffix(","), words[3] == "and" else { return 1 }
     return words.count > 5 && words[5].hasPrefix("more") ? min(Int(words[4]) ?? 1, 1000) + 2 : 3
+  }
+
+  /// 2 for a message with `and 2 more mistakes`; 0 without these words.
+  private static func mistakes(in message: String) -> Int {
+    let parts: [Substring] = message.pieces(around: " more mistake")
+    return parts.count > 1 ? Int(parts[0].lastPiece(" ")) ?? 0 : 0
   }
 
   private struct Said: Hashable {
