@@ -147,7 +147,7 @@ enum Wrapper {
       // `--store etcd` and `--root-dir /var/lib/kubelet` start nothing.
       let before = words[at - 1].text
       let isValue = before.hasPrefix("-") && before != "--" && !before.holds("=")
-      if isValue, !isKnown, !text.holds("bin/") { continue }
+      if isValue, !isKnown || before.hasSuffix("-name"), !text.holds("bin/") { continue }
       let isLast = at + 1 == words.count
       // `health-monitor.sh kubelet` and `restic backup /var/lib/etcd` start nothing either.
       let takesFlags =

@@ -32,6 +32,7 @@ extension Workload {
 
   private static let helpers: [StaticString] = [
     "-proxy", "proxyv2", "reload", "exporter", "sidecar", "git-sync", "fluent-bit", "busybox",
+    "service-discovery",
   ]
 
   /// Whether it only exports metrics, whatever the names of its ports are.

@@ -56,7 +56,7 @@ extension BackupFacts {
     }
     for pod in cluster.objects("Pod", group: "") {
       let arguments = pod.spec["containers"].items.flatMap { Container($0, role: .main).arguments }
-      if let store = arguments.first(where: { $0.text?.contains("--backup-store=") == true }) {
+      if let store = arguments.first(where: { $0.text?.holds("--backup-store") == true }) {
         found.append(.init(title: "etcd-manager", location: store.location))
       }
     }

@@ -203,7 +203,8 @@ extension Cluster {
   /// By kind and folder, and by kind and namespace. The keys of those in use begin with `used`.
   private var unused: [String: [Lookalike]] {
     cache.unused.value {
-      let kinds = Set(references.map(\.kind))
+      // Addresses in settings refer to Services too.
+      let kinds = Set(references.map(\.kind)).union(["Service"])
       var used: [String: Set<String?>] = [:]
       for one in references { used["\(one.kind)/\(one.name)", default: []].insert(one.namespace) }
       for service in traffic.calls.flatMap(\.services) {

@@ -60,7 +60,9 @@ enum ClusterFolders {
   static func splitByRivals(_ inputs: ClusterInputs) -> [ClusterInputs] {
     if inputs.found.deployment.isGitOps { return [inputs] }
     let files = inputs.found.files
-    let running = files.filter {
+    // The templates of a chart say nothing about where the clusters part.
+    let plain = files.filter { !$0.path.holds("/templates/") || !$0.bytes.holds("{{") }
+    let running = plain.filter {
       $0.origins == nil && Manifests.mayStand(in: $0) && $0.bytes.holds("containers")
         && !$0.bytes.holds(" uid: ")
     }
@@ -214,7 +216,7 @@ enum ClusterFolders {
 
   /// The name in a file of Omni or k0sctl that lists machines, which only one cluster can have.
   static func owner(ofMachinesIn file: SourceFile) -> String? {
-    guard file.bytes.holds("kind: ControlPlane\n") || file.bytes.holds("k0sctl.k0sproject.io/"),
+    guard file.names(kind: "ControlPlane") || file.bytes.holds("k0sctl.k0sproject.io/"),
       !file.bytes.holds("${"), !file.bytes.holds("{{")
     else { return nil }
     return cluster(of: file)
@@ -226,9 +228,9 @@ enum ClusterFolders {
     if isInventory(file) { return String(file.path.folder) }
     let marks: [StaticString] = [
       "kubeadm.k8s.io/", "kops.k8s.io/", "k0sctl.k0sproject.io/", "eksctl.io/", "clusterName:",
-      "kind: ControlPlane\n",
     ]
-    guard marks.contains(where: { file.bytes.holds($0) }) else { return nil }
+    guard marks.contains(where: { file.bytes.holds($0) }) || file.names(kind: "ControlPlane")
+    else { return nil }
     return Stream(reading: file).documents.lazy.compactMap(cluster).first
   }
 

@@ -119,9 +119,7 @@ extension Deployment {
       }),
       built.contains(above), let list = tree.kustomization(in: above)
     else { return nil }
-    let name = folder.dropFirst(above.count + 1)
-    return ["- ", "- ./"].contains { list.bytes.firstRange(of: Array("\($0)\(name)/".utf8)) != nil }
-      ? above : nil
+    return list.lists(filesOf: folder.dropFirst(above.count + 1)) ? above : nil
   }
 
   /// Whether a controller needs the object before it can deploy anything, so that people apply it.

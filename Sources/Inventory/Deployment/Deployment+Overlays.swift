@@ -104,9 +104,12 @@ extension Deployment {
     let projects = found.files.filter { $0.names(kind: "AppProject") }
       .flatMap { Stream(reading: $0).documents }.filter { $0["kind"]?.text == "AppProject" }
     let hasUnused =
-      !applications.contains { $0.bytes.holds("project: {{") }
+      !applications.contains { $0.names("{{", after: "project:") }
       && projects.prefix(50).compactMap { $0["metadata"]["name"]?.text }.contains { name in
-        !applications.contains { $0.bytes.firstRange(of: Array("project: \(name)".utf8)) != nil }
+        let forms: [[UInt8]] = ["", "\"", "'"].map { Array("project: \($0)\(name)".utf8) }
+        return !applications.contains { file in
+          forms.contains { file.bytes.firstRange(of: $0) != nil }
+        }
       }
     return own.filter { folder in
       tree.kustomization(in: folder).map {

@@ -118,7 +118,7 @@ extension Deployment {
     for file in examples + others where Manifests.mayStand(in: file) {
       let path: String =
         tree.folders(of: file).joined(separator: "/") + "/" + TreePath.lastPart(file.path)
-      if EnvironmentRank(path) == .production || file.bytes.holds("namespace: prod")
+      if EnvironmentRank(path) == .production || file.names("prod", after: "namespace:")
         || file.bytes.holds("\n  uid: ")
       {
         return false

@@ -144,7 +144,7 @@ struct Environments {
   private static func byFolders(_ roots: [Root]) -> [(name: String, roots: [Root])] {
     var names = Dictionary(grouping: roots, by: \.clusterFolder).compactMap { name, roots in
       let built = roots.flatMap(\.objects).count { $0.kind == "Deployment" }
-      let plain = roots.flatMap(\.files).count { $0.bytes.holds("\nkind: Deployment") }
+      let plain = roots.flatMap(\.files).count(where: Manifests.hasDeployment)
       return max(built, plain) > 2 ? name : nil
     }
     // However little `shop-dev` runs, it is no part of the others.

@@ -49,9 +49,9 @@ public struct FluxContent: Sendable {
 
   /// Flux has already turned `$${name}` into `${name}`, and the parent of a Kustomization fills in its patches.
   private static func isFilledEarlier(_ variable: Variable) -> Bool {
-    let source = variable.location.outermost.file.bytes
-    return source.firstRange(of: Array("$${\(variable.name)}".utf8)) != nil
-      || source.holds("Version: kustomize.toolkit.fluxcd.io")
+    let source = variable.location.outermost.file
+    return source.bytes.firstRange(of: Array("$${\(variable.name)}".utf8)) != nil
+      || source.names("kustomize.toolkit.fluxcd.io", after: "apiVersion:")
   }
 
   private static func variables(in document: Node) -> [Variable] {

@@ -4,7 +4,9 @@ import Text
 /// rendered.
 enum LocalCharts {
   static func missing(in files: [SourceFile]) -> [DeploymentNotes.Missing] {
-    let charts = files.filter { name(of: $0) == "Chart.yaml" && !$0.bytes.holds("type: library") }
+    let charts = files.filter {
+      name(of: $0) == "Chart.yaml" && !$0.names("library", after: "type:")
+    }
     let folders = Set(charts.map { folder(of: $0.path, up: 1) })
     let values = Set(files.map(\.path).filter { $0.holds("values") })
     return files.compactMap { file in

@@ -25,9 +25,6 @@ enum SuffixedFolders {
       let member = Self.members(in: folder).first { families.contains($0.family) }
       for position in positions { members[position] = member }
     }
-    // Most repositories end here, before all their manifests are read.
-    let ofMain = files.indices.filter { members[$0]?.mark.isCalledProduction == true }
-    if ofMain.flatMap({ names(in: files[$0]) }).count <= 2 { return [inputs] }
     var workloads: [Member?: Set<String>] = [:]
     for (file, member) in zip(files, members) where Manifests.mayRun(file) {
       workloads[member, default: []].formUnion(names(in: file))

@@ -155,7 +155,9 @@ enum NamedValues {
     // A comment begins its line; nobody reads back over more than a few words.
     var at = place
     while at > start, place - at < 200, !followsLineBreak(at, in: bytes) { at -= 1 }
-    while at < place, bytes[at] <= 0x20 { at += 1 }
+    while at < place, bytes[at] <= 0x20 || bytes[at..<place].starts(with: "\\t".utf8) {
+      at += bytes[at] <= 0x20 ? 1 : 2
+    }
     return bytes[at] == UInt8(ascii: "#") || bytes[at] == UInt8(ascii: ";")
       || bytes[at] == UInt8(ascii: "/") && at + 1 < place && bytes[at + 1] == UInt8(ascii: "/")
   }

@@ -71,7 +71,7 @@ extension LiteralCredential {
     var found = NamedValues.found(in: bytes, range).filter { isTaken(bytes[$0.value]) }.map {
       TakenCredential(name: $0.name, location: place.file.location(at: $0.value.lowerBound))
     }
-    if found.isEmpty, let start = unnamed(in: bytes, range) {
+    if found.isEmpty, let start = unnamed(in: bytes, Redaction.content(of: place)) {
       found.append(TakenCredential(name: nil, location: place.file.location(at: start)))
     }
     return found

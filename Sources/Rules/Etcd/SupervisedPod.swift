@@ -82,9 +82,12 @@ extension Component {
   /// The container that runs etcd.
   fileprivate var etcdContainer: Container? {
     guard let pod else { return nil }
-    return pod.containers.first { container in
+    let servers: [Container] = pod.containers.filter { container in
+      !container.arguments.contains { $0.text == "grpc-proxy" }
+    }
+    return servers.first { container in
       container.location.file === location.file
         && container.node["command"].items.contains { $0.text?.hasSuffix("etcd") == true }
-    } ?? pod.containers.first { $0.image?.baseName == "etcd" }
+    } ?? servers.first { $0.image?.baseName == "etcd" }
   }
 }
