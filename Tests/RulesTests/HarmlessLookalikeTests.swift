@@ -9,6 +9,14 @@ import Text
   }
 
   private static let cases = """
+    quotas/requests
+    -- Deployment --
+    spec.template.spec.resources: {requests: {cpu: 100m, memory: 128Mi}}
+    -- kubeadm.yaml --
+    apiVersion: kubeadm.k8s.io/v1beta4
+    kind: ClusterConfiguration
+    kubernetesVersion: v1.⟨34¦33⟩.0
+
     pods/no-credentials-in-config-maps
     -- map.yaml --
     apiVersion: v1

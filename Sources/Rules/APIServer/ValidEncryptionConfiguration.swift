@@ -1,3 +1,4 @@
+import Flags
 import Inventory
 import Kubernetes
 import Text
@@ -174,7 +175,7 @@ extension APIServer {
         providers: [{kms: {apiVersion: v2, name: ↓"a:b", endpoint: "unix:///run/kms.sock"}}]
       """,
     judging: \.encryptionConfigurations
-  ) { configuration, _ in
+  ) { configuration, cluster in
     guard ["EncryptionConfiguration", "EncryptionConfig"].contains(configuration.kind) else {
       return .fails(
         "has the unknown kind \(configuration.kind) instead of EncryptionConfiguration",
@@ -195,10 +196,13 @@ extension APIServer {
         if let verdict = problem(in: provider, names: &names) { return verdict }
       }
     }
+    // Plugins of KMS v1 may share a name, unless the API server reloads the file.
+    let reload = "encryption-provider-config-automatic-reload"
+    let reloads = cluster.apiServers.contains { $0[reload].bool == true }
     var plugins: Set<String> = []
     for provider in configuration.encryptionProviders where provider.kind == "kms" {
       guard let name = provider.settings["name"], let text = name.text,
-        !plugins.insert(text).inserted, provider.settings["apiVersion"]?.text == "v2"
+        !plugins.insert(text).inserted, reloads || provider.settings["apiVersion"]?.text == "v2"
       else { continue }
       return .fails(
         "has two KMS plugins named \(text), so the API server does not start", at: name.location,
@@ -243,7 +247,7 @@ extension APIServer {
         fix: "Write identity: {}.")
     case "aescbc", "aesgcm": return problem(inKeysOf: provider, [16, 24, 32], &names)
     case "secretbox": return problem(inKeysOf: provider, [32], &names)
-    case "kms": return problem(inKMS: provider, &names)
+    case "kms": return problem(inKMS: provider)
     default: return .fails("has an unknown provider", at: provider.location)
     }
   }
@@ -278,9 +282,7 @@ extension APIServer {
   /// The character that replaces each character of a key when the file is read.
   private static let keyFiller = UInt8(ascii: "x")
 
-  private static func problem(inKMS provider: EncryptionProvider, _ names: inout Set<String>)
-    -> Verdict?
-  {
+  private static func problem(inKMS provider: EncryptionProvider) -> Verdict? {
     let settings = provider.settings
     let version = settings["apiVersion"]
     if let version, !["v1", "v2", ""].contains(version.text) {
@@ -301,9 +303,6 @@ extension APIServer {
       return .fails(
         "has a KMS v2 plugin whose name is missing or contains a colon",
         at: settings["name"]?.location ?? provider.location)
-    }
-    if let name = settings["name"], !names.insert("kms/\(name.text ?? "")").inserted {
-      return .fails("has two KMS plugins named \(name.text ?? "")", at: name.location)
     }
     return nil
   }

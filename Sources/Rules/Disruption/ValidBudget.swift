@@ -69,7 +69,7 @@ extension Disruption {
       return count < 0 ? "\(count), but negative numbers are invalid" : nil
     }
     guard let text = node.string, !hasPlaceholder(text) else {
-      return node.string == nil ? "that is neither a number nor a percentage" : nil
+      return node.string == nil ? "set to neither a whole number nor a percentage" : nil
     }
     guard text.hasSuffix("%"), let percent = Int(text.dropLast()), percent >= 0 else {
       return "\"\(text)\", but a string must be a percentage"

@@ -94,12 +94,16 @@ extension Etcd {
     let named = Set(statuses.compactMap(\.leader))
     if named.count > 1 {
       let names = named.sorted().map(etcd.name).joined(separator: " and ")
-      return .fails("has members that follow different leaders: \(names)", at: first.location)
+      return .fails(
+        "has members that follow different leaders: \(names)", at: first.location,
+        fix: fixForTwoLeaders)
     }
     let leaders = statuses.filter { $0.isLeader == true }
     if leaders.count > 1 {
       let names = leaders.compactMap { $0.member.map(etcd.name) }.joined(separator: " and ")
-      return .fails("has more than one leader: \(names)", at: first.location)
+      return .fails(
+        "has more than one leader: \(names)", at: first.location,
+        fix: fixForTwoLeaders)
     }
     let voting = statuses.count { !$0.isLearner }
     if leaders.isEmpty, let voters = etcd.voters, voting >= voters, voters > 0 {
@@ -107,4 +111,9 @@ extension Etcd {
     }
     return nil
   }
+
+  private static let fixForTwoLeaders: Fix = """
+    Run etcdctl endpoint status again: an election may have been under way. If the members still \
+    disagree, check that they have the same cluster ID and can reach each other's peer URLs.
+    """
 }

@@ -162,9 +162,8 @@ extension Images {
     let parts = digest.pieces(":", keepingEmpty: true)
     guard parts.count == 2, !parts[0].isEmpty, parts[1].utf8.count >= 32 else { return false }
     if parts[0] == "sha256", parts[1].utf8.count != 64 { return false }
-    return parts[1].utf8.allSatisfy {
-      (48...57).contains($0) || (97...102).contains($0) || (65...70).contains($0)
-    }
+    // opencontainers/go-digest, `algorithm.go`, rejects capital letters.
+    return parts[1].utf8.allSatisfy { (48...57).contains($0) || (97...102).contains($0) }
   }
 
   /// Lowercase letters and digits, separated by a dot, one or two underscores, or dashes.

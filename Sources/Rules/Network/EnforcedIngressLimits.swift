@@ -117,7 +117,7 @@ extension Network {
     let flags =
       cluster.firstWorkload(running: ["traefik"])?.template.running.flatMap(\.arguments) ?? []
     let hasTranslator = (keys + flags.compactMap(\.text)).contains {
-      $0.lowercased().holds("ingressnginx")
+      $0.lowercased().holds("ingressnginx") && !$0.hasSuffix("=false")
     }
     let mayBeGuarded = cluster.mayGuardAllRoutes
     let usual = cluster.ingressClasses.first(where: isDefaultClass)

@@ -68,7 +68,7 @@ extension Network {
       if !exists, !mayBeIssued, !cluster.makes("Secret", text, for: gateway, in: namespace) {
         return .fails("uses Secret \(text), which does not exist", at: name.location)
       }
-      if let namespace, namespace != gateway.namespace,
+      if let namespace, let own = gateway.namespace, namespace != own,
         !cluster.isGranted("Secret", text, in: namespace, to: gateway)
       {
         return .fails(

@@ -187,10 +187,17 @@ extension Network {
       .mitigated(by: opening.mitigation)
       .mitigated(
         by: server.image?.baseName == "redis"
-          && cluster.traffic.networkReach(of: exposed.workload).policies.contains {
-            NetworkReach.limits($0, .ingress)
-          }
+          && hasLimitedClients(exposed, in: cluster)
           ? "a NetworkPolicy limits its clients" : nil)
+  }
+
+  private static func hasLimitedClients(_ exposed: ExposedWorkload, in cluster: Cluster) -> Bool {
+    let reach = cluster.traffic.networkReach(of: exposed.workload)
+    if reach.limits(.ingress).isEmpty { return false }
+    return exposed.service.ports.contains { (port: Node) -> Bool in
+      let target = cluster.traffic.target(of: port, in: exposed.workload)
+      return !reach.openings(.ingress).contains { $0.admitsEveryAddress && $0.allows(target) }
+    }
   }
 
   private static let fixesForServers: [String: Fix] = [

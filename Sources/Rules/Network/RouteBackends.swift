@@ -87,7 +87,8 @@ extension Network {
       // The routes of a mesh need no grant (istio, `convertHTTPRoute`).
       let parents = route.spec["parentRefs"].items
       let isOfMesh = !parents.isEmpty && parents.allSatisfy { $0["kind"]?.text == "Service" }
-      if isForeign, !isOfMesh, let namespace, cluster.showsGrants(for: route),
+      if isForeign, route.namespace != nil, !isOfMesh, let namespace,
+        cluster.showsGrants(for: route),
         !cluster.isGranted("Service", text, in: namespace, to: route)
       {
         return .fails(

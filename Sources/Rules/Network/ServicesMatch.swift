@@ -95,6 +95,15 @@ extension Network {
       spec.ports: [{port: 80}]
       -- Ingress --
       spec.defaultBackend.service: {name: web2, port: {number: 80}}
+      # fails: a typo, although another Service reaches the pods
+      -- Deployment --
+      spec.template.metadata.labels: {app: storefront}
+      -- Service --
+      spec.selector: {app: storefront}
+      -- Service public --
+      spec.selector: ↓{app: storefrnt}
+      spec.type: LoadBalancer
+      spec.ports: [{port: 80}]
       # fails: only the Service has the new label
       -- Service --
       spec.selector: ↓{app: storefront}
@@ -182,17 +191,18 @@ extension Network {
     }
     let isClosed =
       cluster.isClosed(around: service.object) && !cluster.mayBeServedByOperator(service)
-    let meant =
+    let mistyped: Workload? = isUsed ? cluster.mistypedTarget(of: service) : nil
+    let meant: Workload? =
       isClosed && !isUsed
       ? nil
-      : cluster.misspelt(service.selector, of: service.object)
+      : mistyped ?? cluster.misspelt(service.selector, of: service.object)
         ?? cluster.unservedNamesake(of: service)
     if !isClosed, meant == nil { return .notAssessed(missing: .wholeCluster) }
     // Pods with a Service of their own are another version, and not what was meant.
     let unserved = meant.flatMap {
       cluster.services(of: $0).isEmpty && $0.declaredReplicas != 0 ? $0 : nil
     }
-    let isSure = isClosed && cluster.isWhole || unserved != nil
+    let isSure = isClosed && cluster.isWhole || unserved != nil || mistyped != nil
     return .fails(
       "selects \(pairs), but no pod \(cluster.isWhole ? "matches" : "in the input matches")",
       at: service.selector.node?.location,
@@ -206,6 +216,23 @@ extension Network {
 }
 
 extension Cluster {
+  /// The workload beside a Service whose selector has a typo. `web2` and `web-b` are other versions,
+  /// and so is a value that the Service is named after.
+  fileprivate func mistypedTarget(of service: Service) -> Workload? {
+    let pairs = service.selector.pairs
+    return workloads(besides: service.object).prefix(200).first { (workload: Workload) -> Bool in
+      let wrong = pairs.filter { workload.template.labels[$0.key] != $0.value }
+      guard wrong.count == 1, let (key, value) = wrong.first,
+        let own: String = workload.template.labels[key], own.count > 4,
+        areOneEditApart(own[...], value[...]), !service.name.contains(value),
+        value.pieces("-").allSatisfy({ $0.count > 2 }), workload.declaredReplicas != 0,
+        workload.object.sourceFolder == service.object.sourceFolder
+      else { return false }
+      let digits: String = own.filter(\.isNumber)
+      return digits == value.filter(\.isNumber)
+    }
+  }
+
   /// The Deployment of the same name beside a Service, if no Service selects its pods.
   fileprivate func unservedNamesake(of service: Service) -> Workload? {
     guard let object = referenced("Deployment", service.name, from: service.object),

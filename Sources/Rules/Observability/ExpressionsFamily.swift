@@ -80,12 +80,11 @@ struct Query {
       switch token {
       case "(", "[", "{": open.append(token)
       case ")", "]", "}":
-        if !["()", "[]", "{}"].contains((open.popLast() ?? "") + token) {
-          return "\(token) has no opening bracket"
-        }
-      case "&": return "conditions are joined with and, not with & or &&"
+        guard let last = open.popLast() else { return "\(token) has no opening bracket" }
+        if !["()", "[]", "{}"].contains(last + token) { return "\(token) does not match \(last)" }
+      case "&": return "conditions must be joined with \"and\", not with &&"
       case "=>", "=<", "<>": return "\(token) is not an operator"
-      case "==" where open.last == "{": return "labels are compared with =, not with =="
+      case "==" where open.last == "{": return "labels must be compared with =, not with =="
       case "=" where isPlain && open.last != "{": return "values are compared with ==, not with ="
       case "=", "!=", "=~", "!~":
         if isPlain, open.last == "{", next.first.map("\"'`".contains) != true {

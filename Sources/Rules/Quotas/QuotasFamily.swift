@@ -1,3 +1,4 @@
+import Flags
 import Inventory
 import Kubernetes
 import Text
@@ -21,7 +22,7 @@ extension Quotas {
   static func containersWithout(
     _ list: String, _ resource: String, in workload: Workload, _ cluster: Cluster
   ) -> [Container] {
-    if workload.hasPodLevel(list, resource) { return [] }
+    if workload.hasPodLevel(list, resource), keepsPodLevel(of: workload, cluster) { return [] }
     let bare = workload.template.running.filter { container in
       !container.writes("limits", resource) && !workload.template.isInjected(container)
         && (list == "limits" || !container.writes("requests", resource))
@@ -30,6 +31,14 @@ extension Quotas {
     let bounds = cluster.placement.limitRanges(of: workload)
     let standard = list == "limits" ? bounds.limit(resource) : bounds.request(resource)
     return standard == nil ? bare : []
+  }
+
+  /// Before 1.34, the API server drops a pod's own `resources` unless a feature gate is set.
+  static func keepsPodLevel(of workload: Workload, _ cluster: Cluster) -> Bool {
+    cluster.version?.minor ?? .max >= 34 || workload.object.isFromCluster
+      || cluster.apiServers.contains {
+        $0["feature-gates"].value?.holds("PodLevelResources=true") == true
+      }
   }
 
   /// The resource as messages write it.

@@ -76,6 +76,13 @@ extension Quotas {
       return (zero("requests", "memory", in: workload) ?? zero("requests", "cpu", in: workload))?
         .mitigated(by: setByAutoscaler(workload, cluster)) ?? .passes
     }
+    if let ignored = workload.template.spec["resources"]["requests"]?.location,
+      !keepsPodLevel(of: workload, cluster)
+    {
+      return .fails(
+        "sets resources for the whole pod, which has no effect by default before Kubernetes 1.34",
+        at: ignored, fix: "Move resources into the containers.")
+    }
     if cpu.map(\.name) == memory.map(\.name) {
       return .fails(
         "has no CPU or memory request in \(cpu.named)", related: cpu.added(to: workload)

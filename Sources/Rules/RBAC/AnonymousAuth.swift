@@ -113,10 +113,11 @@ extension RBAC {
       return .notAssessed(
         missing: .other("the AuthenticationConfiguration file of kube-apiserver"))
     }
-    guard let anonymous = file.node["anonymous"] else {
+    guard let anonymous = file.node["anonymous"].given else {
       return open("allows anonymous requests, which is the default")
     }
-    if anonymous["enabled"]?.bool == false { return .passes }
+    let enabled = anonymous["enabled"].given
+    if enabled?.bool == false || enabled == nil && anonymous.isMapping { return .passes }
     let conditions = anonymous["conditions"].items
     if conditions.isEmpty {
       return open("allows anonymous requests to every path", at: anonymous.location)

@@ -13,6 +13,8 @@ struct AnonymousLimit {
   /// The feature gate AnonymousAuthConfigurableEndpoints is enabled by default since 1.32.
   private let hasConditions: Bool
   private let isVersionKnown: Bool
+  /// Another file in its place would lock out the users of the issuers in it.
+  private let hasFile: Bool
   /// That of an AuthenticationConfiguration: v1 exists since Kubernetes 1.34.
   private let apiVersion: String
 
@@ -24,6 +26,7 @@ struct AnonymousLimit {
       || cluster.host(named: server.host)?.runsKubeadmControlPlane == true
     let version = server.version ?? cluster.version
     isVersionKnown = version != nil
+    hasFile = server.has("authentication-config")
     hasConditions = version.map { $0 >= Version(major: 1, minor: 32) } ?? true
     apiVersion = "apiserver.config.k8s.io/" + (version?.minor ?? 0 >= 34 ? "v1" : "v1beta1")
   }
@@ -36,6 +39,12 @@ struct AnonymousLimit {
         kube_apiserver_authentication_config_anonymous: \(anonymous) in group_vars. This turns \
         kube_oidc_auth off: move its settings to kube_apiserver_authentication_config_jwt. Then run \
         ansible-playbook cluster.yml for one control-plane host at a time.
+        """
+    case (true, _) where hasFile:
+      return """
+        On Kubernetes 1.32 and later, set anonymous: \(anonymous) in the existing \
+        AuthenticationConfiguration, and keep its other settings. Remove --anonymous-auth, and \
+        restart the API servers one at a time.
         """
     case (true, _):
       return Fix(

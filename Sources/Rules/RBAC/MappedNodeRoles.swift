@@ -121,7 +121,7 @@ extension RBAC {
     // never found.
     if let arn = own["rolearn"]?.text, arn.pieces("/").count > 2 {
       return .fails(
-        "gives its nodes the IAM role \(role), which aws-auth maps with a path that EKS ignores",
+        "gives its nodes the IAM role \(role), which aws-auth maps with a path, so EKS ignores the entry",
         at: written.location, related: related)
     }
     let groups = own["groups"].items.compactMap(\.text)
@@ -160,7 +160,7 @@ extension RBAC {
       !hasClasses
     {
       return .fails(
-        "maps the node role \(name(ofRole: arn)) with a path that EKS ignores",
+        "maps the node role \(name(ofRole: arn)) with a path, so EKS ignores the entry",
         at: map.node["data"]["mapRoles"]?.location,
         fix: "Remove the path from the role's ARN.",
         whateverValue: true)

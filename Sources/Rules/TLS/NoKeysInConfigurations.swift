@@ -91,7 +91,7 @@ extension TLS {
     }
     return verdict.advising(
       "Remove the values from the file. If they are real and others could read them, run kubeadm token delete ID, and delete the kubeadm-certs Secret in kube-system."
-    ).mitigated(by: neverExpires ? nil : "they expire by default with kubeadm")
+    ).mitigated(by: neverExpires ? nil : "kubeadm's tokens and certificate keys expire by default")
   }
 }
 

@@ -84,8 +84,9 @@ extension Versions {
     guard let first = differences.first else { return version(component) }
     var seen: Set<String> = []
     let others = differences.filter { seen.insert($0.name).inserted }.dropFirst()
+    let more = counted(others.count, "more option differs", plural: "more options differ")
     return .fails(
-      message(first) + (others.isEmpty ? "" : "; \(others.count) more options differ"),
+      message(first) + (others.isEmpty ? "" : "; \(more)"),
       at: place(first),
       related: [Related("setting in its file", at: first.configured.location)]
         + others.map { Related(message($0), at: place($0)) })

@@ -107,7 +107,7 @@ extension Workloads {
 
   /// The resources on whose utilization the autoscaler scales, with the container of a
   /// ContainerResource metric.
-  private static func utilizationMetrics(of autoscaler: Object)
+  static func utilizationMetrics(of autoscaler: Object)
     -> [(resource: String, container: String?)]
   {
     if autoscaler.kind == "ScaledObject" {

@@ -74,7 +74,8 @@ extension Workloads {
     // objects/accepted-policies reports a HorizontalPodAutoscaler that the API server rejects.
     return isOfKEDA
       ? .fails(
-        "has \(upper) \(most) below \(lower) \(least), which KEDA rejects", at: written.location)
+        "has \(upper) \(most) below \(lower) \(least), which KEDA rejects", at: written.location,
+        fix: "Set the maximum higher than the minimum.")
       : .notApplicable
   }
 }

@@ -40,7 +40,7 @@ extension Workloads {
       !["matchLabels", "matchExpressions"].contains(first.key)
     {
       return .fails(
-        "has \(first.key) directly in its selector", at: selector.node.location,
+        "has the label \(first.key) directly in its selector", at: selector.node.location,
         fix: "Move the labels under matchLabels.")
     }
     if selector.isEmpty {

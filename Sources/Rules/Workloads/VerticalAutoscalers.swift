@@ -47,6 +47,7 @@ extension Workloads {
       spec.targetRef: {apiVersion: apps/v1, kind: Deployment, name: web}
       spec.updatePolicy: {updateMode: ↓Recreate}
       -- HorizontalPodAutoscaler --
+      spec.minReplicas: 2
       spec.maxReplicas: 5
       spec.metrics:
       - type: Resource
@@ -131,7 +132,8 @@ extension Workloads {
       )
     }
     if let rival = cluster.autoscaler(of: found),
-      !rival.scaledResources.isDisjoint(with: controlledResources(of: object, in: found.template))
+      !Set(utilizationMetrics(of: rival).map(\.resource))
+        .isDisjoint(with: controlledResources(of: object, in: found.template))
     {
       return .fails(
         "changes the requests that \(rival.kind) \(rival.name) needs to compute utilization",
@@ -155,19 +157,6 @@ extension Workloads {
 
   private static func subjects(_ cluster: Cluster) -> [Object] {
     cluster.objects("VerticalPodAutoscaler")
-  }
-}
-
-extension Object {
-  /// The resources, such as `cpu`, on whose utilization an autoscaler scales.
-  fileprivate var scaledResources: Set<String> {
-    if kind != "HorizontalPodAutoscaler" { return [] }
-    if apiVersion == "autoscaling/v1" || spec["metrics"].items.isEmpty { return ["cpu"] }
-    let sources: [Node] = spec["metrics"].items.compactMap {
-      $0["resource"].given ?? $0["containerResource"]
-    }
-    let relative = sources.filter { $0["target"]["averageValue"].given == nil }
-    return Set(relative.compactMap { $0["name"]?.text })
   }
 }
 

@@ -64,6 +64,7 @@ struct Kind {
     "LimitRange": Kind(version: "v1"),
     "ServiceMonitor": Kind(version: "monitoring.coreos.com/v1"),
     "Rollout": Kind(version: "argoproj.io/v1alpha1"),
+    "Alertmanager": Kind(version: "monitoring.coreos.com/v1"),
     "Prometheus": Kind(version: "monitoring.coreos.com/v1"),
     "PrometheusRule": Kind(version: "monitoring.coreos.com/v1"),
     "Certificate": Kind(version: "cert-manager.io/v1"),
