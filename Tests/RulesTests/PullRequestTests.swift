@@ -9,6 +9,27 @@ import Text
   }
 
   private static let cases = """
+    network/services-match mitigated
+    -- Deployment --
+    spec.template.metadata.labels: {app: storefront}
+    -- Service --
+    spec.selector: {app: storefrnt}
+    spec.ports: [{name: ⟨metrics¦http⟩, port: 80}]
+
+    input/buildable-kustomizations mitigated
+    -- a/kustomization.yaml --
+    resources: [shop.yaml, ⟨release¦pdb⟩.yaml]
+    -- a/shop.yaml --
+    {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
+
+    input/buildable-kustomizations mitigated
+    -- a/kustomization.yaml --
+    resources: [shop.yaml, pdb.yaml]
+    -- a/shop.yaml --
+    {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
+    -- Jenkinsfile --
+    sh "render --out a/⟨pdb¦other⟩.yaml"
+
     objects/accepted-workloads partial
     -- b/kustomization.yaml --
     resources: [⟨../¦⟩lost.yaml]

@@ -12,6 +12,7 @@ final class Deployment {
   /// Goes on where kustomize stops. It is made late, because Flux changes the settings of `builder`.
   lazy var rescuer = builder.passingOverMistakes
   let instructions: Instructions
+  private lazy var mentions: Mentions? = Mentions(found, tree)
   /// The kustomizations that scripts and instructions apply.
   let applied: Set<String>
   /// The generators of KSOPS.
@@ -261,7 +262,7 @@ final class Deployment {
         return root(of: folder, build)
       }
       // Secrets that are kept out of the repository do not change the rest of the overlay.
-      let excuses = Excuses(tree: tree, instructions: instructions)
+      let excuses = Excuses(tree: tree, instructions: instructions, mentions: mentions)
       if excuses.isKeptOutside(error),
         let build = try? rescuer.build(folder),
         build.mistakes.allSatisfy(excuses.isKeptOutside)

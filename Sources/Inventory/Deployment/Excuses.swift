@@ -9,6 +9,7 @@ struct Excuses {
   var instructions: Instructions?
   /// Whether people apply the kustomization, so that they can copy an example first.
   var isByHand = true
+  var mentions: Mentions?
 
   /// Whether what kustomize refuses is no mistake of the repository.
   func accept(_ error: BuildError, in folder: String) -> Bool {
@@ -51,7 +52,9 @@ struct Excuses {
   /// Why an error may stop no deployment; nil if no pipeline can avoid it by writing a file, replacing a
   /// variable or passing a flag.
   func doubt(about error: BuildError, in folder: String) -> String? {
-    if error.missingFile != nil, !isMistyped(error) { return "a pipeline may add the file" }
+    if error.missingFile != nil, !isMistyped(error), !isForgotten(error) {
+      return "a pipeline may add the file"
+    }
     switch error.kind {
     case .outsideFolder: return "a kustomize flag allows it"
     case .emptyKustomization: return "it may be a placeholder"
@@ -104,6 +107,27 @@ struct Excuses {
     }
     return similarName(to: lost) != nil
   }
+
+  /// Whether the missing file is a manifest that people write by hand, beside others, and neither a
+  /// template nor a script has its name. Pipelines write `release.yaml`, settings and whole folders.
+  private func isForgotten(_ error: BuildError) -> Bool {
+    guard let mentions, let name: String = error.missingFile, name.isYAMLFile, !name.holds("/"),
+      !name.holds("secret"), !name.holds("patch")
+    else { return false }
+    let stem = String(name.prefix { $0 != "." })
+    let words: [Substring] = stem.pieces { !$0.isLetter }
+    let namer = TreePath.parent(tree.path(of: error.place.outermost.file))
+    let others: [String] = tree.names(in: namer).filter { !$0.hasPrefix("kustomization.") }
+    guard Self.everydayKinds.contains(words.last ?? ""), others.contains(where: { $0.isYAMLFile }),
+      !others.contains(where: { $0.hasPrefix(stem) || $0.holds("template") })
+    else { return false }
+    return mentions.lack(name) { ManifestSigns.isKustomization($0.path) }
+  }
+
+  private static let everydayKinds: Set<Substring> = [
+    "cronjob", "deployment", "hpa", "httproute", "ingress", "namespace", "networkpolicy", "pdb",
+    "pvc", "rbac", "service", "serviceaccount", "servicemonitor", "statefulset",
+  ]
 
   /// The name that was probably meant for a missing file.
   func suggestion(for error: BuildError) -> String? {

@@ -87,6 +87,12 @@ final class InputTree: FileTree {
   /// Whether the user named the folder, so that all files in it are inputs.
   func isNamed(_ folder: String) -> Bool { named.contains(folder) }
 
+  /// Whether no repository is known of which the input is only a part.
+  var isWholeRepository: Bool {
+    guard let outside else { return true }
+    return isNamed(outside)
+  }
+
   func knows(_ path: String) -> Bool {
     named.isEmpty || outside != nil
       || named.contains { path == $0 || $0 == "/" || path.hasPrefix($0 + "/") }

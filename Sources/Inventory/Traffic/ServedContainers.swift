@@ -57,6 +57,12 @@ extension TrafficFacts {
       }
   }
 
+  /// Whether the Service is named after the workload, and is for more than its metrics.
+  public func isForRequests(_ service: Service, to workload: Workload) -> Bool {
+    service.name.hasPrefix(workload.name) && !workload.isExporter
+      && !requestPorts(of: service, to: workload).isEmpty
+  }
+
   /// The port for requests of the Service that Flagger creates.
   private static func portsOfCanary(_ workload: Workload) -> [Node] {
     guard let port = workload.canary?.spec["service"], !isForUpkeep(port),

@@ -170,7 +170,10 @@ extension Network {
         return verdict
       }
     }
-    let isUsed = cluster.traffic.hasClients(service)
+    let similar: Workload? = cluster.mistypedTarget(of: service)
+    // Clients may have the address in their code, in a Secret or in a template.
+    let isOwn: Bool = similar.map { cluster.traffic.isForRequests(service, to: $0) } ?? false
+    let isUsed: Bool = isOwn || cluster.traffic.hasClients(service)
     if let label = service.selector.node["deploymentconfig"],
       let meant = cluster.workloads(besides: service.object).prefix(200).first(where: {
         $0.object.folder == service.object.folder && service.selects($0.template.labels)
@@ -191,7 +194,7 @@ extension Network {
     }
     let isClosed =
       cluster.isClosed(around: service.object) && !cluster.mayBeServedByOperator(service)
-    let mistyped: Workload? = isUsed ? cluster.mistypedTarget(of: service) : nil
+    let mistyped: Workload? = isUsed ? similar : nil
     let meant: Workload? =
       isClosed && !isUsed
       ? nil
@@ -225,6 +228,8 @@ extension Cluster {
       guard wrong.count == 1, let (key, value) = wrong.first,
         let own: String = workload.template.labels[key], own.count > 4,
         areOneEditApart(own[...], value[...]), !service.name.contains(value),
+        // With one letter replaced, it is often another word: `shop-app` and `shop-api`.
+        own.count != value.count || Set(own.utf8) == Set(value.utf8),
         value.pieces("-").allSatisfy({ $0.count > 2 }), workload.declaredReplicas != 0,
         workload.object.sourceFolder == service.object.sourceFolder
       else { return false }
