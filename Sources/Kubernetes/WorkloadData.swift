@@ -83,7 +83,12 @@ extension Container {
     ]
     let variants: [Substring] = ["distroless", "alpine", "unprivileged", "fips", "ent", "debug"]
     let program = name.pieces("-").last { !variants.contains($0) }
-    if gateways.contains(program ?? "") { return false }
+    // FerretDB 1 can keep the data itself.
+    if gateways.contains(program ?? ""),
+      !environment.contains(where: { $0["value"]?.text == "sqlite" })
+    {
+      return false
+    }
     let isMonitor = [name, self.name].contains {
       ["collect", "collector", "exporter"].contains($0.lastPiece("-"))
     }

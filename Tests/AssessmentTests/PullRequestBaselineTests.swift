@@ -18,7 +18,7 @@ import Text
 
   @Test(arguments: [
     (["dev", "production"], "production"), (["dev", "prod", "tokyo"], "prod"),
-    (["dev", "tokyo"], "prod"),
+    (["dev", "tokyo"], "prod"), (["dev", "prod-staging"], "prod"),
   ])
   func onlyARenamedClusterGetsTheEntries(_ clusters: [String], _ expected: String) {
     let entries: [Baseline.Entry] = ["dev", "prod"].map { (name: String) -> Baseline.Entry in

@@ -6,11 +6,11 @@ import YAML
 
 @testable import Inventory
 
-/// What only another file, or the next word of a name, makes known.
+/// What only another file, or the place of a file, makes known.
 @Suite struct IndirectSignsTests: ReadsRepository {
   private static let web = ("web.yaml", deployment("web", 2))
 
-  @Test(arguments: [("metal", "prod"), ("staging", "staging")])
+  @Test(arguments: [("talos-prod", "prod"), ("staging", "staging")])
   func machinesBelongToOneCluster(_ name: String, _ owner: String) {
     let template = """
       kind: Cluster
@@ -47,26 +47,6 @@ import YAML
       ("sources.jsonnet", "{apiVersion: 1, datasources: []}"), Self.web,
     ])
     #expect(found[""]?.inputs.deployment.missing.map(\.name) == ["role.jsonnet"])
-  }
-
-  @Test func aWordMayBelongToItsNeighbour() {
-    for name in ["prod-pre-orders", "pre-orders/prod", "prod-non-pci"] {
-      #expect(EnvironmentRank(name) == .production)
-    }
-    for name in ["pre-prod", "prod-pre", "prod/pre/shop", "nonprod-shop/live"] {
-      #expect(EnvironmentRank(name) == .staging)
-    }
-    #expect(EnvironmentRank("business-development") == .unknown)
-    #expect(EnvironmentRank("business-development/development") == .development)
-  }
-
-  @Test func aDepartmentIsNoCopy() {
-    let files = ["a", "b", "business-development", "shop-development"].enumerated().map {
-      SourceFile(path: "\($1)/a.yaml", text: Self.deployment("web\($0)", 1))
-    }
-    let cluster = ClusterReader.read(files, options: ReadingOptions(now: Timestamp(seconds: 0)))
-    let copies: [String] = cluster.objects.filter(cluster.isForDevelopment).map(\.name)
-    #expect(copies == ["web3"])
   }
 
   @Test func theNamedFolderMarksNoCluster() {

@@ -9,6 +9,16 @@ import Text
   }
 
   private static let cases = """
+    pods/no-credentials-in-config-maps
+    -- map.yaml --
+    apiVersion: v1
+    kind: ConfigMap
+    metadata: {name: web, namespace: shop}
+    data:
+      run.sh: |
+        set -e
+        ⟨# ¦⟩echo -e "\\n# Migrating" && migrate --password=k8Rw2xQv71Lp
+
     quotas/requests
     -- Deployment --
     spec.template.spec.resources: {requests: {cpu: 100m, memory: 128Mi}}

@@ -1,4 +1,5 @@
 import Engine
+import Inventory
 public import Text
 import YAML
 
@@ -90,7 +91,7 @@ public struct Baseline: Sendable {
     let gone: Set<String> = known.subtracting(clusters)
     let added: Set<String> = Set(clusters).subtracting(known)
     guard clusters.count > 1, gone.count == 1, added.count == 1, let old = gone.first,
-      let new = added.first, old.hasPrefix(new) || new.hasPrefix(old)
+      let new = added.first, old.hasPrefix(new) || new.hasPrefix(old), old.namesStage(of: new)
     else { return self }
     let moved: [Entry] = entries.map { (entry: Entry) -> Entry in
       guard entry.cluster == old else { return entry }

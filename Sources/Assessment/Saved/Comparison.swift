@@ -30,7 +30,8 @@ public final class Comparison: Sendable {
     self.old = old
     self.new = new
     let (before, after) = (Checks(old), Checks(new))
-    let baseline = Baseline(of: [old] + old.others)
+    let baseline = Baseline(of: [old] + old.others).following(
+      ([new] + new.others).compactMap(\.context.environment))
     let now = ([new] + new.others).map { $0.marked(by: baseline) }
     let open = Self.once(now.map { $0.findings.filter { $0.state == .open } })
     // An entry without a cluster is missed in each of several.

@@ -82,12 +82,16 @@ struct HelmCommand {
   {
     let starts: [Substring] = ["export", "readonly", "local", "then", "else"]
     var values: [Substring: [Substring]] = [:]
+    var includes = 0
     for line in script.bytes.split(separator: UInt8(ascii: "\n")) {
       for command in split(Array(line), isText: false) {
         // `--version) V=$2` in a `case`
         let words = command.drop { starts.contains($0) || $0.hasSuffix(")") && !$0.holds("=") }
         if words.first == "source" || words.first == "." {
-          if let file = included(words.dropFirst().first ?? "", by: script, among: files) {
+          includes += 1
+          if includes <= 10,
+            let file = included(words.dropFirst().first ?? "", by: script, among: files)
+          {
             values.merge(assignments(in: file, among: [])) { $0 + $1 }
           } else {
             values = [:]

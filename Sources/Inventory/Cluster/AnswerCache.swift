@@ -20,6 +20,7 @@ final class AnswerCache: Sendable {
   let growth = Once<Bool>()
   let nodes = Once<Bool>()
   let mutations = Once<[Mutation]>()
+  let mutationsByNamespace = Once<[String?: [Mutation]]>()
   let namespaces = Once<[NamespaceView]>()
   let ownRoles = Once<[Role]>()
   /// By the namespace and name of the service account.

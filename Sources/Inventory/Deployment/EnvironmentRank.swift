@@ -6,9 +6,6 @@ enum EnvironmentRank: Int, Comparable {
 
   init(_ name: String) {
     var words = name.lowercased().pieces { !$0.isLetter }.map(Self.withoutRegion)
-    if Self.namesDepartment(name[...]), let index = words.firstIndex(of: "development") {
-      words.remove(at: index)
-    }
     // A folder `live` may hold all environments, as in `live/local` and `live/staging`.
     if name.holds("live/"), let index = words.firstIndex(of: "live"), index + 1 < words.count,
       Self.ofStaging.contains(words[index + 1]) || Self.ofDevelopment.contains(words[index + 1])
@@ -16,7 +13,7 @@ enum EnvironmentRank: Int, Comparable {
       words.remove(at: index)
     }
     func holds(_ names: Set<Substring>) -> Bool { words.contains(where: names.contains) }
-    if holds(Self.ofProduction), !holds(Self.ofOthers) || !Self.deniesProduction(name) {
+    if holds(Self.ofProduction), !holds(Self.ofOthers) {
       // `prod-to-stage` moves data between two.
       let isBetween = words.count > 1 && !name.contains("/") && holds(Self.plain)
       self = isBetween ? .unknown : .production
@@ -59,27 +56,6 @@ enum EnvironmentRank: Int, Comparable {
     return name.pieces(atAnyOf: "-_./0123456789").contains(where: signs.contains)
   }
 
-  /// Whether `development` is the work of a department, and no environment.
-  static func namesDepartment(_ name: Substring) -> Bool {
-    let fields: [StaticString] = [
-      "business-development", "professional-development", "career-development", "-and-development",
-    ]
-    return name.holds("-development") && fields.contains { name.holds($0) }
-  }
-
-  /// `pre-prod` and `prod-pre` do. In `prod-pre-orders` and `prod-non-pci`, it is about the next word.
-  private static func deniesProduction(_ name: String) -> Bool {
-    name.lowercased().pieces("/").contains { (folder: Substring) -> Bool in
-      let words: [Substring] = folder.pieces { !$0.isLetter }.map(withoutRegion)
-      return zip(words, Array(words.dropFirst()) + [""]).contains {
-        (word: Substring, next: Substring) -> Bool in
-        guard ofOthers.contains(word) else { return false }
-        if word == "nonprod" || next.isEmpty || next == "release" { return true }
-        return ofProduction.contains(next) || regions.contains(next)
-      }
-    }
-  }
-
   /// `prod` of `prodeu`.
   private static func withoutRegion(_ word: Substring) -> Substring {
     let stems = ["prod", "staging", "dev"]
@@ -111,5 +87,12 @@ enum EnvironmentRank: Int, Comparable {
 
   static func < (one: EnvironmentRank, other: EnvironmentRank) -> Bool {
     one.rawValue < other.rawValue
+  }
+}
+
+extension String {
+  /// Whether this environment is as near to production as another, going by their names.
+  public func namesStage(of other: String) -> Bool {
+    EnvironmentRank(self) == EnvironmentRank(other)
   }
 }

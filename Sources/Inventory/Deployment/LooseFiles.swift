@@ -13,7 +13,7 @@ struct LooseFiles {
   /// For each cluster, the account that tells it from another of its name.
   private let accounts: [String?]
   private var shared: [SourceFile] = []
-  /// By the path of a list of machines, the cluster that it names, or else the first.
+  /// By the path of a list of machines, the cluster that it names.
   private var owners: [String: Int] = [:]
   /// By their folder, the configurations of installers and the manifests of further clusters. Together
   /// they would make one cluster with the hosts of all.
@@ -39,10 +39,8 @@ struct LooseFiles {
     shared = files.filter { !taken.contains($0.path) }
     for file in unmarked where clusters.count > 1 {
       guard let name = ClusterFolders.owner(ofMachinesIn: file) else { continue }
-      let named: Int? = clusters.firstIndex { $0.name == name }
-      // The first cluster does not take what is meant for staging.
-      let rank = EnvironmentRank("\(tree.innerPart(of: file.path))/\(name)")
-      if named != nil || rank <= .unknown { owners[file.path] = named ?? 0 }
+      let named = clusters.indices.filter { "-\(name)-".contains("-\(clusters[$0].name ?? "")-") }
+      if named.count == 1 { owners[file.path] = named[0] }
     }
   }
 

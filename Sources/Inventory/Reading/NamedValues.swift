@@ -123,7 +123,7 @@ enum NamedValues {
     guard end > start, lastLetters.contains(bytes[end - 1] | 0x20) else { return nil }
     var first = end
     while first > start, end - first <= longestName, isNameByte(bytes[first - 1]) { first -= 1 }
-    if first < end, followsLineBreak(first + 1, in: bytes) { first += 1 }
+    if first < end, followsLineBreak(first + 1, in: bytes, from: start) { first += 1 }
     guard end - first <= longestName else { return nil }
     let name = String(decoding: bytes[first..<end], as: UTF8.self)
     let speaks = LiteralCredential.speaks(name)
@@ -144,17 +144,21 @@ enum NamedValues {
   /// The last letters of the words that promise a credential.
   private static let lastLetters = Array("destny".utf8)
 
-  /// kubectl and kustomize write some texts on one line, with `\n` for each line break.
-  private static func followsLineBreak(_ place: Int, in bytes: [UInt8]) -> Bool {
-    bytes[place - 1] == UInt8(ascii: "\n")
-      || place > 1 && bytes[place - 1] == UInt8(ascii: "n")
-        && bytes[place - 2] == UInt8(ascii: "\\")
+  /// kubectl and kustomize write some texts in double quotes, with `\n` for each line break. The text
+  /// begins at `start`, with or without its quote.
+  private static func followsLineBreak(_ place: Int, in bytes: [UInt8], from start: Int) -> Bool {
+    let (quote, backslash) = (UInt8(ascii: "\""), UInt8(ascii: "\\"))
+    guard bytes[place - 1] == UInt8(ascii: "n") else {
+      return bytes[place - 1] == UInt8(ascii: "\n")
+    }
+    return place > 2 && bytes[place - 2] == backslash && bytes[place - 3] != backslash
+      && (bytes[start] == quote || start > 0 && bytes[start - 1] == quote)
   }
 
   static func isComment(at place: Int, in bytes: [UInt8], from start: Int) -> Bool {
     // A comment begins its line; nobody reads back over more than a few words.
     var at = place
-    while at > start, place - at < 200, !followsLineBreak(at, in: bytes) { at -= 1 }
+    while at > start, place - at < 200, !followsLineBreak(at, in: bytes, from: start) { at -= 1 }
     while at < place, bytes[at] <= 0x20 || bytes[at..<place].starts(with: "\\t".utf8) {
       at += bytes[at] <= 0x20 ? 1 : 2
     }

@@ -49,8 +49,15 @@ extension Cluster {
       objects("ClusterPolicy", group: "kyverno.io").flatMap { $0.spec["rules"].items }
         .compactMap(Mutation.init)
     }
-    let local = objects("Policy", group: "kyverno.io").filter { $0.namespace == workload.namespace }
-      .flatMap { $0.spec["rules"].items }.compactMap(Mutation.init)
+    let local =
+      cache.mutationsByNamespace.value {
+        var found: [String?: [Mutation]] = [:]
+        for policy in objects("Policy", group: "kyverno.io") {
+          found[policy.namespace, default: []] += policy.spec["rules"].items.compactMap(
+            Mutation.init)
+        }
+        return found
+      }[workload.namespace] ?? []
     return !workload.object.isFromCluster
       && (mutations + local).contains {
         !$0.fields.isDisjoint(with: fields) && $0.mayMatch(workload)

@@ -163,8 +163,7 @@ struct DevelopmentCopies: Sendable {
     let isNamed = ["-staging", "-uat", "-preprod"].contains(where: object.name.hasSuffix)
     // Beside `media` and `home`, `development` holds tools for developers.
     let isPlaced = places.filter { $0 != "development" || namesProduction }.contains {
-      Self.certain.contains($0.lastPiece("-")) && !EnvironmentRank.namesDepartment($0)
-        || Self.possible.contains($0)
+      Self.certain.contains($0.lastPiece("-")) || Self.possible.contains($0)
         || $0.holds("smoke-test")
     }
     return (isNamed || isPlaced || Self.isLabelled(object))

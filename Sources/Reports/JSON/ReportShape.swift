@@ -66,13 +66,14 @@ extension Shape<Audit> {
       .optionalNumber("score", to: 100) { $0.shownScore },
       .number("coverage", to: 100) { $0.score.coverage },
       .object("counts", .counts) { $0.counts },
+      .object("gate", .gate) { $0 },
       .objects("areas", .area) { $0.areas },
       .rules("passed", .passed), .rules("notAssessed", .notAssessed),
       .rules("notApplicable", .notApplicable),
     ])
 
   fileprivate static let gate = Shape(
-    nil, "what decides the exit code",
+    "gate", "what decides the exit code; of several clusters, that of the first does",
     [
       .flag("passed") { $0.exitCode == .passed },
       .texts("failed", "the flags whose condition is not met") { $0.gateFailures },
