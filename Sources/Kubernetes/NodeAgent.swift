@@ -239,7 +239,8 @@ public enum NodeAgent: Sendable {
       [
         "csi-node-driver-registrar", "node-driver-registrar", "longhorn-manager",
         "node-disk-manager", "node-disk-exporter",
-        "local-volume-provisioner", "secrets-store-csi-driver", "velero/velero", "rook/ceph",
+        "local-volume-provisioner", "local-pv-provisioner", "secrets-store-csi-driver",
+        "velero/velero", "rook/ceph",
       ]
     ),
     (

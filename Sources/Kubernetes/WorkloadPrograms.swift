@@ -216,6 +216,12 @@ extension Container {
     {
       return true
     }
+    if arguments.last?.text?.hasSuffix("/dev/null") == true {
+      let words = arguments.compactMap(\.text).flatMap { $0.pieces(" ") }.map { $0.lastPiece("/") }
+      if Array(words.drop { ["sh", "bash", "-c"].contains($0) }) == ["tail", "-f", "null"] {
+        return true
+      }
+    }
     guard arguments.contains(where: { $0.text?.holds("sleep") == true }) else { return false }
     // What it prints first is no work.
     let words = arguments.compactMap(\.text).flatMap { $0.pieces(atAnyOf: ";\n") }

@@ -198,7 +198,10 @@ extension Network {
     {
       // They exist to check logins and to pass requests on in the name of the user.
       if held.power == .impersonation,
-        workload.runs(["kube-oidc-proxy", "teleport", "teleport-distroless"])
+        workload.runs([
+          "kube-oidc-proxy", "teleport", "teleport-distroless", "teleport-ent",
+          "teleport-ent-distroless",
+        ])
       {
         return .notApplicable
       }
