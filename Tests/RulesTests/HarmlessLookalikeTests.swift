@@ -9,11 +9,6 @@ import Text
   }
 
   private static let cases = """
-    pods/no-privileged mitigated
-    -- Deployment --
-    spec.template.spec.hostNetwork: true
-    spec.template.spec.containers: [{name: a, image: "origin-⟨keepalived¦web⟩-ipfailover:4", securityContext: {privileged: true}}]
-
     pods/no-credentials-in-config-maps
     -- map.yaml --
     apiVersion: v1

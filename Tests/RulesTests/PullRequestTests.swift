@@ -29,16 +29,5 @@ import Text
     {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
     -- Jenkinsfile --
     sh "render --out a/⟨pdb¦other⟩.yaml"
-
-    objects/accepted-workloads partial
-    -- b/kustomization.yaml --
-    resources: [⟨../¦⟩lost.yaml]
-    -- a/web.yaml --
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: web, namespace: shop}
-    spec:
-      selector: {matchLabels: {app: web}}
-      template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web}]}}
     """
 }

@@ -14,17 +14,10 @@ extension Objects {
     let server = server(of: cluster)
     let isBuiltWhole = cluster.inputs.deployment.isGitOps && !cluster.hasRemoteComponents
     let hasNoKustomization = cluster.configurations("Kustomization").isEmpty
-    let reached: Set<[Substring]> = Set(cluster.configurations("Kustomization").map(reach))
-    func isOutOfReach(_ object: Object) -> Bool {
-      guard object.template != nil, object.spec["selector"] != nil, !cluster.hasRemoteComponents
-      else { return false }
-      let path: [Substring] = object.file.path.pieces("/")
-      return !path.indices.contains { (end: Int) -> Bool in reached.contains(Array(path[..<end])) }
-    }
     return cluster.objectFields.filter { kinds.contains($0.object.kind) }.flatMap { fields in
       // Others may build on a kustomization that nothing deploys, and bases leave out namespaces.
       let isWhole =
-        hasNoKustomization || isOutOfReach(fields.object)
+        hasNoKustomization
         || isBuiltWhole && cluster.isBuiltOrDeployed(fields.object)
           && !fields.object.kind.hasSuffix("Binding")
       let reported = (fields.problems ?? []).filter { $0.kind == .missing }
@@ -50,14 +43,6 @@ extension Objects {
           isOnlyTooLarge: $0.location == tooLarge)
       }
     }
-  }
-
-  /// The highest folder that the paths in a kustomization lead to.
-  private static func reach(of kustomization: Object) -> [Substring] {
-    let lines: [Substring] = String(decoding: kustomization.file.bytes, as: UTF8.self).pieces("\n")
-    let steps: Int = lines.map { $0.pieces(around: "..").count - 1 }.max() ?? 0
-    let path: [Substring] = kustomization.file.path.pieces("/")
-    return Array(path.dropLast(steps + 1))
   }
 
   /// An object with more mistakes is probably generated, and all have one cause.
