@@ -137,9 +137,7 @@ func fewerOptimisations(in module: String) -> [String] {
     "release-hoisting", "late-release-hoisting", "phi-expansion",
   ]
   // A copy of a function for each closure pays off only where audits spend their time.
-  if ["Rules", "Assessment", "Validation", "Reports", "Flags", "Inventory", "kready"].contains(
-    module)
-  {
+  if !["Kubernetes", "Kustomize", "Engine", "Loops"].contains(module) {
     passes.append("closure-specialize")
   }
   return [

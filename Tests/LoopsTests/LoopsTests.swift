@@ -9,6 +9,7 @@ import Testing
     let slice = numbers[...]
     #expect(numbers.map { $0 * 2 } == slice.map { $0 * 2 })
     #expect(numbers.filter { $0 > 2 } == slice.filter { $0 > 2 })
+    #expect(Dictionary(grouping: numbers) { $0 % 2 } == Dictionary(grouping: slice) { $0 % 2 })
     var rest = numbers
     rest.removeAll { $0 > 2 }
     #expect(rest == slice.filter { $0 <= 2 })

@@ -1,3 +1,4 @@
+import Engine
 import Text
 
 /// How far a control plane has come on its way from one host to several zones.

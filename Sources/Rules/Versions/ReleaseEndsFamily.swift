@@ -1,3 +1,4 @@
+import Engine
 import Text
 
 /// The days on which the releases of some products reach end of life. They are written as text,
