@@ -87,6 +87,11 @@ import Text
     etcd/quorum-size partial
     -- hosts/cp-2/etc/rancher/rke2/config.yaml --
     tls-san: [api.example.com]
+    server: https://cp-⟨1¦2⟩.example.com:9345
+
+    etcd/quorum-size partial
+    -- hosts/cp-2/etc/rancher/rke2/config.yaml --
+    tls-san: [api.example.com]
     ⟨server: https://api.example.com:9345¦debug: false⟩
     """
 }

@@ -102,7 +102,7 @@ public struct ControlPlane: Sendable {
     let voters = cluster.etcd.main?.voters.count ?? 0
     let knowsMembers =
       voters > 0 && placed.count == voters
-      && cluster.etcd.main.map(cluster.mayHaveUnlistedMembers) != true
+      && cluster.etcd.main.map(cluster.mayHaveUnseenMembers) != true
     if !knowsAPIServers, !knowsMembers { return nil }
     self.init(
       machines: names.map { name in

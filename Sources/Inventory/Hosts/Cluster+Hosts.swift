@@ -1,7 +1,6 @@
 public import Flags
 public import Kubernetes
 import Text
-import YAML
 
 extension Cluster {
   /// Every component of a program, in the order of the hosts.
@@ -40,7 +39,7 @@ extension Cluster {
     guard let etcd = etcd.main, etcd.voters.count == 1, let host = etcd.voters.first?.host else {
       return false
     }
-    return self.host(named: host)?.isControlPlane == true && !mayHaveUnlistedMembers(etcd)
+    return self.host(named: host)?.isControlPlane == true && !mayHaveUnseenMembers(of: etcd)
   }
 
   /// Whether the control-plane hosts are only known from their own files, so that others may not have
@@ -62,63 +61,6 @@ extension Cluster {
     let voters: [EtcdMember] = etcd.main?.voters ?? []
     return names.isSubset(of: voters.compactMap(\.host))
       && voters.contains { $0.component == nil && host(named: $0.host ?? $0.name) == nil }
-  }
-
-  /// Whether the only known server of k3s or RKE2 joins another one.
-  private var joinsUnseenServer: Bool {
-    guard apiServers.count == 1, knowsOnlyCollectedHosts else { return false }
-    let servers = rancherSetups.filter(\.isServer)
-    return servers.count == 1 && servers[0].text("server")?.isEmpty == false
-  }
-
-  /// Whether an etcd of one or two known members may have more.
-  public func mayHaveUnlistedMembers(_ etcd: EtcdCluster) -> Bool {
-    mayBeFirstOfSeveral(etcd) || findsPeersElsewhere(etcd)
-      || etcd.lists.isEmpty && joinsUnseenServer
-      || etcd.voters.count == 1 && isOneNamedMachine
-  }
-
-  /// Whether the input is only the file of one Talos machine, which never lists the others.
-  private var isOneNamedMachine: Bool {
-    !isWhole && nodes.isEmpty && read.named.count == 1
-      && configurations(InstallerDocuments.talos).first?.file.path == read.named.first
-  }
-
-  /// Whether the members are listed in DNS, by a discovery service, or in something that is not in the
-  /// input (etcd.io, "Clustering Guide").
-  private func findsPeersElsewhere(_ etcd: EtcdCluster) -> Bool {
-    guard etcd.lists.isEmpty, etcd.voters.count < 3 else { return false }
-    return etcd.members.contains { member in
-      // An installer knows the members from its list of hosts.
-      guard let process = member.component, process.source != .installer else { return false }
-      // The Nodes tell how many members a stacked etcd can have.
-      if (1...etcd.members.count).contains(controlPlaneNodes.count),
-        host(named: process.host)?.isControlPlane == true
-      {
-        return false
-      }
-      return process["initial-cluster"].isUnknown
-        || ["discovery", "discovery-srv", "discovery-endpoints"].contains {
-          process[$0].value?.isEmpty == false
-        }
-    }
-  }
-
-  /// Whether the only known member may be the one that kubeadm started first, which never lists those
-  /// that join later: the cluster has an endpoint that is not this host.
-  private func mayBeFirstOfSeveral(_ etcd: EtcdCluster) -> Bool {
-    guard !isWhole, controlPlaneNodes.isEmpty, etcd.voters.count == 1,
-      !etcd.lists.contains(where: \.isAuthoritative),
-      let own = etcd.voters[0].host.flatMap({ host(named: $0) }), own.isControlPlane
-    else { return false }
-    return configurations("ClusterConfiguration").contains {
-      guard let endpoint = $0.node["controlPlaneEndpoint"]?.text.flatMap({ Endpoint($0) }) else {
-        return false
-      }
-      return !endpoint.isLoopback && !own.addresses.contains(endpoint.host)
-        && !mayBeOneHost(own.name, endpoint.host)
-        && endpoint.host != "control-plane.minikube.internal"
-    }
   }
 
   /// The name of the cluster, if it is that of a tool which runs all nodes on a developer's machine.

@@ -30,7 +30,7 @@ extension Etcd {
       """,
     judging: \.etcdClusters
   ) { etcd, cluster in
-    if cluster.mayHaveUnlistedMembers(etcd) { return unseen }
+    if cluster.mayHaveUnseenMembers(of: etcd) { return unseen }
     let count = etcd.voters.count
     if count <= 7 { return .passes }
     return .fails(

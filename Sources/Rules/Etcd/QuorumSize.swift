@@ -1,4 +1,3 @@
-import Flags
 import Inventory
 
 extension Etcd {
@@ -76,7 +75,7 @@ extension Etcd {
       return .notApplicable
     }
     let isListed = etcd.lists.contains(where: \.isAuthoritative)
-    if !isListed, cluster.mayHaveUnseenMembers(of: etcd) { return unseen }
+    if cluster.mayHaveUnseenMembers(of: etcd) { return unseen }
     let place = etcd.lists.first(where: \.isAuthoritative) ?? etcd.lists.first
     let learner = etcd.members.first(where: \.isLearner)
     let fix =
@@ -115,16 +114,5 @@ extension Cluster {
       && etcd.voters.allSatisfy { member in
         member.host.flatMap { host(named: $0) }?.isControlPlane == true
       }
-  }
-
-  /// Whether the inputs indicate members that are in no list.
-  fileprivate func mayHaveUnseenMembers(of etcd: EtcdCluster) -> Bool {
-    if mayHaveUnlistedMembers(etcd) { return true }
-    let known = Set(etcd.members.compactMap(\.host))
-    let stacked = known.contains { host(named: $0)?.isControlPlane == true }
-    if stacked, controlPlaneHosts.contains(where: { !known.contains($0.name) }) { return true }
-    let servers = apiServers.flatMap { $0["etcd-servers"].list }.compactMap { Endpoint($0) }
-    let remote = Set(servers.filter { !$0.isLoopback }.map(\.host))
-    return etcd.name == "main" && remote.count > etcd.members.count
   }
 }
