@@ -68,7 +68,7 @@ extension HostAssembler {
     return Options(
       program: program, version: version, settings: settings,
       hasConfigFile: path != nil || !files.isEmpty, location: found.invocation.location,
-      configFileIsRead: isRead, argumentsAreRead: !found.lacksArguments)
+      configFileIsRead: isRead, argumentsAreRead: found.gap != .flags)
   }
 
   /// Whether a kubelet's configuration in no folder of a host has only a few settings, as what is added to
@@ -99,7 +99,7 @@ extension HostAssembler {
 
   /// Whether nothing else can add to the command line.
   private static func isComplete(_ found: FoundComponent, _ options: Options) -> Bool {
-    found.source <= .unit && found.invocation.isExact && !found.isPartial
+    found.source <= .unit && found.invocation.isExact && found.gap == .nothing
       && !options.isSet("openshift-config")
   }
 
@@ -205,8 +205,7 @@ extension HostAssembler {
       return []
     }
     // A kubelet whose whole command line names no file reads none.
-    let hasAllFlags: Bool = !found.isPartial || found.lacksOnlyValues
-    let isKnown = path == nil && hasAllFlags && !found.invocation.words.isEmpty
+    let isKnown = path == nil && found.gap <= .values && !found.invocation.words.isEmpty
     return isKnown && found.source <= .process ? [] : [only]
   }
 

@@ -29,7 +29,7 @@ enum ComponentReader {
             source: isPod ? .staticPod : .workload,
             version: version(of: container.image, running: invocation.program),
             pod: workload.template, isMirror: isPod && isMirror(object),
-            lacksArguments: invocation.takesWordsFromShell(inUnit: false),
+            gap: invocation.takesWordsFromShell(inUnit: false) ? .flags : .nothing,
             host: isPod ? host : workload.title, file: object.file))
       }
       if isPod, object.file.path.holds("/manifests/"),
@@ -110,10 +110,14 @@ enum ComponentReader {
         isCutOff || unit.lacksWords(with: assignments) && (lacksFile || !hasFlags)
         || lacksFile && invocation.program == .etcd || invocation.takesWordsFromShell(inUnit: true)
       let lacksOnlyValues: Bool =
-        unit.environmentFiles.isEmpty && !lacksArguments
+        unit.environmentFiles.isEmpty
         && !invocation.words.contains { $0.text.hasPrefix("$") }
       // Drop-ins of the distribution add the flags of a command that has none.
       if invocation.words.isEmpty && assignments.isEmpty { isPartial = true }
+      let gap: FoundComponent.Gap =
+        if lacksArguments { .flags } else if !isPartial { .nothing } else if lacksOnlyValues {
+          .values
+        } else { .possibleFlags }
       // `kubelet %(kubelet_args)s` is no unit of a host yet.
       let isTemplate = invocation.words.contains { word in
         !word.text.hasPrefix("-") && (word.text.holds("%(") || word.text.holds("{{"))
@@ -126,7 +130,7 @@ enum ComponentReader {
         FoundComponent(
           invocation: invocation, environment: assignments, source: .unit,
           version: imageVersion(invocation.image, assignments, invocation.program),
-          isPartial: isPartial, lacksOnlyValues: lacksOnlyValues, lacksArguments: lacksArguments,
+          gap: gap,
           host: HostPath.host(of: file.path), file: file))
     }
   }

@@ -71,6 +71,17 @@ struct Draft {
 
 /// A component as one input shows it, before what the other inputs say is joined to it.
 struct FoundComponent {
+  /// What the input does not show of its command line, from the least to the most.
+  enum Gap: Comparable {
+    case nothing
+    /// The values of some flags.
+    case values
+    /// Files that could add flags or variables.
+    case possibleFlags
+    /// Flags, or variables that stand for them, which it certainly has.
+    case flags
+  }
+
   let invocation: Invocation
   var environment: [Assignment] = []
   let source: Component.Source
@@ -78,12 +89,7 @@ struct FoundComponent {
   var pod: PodTemplate?
   /// Whether the API server shows the pod that a kubelet started from a file.
   var isMirror = false
-  /// Whether files that could add words or variables are not in the input.
-  var isPartial = false
-  /// Whether it is partial only because the values of some flags are unknown.
-  var lacksOnlyValues = false
-  /// Whether its flags, or variables that stand for them, are certainly in such a file.
-  var lacksArguments = false
+  var gap = Gap.nothing
   /// The host, when the path or the object itself names it.
   let host: String?
   let file: SourceFile
