@@ -53,4 +53,19 @@ import Text
     #expect(outages(known) == [])
     #expect(try plane([SourceFile(path: "web.yaml", text: "a: b")]) == nil)
   }
+
+  /// The first member that kubeadm starts never lists those that join later.
+  @Test func aMemberBesideOtherHostsIsNotTheWholeOfEtcd() throws {
+    let lines =
+      [("cp-1", "etcd --name=cp-1 --initial-cluster=cp-1=https://cp-1:2380")]
+      + ["cp-1", "cp-2", "cp-3"].map {
+        ($0, "kube-apiserver --etcd-servers=https://127.0.0.1:2379")
+      }
+    let files = lines.map {
+      SourceFile(path: "hosts/\($0)/\($1.prefix { $0 != " " }).flags", text: $1)
+    }
+    let cluster = ClusterReader.read(files, options: ReadingOptions(now: Timestamp(seconds: 0)))
+    #expect(cluster.etcd.main?.voters.count == 1)
+    #expect(Auditor.audit(cluster, in: Catalog.areas, AuditOptions()).context.controlPlane == nil)
+  }
 }

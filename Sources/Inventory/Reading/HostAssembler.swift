@@ -152,7 +152,8 @@ struct HostAssembler {
       for flag in ["hostname-override", "name"] {
         let settings = CommandLine(component.invocation).settings
         if let name = settings.last(where: { $0.name == flag })?.value, !name.isEmpty,
-          !name.contains("$"), flag != "name" || component.invocation.program == .etcd
+          !name.contains("$"), !hasPlaceholder(name),
+          flag != "name" || component.invocation.program == .etcd
         {
           return name
         }
@@ -208,7 +209,7 @@ struct HostAssembler {
     var seen: Set<String> = []
     return addresses.filter {
       // A variable that only the running pod knows says nothing.
-      !URLHost.isLocal($0) && !$0.contains("$") && seen.insert($0).inserted
+      !URLHost.isLocal($0) && !$0.contains("$") && !hasPlaceholder($0) && seen.insert($0).inserted
     }
   }
 }

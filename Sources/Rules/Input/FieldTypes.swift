@@ -125,8 +125,29 @@ extension Input {
         && !cluster.isReplacedByScript(problem.location, asMarker: true)
     }
     let found = verdict(on: fields, isOwn)
-    guard case .outOfRange = fields.problems?.first(where: isOwn)?.kind else { return found }
-    return found.advising("Use a number with fewer digits.")
+    guard let advice = fields.problems?.first(where: isOwn).flatMap(adviceOnType) else {
+      return found
+    }
+    return found.advising(advice)
+  }
+
+  private static func adviceOnType(of problem: FieldProblem) -> Fix? {
+    switch problem.kind {
+    case .outOfRange: "Use a number with fewer digits."
+    case .noQuantity:
+      "Write a number with a suffix such as Mi, Gi, M or G, without a space or a B: 10Gi."
+    case .wrongType("a list", _):
+      "Write the value as a list, with a dash and a space before each item."
+    case .wrongType("a mapping", "a list"):
+      "Write key: value pairs without dashes before them, or {} if there are none."
+    case .wrongType("a mapping", _):
+      "Write key: value pairs on indented lines, with a space after each colon."
+    case .wrongType("a string", "a mapping"):
+      "Write a single string. If the value contains a colon or starts with a brace, quote it. Otherwise check the indentation of the lines below."
+    case .wrongType(_, "a list"), .wrongType(_, "a mapping"):
+      "Write a single value on the line of the key, and check the indentation of the lines below."
+    default: nil
+    }
   }
 
   private static func isOfType(_ problem: FieldProblem, in object: Object) -> Bool {
