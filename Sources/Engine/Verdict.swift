@@ -65,6 +65,11 @@ public enum Verdict: Sendable {
   /// A pass, or "not assessed" if one of the values that would show the fault is a placeholder.
   public static func passing(on values: [Node?]) -> Verdict { passes.relying(on: values) }
 
+  /// The same for a text, such as a part of a value.
+  public static func passing(unlessUnknown text: String?) -> Verdict {
+    hasPlaceholder(text ?? "") ? .notAssessed(missing: .finalValues) : .passes
+  }
+
   /// The verdict, or "not assessed" if a value that it was compared with is a placeholder. The engine does
   /// the same for the value that a finding points to.
   public func relying(on values: [Node?]) -> Verdict {

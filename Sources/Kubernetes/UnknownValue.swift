@@ -32,6 +32,7 @@ extension Node {
 extension Node {
   /// Whether it is unknown, or has an unknown value in it.
   public var holdsUnknown: Bool {
+    guard isMapping || isSequence else { return isUnknown }
     var pending = [self]
     var steps = 0
     while let node = pending.popLast(), steps < 10_000 {

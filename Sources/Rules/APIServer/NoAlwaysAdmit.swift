@@ -16,6 +16,7 @@ extension APIServer {
       .set("enable-admission-plugins")),
     aliases: ["CIS 1.2.10", "C-0122", "KCV-0011", "CKV_K8S_79"],
     needs: [.apiServer],
+    traits: [.reads(["admission-control"])],
     examples: """
       # passes
       cp-1$ kube-apiserver --enable-admission-plugins=NodeRestriction

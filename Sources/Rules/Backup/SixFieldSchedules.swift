@@ -51,7 +51,9 @@ extension Backup {
     // The webhook only warns (`scheduledbackup_webhook.go`); robfig/cron 1 lets the last field be absent.
     // A crontab has no day 0, so a third field of 0 is meant as the hour.
     let fields = text.pieces(" ")
-    guard fields.count == 5, !text.hasPrefix("@"), fields[2] != "0" else { return .passes }
+    guard fields.count == 5, !text.hasPrefix("@"), fields[2] != "0" else {
+      return .passing(on: [fields.count < 6 ? schedule : nil])
+    }
     let isHourly =
       Int(fields[0]) != nil && Int(fields[1]) != nil && fields[2...] == ["*", "*", "*"]
     return .fails(

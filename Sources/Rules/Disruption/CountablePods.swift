@@ -60,7 +60,7 @@ extension Disruption {
   ) { coverage, _ in
     let budget = coverage.budget
     switch (budget.maxUnavailable, budget.minAvailable) {
-    case (nil, .count?), (nil, nil): return .passes
+    case (nil, .count?), (nil, nil): return .passing(on: [budget.limit])
     default:
       if let other = blocker(of: coverage) {
         let isShared = !coverage.workloads.isEmpty

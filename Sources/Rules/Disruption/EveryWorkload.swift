@@ -68,7 +68,7 @@ extension Disruption {
         budget.allowedDisruptions(of: pods) >= pods,
         let selector = LabelSelector(budget.object.spec["selector"]),
         cluster.workloads(selectedBy: selector, of: budget.object).count == 1
-      else { return .passes }
+      else { return .passing(on: [budget.limit]) }
       return .fails(
         "has a PodDisruptionBudget that allows all \(pods) pods to be evicted at once",
         at: budget.limit?.location,

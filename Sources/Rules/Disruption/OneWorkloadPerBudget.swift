@@ -74,7 +74,7 @@ extension Disruption {
     let allowed = coverage.budget.allowedDisruptions(of: total)
     guard groups.count > 1,
       let smallest = groups.first(where: { $0.pods > 1 && $0.pods <= allowed })
-    else { return .passes }
+    else { return .passing(on: [groups.count > 1 ? coverage.budget.limit : nil]) }
     let all = "all \(smallest.pods) pods of \(smallest.workload.name)"
     return .fails(
       "allows \(allowed) of \(total) pods to be evicted at once, which could include \(all)",

@@ -84,7 +84,7 @@ extension HA {
     let unknown = Verdict.notAssessed(missing: .other("the hosts behind \(endpoint.address)"))
     guard let owner = cluster.trust.controlPlaneHost(at: endpoint.address) else {
       let isAlike = cluster.controlPlaneHosts.contains { mayBeOneHost($0.name, endpoint.address) }
-      return isAlike ? unknown : .passes
+      return isAlike ? unknown : .passing(unlessUnknown: endpoint.address)
     }
     if cluster.mayBeBalancer(endpoint.address) { return unknown }
     let isOfKubelets = endpoint.uses.contains { $0.user == "kubelet.conf" }

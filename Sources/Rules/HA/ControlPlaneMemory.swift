@@ -40,7 +40,9 @@ extension HA {
   ) { component, _ in
     guard [.etcd, .kubeAPIServer].contains(component.program) else { return .notApplicable }
     let limit = component.container?.resources["limits"]["memory"]
-    guard let bytes = Quantity(limit)?.units, bytes > 0, bytes <= 1 << 29 else { return .passes }
+    guard let bytes = Quantity(limit)?.units, bytes > 0, bytes <= 1 << 29 else {
+      return .passing(on: [limit])
+    }
     return .fails(
       "is killed when it uses more than \(limit?.text ?? "") of memory", at: limit?.location)
   }

@@ -65,7 +65,7 @@ extension HA {
         "has a memory limit of only \(limit) to serve DNS for \(cluster.nodes.count) nodes",
         at: container.resources["limits"]["memory"]?.location)
     }
-    return .passes
+    return .passing(on: workload.template.running.map { $0.resources["limits"]["memory"] })
   }
 
   private static func concerns(_ workload: Workload, in _: Cluster) -> Bool {

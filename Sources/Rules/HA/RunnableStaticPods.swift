@@ -111,6 +111,6 @@ extension HA {
     if let other = Program(rawValue: image.baseName), other != component.program {
       return .fails("runs the \(other.rawValue) image", at: container.imageLocation)
     }
-    return .passes
+    return .passing(on: [pod.spec["hostNetwork"], container.resources["limits"]])
   }
 }

@@ -133,7 +133,9 @@ extension Images {
       """,
     judging: \.imageUses
   ) { use, cluster in
-    guard let image = use.container.image, let flaw = flaw(of: use, image) else { return .passes }
+    guard let image = use.container.image, let flaw = flaw(of: use, image) else {
+      return .passing(unlessUnknown: use.container.image?.repository)
+    }
     // Other charts may take `latest`, which still exists.
     if use.isOfChart, image.tag == nil, flaw.holds("itnami"),
       !cluster.chartsWithValues.contains(where: {

@@ -100,7 +100,7 @@ extension Images {
       ? .fails(
         "does not update \(image.text) on nodes that already have it", at: node?.location,
         fix: fixForLatest)
-      : .passes
+      : .passing(on: [node])
   }
 
   private static let fixForLatest: Fix = """

@@ -48,6 +48,6 @@ extension Images {
         && !["-boskos", "-test-infra", "-perf-tests"].contains(where: project.hasSuffix)
     return isStaging
       ? .fails("uses \(image.text), which is a test build", at: use.container.imageLocation)
-      : .passes
+      : .passing(unlessUnknown: image.repository)
   }
 }

@@ -52,7 +52,9 @@ extension Images {
       """,
     judging: \.imageUses
   ) { use, _ in
-    guard let image = use.container.image, let flaw = flaw(of: image) else { return .passes }
+    guard let image = use.container.image, let flaw = flaw(of: image) else {
+      return .passing(unlessUnknown: use.container.image?.repository)
+    }
     return .fails(
       "uses \(image.text), but \(flaw)", at: use.container.imageLocation,
       fix: flaw.hasPrefix("bitnami")

@@ -90,7 +90,7 @@ extension Network {
         "has externalName \(text), which points to the client itself", at: node.location)
     }
     let words = text.pieces(".").map(String.init)
-    guard words.count >= 3, words[2] == "svc" else { return .passes }
+    guard words.count >= 3, words[2] == "svc" else { return .passing(on: [node]) }
     // Search domains do not apply to the target of a CNAME. Ingress controllers resolve it themselves.
     if words.count == 3, routes.isEmpty {
       guard cluster.isWhole || cluster.traffic.hasClients(service) else {

@@ -47,7 +47,7 @@ extension Network {
         databasePorts[$0["port"]?.int ?? 0] ?? databasePorts[$0["targetPort"]?.int ?? 0]
       }).first ?? (service.getsPortOfPostgres ? "PostgreSQL" : nil)
     else { return .notApplicable }
-    if service.type != "NodePort" { return .passes }
+    if service.type != "NodePort" { return .passing(on: [service.object.spec["type"]]) }
     return .fails(
       "exposes \(name) on a NodePort", at: service.object.spec["type"]?.location,
       leading: ["network/no-node-ports"])

@@ -79,6 +79,7 @@ extension Network {
     }
     if needsNodePort { return .notApplicable }
     return service.type == "NodePort"
-      ? .fails("is of type NodePort", at: service.object.spec["type"]?.location) : .passes
+      ? .fails("is of type NodePort", at: service.object.spec["type"]?.location)
+      : .passing(on: [service.object.spec["type"]])
   }
 }

@@ -19,6 +19,7 @@ extension Network {
       set --service-cluster-ip-range to a /20 or larger.
       """,
     needs: [.apiServer],
+    traits: [.reads(["service-cluster-ip-range"])],
     examples: """
       # passes
       cp-1$ kube-apiserver --service-cluster-ip-range=10.96.0.0/12

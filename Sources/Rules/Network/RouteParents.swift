@@ -87,6 +87,7 @@ extension Network {
       """,
     judging: \.gatewayRoutes
   ) { route, cluster in
+    var compared: [Node?] = []
     for parent in route.spec["parentRefs"].items {
       guard parent["kind"]?.text ?? "Gateway" == "Gateway", let name = parent["name"] else {
         continue
@@ -162,6 +163,7 @@ extension Network {
         ).mitigated(by: doubt)
       }
       let names = route.spec["hostnames"].items
+      if accepting.allSatisfy({ $0["hostname"] != nil }) { compared = [route.spec["hostnames"]] }
       if route.spec["parentRefs"].items.count == 1, let first = names.first,
         let own = accepting.first?["hostname"],
         !names.contains(where: { name in accepting.contains { overlap(name, $0["hostname"].given) }
@@ -176,7 +178,7 @@ extension Network {
         ).mitigated(by: accepting.count < listeners.count ? doubt : nil)
       }
     }
-    return .passes
+    return .passing(on: compared)
   }
 
   /// Whether the protocol of a listener rules out a kind of route (Gateway API, GEP-2907). Some

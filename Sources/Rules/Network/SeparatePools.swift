@@ -54,6 +54,6 @@ extension Network {
           by: pool.spec["autoAssign"]?.bool == false
             ? "Services get these addresses only on request" : nil)
     }
-    return .passes
+    return .passing(on: [pool.spec["addresses"]])
   }
 }

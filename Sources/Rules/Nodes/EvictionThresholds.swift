@@ -83,7 +83,10 @@ extension Nodes {
         guard let threshold = set[signal] else { return !keepsDefaults }
         return isZero(threshold)
       }
-      guard let first = missing.first else { return .passes }
+      guard let first = missing.first else {
+        return .passing(
+          unlessUnknown: (set["memory.available"] ?? "") + (set["nodefs.available"] ?? ""))
+      }
       let soft = kubelet["eviction-soft"].map
       let isSoft = missing.allSatisfy { soft[$0].map(isZero) == false }
       let names = missing.joined(separator: " and ")

@@ -57,6 +57,6 @@ extension Nodes {
           kubernetes.io.
           """)
     }
-    return .passes
+    return .passing(unlessUnknown: option.value)
   }
 }

@@ -29,7 +29,7 @@ extension Nodes {
     guard option.isSet, let name = option.value else { return .notApplicable }
     guard name != kubelet.host, let other = cluster.host(named: name)?.component(.kubelet),
       other.source == kubelet.source, [nil, "", name].contains(other[option.name].value)
-    else { return .passes }
+    else { return .passing(unlessUnknown: name) }
     return .fails(
       "registers as \(name), which is the name of another host", at: option.location,
       related: [Related(other.title, at: other.location)], leading: ["nodes/node-name"])

@@ -121,9 +121,9 @@ extension Observability {
       """,
     judging: \.grafanaSettings, where: mentionsAnonymousUsers
   ) { grafana, _ in
-    guard grafana.isOn("AUTH_ANONYMOUS_ENABLED"), let role = grafana["AUTH_ANONYMOUS_ORG_ROLE"],
-      role.text.lowercased() == "admin"
+    guard grafana.isOn("AUTH_ANONYMOUS_ENABLED"), let role = grafana["AUTH_ANONYMOUS_ORG_ROLE"]
     else { return .passes }
+    guard role.text.lowercased() == "admin" else { return .passing(unlessUnknown: role.text) }
     return .fails("gives anonymous users the Admin role", at: role.place)
       .mitigated(by: grafana.isGuarded ? "its routes admit only known clients" : nil)
   }

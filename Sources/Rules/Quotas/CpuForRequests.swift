@@ -45,7 +45,7 @@ extension Quotas {
     let isProxy = served.container.image?.baseName == "kube-rbac-proxy"
     guard let limit = served.container.limit("cpu"), limit.thousandths > 0,
       limit.thousandths <= 200, !isProxy
-    else { return .passes }
+    else { return .passing(on: [isProxy ? nil : served.container.resources["limits"]["cpu"]]) }
     // kubernetes `pkg/kubelet/cm/helpers_linux.go`: the shortest quota is 1 ms.
     return .fails(
       "has a CPU limit of \(limit), so requests that need more than \(max(1, limit.thousandths / 10)) ms of CPU time are throttled",

@@ -41,12 +41,17 @@ extension Quotas {
     judging: \.allContainers, where: concerns
   ) { subject, cluster in
     let container = subject.container
+    var unread: [Node?] = []
     for entry in container.resources["requests"].entries {
-      guard let request = Quantity(entry.value) else { continue }
       let own = container.resources["limits"][entry.key]
       // A LimitRange is searched only for defaults of CPU and memory.
       let limit = own ?? cluster.placement.limitRanges(of: subject.workload).limit(entry.key)
-      guard let limit, let most = Quantity(limit), request > most else { continue }
+      guard let limit else { continue }
+      guard let request = Quantity(entry.value), let most = Quantity(limit) else {
+        if entry.value.text != limit.text { unread += [entry.value, limit] }
+        continue
+      }
+      guard request > most else { continue }
       return .fails(
         """
         requests \(entry.value.text ?? "") \(written(entry.key)), above \
@@ -57,7 +62,7 @@ extension Quotas {
         by: own != nil && cluster.inputs.isAutopilot
           ? "GKE Autopilot reduces the request to the limit" : nil)
     }
-    return .passes
+    return .passing(on: unread)
   }
 
   private static func concerns(_ subject: WorkloadContainer, in _: Cluster) -> Bool {

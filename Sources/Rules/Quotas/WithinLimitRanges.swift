@@ -103,7 +103,7 @@ extension Quotas {
         }
       }
     }
-    return .passes
+    return .passing(on: [resources])
   }
 
   /// kubernetes `plugin/pkg/admission/limitranger/admission.go`, `limitRequestRatioConstraint`.

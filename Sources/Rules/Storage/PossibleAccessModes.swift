@@ -64,7 +64,9 @@ extension Storage {
     judging: \.storageClaims
   ) { claim, cluster in
     let modes = claim.node["spec"]["accessModes"].items
-    guard let shared = modes.first(where: { $0.text == "ReadWriteMany" }) else { return .passes }
+    guard let shared = modes.first(where: { $0.text == "ReadWriteMany" }) else {
+      return .passing(on: modes)
+    }
     if claim.node["spec"]["volumeMode"]?.text == "Block" { return .passes }
     if claim.className == "" || claim.node["spec"]["volumeName"].given != nil {
       return .notApplicable

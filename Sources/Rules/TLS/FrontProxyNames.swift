@@ -48,8 +48,12 @@ extension TLS {
       return option.isSet ? verdict : server.verdictOnAbsence(verdict)
     }
     let path = server["proxy-client-cert-file"].value
-    guard let proxy = cluster.trust.certificateFile(at: path, on: server.host),
-      let name = proxy.certificate.subject.commonName, !names.contains(name)
+    guard let proxy = cluster.trust.certificateFile(at: path, on: server.host) else {
+      // Installers issue the certificate for the name that they allow.
+      return (path ?? "").isEmpty || server.source == .installer
+        ? .passes : .notAssessed(missing: .certificates)
+    }
+    guard let name = proxy.certificate.subject.commonName, !names.contains(name)
     else { return .passes }
     return .fails(
       "allows only \(names.joined(separator: ", ")), but its own proxy certificate is for \(name)",

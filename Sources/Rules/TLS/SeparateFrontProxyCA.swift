@@ -27,6 +27,10 @@ extension TLS {
       # passes
       cp-1$ kube-apiserver --client-ca-file=/pki/ca.crt \
       --requestheader-client-ca-file=/pki/front-proxy-ca.crt
+      -- hosts/cp-1/pki/ca.crt --
+      <authority.crt>
+      -- hosts/cp-1/pki/front-proxy-ca.crt --
+      <narrow-root.crt>
       # fails
       cp-1$ kube-apiserver --client-ca-file=/pki/ca.crt ↓--requestheader-client-ca-file=/pki/ca.crt
       # fails: two files with the same certificate
@@ -50,8 +54,14 @@ extension TLS {
     judging: \.apiServers
   ) { server, cluster in
     let flags = ["requestheader-client-ca-file", "client-ca-file"]
-    return verdict(
+    let result = verdict(
       flags, of: server, in: cluster, "uses the same CA for clients and the front proxy")
+    // Installers create a CA for each purpose.
+    guard case .passes = result, server.source != .installer else { return result }
+    let lacksFile = flags.contains {
+      cluster.trust.certificateFile(at: server[$0].value, on: server.host) == nil
+    }
+    return lacksFile ? .notAssessed(missing: .certificates) : .passes
   }
 
   /// Judges two flags of an API server that must name different CAs.

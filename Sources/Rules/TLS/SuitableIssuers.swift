@@ -224,7 +224,7 @@ extension TLS {
         related: [Related("the issuer", at: issuers[0].location)],
         fix: "Use an issuer with the server https://acme-v02.api.letsencrypt.org/directory.")
     }
-    return .passes
+    return .passing(on: solvers.isEmpty ? [] : use.names)
   }
 
   /// A solver with names and zones needs both to match (cert-manager, `acmeorders/util.go`).

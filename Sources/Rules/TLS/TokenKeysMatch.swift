@@ -55,7 +55,11 @@ extension TLS {
       missing: .other("the public keys in --service-account-key-file of each host (sa.pub)"))
     guard let own = subject.known.first else { return unknown }
     let known = Set(subject.known.map(\.key))
-    for (signer, key) in cluster.tokenSigners where !known.contains(key.key) {
+    let signers = cluster.tokenSigners
+    if signers.isEmpty {
+      return .notAssessed(missing: .other("the public half of sa.key, which kready collect saves"))
+    }
+    for (signer, key) in signers where !known.contains(key.key) {
       if subject.lacksFile { return unknown }
       return .fails(
         "rejects the tokens that \(signer) signs", at: subject.place,

@@ -50,7 +50,9 @@ extension Workloads {
       let (sum, overflow) = sum.addingReportingOverflow(all)
       return tooMany || overflow ? Int.max : sum
     }
-    if most <= pods { return .passes }
+    if most <= pods {
+      return .passing(on: [cluster.autoscaler(ofPodsOf: group.workload)?.spec["maxReplicas"]])
+    }
     let scaler = cluster.autoscaler(ofPodsOf: group.workload)
     return .fails(
       "can scale to \(most) replicas, but the nodes have room for only \(pods), even when empty",

@@ -42,7 +42,7 @@ extension Workloads {
     workload.namespace == "default"
       ? .fails(
         "runs in the default namespace", at: workload.object.metadata["namespace"]?.location)
-      : .passes
+      : .passing(unlessUnknown: workload.namespace)
   }
 
   private static func concerns(_ workload: Workload, in _: Cluster) -> Bool {

@@ -119,6 +119,6 @@ extension Workloads {
       }
     }
     // One metric that works is enough.
-    return failures.count == sources.count ? failures.first ?? .passes : .passes
+    return failures.count == sources.count ? failures.first ?? .passes : .passing(on: [ofCPU])
   }
 }

@@ -72,7 +72,7 @@ extension Workloads {
   ) { workload, cluster in
     if workload.isDaemon {
       let node = workload.spec["updateStrategy"]["rollingUpdate"]["maxUnavailable"]
-      guard case .percent(100...) = IntOrPercent(node) else { return .passes }
+      guard case .percent(100...) = IntOrPercent(node) else { return .passing(on: [node]) }
       // longhorn-manager, `upgrade/upgrade.go`: a new manager waits until all old ones are gone.
       if workload.runs(["longhorn-manager"]) { return .notApplicable }
       return .fails(
@@ -88,7 +88,7 @@ extension Workloads {
     let rolling = strategy.limits
     guard let node = rolling["maxUnavailable"], let unavailable = IntOrPercent(node),
       let replicas = cluster.leastReplicas(of: workload)
-    else { return .passes }
+    else { return .passing(on: [rolling["maxUnavailable"]]) }
     // kubernetes `ResolveFenceposts`: maxUnavailable is rounded down, maxSurge up.
     let stopped = unavailable.roundedDown(of: replicas)
     let surge = IntOrPercent(rolling["maxSurge"])?.roundedUp(of: replicas)
