@@ -45,8 +45,10 @@ public final class Object: Sendable {
     self.file = file
     folder = file.origins == nil ? KindFolders.folder(holding: file.path) : file.path.folder
     spec = node["spec"]
-    group =
+    let written =
       apiVersion.utf8.firstIndex(of: UInt8(ascii: "/")).map { String(apiVersion[..<$0]) } ?? ""
+    // kops still accepts its former group (pkg/kopscodecs/codecs.go).
+    group = written == "kops" ? "kops.k8s.io" : written
     location = metadata["name"]?.location ?? node.location
     name = metadata["name"]?.text ?? metadata["generateName"]?.text ?? ""
     var namespace = metadata["namespace"]?.text

@@ -239,6 +239,7 @@ enum ClusterFolders {
     if isInventory(file) { return String(file.path.folder) }
     let marks: [StaticString] = [
       "kubeadm.k8s.io/", "kops.k8s.io/", "k0sctl.k0sproject.io/", "eksctl.io/", "clusterName:",
+      "kops/v1",
     ]
     guard marks.contains(where: { file.bytes.holds($0) }) || file.names(kind: "ControlPlane")
     else { return nil }
@@ -251,7 +252,7 @@ enum ClusterFolders {
     case ("kubeadm.k8s.io", "ClusterConfiguration"):
       // Without an endpoint, no second host can join the control plane.
       return (node["controlPlaneEndpoint"] ?? node["networking"]["podSubnet"])?.string
-    case ("kops.k8s.io", "Cluster"), ("k0sctl.k0sproject.io", "Cluster"),
+    case ("kops.k8s.io", "Cluster"), ("kops", "Cluster"), ("k0sctl.k0sproject.io", "Cluster"),
       ("eksctl.io", "ClusterConfig"):
       return node["metadata"]["name"]?.string
     case (nil, "Cluster") where ListedControlPlane.isOfOmni(node): return node["name"]?.string

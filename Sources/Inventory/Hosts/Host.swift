@@ -4,6 +4,9 @@ public import Text
 
 /// One host of the cluster.
 public struct Host: Sendable {
+  /// The name of a host that no file or folder names.
+  public static let nameless = "host"
+
   public let name: String
   /// The components that run on it, at most one of each program (etcd may run twice: `events`).
   public let components: [Component]

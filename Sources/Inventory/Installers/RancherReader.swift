@@ -31,8 +31,26 @@ enum RancherReader {
     }
   }
 
-  static func read(_ draft: Draft) -> [DescribedComponent] {
-    setups(draft.configurations, draft.units.map(\.unit)).flatMap(components)
+  static func read(_ draft: Draft, among files: [SourceFile]) -> [DescribedComponent] {
+    let all = setups(draft.configurations, draft.units.map(\.unit))
+    func isCopy(_ setup: Setup) -> Bool { setup.host == nil && setup.installer == .k3s }
+    let hasMoreFlags = all.contains(where: isCopy) && files.contains(where: installsWithFlags)
+    return all.flatMap { setup -> [DescribedComponent] in
+      let found = components(setup)
+      return hasMoreFlags && isCopy(setup) ? found.compactMap(\.withoutDefaults) : found
+    }
+  }
+
+  /// Whether it runs the install script of k3s with flags that change the defaults of components. The
+  /// script writes them into the unit; that of RKE2 takes none (install.sh of each).
+  private static func installsWithFlags(_ file: SourceFile) -> Bool {
+    guard file.bytes.holds("get.k3s.io") || file.bytes.holds("INSTALL_K3S_") else { return false }
+    let flags: [StaticString] = [
+      "--secrets-encryption", "--kube-apiserver-arg", "--kube-controller-manager-arg",
+      "--kubelet-arg", "--etcd-arg", "--cluster-cidr", "--service-cidr",
+      "--protect-kernel-defaults",
+    ]
+    return flags.contains { file.holdsUncommented($0) }
   }
 
   /// One for each folder with a `config.yaml` or with drop-ins of one, and for each other host with a

@@ -160,7 +160,7 @@ struct HostAssembler {
       }
     }
     // Every Ansible role has a folder `files`.
-    guard let folder = root.pieces("/").last(where: { $0 != "files" }) else { return "host" }
+    guard let folder = root.pieces("/").last(where: { $0 != "files" }) else { return Host.nameless }
     return String(folder.last == "!" ? folder.dropLast() : folder)
   }
 

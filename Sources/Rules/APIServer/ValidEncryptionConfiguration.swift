@@ -256,6 +256,7 @@ extension APIServer {
     inKeysOf provider: EncryptionProvider, _ lengths: [Int], _ names: inout Set<String>
   ) -> Verdict? {
     guard let settings = provider.settings, settings.isMapping else { return nil }
+    if settings["keys"].isUnknown { return .notAssessed(missing: .finalValues) }
     let keys = settings["keys"].items
     if keys.isEmpty { return .fails("has no keys for \(provider.kind)", at: settings.location) }
     for key in keys {
@@ -286,8 +287,7 @@ extension APIServer {
     let settings = provider.settings
     let version = settings["apiVersion"]
     if let version, !["v1", "v2", ""].contains(version.text) {
-      return .fails(
-        "uses KMS \(version.text ?? ""), which does not exist", at: version.location)
+      return .fails("uses KMS \(version.text ?? ""), which does not exist", at: version.location)
     }
     // staging/src/k8s.io/apiserver/pkg/apis/apiserver/validation/validation_encryption.go,
     // validateKMSCacheSize.

@@ -1,4 +1,5 @@
 import Inventory
+import Text
 
 extension Etcd {
   static let quorumSize = Rule(
@@ -91,7 +92,7 @@ extension Etcd {
     let scope = !isListed && cluster.knowsOnlyCollectedHosts ? " in the input" : ""
     if voters.count == 1 {
       // kops names members after their zone, such as `a`.
-      let name = voters[0].name.count < 3 ? "it" : voters[0].name
+      let name = voters[0].name.count < 3 || hasPlaceholder(voters[0].name) ? "it" : voters[0].name
       return .fails(
         "has only 1 member\(scope): if \(name) fails, \(effect)",
         at: place?.location, fix: fix)

@@ -68,8 +68,9 @@ extension HA {
     }
     let scope = cluster.knowsOnlyCollectedHosts ? " in the input" : ""
     if hosts.count == 1 {
+      let name = hosts[0].name == Host.nameless ? "it" : hosts[0].name
       return .fails(
-        "runs on only 1 host\(scope): if \(hosts[0].name) fails, nothing in the cluster can be changed"
+        "runs on only 1 host\(scope): if \(name) fails, nothing in the cluster can be changed"
       )
     }
     let loss = lossOfEtcd(withOneOf: hosts.map(\.name), in: cluster.etcd.main)

@@ -47,7 +47,11 @@ extension Network {
       """,
     judging: \.configuredRanges
   ) { ranges, cluster in
-    guard let first = cluster.configuredRanges.first(where: { $0.role == ranges.role }),
+    let foreign = cluster.filesOfOtherClusters(than: ranges.location)
+    let first = cluster.configuredRanges.first {
+      $0.role == ranges.role && !foreign.contains($0.location.path)
+    }
+    guard let first,
       first.title != ranges.title,
       // ha/agreeing-… reports instances of one program that differ.
       ranges.program == nil || ranges.program != first.program
@@ -72,6 +76,18 @@ struct ConfiguredRanges: Subject {
 }
 
 extension Cluster {
+  /// The files of kubeadm with another `clusterName` than the file of the place. Hosts that disagree
+  /// are still hosts of one cluster.
+  func filesOfOtherClusters(than place: Location) -> [String] {
+    let named = configurations("ClusterConfiguration").filter { $0.node["clusterName"] != nil }
+    guard hosts.isEmpty, let own = named.first(where: { $0.file.path == place.path }) else {
+      return []
+    }
+    let name = own.node["clusterName"]?.text
+    return named.filter { $0.file !== own.file && $0.node["clusterName"]?.text != name }
+      .map(\.file.path)
+  }
+
   /// The ranges of each component and installer, without pools, which may be part of a range.
   var configuredRanges: [ConfiguredRanges] {
     var order: [ConfiguredRanges] = []

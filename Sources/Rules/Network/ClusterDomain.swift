@@ -42,6 +42,10 @@ extension Network {
     else { return .notApplicable }
     // It may also be the name of a server block, or be rewritten.
     if text.contains(domain) { return .passes }
+    let lines = (node.text ?? "").withoutComments.pieces("\n")
+    if lines.contains(where: { $0.holds("kubernetes ") && hasCapitalPlaceholder($0) }) {
+      return .notAssessed(missing: .finalValues)
+    }
     return .fails(
       "has clusterDomain \(domain), which is not in the Corefile", at: option.location,
       related: [Related("the Corefile", at: node.location)]

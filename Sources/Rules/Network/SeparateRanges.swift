@@ -47,7 +47,10 @@ extension Network {
     judging: \.distinctRanges
   ) { range, cluster in
     if range.role == .pods {
-      let services = cluster.distinctRanges.filter { $0.role == .services }
+      let foreign = cluster.filesOfOtherClusters(than: range.location)
+      let services = cluster.traffic.addressRanges.filter {
+        $0.role == .services && !foreign.contains($0.location.path)
+      }
       if let other = services.first(where: { $0.network.overlaps(range.network) }) {
         return .fails(
           "covers \(range.network), which overlaps the Service range \(other.network)",

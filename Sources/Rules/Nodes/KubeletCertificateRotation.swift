@@ -91,13 +91,18 @@ extension Nodes {
       if let own, own.certificate.notAfter.days(since: cluster.now) > 3 * 365 {
         return .notApplicable
       }
+      let mayBootstrap = kubelet["bootstrap-kubeconfig"].isSet || !kubelet.showsCommandLine
+      let duration: Double =
+        cluster.controllerManagers.first?["cluster-signing-duration"].seconds ?? 0
+      let lastsLong = own == nil && mayBootstrap && duration / 86_400 > 3 * 365
       let reason = option.isSet ? "is false" : "is not set"
       return .fails(
         "does not renew its client certificate: rotateCertificates \(reason)",
         at: place(of: option, on: kubelet, cluster),
         related: own.map {
           [Related("the certificate, valid until \($0.certificate.notAfter.date)", at: $0.location)]
-        } ?? [])
+        } ?? []
+      ).mitigated(by: lastsLong ? "certificates are signed for more than three years" : nil)
     }
   }
 }

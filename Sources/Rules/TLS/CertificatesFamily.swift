@@ -28,6 +28,12 @@ struct DistinctCertificate: Subject {
       fix: fix)
   }
 
+  /// Whether it is the CA that a kubelet appends to its own certificate, and that expires with it.
+  var isAppendedByKubelet: Bool {
+    use.order == 1 && use.fileName == "kubelet.crt"
+      && certificate.subject.commonName?.holds("-ca@") == true && daysInAll <= 366
+  }
+
   /// Why no connection fails when it expires.
   var smallHarm: String? {
     certificate.isForSealing ? "existing SealedSecrets can still be decrypted" : nil

@@ -59,7 +59,7 @@ extension TLS {
       """,
     judging: \.validCertificates
   ) { subject, cluster in
-    if subject.isUnused(in: cluster) { return .notApplicable }
+    if subject.isAppendedByKubelet || subject.isUnused(in: cluster) { return .notApplicable }
     let days = subject.daysLeft(at: cluster.now)
     let time: String? = days > 7 ? "more than a week is left" : nil
     if days < 30, let due = renewalTime(of: subject, in: cluster),

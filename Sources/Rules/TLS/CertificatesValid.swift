@@ -43,7 +43,8 @@ extension TLS {
       -- sealing.crt --
       ↓<sealing.crt>
       """,
-    judging: \.distinctCertificates, where: { !$0.isInBundle && !$0.isUnused(in: $1) },
+    judging: \.distinctCertificates,
+    where: { !$0.isInBundle && !$0.isAppendedByKubelet && !$0.isUnused(in: $1) },
     currentlyValid)
 
   /// Fails a certificate that is expired or not yet valid.
@@ -86,8 +87,13 @@ extension TLS {
 
   /// Why the certificate may only be in the kubeconfig of a person; nil if nothing says so.
   static func personalCopy(_ subject: DistinctCertificate, in cluster: Cluster) -> String? {
+    // An installer writes the kubeconfigs of components on the hosts, with these endings.
+    let isBesideInstaller =
+      subject.use.host == nil && cluster.apiServers.first?.source == .installer
+      && !subject.location.path.hasSuffix(".conf")
+      && !subject.location.path.hasSuffix(".kubeconfig")
     guard subject.use.source == .kubeconfigUser, subject.copies.isEmpty,
-      subject.location.file.enclosing == nil, cluster.showsOnlyApplications
+      subject.location.file.enclosing == nil, isBesideInstaller || cluster.showsOnlyApplications
     else { return nil }
     return "it may only be an old copy of somebody's kubeconfig"
   }

@@ -51,6 +51,7 @@ extension TLS {
     judging: \.authoritiesWithKeys
   ) { subject, cluster in
     guard let key = subject.key else { return .passes }
+    if key.host == nil, cluster.isSelfSignedServer(subject.authority) { return .notApplicable }
     // `openssl req -x509` marks the certificate of a server for trials as a CA, too.
     if key.host == nil, cluster.isForTrials(keyAt: key.location), !subject.hasIssued {
       return .notApplicable
@@ -74,6 +75,29 @@ private struct AuthorityWithKey: Subject {
 }
 
 extension Cluster {
+  /// Whether it is a CA only by the default of `openssl req -x509`: it is named after a host, and
+  /// nothing calls it a CA, trusts it or is signed by it. tls/no-committed-key-files reports its key.
+  func isSelfSignedServer(_ subject: DistinctCertificate) -> Bool {
+    let own = subject.certificate
+    guard own.isSelfIssued, own.keyUsage.isEmpty, let name = own.subject.commonName,
+      name.holds("."), !name.holds(" "), name.last?.isLetter == true
+    else { return false }
+    for use in [subject.use] + subject.copies {
+      guard use.source == .file || use.source == .secret else { return false }
+      let path = use.location.path.pieces("/").suffix(2).joined(separator: " ")
+      for word in "\(name) \(path) \(use.title)".lowercased().pieces(where: { !$0.isLetter })
+      where word.hasSuffix("ca") || ["cacert", "root", "authority", "issuer"].contains(word) {
+        return false
+      }
+    }
+    return !certificates.contains {
+      !$0.certificate.isSelfIssued && $0.certificate.claimsIssuer(own)
+    }
+      && !certificateRoles.contains {
+        $0.part == .authority && $0.use.certificate.fingerprint == own.fingerprint
+      }
+  }
+
   fileprivate var authoritiesWithKeys: [AuthorityWithKey] {
     let secret = Dictionary(grouping: keys.filter(\.isPrivate), by: \.key)
     // Certificates with the same key, as after a renewal of the CA, get one finding.

@@ -77,11 +77,12 @@ extension TLS {
   private static func leafKeys(_ cluster: Cluster) -> [KeyUse] {
     let keys = cluster.keys.filter { $0.isPrivate && $0.host == nil }
     if keys.isEmpty { return [] }
-    let byKey = Dictionary(
-      grouping: cluster.distinctCertificates.map(\.certificate), by: \.publicKey)
+    let byKey = Dictionary(grouping: cluster.distinctCertificates, by: \.certificate.publicKey)
     return keys.filter { use in
       guard let own = byKey[use.key] else { return true }
-      return !own.contains(where: \.isCA) && own.contains { $0.notAfter >= cluster.now }
+      let authority = own.first { $0.certificate.isCA }
+      if let authority, !cluster.isSelfSignedServer(authority) { return false }
+      return own.contains { $0.certificate.notAfter >= cluster.now }
     }
   }
 }

@@ -73,9 +73,12 @@ extension TLS {
       guard let key = user.key, user.certificates.first?.notAfter ?? cluster.now > cluster.now
       else { continue }
       let isLocal = kubeconfig.clusters.allSatisfy { Endpoint($0.server)?.isLoopback ?? true }
+      // Its built-in role reads all Secrets and creates tokens for all ServiceAccounts.
+      let readsSecrets =
+        user.certificates.first?.subject.commonName == "system:kube-controller-manager"
       return .fails("contains the private key of user \(user.name)", at: key, whateverValue: true)
         .mitigated(
-          by: user.administratorGroup == nil
+          by: user.administratorGroup == nil && !readsSecrets
             ? "it may have few permissions"
             : isLocal ? "it does not contain the cluster's address" : nil)
     }
