@@ -51,7 +51,8 @@ extension AccessFacts {
     if binding.object.folder == workload.object.folder { return true }
     guard let namespace = workload.namespace else { return false }
     let name = workload.template.serviceAccountName
-    return name != "default"
+    // Unrelated installations share the default accounts of these namespaces.
+    return (name != "default" || namespace != "default" && namespace != "kube-system")
       && binding.subjects.contains { $0.name == name && $0.namespace == namespace }
   }
 

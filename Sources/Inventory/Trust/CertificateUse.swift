@@ -43,6 +43,11 @@ public final class CertificateUse: Sendable {
 }
 
 extension CertificateUse {
+  /// Whether it is a file that a developer's own CA has signed (FiloSottile/mkcert `cert.go`).
+  public var isForDevelopment: Bool {
+    source == .file && certificate.issuer.organizations.contains("mkcert development CA")
+  }
+
   /// Whether `kubeadm certs renew all` renews it.
   ///
   /// kubernetes `cmd/kubeadm/app/phases/certs/renewal/manager.go`: the leaf certificates and

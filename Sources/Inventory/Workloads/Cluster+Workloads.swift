@@ -75,7 +75,7 @@ extension Cluster {
       return true
     }
     // Where applications are built, such folders have their certificates.
-    let isOfProgram = folders.suffix(4).contains("resources")
+    let isOfProgram = folders.suffix(4).contains("resources") || certificate.isForDevelopment
     return inputs.deployment.builds.isEmpty && !isOfProgram
       && (folders.isEmpty || isIn(["ssl", "tls", "certs", "kubernetes"]))
   }

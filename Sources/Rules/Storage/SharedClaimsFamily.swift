@@ -42,6 +42,14 @@ extension Storage {
     ).relying(on: [workload.spec["strategy"]])
   }
 
+  /// Why a stuck update of the workload holds up no application.
+  static func roleAsTool(_ workload: Workload, _ cluster: Cluster) -> SideRole? {
+    let role = cluster.traffic.sideRole(of: workload)
+    if role == .tooling || role == .personal { return role }
+    let hasDatabase = workload.template.running.contains(where: ownsFiles)
+    return workload.isConsole && !hasDatabase ? .administration : nil
+  }
+
   /// Whether an update starts a new pod while the old one runs.
   static func surges(_ workload: Workload, _ cluster: Cluster) -> Bool {
     // In this old version, maxUnavailable is 1 by default.

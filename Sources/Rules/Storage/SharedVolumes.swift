@@ -245,10 +245,7 @@ extension Storage {
           leading: doubt == nil ? ["workloads/readiness-probe"] : []
         ).relying(on: [strategy.node])
           .mitigated(by: doubt)
-          .mitigated(
-            by: cluster.traffic.sideRole(of: workload).flatMap {
-              [.tooling, .personal].contains($0) ? $0.reason : nil
-            })
+          .mitigated(by: roleAsTool(workload, cluster)?.reason)
       }
     }
     if let failure = rivalry(workload, cluster) { return failure }
@@ -275,7 +272,7 @@ extension Storage {
   }
 
   /// Redis does not lock its files: the new server loads them before the old one has saved.
-  private static func ownsFiles(_ container: Container) -> Bool {
+  static func ownsFiles(_ container: Container) -> Bool {
     container.image?.isDatabase == true || container.keepsDatabaseFiles
       || ["redis", "redis-stack", "redis-stack-server", "valkey"].contains(
         container.image?.baseName)

@@ -50,15 +50,17 @@ extension TLS {
     where: { subject, _ in subject.use.host == nil && !subject.isInBundle },
     { subject, cluster in
       guard subject.certificate.isExpired(at: cluster.now) else { return .passes }
-      guard subject.isUnused(in: cluster) else { return .notApplicable }
+      guard let disuse = subject.disuse(in: cluster) else { return .notApplicable }
       return subject.fails(
-        "expired on \(subject.certificate.notAfter.date), and no other file refers to it")
+        "expired on \(subject.certificate.notAfter.date), and \(disuse)")
     })
 }
 
 extension DistinctCertificate {
   /// Whether nothing refers to it, and it expired long ago or lies among the files of applications.
   func isUnused(in cluster: Cluster) -> Bool {
+    // The program names such a file as its default, for runs outside the cluster.
+    if use.isForDevelopment, copies.isEmpty, cluster.showsOnlyApplications { return true }
     let unused = cluster.inputs.unusedCertificates
     guard ([use] + copies).allSatisfy({ unused.contains($0.location) }) else { return false }
     return cluster.now.days(since: certificate.notAfter) > 365 || cluster.showsOnlyApplications
@@ -66,6 +68,7 @@ extension DistinctCertificate {
 
   /// Why a fault of the certificate may harm nothing in the cluster.
   func disuse(in cluster: Cluster) -> String? {
-    isUnused(in: cluster) ? "no other file refers to it" : nil
+    guard isUnused(in: cluster) else { return nil }
+    return use.isForDevelopment ? "it was made for local development" : "no other file refers to it"
   }
 }
