@@ -27,7 +27,7 @@ DEFAULTS = {("kubelet", "--authorization-mode"): "AlwaysAllow"}
 # Kinds of flags that the reference leaves out, or tells by what they are made of.
 KINDS = {
     "--allow-privileged": "bool", "--cadvisor-port": "int", "--require-kubeconfig": "bool",
-    "--horizontal-pod-autoscaler-use-rest-clients": "bool",
+    "--horizontal-pod-autoscaler-use-rest-clients": "bool", "--windows-service": "bool",
     # klog takes names of severities as well; a Quantity is no number of bytes.
     "--stderrthreshold": "string", "--log-text-info-buffer-size": "string",
 }
@@ -127,6 +127,13 @@ for component, cell, version, names in [
 ]:
     for name in names.split():
         MEASURED.setdefault((component, "--" + name), {})[cell] = version
+
+# The tables took the flags of 1.36 from a program that was not built for Windows. See
+# cmd/kubelet/app/options/osflags_windows.go, and kubernetes/kubernetes PR 96158 for 1.18.
+for name, version in [("--windows-service", ""), ("--windows-priorityclass", "1.18")]:
+    MEASURED["kubelet", name] = {
+        "introduced": version, "removed": "", "default_from": "", "default_until": "",
+    }
 
 
 def rows(name):

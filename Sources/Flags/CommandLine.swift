@@ -49,6 +49,8 @@ public struct CommandLine: Sendable {
         value = inline
       } else if kind == .bool || name == "help" || name == "h" {
         value = "true"
+      } else if kind == nil, invocation.program == .etcd, Self.isUnlisted(name, of: .etcd) {
+        value = "true"
       } else if let next = words.first, kind != nil || !next.text.hasPrefix("-") {
         words = words.dropFirst()
         value = next.text
@@ -76,7 +78,7 @@ public struct CommandLine: Sendable {
   }
 
   /// Whether it is a flag that OpenShift's build of Kubernetes adds, or one that etcd ignores,
-  /// with any value or none (`ignored` in etcdmain/config.go).
+  /// with any value after `=` or none (`ignored` in etcdmain/config.go).
   static func isUnlisted(_ name: String, of program: Program) -> Bool {
     let names =
       program == .etcd

@@ -76,7 +76,7 @@ private struct EnvironmentReader {
     }
     let name = text.text(start..<at)
     at += 1
-    takeValue(of: name)
+    takeValue(of: name, isExported: isExported)
     assignments[assignments.count - 1].isExported = isExported
     return true
   }
@@ -85,14 +85,14 @@ private struct EnvironmentReader {
     while at < bytes.count, bytes[at] != 0x0A { at += 1 }
   }
 
-  private mutating func takeValue(of name: String) {
+  private mutating func takeValue(of name: String, isExported: Bool) {
     while at < bytes.count, bytes[at].isBlank { at += 1 }
     let start = at
     var value: [UInt8] = []
     /// Blanks at the end count only when quoted.
     var kept = 0
     var end = at
-    /// After unquoted text, quotes are ordinary characters.
+    /// After unquoted text, quotes are ordinary characters, except to a shell.
     var isBare = false
     while at < bytes.count, bytes[at] != 0x0A {
       switch bytes[at] {
@@ -104,7 +104,7 @@ private struct EnvironmentReader {
         kept = value.count
       default:
         value.append(bytes[at])
-        if !bytes[at].isBlank && bytes[at] != 0x0D { (kept, isBare) = (value.count, true) }
+        if !bytes[at].isBlank && bytes[at] != 0x0D { (kept, isBare) = (value.count, !isExported) }
         at += 1
       }
       if kept == value.count { end = at }

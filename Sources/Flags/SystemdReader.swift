@@ -10,18 +10,25 @@ struct SystemdLine: Sendable {
 
 /// Reads the syntax of systemd.syntax(7): sections, `key=value`, `\` at a line's end, comments.
 enum SystemdReader {
-  static func entries(of file: SourceFile) -> [SystemdUnit.Entry] {
+  static func read(_ file: SourceFile) -> (entries: [SystemdUnit.Entry], invalidHeader: Location?) {
     let text = PlacedText(file)
     let bytes = text.bytes
     var entries: [SystemdUnit.Entry] = []
     var section = ""
     var lines = text.lines[...]
+    if bytes.starts(with: [0xEF, 0xBB, 0xBF]) { lines[0] = 3..<lines[0].upperBound }
+    var invalidHeader: Location?
     while let line = lines.popFirst() {
       let line = trimmed(line, bytes)
       guard let first = line.first, !isComment(bytes[first]) else { continue }
       if bytes[first] == UInt8(ascii: "[") {
         let end = line.first { bytes[$0] == UInt8(ascii: "]") } ?? line.upperBound
         section = text.text((first + 1)..<max(first + 1, end))
+        // Other names may be those of a pasted prompt: `[root@w-1 ~]# cat kubelet.service`.
+        if bytes[line].last != UInt8(ascii: "]"), ["Unit", "Service", "Install"].contains(section) {
+          invalidHeader = invalidHeader ?? text.place(line)
+        }
+        if invalidHeader != nil, SystemdUnit.isDropIn(file.path) { section = "" }
         continue
       }
       guard let equals = line.first(where: { bytes[$0] == UInt8(ascii: "=") }) else {
@@ -38,7 +45,7 @@ enum SystemdReader {
       let parts = value(from: trimmed((equals + 1)..<line.upperBound, bytes), &lines, text)
       entries.append(entry(section, text.text(key), parts, text))
     }
-    return entries
+    return (entries, invalidHeader)
   }
 
   /// The first line of a value and those that continue it; comments between them vanish.

@@ -18,18 +18,29 @@ public struct SystemdUnit: Sendable {
 
     public var words: [Word] { SystemdWords.split(parts, isCommand: false) }
 
-    /// False if a secret is masked with x, since the mask may cover a quote.
-    public var hasOpenQuote: Bool { !value.holds("xx") && SystemdWords.hasOpenQuote(parts) }
+    public var hasOpenQuote: Bool { SystemdWords.hasOpenQuote(parts) }
+
+    /// Whether it sets the start command or its variables.
+    public var isOfCommand: Bool { ["ExecStart", "Environment", "EnvironmentFile"].contains(key) }
   }
 
   public private(set) var entries: [Entry]
   public let location: Location
+  /// The first section header that does not end with `]`. systemd refuses such a unit, and ignores the
+  /// rest of such a drop-in.
+  public let invalidHeader: Location?
 
-  /// nil when the file has no section of a unit.
+  /// nil when the file has no section of a unit, unless it is a drop-in that lacks one.
   public static func read(_ file: SourceFile) -> SystemdUnit? {
-    let entries = SystemdReader.entries(of: file)
-    guard !entries.isEmpty, looksLike(file.bytes) else { return nil }
-    return SystemdUnit(entries: entries, location: file.location())
+    let (entries, header) = SystemdReader.read(file)
+    guard !entries.isEmpty,
+      looksLike(file.bytes) || isDropIn(file.path) && entries.contains(where: { $0.isOfCommand })
+    else { return nil }
+    return SystemdUnit(entries: entries, location: file.location(), invalidHeader: header)
+  }
+
+  public static func isDropIn(_ path: String) -> Bool {
+    path.hasSuffix(".conf") && path.holds(".service.d/")
   }
 
   /// Whether a line is the header of a section that units have.

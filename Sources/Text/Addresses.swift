@@ -26,3 +26,10 @@ extension String {
     }.joined(separator: " ")
   }
 }
+
+extension String {
+  /// `***` for a name or key with characters of passwords and Base64: people write the value there.
+  public var unlessSecret: String {
+    utf8.contains(where: { "=+!@#%^&*:".utf8.contains($0) }) ? "***" : self
+  }
+}

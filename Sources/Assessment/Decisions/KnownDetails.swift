@@ -7,26 +7,35 @@ import Text
 /// reason, their details count together.
 struct KnownDetails {
   private var details: [String: Set<String>] = [:]
+  /// Those with a wildcard or a scope: unless the object is renamed, no others match another text.
+  private var flexible: [String: Set<String>] = [:]
 
   init(_ entries: [Baseline.Entry]) {
     for entry in entries where !entry.details.isEmpty {
       for isMitigated in [true, entry.isMitigated] {
         details[Self.key(entry, isMitigated), default: []].formUnion(entry.details)
+        for detail in entry.details where detail.holds("*") || detail.holds(" in ") {
+          flexible[Self.key(entry, isMitigated), default: []].insert(detail)
+        }
       }
     }
   }
 
   /// The finding as known, or with the first of its details that is new.
   func marked(_ finding: Finding, as entry: Baseline.Entry) -> Finding {
-    guard let known = details[Self.key(entry, finding.rule.isMitigated)] else { return finding }
+    let key: String = Self.key(entry, finding.rule.isMitigated)
+    guard let known = details[key] else { return finding }
     let isRenamed = entry.object != nil && entry.object != ObjectName(of: finding)
     let others: [String] = finding.details.filter { !known.contains($0) }
     if others.isEmpty { return finding.with(.baseline) }
     var patterns: [[Substring]] = []
-    for old in known where isRenamed || old.holds("*") { patterns.append(old.pieces(" ")) }
+    let loose: Set<String> = flexible[key] ?? []
+    for old in isRenamed ? known : loose where isRenamed || old.holds("*") {
+      patterns.append(old.pieces(" "))
+    }
     let current: Set<String> = Set(finding.details)
     var gone: [[Substring]] = []
-    for old in known.sorted() where gone.count < 200 && !current.contains(old) {
+    for old in loose.sorted() where gone.count < 200 && !current.contains(old) {
       gone.append(old.pieces(" "))
     }
     let from: String? = entry.object?.namespace

@@ -1030,8 +1030,8 @@ flag	v		string	0
 flag	vmodule		string						
 flag	volume-plugin-dir	volumePluginDir	string	/usr/libexec/kubernetes/kubelet-plugins/volume/exec/				1.20	
 flag	volume-stats-agg-period	volumeStatsAggPeriod	duration	1m				1.20	
-flag	windows-priorityclass		string		1.24	1.35	1.24		1.36
-flag	windows-service		string		1.24	1.35	1.24		1.36
+flag	windows-priorityclass		string				1.18		
+flag	windows-service		bool						
 field	enableServer	enable-server	bool	true					
 field	staticPodPath	pod-manifest-path	string						
 field	syncFrequency	sync-frequency	duration	1m					

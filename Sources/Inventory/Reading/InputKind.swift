@@ -259,7 +259,9 @@ enum InputKind: Equatable {
     {
       return .documents
     }
-    if SystemdUnit.looksLike(bytes) {
+    if SystemdUnit.looksLike(bytes)
+      || SystemdUnit.isDropIn(name) && SystemdUnit.read(SourceFile(path: name, bytes: bytes)) != nil
+    {
       let isScript = lines.has("EOF") || Array(firstContent(head) ?? []).holds("<<")
       return isScript ? .foreign("a script") : .unit
     }

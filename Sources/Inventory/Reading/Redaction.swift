@@ -68,7 +68,14 @@ enum Redaction {
 
   /// The file without private keys, tokens and passwords in its text.
   static func swept(_ file: SourceFile) -> SourceFile {
-    let ranges = textualSecrets(file.bytes) + passwordLines(file)
+    var ranges = textualSecrets(file.bytes) + passwordLines(file)
+    // Quotes and backslashes decide where the words and lines of a systemd unit end.
+    if file.path.hasSuffix(".service") || file.path.holds(".service.d/") {
+      ranges = ranges.flatMap { (range: Range<Int>) -> [Range<Int>] in
+        let secret: ArraySlice<UInt8> = file.bytes[range.clamped(to: file.bytes.indices)]
+        return secret.split(whereSeparator: { "\"'\\".utf8.contains($0) }).map(\.indices)
+      }
+    }
     return blanked(file, [(ranges, LiteralCredential.filler)])
   }
 

@@ -65,7 +65,7 @@ extension Input {
     guard let twin = input.duplicate else { return .passes }
     return .fails(
       "has the key \(twin.key) twice", related: [Related("first occurrence", at: twin.first)]
-    ).mitigated(
+    ).listing(["key " + twin.key.unlessSecret.replacing("***", with: "?")]).mitigated(
       by: twin.losesNothing ? "the second value includes the first" : nil
     ).mitigated(by: losesOnlyNotes(twin) ? "an unnamed containerPort has no effect" : nil)
   }

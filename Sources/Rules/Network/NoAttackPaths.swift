@@ -161,7 +161,7 @@ extension Network {
       """,
     judging: \.exposedWorkloads
   ) { exposed, cluster in
-    attackPath(to: exposed, in: cluster)
+    attackPath(to: exposed, in: cluster).listing(escapes(of: exposed.workload, in: cluster))
       .mitigated(by: exposed.entry.isForStaff ? SideRole.forStaff.reason : nil)
   }
 
@@ -220,6 +220,27 @@ extension Network {
     return .passes
   }
 
+  /// Every way from the pod to its node or the cluster.
+  private static func escapes(of workload: Workload, in cluster: Cluster) -> [String] {
+    let pod = workload.template
+    var all: [String] = []
+    for container in pod.running where container.isPrivileged { all.append("privileged") }
+    all = all.asDetails
+    for volume in pod.volumes where opensNode(volume) && pod.mounts(volume) {
+      if let path = volume["hostPath"]["path"] { all.append(Pods.detail(ofHostPath: path)) }
+    }
+    guard cluster.access.mountsToken(workload) == true,
+      let held = cluster.access.takeover(by: workload)
+    else { return all }
+    all.append("token " + held.power.rawValue)
+    for binding in cluster.access.bindings(reaching: workload) where binding.isClusterWide {
+      for power in cluster.access.powers(of: binding).keys where power.takesOver {
+        all.append(power == .everything ? "token *" : "token " + power.rawValue)
+      }
+    }
+    return all
+  }
+
   private static let fixForPropagation: Fix = """
     The container's mount with mountPropagation: Bidirectional requires privileged mode. Move that \
     work to a workload that is not exposed, or run the pod on dedicated, tainted nodes, and waive \
@@ -265,44 +286,5 @@ extension Network {
         "/run/crio",
       ]
       .contains { path.hasSuffix($0) }
-  }
-}
-
-/// A workload that accepts requests from outside the cluster, with the object that exposes it.
-struct ExposedWorkload: Subject {
-  let workload: Workload
-  let service: Service
-  let entry: Object
-
-  /// The start of a message.
-  var exposure: String {
-    entry.spec["type"]?.text == "NodePort"
-      ? "accepts external requests on a NodePort"
-      : entry.isForStaff ? "accepts requests from outside the cluster" : "accepts external requests"
-  }
-
-  var title: String { workload.title }
-  var location: Location { workload.location }
-  var apiObject: Object? { workload.object }
-}
-
-extension Cluster {
-  fileprivate var exposedWorkloads: [ExposedWorkload] {
-    var seen: Set<Location> = []
-    return exposures.filter { seen.insert($0.location).inserted }
-  }
-
-  /// The workloads that Services, Ingresses and routes open to strangers, once for each of these;
-  /// routes for the staff come last.
-  var exposures: [ExposedWorkload] {
-    var entries: [(service: Service, entry: Object)] = services.filter {
-      $0.type == "LoadBalancer" || $0.type == "NodePort"
-    }.map { ($0, $0.object) }
-    entries += traffic.routedServices.map { ($0.service, $0.source) }
-    entries.removeAll { traffic.admitsOnlyKnownClients($0.entry) }
-    entries = entries.filter { !$0.entry.isForStaff } + entries.filter { $0.entry.isForStaff }
-    return entries.flatMap { service, entry in
-      workloads(of: service).map { ExposedWorkload(workload: $0, service: service, entry: entry) }
-    }
   }
 }

@@ -16,7 +16,10 @@ struct ServiceUnit: Subject {
 extension Cluster {
   /// The units of the node's components, without units that run only once.
   var serviceUnits: [ServiceUnit] {
-    units.compactMap { unit in
+    let paths: Set<String> = Set(units.map { $0.location.path })
+    return units.compactMap { unit in
+      let replacement: String = unit.location.path.inEtc
+      if replacement != unit.location.path, paths.contains(replacement) { return nil }
       let parts = unit.location.path.pieces("/")
       let file = String(parts.last ?? "")
       let programs = [
@@ -38,7 +41,8 @@ extension Cluster {
   /// The drop-ins of a unit, in the order in which systemd reads them.
   func dropIns(of service: ServiceUnit) -> [SystemdUnit] {
     let folder = service.hostName.map { "hosts/\($0)/" } ?? "hosts/"
-    return possibleUnits(on: service.hostName).filter { unit in
+    let possible = possibleUnits(on: service.hostName)
+    let sorted: [SystemdUnit] = possible.filter { unit in
       let path = unit.location.path
       return path.contains("/\(service.name).d/")
         && (path.contains(folder) || !path.holds("hosts/"))
@@ -47,5 +51,28 @@ extension Cluster {
       let (a, b) = (one.location.path, other.location.path)
       return (a.lastPiece("/"), b) < (b.lastPiece("/"), a)
     }
+    if sorted.isEmpty { return [] }
+    let paths: Set<String> = Set(possible.map { $0.location.path })
+    var own: [SystemdUnit] = []
+    for dropIn in sorted {
+      let name = dropIn.location.path.lastPiece("/")
+      // It may be next to another unit of the same name.
+      let owner = String(dropIn.location.path.dropLast(".d/".count + name.count))
+      if paths.contains(owner), owner.inEtc != service.location.path.inEtc { continue }
+      if own.last?.location.path.lastPiece("/") == name { own.removeLast() }
+      own.append(dropIn)
+    }
+    return own
+  }
+}
+
+extension String {
+  /// The path of the file that would replace this unit of a package.
+  fileprivate var inEtc: String {
+    var path = self
+    for folder in ["usr/local/lib", "usr/lib", "lib"] {
+      path = path.replacing(folder + "/systemd/", with: "etc/systemd/")
+    }
+    return path
   }
 }

@@ -241,7 +241,7 @@ extension Objects {
               node: reference.name))
           let guess = meant.flatMap { $0.name == name ? nil : "; did you mean \($0.name)?" } ?? ""
           first = Verdict.fails(
-            "needs \(reference.kind) \(name), which does not exist\(guess)",
+            "needs \(reference.kind) \(name.unlessSecret), which does not exist\(guess)",
             at: reference.name.location)
           continue
         }
@@ -264,7 +264,7 @@ extension Objects {
       }
       .compactMap { $0.key?.text }.filter { !present.contains($0) }
       let failure = Verdict.fails(
-        "needs \(Set(missing).count == 1 ? "key" : "keys") \(missing.firstNames), which \(reference.kind) \(name) does not have",
+        "needs \(Set(missing).count == 1 ? "key" : "keys") \(missing.map { $0.unlessSecret }.firstNames), which \(reference.kind) \(name) does not have",
         at: key.location, related: [Related(reference.kind, at: object.location)],
         fix: object.spec["target"]["template"]["data"] == nil ? nil : fixForTemplates)
       if written?.isCertain != false { first = failure }

@@ -56,20 +56,30 @@ extension Objects {
       + workload.spec["volumeClaimTemplates"].items.map { $0["metadata"]["name"] }
     let names = Set(defined.compactMap { $0?.text })
     var paths: Set<String> = []
+    var first: Verdict?
+    var details: [String] = []
     for mount in mounts + devices {
       if let name = mount["name"], let text = name.text, !names.contains(text),
         !isTemplate(text), !text.isEmpty
       {
-        return .fails("mounts volume \(text), which the pod does not define", at: name.location)
+        details.append("volume " + text)
+        first =
+          first
+          ?? Verdict.fails(
+            "mounts volume \(text), which the pod does not define", at: name.location
+          )
           .relying(on: defined)
       }
       guard let path = mount["mountPath"], let text = path.text else { continue }
       if !paths.insert(text).inserted {
-        return .fails(
-          "has two mounts at \(text)", at: path.location,
-          fix: "Remove one of the two mounts, or give it another mountPath.")
+        details.append("path " + text)
+        first =
+          first
+          ?? Verdict.fails(
+            "has two mounts at \(text)", at: path.location,
+            fix: "Remove one of the two mounts, or give it another mountPath.")
       }
     }
-    return .passes
+    return first?.listing(details) ?? .passes
   }
 }

@@ -79,34 +79,42 @@ extension RBAC {
     if let every = selectors.first(where: { LabelSelector($0)?.isEmpty == true }) {
       return .fails(
         "includes the rules of every ClusterRole", at: every.location,
-        fix: "Set clusterRoleSelectors to labels that only the intended roles have.")
+        fix: "Set clusterRoleSelectors to labels that only the intended roles have."
+      ).listing(["* on * * *", "view"])
     }
     let isViewed = role.aggregates(to: "view")
-    for rule in role.rules {
-      if isViewed, rule.covers("secrets"), rule.allows("get") || rule.allows("list") {
-        return .fails("adds read access to Secrets to the view role", at: rule.location)
-      }
-      if isViewed, let execution = rule.grant(of: .exec) ?? rule.grant(of: .nodeProxy) {
-        return .fails("adds \(execution) to the view role", at: rule.location)
-      }
-      if isViewed, let verb = rule.granted(writing).first, !rule.resources.isEmpty {
-        // Access reviews and KubeVirt's preview need a verb for writing, but change nothing.
-        if rule.resources.allSatisfy({ $0.hasSuffix("reviews") || $0 == "expand-vm-spec" }) {
-          continue
-        }
-        let resource = rule.resources.first ?? ""
-        return .fails("adds \(verb) on \(resource) to the view role", at: rule.location)
-      }
-      guard isViewed || role.aggregates(to: "edit") else { continue }
-      let bindings = ["rolebindings", "clusterrolebindings", "roles", "clusterroles"].first {
-        rule.covers($0, in: "rbac.authorization.k8s.io")
-      }
-      if let bindings, let verb = rule.granted(writing + ["bind", "escalate"]).first {
-        return .fails(
-          "adds \(verb) on \(bindings) to the edit role", at: rule.location, fix: fixForEditors)
-      }
+    let widening: [PolicyRule] = role.rules.filter { excess(of: $0, in: role) != nil }
+    guard let first = widening.first, let verdict = excess(of: first, in: role) else {
+      return .passes
     }
-    return .passes
+    return verdict.listing(PolicyRule.details(of: widening) + (isViewed ? ["view"] : []))
+  }
+
+  private static func excess(of rule: PolicyRule, in role: Role) -> Verdict? {
+    let isViewed = role.aggregates(to: "view")
+    if isViewed, rule.covers("secrets"), rule.allows("get") || rule.allows("list") {
+      return .fails("adds read access to Secrets to the view role", at: rule.location)
+    }
+    if isViewed, let execution = rule.grant(of: .exec) ?? rule.grant(of: .nodeProxy) {
+      return .fails("adds \(execution) to the view role", at: rule.location)
+    }
+    if isViewed, let verb = rule.granted(writing).first, !rule.resources.isEmpty {
+      // Access reviews and KubeVirt's preview need a verb for writing, but change nothing.
+      if rule.resources.allSatisfy({ $0.hasSuffix("reviews") || $0 == "expand-vm-spec" }) {
+        return nil
+      }
+      let resource = rule.resources.first ?? ""
+      return .fails("adds \(verb) on \(resource) to the view role", at: rule.location)
+    }
+    guard isViewed || role.aggregates(to: "edit") else { return nil }
+    let bindings = ["rolebindings", "clusterrolebindings", "roles", "clusterroles"].first {
+      rule.covers($0, in: "rbac.authorization.k8s.io")
+    }
+    if let bindings, let verb = rule.granted(writing + ["bind", "escalate"]).first {
+      return .fails(
+        "adds \(verb) on \(bindings) to the edit role", at: rule.location, fix: fixForEditors)
+    }
+    return nil
   }
 
   private static let fixForEditors: Fix = """

@@ -47,6 +47,7 @@ struct Review {
     let mayBeSecret =
       [".valueFrom", "secretKeyRef.key"].contains(where: field.hasSuffix)
       || field.holds("httpHeaders")
+      || field.hasSuffix("secretKeyRef.name") && node.text?.unlessSecret == "***"
     refusals.append(
       Refusal(
         field: field, value: isSecret || mayBeSecret ? nil : Self.shown(node),
