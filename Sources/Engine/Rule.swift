@@ -16,6 +16,9 @@ public final class Rule: Sendable {
   /// What is wrong where the rule fails, as the heading of its findings: "No readiness probe".
   public let problem: String
   public let severity: Severity
+  /// When it hurts; as most rules of its area, unless the rule says otherwise.
+  public var urgency: Urgency { ownUrgency ?? Urgency(area: area) }
+  private let ownUrgency: Urgency?
   /// Whether it stands for those findings of the rule that are one level less severe.
   public let isMitigated: Bool
   /// What breaks, and why.
@@ -32,8 +35,9 @@ public final class Rule: Sendable {
   /// A rule that judges each of `subjects` by itself, with the cluster for context; none of those
   /// that it does not concern. `Example` says how the examples are written.
   public init<S: Subject>(
-    _ id: String, title: String, problem: String, severity: Severity, why: String, fix: Fix,
-    aliases: [String] = [], needs: [Need] = [], traits: [Trait] = [], examples: StaticString,
+    _ id: String, title: String, problem: String, severity: Severity, urgency: Urgency? = nil,
+    why: String, fix: Fix, aliases: [String] = [], needs: [Need] = [], traits: [Trait] = [],
+    examples: StaticString,
     judging subjects: @escaping @Sendable (Cluster) -> [S],
     where concerns: (@Sendable (S, Cluster) -> Bool)? = nil,
     _ verdict: @escaping @Sendable (S, Cluster) -> Verdict
@@ -44,6 +48,7 @@ public final class Rule: Sendable {
     self.title = title
     self.problem = problem
     self.severity = severity
+    ownUrgency = urgency
     isMitigated = false
     self.why = why
     self.fix = fix
@@ -58,7 +63,7 @@ public final class Rule: Sendable {
     (id, area, title, problem) = (rule.id, rule.area, rule.title, rule.problem)
     (why, fix, aliases, needs) = (rule.why, rule.fix, rule.aliases, rule.needs)
     (traits, exampleText, subjects) = (rule.traits, rule.exampleText, rule.subjects)
-    (self.severity, self.isMitigated) = (severity, isMitigated)
+    (self.severity, self.isMitigated, ownUrgency) = (severity, isMitigated, rule.ownUrgency)
   }
 
   /// The same rule for somebody who rates it otherwise.

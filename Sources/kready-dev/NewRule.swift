@@ -67,7 +67,7 @@ struct NewRule {
         "\(id)",
         title: "The good state, as a sentence without a full stop",
         problem: "What is wrong, in a few words",
-        severity: .medium,
+        severity: .medium, urgency: .fragile,
         why: "What breaks without it.",
         fix: "What to do about it.",
         needs: [.manifests],

@@ -10,7 +10,7 @@ extension Advice {
   /// one that is an alias of the rule.
   static func exemption(of judgement: Judgement, from rule: Rule) -> String? {
     guard let object = judgement.object, !rule.aliases.isEmpty, !rule.traits.contains(.leak),
-      rule.urgency != .broken
+      !rule.urgency.isBroken
     else { return nil }
     for entry in object.metadata["annotations"].entries {
       guard let (tool, checks) = skipped(by: entry.key, entry.value.text ?? ""),

@@ -20,7 +20,7 @@ struct Mitigations {
   func reason(for judgement: Judgement, of rule: Rule) -> String? {
     guard let failure = judgement.failure, !rated.contains(rule.id) else { return nil }
     // What does not deploy or start is broken for developers too.
-    if isBesideProduction, cluster.inputs.deployment.isForDevelopment, rule.urgency != .broken,
+    if isBesideProduction, cluster.inputs.deployment.isForDevelopment, !rule.urgency.isBroken,
       !rule.traits.contains(.leak)
     {
       return "this cluster is only for development"
@@ -89,7 +89,7 @@ struct Mitigations {
   /// lesser risks, unless production shares the cluster with them.
   private func countsLessInStaging(_ rule: Rule, isSeparate: Bool) -> Bool {
     // Without the version of the cluster, it is not certain that an old API fails there.
-    let isUnproven = rule.area == "versions" && rule.urgency == .broken && cluster.version == nil
+    let isUnproven = rule.area == "versions" && rule.urgency.isBroken && cluster.version == nil
     // An attacker has to get in first, and finds no production there.
     let isHardening =
       rule.severity == .high && rule.urgency == .open

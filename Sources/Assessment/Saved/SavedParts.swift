@@ -45,7 +45,8 @@ extension Rule {
     self.init(
       node["id"]?.text ?? "", title: node["title"]?.text ?? "",
       problem: node["problem"]?.text ?? "", severity: Optional(node).word("severity") ?? .info,
-      why: why ?? current?.why ?? "", fix: current?.fix ?? "", aliases: current?.aliases ?? [],
+      urgency: current?.urgency, why: why ?? current?.why ?? "", fix: current?.fix ?? "",
+      aliases: current?.aliases ?? [], traits: current?.traits ?? [],
       examples: "", judging: { (_: Cluster) -> [Object] in [] }, { _, _ in .passes })
   }
 }

@@ -6,7 +6,7 @@ extension APIServer {
     "apiserver/enabled-apis",
     title: "The API server serves the stable APIs that controllers need",
     problem: "Stable API is turned off",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       Without the stable API groups, workloads are not reconciled, or nodes and controllers cannot \
       work at all. api/all=false turns off every API that is not re-enabled.

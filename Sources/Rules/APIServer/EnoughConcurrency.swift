@@ -6,7 +6,7 @@ extension APIServer {
     "apiserver/enough-concurrency",
     title: "The API server handles enough requests at once",
     problem: "Limit on concurrent requests is too low",
-    severity: .high,
+    severity: .high, urgency: .fragile,
     why: """
       Controllers, kubelets and leader elections share this limit. If it is too low, requests \
       queue up or fail with HTTP 429 under normal load, and controllers lose their leases.

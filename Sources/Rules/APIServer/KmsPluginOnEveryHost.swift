@@ -9,7 +9,7 @@ extension APIServer {
     "apiserver/kms-plugin-on-every-host",
     title: "Every API server has its KMS plugin",
     problem: "KMS plugin is missing on a host",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       An API server reaches its KMS plugin through a socket on its own host. Without the plugin, it \
       can neither read nor write the encrypted resources.

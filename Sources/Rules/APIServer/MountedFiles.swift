@@ -9,7 +9,7 @@ extension APIServer {
     "apiserver/mounted-files",
     title: "Control-plane pods mount the files that their flags refer to",
     problem: "File referenced by a flag is not mounted",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       The API server does not start if a file that a flag refers to is not mounted into its pod. \
       An audit log that is written inside the container is lost when the container restarts.

@@ -8,7 +8,7 @@ extension APIServer {
     "apiserver/privileged-agents",
     title: "The API server admits the privileged pods that nodes need",
     problem: "API server rejects the pods of a node agent",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       Without --allow-privileged=true, the API server rejects every new privileged pod. Existing \
       pods keep running, but network plugins and storage drivers cannot start on new nodes or when \

@@ -6,7 +6,7 @@ extension APIServer {
     "apiserver/secure-port",
     title: "The API server has a secure port",
     problem: "API server's secure port is off",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       An API server with --secure-port=0 does not start. Since Kubernetes 1.20, the secure port is \
       the only API port.

@@ -6,7 +6,7 @@ extension APIServer {
     "apiserver/service-account-keys",
     title: "Service account tokens have their own signing keys",
     problem: "Service account signing keys are not set",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       Without a key file for service account tokens, an API server does not start; before \
       Kubernetes 1.20, it used its own TLS key and rejected tokens that other hosts accept. With \

@@ -9,7 +9,7 @@ extension APIServer {
     "apiserver/valid-encryption-configuration",
     title: "The encryption configuration is valid",
     problem: "Invalid encryption configuration",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       The API server does not start with an invalid encryption configuration, such as a key of the \
       wrong length or an unknown provider. If two keys have the same name, data that was encrypted \

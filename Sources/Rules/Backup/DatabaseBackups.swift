@@ -8,7 +8,7 @@ extension Backup {
     "backup/database-backups",
     title: "CloudNativePG databases are backed up on a schedule",
     problem: "Database is not backed up",
-    severity: .medium,
+    severity: .medium, urgency: .irreversible,
     why: """
       A standby replicates every mistake, such as a dropped table, and the operator does not take \
       backups by default. Archived WAL files cannot be restored without a base backup.

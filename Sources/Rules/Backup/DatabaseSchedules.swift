@@ -8,7 +8,7 @@ extension Backup {
     "backup/database-schedules",
     title: "Databases run by the MariaDB, Percona and Crunchy operators have a backup schedule",
     problem: "Database has no backup schedule",
-    severity: .medium,
+    severity: .medium, urgency: .irreversible,
     why: """
       These operators take no regular backups by default. Replicas are not backups: a dropped \
       table or a bad migration is replicated immediately.

@@ -8,7 +8,7 @@ extension Backup {
     "backup/volumes-covered",
     title: "Persistent volumes are backed up",
     problem: "Volumes are not backed up",
-    severity: .medium,
+    severity: .medium, urgency: .irreversible,
     why: """
       An etcd snapshot contains the PersistentVolumeClaims, but not the data on the volumes. If \
       you lose a volume that is not backed up, its data is gone.

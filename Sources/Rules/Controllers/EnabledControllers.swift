@@ -7,7 +7,7 @@ extension Controllers {
     "controllers/enabled-controllers",
     title: "All essential controllers run",
     problem: "Essential controller is disabled",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       When a controller is disabled, its work stops: pods on failed nodes are not replaced, \
       deleted objects are not cleaned up, or Services have no endpoints.

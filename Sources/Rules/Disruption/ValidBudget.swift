@@ -8,7 +8,7 @@ extension Disruption {
     "disruption/valid-budget",
     title: "PodDisruptionBudgets have a valid minAvailable or maxUnavailable",
     problem: "Invalid PodDisruptionBudget",
-    severity: .high,
+    severity: .high, urgency: .rejected,
     why: """
       The API server rejects a budget that sets both fields, or a number in quotes. A budget that \
       sets neither field blocks every eviction.

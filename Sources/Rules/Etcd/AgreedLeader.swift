@@ -6,7 +6,7 @@ extension Etcd {
     "etcd/agreed-leader",
     title: "etcd has a quorum and one leader",
     problem: "etcd has no quorum or no leader",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       Without a quorum and a leader, etcd accepts no writes and the Kubernetes API stops working. \
       A member that is cut off can still report its last known leader.

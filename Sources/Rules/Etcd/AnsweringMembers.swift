@@ -6,7 +6,7 @@ extension Etcd {
     "etcd/answering-members",
     title: "Every etcd member responds",
     problem: "etcd member does not respond",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       An etcd member that is down reduces fault tolerance: with one of three members down, the \
       next failure stops the Kubernetes API. A member that is down is missing from the output of \

@@ -7,7 +7,7 @@ extension Etcd {
     "etcd/client-certificates",
     title: "etcd requires client certificates",
     problem: "etcd does not require client certificates",
-    severity: .critical,
+    severity: .critical, urgency: .open,
     why: """
       TLS alone does not authenticate clients: without client certificates, anyone who can reach \
       port 2379 can read every Secret and become a cluster administrator.

@@ -9,7 +9,7 @@ extension Etcd {
     "etcd/distinct-identities",
     title: "Each etcd member has its own name, peer URL and data directory",
     problem: "etcd members share a name, URL or data directory",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       Members with the same name or peer URL replace each other in the member list. If two members \
       share a data directory, the second either fails to start or assumes the identity of the first.

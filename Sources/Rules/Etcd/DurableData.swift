@@ -9,7 +9,7 @@ extension Etcd {
     "etcd/durable-data",
     title: "The etcd data directory is persistent",
     problem: "etcd data is lost on restart",
-    severity: .critical,
+    severity: .critical, urgency: .volatile,
     why: """
       etcd data in an emptyDir, in the container's file system or in /tmp is lost when the pod is \
       recreated or the host restarts. If that happens to more than half of the members, the \

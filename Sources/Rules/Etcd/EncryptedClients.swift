@@ -6,7 +6,7 @@ extension Etcd {
     "etcd/encrypted-clients",
     title: "etcd serves clients over TLS only",
     problem: "etcd serves clients without TLS",
-    severity: .critical,
+    severity: .critical, urgency: .open,
     why: """
       Anyone who can reach an etcd port without TLS can bypass the API server, read every Secret \
       and change every object. etcd cannot require client certificates on an http:// URL.

@@ -6,7 +6,7 @@ extension Etcd {
     "etcd/encrypted-peers",
     title: "etcd members communicate over TLS",
     problem: "etcd peers communicate without TLS",
-    severity: .critical,
+    severity: .critical, urgency: .open,
     why: """
       etcd members send each other every write, so without TLS anyone on the network between them \
       can read every Secret. Anyone who can reach the peer port can also act as a member.

@@ -9,7 +9,7 @@ extension Etcd {
     "etcd/listeners",
     title: "etcd listens where its peers and API servers connect",
     problem: "etcd does not listen where peers or clients connect",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       etcd's listen addresses are set separately from the addresses that peers and clients connect \
       to. If they differ, the member is cut off from its peers, or the API server does not start.

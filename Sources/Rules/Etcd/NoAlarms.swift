@@ -6,7 +6,7 @@ extension Etcd {
     "etcd/no-alarms",
     title: "etcd has no active alarms",
     problem: "etcd alarm is active",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       While the NOSPACE alarm is active, etcd rejects every write: no pod is scheduled, no lease \
       is renewed and no object can be changed. The CORRUPT alarm means that the members hold \

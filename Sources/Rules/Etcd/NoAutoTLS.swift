@@ -6,7 +6,7 @@ extension Etcd {
     "etcd/no-auto-tls",
     title: "etcd members use certificates from a CA",
     problem: "etcd uses self-signed certificates",
-    severity: .high,
+    severity: .high, urgency: .open,
     why: """
       With --auto-tls or --peer-auto-tls, a member signs its own certificate, which clients and \
       peers cannot verify. An attacker on the network can then impersonate etcd.

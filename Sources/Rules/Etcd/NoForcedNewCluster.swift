@@ -5,7 +5,7 @@ extension Etcd {
     "etcd/no-forced-new-cluster",
     title: "No etcd member is started with --force-new-cluster",
     problem: "etcd member is started with --force-new-cluster",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       --force-new-cluster is meant for a single start after a disaster: if it stays set, the next \
       restart removes all other members from the cluster.

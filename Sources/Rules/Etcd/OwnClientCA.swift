@@ -6,7 +6,7 @@ extension Etcd {
     "etcd/own-client-ca",
     title: "etcd accepts only client certificates from its own CA",
     problem: "etcd trusts client certificates from other CAs",
-    severity: .high,
+    severity: .high, urgency: .open,
     why: """
       Without --trusted-ca-file, --client-cert-auth accepts certificates from every CA that the \
       operating system trusts. Anyone with a certificate from a public CA can then read and change \

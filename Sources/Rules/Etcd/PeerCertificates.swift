@@ -6,7 +6,7 @@ extension Etcd {
     "etcd/peer-certificates",
     title: "etcd requires peer certificates",
     problem: "etcd does not require peer certificates",
-    severity: .high,
+    severity: .high, urgency: .open,
     why: """
       Without peer certificates, anyone who can reach port 2380 can act as an etcd member, and \
       read and change all data.

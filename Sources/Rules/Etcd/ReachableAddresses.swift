@@ -6,7 +6,7 @@ extension Etcd {
     "etcd/reachable-addresses",
     title: "etcd members advertise reachable addresses",
     problem: "etcd advertises an unreachable address",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       If a member advertises localhost or 0.0.0.0, its peers and clients connect to their own host \
       instead of the member.

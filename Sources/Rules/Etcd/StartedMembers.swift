@@ -5,7 +5,7 @@ extension Etcd {
     "etcd/started-members",
     title: "Every listed etcd member has started",
     problem: "etcd member never started",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A member that was added but never started counts toward the quorum. With three running \
       members and one that never started, the next failure stops all writes.

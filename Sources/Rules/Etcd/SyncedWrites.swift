@@ -5,7 +5,7 @@ extension Etcd {
     "etcd/synced-writes",
     title: "etcd acknowledges writes only after fsync",
     problem: "etcd runs without fsync",
-    severity: .critical,
+    severity: .critical, urgency: .irreversible,
     why: """
       With --unsafe-no-fsync, a member acknowledges writes before they are on disk, and a power \
       failure loses them. The members' data can then diverge permanently.

@@ -7,7 +7,7 @@ extension HA {
     "ha/agreeing-authorities",
     title: "All hosts trust the same certificate authorities",
     problem: "Hosts trust different certificate authorities",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       After an incomplete CA rotation, hosts with the old CA and hosts with the new CA reject each \
       other's certificates. Requests then fail depending on which host receives them.

@@ -9,7 +9,7 @@ extension HA {
     "ha/agreeing-encryption",
     title: "All API servers use the same encryption keys in the same order",
     problem: "API servers use different encryption keys",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       An API server cannot read Secrets that were encrypted with a key it does not have. \
       Requests then fail at random, and the Secrets are lost if the only host with the key is \

@@ -7,7 +7,7 @@ extension HA {
     "ha/agreeing-ports",
     title: "Kubeconfigs on hosts use the API port",
     problem: "Kubeconfig port differs from the others",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A component with the wrong port in its kubeconfig cannot connect to the API after its next \
       restart. If the URL has no port, the component uses 443.

@@ -6,7 +6,7 @@ extension HA {
     "ha/agreeing-service-account-keys",
     title: "All API servers verify service account tokens with the same keys",
     problem: "API servers have different service account keys",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       An API server rejects service account tokens signed with a key it does not have, so pods \
       lose access to the API at random.

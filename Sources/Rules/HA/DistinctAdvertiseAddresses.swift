@@ -6,7 +6,7 @@ extension HA {
     "ha/distinct-advertise-addresses",
     title: "Each API server advertises its own address",
     problem: "Two API servers advertise the same address",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       The kubernetes Service routes pod traffic to the addresses that the API servers advertise. \
       API servers with the same address overwrite each other's endpoint, and a loopback address \

@@ -9,7 +9,7 @@ extension HA {
     "ha/runnable-static-pods",
     title: "Control-plane static pods can run",
     problem: "Control-plane static pod cannot run",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       The control plane must start before the pod network and API server exist, and must restart \
       if it stops. Its pods need the host network, and cannot refer to other objects.

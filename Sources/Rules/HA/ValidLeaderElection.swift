@@ -6,7 +6,7 @@ extension HA {
     "ha/valid-leader-election",
     title: "Leader election timings let the component start",
     problem: "Leader election timings prevent startup",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       A scheduler or controller manager exits immediately unless the lease duration exceeds the \
       renew deadline and the renew deadline exceeds 1.2 times the retry period.

@@ -7,7 +7,7 @@ extension HA {
     "ha/working-balancer",
     title: "HAProxy can connect clients to the API servers",
     problem: "HAProxy cannot reach the API servers",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       API servers speak only TLS, do not support the PROXY protocol, and can refuse anonymous \
       health checks. If HAProxy expects anything else, no request gets through.

@@ -9,7 +9,7 @@ extension HA {
     "ha/working-probes",
     title: "Control-plane pod probes can succeed",
     problem: "Control-plane probe always fails",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       The kubelet restarts a container whose liveness or startup probe fails. If the probe does \
       not match the component's flags, this repeats every few minutes.

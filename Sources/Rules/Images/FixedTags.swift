@@ -7,7 +7,7 @@ extension Images {
     "images/fixed-tags",
     title: "Image tags always refer to the same image",
     problem: "Mutable image tag",
-    severity: .low,
+    severity: .low, urgency: .other,
     why: """
       Pods of the same workload can run different code when a tag such as stable or postgres:16 \
       moves to a new image. A node that has cached the tag does not pull it again.

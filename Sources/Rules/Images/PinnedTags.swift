@@ -8,7 +8,7 @@ extension Images {
     "images/pinned-tags",
     title: "Images have a version tag",
     problem: "Image without a version tag",
-    severity: .medium,
+    severity: .medium, urgency: .other,
     why: """
       Without a version tag, pods of the same workload may run different code, a restart may \
       install an update, and a rollback may change nothing.

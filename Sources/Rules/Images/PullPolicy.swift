@@ -8,7 +8,7 @@ extension Images {
     "images/pull-policy",
     title: "The image pull policy matches the tag",
     problem: "Image pull policy does not match the tag",
-    severity: .medium,
+    severity: .medium, urgency: .other,
     why: """
       With Always, a container cannot restart while the registry is down, even if its node has the \
       image. With Never, pods start only on nodes that already have the image. With IfNotPresent \

@@ -7,7 +7,7 @@ extension Images {
     "images/released-builds",
     title: "Images are releases, not test builds",
     problem: "Image is an unreleased build",
-    severity: .medium,
+    severity: .medium, urgency: .other,
     why: """
       Projects publish every build to a staging registry before choosing one to release. These \
       builds receive no fixes and are deleted after a few weeks. New nodes then cannot start the \

@@ -8,7 +8,7 @@ extension Images {
     "images/supported-bases",
     title: "Official images contain supported releases",
     problem: "Image contains an end-of-life release",
-    severity: .medium,
+    severity: .medium, urgency: .dated,
     why: """
       An end-of-life release no longer receives security fixes, and its image is no longer \
       rebuilt. Known vulnerabilities stay unpatched.

@@ -7,7 +7,7 @@ extension Images {
     "images/updated-registries",
     title: "Images come from registries that get new releases",
     problem: "Image is from a frozen registry",
-    severity: .medium,
+    severity: .medium, urgency: .dated,
     why: """
       A frozen registry still serves its old images, but they are no longer patched. If the \
       registry is shut down, pods can start only on nodes that still have the image.

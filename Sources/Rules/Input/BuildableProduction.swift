@@ -6,7 +6,7 @@ extension Input {
     "input/buildable-production",
     title: "The production overlay can be built",
     problem: "Production overlay cannot be built",
-    severity: .high,
+    severity: .high, urgency: .rejected,
     why: """
       kustomize rejects the whole overlay, so production cannot be deployed or updated. Until it \
       is fixed, the other findings describe the base, without the overlay's changes.

@@ -7,7 +7,7 @@ extension Input {
     "input/field-types",
     title: "Fields have the right type",
     problem: "Wrong type",
-    severity: .high,
+    severity: .high, urgency: .rejected,
     why: "The API server rejects an object if a field has the wrong type or a number is too large.",
     fix: Fix(
       byMessage: """

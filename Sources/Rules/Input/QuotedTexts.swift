@@ -8,7 +8,7 @@ extension Input {
     "input/quoted-texts",
     title: "String values are quoted where needed",
     problem: "Unquoted string",
-    severity: .high,
+    severity: .high, urgency: .rejected,
     why: """
       The API server rejects a number or boolean where it requires a string, such as in labels, \
       environment variables and ConfigMap data. Without quotes, 1.10 is the number 1.1, 010 is 8, \

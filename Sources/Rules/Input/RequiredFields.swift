@@ -8,7 +8,7 @@ extension Input {
     "input/required-fields",
     title: "Objects have all required fields",
     problem: "Required field is missing",
-    severity: .high,
+    severity: .high, urgency: .rejected,
     why: """
       The API server rejects an object that lacks a required field, which often stops a deployment \
       halfway.

@@ -8,7 +8,7 @@ extension Input {
     "input/separated-documents",
     title: "Objects in one file are separated by ---",
     problem: "No --- between two objects",
-    severity: .high,
+    severity: .high, urgency: .rejected,
     why: """
       Without a --- line, two objects form one document with duplicate keys, and the second \
       replaces the first. The first object is never created, and no error is reported.

@@ -9,7 +9,7 @@ extension Network {
     "network/accepted-ingress-routes",
     title: "IngressRoutes match Traefik's version and settings",
     problem: "Traefik does not accept the IngressRoute",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       The API server accepts the IngressRoute, but Traefik drops the route and reports it only in its log. \
       Requests fail with 404.

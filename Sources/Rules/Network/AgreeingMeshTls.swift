@@ -8,7 +8,7 @@ extension Network {
     "network/agreeing-mesh-tls",
     title: "DestinationRules do not turn off the mutual TLS that their Service requires",
     problem: "Clients send plain text where mutual TLS is required",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       With tls.mode DISABLE, the client proxies send plain text. With a STRICT \
       PeerAuthentication, the server's proxy resets these connections, and every request fails \

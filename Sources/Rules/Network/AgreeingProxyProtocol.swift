@@ -8,7 +8,7 @@ extension Network {
     "network/agreeing-proxy-protocol",
     title: "NGINX expects the PROXY protocol if its load balancer sends it",
     problem: "NGINX does not expect the PROXY protocol",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       NGINX mistakes the PROXY header for the start of a request, so it answers HTTP with 400 and \
       fails every TLS handshake.

@@ -9,7 +9,7 @@ extension Network {
     "network/agreeing-ranges",
     title: "All components have the same pod and Service ranges",
     problem: "Components have different network ranges",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       If components use different ranges, an IP address can be assigned twice, or pod traffic can \
       be masqueraded by mistake. The API server assigns Service addresses, the controller manager \

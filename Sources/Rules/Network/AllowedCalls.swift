@@ -7,7 +7,7 @@ extension Network {
     "network/allowed-calls",
     title: "NetworkPolicies allow the connections that workloads are configured for",
     problem: "NetworkPolicy blocks a configured connection",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A connection between isolated pods needs both an egress rule for the client and an ingress \
       rule for the server. If either is missing, it times out.

@@ -7,7 +7,7 @@ extension Network {
     "network/announced-addresses",
     title: "MetalLB announces the addresses of every pool",
     problem: "MetalLB pool is not announced",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       Services get an external address from the pool and look ready, but without an advertisement \
       the network cannot route traffic to it.

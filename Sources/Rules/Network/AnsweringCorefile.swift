@@ -8,7 +8,7 @@ extension Network {
     "network/answering-corefile",
     title: "CoreDNS answers the queries of pods",
     problem: "CoreDNS does not answer pods",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       CoreDNS starts and passes its probes with this configuration, but pods cannot resolve \
       Service names or external names.

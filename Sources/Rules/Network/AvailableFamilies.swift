@@ -8,7 +8,7 @@ extension Network {
     "network/available-families",
     title: "Services use IP families that the cluster has",
     problem: "IP family is not available",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       The API server rejects a Service that requires an IP family for which the cluster has no \
       Service range.

@@ -7,7 +7,7 @@ extension Network {
     "network/called-ports",
     title: "Clients use a port that the Service exposes",
     problem: "Client uses a port that the Service does not expose",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A Service accepts connections only on its own ports, not on the targetPort of its pods. \
       Connections to other ports time out.

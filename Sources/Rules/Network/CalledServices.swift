@@ -8,7 +8,7 @@ extension Network {
     "network/called-services",
     title: "Services that clients call exist",
     problem: "Address refers to a missing Service",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A name without a namespace resolves only to Services in the client's namespace. If the name \
       does not resolve, every connection fails.

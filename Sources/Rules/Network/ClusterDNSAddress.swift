@@ -9,7 +9,7 @@ extension Network {
     "network/cluster-dns-address",
     title: "Kubelets have the address of the cluster DNS Service",
     problem: "Wrong cluster DNS address",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       The kubelet writes clusterDNS into the resolv.conf of every pod, so a wrong address breaks \
       name resolution on the whole node. The node still reports Ready.

@@ -8,7 +8,7 @@ extension Network {
     "network/cluster-dns-policy",
     title: "Pods that use cluster DNS names have a matching dnsPolicy",
     problem: "Pod cannot resolve cluster DNS names",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       These pods use the node's DNS servers, which cannot resolve the Service names that the pods \
       use. This happens with dnsPolicy: Default, and with dnsPolicy: ClusterFirst if the pod uses \

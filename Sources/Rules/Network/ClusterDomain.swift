@@ -9,7 +9,7 @@ extension Network {
     "network/cluster-domain",
     title: "Kubelets and CoreDNS use the same cluster domain",
     problem: "CoreDNS does not serve the cluster domain",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       The kubelet writes its clusterDomain into the search path of every pod. If CoreDNS serves a \
       different domain, short Service names do not resolve.

@@ -8,7 +8,7 @@ extension Network {
     "network/dns-allowed",
     title: "Pods with an egress policy can reach DNS",
     problem: "NetworkPolicy blocks DNS",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A policy that limits egress also blocks DNS, so the pods cannot resolve the names of the \
       services that they are allowed to reach.

@@ -8,7 +8,7 @@ extension Network {
     "network/defined-subsets",
     title: "Subsets that VirtualServices use are defined",
     problem: "Subset is not defined",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       If no DestinationRule defines the subset for the host, Istio has no pods to route to. \
       Requests to the subset fail with status 503.

@@ -8,7 +8,7 @@ extension Network {
     "network/distinct-host-ports",
     title: "DaemonSets do not conflict over host ports",
     problem: "Host port conflict",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       Two DaemonSets cannot use the same host port, so only one of them runs on each node. \
       Whichever starts first takes the port, and the other's pod stays Pending.

@@ -7,7 +7,7 @@ extension Network {
     "network/effective-policy-rules",
     title: "NetworkPolicies list the directions for which they have rules",
     problem: "NetworkPolicy rules are ignored",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A policy applies only to the directions listed in policyTypes. Rules for the other direction \
       have no effect.

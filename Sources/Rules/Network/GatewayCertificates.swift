@@ -8,7 +8,7 @@ extension Network {
     "network/gateway-certificates",
     title: "Gateway TLS Secrets exist",
     problem: "TLS Secret does not exist",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A listener whose certificate is missing is not programmed, so its port accepts no connections.
       """,

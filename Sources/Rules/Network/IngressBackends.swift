@@ -8,7 +8,7 @@ extension Network {
     "network/ingress-backends",
     title: "Ingress backends exist",
     problem: "Ingress backend does not exist",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       The API server accepts an Ingress whose Service or port does not exist, but every request to \
       that path fails.

@@ -8,7 +8,7 @@ extension Network {
     "network/ingress-classes",
     title: "Ingresses have an existing IngressClass",
     problem: "IngressClass does not exist",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       No controller serves an Ingress whose class does not exist, and no error is reported. An \
       Ingress without a class is served only if a controller accepts classless Ingresses.

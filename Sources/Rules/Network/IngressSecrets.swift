@@ -8,7 +8,7 @@ extension Network {
     "network/ingress-secrets",
     title: "Ingress TLS Secrets exist",
     problem: "TLS Secret does not exist",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       Without the Secret, the controller serves its own self-signed certificate, which browsers \
       reject. Traffic from clients that skip verification can be intercepted.

@@ -7,7 +7,7 @@ extension Network {
     "network/inspected-dns",
     title: "Cilium sees the DNS queries of pods with toFQDNs rules",
     problem: "Policy uses toFQDNs without DNS inspection",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       Cilium learns the addresses of the names in toFQDNs only from queries that a dns rule sends through \
       its proxy. Without such a rule, the connections are dropped.

@@ -8,7 +8,7 @@ extension Network {
     "network/internal-traffic",
     title: "Services that keep traffic on the node have a pod on every node",
     problem: "Service is unreachable from other nodes",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       With internalTrafficPolicy: Local, connections are dropped if the client's node runs none of \
       the Service's pods. There is no fallback to other nodes.

@@ -8,7 +8,7 @@ extension Network {
     "network/listening-addresses",
     title: "Containers listen on their pod's address",
     problem: "Container listens only on localhost",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       Services and probes connect to the pod's IP address. An application that listens on \
       localhost refuses these connections, although kubectl port-forward works.

@@ -8,7 +8,7 @@ extension Network {
     "network/named-ports",
     title: "Service target ports exist on their pods",
     problem: "Target port does not exist",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       If no pod defines the named targetPort, the Service port has no endpoints and connections to \
       it fail. The container port must have the same name and the same protocol.

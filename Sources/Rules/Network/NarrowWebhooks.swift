@@ -8,7 +8,7 @@ extension Network {
     "network/narrow-webhooks",
     title: "Fail-closed webhooks exclude the resources that the control plane needs",
     problem: "Webhook outage can stop the control plane",
-    severity: .high,
+    severity: .high, urgency: .fragile,
     why: """
       While the webhook is down, the API server rejects writes that nodes and controllers depend \
       on, such as lease renewals. Nodes then appear NotReady, and the controllers that would \

@@ -8,7 +8,7 @@ extension Network {
     "network/no-dns-loop",
     title: "CoreDNS does not forward queries to itself",
     problem: "CoreDNS forwards queries to itself",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A query that CoreDNS cannot answer loops until CoreDNS runs out of memory. With the loop \
       plugin, CoreDNS detects this at startup and exits.

@@ -8,7 +8,7 @@ extension Network {
     "network/no-injected-faults",
     title: "VirtualServices inject no faults into user requests",
     problem: "Fault injection is on",
-    severity: .high,
+    severity: .high, urgency: .fragile,
     why: """
       Istio fails or delays these requests on purpose, and does not retry them. A fault left over \
       from a test causes an outage that the application logs do not show.

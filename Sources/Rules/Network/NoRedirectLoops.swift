@@ -8,7 +8,7 @@ extension Network {
     "network/no-redirect-loops",
     title: "Redirects to HTTPS apply only to HTTP listeners",
     problem: "Redirect to HTTPS also applies to HTTPS",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A route without sectionName attaches to all listeners of its Gateway. A redirect to HTTPS \
       then also applies to HTTPS requests, so clients end up in a redirect loop.

@@ -7,7 +7,7 @@ extension Network {
     "network/open-service-ports",
     title: "NetworkPolicies allow traffic to every Service port",
     problem: "NetworkPolicies block a Service port",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       Once a NetworkPolicy selects a pod, all its ports are blocked unless a policy allows them. \
       Every connection to a blocked Service port fails, including metrics scrapes and webhook calls.

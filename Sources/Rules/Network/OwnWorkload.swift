@@ -8,7 +8,7 @@ extension Network {
     "network/own-workload",
     title: "Services select the workload with the same name",
     problem: "Service selects the pods of another workload",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A selector that was copied from another Service sends all requests to the wrong application, \
       while the intended pods get none.

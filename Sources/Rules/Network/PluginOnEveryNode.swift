@@ -8,7 +8,7 @@ extension Network {
     "network/plugin-on-every-node",
     title: "The network plugin and kube-proxy run on every Linux node",
     problem: "Network plugin or kube-proxy missing on a node",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A node without the network plugin never becomes Ready, and without kube-proxy its pods \
       cannot reach Services. This often shows up only when the first node with a new taint joins.

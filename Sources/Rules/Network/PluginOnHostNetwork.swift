@@ -8,7 +8,7 @@ extension Network {
     "network/plugin-on-host-network",
     title: "The network plugin and kube-proxy run on the host network",
     problem: "Network plugin or kube-proxy cannot set up its node",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       These components set up the node's network. Without hostNetwork, the plugin waits for the \
       network it should create, and kube-proxy's rules apply only inside its own pod. With a wrong \

@@ -8,7 +8,7 @@ extension Network {
     "network/pooled-addresses",
     title: "Fixed load balancer addresses are in an address pool",
     problem: "Requested address is not in any pool",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       MetalLB and Cilium assign addresses only from their pools. A Service that requests any other \
       address gets no external address.

@@ -8,7 +8,7 @@ extension Network {
     "network/qualified-middlewares",
     title: "Traefik annotations name Middlewares with their namespace",
     problem: "Traefik cannot find the Middleware",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       An annotation must refer to a Middleware as NAMESPACE-NAME@kubernetescrd. With any other \
       name, Traefik drops the router, and requests fail with 404.

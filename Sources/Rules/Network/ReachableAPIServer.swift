@@ -9,7 +9,7 @@ extension Network {
     "network/reachable-api-server",
     title: "NetworkPolicies let controllers reach the API server",
     problem: "NetworkPolicy blocks the API server",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       The API server is not a pod that a selector can match. Policies apply to its real address \
       and port, usually 6443, not those of the kubernetes Service.

@@ -7,7 +7,7 @@ extension Network {
     "network/reachable-dns",
     title: "The cluster DNS accepts queries from all namespaces",
     problem: "Cluster DNS is unreachable",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       Every pod resolves names through the cluster DNS. A policy in kube-system that isolates the \
       DNS pods affects the whole cluster.

@@ -8,7 +8,7 @@ extension Network {
     "network/reachable-ingress-backends",
     title: "NetworkPolicies allow traffic from the ingress controller to its backends",
     problem: "NetworkPolicy blocks an Ingress backend",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       If a policy does not allow the ingress controller, clients get a gateway error for every \
       request. The controller usually runs in another namespace, so allowing only the \

@@ -7,7 +7,7 @@ extension Network {
     "network/reachable-load-balancers",
     title: "NetworkPolicies and source ranges allow load balancer clients",
     problem: "Load balancer clients are blocked",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       podSelector and namespaceSelector match only pods. Traffic from a load balancer has the \
       source address of the client or of a node.

@@ -7,7 +7,7 @@ extension Network {
     "network/reachable-webhooks",
     title: "NetworkPolicies allow the API server to call webhooks",
     problem: "NetworkPolicy blocks a webhook",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       If the API server cannot reach a webhook, the call times out and the request is rejected or \
       admitted unchecked. The API server connects from a host address, which podSelector and \

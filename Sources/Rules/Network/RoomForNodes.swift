@@ -9,7 +9,7 @@ extension Network {
     "network/room-for-nodes",
     title: "The pod network has room for more nodes",
     problem: "Pod network is running out of node ranges",
-    severity: .high,
+    severity: .high, urgency: .fragile,
     why: """
       When the pod network has no free range for another node, new nodes never become Ready. The \
       autoscaler then adds billable machines that cannot run pods.

@@ -7,7 +7,7 @@ extension Network {
     "network/route-backends",
     title: "Gateway API routes have existing backends",
     problem: "Route backend does not exist",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       Requests to a route whose Service or port does not exist fail with status 500. The same \
       happens if the Service is in another namespace without a ReferenceGrant for the route.

@@ -8,7 +8,7 @@ extension Network {
     "network/route-parents",
     title: "Gateway API routes refer to existing Gateways that accept them",
     problem: "Gateway does not exist or rejects the route",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A route is stored but never served if its Gateway or listener does not exist or does not \
       accept routes from its namespace.

@@ -8,7 +8,7 @@ extension Network {
     "network/separate-pools",
     title: "MetalLB address pools contain no node addresses",
     problem: "Address pool contains a node's address",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       MetalLB can assign the node's address to a Service. Two machines then claim it, and the node \
       loses its connections.

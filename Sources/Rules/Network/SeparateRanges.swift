@@ -9,7 +9,7 @@ extension Network {
     "network/separate-ranges",
     title: "Pod, Service and node networks do not overlap",
     problem: "Networks overlap",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       Where two networks overlap, packets for a machine can end up at a pod, and a Service IP can \
       shadow a database's address. This often goes unnoticed until the first address in the \

@@ -9,7 +9,7 @@ extension Network {
     "network/service-addresses",
     title: "Fixed Service addresses are in the Service range",
     problem: "Address is outside the Service range",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       The API server rejects a Service whose clusterIP is outside the Service range. An address \
       left over from an earlier range is no longer reserved, so something else can use it.

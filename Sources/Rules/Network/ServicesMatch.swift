@@ -8,7 +8,7 @@ extension Network {
     "network/services-match",
     title: "Services select existing pods",
     problem: "Service selects no pods",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A Service whose selector matches no pods has no endpoints, so every connection to it is \
       refused. A common cause is renaming a label in only one place.

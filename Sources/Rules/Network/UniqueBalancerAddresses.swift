@@ -8,7 +8,7 @@ extension Network {
     "network/unique-balancer-addresses",
     title: "Each fixed load balancer address belongs to one Service",
     problem: "Two Services request the same address",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       Only one of the Services gets the address, unless both allow sharing it. The other one has no \
       external address.

@@ -8,7 +8,7 @@ extension Network {
     "network/valid-corefile",
     title: "CoreDNS can load its configuration",
     problem: "CoreDNS will not start",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       Running pods keep the last configuration that worked, so nothing seems wrong. Every new \
       CoreDNS pod exits.

@@ -7,7 +7,7 @@ extension Network {
     "network/valid-webhooks",
     title: "Webhook configurations are valid",
     problem: "Invalid webhook configuration",
-    severity: .high,
+    severity: .high, urgency: .rejected,
     why: """
       The API server rejects the whole configuration if it is invalid, so requests are admitted \
       without the webhook's checks. In v1, sideEffects must be None or NoneOnDryRun, and \

@@ -8,7 +8,7 @@ extension Network {
     "network/webhook-backends",
     title: "Admission webhook Services exist",
     problem: "Webhook Service does not exist",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       If the Service of a fail-closed webhook does not exist, the API server rejects every request \
       that the webhook should check. This happens when software is removed but its webhook \

@@ -7,7 +7,7 @@ extension Network {
     "network/webhook-failure-policy",
     title: "Admission webhooks cannot block system pods",
     problem: "Admission webhook can block system pods",
-    severity: .high,
+    severity: .high, urgency: .fragile,
     why: """
       While a fail-closed webhook is down, it blocks new pods, including its own or those of \
       CoreDNS and the network plugin. The cluster cannot recover until an administrator deletes \

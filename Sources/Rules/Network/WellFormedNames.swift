@@ -8,7 +8,7 @@ extension Network {
     "network/well-formed-names",
     title: "Names in the cluster domain have a form that cluster DNS resolves",
     problem: "Malformed cluster DNS name",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       The full name of a Service is NAME.NAMESPACE.svc.cluster.local. The cluster DNS answers \
       other names in its domain with an error, so every connection fails.

@@ -7,7 +7,7 @@ extension Nodes {
     "nodes/allocatable-resources",
     title: "Reservations and eviction thresholds leave room for pods",
     problem: "Kubelet leaves no room for pods",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A threshold is the amount that has to stay free, not the amount that may be used: with 90%, \
       pods are evicted from an almost empty node. A kubelet that reserves more than the node has \

@@ -6,7 +6,7 @@ extension Nodes {
     "nodes/enforced-reservations",
     title: "Enforced reservations have a cgroup",
     problem: "Enforced reservation has no cgroup",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       The kubelet does not start if enforceNodeAllocatable contains system-reserved or \
       kube-reserved but the matching cgroup is not set.

@@ -9,7 +9,7 @@ extension Nodes {
     "nodes/eviction-thresholds",
     title: "Kubelets have eviction thresholds for memory and disk",
     problem: "Eviction thresholds are missing",
-    severity: .high,
+    severity: .high, urgency: .fragile,
     why: """
       Without eviction thresholds, the kernel kills processes when memory runs out, and a full \
       disk stops the kubelet. Setting any threshold in evictionHard discards the defaults for all \

@@ -5,7 +5,7 @@ extension Nodes {
     "nodes/ip-forwarding",
     title: "Nodes forward IP packets",
     problem: "IP forwarding is turned off",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A node routes the traffic of its pods. Network plugins turn forwarding on when they start, \
       but this file turns it off again whenever the kernel settings are reloaded, such as during a \

@@ -8,7 +8,7 @@ extension Nodes {
     "nodes/kubelet-certificate-rotation",
     title: "Kubelets rotate their client certificates",
     problem: "Client certificate rotation is off",
-    severity: .high,
+    severity: .high, urgency: .dated,
     why: """
       When its client certificate expires, a kubelet can no longer connect to the API server, and \
       the node becomes NotReady. The certificate is valid for one year, so all nodes that joined \

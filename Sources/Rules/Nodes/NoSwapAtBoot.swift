@@ -7,7 +7,7 @@ extension Nodes {
     "nodes/no-swap-at-boot",
     title: "Swap stays off after a reboot where the kubelet requires it",
     problem: "Swap comes back at the next reboot",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       swapoff lasts only until the next reboot. By default, the kubelet does not start on a host \
       with swap.

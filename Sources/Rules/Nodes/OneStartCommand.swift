@@ -7,7 +7,7 @@ extension Nodes {
     "nodes/one-start-command",
     title: "Components' systemd units have one start command",
     problem: "Unit's start command is broken",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       ExecStart in a drop-in adds a second command instead of replacing the first, and systemd \
       refuses to start such a service. A line that does not end with a backslash cuts off the flags \

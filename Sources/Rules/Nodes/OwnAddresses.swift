@@ -8,7 +8,7 @@ extension Nodes {
     "nodes/own-addresses",
     title: "Components use the addresses of their own host",
     problem: "Component uses another host's address",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       A component cannot listen on another host's address, and advertising that address sends \
       clients to the wrong host. Usually, the configuration was copied from that host.

@@ -9,7 +9,7 @@ extension Nodes {
     "nodes/own-identity",
     title: "Kubelets use their own address and certificate",
     problem: "Kubelet uses another node's identity",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A kubelet with another node's address cannot register its own. If it uses another node's \
       certificate, the API server rejects its updates and the node becomes NotReady. Both happen \

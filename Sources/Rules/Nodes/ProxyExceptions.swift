@@ -9,7 +9,7 @@ extension Nodes {
     "nodes/proxy-exceptions",
     title: "NO_PROXY contains the cluster's own addresses",
     problem: "Cluster traffic goes through the web proxy",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       Without the cluster's networks in NO_PROXY, components send requests to the API server, \
       webhooks and kubelets through the web proxy. Either the proxy rejects them, or a proxy \

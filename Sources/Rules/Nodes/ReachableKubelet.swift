@@ -6,7 +6,7 @@ extension Nodes {
     "nodes/reachable-kubelet",
     title: "API servers can connect to every kubelet",
     problem: "Kubelet listens only on localhost",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       Other hosts must reach the kubelet for kubectl logs, exec, port-forward and metrics-server \
       to work.

@@ -8,7 +8,7 @@ extension Nodes {
     "nodes/ready",
     title: "All nodes are ready and have no pressure condition",
     problem: "Node is not ready or under pressure",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A node that is not ready accepts no new pods, and after five minutes its existing pods are \
       evicted. A node with memory, disk or PID pressure is already evicting pods.

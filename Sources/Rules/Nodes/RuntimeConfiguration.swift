@@ -9,7 +9,7 @@ extension Nodes {
     "nodes/runtime-configuration",
     title: "containerd is configured for the kubelet",
     problem: "containerd does not match the kubelet",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       The kubelet needs containerd's CRI plugin, which the Docker package disables. On a systemd \
       host, the kubelet and containerd must both use the systemd cgroup driver, or pods restart \

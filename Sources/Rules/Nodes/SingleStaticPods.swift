@@ -7,7 +7,7 @@ extension Nodes {
     "nodes/single-static-pods",
     title: "Each static pod has one manifest",
     problem: "Second manifest for a static pod",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       The kubelet reads every file in its manifests directory except dotfiles, regardless of \
       extension. A backup that defines the same pod can take precedence, so changes and upgrades \

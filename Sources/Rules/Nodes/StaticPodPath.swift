@@ -7,7 +7,7 @@ extension Nodes {
     "nodes/static-pod-path",
     title: "Control-plane kubelets read their static pods",
     problem: "Kubelet does not start the control plane",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       This host runs the control plane as static pods. If the kubelet does not read their \
       directory, it stops them the next time it restarts.

@@ -8,7 +8,7 @@ extension Nodes {
     "nodes/unique-addresses",
     title: "Every node has its own IP address",
     problem: "Nodes share an IP address",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       The API server and the network plugin find a node by its internal IP address. If two nodes \
       have the same one, logs, probes and pod traffic reach the wrong node.

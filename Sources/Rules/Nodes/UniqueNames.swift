@@ -6,7 +6,7 @@ extension Nodes {
     "nodes/unique-names",
     title: "Every kubelet registers its own node",
     problem: "Two kubelets use one node name",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       If two kubelets share a name, either both update the same Node's status and run its pods, or \
       the one with the wrong certificate is rejected. This happens when a machine is cloned.

@@ -8,7 +8,7 @@ extension Nodes {
     "nodes/unique-pod-ranges",
     title: "Every node has its own pod CIDR",
     problem: "Nodes share a pod CIDR",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       Network plugins that use podCIDR give the same addresses to pods on both nodes, and route \
       the range to only one of them.

@@ -7,7 +7,7 @@ extension Nodes {
     "nodes/units-restart",
     title: "systemd restarts components that stop",
     problem: "systemd unit does not restart",
-    severity: .high,
+    severity: .high, urgency: .fragile,
     why: """
       Without Restart=, a kubelet, etcd or container runtime that crashes stays down until someone \
       starts it by hand. Until then, its node is not available.

@@ -9,7 +9,7 @@ extension Nodes {
     "nodes/upstream-resolvers",
     title: "Cluster DNS uses the node's real name servers",
     problem: "Cluster DNS sends queries to itself",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       CoreDNS forwards queries to the name servers in the kubelet's resolvConf. In a pod, a \
       loopback address such as 127.0.0.53 is the pod itself. CoreDNS detects the loop and exits, \

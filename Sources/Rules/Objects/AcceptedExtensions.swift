@@ -8,7 +8,7 @@ extension Objects {
     "objects/accepted-extensions",
     title: "The API server accepts CRDs, APIServices and admission policies",
     problem: "API server rejects the CRD, APIService or admission policy",
-    severity: .high,
+    severity: .high, urgency: .rejected,
     why: """
       The API server rejects the object. Without a CustomResourceDefinition or an APIService, \
       objects in that API cannot be created. If an admission policy or its binding is missing, the \

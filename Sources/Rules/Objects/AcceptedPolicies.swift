@@ -7,7 +7,7 @@ extension Objects {
     "objects/accepted-policies",
     title: "The API server accepts roles, quotas and priorities",
     problem: "API server rejects the role, quota or priority",
-    severity: .high,
+    severity: .high, urgency: .rejected,
     why: """
       The API server rejects the object, so the permissions or limits that it describes do not \
       exist in the cluster.

@@ -7,7 +7,7 @@ extension Objects {
     "objects/accepted-settings",
     title: "The API server accepts ConfigMaps, Secrets and namespaces",
     problem: "API server rejects the ConfigMap, Secret or namespace",
-    severity: .high,
+    severity: .high, urgency: .rejected,
     why: """
       The API server rejects the object, so pods that use the ConfigMap or Secret do not start, and \
       nothing can be created in the namespace.

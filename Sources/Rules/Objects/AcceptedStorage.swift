@@ -7,7 +7,7 @@ extension Objects {
     "objects/accepted-storage",
     title: "The API server accepts volumes, claims and storage classes",
     problem: "API server rejects the volume, claim or storage class",
-    severity: .high,
+    severity: .high, urgency: .rejected,
     why: """
       The API server rejects the object, so the pods that need the volume stay pending.
       """,

@@ -9,7 +9,7 @@ extension Objects {
     "objects/accepted-traffic",
     title: "The API server accepts Services, Ingresses, Gateways, routes and network policies",
     problem: "API server rejects the Service, route or network policy",
-    severity: .high,
+    severity: .high, urgency: .rejected,
     why: """
       The API server rejects the object, so no traffic reaches the pods, or the network policy \
       does not protect them. This often stops a deployment halfway.

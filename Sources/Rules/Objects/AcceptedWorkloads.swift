@@ -9,7 +9,7 @@ extension Objects {
     "objects/accepted-workloads",
     title: "The API server accepts the workloads",
     problem: "API server rejects the workload",
-    severity: .high,
+    severity: .high, urgency: .rejected,
     why: """
       The fields have the right types, but the API server also validates their values. It rejects \
       the object or its pods, which stops the deployment. Either the old version keeps running, or \

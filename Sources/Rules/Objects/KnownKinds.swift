@@ -9,7 +9,7 @@ extension Objects {
     "objects/known-kinds",
     title: "Objects have an existing apiVersion and kind",
     problem: "Unknown kind",
-    severity: .high,
+    severity: .high, urgency: .rejected,
     why: """
       The API server rejects an object if its kind does not exist in that apiVersion. This often \
       stops the remaining manifests from being applied.

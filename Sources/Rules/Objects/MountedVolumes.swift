@@ -8,7 +8,7 @@ extension Objects {
     "objects/mounted-volumes",
     title: "Volume mounts refer to volumes of the pod",
     problem: "Invalid volume mount",
-    severity: .high,
+    severity: .high, urgency: .rejected,
     why: """
       The API server rejects a pod that mounts an undefined volume or two volumes at the same \
       path. A Deployment with such a template cannot create pods.

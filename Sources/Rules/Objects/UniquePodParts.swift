@@ -8,7 +8,7 @@ extension Objects {
     "objects/unique-pod-parts",
     title: "Containers and volumes of a pod have unique names",
     problem: "Duplicate container or volume name",
-    severity: .high,
+    severity: .high, urgency: .rejected,
     why: """
       The API server rejects a pod with two containers or two volumes of the same name, so the \
       workload cannot create pods. The kubelet rejects such static Pods too.

@@ -10,7 +10,7 @@ extension Objects {
     "objects/valid-names",
     title: "Names, labels and other metadata are valid",
     problem: "Invalid name, label or other metadata",
-    severity: .high,
+    severity: .high, urgency: .rejected,
     why: "The API server rejects an object with invalid metadata.",
     fix: Fix(
       byMessage: """

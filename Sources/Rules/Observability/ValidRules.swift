@@ -8,7 +8,7 @@ extension Observability {
     "observability/valid-rules",
     title: "Prometheus rules have no syntax errors",
     problem: "Syntax error in a Prometheus rule",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A single rule that cannot be parsed invalidates the whole PrometheusRule, so none of its \
       alerts are loaded.

@@ -7,7 +7,7 @@ extension Quotas {
     "quotas/cpu-for-requests",
     title: "CPU limits are high enough to serve requests without throttling",
     problem: "CPU limit throttles a server",
-    severity: .low,
+    severity: .low, urgency: .other,
     why: """
       The kernel enforces CPU limits in 100 ms periods. With a limit of 100m, a request that needs \
       30 ms of CPU takes 200 ms or more, even on an idle node. Probes time out for the same reason.

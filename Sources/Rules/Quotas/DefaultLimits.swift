@@ -8,7 +8,7 @@ extension Quotas {
     "quotas/default-limits",
     title: "Namespaces have default requests and limits",
     problem: "No default requests and limits",
-    severity: .low,
+    severity: .low, urgency: .other,
     why: """
       A container without requests and limits can use all of its node's memory. A LimitRange sets \
       defaults for containers that have none.

@@ -7,7 +7,7 @@ extension Quotas {
     "quotas/every-namespace",
     title: "Namespaces with workloads have a ResourceQuota for CPU and memory",
     problem: "No ResourceQuota",
-    severity: .medium,
+    severity: .medium, urgency: .other,
     why: """
       Without a ResourceQuota, a single namespace can use up the cluster's capacity, leaving pods \
       in all other namespaces Pending.

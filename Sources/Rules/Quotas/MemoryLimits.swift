@@ -6,7 +6,7 @@ extension Quotas {
     "quotas/memory-limits",
     title: "Containers have a memory limit",
     problem: "No memory limit",
-    severity: .medium,
+    severity: .medium, urgency: .other,
     why: """
       A container with a memory leak and no limit can use up its node's memory. The kernel or the \
       kubelet then kills other pods too.

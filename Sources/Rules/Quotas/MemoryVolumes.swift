@@ -7,7 +7,7 @@ extension Quotas {
     "quotas/memory-volumes",
     title: "In-memory volumes have a size limit",
     problem: "In-memory volume without a size limit",
-    severity: .low,
+    severity: .low, urgency: .other,
     why: """
       Without a size limit, an emptyDir with medium Memory can use up the node's memory. With a \
       sizeLimit above the memory limit, the container is killed before the volume is full.

@@ -7,7 +7,7 @@ extension Quotas {
     "quotas/plausible-requests",
     title: "Memory requests reserve memory",
     problem: "Memory request without a unit",
-    severity: .medium,
+    severity: .medium, urgency: .other,
     why: """
       A memory request of 512m is half a byte, and 512 is 512 bytes. The scheduler then reserves \
       nothing and can put too many pods on a node, where the kernel kills some of them.

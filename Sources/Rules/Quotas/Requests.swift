@@ -8,7 +8,7 @@ extension Quotas {
     "quotas/requests",
     title: "Containers have CPU and memory requests",
     problem: "No CPU or memory request",
-    severity: .medium,
+    severity: .medium, urgency: .other,
     why: """
       Without requests, the scheduler places pods on nodes that are already full, where they are \
       the first to be evicted.

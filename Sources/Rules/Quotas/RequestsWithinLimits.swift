@@ -8,7 +8,7 @@ extension Quotas {
     "quotas/requests-within-limits",
     title: "Requests do not exceed limits",
     problem: "Request exceeds the limit",
-    severity: .high,
+    severity: .high, urgency: .rejected,
     why: """
       The API server rejects a pod whose request is higher than its limit, so the workload cannot \
       create pods. The limit can also come from a LimitRange.

@@ -7,7 +7,7 @@ extension Quotas {
     "quotas/storage-quota",
     title: "Namespaces with volumes have a storage quota",
     problem: "No storage quota",
-    severity: .low,
+    severity: .low, urgency: .other,
     why: """
       Without a storage quota, a single namespace can use up the storage of the whole cluster or \
       run up high costs.

@@ -8,7 +8,7 @@ extension Quotas {
     "quotas/sum-of-quotas",
     title: "The cluster has the capacity that its ResourceQuotas allow",
     problem: "ResourceQuotas exceed the cluster's capacity",
-    severity: .low,
+    severity: .low, urgency: .other,
     why: """
       If the quotas add up to more than the nodes' capacity, pods can stay Pending even though \
       their namespace is within its quota.

@@ -8,7 +8,7 @@ extension Quotas {
     "quotas/valid-quantities",
     title: "CPU and memory values have plausible units",
     problem: "Implausible unit",
-    severity: .high,
+    severity: .high, urgency: .rejected,
     why: """
       A wrong unit makes a memory limit so low that no container starts: 512m is half a byte, and \
       512 is 512 bytes. The API server rejects values that are not quantities.

@@ -7,7 +7,7 @@ extension RBAC {
     "rbac/existing-roles",
     title: "Role bindings refer to existing roles",
     problem: "Role does not exist",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A binding to a missing role grants nothing. If someone later creates a role with that name, \
       the subjects of the binding get its permissions immediately.

@@ -8,7 +8,7 @@ extension RBAC {
     "rbac/existing-service-accounts",
     title: "Role bindings and pods refer to existing service accounts",
     problem: "Service account does not exist",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       The API server rejects pods with a missing service account, so the next rollout or restart \
       fails. If a binding refers to a missing account, anyone who creates that account gets its \

@@ -7,7 +7,7 @@ extension RBAC {
     "rbac/leader-locks",
     title: "Controllers with leader election can write their lock",
     problem: "Controller can never become the leader",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A controller starts working only once it holds the lease. Without permission to update the \
       lease, it keeps retrying while its pod looks healthy.

@@ -8,7 +8,7 @@ extension RBAC {
     "rbac/mapped-node-roles",
     title: "Node IAM roles are in aws-auth",
     problem: "Nodes use an IAM role that the cluster does not recognize",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       EKS looks up the IAM role of a node in the aws-auth ConfigMap. If the role is not there, the \
       kubelets cannot authenticate: new nodes do not join, and existing ones become NotReady. \

@@ -9,7 +9,7 @@ extension RBAC {
     "rbac/working-controllers",
     title: "Controllers have the token and the permissions that they need",
     problem: "Controller has no access to the API",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       This controller depends on the Kubernetes API. Without a token or without \
       permissions, it crashes or never becomes ready.

@@ -9,7 +9,7 @@ extension Storage {
     "storage/csi-provisioners",
     title: "StorageClasses use an installed CSI driver",
     problem: "CSI driver is missing",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       If a StorageClass's CSI driver is not installed, its claims stay Pending forever. Most \
       former in-tree volume plugins now also need a CSI driver.

@@ -7,7 +7,7 @@ extension Storage {
     "storage/claim-modes",
     title: "PersistentVolumeClaims have an access mode",
     problem: "PersistentVolumeClaim without an access mode",
-    severity: .high,
+    severity: .high, urgency: .rejected,
     why: """
       The API server rejects a new claim without an access mode. Even if the claim exists today, \
       this manifest could not recreate it.

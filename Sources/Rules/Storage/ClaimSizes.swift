@@ -8,7 +8,7 @@ extension Storage {
     "storage/claim-sizes",
     title: "PersistentVolumeClaims have a size",
     problem: "PersistentVolumeClaim without a size",
-    severity: .high,
+    severity: .high, urgency: .rejected,
     why: """
       The API server rejects a claim without a size. For a StatefulSet's volumeClaimTemplates, the \
       error appears only when the first pod is created.

@@ -8,7 +8,7 @@ extension Storage {
     "storage/durable-brokers",
     title: "Strimzi Kafka keeps its data on persistent volumes",
     problem: "Kafka loses data when its pods are replaced",
-    severity: .high,
+    severity: .high, urgency: .volatile,
     why: """
       Ephemeral storage is an emptyDir, which Strimzi offers only for development. Replacing a pod \
       loses any messages that are not replicated to another broker. Replacing all pods at once \

@@ -8,7 +8,7 @@ extension Storage {
     "storage/durable-chart-databases",
     title: "Databases in Helm releases have persistence enabled",
     problem: "Database persistence is disabled",
-    severity: .high,
+    severity: .high, urgency: .volatile,
     why: """
       With persistence.enabled: false, database charts store the data in an emptyDir. The data is \
       lost whenever the pod is deleted, such as in an upgrade or a node drain.

@@ -7,7 +7,7 @@ extension Storage {
     "storage/existing-claims",
     title: "Pods refer to existing PersistentVolumeClaims",
     problem: "PersistentVolumeClaim does not exist",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: "A pod whose PersistentVolumeClaim does not exist stays Pending.",
     fix: "Create the PersistentVolumeClaim in the pod's namespace, or correct claimName.",
     needs: [.manifests],

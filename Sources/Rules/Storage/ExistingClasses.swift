@@ -7,7 +7,7 @@ extension Storage {
     "storage/existing-classes",
     title: "PersistentVolumeClaims refer to existing StorageClasses",
     problem: "StorageClass does not exist",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A claim whose StorageClass does not exist stays Pending, and so do the pods that mount it.
       """,

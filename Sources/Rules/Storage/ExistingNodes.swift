@@ -7,7 +7,7 @@ extension Storage {
     "storage/existing-nodes",
     title: "Local volumes are on nodes that exist",
     problem: "Volume is on a node that does not exist",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A pod with a local volume can run only on that volume's node. If the node was renamed or \
       removed, the pod stays Pending.

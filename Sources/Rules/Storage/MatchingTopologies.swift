@@ -8,7 +8,7 @@ extension Storage {
     "storage/matching-topologies",
     title: "StorageClasses allow the zones in which their pods must run",
     problem: "StorageClass does not allow the pods' zones",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A pod can run only in its volume's zone. If allowedTopologies omits the zones that the pod's \
       nodes or spread constraints require, a pod with a new volume stays Pending.

@@ -7,7 +7,7 @@ extension Storage {
     "storage/matching-volumes",
     title: "Claims match the volume that they refer to",
     problem: "Claim cannot bind to its volume",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A claim binds to the volume in volumeName only if the volume has the same class, the \
       requested access modes and at least the requested size. \

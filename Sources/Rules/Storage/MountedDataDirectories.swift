@@ -8,7 +8,7 @@ extension Storage {
     "storage/mounted-data-directories",
     title: "Databases write to the directory where their volume is mounted",
     problem: "Database does not write to its volume",
-    severity: .high,
+    severity: .high, urgency: .volatile,
     why: """
       The database works, but its data is lost when the container is replaced. Mounting the parent \
       directory does not help: the official images declare their data directory as a volume, so \

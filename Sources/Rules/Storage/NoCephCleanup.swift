@@ -7,7 +7,7 @@ extension Storage {
     "storage/no-ceph-cleanup",
     title: "Rook is not set to wipe Ceph's disks",
     problem: "Ceph data destruction is enabled",
-    severity: .high,
+    severity: .high, urgency: .irreversible,
     why: """
       The cleanup confirmation should be set only just before a cluster is removed. While it is \
       set, Rook stops applying changes to the cluster, and wipes its disks as soon as the \

@@ -8,7 +8,7 @@ extension Storage {
     "storage/no-local-state",
     title: "Databases store their data on persistent volumes",
     problem: "Database uses ephemeral or node-local storage",
-    severity: .high,
+    severity: .high, urgency: .irreversible,
     why: """
       A database that stores its data in its pod or on its node starts up empty when the pod moves \
       to another node, for example during a drain.

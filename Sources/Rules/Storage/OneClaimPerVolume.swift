@@ -8,7 +8,7 @@ extension Storage {
     "storage/one-claim-per-volume",
     title: "Every PersistentVolume is referenced by only one claim",
     problem: "Two claims refer to one PersistentVolume",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A PersistentVolume binds to a single claim, even with ReadWriteMany. The other claim stays \
       Pending, and its pods do not start.

@@ -8,7 +8,7 @@ extension Storage {
     "storage/persistent-registry",
     title: "Container registries store their images on a volume or in an object store",
     problem: "Registry loses its images when it restarts",
-    severity: .high,
+    severity: .high, urgency: .volatile,
     why: """
       By default, the registry stores images in its container. When the pod is replaced, they are \
       gone, and pods that need one cannot start on nodes that have not pulled it before.

@@ -8,7 +8,7 @@ extension Storage {
     "storage/possible-access-modes",
     title: "StorageClasses support the access modes of their claims",
     problem: "Access mode is not supported",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       The driver rejects a ReadWriteMany claim for a disk that only one node can attach, so the \
       claim's pods stay Pending.

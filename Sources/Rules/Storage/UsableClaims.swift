@@ -8,7 +8,7 @@ extension Storage {
     "storage/usable-claims",
     title: "Pods use claims in the way that their modes allow",
     problem: "Pod cannot use its claim in this mode",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A volume in Block mode has no file system to mount, and one in Filesystem mode is not a \
       device. If a pod uses either the wrong way, it does not start. A new read-only volume stays \

@@ -8,7 +8,7 @@ extension TLS {
     "tls/allowed-peers",
     title: "etcd allows the common names of its peer certificates",
     problem: "etcd rejects a peer's certificate",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       With --peer-cert-allowed-cn, a member accepts only peers whose certificate has this common \
       name. Existing connections stay open, so quorum is lost when members restart.

@@ -7,7 +7,7 @@ extension TLS {
     "tls/authorities-may-sign",
     title: "Certificates are signed by CA certificates only",
     problem: "Certificate is signed by a certificate that is not a CA",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       TLS clients reject a certificate whose issuer is not a CA, is not allowed to sign \
       certificates, or exceeds its path length. All connections that use the certificate fail.

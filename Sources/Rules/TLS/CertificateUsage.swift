@@ -7,7 +7,7 @@ extension TLS {
     "tls/certificate-usage",
     title: "Certificates have the key usages that they need",
     problem: "Certificate lacks a key usage",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       Clients reject a server certificate without serverAuth, and servers reject a client \
       certificate without clientAuth. The component starts, but its connections fail.

@@ -7,7 +7,7 @@ extension TLS {
     "tls/certificates-expiring",
     title: "No long-lived certificate expires within 90 days",
     problem: "Certificate expires within 90 days",
-    severity: .medium,
+    severity: .medium, urgency: .dated,
     why: """
       When a certificate expires because no one renewed it, all connections that use it fail. \
       One-year certificates are renewed manually or by a cluster upgrade, so schedule the renewal \

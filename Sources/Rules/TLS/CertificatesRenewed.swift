@@ -9,7 +9,7 @@ extension TLS {
     "tls/certificates-renewed",
     title: "No certificate expires within 30 days",
     problem: "Certificate expires within 30 days",
-    severity: .critical,
+    severity: .critical, urgency: .dated,
     why: """
       When a certificate expires, all connections that use it fail, often on all hosts at the same \
       time. A month leaves enough time to plan and test the renewal.

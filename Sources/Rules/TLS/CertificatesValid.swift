@@ -9,7 +9,7 @@ extension TLS {
     "tls/certificates-valid",
     title: "All certificates are currently valid",
     problem: "Certificate is expired or not yet valid",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       Clients reject an expired certificate, and their connections fail. If it belongs to the API \
       server or etcd, the whole control plane stops; if it belongs to a webhook, requests that \

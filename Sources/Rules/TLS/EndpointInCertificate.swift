@@ -8,7 +8,7 @@ extension TLS {
     "tls/endpoint-in-certificate",
     title: "API server certificates contain every address that clients use",
     problem: "API server certificate lacks an address",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       Clients reject an API server certificate that does not contain the address they connect to. \
       If the load balancer's name is missing on one host only, requests fail only when they reach \

@@ -8,7 +8,7 @@ extension TLS {
     "tls/etcd-names",
     title: "etcd certificates contain the addresses of their members",
     problem: "etcd certificate lacks an address",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       API servers and etcd members reject a certificate that does not contain the address they \
       connect to. The member then cannot join the etcd cluster or serve clients.

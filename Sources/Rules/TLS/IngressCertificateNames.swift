@@ -9,7 +9,7 @@ extension TLS {
     "tls/ingress-certificate-names",
     title: "Ingress certificates contain the host names they serve",
     problem: "Ingress certificate does not match the host",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       Browsers reject a certificate that does not contain the host name. Some ingress controllers \
       then serve their own default certificate, which browsers reject too.

@@ -8,7 +8,7 @@ extension TLS {
     "tls/issuer-secrets",
     title: "ClusterIssuer Secrets are in cert-manager's namespace",
     problem: "ClusterIssuer Secret is in another namespace",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A ClusterIssuer reads Secrets only from the cluster resource namespace, which is \
       cert-manager's namespace by default. If the Secrets are elsewhere, it cannot issue or renew \

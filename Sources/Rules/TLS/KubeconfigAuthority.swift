@@ -7,7 +7,7 @@ extension TLS {
     "tls/kubeconfig-authority",
     title: "Kubeconfigs contain the CA that signed the API server certificates",
     problem: "Kubeconfig has the wrong CA",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A component whose kubeconfig contains an old CA rejects the API server's certificate and \
       cannot work. Behind a load balancer, this may affect only some hosts.

@@ -7,7 +7,7 @@ extension TLS {
     "tls/matching-keys",
     title: "Private keys match the certificates next to them",
     problem: "Private key does not match its certificate",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A component does not start if its private key does not match its certificate. The problem \
       often appears only at the next restart, after a renewal that replaced just one of the two \

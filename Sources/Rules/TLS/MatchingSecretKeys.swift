@@ -7,7 +7,7 @@ extension TLS {
     "tls/matching-secret-keys",
     title: "The key in a TLS Secret belongs to its certificate",
     problem: "Secret's key and certificate do not match",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A server cannot use a mismatched key and certificate. Ingress controllers then serve their \
       default certificate, and clients refuse the connection.

@@ -7,7 +7,7 @@ extension TLS {
     "tls/no-authority-keys",
     title: "The files contain no CA private keys",
     problem: "File contains a CA private key",
-    severity: .critical,
+    severity: .critical, urgency: .leaked,
     why: """
       Anyone with a cluster's CA key can issue certificates for the group system:masters, and \
       these cannot be revoked. If a copy of the key was in a repository, in a dump or on a worker \

@@ -7,7 +7,7 @@ extension TLS {
     "tls/no-committed-key-files",
     title: "A repository contains no files with private keys",
     problem: "Private key file in the repository",
-    severity: .high,
+    severity: .high, urgency: .leaked,
     why: """
       Anyone who can read the repository or its history can use the key, even if the file is never \
       deployed.

@@ -7,7 +7,7 @@ extension TLS {
     "tls/no-committed-keys",
     title: "Kubeconfigs in a repository contain no private keys",
     problem: "Kubeconfig with a private key in the repository",
-    severity: .critical,
+    severity: .critical, urgency: .leaked,
     why: """
       Anyone who can read the repository or its history can log in to the cluster with the file. A \
       client certificate cannot be revoked before it expires.

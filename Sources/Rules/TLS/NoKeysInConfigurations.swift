@@ -9,7 +9,7 @@ extension TLS {
     "tls/no-keys-in-configurations",
     title: "Installer configuration files contain no plain-text keys",
     problem: "Cluster keys in a configuration file",
-    severity: .high,
+    severity: .high, urgency: .leaked,
     why: """
       A machine configuration contains CA keys and join tokens. Anyone with a copy of the file can \
       issue administrator certificates or add a node to the cluster.

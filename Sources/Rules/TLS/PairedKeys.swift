@@ -8,7 +8,7 @@ extension TLS {
     "tls/paired-keys",
     title: "Certificate and key flags refer to a matching pair",
     problem: "Flag points to another certificate's key",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       A component does not start if its private key does not belong to its certificate. The error \
       stays hidden until the next restart.

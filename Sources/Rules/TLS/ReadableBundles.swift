@@ -9,7 +9,7 @@ extension TLS {
     "tls/readable-bundles",
     title: "CA bundles of webhooks and aggregated APIs are valid PEM",
     problem: "Invalid CA bundle",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       An object whose caBundle is not base64 cannot be applied. If a caBundle contains no \
       certificate, every call to the server it should verify fails. With failurePolicy: Fail, all \

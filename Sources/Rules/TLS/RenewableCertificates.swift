@@ -8,7 +8,7 @@ extension TLS {
     "tls/renewable-certificates",
     title: "cert-manager can renew every Certificate",
     problem: "Certificate cannot be renewed",
-    severity: .high,
+    severity: .high, urgency: .dated,
     why: """
       cert-manager cannot renew a Certificate whose issuer does not exist, or whose renewBefore \
       is not shorter than its duration. Two Certificates with the same Secret keep overwriting it. \

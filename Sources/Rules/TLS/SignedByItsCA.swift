@@ -8,7 +8,7 @@ extension TLS {
     "tls/signed-by-its-ca",
     title: "Certificates are signed by the CA that their peers trust",
     problem: "Certificate is not trusted by its peers",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       Clients and servers reject a certificate that was not signed by a CA they trust. After an \
       incomplete CA rotation, a host can have the new CA and an old certificate, or the other way \

@@ -8,7 +8,7 @@ extension TLS {
     "tls/suitable-issuers",
     title: "Issuers can issue the requested certificates",
     problem: "Issuer cannot issue a usable certificate",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       cert-manager accepts the object and reports the failure only in events. Clients are then \
       served the ingress controller's default certificate or an untrusted one.

@@ -8,7 +8,7 @@ extension TLS {
     "tls/token-keys-match",
     title: "Every API server can verify tokens from all hosts",
     problem: "API server rejects tokens from another host",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       An API server without the right public key rejects the service account tokens of all pods. \
       Behind a load balancer, some requests fail; after a failover, all of them can.

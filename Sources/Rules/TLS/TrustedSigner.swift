@@ -6,7 +6,7 @@ extension TLS {
     "tls/trusted-signer",
     title: "The controller manager signs client certificates with the client CA",
     problem: "Kubelets cannot renew their certificates",
-    severity: .high,
+    severity: .high, urgency: .dated,
     why: """
       Kubelets renew their client certificates through the controller manager. If it signs them \
       with a CA that the API server does not accept for clients, each node loses access at its \

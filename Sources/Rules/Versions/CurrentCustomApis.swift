@@ -8,7 +8,7 @@ extension Versions {
     "versions/current-custom-apis",
     title: "Custom resources use API versions that are still served",
     problem: "Custom resource version was removed",
-    severity: .medium,
+    severity: .medium, urgency: .dated,
     why: """
       The API server rejects a custom resource in a version that the installed extension no longer \
       serves. Extensions remove old API versions just as Kubernetes does.

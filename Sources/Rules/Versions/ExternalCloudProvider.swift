@@ -6,7 +6,7 @@ extension Versions {
     "versions/external-cloud-provider",
     title: "Components use an external cloud provider",
     problem: "In-tree cloud provider was removed",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       A kubelet or controller manager that uses a removed in-tree cloud provider does not start. \
       Kubernetes removed these providers between 1.26 and 1.31; a cloud-controller-manager now \

@@ -9,7 +9,7 @@ extension Versions {
     "versions/files-mounted-by-kubeadm",
     title: "Files in the API server's extraArgs are mounted into its pod",
     problem: "File is not mounted into the API server",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       kubeadm mounts only the certificate directories into the API server pod. If a flag points to \
       a file elsewhere, the API server does not start after kubeadm init, join or upgrade.

@@ -6,7 +6,7 @@ extension Versions {
     "versions/known-admission-plugins",
     title: "API servers use admission plugins that exist in their version",
     problem: "Admission plugin does not exist",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       An API server does not start with an admission plugin that does not exist in its version. \
       Old benchmarks still recommend PodSecurityPolicy (removed in 1.25) and SecurityContextDeny \

@@ -6,7 +6,7 @@ extension Versions {
     "versions/known-feature-gates",
     title: "Components use feature gates that exist in their version",
     problem: "Feature gate does not exist or is locked",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       A component does not start with a feature gate that does not exist in its version, or with a \
       locked gate set to a different value. Kubernetes removes a gate two or more releases after \

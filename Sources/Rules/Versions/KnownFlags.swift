@@ -8,7 +8,7 @@ extension Versions {
     "versions/known-flags",
     title: "Components use flags that exist in their version",
     problem: "Flag does not exist",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       A component does not start with a flag that its version does not support. The problem stays \
       hidden until the next restart.

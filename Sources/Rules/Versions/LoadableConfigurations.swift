@@ -10,7 +10,7 @@ extension Versions {
     "versions/loadable-configurations",
     title: "Components can load their configuration files",
     problem: "Component cannot load its configuration file",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       The API server, the scheduler, the kubelet and kube-proxy exit when a configuration file \
       that they read is invalid. The error stays hidden until the next restart.

@@ -9,7 +9,7 @@ extension Versions {
     "versions/next-apis",
     title: "Objects use API versions that the next minor version serves",
     problem: "API version is removed in the next minor version",
-    severity: .high,
+    severity: .high, urgency: .dated,
     why: """
       After the next minor upgrade, the API server rejects manifests with this API version, and \
       deployments fail.

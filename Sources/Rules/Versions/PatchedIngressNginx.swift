@@ -9,7 +9,7 @@ extension Versions {
     "versions/patched-ingress-nginx",
     title: "The ingress-nginx controller has the fix for CVE-2025-1974",
     problem: "Any pod can take over ingress-nginx",
-    severity: .critical,
+    severity: .critical, urgency: .open,
     why: """
       In older releases, any pod can run code in the controller through its admission webhook, \
       without authenticating. The controller can read all Secrets, so an attacker can usually take \

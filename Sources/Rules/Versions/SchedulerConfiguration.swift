@@ -9,7 +9,7 @@ extension Versions {
     "versions/scheduler-configuration",
     title: "The scheduler configuration uses a supported API version",
     problem: "Scheduler configuration version was removed",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       The scheduler does not start if its configuration uses a removed API version, so new pods \
       stay Pending. Kubernetes 1.28 and 1.29 removed the beta versions.

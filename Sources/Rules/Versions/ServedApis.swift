@@ -9,7 +9,7 @@ extension Versions {
     "versions/served-apis",
     title: "Objects use API versions that the cluster serves",
     problem: "API version was removed",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       The API server rejects manifests with a removed API version, so the next deployment, restore \
       or upgrade fails.

@@ -9,7 +9,7 @@ extension Versions {
     "versions/served-custom-apis",
     title: "Custom resources use a version that their definition serves",
     problem: "Definition does not serve the API version",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       The API server rejects a custom resource in a version that its CustomResourceDefinition does \
       not serve. This often happens when manifests and an add-on are upgraded separately.

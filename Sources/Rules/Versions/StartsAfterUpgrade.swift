@@ -7,7 +7,7 @@ extension Versions {
     "versions/starts-after-upgrade",
     title: "Components will start after the next minor upgrade",
     problem: "Component will not start after the upgrade",
-    severity: .medium,
+    severity: .medium, urgency: .dated,
     why: """
       This flag, feature gate or admission plugin does not exist in the next minor version, so the \
       upgraded component will not start. The upgrade then fails on the first control-plane host.

@@ -7,7 +7,7 @@ extension Versions {
     "versions/stored-versions",
     title: "CustomResourceDefinitions contain all stored versions",
     problem: "Stored version is missing",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       The API server cannot read objects stored in etcd in a version that the definition no longer \
       lists. It also rejects a change to the definition that drops a stored version.

@@ -9,7 +9,7 @@ extension Versions {
     "versions/supported",
     title: "All components run a supported minor version",
     problem: "Version is end-of-life",
-    severity: .high,
+    severity: .high, urgency: .dated,
     why: """
       A minor version stops getting security fixes about 14 months after its release. Upgrades \
       cannot skip minor versions, so a long delay means several upgrades.

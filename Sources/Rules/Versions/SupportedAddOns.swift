@@ -9,7 +9,7 @@ extension Versions {
     "versions/supported-add-ons",
     title: "Add-ons run supported releases",
     problem: "Add-on release is end-of-life",
-    severity: .medium,
+    severity: .medium, urgency: .dated,
     why: """
       These add-ons have broad access to the cluster or carry its traffic. A release that has \
       reached end of life gets no security fixes, and is not tested with new versions of \

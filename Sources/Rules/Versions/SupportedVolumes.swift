@@ -9,7 +9,7 @@ extension Versions {
     "versions/supported-volumes",
     title: "Volumes use plugins that Kubernetes still supports",
     problem: "Volume plugin was removed",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       Pods that use a removed volume type are stuck in ContainerCreating. Kubernetes has removed \
       many in-tree volume plugins, and not all of them have a CSI driver that replaces them.

@@ -6,7 +6,7 @@ extension Versions {
     "versions/valid-kubeadm-configuration",
     title: "kubeadm accepts its configuration",
     problem: "kubeadm rejects its configuration",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       kubeadm fails when you use this configuration to create the cluster, join a node or upgrade. \
       A failed node cannot be replaced until the file is corrected.

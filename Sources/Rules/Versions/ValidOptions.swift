@@ -6,7 +6,7 @@ extension Versions {
     "versions/valid-options",
     title: "Components have valid flags and configuration files",
     problem: "Component will not start",
-    severity: .critical,
+    severity: .critical, urgency: .broken,
     why: """
       A component does not start if a flag or a configuration file field has an invalid value, or \
       if two settings conflict. The error stays hidden until the next restart.

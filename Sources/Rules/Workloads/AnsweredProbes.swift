@@ -8,7 +8,7 @@ extension Workloads {
     "workloads/answered-probes",
     title: "Containers can answer their probes",
     problem: "Probe cannot succeed",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A container that fails its readiness probe receives no traffic, and one that fails its \
       liveness probe is restarted repeatedly.

@@ -8,7 +8,7 @@ extension Workloads {
     "workloads/cron-schedule",
     title: "CronJob schedules are valid",
     problem: "Invalid CronJob schedule",
-    severity: .high,
+    severity: .high, urgency: .rejected,
     why: """
       The API server rejects a CronJob with a schedule that it cannot parse, so the job never runs.
       """,

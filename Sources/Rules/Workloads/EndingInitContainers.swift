@@ -7,7 +7,7 @@ extension Workloads {
     "workloads/ending-init-containers",
     title: "Init containers run to completion",
     problem: "Init container never exits",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       The other containers start only after all init containers, except sidecars, have exited.
       """,

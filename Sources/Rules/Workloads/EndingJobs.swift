@@ -8,7 +8,7 @@ extension Workloads {
     "workloads/ending-jobs",
     title: "All containers in a Job run to completion",
     problem: "Job never completes",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A Job is complete only when all of its containers have exited. A proxy container keeps the \
       pod running, so later runs of a CronJob pile up or are skipped.

@@ -8,7 +8,7 @@ extension Workloads {
     "workloads/enough-brokers",
     title: "Kafka has enough brokers for its replication factor",
     problem: "Replication factor exceeds the number of brokers",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       Each replica of a partition needs its own broker. If the replication factor exceeds the \
       broker count, Strimzi rejects the Kafka resource or cannot create the topic.

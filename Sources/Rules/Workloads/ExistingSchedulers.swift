@@ -9,7 +9,7 @@ extension Workloads {
     "workloads/existing-schedulers",
     title: "Pods use a running scheduler",
     problem: "Scheduler does not exist",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       Only the scheduler specified in schedulerName can assign a pod to a node. Without that \
       scheduler, new pods stay Pending, and no event says why.

@@ -8,7 +8,7 @@ extension Workloads {
     "workloads/joined-replicas",
     title: "The replicas of a database are configured to replicate",
     problem: "Independent databases behind one Service",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       Adding replicas does not set up database replication. Each pod has its own data and the \
       Service can route a connection to any pod, so clients may not see their own writes.

@@ -8,7 +8,7 @@ extension Workloads {
     "workloads/matching-affinity",
     title: "Required pod affinity matches existing pods",
     problem: "Required pod affinity matches no pods",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A pod that must run alongside others stays Pending until a pod with matching labels exists. \
       Running pods are not affected, so the problem appears at the next rollout or drain.

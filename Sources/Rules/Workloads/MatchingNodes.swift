@@ -9,7 +9,7 @@ extension Workloads {
     "workloads/matching-nodes",
     title: "Node selectors match existing nodes",
     problem: "No node matches the node selector",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       A pod stays Pending if no node matches its nodeSelector, required node affinity and \
       tolerations.

@@ -7,7 +7,7 @@ extension Workloads {
     "workloads/matching-selector",
     title: "Workload selectors match their own pod template",
     problem: "Selector does not match the pod template",
-    severity: .high,
+    severity: .high, urgency: .rejected,
     why: """
       The API server rejects a workload whose selector does not match the labels of its pod \
       template, so the workload is not created or updated.

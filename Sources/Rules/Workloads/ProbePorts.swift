@@ -8,7 +8,7 @@ extension Workloads {
     "workloads/probe-ports",
     title: "Probes use one of their container's ports",
     problem: "Probe uses an undeclared port",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       The kubelet cannot run a probe on a port name that the container does not declare. The pod \
       never becomes ready, and a container that hangs is never restarted.

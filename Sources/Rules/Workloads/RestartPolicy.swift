@@ -8,7 +8,7 @@ extension Workloads {
     "workloads/restart-policy",
     title: "Pod templates have a valid restartPolicy",
     problem: "Invalid restartPolicy",
-    severity: .high,
+    severity: .high, urgency: .rejected,
     why: """
       The API server rejects a workload whose restartPolicy is not allowed for its kind. Jobs and \
       CronJobs require OnFailure or Never. Other workloads require Always, the default.

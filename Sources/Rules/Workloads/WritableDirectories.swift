@@ -8,7 +8,7 @@ extension Workloads {
     "workloads/writable-directories",
     title: "Containers with a read-only root filesystem have the writable directories they need",
     problem: "Application cannot start with a read-only root",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       These images create a PID file, a socket or temporary files when they start, and exit if \
       they cannot.

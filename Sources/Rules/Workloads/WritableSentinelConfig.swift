@@ -8,7 +8,7 @@ extension Workloads {
     "workloads/writable-sentinel-config",
     title: "Redis Sentinel can write to its configuration file",
     problem: "Redis Sentinel cannot start",
-    severity: .high,
+    severity: .high, urgency: .broken,
     why: """
       Sentinel saves its state in its configuration file, and exits at startup if it cannot write \
       to that file. ConfigMap and Secret volumes are always read-only.
