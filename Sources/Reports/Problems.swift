@@ -164,6 +164,8 @@ extension Problem {
       groups[1] = (longer.advice.reworded(more), longer.exact + longer.alike, Names())
     } else if groups.count > 1, let more = groups[1].advice.adds(to: groups[0].advice) {
       groups[1].advice = groups[1].advice.reworded("Do the same. \(more)")
+    } else if groups.count > 1, let quote = groups[1].advice.quote(unlike: groups[0].advice) {
+      groups[1].advice = groups[1].advice.reworded("\(quote) Do the same.")
     }
     let all = Set(self.names(below: root)).count
     return groups.map { advice, exact, alike in
@@ -200,15 +202,17 @@ extension Problem {
     return "\(first.sentence(below: root)) (and \(counted(findings.count - 1, "similar finding")))"
   }
 
-  /// The first finding in full, if `sentence` only lists names, and the fix depends on a host, a claim or
+  /// The first finding in full, if `sentence` only lists names, and the fix depends on a port, a claim or
   /// another name that only the messages contain.
   func example(below root: String?) -> String? {
-    guard ["objects", "input", "network", "tls", "storage", "versions"].contains(rule.area),
-      let first = findings.first,
-      first.severity == .critical || findings.contains(where: { $0.message != first.message }),
-      !rule.fix.needsMessage, Set(names(below: root)).count > 1
+    guard let first = findings.first, !rule.fix.needsMessage, Set(names(below: root)).count > 1
     else { return nil }
-    return "For example, \(first.sentence(below: root))"
+    // The headings of these say it all: "No readiness probe".
+    let isPlain = ["workloads", "ha"].contains(rule.area) || rule.traits.contains(.runningPods)
+    let isTelling =
+      first.severity == .critical || rule.urgency.isBroken
+      || !isPlain && findings.contains { $0.message != first.message }
+    return isTelling ? "For example, \(first.sentence(below: root))" : nil
   }
 
   /// `This also causes: One zone holds the etcd quorum and 2 more.`
@@ -265,5 +269,14 @@ extension Advice {
     let (sentence, rest) =
       end.map { (parts[1][...$0], parts[1][$0...].dropFirst()) } ?? (parts[1][...], "")
     return "\(parts[0])\(rest)" == other.text ? "Also \(sentence)" : nil
+  }
+
+  /// The sentence that quotes a comment, if the other advice differs only in that comment.
+  fileprivate func quote(unlike other: Advice) -> String? {
+    let (own, theirs) = (text.pieces(around: "”. "), other.text.pieces(around: "”. "))
+    guard own.count == 2, theirs.count == 2, own[1] == theirs[1], setting == other.setting else {
+      return nil
+    }
+    return "\(own[0])”."
   }
 }

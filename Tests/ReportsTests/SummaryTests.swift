@@ -126,4 +126,24 @@ import Text
     let report = words(findings, mostProblems: mostProblems)
     #expect(report.contains("web, cart For example, web refers to Secret web-env") == isShown)
   }
+
+  @Test func aFixIsNotRepeatedForAnotherComment() {
+    let findings = ["a", "b"].map { finding($0, fix: "It says: “for \($0)”. Remove it.") }
+    #expect(words(findings).contains("“for a”. Remove it. → b: It says: “for b”. Do the same. "))
+  }
+
+  @Test func oneWrongPortOfSeveralClientsIsNamed() throws {
+    let rule = try #require(Catalog.rules.first { $0.id == "network/called-ports" })
+    let findings = ["web", "cart"].map { name in
+      Finding(
+        id: name, rule: rule, subject: name,
+        location: SourceFile(path: "a.yaml", text: "a: 1\n").location(),
+        message: "connects to port 81", advice: Advice(rule.fix))
+    }
+    for format in [Format.text, .html] {
+      #expect(
+        format.report(MadeAudit.audit(findings), Style()).contains(
+          "For example, web connects to port 81"))
+    }
+  }
 }

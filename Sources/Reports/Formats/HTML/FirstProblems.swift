@@ -37,6 +37,7 @@ extension HTMLWriter {
     element(.span, ["class": "number"], "\(number)")
     element(.h3, problem.sentence(below: style.root))
     if let consequence = problem.consequence { element(.p, consequence) }
+    if let example = problem.example(below: style.root) { element(.p, example) }
     let fixes = problem.fixes(below: style.root)
     for fix in fixes.prefix(2) { element(.p, ["class": "fix"], fix.whole) }
     if fixes.count > 2 {
