@@ -80,6 +80,7 @@ enum BalancerReader {
         location: file.location(at: $0.words[0].offset, length: 4))
     }
     var found: [Balancer] = []
+    var httpFrontends: [Substring: Location] = [:]
     // By their names; the latest also under the empty one.
     var defaults: [Substring: [Balancer.Directive]] = [:]
     for (start, end) in zip(starts, starts.dropFirst() + [lines.count]) {
@@ -103,12 +104,20 @@ enum BalancerReader {
       }
       if head[0] == "defaults" {
         for name in [""] + head.dropFirst().prefix(1) { defaults[name] = directives.suffix(128) }
+      } else if head[0] == "frontend", let mode = directives.last(where: { $0.words[0] == "mode" }),
+        mode.words.last == "http",
+        let name = directives.last(where: { $0.words[0] == "default_backend" })?.words.last
+      {
+        httpFrontends[name] = mode.location
       } else if head[0] == "backend" || head[0] == "listen", head.count > 1, !backends.isEmpty {
         var balancer = made(
           "\(head[0]) \(head[1])", at: lines[start].words[0].offset, backends, file)
         (balancer.directives, balancer.binds) = (directives, binds)
         found.append(balancer)
       }
+    }
+    for index in found.indices {
+      found[index].httpFrontend = httpFrontends[found[index].title.pieces(" ")[1]]
     }
     return found
   }

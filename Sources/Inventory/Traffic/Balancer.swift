@@ -29,6 +29,9 @@ public struct Balancer: Sendable {
   /// The `bind` lines of all sections of HAProxy's file, each with at least an address.
   public var binds: [Directive] = []
 
+  /// The line `mode http` of a frontend that has this section as its `default_backend`.
+  public var httpFrontend: Location?
+
   /// The last line that begins with the words, unless `no` takes it back.
   public func directive(_ words: Substring...) -> Directive? {
     let last = directives.last { $0.words.drop { $0 == "no" }.starts(with: words) }

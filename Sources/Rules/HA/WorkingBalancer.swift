@@ -95,6 +95,11 @@ extension HA {
         "sends plain HTTP to the API servers", at: mode.location,
         fix: "Set mode tcp in this backend and in its frontend.")
     }
+    if let place = balancer.httpFrontend, balancer.directive("mode")?.words.last == "tcp" {
+      return .fails(
+        "has mode tcp, but its frontend has mode http, so HAProxy does not start", at: place,
+        fix: "Set mode tcp in the frontend.")
+    }
     // Without the section global, another file may turn verification off.
     let file = balancer.location.file
     if file.holdsUncommented("global"), !file.holdsUncommented("ssl-server-verify"),

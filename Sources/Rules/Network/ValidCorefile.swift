@@ -181,6 +181,9 @@ extension Network {
       {
         return .fails("has lameduck \(time) without a unit", at: node.location)
       }
+      if isFinal, let name = words.first, let mistake = misplacement(of: name, in: blocks) {
+        return .fails(mistake, at: node.location)
+      }
       for word in words {
         if word == "{" { blocks.append(words[0]) }
         if word == "}" { _ = blocks.popLast() }
@@ -189,6 +192,22 @@ extension Network {
     // CoreDNS takes the last brace for that of the server block.
     let isClosed = blocks.isEmpty || text.last { !$0.isWhitespace } == "}"
     return isClosed ? .passes : .fails("has an unclosed brace", at: node.location)
+  }
+
+  /// What is wrong with a line that begins with the name, inside the open blocks.
+  private static func misplacement(of name: Substring, in blocks: [Substring]) -> String? {
+    guard let block = blocks.last, !hasPlaceholder(name) else { return nil }
+    if blocks.count == 2, ["kubernetes", "forward"].contains(block),
+      singlePlugins.contains(name) || ["forward", "rewrite"].contains(name)
+    {
+      return "has the \(name) plugin inside the block of \(block)"
+    }
+    // A snippet, whose name is in parentheses, may hold options.
+    guard blocks.count == 1, block.holds(".") && !block.hasPrefix("(") || block == "hosts",
+      [".", ";", "//"].contains(where: name.holds)
+        || ["fallthrough", "max_concurrent", "prefer_udp", "force_tcp", "ttl"].contains(name)
+    else { return nil }
+    return "has \(name) where CoreDNS expects the name of a plugin"
   }
 
   /// The common plugins that return `plugin.ErrOnce`.

@@ -36,23 +36,62 @@ extension Observability {
         at: configuration.isEmbedded ? nil : all.location,
         fix: "Add matchers for the alerts that this route is meant to drop.")
     }
+    if let failure = refusal(of: configuration, root, receivers) { return failure }
     var isSent = false
     for route in [root] + children {
       guard let receiver = route["receiver"].given, let name = receiver.text, !receiver.isUnknown
       else { continue }
       let place = configuration.isEmbedded ? nil : receiver.location
-      if !receivers.contains(where: { $0["name"]?.text == name }) {
-        return .fails(
-          "is invalid, because the receiver \(name) is not defined", at: place,
-          fix: "Correct the name, or define the receiver.")
-      }
       let conditions = conditions(route["match"], route["matchers"])
-      isSent = isSent || route["continue"]?.bool == true
+      // A route for one value of another label takes only some of the critical alerts.
+      let isBroad = conditions.allSatisfy { ["severity", "!", "~", "|"].contains(where: $0.holds) }
+      isSent = isSent || isBroad && route["continue"]?.bool == true
       if conditions == ["severity=critical"], !working.contains(name), !isSent,
         route["routes"].items.isEmpty, route["match_re"].given == nil
       {
         return .fails(
           "sends critical alerts to \(name), a receiver that notifies nobody", at: place)
+      }
+    }
+    return nil
+  }
+
+  /// The failure of routes and receivers that `amtool check-config` refuses.
+  private static func refusal(
+    of configuration: AlertConfiguration, _ root: Node, _ receivers: [Node]
+  ) -> Verdict? {
+    func invalid(_ reason: String, _ node: Node, _ fix: Fix) -> Verdict {
+      .fails(
+        "is invalid, because \(reason)", at: configuration.isEmbedded ? nil : node.location,
+        fix: fix)
+    }
+    var names: Set<String> = []
+    for receiver in receivers {
+      guard let name = receiver["name"]?.text, !names.insert(name).inserted else { continue }
+      return invalid("two receivers are named \(name)", receiver, "Merge them, or rename one.")
+    }
+    // The operators make the route of a custom resource a child route.
+    if configuration.isEmbedded || configuration.object.isChartRelease,
+      !conditions(root["match"], root["matchers"]).isEmpty || root["continue"]?.bool == true
+    {
+      return invalid("the root route has matchers or continue", root, "Move them to a child route.")
+    }
+    var open = [root]
+    while let route = open.popLast() {
+      open += route["routes"].items.reversed()
+      for entry in route.entries where !entry.value.isUnknown {
+        guard let text = route[entry.key].given?.text else { continue }
+        if entry.key == "receiver", !names.contains(text) {
+          return invalid(
+            "the receiver \(text) is not defined", entry.value,
+            "Correct the name, or define the receiver.")
+        }
+        if ["_interval", "Interval", "_wait", "Wait"].contains(where: entry.key.hasSuffix),
+          text != "0",
+          text.first?.isNumber == true, !isPrometheusDuration(text)
+        {
+          return invalid("\(text) is not a duration", entry.value, "Write it like 30s, 5m or 4h.")
+        }
       }
     }
     return nil

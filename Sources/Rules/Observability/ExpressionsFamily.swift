@@ -77,7 +77,21 @@ struct Query {
     let isPlain = !tokens.contains { $0.hasPrefix("|") || $0.lowercased() == "with" }
     var open: [String] = []
     for (token, next) in zip(tokens, tokens.dropFirst() + [""]) {
+      if open.last == "{", token.hasPrefix("\""), next.first?.isLetter == true,
+        next.lowercased() != "or"
+      {
+        return "a comma is missing before \(next)"
+      }
       switch token {
+      case "["
+      where next.first?.isNumber == true && ["min", "sec", "hr"].contains(where: next.holds):
+        return "\(next) is not a duration such as 5m"
+      case "by" where isPlain && next.first?.isLetter == true:
+        return "the labels after by need parentheses"
+      case "|" where next == "|": return "conditions must be joined with \"or\", not with ||"
+      case "~" where next == "=": return "~= is not an operator"
+      case "=~" where next.hasPrefix("\"*"), "!~" where next.hasPrefix("\"*"):
+        return "a regular expression needs .* instead of *"
       case "(", "[", "{": open.append(token)
       case ")", "]", "}":
         guard let last = open.popLast() else { return "\(token) has no opening bracket" }
@@ -90,7 +104,7 @@ struct Query {
         if isPlain, open.last == "{", next.first.map("\"'`".contains) != true {
           return "a label value needs quotes"
         }
-      case "+", "-", "/", ">", "<", ">=", "<=", "==", "and", "or", "unless":
+      case "+", "-", "/", "%", ">", "<", ">=", "<=", "==", "and", "or", "unless":
         if next.isEmpty || next == ")" { return "nothing follows \(token)" }
       default: break
       }

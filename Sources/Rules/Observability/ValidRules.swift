@@ -86,19 +86,15 @@ extension Observability {
       if let node = rule["expr"], !node.isUnknown, let mistake = Query(node.text ?? "").mistake {
         return .fails("cannot be loaded: in \(name), \(mistake)", at: node.location)
       }
-      if rule["annotations"].entries.map(\.value).contains(where: usesLabel) {
+      for entry in rule["annotations"].entries + rule["labels"].entries where rule["alert"] != nil {
+        guard let mistake = mistake(inTemplate: entry.value.text ?? "") else { continue }
         // At the template itself, the finding would count as one about a placeholder.
-        return .fails(
-          "cannot be loaded: in \(name), a template variable must be written as $labels",
-          at: rule["alert"]?.location)
+        return .fails("cannot be loaded: in \(name), \(mistake)", at: rule["alert"]?.location)
       }
       guard let node = rule["for"].given, let text = node.text, text != "0", !text.isEmpty,
         !node.isUnknown
       else { continue }
-      let units = text.pieces(where: \.isNumber)
-      if text.last?.isNumber == true
-        || !units.allSatisfy({ ["y", "w", "d", "h", "m", "s", "ms"].contains($0) })
-      {
+      if !isPrometheusDuration(text) {
         return .fails(
           "cannot be loaded: in \(name), \(text) is not a duration such as 5m", at: node.location)
       }
@@ -106,9 +102,34 @@ extension Observability {
     return .passes
   }
 
-  private static func usesLabel(_ template: Node) -> Bool {
-    guard let text = template.text else { return false }
-    return ["{{ $label.", "{{$label.", "{{ labels.", "{{labels."].contains(where: text.holds)
-      && !text.holds("`") && !text.holds("{{ \"") && !text.holds(":=")
+  static func isPrometheusDuration(_ text: String) -> Bool {
+    let units: [Substring] = ["y", "w", "d", "h", "m", "s", "ms"]
+    return text.last?.isNumber != true && text.pieces(where: \.isNumber).allSatisfy(units.contains)
   }
+
+  private static func mistake(inTemplate text: String) -> String? {
+    // Text that is escaped for Helm, variables of its own or of Flux, and comments.
+    if ["`", "{{ \"", "{{\"", "\\\"", ":=", "${", "/*"].contains(where: text.holds) { return nil }
+    if ["{{ $label.", "{{$label.", "{{ labels.", "{{labels."].contains(where: text.holds) {
+      return "a template variable must be written as $labels"
+    }
+    for action in text.pieces(around: "{{").dropFirst() {
+      var code = ""
+      for (index, part) in action.pieces("\"", keepingEmpty: true).enumerated()
+      where index % 2 == 0 { code += part }
+      let inner = code.prefix { $0 != "}" }
+      // Other actions may be meant for a program that renders the manifest.
+      guard inner.holds("$labels") || inner.holds("$value") else { continue }
+      if code.holds("}"), !code.holds("}}") { return "{{ is closed with a single }" }
+      for word in inner.pieces(atAnyOf: " \t\n|()") {
+        if foreignFunctions.pieces(" ").contains(word) { return "templates do not support \(word)" }
+        if word.hasPrefix("$labels."), word.holds("-") { return "\(word) cannot contain a hyphen" }
+      }
+    }
+    return nil
+  }
+
+  /// What people know from Helm or expect, and neither Prometheus nor vmalert defines.
+  private static let foreignFunctions =
+    "default add sub mul div mulf divf round int upper lower trunc replace humanizeBytes * / +"
 }

@@ -69,8 +69,8 @@ extension Quotas {
     }
     for node in texts {
       let words = (node.text ?? "").pieces(atAnyOf: " \t\r\n\"'").filter {
-        ($0.hasPrefix("-Xmx") || $0.hasPrefix("-Xms")) && $0.dropFirst(4).first?.isNumber == true
-          && !$0.holds("$")
+        ($0.hasPrefix("-Xmx") || $0.hasPrefix("-Xms")) && !$0.holds("$")
+          && $0.dropFirst(4).first { $0 != "=" }?.isNumber == true
       }
       isJudged = isJudged || !words.isEmpty
       if let mistake = mistake(
