@@ -122,6 +122,15 @@ import Text
     export INSTALL_K3S_EXEC="server ⟨--secrets-encryption¦--node-name=a⟩"
     sh ./install.sh
 
+    versions/known-admission-plugins partial
+    -- cluster.yaml --
+    apiVersion: kops.k8s.io/v1alpha2
+    kind: Cluster
+    metadata: {name: shop.example.com}
+    spec:
+      kubernetesVersion: 1.33.2
+      kubeAPIServer: {⟨admissionControl: [NodeRestriction]¦appendAdmissionPlugins: [NodeRestrictions]⟩}
+
     apiserver/audit-log partial
     -- cluster.yaml --
     apiVersion: ⟨other¦kops⟩/v1alpha2

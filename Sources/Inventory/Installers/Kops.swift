@@ -42,7 +42,9 @@ enum Kops: InstallerFacts {
 
   /// The fields of componentconfig.go, which are called as their flags.
   private static func fields(of program: Program) -> [(option: String, key: OptionMapping.Key)] {
-    KopsFields.all(program).map { flag, field in
+    KopsFields.all(program).compactMap { flag, field in
+      // nodeup never passes it on; see `apiServer(_:at:)`.
+      if flag == "admission-control" { return nil }
       let path = "\(section(of: program)).\(field)"
       var key = OptionMapping.Key(path)
       if lists.contains(flag) { key = .list(path) }
@@ -96,7 +98,7 @@ enum Kops: InstallerFacts {
 
   /// Flags whose fields are lists.
   private static let lists: Set<String> = [
-    "admission-control", "allowed-unsafe-sysctls", "api-audiences", "controllers",
+    "allowed-unsafe-sysctls", "api-audiences", "controllers",
     "disable-admission-plugins", "enable-admission-plugins", "kubelet-preferred-address-types",
     "tls-cipher-suites",
   ]
@@ -148,6 +150,11 @@ extension Kops {
       "tls-private-key-file": "\(own)/server.key",
     ])
     guard let spec else { return arguments }
+    // nodeup copies this list over its own, whose length and order depend on the version of kops
+    // (nodeup/pkg/model/kube_apiserver.go).
+    if !spec["kubeAPIServer"]["admissionControl"].items.isEmpty {
+      arguments.set("enable-admission-plugins", "$(PLUGINS)")
+    }
     // Only etcdClusters says whether events have a cluster of their own.
     if !spec["etcdClusters"].items.contains(where: { $0["name"]?.text == "events" }) {
       arguments.remove("etcd-servers-overrides")

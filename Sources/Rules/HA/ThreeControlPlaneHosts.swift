@@ -1,4 +1,5 @@
 import Inventory
+import Text
 
 extension HA {
   static let threeControlPlaneHosts = Rule(
@@ -68,7 +69,8 @@ extension HA {
     }
     let scope = cluster.knowsOnlyCollectedHosts ? " in the input" : ""
     if hosts.count == 1 {
-      let name = hosts[0].name == Host.nameless ? "it" : hosts[0].name
+      let isNamed = hosts[0].name != Host.nameless && !hasPlaceholder(hosts[0].name)
+      let name = isNamed ? hosts[0].name : "it"
       return .fails(
         "runs on only 1 host\(scope): if \(name) fails, nothing in the cluster can be changed"
       )
