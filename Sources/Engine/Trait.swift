@@ -13,6 +13,8 @@ public enum Trait: Sendable, Equatable {
   case leak
   /// A comment beside a finding is no reason against its fix, which keeps the value or has no exception.
   case ignoresComments
+  /// Its heading and fix do not name the key, path or port, so a list of subjects gets one message too.
+  case needsExample
   /// Its findings in one file share their subject, and only their messages tell them apart. These are part
   /// of their ids, so do not reword them.
   case severalInOneFile

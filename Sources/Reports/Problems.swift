@@ -210,7 +210,8 @@ extension Problem {
     // The headings of these say it all: "No readiness probe".
     let isPlain = ["workloads", "ha"].contains(rule.area) || rule.traits.contains(.runningPods)
     let isTelling =
-      first.severity == .critical || rule.urgency.isBroken
+      first.severity == .critical || rule.urgency.isBroken || rule.urgency == .dated
+      || rule.traits.contains(.leak) || rule.traits.contains(.needsExample)
       || !isPlain && findings.contains { $0.message != first.message }
     return isTelling ? "For example, \(first.sentence(below: root))" : nil
   }

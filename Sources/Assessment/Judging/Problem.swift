@@ -40,17 +40,25 @@ public struct Problem: Sendable {
         effects[root, default: []].append(rule)
       }
     }
-    let urgencies = roots.map(\.urgency)
+    let ranks = roots.map(rank)
     let ranked = roots.enumerated().sorted { a, b in
       if a.element.severity != b.element.severity {
         return a.element.severity > b.element.severity
       }
-      // Other rules miss the object that a lost `---` swallows.
-      let places = [a, b].map { $0.element.id == "input/separated-documents" ? -1 : $0.offset }
-      return (urgencies[a.offset], places[0]) < (urgencies[b.offset], places[1])
+      return ranks[a.offset] == ranks[b.offset]
+        ? a.offset < b.offset : ranks[a.offset] < ranks[b.offset]
     }
     return ranked.map { _, rule in
       Problem(rule: rule, findings: groups[rule.group] ?? [], effects: effects[rule.group] ?? [])
     }
+  }
+
+  /// The place of a rule among those of its severity; lower ones come first.
+  private static func rank(of rule: Rule) -> (Urgency, Int) {
+    // Other rules miss the object that a lost `---` swallows.
+    if rule.id == "input/separated-documents" { return (rule.urgency, -1) }
+    // The outage of a cache or a side job comes after the risks of the main workloads.
+    let isMinor = rule.isMitigated && rule.severity == .medium && rule.urgency == .fragile
+    return (rule.urgency, isMinor ? 1 : 0)
   }
 }

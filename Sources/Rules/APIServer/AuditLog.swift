@@ -7,7 +7,7 @@ extension APIServer {
     "apiserver/audit-log",
     title: "The API server writes an audit log",
     problem: "No audit log",
-    severity: .high,
+    severity: .high, urgency: .other,
     why: """
       Without an audit log, you cannot find out who deleted a namespace, read a Secret or ran a \
       command in a pod. The API server needs both a policy and a destination: with only one of \

@@ -8,7 +8,7 @@ extension APIServer {
     "apiserver/audit-policy",
     title: "The audit policy records security-relevant requests",
     problem: "Audit policy omits important requests",
-    severity: .medium,
+    severity: .medium, urgency: .other,
     why: """
       An audit policy with gaps does not show who read a Secret, ran a command in a pod or changed \
       a role binding. Only the first rule that matches a request applies, and requests without a \

@@ -8,7 +8,7 @@ extension APIServer {
     "apiserver/encryption-at-rest",
     title: "The API server encrypts Secrets at rest",
     problem: "Secrets are not encrypted at rest",
-    severity: .high,
+    severity: .high, urgency: .other,
     why: """
       Without encryption at rest, etcd stores every Secret in plain text, in its data directory \
       and in every backup.

@@ -7,7 +7,7 @@ extension APIServer {
     "apiserver/no-alpha-apis",
     title: "The API server serves no alpha APIs",
     problem: "Alpha APIs are enabled",
-    severity: .medium,
+    severity: .medium, urgency: .other,
     why: """
       Objects stored in an alpha version may become unreadable after the next upgrade, blocking \
       access to all objects of their kind. Alpha versions cannot be converted. api/all enables all \

@@ -8,7 +8,7 @@ extension APIServer {
     "apiserver/no-exempt-flows",
     title: "Only system requests are exempt from API priority and fairness",
     problem: "Requests are exempt from API priority and fairness",
-    severity: .medium,
+    severity: .medium, urgency: .fragile,
     why: """
       A single client whose requests are exempt from API priority and fairness can overload the \
       API server for everyone else. Exempt requests are never queued.

@@ -8,7 +8,7 @@ extension APIServer {
     "apiserver/node-local-watches",
     title: "DaemonSets watch only the objects of their own node",
     problem: "Each node watches the objects of all nodes",
-    severity: .medium,
+    severity: .medium, urgency: .fragile,
     why: """
       If every pod of a DaemonSet lists all pods in the cluster, API server load grows with the \
       square of the node count. When a rollout restarts the pods together, their list requests can \

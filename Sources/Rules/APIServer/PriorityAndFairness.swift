@@ -6,7 +6,7 @@ extension APIServer {
     "apiserver/priority-and-fairness",
     title: "API priority and fairness is on",
     problem: "API priority and fairness is off",
-    severity: .medium,
+    severity: .medium, urgency: .fragile,
     why: """
       Without API priority and fairness, all clients share one limit. One broken controller can \
       then exhaust it: kubelets cannot renew their leases and nodes become NotReady.

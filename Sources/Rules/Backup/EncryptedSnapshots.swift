@@ -9,7 +9,7 @@ extension Backup {
     "backup/encrypted-snapshots",
     title: "etcd snapshots are encrypted",
     problem: "etcd snapshots are not encrypted",
-    severity: .medium,
+    severity: .medium, urgency: .open,
     why: """
       An etcd snapshot contains every Secret in the cluster, readable by anyone who has the file.
       """,

@@ -8,7 +8,7 @@ extension Backup {
     "backup/encrypted-transfer",
     title: "Backups are transferred over verified TLS",
     problem: "Insecure backup transfer",
-    severity: .medium,
+    severity: .medium, urgency: .open,
     why: """
       A backup contains data and often Secrets. Without TLS and a verified certificate, an \
       attacker on the network can read the backup and the storage credentials.

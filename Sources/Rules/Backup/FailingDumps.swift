@@ -8,7 +8,7 @@ extension Backup {
     "backup/failing-dumps",
     title: "A failed database dump fails its job",
     problem: "Failed dump counts as a success",
-    severity: .medium,
+    severity: .medium, urgency: .irreversible,
     why: """
       A shell pipeline returns the exit status of its last command. If the dump fails, gzip still \
       writes a valid, empty archive, and the job succeeds.

@@ -9,7 +9,7 @@ extension Backup {
     "backup/keys-saved",
     title: "The cluster's keys are backed up together with etcd",
     problem: "Cluster keys are not backed up",
-    severity: .medium,
+    severity: .medium, urgency: .irreversible,
     why: """
       Without the encryption configuration, encrypted Secrets in an etcd snapshot cannot be read. \
       Without sa.key and the CA, all tokens and certificates have to be created again.

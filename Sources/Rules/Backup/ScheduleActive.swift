@@ -8,7 +8,7 @@ extension Backup {
     "backup/schedule-active",
     title: "Backup schedules are active and keep backups for a week",
     problem: "Backup schedule is paused or its retention is too short",
-    severity: .medium,
+    severity: .medium, urgency: .irreversible,
     why: """
       A paused schedule creates no backups. Backups that are kept for only a day or two can be \
       gone before anyone notices that data is missing.

@@ -8,7 +8,7 @@ extension Backup {
     "backup/snapshot-credentials",
     title: "Snapshot jobs have etcd's address and certificates",
     problem: "Snapshot job lacks etcd credentials",
-    severity: .medium,
+    severity: .medium, urgency: .broken,
     why: """
       etcd rejects clients without a certificate, so every run of the job fails. If the job does \
       succeed, etcd is not authenticating clients.

@@ -7,7 +7,7 @@ extension Backup {
     "backup/snapshot-drivers",
     title: "A VolumeSnapshotClass matches the volumes' driver",
     problem: "No snapshot class for the volumes",
-    severity: .medium,
+    severity: .medium, urgency: .irreversible,
     why: """
       To snapshot a volume, you need a VolumeSnapshotClass for the driver that provisioned it.
       """,

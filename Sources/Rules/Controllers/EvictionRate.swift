@@ -6,7 +6,7 @@ extension Controllers {
     "controllers/eviction-rate",
     title: "Pods are evicted from failed nodes at the default rate",
     problem: "Bad eviction rate for failed nodes",
-    severity: .medium,
+    severity: .medium, urgency: .fragile,
     why: """
       With an eviction rate of 0, pods on failed nodes are never replaced. If most nodes of a zone \
       seem to have failed, the cause is probably the network. The lower secondary rate then keeps \

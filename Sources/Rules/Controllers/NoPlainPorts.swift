@@ -6,7 +6,7 @@ extension Controllers {
     "controllers/no-plain-ports",
     title: "Controller managers and schedulers have no insecure port",
     problem: "Insecure port is open",
-    severity: .medium,
+    severity: .medium, urgency: .open,
     why: """
       Anyone who can reach ports 10251 and 10252 can read metrics, and profiles if profiling is \
       enabled, without authentication. The flag for these ports was removed in Kubernetes 1.24.

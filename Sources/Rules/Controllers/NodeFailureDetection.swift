@@ -7,7 +7,7 @@ extension Controllers {
     "controllers/node-failure-detection",
     title: "Failed nodes are detected in a reasonable time",
     problem: "Bad timings for node failure detection",
-    severity: .medium,
+    severity: .medium, urgency: .fragile,
     why: """
       If the grace period is too short, one late heartbeat takes the pods of a healthy node out of \
       their Services. If it is too long, pods on failed nodes are not replaced for many minutes. \

@@ -8,7 +8,7 @@ extension Controllers {
     "controllers/scheduler-extenders",
     title: "Scheduling continues when a scheduler extender is down",
     problem: "Scheduler extender can stop all scheduling",
-    severity: .medium,
+    severity: .medium, urgency: .fragile,
     why: """
       While a scheduler extender is unavailable, no pod can be scheduled unless the extender is \
       ignorable. This includes the extender's own pods.

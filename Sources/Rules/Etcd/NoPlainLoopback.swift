@@ -6,7 +6,7 @@ extension Etcd {
     "etcd/no-plain-loopback",
     title: "etcd requires client certificates on the loopback address too",
     problem: "etcd is open to every process on its host",
-    severity: .medium,
+    severity: .medium, urgency: .open,
     why: """
       If etcd listens on 127.0.0.1 without TLS, every process on the host can read all Secrets and \
       change all objects. So can every pod that uses the host network.

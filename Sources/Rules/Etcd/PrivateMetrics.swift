@@ -5,7 +5,7 @@ extension Etcd {
     "etcd/private-metrics",
     title: "etcd metrics are not exposed to the network",
     problem: "etcd metrics are exposed to the network",
-    severity: .medium,
+    severity: .medium, urgency: .open,
     why: """
       Without client certificates, anyone on the network can read etcd's metrics and health. These \
       reveal the members, the database size and the request rate.

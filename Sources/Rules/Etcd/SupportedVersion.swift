@@ -7,7 +7,7 @@ extension Etcd {
     "etcd/supported-version",
     title: "etcd runs a supported minor version",
     problem: "etcd version is end-of-life",
-    severity: .medium,
+    severity: .medium, urgency: .dated,
     why: """
       An end-of-life etcd version no longer receives fixes for security or data loss bugs. An \
       upgrade cannot skip a minor version, so the upgrade path gets longer with every release.

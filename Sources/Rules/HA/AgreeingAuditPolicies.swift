@@ -6,7 +6,7 @@ extension HA {
     "ha/agreeing-audit-policies",
     title: "All API servers have the same audit policy",
     problem: "API servers have different audit policies",
-    severity: .medium,
+    severity: .medium, urgency: .other,
     why: """
       A request can reach any API server, so the audit log has gaps if only some of them record \
       it.

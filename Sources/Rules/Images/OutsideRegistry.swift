@@ -8,7 +8,7 @@ extension Images {
     "images/outside-registry",
     title: "The cluster can start without its own registry",
     problem: "In-cluster registry is a single point of failure",
-    severity: .medium,
+    severity: .medium, urgency: .fragile,
     why: """
       If an in-cluster registry fails, pods that use it cannot start on nodes that have not cached \
       their images. A registry that pulls its own image from itself cannot start at all.

@@ -8,7 +8,7 @@ extension Images {
     "images/same-content",
     title: "Pods of a workload run the same image content",
     problem: "Replicas run different image content",
-    severity: .medium,
+    severity: .medium, urgency: .other,
     why: """
       If a tag moved after some pods had started, pods of one workload run different code under \
       the same image name. Errors then depend on which pod responds.

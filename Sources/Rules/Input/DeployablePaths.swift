@@ -5,7 +5,7 @@ extension Input {
     "input/deployable-paths",
     title: "Flux and Argo CD can build what they deploy",
     problem: "GitOps cannot deploy a path",
-    severity: .high,
+    severity: .high, urgency: .rejected,
     why: """
       If kustomize cannot build a path, Flux and Argo CD apply none of its objects. The cluster \
       keeps its old state, and later changes, such as security updates, do not reach it.

@@ -7,7 +7,7 @@ extension Input {
     "input/single-flags",
     title: "Each flag is set only once",
     problem: "Flag is set twice",
-    severity: .medium,
+    severity: .medium, urgency: .other,
     why: """
       If a flag is set twice, the last value silently wins. The first value misleads people and \
       tools that read it.

@@ -7,7 +7,7 @@ extension Network {
     "network/agreeing-policies",
     title: "Egress rules allow the connections that ingress rules expect",
     problem: "Egress rules block an expected connection",
-    severity: .medium,
+    severity: .medium, urgency: .broken,
     why: """
       A connection needs both an egress rule for the client and an ingress rule for the server. An \
       ingress rule that selects a client shows that the connection is intended, but without the \

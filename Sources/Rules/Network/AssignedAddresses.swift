@@ -8,7 +8,7 @@ extension Network {
     "network/assigned-addresses",
     title: "LoadBalancer Services have an external address",
     problem: "LoadBalancer Service is still pending",
-    severity: .medium,
+    severity: .medium, urgency: .broken,
     why: """
       Until a controller assigns an address, clients outside the cluster can reach the Service only \
       through its node ports.

@@ -8,7 +8,7 @@ extension Network {
     "network/called-databases",
     title: "Addresses of CloudNativePG databases name an existing Cluster",
     problem: "Database address does not exist",
-    severity: .medium,
+    severity: .medium, urgency: .broken,
     why: """
       CloudNativePG creates the Services NAME-rw and NAME-ro in the namespace of a Cluster. Any other name \
       does not resolve, so the client cannot connect.

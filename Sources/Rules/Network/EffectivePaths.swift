@@ -8,7 +8,7 @@ extension Network {
     "network/effective-paths",
     title: "Ingress paths and rewrites work as written",
     problem: "Ingress path or rewrite does not work as written",
-    severity: .medium,
+    severity: .medium, urgency: .broken,
     why: """
       With pathType Prefix or Exact, an asterisk is an ordinary character. In a rewrite, a capture \
       group that is missing from the path is empty, so all requests go to the same address.

@@ -8,7 +8,7 @@ extension Network {
     "network/effective-routes",
     title: "HTTPRoute rules send requests where they appear to",
     problem: "HTTPRoute rule does not work as written",
-    severity: .medium,
+    severity: .medium, urgency: .broken,
     why: """
       In a path of type PathPrefix or Exact, an asterisk is matched literally. If all backends \
       of a rule have weight 0, its requests fail.

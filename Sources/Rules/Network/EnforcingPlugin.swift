@@ -66,7 +66,23 @@ extension Network {
       Related("a NetworkPolicy with no effect", at: $0.location)
     }
     let count = policies.count == 1 ? "1 exists" : "\(policies.count) exist"
-    return .fails("does not enforce NetworkPolicies, but \(count)", related: related)
+    return .fails(
+      "does not enforce NetworkPolicies, but \(count)", related: related,
+      fix: names(workload).compactMap(fixForPlugin).first)
+  }
+
+  private static func fixForPlugin(_ image: ImageReference) -> Fix? {
+    let step: String
+    switch image.baseName {
+    case "kube-router": step = "set --run-firewall=true"
+    case "aws-network-policy-agent": step = "set enableNetworkPolicy in the Amazon VPC CNI add-on"
+    case let name where name.hasSuffix("flannel"):
+      step =
+        "add kube-network-policies to flannel, or switch to a plugin that enforces policies (Cilium, Calico, Canal, Antrea)"
+    default: return nil
+    }
+    return Fix(
+      "Review the existing policies first, because all of them take effect at once. Then \(step).")
   }
 
   private static let enforcing: Set<String> = [

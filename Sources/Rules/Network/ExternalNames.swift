@@ -8,7 +8,7 @@ extension Network {
     "network/external-names",
     title: "ExternalName Services refer to an existing host name",
     problem: "Invalid ExternalName",
-    severity: .medium,
+    severity: .medium, urgency: .broken,
     why: """
       DNS returns externalName as a host name, so an IP address does not resolve, and localhost \
       points to the client itself.

@@ -7,7 +7,7 @@ extension Network {
     "network/governing-services",
     title: "StatefulSets have a headless Service",
     problem: "No headless Service",
-    severity: .medium,
+    severity: .medium, urgency: .other,
     why: """
       The pods of a StatefulSet find each other by DNS names such as db-0.db, which Kubernetes \
       guarantees only for a headless Service. Without these names, the members of a database \

@@ -23,6 +23,7 @@ extension Network {
       """,
     aliases: ["C-0256", "C-0266"],
     needs: [.manifests],
+    traits: [.needsExample],
     examples: """
       # fails
       -- Deployment ↓web --

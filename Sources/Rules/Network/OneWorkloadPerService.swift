@@ -8,7 +8,7 @@ extension Network {
     "network/one-workload-per-service",
     title: "Services select only pods that listen on their ports",
     problem: "Service selects unrelated pods",
-    severity: .medium,
+    severity: .medium, urgency: .broken,
     why: """
       A Service with a broad selector also sends requests to pods that do not listen on its port. \
       These connections are refused, so requests fail at random.

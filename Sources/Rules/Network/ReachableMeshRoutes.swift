@@ -8,7 +8,7 @@ extension Network {
     "network/reachable-mesh-routes",
     title: "No VirtualService route comes after a catch-all route",
     problem: "VirtualService route is never used",
-    severity: .medium,
+    severity: .medium, urgency: .broken,
     why: """
       Istio uses the first route that matches. Routes listed after one with no conditions or with \
       the prefix / never receive requests.

@@ -7,7 +7,7 @@ extension Network {
     "network/restartable-webhooks",
     title: "Admission webhooks do not intercept their own pods",
     problem: "Webhook blocks its own restart",
-    severity: .medium,
+    severity: .medium, urgency: .fragile,
     why: """
       If all of the webhook's pods are gone, such as after replacing the nodes, new ones are \
       rejected because the webhook is down. To recover, you must delete the webhook configuration.

@@ -9,7 +9,7 @@ extension Network {
     "network/room-for-pods",
     title: "Each node has twice as many addresses as pods",
     problem: "Too few pod addresses per node",
-    severity: .medium,
+    severity: .medium, urgency: .fragile,
     why: """
       Each node needs about two IP addresses per pod, because the address of a deleted pod is not \
       reused at once. With fewer, rollouts wait for free addresses. With fewer than one \

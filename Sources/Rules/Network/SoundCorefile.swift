@@ -8,7 +8,7 @@ extension Network {
     "network/sound-corefile",
     title: "The CoreDNS configuration has all essential plugins",
     problem: "Incomplete CoreDNS configuration",
-    severity: .medium,
+    severity: .medium, urgency: .fragile,
     why: """
       CoreDNS needs the kubernetes plugin to resolve Services, health and ready for its probes, \
       and cache to answer repeated lookups itself.

@@ -7,7 +7,7 @@ extension Network {
     "network/standby-webhooks",
     title: "Fail-closed webhooks have at least two replicas",
     problem: "Fail-closed webhook with one replica",
-    severity: .medium,
+    severity: .medium, urgency: .fragile,
     why: """
       While the only replica of a fail-closed webhook is down, the API server rejects every \
       request that the webhook should check. This blocks rollouts, scaling and repairs.

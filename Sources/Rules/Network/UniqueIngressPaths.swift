@@ -8,7 +8,7 @@ extension Network {
     "network/unique-ingress-paths",
     title: "Each host and path belongs to one Ingress",
     problem: "Two Ingresses with the same host and path",
-    severity: .medium,
+    severity: .medium, urgency: .broken,
     why: """
       If two Ingresses of the same class define the same host and path, the controller picks one, \
       and requests can reach the wrong Service. The choice can change when the controller restarts.

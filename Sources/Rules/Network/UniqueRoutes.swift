@@ -8,7 +8,7 @@ extension Network {
     "network/unique-routes",
     title: "Each host and path of a Gateway belongs to one HTTPRoute",
     problem: "Two HTTPRoutes have the same host and path",
-    severity: .medium,
+    severity: .medium, urgency: .broken,
     why: """
       If two routes match the same requests, the older route receives all of them. A restore or \
       rebuild can change which route is older.

@@ -7,7 +7,7 @@ extension Network {
     "network/webhook-timeouts",
     title: "Webhook timeouts are shorter than client timeouts",
     problem: "Webhook timeout is too long",
-    severity: .medium,
+    severity: .medium, urgency: .fragile,
     why: """
       Writes wait for the webhook, even if it fails open. Control-plane leaders time out a lease \
       renewal after five seconds, and stop if they lose the lease. Other clients time out in less \

@@ -8,7 +8,7 @@ extension Nodes {
     "nodes/agreeing-kubelets",
     title: "Kubelets of similar nodes have the same configuration",
     problem: "Kubelets are configured differently",
-    severity: .medium,
+    severity: .medium, urgency: .other,
     why: """
       If one kubelet has different settings from the rest, pods can fail on this node only, or the \
       node is less protected. The usual cause is a forgotten change, or a manual change during an \

@@ -8,7 +8,7 @@ extension Nodes {
     "nodes/cgroup-driver",
     title: "Kubelets use the systemd cgroup driver",
     problem: "Wrong cgroup driver",
-    severity: .medium,
+    severity: .medium, urgency: .fragile,
     why: """
       On a host with systemd, the cgroupfs driver competes with systemd for the same cgroups, and \
       the node becomes unstable under load. Since Kubernetes 1.31, the kubelet gets the driver \

@@ -6,7 +6,7 @@ extension Nodes {
     "nodes/image-garbage-collection",
     title: "Kubelets remove unused images before the disk is full",
     problem: "Image garbage collection is off or too late",
-    severity: .medium,
+    severity: .medium, urgency: .fragile,
     why: """
       If the kubelet does not remove unused images in time, the disk fills up and pods are \
       evicted. Garbage collection starts when disk usage exceeds the high threshold and stops \

@@ -7,7 +7,7 @@ extension Nodes {
     "nodes/log-size",
     title: "No container can fill its node's disk with logs",
     problem: "One container's logs can fill the disk",
-    severity: .medium,
+    severity: .medium, urgency: .fragile,
     why: """
       A container that logs too much can fill its node's disk, and the kubelet then evicts \
       other pods. Each container keeps up to containerLogMaxFiles files of containerLogMaxSize.

@@ -8,7 +8,7 @@ extension Nodes {
     "nodes/planned-updates",
     title: "Nodes are updated one at a time",
     problem: "Nodes update themselves",
-    severity: .medium,
+    severity: .medium, urgency: .fragile,
     why: """
       If every node installs updates on its own schedule, a faulty update reaches all nodes within \
       hours. A restarted system service can also remove the network plugin's routes, on all nodes \

@@ -6,7 +6,7 @@ extension Nodes {
     "nodes/pod-pids-limit",
     title: "Kubelets limit the number of processes per pod",
     problem: "Process limit for pods is missing or too low",
-    severity: .medium,
+    severity: .medium, urgency: .fragile,
     why: """
       Without a limit, one pod with a fork bomb or a thread leak can use all process IDs on the \
       node. The kubelet and all other pods then cannot start processes.

@@ -9,7 +9,7 @@ extension Nodes {
     "nodes/pods-per-node",
     title: "Nodes run at most 110 pods",
     problem: "Node's pod limit is too high",
-    severity: .medium,
+    severity: .medium, urgency: .fragile,
     why: """
       Kubernetes is designed for at most 110 pods per node; with more, health checks and restarts are \
       delayed. If the limit is higher than the number of addresses in the node's pod CIDR, some \

@@ -6,7 +6,7 @@ extension Nodes {
     "nodes/reserved-resources",
     title: "Nodes reserve resources for the kubelet and the system",
     problem: "No reserved resources",
-    severity: .medium,
+    severity: .medium, urgency: .fragile,
     why: """
       Without reserved resources, pods can use up the CPU and memory that the kubelet and the \
       container runtime need. Under load, the node then becomes NotReady, and all its pods fail.

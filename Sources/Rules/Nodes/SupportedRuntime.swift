@@ -9,7 +9,7 @@ extension Nodes {
     "nodes/supported-runtime",
     title: "Nodes run a supported container runtime",
     problem: "Container runtime is end-of-life",
-    severity: .medium,
+    severity: .medium, urgency: .dated,
     why: """
       A container runtime past its end of life gets no security fixes, not even for container \
       escapes. Newer kubelets also drop support for old runtimes: Kubernetes 1.24 removed \

@@ -8,7 +8,7 @@ extension Nodes {
     "nodes/supported-systems",
     title: "Nodes run a supported operating system",
     problem: "Operating system is end-of-life",
-    severity: .medium,
+    severity: .medium, urgency: .dated,
     why: """
       An operating system past its end of life gets no security fixes for the kernel that all \
       containers share. Newer versions of Kubernetes and containerd are not tested with it.

@@ -6,7 +6,7 @@ extension Nodes {
     "nodes/swap",
     title: "Pods cannot use swap without a limit",
     problem: "Unlimited swap for pods",
-    severity: .medium,
+    severity: .medium, urgency: .fragile,
     why: """
       A pod that uses swap heavily is not killed, but slows down every other pod on the node. \
       Before Kubernetes 1.28, failSwapOn: false is enough to allow this. Since 1.28 it depends on \

@@ -7,7 +7,7 @@ extension Nodes {
     "nodes/units-start-at-boot",
     title: "Components start at boot",
     problem: "systemd unit does not start at boot",
-    severity: .medium,
+    severity: .medium, urgency: .fragile,
     why: """
       A unit without an [Install] section cannot be enabled, so the component does not start after \
       the node reboots.

@@ -7,7 +7,7 @@ extension Objects {
     "objects/guarded-pruning",
     title: "Argo CD does not delete everything when a source is empty",
     problem: "An empty source deletes the whole application",
-    severity: .medium,
+    severity: .medium, urgency: .irreversible,
     why: """
       With prune and allowEmpty, Argo CD deletes all objects of an application when its source \
       renders nothing, for example because of a mistake in a template or a renamed folder.

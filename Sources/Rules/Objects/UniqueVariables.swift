@@ -8,7 +8,7 @@ extension Objects {
     "objects/unique-variables",
     title: "Environment variables are set once",
     problem: "Duplicate environment variable",
-    severity: .medium,
+    severity: .medium, urgency: .other,
     why: """
       If a variable is set twice, the later value wins. When the list changes, kubectl apply can \
       drop the wrong one.

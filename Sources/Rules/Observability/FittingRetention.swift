@@ -7,7 +7,7 @@ extension Observability {
     "observability/fitting-retention",
     title: "The Prometheus size limit is below its volume size",
     problem: "Prometheus can fill its volume",
-    severity: .medium,
+    severity: .medium, urgency: .fragile,
     why: """
       Prometheus deletes old data when it reaches retentionSize, and needs more room while it \
       compacts. On a full volume it stops storing samples.

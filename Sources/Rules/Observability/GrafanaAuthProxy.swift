@@ -8,7 +8,7 @@ extension Observability {
     "observability/grafana-auth-proxy",
     title: "Grafana accepts the user header only from its login proxy",
     problem: "Any pod can log in to Grafana as any user",
-    severity: .medium,
+    severity: .medium, urgency: .open,
     why: """
       With auth.proxy, Grafana reads the user name from an HTTP header. If whitelist is empty, \
       Grafana trusts every sender, so anyone who can reach its port can impersonate an \

@@ -8,7 +8,7 @@ extension Observability {
     "observability/redacted-access-logs",
     title: "Traefik's access log contains no tokens or session cookies",
     problem: "Access log contains tokens or session cookies",
-    severity: .medium,
+    severity: .medium, urgency: .open,
     why: """
       In JSON format and over OTLP, Traefik logs every header that it is told to keep. \
       Anyone who can read the logs \

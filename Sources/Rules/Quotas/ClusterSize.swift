@@ -8,7 +8,7 @@ extension Quotas {
     "quotas/cluster-size",
     title: "The cluster stays within the tested limits of Kubernetes",
     problem: "Cluster exceeds the tested limits",
-    severity: .medium,
+    severity: .medium, urgency: .fragile,
     why: """
       Kubernetes is tested with up to 5,000 nodes, 150,000 pods, 300,000 containers and 110 pods \
       per node. Above these limits, the control plane and the nodes can slow down in unexpected \

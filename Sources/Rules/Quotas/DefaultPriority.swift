@@ -8,7 +8,7 @@ extension Quotas {
     "quotas/default-priority",
     title: "The default PriorityClass does not preempt running pods",
     problem: "New pods preempt running ones",
-    severity: .medium,
+    severity: .medium, urgency: .fragile,
     why: """
       A default PriorityClass only applies to pods that are created after it; running pods keep \
       priority 0. When the nodes are full, each new pod preempts an old one. That pod's \

@@ -7,7 +7,7 @@ extension Quotas {
     "quotas/low-default-priority",
     title: "The default PriorityClass ranks below the classes that services use",
     problem: "Pods without a class can preempt services",
-    severity: .medium,
+    severity: .medium, urgency: .fragile,
     why: """
       Every pod without a priorityClassName uses the default class. If that class outranks a \
       service's class, any such pod can preempt the service's pods when the nodes are full.

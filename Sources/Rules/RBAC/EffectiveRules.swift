@@ -7,7 +7,7 @@ extension RBAC {
     "rbac/effective-rules",
     title: "Role rules name resources that exist",
     problem: "Role rule grants nothing",
-    severity: .medium,
+    severity: .medium, urgency: .other,
     why: """
       The API server does not validate the resource names in a role. A singular name or the wrong \
       API group never matches a request.

@@ -8,7 +8,7 @@ extension Storage {
     "storage/bound-claims",
     title: "PersistentVolumeClaims are bound",
     problem: "PersistentVolumeClaim is not bound",
-    severity: .medium,
+    severity: .medium, urgency: .broken,
     why: """
       Pods cannot start while their claim is Pending, and a Lost claim's PersistentVolume no \
       longer exists.

@@ -7,7 +7,7 @@ extension Storage {
     "storage/kept-claims",
     title: "StatefulSet volumes are kept on deletion and scale-down",
     problem: "StatefulSet deletes its volumes",
-    severity: .medium,
+    severity: .medium, urgency: .irreversible,
     why: """
       With whenDeleted: Delete, deleting a StatefulSet also deletes its claims and usually their \
       disks. A single kubectl delete or Helm reinstall is enough. whenScaled: Delete does the same \

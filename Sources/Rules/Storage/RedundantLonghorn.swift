@@ -8,7 +8,7 @@ extension Storage {
     "storage/redundant-longhorn",
     title: "Longhorn keeps more than one replica of each volume by default",
     problem: "Longhorn volumes have only one replica",
-    severity: .medium,
+    severity: .medium, urgency: .irreversible,
     why: """
       Every claim without a class gets a volume on a single disk. The volume is unavailable while \
       the disk's node is down, and is lost if the disk fails. Databases that replicate their own \

@@ -68,7 +68,7 @@ extension Storage {
       ).adding(fix.text)
     }
     return fix.adding(
-      isProbed || !cluster.traffic.isServed(workload) ? nil : "Add a readinessProbe too.")
+      isProbed || !cluster.traffic.isServed(workload) ? nil : "Also add a readinessProbe.")
   }
 
   /// Flux applies on the server, where a null removes nothing, and the API server refuses Recreate beside

@@ -8,7 +8,7 @@ extension Storage {
     "storage/shared-volumes",
     title: "ReadWriteOnce volumes are used by one pod at a time",
     problem: "Pods compete for one volume",
-    severity: .high,
+    severity: .high, urgency: .irreversible,
     why: """
       A ReadWriteOnce volume attaches to one node, so a second pod on another node waits for it \
       forever. This affects additional replicas and the new pod of a rolling update.

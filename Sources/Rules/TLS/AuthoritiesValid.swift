@@ -7,7 +7,7 @@ extension TLS {
     "tls/authorities-valid",
     title: "Certificate authorities are valid for at least another year",
     problem: "Certificate authority expires within a year",
-    severity: .medium,
+    severity: .medium, urgency: .dated,
     why: """
       When a CA expires, all certificates that it signed become invalid, and renewing them does \
       not help. Replacing the CA affects all hosts, kubeconfigs and service account tokens, so it \

@@ -76,7 +76,7 @@ extension TLS {
   ) { use, _ in
     let missing = use.hosts.filter { !use.names($0.name) }
     guard let first = missing.first else { return .passes }
-    let names = missing.map(\.name).joined(separator: ", ")
+    let names = missing.map(\.name).firstNames
     let served = use.ingress.spec["rules"].items.compactMap { $0["host"]?.text }
     let isOfEntry =
       !served.isEmpty && served.allSatisfy(use.names)

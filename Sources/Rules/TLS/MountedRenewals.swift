@@ -8,7 +8,7 @@ extension TLS {
     "tls/mounted-renewals",
     title: "Renewed certificates reach the containers that use them",
     problem: "Renewed certificate never reaches the container",
-    severity: .medium,
+    severity: .medium, urgency: .dated,
     why: """
       cert-manager renews the certificate in its Secret, but a file that is mounted with subPath is \
       never updated. Unless the container restarts in time, it serves an expired certificate.

@@ -7,7 +7,7 @@ extension TLS {
     "tls/no-unused-certificates",
     title: "The repository contains no unused expired certificates",
     problem: "Unreferenced expired certificate",
-    severity: .medium,
+    severity: .medium, urgency: .other,
     why: """
       An expired certificate that no other file refers to is probably a leftover, or is used \
       outside the cluster. If it is applied, it can replace a valid one.

@@ -9,7 +9,7 @@ extension TLS {
     "tls/readable-secrets",
     title: "Certificates in Secrets are valid PEM",
     problem: "Secret contains an unreadable certificate",
-    severity: .medium,
+    severity: .medium, urgency: .broken,
     why: """
       An ingress controller that cannot read a certificate serves its own default certificate, \
       which clients do not trust. Other servers do not start. The API server does not check the \

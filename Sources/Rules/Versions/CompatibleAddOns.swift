@@ -9,7 +9,7 @@ extension Versions {
     "versions/compatible-add-ons",
     title: "Add-ons work with the cluster version",
     problem: "Add-on is too old for Kubernetes",
-    severity: .high,
+    severity: .high, urgency: .dated,
     why: """
       Add-on controllers call the Kubernetes API directly. If a release needs an API version that \
       the cluster no longer serves, it starts but does nothing, or it crashes repeatedly. This can \

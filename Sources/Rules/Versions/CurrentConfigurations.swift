@@ -8,7 +8,7 @@ extension Versions {
     "versions/current-configurations",
     title: "Configuration files use supported API versions",
     problem: "Deprecated or removed configuration version",
-    severity: .medium,
+    severity: .medium, urgency: .dated,
     why: """
       If a configuration file uses a removed version, the component does not start, and kubeadm \
       aborts the upgrade. Old versions are supported for only a limited number of releases.

@@ -38,7 +38,7 @@ extension Versions {
     guard let deprecated = life.deprecated, deprecated <= minor else { return .passes }
     return .fails(
       "uses \(object.apiVersion) \(object.kind), which will be removed in Kubernetes "
-        + "1.\(life.removed)\(instead(life))",
+        + "1.\(life.removed)\(instead(life, kind: object.kind))",
       at: object.node["apiVersion"]?.location, fix: change(object, life))
   }
 }

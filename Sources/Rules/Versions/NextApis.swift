@@ -43,13 +43,14 @@ extension Versions {
     if life.removed > minor + 1 { return .passes }
     return .fails(
       "uses \(object.apiVersion) \(object.kind), which is removed in Kubernetes 1.\(life.removed), "
-        + "the next minor version" + instead(life),
+        + "the next minor version" + instead(life, kind: object.kind),
       at: object.node["apiVersion"]?.location, fix: change(object, life))
   }
 
-  /// `; use batch/v1 CronJob`
-  static func instead(_ life: APILifecycle) -> String {
-    life.replacement.isEmpty ? "" : "; use \(life.replacement)"
+  /// `; use batch/v1 CronJob`, or `; use batch/v1` if that is the `kind` already.
+  static func instead(_ life: APILifecycle, kind: String = "") -> String {
+    let repeated = life.replacement.hasSuffix(" \(kind)") ? kind.count + 1 : 0
+    return life.replacement.isEmpty ? "" : "; use \(life.replacement.dropLast(repeated))"
   }
 
   /// How to change the manifest, as far as it is known.

@@ -79,7 +79,7 @@ extension Versions {
       } ?? false
     return .fails(
       "uses \(object.apiVersion) \(object.kind), which was removed in Kubernetes 1.\(life.removed)"
-        + instead(life),
+        + instead(life, kind: object.kind),
       at: object.node["apiVersion"]?.location,
       fix: change(object, life, isVersionKnown: cluster.version != nil || isInTerraform)
     ).mitigated(

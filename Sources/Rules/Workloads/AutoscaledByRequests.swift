@@ -15,6 +15,7 @@ extension Workloads {
       """,
     fix: "Set resources.requests for each scaled resource in every container in the pods.",
     aliases: ["WRK010"],
+    traits: [.needsExample],
     examples: """
       -- HorizontalPodAutoscaler ↓web --
       spec.maxReplicas: 5

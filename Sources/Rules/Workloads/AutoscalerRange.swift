@@ -7,7 +7,7 @@ extension Workloads {
     "workloads/autoscaler-range",
     title: "Autoscalers have room to scale",
     problem: "Autoscaler cannot scale",
-    severity: .medium,
+    severity: .medium, urgency: .other,
     why: """
       An autoscaler whose minReplicas equals maxReplicas never changes the number of pods.
       """,

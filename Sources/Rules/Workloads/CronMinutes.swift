@@ -8,7 +8,7 @@ extension Workloads {
     "workloads/cron-minutes",
     title: "Schedules for specific hours or days also set a minute",
     problem: "Schedule runs every minute of its hour or day",
-    severity: .medium,
+    severity: .medium, urgency: .broken,
     why: """
       A schedule such as * 3 * * * runs 60 times rather than once at 3:00, and * * 1 * * runs \
       1,440 times on the first day of the month. That many pods can fill the cluster, and the job \

@@ -8,7 +8,7 @@ extension Workloads {
     "workloads/jobs-run-once",
     title: "Jobs that Flux or Argo CD deploys run only once",
     problem: "Job runs repeatedly",
-    severity: .medium,
+    severity: .medium, urgency: .broken,
     why: """
       With ttlSecondsAfterFinished, Kubernetes deletes a finished Job. Flux (or Argo CD with \
       selfHeal) then recreates it, so a migration or import runs over and over.

@@ -8,7 +8,7 @@ extension Workloads {
     "workloads/listening-ports",
     title: "Containers are configured to listen on the port that their probes use",
     problem: "Configured port does not match the probe port",
-    severity: .medium,
+    severity: .medium, urgency: .broken,
     why: """
       If the port is changed in the application's settings only, the probes and the Service \
       connect to a closed port. The pod never becomes ready or keeps restarting.

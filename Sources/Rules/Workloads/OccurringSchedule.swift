@@ -8,7 +8,7 @@ extension Workloads {
     "workloads/occurring-schedule",
     title: "CronJobs that run only by hand are suspended",
     problem: "Schedule never occurs",
-    severity: .medium,
+    severity: .medium, urgency: .broken,
     why: """
       A date such as February 31 never triggers a run. It is often used for a job that is started \
       by hand, but a reader cannot tell it from a mistake.

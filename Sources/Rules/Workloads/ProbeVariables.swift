@@ -9,7 +9,7 @@ extension Workloads {
     "workloads/probe-variables",
     title: "Probe commands use $(NAME) only for variables with a literal value",
     problem: "Empty variable in a probe command",
-    severity: .medium,
+    severity: .medium, urgency: .broken,
     why: """
       In a probe command, the kubelet replaces $(NAME) with an empty string if the variable uses \
       valueFrom. The probe then fails, or succeeds without running the intended check.

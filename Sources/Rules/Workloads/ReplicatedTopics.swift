@@ -8,7 +8,7 @@ extension Workloads {
     "workloads/replicated-topics",
     title: "Kafka topics stay available when one broker is down",
     problem: "Kafka topics depend on a single broker",
-    severity: .medium,
+    severity: .medium, urgency: .irreversible,
     why: """
       A partition with one replica is offline whenever its broker restarts, and is lost if that \
       broker's disk fails. If min.insync.replicas is not lower than the replication factor, writes \

@@ -7,7 +7,7 @@ extension Workloads {
     "workloads/rollback",
     title: "Old revisions are kept for a rollback",
     problem: "No revision to roll back to",
-    severity: .medium,
+    severity: .medium, urgency: .other,
     why: """
       Without old revisions, kubectl rollout undo cannot return to the last working version. With \
       revisionHistoryLimit 0, old revisions are deleted after each rollout.
