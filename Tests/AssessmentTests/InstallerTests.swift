@@ -55,7 +55,8 @@ import Text
     let mode = try #require(fixes("rbac/authorization-mode", files).first)
     #expect(
       mode.hasSuffix(
-        "With kops, set spec.authorization: {rbac: {}} in the Cluster (kops edit cluster). Then run kops "
+        "With kops, set spec.authorization: {rbac: {}} in the Cluster (kops edit cluster), or change "
+          + "spec.kubeAPIServer.authorizationMode if that is set. Then run kops "
           + "update cluster --yes and kops rolling-update cluster --yes."))
   }
 

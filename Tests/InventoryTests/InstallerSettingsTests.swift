@@ -112,7 +112,6 @@ import Testing
     let limits = try #require(setting(.kops, "admission-control-config-file", of: .kubeAPIServer))
     #expect(limits.contains("by spec.fileAssets. Then run kops update cluster"))
     // Written over whatever the Cluster says.
-    #expect(setting(.kops, "anonymous-auth", "false", of: .kubeAPIServer) == nil)
     #expect(setting(.kops, "etcd-cafile", of: .kubeAPIServer) == nil)
   }
 

@@ -252,7 +252,7 @@ enum ClusterFolders {
     case ("kubeadm.k8s.io", "ClusterConfiguration"):
       // Without an endpoint, no second host can join the control plane.
       return (node["controlPlaneEndpoint"] ?? node["networking"]["podSubnet"])?.string
-    case ("kops.k8s.io", "Cluster"), ("kops", "Cluster"), ("k0sctl.k0sproject.io", "Cluster"),
+    case ("kops.k8s.io", "Cluster"), ("kops", "Cluster"), ("k0sctl.k0sproject.io", _),
       ("eksctl.io", "ClusterConfig"):
       return node["metadata"]["name"]?.string
     case (nil, "Cluster") where ListedControlPlane.isOfOmni(node): return node["name"]?.string

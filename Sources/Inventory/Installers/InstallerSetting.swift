@@ -122,7 +122,7 @@ extension OptionMapping {
   fileprivate func setting(for change: OptionChange, of program: Program) -> InstallerSetting? {
     let names = [change.option, program.field(of: change.option)]
     var own: [InstallerSetting] = []
-    for entry in keys where names.contains(entry.option) && !entry.key.isOverwritten {
+    for entry in keys where names.contains(entry.option) && entry.key.isAdvised {
       if let setting = entry.key.setting(for: change, in: document) { own.append(setting) }
     }
     // A switch says more than a key whose value is left open.

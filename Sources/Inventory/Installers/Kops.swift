@@ -49,7 +49,12 @@ enum Kops: InstallerFacts {
       var key = OptionMapping.Key(path)
       if lists.contains(flag) { key = .list(path) }
       if rates.contains(flag) { key = .init(path, .quantity) }
-      key.isOverwritten = program == .kubeAPIServer && overwritten.contains(flag)
+      // pkg/flagbuilder/build_flags.go, with the tags `flag-empty` and `flag-include-empty`.
+      if flag != "resolv-conf" { key.omitted = flag.hasSuffix("requests-inflight") ? "0" : "" }
+      if program == .kubeAPIServer {
+        key.isOverwritten = overwritten.contains(flag)
+        key.isAdvised = !key.isOverwritten && !derived.contains(flag)
+      }
       return (flag, key)
     }
   }
@@ -69,11 +74,15 @@ enum Kops: InstallerFacts {
 
   /// What is set elsewhere than in the field of its name (apiserver.go, BuildOptions).
   private static let apiServer: KeyValuePairs<String, OptionMapping.Key> = [
+    "authorization-mode": .unadvised("spec.kubeAPIServer.authorizationMode"),
     "authorization-mode": .init("spec.authorization.alwaysAllow", .choice("AlwaysAllow")),
-    "authorization-mode": .overwritten("spec.kubeAPIServer.authorizationMode"),
-    "authorization-mode": .init("spec.authorization.rbac", .choice("Node,RBAC")),
-    "enable-admission-plugins": .overwritten("spec.kubeAPIServer.enableAdmissionPlugins"),
-    "enable-admission-plugins": .init("spec.kubeAPIServer.appendAdmissionPlugins", .addition),
+    "authorization-mode": .init(
+      "spec.authorization.rbac", .choice("Node,RBAC"),
+      note: "or change spec.kubeAPIServer.authorizationMode if that is set"),
+    "enable-admission-plugins": .unadvised("spec.kubeAPIServer.enableAdmissionPlugins"),
+    "enable-admission-plugins": .init(
+      "spec.kubeAPIServer.appendAdmissionPlugins", .addition,
+      note: "or change enableAdmissionPlugins if that is set"),
     "service-cluster-ip-range": "spec.networking.serviceClusterIPRange",
     "service-cluster-ip-range": "spec.serviceClusterIPRange",
     "encryption-provider-config": .init(
@@ -108,17 +117,21 @@ enum Kops: InstallerFacts {
     "audit-webhook-batch-throttle-qps", "kube-api-qps", "horizontal-pod-autoscaler-tolerance",
   ]
 
-  /// What kops and its nodeup write over whatever the Cluster says for the API server
-  /// (apiserver.go; nodeup/pkg/model/kube_apiserver.go).
+  /// What nodeup writes over whatever the Cluster says (nodeup/pkg/model/kube_apiserver.go).
   private static let overwritten: Set<String> = [
-    "allow-privileged", "anonymous-auth", "authorization-mode", "bind-address", "etcd-cafile",
-    "enable-admission-plugins", "etcd-certfile", "etcd-keyfile", "etcd-servers",
-    "etcd-servers-overrides", "insecure-bind-address", "insecure-port",
-    "kubelet-client-certificate", "kubelet-client-key", "proxy-client-cert-file",
-    "proxy-client-key-file", "requestheader-allowed-names", "requestheader-client-ca-file",
-    "requestheader-extra-headers-prefix", "requestheader-group-headers",
-    "requestheader-username-headers", "secure-port", "service-cluster-ip-range", "tls-cert-file",
-    "tls-private-key-file", "v",
+    "etcd-cafile", "etcd-certfile", "etcd-keyfile", "kubelet-client-certificate",
+    "kubelet-client-key", "proxy-client-cert-file", "proxy-client-key-file",
+    "requestheader-client-ca-file", "tls-cert-file", "tls-private-key-file",
+  ]
+
+  /// What apiserver.go assigns. These are only defaults: kops then applies the user's Cluster again
+  /// (upup/pkg/fi/loader/options_loader.go, iterate).
+  private static let derived: Set<String> = [
+    "allow-privileged", "authorization-mode", "bind-address", "enable-admission-plugins",
+    "etcd-servers", "etcd-servers-overrides", "insecure-bind-address", "insecure-port",
+    "requestheader-allowed-names", "requestheader-extra-headers-prefix",
+    "requestheader-group-headers", "requestheader-username-headers", "secure-port",
+    "service-cluster-ip-range", "v",
   ]
 }
 
@@ -150,10 +163,10 @@ extension Kops {
       "tls-private-key-file": "\(own)/server.key",
     ])
     guard let spec else { return arguments }
-    // nodeup copies this list over its own, whose length and order depend on the version of kops
+    // Depending on its version, nodeup replaces all or a part of its own list with this one
     // (nodeup/pkg/model/kube_apiserver.go).
     if !spec["kubeAPIServer"]["admissionControl"].items.isEmpty {
-      arguments.set("enable-admission-plugins", "$(PLUGINS)")
+      arguments.give("enable-admission-plugins", "$(PLUGINS)", at: location)
     }
     // Only etcdClusters says whether events have a cluster of their own.
     if !spec["etcdClusters"].items.contains(where: { $0["name"]?.text == "events" }) {

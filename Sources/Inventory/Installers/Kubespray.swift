@@ -75,13 +75,16 @@ enum Kubespray: InstallerFacts {
       "kubelet-preferred-address-types": "kubelet_preferred_address_types",
       "profiling": "kube_profiling", "request-timeout": "kube_apiserver_request_timeout",
       "enable-aggregator-routing": "kube_api_aggregator_routing",
-      "service-account-lookup": "kube_apiserver_service_account_lookup",
+      // `false` omits the flag, whose default is true.
+      "service-account-lookup": .on("kube_apiserver_service_account_lookup", "true"),
       "oidc-issuer-url": "kube_oidc_url", "oidc-client-id": "kube_oidc_client_id",
       "encryption-provider-config": .on(
         "kube_encrypt_secret_data", "\(pki)/secrets_encryption.yaml"),
       "runtime-config": .list("kube_api_runtime_config"),
       "audit-policy-file": .on(
         "kubernetes_audit", "/etc/kubernetes/audit-policy/apiserver-audit-policy.yaml"),
+      "audit-policy-file": .on(
+        "kubernetes_audit_webhook", "/etc/kubernetes/audit-policy/apiserver-audit-policy.yaml"),
       "audit-log-path": "audit_log_path",
       "audit-log-path": .on("kubernetes_audit", "/var/log/audit/kube-apiserver-audit.log"),
       "audit-log-maxage": "audit_log_maxage", "audit-log-maxbackup": "audit_log_maxbackups",
@@ -152,6 +155,8 @@ enum Kubespray: InstallerFacts {
       "serverTLSBootstrap": "kubelet_rotate_server_certificates",
       "kubeReserved": .on("kube_reserved", "cpu=100m,memory=256Mi"),
       "systemReserved": .on("system_reserved", "cpu=500m,memory=512Mi"),
+      "kubeReservedCgroup": .on("kube_reserved", "/kube.slice"),
+      "systemReservedCgroup": .on("system_reserved", "/system.slice"),
       "evictionHard": "eviction_hard", "featureGates": .list("kubelet_feature_gates"),
       "featureGates": .list("kube_feature_gates"), "tlsMinVersion": "tls_min_version",
       "tlsCipherSuites": .list("tls_cipher_suites"),

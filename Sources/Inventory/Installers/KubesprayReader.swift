@@ -144,6 +144,13 @@ enum KubesprayReader {
   ) -> DescribedComponent {
     var arguments = InstallerArguments(at: machine?.location ?? place)
     if let address = machine?.address { arguments.set("node-ip", address) }
+    // kubelet.env.v1beta1.j2 joins these into a command line. Only plain flags with a value are read.
+    for item in variables["kubelet_custom_flags"].items {
+      guard let text = item.text, text.hasPrefix("--"), text.holds("="),
+        !text.contains(where: { " {$'\"".contains($0) })
+      else { continue }
+      arguments.give(OptionMapping.ArgumentList("", .words)) { _ in item }
+    }
     let version = version(variables)
     let fields = Kubespray.options(of: .kubelet)?.fields(
       in: variables.effective, over: Kubespray.kubelet(version), at: arguments.location)

@@ -41,7 +41,7 @@ extension OptionMapping {
     var seen: Set<String> = []
     return keys.compactMap { option, key in
       guard isFilledIn || !key.isOverwritten, !seen.contains(option),
-        let node = document(key.path), let value = key.value(of: node)
+        let node = document(key.path), let value = key.value(of: node), value != key.omitted
       else { return nil }
       seen.insert(option)
       var given = Given(option: option, value: value, place: node.location)

@@ -51,10 +51,14 @@ struct OptionMapping: Sendable {
 
     let path: String
     let meaning: Meaning
+    /// The value for which the installer passes no option.
+    var omitted: String?
     /// What is to be done beside it.
     var note: String?
     /// Whether the installer writes its own value over whatever its user says.
     var isOverwritten = false
+    /// Whether fixes name it. They do not name keys that are best left to the installer.
+    var isAdvised = true
 
     init(_ path: String, _ meaning: Meaning = .value, note: String? = nil) {
       self.path = path
@@ -65,9 +69,10 @@ struct OptionMapping: Sendable {
     init(stringLiteral path: String) { self.init(path) }
 
     static func list(_ path: String) -> Key { Key(path, .list) }
-    static func overwritten(_ path: String) -> Key {
+    static func unadvised(_ path: String) -> Key {
       var key = Key(path)
-      key.isOverwritten = true
+      key.isAdvised = false
+      key.omitted = ""
       return key
     }
     static func on(_ path: String, _ value: String, off: String? = nil) -> Key {

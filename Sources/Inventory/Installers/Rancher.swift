@@ -236,7 +236,8 @@ extension Object {
   /// The version to which Rancher's upgrade controller brings k3s or RKE2, or k0sctl brings k0s, and where
   /// the object says so.
   var plannedVersion: (version: Version, location: Location)? {
-    if kind == "Cluster", group == "k0sctl.k0sproject.io", let node = spec["k0s"]["version"] {
+    // k0sctl has one kind, which it also accepts in lower case.
+    if group == "k0sctl.k0sproject.io", let node = spec["k0s"]["version"] {
       return node.text.flatMap { Version($0) }.map { ($0, node.location) }
     }
     guard kind == "Plan", group == "upgrade.cattle.io",

@@ -61,29 +61,16 @@ import Text
     #expect(option.location.position.line == 6)
   }
 
-  @Test func alwaysAllowOverrulesAnyMode() throws {
-    let open = text.replacing("{rbac: {}}", with: "{alwaysAllow: {}}")
-      .replacing("    auditLogMaxAge", with: "    authorizationMode: Node,RBAC\n    auditLogMaxAge")
-    let option = try hosted(.kubeAPIServer, ["cluster.yaml": open])["authorization-mode"]
-    #expect(option.value == "AlwaysAllow")
-  }
-
-  @Test func whatKopsWritesOverDoesNotCount() throws {
+  @Test func onlyNodeupWritesOverTheUsersFields() throws {
     let asked = text.replacing(
       "    auditLogMaxAge",
       with: "    enableAdmissionPlugins: [PodNodeSelector]\n    anonymousAuth: true\n"
-        + "    authorizationMode: RBAC\n    auditLogMaxAge")
+        + "    authorizationMode: RBAC\n    tlsCertFile: /own.crt\n    auditLogMaxAge")
     let server = try hosted(.kubeAPIServer, ["cluster.yaml": asked])
-    let plugins = server["enable-admission-plugins"].list
-    #expect(!plugins.contains("PodNodeSelector") && plugins.contains("NodeRestriction"))
-    #expect(server["anonymous-auth"].bool == false)
-    #expect(server["authorization-mode"].value == "Node,RBAC")
-    // What kops has filled in itself tells of the release that did.
-    let filled = asked.replacing(
-      "    anonymousAuth: true", with: "    image: kube-apiserver:v1.33.2")
-    let old = try hosted(.kubeAPIServer, ["cluster.yaml": filled])
-    #expect(old["enable-admission-plugins"].list == ["PodNodeSelector"])
-    #expect(old["authorization-mode"].value == "RBAC")
+    #expect(server["enable-admission-plugins"].list == ["PodNodeSelector"])
+    #expect(server["anonymous-auth"].bool == true)
+    #expect(server["authorization-mode"].value == "RBAC")
+    #expect(server["tls-cert-file"].value == "/srv/kubernetes/kube-apiserver/server.crt")
   }
 
   @Test(arguments: [
