@@ -81,6 +81,12 @@ private struct EnvironmentReader {
     return true
   }
 
+  /// Whether the quote at this place occurs again before the end of the line.
+  private var isClosedInLine: Bool {
+    let quote: UInt8 = bytes[at]
+    return bytes[(at + 1)...].first(where: { $0 == quote || $0 == 0x0A }) == quote
+  }
+
   private mutating func skipLine() {
     while at < bytes.count, bytes[at] != 0x0A { at += 1 }
   }
@@ -95,8 +101,13 @@ private struct EnvironmentReader {
     /// After unquoted text, quotes are ordinary characters, except to a shell.
     var isBare = false
     while at < bytes.count, bytes[at] != 0x0A {
+      if isExported, bytes[at] == UInt8(ascii: "#"), bytes[at - 1].isBlank {
+        skipLine()
+        break
+      }
       switch bytes[at] {
-      case UInt8(ascii: "'") where !isBare, UInt8(ascii: "\"") where !isBare:
+      case UInt8(ascii: "'") where !isBare || isExported && isClosedInLine,
+        UInt8(ascii: "\"") where !isBare || isExported && isClosedInLine:
         takeQuoted(into: &value)
         kept = value.count
       case UInt8(ascii: "\\"):
@@ -104,7 +115,7 @@ private struct EnvironmentReader {
         kept = value.count
       default:
         value.append(bytes[at])
-        if !bytes[at].isBlank && bytes[at] != 0x0D { (kept, isBare) = (value.count, !isExported) }
+        if !bytes[at].isBlank && bytes[at] != 0x0D { (kept, isBare) = (value.count, true) }
         at += 1
       }
       if kept == value.count { end = at }

@@ -129,7 +129,7 @@ import Text
     metadata: {name: shop.example.com}
     spec:
       kubernetesVersion: 1.33.2
-      kubeAPIServer: {⟨admissionControl: [NodeRestriction]¦appendAdmissionPlugins: [NodeRestrictions]⟩}
+      kubeAPIServer: {admissionControl: [⟨NodeRestriction¦PodSecurityPolicy⟩]}
 
     apiserver/audit-log partial
     -- cluster.yaml --

@@ -51,6 +51,11 @@ extension AccessFacts {
     if binding.object.folder == workload.object.folder { return true }
     guard let namespace = workload.namespace else { return false }
     let name = workload.template.serviceAccountName
+    if name == "default" {
+      // Environments may use one namespace in different clusters.
+      let rank = EnvironmentRank(String(binding.object.folder))
+      if rank > .unknown, rank != EnvironmentRank(String(workload.object.folder)) { return false }
+    }
     // Unrelated installations share the default accounts of these namespaces.
     return (name != "default" || namespace != "default" && namespace != "kube-system")
       && binding.subjects.contains { $0.name == name && $0.namespace == namespace }

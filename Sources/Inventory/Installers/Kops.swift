@@ -43,7 +43,7 @@ enum Kops: InstallerFacts {
   /// The fields of componentconfig.go, which are called as their flags.
   private static func fields(of program: Program) -> [(option: String, key: OptionMapping.Key)] {
     KopsFields.all(program).compactMap { flag, field in
-      // nodeup never passes it on; see `apiServer(_:at:)`.
+      // nodeup moves it to enable-admission-plugins (nodeup/pkg/model/kube_apiserver.go).
       if flag == "admission-control" { return nil }
       let path = "\(section(of: program)).\(field)"
       var key = OptionMapping.Key(path)
@@ -79,6 +79,7 @@ enum Kops: InstallerFacts {
     "authorization-mode": .init(
       "spec.authorization.rbac", .choice("Node,RBAC"),
       note: "or change spec.kubeAPIServer.authorizationMode if that is set"),
+    "enable-admission-plugins": .unadvised("spec.kubeAPIServer.admissionControl"),
     "enable-admission-plugins": .unadvised("spec.kubeAPIServer.enableAdmissionPlugins"),
     "enable-admission-plugins": .init(
       "spec.kubeAPIServer.appendAdmissionPlugins", .addition,
@@ -163,11 +164,6 @@ extension Kops {
       "tls-private-key-file": "\(own)/server.key",
     ])
     guard let spec else { return arguments }
-    // Depending on its version, nodeup replaces all or a part of its own list with this one
-    // (nodeup/pkg/model/kube_apiserver.go).
-    if !spec["kubeAPIServer"]["admissionControl"].items.isEmpty {
-      arguments.give("enable-admission-plugins", "$(PLUGINS)", at: location)
-    }
     // Only etcdClusters says whether events have a cluster of their own.
     if !spec["etcdClusters"].items.contains(where: { $0["name"]?.text == "events" }) {
       arguments.remove("etcd-servers-overrides")

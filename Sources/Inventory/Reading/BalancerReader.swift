@@ -106,6 +106,8 @@ enum BalancerReader {
         for name in [""] + head.dropFirst().prefix(1) { defaults[name] = directives.suffix(128) }
       } else if head[0] == "frontend", let mode = directives.last(where: { $0.words[0] == "mode" }),
         mode.words.last == "http",
+        // `.if` and templates may choose another mode.
+        !directives.contains(where: { ["disabled", ".", "{"].contains(where: $0.words[0].holds) }),
         let name = directives.last(where: { $0.words[0] == "default_backend" })?.words.last
       {
         httpFrontends[name] = mode.location

@@ -78,30 +78,29 @@ struct ConfiguredRanges: Subject {
 extension Cluster {
   /// The files of kubeadm with another `clusterName` than the file of the place. Hosts that disagree
   /// are still hosts of one cluster.
-  func filesOfOtherClusters(than place: Location) -> [String] {
+  func filesOfOtherClusters(than place: Location) -> Set<String> {
     let named = configurations("ClusterConfiguration").filter { $0.node["clusterName"] != nil }
     guard hosts.isEmpty, let own = named.first(where: { $0.file.path == place.path }) else {
       return []
     }
     let name = own.node["clusterName"]?.text
-    return named.filter { $0.file !== own.file && $0.node["clusterName"]?.text != name }
-      .map(\.file.path)
+    let others = named.filter { $0.file !== own.file && $0.node["clusterName"]?.text != name }
+    return Set(others.map(\.file.path))
   }
 
   /// The ranges of each component and installer, without pools, which may be part of a range.
   var configuredRanges: [ConfiguredRanges] {
     var order: [ConfiguredRanges] = []
+    var places: [String: Int] = [:]
     let preferred = traffic.addressRanges.filter { $0.role == .services && $0.isOfAPIServer }
     for range in preferred
       + traffic.addressRanges.filter({ !($0.role == .services && $0.isOfAPIServer) })
     where range.isConfigured {
-      let known = order.firstIndex { each in
-        each.title == range.title && each.role == range.role
-          && each.location.path == range.location.path
-      }
-      if let known {
+      let key = "\(range.role == .services) \(range.title) \(range.location.path)"
+      if let known = places[key] {
         order[known].networks.insert(range.network)
       } else {
+        places[key] = order.count
         order.append(
           ConfiguredRanges(
             role: range.role, title: range.title, networks: [range.network],

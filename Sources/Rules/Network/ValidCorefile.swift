@@ -187,6 +187,10 @@ extension Network {
       for word in words {
         if word == "{" { blocks.append(words[0]) }
         if word == "}" { _ = blocks.popLast() }
+        // A script replaces the marker in `}STUBDOMAINS` (coredns/deployment, `deploy.sh`).
+        if !cluster.isWhole, word.hasPrefix("}"), word.last?.isUppercase == true {
+          return .notAssessed(missing: .finalValues)
+        }
       }
     }
     // CoreDNS takes the last brace for that of the server block.

@@ -80,7 +80,7 @@ extension Observability {
     while let route = open.popLast() {
       open += route["routes"].items.reversed()
       for entry in route.entries where !entry.value.isUnknown {
-        guard let text = route[entry.key].given?.text else { continue }
+        guard let text = Optional(entry.value).given?.text else { continue }
         if entry.key == "receiver", !names.contains(text) {
           return invalid(
             "the receiver \(text) is not defined", entry.value,

@@ -108,11 +108,13 @@ extension Observability {
   }
 
   private static func mistake(inTemplate text: String) -> String? {
-    // Text that is escaped for Helm, variables of its own or of Flux, and comments.
-    if ["`", "{{ \"", "{{\"", "\\\"", ":=", "${", "/*"].contains(where: text.holds) { return nil }
+    // Text that is escaped for Helm, variables of its own, and comments.
+    if ["`", "{{ \"", "{{\"", ":=", "{/*", "- /*"].contains(where: text.holds) { return nil }
     if ["{{ $label.", "{{$label.", "{{ labels.", "{{labels."].contains(where: text.holds) {
       return "a template variable must be written as $labels"
     }
+    // Escaped quotes and variables of Flux hide where an action ends.
+    if ["\\\"", "${", "/*"].contains(where: text.holds) { return nil }
     for action in text.pieces(around: "{{").dropFirst() {
       var code = ""
       for (index, part) in action.pieces("\"", keepingEmpty: true).enumerated()

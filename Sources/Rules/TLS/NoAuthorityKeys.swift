@@ -86,7 +86,9 @@ extension Cluster {
       guard use.source == .file || use.source == .secret else { return false }
       let path = use.location.path.pieces("/").suffix(2).joined(separator: " ")
       for word in "\(name) \(path) \(use.title)".lowercased().pieces(where: { !$0.isLetter })
-      where word.hasSuffix("ca") || ["cacert", "root", "authority", "issuer"].contains(word) {
+      where word.hasSuffix("ca")
+        || ["cacert", "cakey", "root", "authority", "issuer"].contains(where: word.holds)
+      {
         return false
       }
     }
