@@ -208,7 +208,8 @@ extension Options {
     }
     // staging/src/k8s.io/apiserver/pkg/server/options/etcd.go, Validate.
     let reload = self["encryption-provider-config-automatic-reload"]
-    if reload.bool == true, (self["encryption-provider-config"].value ?? "").isEmpty {
+    let keys = self["encryption-provider-config"]
+    if reload.bool == true, !keys.isUnknown, (keys.value ?? "").isEmpty {
       add(
         "--encryption-provider-config-automatic-reload requires --encryption-provider-config",
         reload)

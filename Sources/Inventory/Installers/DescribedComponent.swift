@@ -85,15 +85,65 @@ struct DescribedComponent {
       program: program, version: version, settings: flags + kept + others,
       hasConfigFile: hasConfigFile || !others.isEmpty, location: location,
       configFileIsRead: isRead, argumentsAreRead: words != nil && hasAllArguments)
-    // kubeadm passes these files on unchecked. A host may add flags of its own.
-    let isPassedOn = installer == .kubeadm && (program == .kubelet || program == .kubeProxy)
-    let refusals = isPassedOn ? options.refusals(isComplete: false) : []
     return Component(
       program: program, host: host, options: options, version: version,
       source: isComplete ? .installer : .configuration,
       location: location,
       // OpenShift's programs have flags of their own.
-      problems: installer == .openShift ? [] : commandLine.problems + refusals)
+      problems: installer == .openShift
+        ? []
+        : commandLine.problems + refusals(of: commandLine.settings + kept + others, as: options))
+  }
+
+  /// What the program refuses of the arguments, keys, fields and patches of the installer's user.
+  private func refusals(of all: [Setting], as described: Options) -> [CommandLine.Problem] {
+    let own = arguments.location
+    // Ansible has variables that are not read. Without a version, an object is a template or a patch.
+    let needsVersion = installer == .kops || installer == .clusterAPI && program != .kubelet
+    let knowsRest =
+      described.argumentsAreRead && installer != .kubespray && (version != nil || !needsVersion)
+    let options = Options(
+      program: program, version: version, settings: all.filter { knowsRest || $0.location != own },
+      hasConfigFile: described.hasConfigFile, location: own,
+      configFileIsRead: described.configFileIsRead && !described.isSet("config-dir"),
+      argumentsAreRead: knowsRest)
+    // A host may add flags to a kubelet, Talos adds cipher suites, and most installers add the pod range.
+    let isWhole =
+      program == .kubeAPIServer || program == .kubeScheduler
+      ? installer != .talos : program == .kubeControllerManager && installer == .kubeadm
+    let translated = Set(all.filter(isTranslated).map(\.location))
+    return options.refusals(isComplete: isWhole && knowsRest && isComplete).filter {
+      // The installer supplies the other required flags.
+      $0.kind == .missingFlag
+        ? $0.message.hasPrefix("--oidc-") || $0.message.hasPrefix("--authorization-")
+        : $0.location != own && !translated.contains($0.location)
+    }
+  }
+
+  /// Whether the installer may change, complete or drop a setting before the program gets it.
+  private func isTranslated(_ setting: Setting) -> Bool {
+    // Talos merges the modes. kubeadm once corrected them (`getAuthzModes`), but 1.34 only warns.
+    if program == .kubeAPIServer, setting.name == "authorization-mode" {
+      return installer == .talos
+        || ![.kops, .k3s, .rke2].contains(installer) && version?.minor ?? 0 < 34
+    }
+    switch installer {
+    // It always passes --encryption-provider-config (control_plane_final.go).
+    case .talos: return setting.name == "encryption-provider-config-automatic-reload"
+    // nodeup/pkg/model/kubelet.go.
+    case .kops: return ["node-labels", "register-with-taints"].contains(setting.name)
+    // The templates split the first, and write the others only under conditions.
+    case .kubespray:
+      return [
+        "enforceNodeAllocatable", "memorySwap.swapBehavior", "node-cidr-mask-size-ipv4",
+        "node-cidr-mask-size-ipv6",
+      ].contains(setting.name)
+    // They choose among addresses, and read values for etcd as YAML (k3s, `ToConfigFile`).
+    case .k3s, .rke2:
+      return ["node-ip", "advertise-address"].contains(setting.name)
+        || program == .etcd && setting.value.hasPrefix("[")
+    default: return false
+    }
   }
 }
 

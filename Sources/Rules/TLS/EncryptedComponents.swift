@@ -1,3 +1,4 @@
+import Flags
 import Inventory
 import Text
 
@@ -31,11 +32,15 @@ extension TLS {
       """,
     judging: \.componentsWithMasters
   ) { component, cluster in
-    let hops: [Connection.Hop] = [
-      .controllerManagerToAPIServer, .schedulerToAPIServer, .kubeProxyToAPIServer,
-    ]
-    let rows = hops.lazy.compactMap { cluster.trust.connection($0, of: component) }
-    guard let row = rows.first, row.encrypted.isWrong else { return .passes }
+    let hop: Connection.Hop =
+      switch component.program {
+      case .kubeScheduler: .schedulerToAPIServer
+      case .kubeProxy: .kubeProxyToAPIServer
+      default: .controllerManagerToAPIServer
+      }
+    guard let row = cluster.trust.connection(hop, of: component), row.encrypted.isWrong else {
+      return .passes
+    }
     return .fails("connects to the API server \(row.encrypted.words)", at: row.encrypted.location)
   }
 }
