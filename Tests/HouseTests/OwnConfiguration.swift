@@ -80,7 +80,8 @@ extension OwnConfiguration {
       kube_control_plane
       """,
       "inventory/group_vars/k8s_cluster/k8s-cluster.yml":
-        document("kube_version: 1.29.5\nkubernetes_audit: true", settings),
+        document(
+          "kubelet_fail_swap_on: false\nkube_version: 1.29.5\nkubernetes_audit: true", settings),
     ]
   }
 

@@ -169,6 +169,9 @@ struct InstallerArguments {
   /// Takes back what the installer sets of itself.
   mutating func remove(_ name: String) { own.removeAll { $0.name == name } }
 
+  /// Leaves out an argument of the user.
+  mutating func ignore(_ name: String) { given.removeAll { $0.name == name } }
+
   /// Takes back all that no key of the user's sets.
   mutating func removeDefaults() { own = own.filter { $0.word.location != location } }
 

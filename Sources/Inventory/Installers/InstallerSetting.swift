@@ -86,15 +86,18 @@ extension Installer {
         groups.append([setting])
       }
     }
-    return "With \(displayName), \(groups.map(phrase).joined(separator: ", and ")). Then \(step)."
+    // Such a fix changes or removes one gate of a list.
+    let verb = changes == [.set("feature-gates")] ? "edit" : "set"
+    let phrases = groups.map { phrase($0, verb: verb) }
+    return "With \(displayName), \(phrases.joined(separator: ", and ")). Then \(step)."
   }
 
   /// `set a: 1 and b: 2 in PLACE`, `remove a from PLACE`.
-  private func phrase(_ settings: [InstallerSetting]) -> String {
+  private func phrase(_ settings: [InstallerSetting], verb: String) -> String {
     guard let first = settings.first else { return "" }
     let names = joined(settings.map(\.text))
     let note = settings.compactMap(\.note).map { ", \($0)" }.joined()
-    return (first.isRemoved ? "remove \(names) from " : "set \(names) in ") + first.place + note
+    return (first.isRemoved ? "remove \(names) from " : "\(verb) \(names) in ") + first.place + note
   }
 
   /// `a`, `a and b`, `a, b and c`.

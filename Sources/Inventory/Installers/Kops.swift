@@ -242,12 +242,15 @@ extension Kops {
 
   /// The fields of the kubelet's file (kubelet.go). Kubernetes shuts nodes down gracefully since
   /// 1.21, and on AWS' own network kops turns that off.
-  static func kubeletFields(_ version: Version?, networking: Node?) -> [(String, String)] {
+  static func kubeletFields(_ version: Version?, spec: Node?) -> [(String, String)] {
+    let networking = spec["networking"]
     var fields: [(String, String)] = []
     guard let version, version >= Version(major: 1, minor: 21) else { return fields }
     let lingers = networking["amazonvpc"] == nil && networking["amazonVPC"] == nil
     fields.append(("shutdownGracePeriod", lingers ? "30s" : "0s"))
-    fields.append(("shutdownGracePeriodCriticalPods", lingers ? "10s" : "0s"))
+    if spec != nil, spec["kubelet"]["shutdownGracePeriod"] == nil {
+      fields.append(("shutdownGracePeriodCriticalPods", lingers ? "10s" : "0s"))
+    }
     if version >= Version(major: 1, minor: 24) { fields.append(("cgroupDriver", "systemd")) }
     return fields
   }

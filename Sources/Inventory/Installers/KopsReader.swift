@@ -52,18 +52,28 @@ enum KopsReader {
       let title = group.map { "the nodes of the instance group \($0.name)" }
       return Self.kubelet(
         [spec["kubelet"], part].compactMap { $0 }, at: part?.location ?? place("kubelet"),
-        .shared(title ?? "the nodes that kops sets up"), version, networking: spec["networking"])
+        .shared(title ?? "the nodes that kops sets up"), version, spec: spec)
     }
     var apiServer = Kops.apiServer(spec, at: place("kubeAPIServer"))
     Kops.setIssuer(&apiServer, spec, clusterName: cluster.name)
     let changed = groups.filter { $0.kubelet != nil }
     let common = changed.count < groups.count || groups.isEmpty ? [kubelet(nil, nil)] : []
+    var proxies: [DescribedComponent] = []
+    if let proxy = spec["kubeProxy"], proxy["enabled"]?.bool ?? !proxy["enabled"].isUnknown,
+      ["proxyMode", "metricsBindAddress", "featureGates"].contains(where: { proxy[$0] != nil })
+    {
+      proxies.append(
+        DescribedComponent(
+          program: .kubeProxy, place: .shared("the nodes that kops sets up"), installer: .kops,
+          version: version,
+          arguments: component(.kubeProxy, InstallerArguments(at: place("kubeProxy"))).arguments))
+    }
     return [
       component(.kubeAPIServer, apiServer),
       component(
         .kubeControllerManager, Kops.controllerManager(at: place("kubeControllerManager"))),
       component(.kubeScheduler, Kops.scheduler(at: place("kubeScheduler"))),
-    ] + common + changed.map { kubelet($0.kubelet, $0) }
+    ] + proxies + common + changed.map { kubelet($0.kubelet, $0) }
   }
 
   /// The components of a machine as its `nodeupconfig.yaml` has them.
@@ -110,7 +120,7 @@ enum KopsReader {
   /// earlier.
   private static func kubelet(
     _ parts: [Node], at location: Location, _ place: DescribedComponent.Place,
-    _ version: Version?, networking: Node? = nil
+    _ version: Version?, spec: Node? = nil
   ) -> DescribedComponent {
     let given = parts.flatMap { part in
       Kops.options(of: .kubelet)?.keyed(in: document(part, .kubelet)) ?? []
@@ -119,7 +129,7 @@ enum KopsReader {
     for flag in given where Program.kubelet.hasFlag(flag.option) { arguments.set(flag) }
     let fields = OptionMapping.fields(
       given.filter { !Program.kubelet.hasFlag($0.option) },
-      over: Kops.kubeletFields(version, networking: networking), at: location)
+      over: Kops.kubeletFields(version, spec: spec), at: location)
     return DescribedComponent(
       program: .kubelet, place: place, installer: .kops, version: version, arguments: arguments,
       fields: fields, hasConfigFile: true)

@@ -27,7 +27,14 @@ enum Kubespray: InstallerFacts {
     case .kubeScheduler: scheduler
     case .kubelet: kubelet
     case .etcd: etcd
-    case .kubeProxy, .cloudControllerManager: nil
+    case .kubeProxy:
+      OptionMapping(
+        document,
+        keys: [
+          "proxy-mode": "kube_proxy_mode",
+          "metrics-bind-address": "kube_proxy_metrics_bind_address",
+        ], step: upgrade + ", and kubectl -n kube-system rollout restart daemonset kube-proxy")
+    case .cloudControllerManager: nil
     }
   }
 
@@ -37,7 +44,7 @@ enum Kubespray: InstallerFacts {
     let mappings = Program.allCases.compactMap { options(of: $0) }
     let names = mappings.flatMap { $0.keys.map(\.key.path) + [$0.arguments?.path ?? ""] }
     let others = [
-      "kube_version", "kube_network_plugin", "kube_proxy_mode", "etcd_deployment_type",
+      "kube_version", "kube_network_plugin", "etcd_deployment_type",
       "kubeadm_patches", "loadbalancer_apiserver_localhost",
     ]
     let own = names.filter { $0.hasPrefix("kube") || $0.hasPrefix("etcd_") } + others

@@ -28,7 +28,10 @@ enum KubesprayReader {
       }
       return node
     }
-    func isOn(_ name: String) -> Bool { self[name]?.text.flatMap(GoValue.bool) ?? false }
+    /// Of the switches that are read, only the one for swap is on by default.
+    func isOn(_ name: String) -> Bool {
+      self[name]?.text.flatMap(GoValue.bool) ?? (name == "kubelet_fail_swap_on")
+    }
     func text(_ name: String) -> String? { self[name]?.text }
 
     /// A variable that counts: templates pass some over, depending on others.
@@ -54,6 +57,7 @@ enum KubesprayReader {
       case "kube_api_anonymous_auth": ("kube_apiserver_use_authentication_config_file", false)
       case "authorization_modes": ("kube_apiserver_use_authorization_config_file", false)
       case "kube_oidc_url", "kube_oidc_client_id": ("kube_oidc_auth", true)
+      case "kubelet_swap_behavior": ("kubelet_fail_swap_on", false)
       default: nil
       }
     }
@@ -71,6 +75,7 @@ enum KubesprayReader {
     let filled = inventories.first { !Self.masters($0.inventory).isEmpty } ?? inventories.first
     guard let inventory = filled?.inventory else {
       return controlPlane(variables, nil, at: place) + [kubelet(variables, nil, at: place)]
+        + proxy(variables, at: place)
     }
     let masters = masters(inventory)
     var found = masters.flatMap { controlPlane(variables, $0, at: place) }
@@ -82,7 +87,32 @@ enum KubesprayReader {
     for machine in masters + workers where names.insert(machine.name).inserted {
       found.append(kubelet(variables, machine, at: place))
     }
-    return found
+    return found + proxy(variables, at: place)
+  }
+
+  /// kube-proxy, if the user sets an option and Kubespray is sure to install it
+  /// (roles/kubespray_defaults, `kubeadm_init_phases_skip`).
+  private static func proxy(_ variables: Variables, at place: Location) -> [DescribedComponent] {
+    for name in [
+      "kube_proxy_remove", "cilium_kube_proxy_replacement", "calico_bpf_enabled",
+      "kube_router_run_service_proxy", "kubeadm_init_phases_skip",
+      "kubeadm_init_phases_skip_default",
+    ] {
+      guard let node = variables.nodes[name] else { continue }
+      let value = node.text?.lowercased() ?? ""
+      if !["false", "no", "partial", "probe", "disabled"].contains(value) { return [] }
+    }
+    var arguments = InstallerArguments(at: place)
+    arguments.give(Kubespray.options(of: .kubeProxy), in: variables.effective)
+    if arguments.words.isEmpty { return [] }
+    // Kubespray's default mode is not that of kube-proxy.
+    let isKnown =
+      variables["kube_proxy_mode"] != nil && !variables.isUnknown("kube_proxy_metrics_bind_address")
+    return [
+      DescribedComponent(
+        program: .kubeProxy, place: Self.place(nil, "nodes"), installer: .kubespray,
+        version: version(variables), arguments: arguments, hasAllArguments: isKnown)
+    ]
   }
 
   static func masters(_ inventory: AnsibleInventory) -> [AnsibleInventory.Machine] {

@@ -204,6 +204,8 @@ enum RancherReader {
         // Drop-ins may each add some.
         for node in setup.keys[list.path] ?? [] { arguments.give(list) { _ in node } }
       }
+      // The API server of k3s has this flag, and RKE2 drops it (pkg/executor/staticpod/staticpod.go).
+      if program == .kubeAPIServer { arguments.ignore("advertise-port") }
       // A file of authenticators takes the place of the flag (pkg/daemons/control/server.go).
       if arguments.value(of: "authentication-config") != nil { arguments.remove("anonymous-auth") }
       return DescribedComponent(

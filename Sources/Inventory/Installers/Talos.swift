@@ -87,7 +87,10 @@ enum Talos: InstallerFacts {
         ])
     case .kubeScheduler:
       return mapping("cluster.scheduler.extraArgs", "KubeSchedulerConfig.extraArgs")
-    case .kubeProxy: return mapping("cluster.proxy.extraArgs", "KubeProxyConfig.extraArgs")
+    case .kubeProxy:
+      return mapping(
+        "cluster.proxy.extraArgs", "KubeProxyConfig.extraArgs",
+        keys: ["proxy-mode": .init(isSplit ? "KubeProxyConfig.mode" : "cluster.proxy.mode")])
     case .etcd: return mapping("cluster.etcd.extraArgs", "cluster.etcd.extraArgs")
     case .kubelet:
       let own = isSplit ? "KubeletConfig" : "machine.kubelet"

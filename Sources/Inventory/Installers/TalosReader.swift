@@ -55,14 +55,42 @@ enum TalosReader {
 
   static func read(_ draft: Draft) -> [DescribedComponent] {
     let all = setups(draft.configurations) + TalhelperReader.setups(draft)
-    if all.isEmpty { return ofPatches(draft.configurations) }
-    return all.flatMap { setup in
+    if all.isEmpty { return ofPatches(draft) }
+    let found: [DescribedComponent] = all.flatMap { setup in
       components(setup).map { setup.hasUnreadPatch ? $0.withUnknownDefaults : $0 }
     }
+    return found + proxy(all.first(where: \.isControlPlane), draft)
+  }
+
+  /// The DaemonSet of kube-proxy, if the user sets an option and no patch in the input may disable it.
+  private static func proxy(_ setup: Setup?, _ draft: Draft) -> [DescribedComponent] {
+    guard let setup, setup.documents["KubeProxyConfig"] == nil else { return [] }
+    var arguments = InstallerArguments(at: setup.location)
+    var switches: [Node?] = []
+    for layer in setup.layers {
+      arguments.give(Talos.options(of: .kubeProxy, isSplit: false), in: layer)
+      switches.append(layer("cluster.proxy.disabled"))
+    }
+    for patch in draft.possibleTalosPatches {
+      switches.append(patch.at("cluster.proxy.disabled"))
+      for operation in patch.items where operation["path"]?.text?.holds("/proxy") == true {
+        switches.append(operation["value"]["disabled"] ?? operation["value"])
+      }
+    }
+    if arguments.words.isEmpty || switches.contains(where: { $0?.bool ?? $0.isUnknown }) {
+      return []
+    }
+    return [
+      DescribedComponent(
+        program: .kubeProxy, place: .shared("the nodes that Talos sets up"), installer: .talos,
+        version: version(setup.cluster["proxy"]) ?? version(setup.machine["kubelet"]),
+        arguments: arguments, hasAllArguments: !setup.isPart)
+    ]
   }
 
   /// What patches set, where no machine configuration is in the input. The rest is unknown.
-  private static func ofPatches(_ configurations: [Object]) -> [DescribedComponent] {
+  private static func ofPatches(_ draft: Draft) -> [DescribedComponent] {
+    let configurations = draft.configurations
     let kinds = [InstallerDocuments.talos, InstallerDocuments.talosPatch]
     let patches = configurations.filter { kinds.contains($0.kind) }.map(\.node)
       .filter(InstallerDocuments.isTalosPatch)
@@ -73,7 +101,7 @@ enum TalosReader {
     let setup = Setup(
       machine: first, cluster: first, documents: [:], patches: patches, host: nil,
       location: first.location, isPart: true)
-    return components(setup).compactMap(\.withoutDefaults)
+    return components(setup).compactMap(\.withoutDefaults) + proxy(setup, draft)
   }
 
   private static func setups(_ configurations: [Object]) -> [Setup] {

@@ -32,6 +32,14 @@ extension APIServer {
         Secrets: kubectl get secrets -A -o json | kubectl replace -f -. Keep a copy of the key, \
         which is in the inventory's credentials folder. Keep that folder out of Git.
         """,
+        // kops, docs/operations/rotate-secrets.md
+        .kops: """
+        Write an EncryptionConfiguration for secrets, with identity first and secretbox second \
+        (key: head -c 32 /dev/urandom | base64). Set spec.encryptionConfig: true in the Cluster. \
+        Run kops create secret encryptionconfig -f FILE --force, kops update cluster --yes and \
+        kops rolling-update cluster --yes. Put secretbox first, and repeat these commands. Then \
+        run kubectl get secrets -A -o json | kubectl replace -f -. Keep a copy of the key.
+        """,
         // docs.k3s.io/cli/secrets-encrypt, "Enable Secrets Encryption on an Existing Cluster"
         .k3s: """
         Back up the datastore, and upgrade k3s to at least 1.33.10, 1.34.6 or 1.35.3. Run k3s \
