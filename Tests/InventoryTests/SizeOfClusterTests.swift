@@ -140,7 +140,9 @@ import Text
     let files = [
       ("talos/talconfig.yaml", plan), ("talos/talenv.yaml", "kubernetesVersion: v1.36.4"),
     ]
-    #expect(clusters(files)[""]?.version?.minor == 36)
+    let cluster = clusters(files)[""]
+    #expect(cluster?.version?.minor == 36)
+    #expect(cluster?.version.flatMap { cluster?.statedVersion($0) }?.path == "talos/talconfig.yaml")
   }
 
   @Test func aFolderLikeProductionIsAnEnvironmentWhateverItsName() {

@@ -29,6 +29,10 @@ struct DescribedComponent {
   var patches: [KubeadmPatch] = []
   /// Whether no file that is missing from the input can set further options.
   var hasAllArguments = true
+  /// The flags to which a ClusterClass may give other values.
+  var patchedFlags: Set<String> = []
+  /// Whether a variable on the command line of the installer may add arguments.
+  var hasVariableFlags = false
 
   /// Only what the user sets, where the input has a part of the configuration; nil if that is nothing.
   var withoutDefaults: DescribedComponent? {
@@ -92,58 +96,8 @@ struct DescribedComponent {
       // OpenShift's programs have flags of their own.
       problems: installer == .openShift
         ? []
-        : commandLine.problems + refusals(of: commandLine.settings + kept + others, as: options))
-  }
-
-  /// What the program refuses of the arguments, keys, fields and patches of the installer's user.
-  private func refusals(of all: [Setting], as described: Options) -> [CommandLine.Problem] {
-    let own = arguments.location
-    // Ansible has variables that are not read. Without a version, an object is a template or a patch.
-    let needsVersion = installer == .kops || installer == .clusterAPI && program != .kubelet
-    let knowsRest =
-      described.argumentsAreRead && installer != .kubespray && (version != nil || !needsVersion)
-    let options = Options(
-      program: program, version: version, settings: all.filter { knowsRest || $0.location != own },
-      hasConfigFile: described.hasConfigFile, location: own,
-      configFileIsRead: described.configFileIsRead && !described.isSet("config-dir"),
-      argumentsAreRead: knowsRest)
-    // A host may add flags to a kubelet, Talos adds cipher suites, and most installers add the pod range.
-    let isWhole =
-      program == .kubeAPIServer || program == .kubeScheduler
-      ? installer != .talos : program == .kubeControllerManager && installer == .kubeadm
-    let translated = Set(all.filter(isTranslated).map(\.location))
-    return options.refusals(isComplete: isWhole && knowsRest && isComplete).filter {
-      // The installer supplies the other required flags.
-      $0.kind == .missingFlag
-        ? $0.message.hasPrefix("--oidc-") || $0.message.hasPrefix("--authorization-")
-        : $0.location != own && !translated.contains($0.location)
-    }
-  }
-
-  /// Whether the installer may change, complete or drop a setting before the program gets it.
-  private func isTranslated(_ setting: Setting) -> Bool {
-    // Talos merges the modes. kubeadm once corrected them (`getAuthzModes`), but 1.34 only warns.
-    if program == .kubeAPIServer, setting.name == "authorization-mode" {
-      return installer == .talos
-        || ![.kops, .k3s, .rke2].contains(installer) && version?.minor ?? 0 < 34
-    }
-    switch installer {
-    // It always passes --encryption-provider-config (control_plane_final.go).
-    case .talos: return setting.name == "encryption-provider-config-automatic-reload"
-    // nodeup/pkg/model/kubelet.go.
-    case .kops: return ["node-labels", "register-with-taints"].contains(setting.name)
-    // The templates split the first, and write the others only under conditions.
-    case .kubespray:
-      return [
-        "enforceNodeAllocatable", "memorySwap.swapBehavior", "node-cidr-mask-size-ipv4",
-        "node-cidr-mask-size-ipv6",
-      ].contains(setting.name)
-    // They choose among addresses, and read values for etcd as YAML (k3s, `ToConfigFile`).
-    case .k3s, .rke2:
-      return ["node-ip", "advertise-address"].contains(setting.name)
-        || program == .etcd && setting.value.hasPrefix("[")
-    default: return false
-    }
+        : commandLine.problems
+          + certainRefusals(of: commandLine.settings + kept + others, as: options))
   }
 }
 
@@ -169,8 +123,8 @@ struct InstallerArguments {
   /// Takes back what the installer sets of itself.
   mutating func remove(_ name: String) { own.removeAll { $0.name == name } }
 
-  /// Leaves out an argument of the user.
-  mutating func ignore(_ name: String) { given.removeAll { $0.name == name } }
+  /// Takes back an argument of the user.
+  mutating func removeGiven(_ name: String) { given.removeAll { $0.name == name } }
 
   /// Takes back all that no key of the user's sets.
   mutating func removeDefaults() { own = own.filter { $0.word.location != location } }

@@ -32,7 +32,19 @@ enum KubeadmReader {
 
   static func read(_ draft: Draft) -> [DescribedComponent] {
     let setups = ofFiles(draft) + draft.objects.compactMap(ofClusterAPI)
-    return setups.flatMap(components) + draft.objects.flatMap(workers)
+    var found: [DescribedComponent] = setups.flatMap(components) + draft.objects.flatMap(workers)
+    var patched: Set<String> = []
+    for object in draft.objects where object.kind == "ClusterClass" {
+      for part in object.spec["patches"]?.descendants() ?? [] {
+        guard let path = part.node["path"]?.text, path.holds("xtraArgs/") else { continue }
+        patched.insert(String(path.lastPiece("/")))
+      }
+    }
+    for index in found.indices
+    where found[index].installer == .clusterAPI && found[index].version == nil {
+      found[index].patchedFlags = patched
+    }
+    return found
   }
 
   /// Each ClusterConfiguration with the other documents of its file.

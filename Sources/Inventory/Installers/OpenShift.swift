@@ -141,6 +141,12 @@ extension Cluster {
       else { continue }
       return stated.location
     }
+    // Its value is in talenv.yaml.
+    if let file = configurations(InstallerDocuments.talhelper).first?.node,
+      file["kubernetesVersion"].isUnknown
+    {
+      return file.keyLocation("kubernetesVersion")
+    }
     let plan = (objects("Plan") + objects("Cluster")).lazy.compactMap(\.plannedVersion)
       .first { $0.version.release == version.release }
     if let plan { return plan.location }

@@ -147,7 +147,11 @@ extension InstallerArguments {
 
   /// Adds free arguments.
   mutating func give(_ list: OptionMapping.ArgumentList, in document: InstallerDocument) {
-    for given in list.given(in: document) {
+    // A key of a later patch replaces or deletes the earlier one (Talos, `Args.Merge`).
+    if case .map = list.form {
+      for entry in document(list.path).entries { removeGiven(entry.key) }
+    }
+    for given in list.given(in: document) where given.value != "$patch=delete" {
       if given.joint != .replaces { keep(given.option) }
       give(given.option, given.value, at: given.place, isFirst: given.joint == .precedes)
     }

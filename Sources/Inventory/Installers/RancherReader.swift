@@ -14,6 +14,8 @@ enum RancherReader {
     var keys: [String: [Node]] = [:]
     /// Whether another server has etcd. A variable, such as `K3S_URL`, then joins this one to it.
     var isBesideEtcd = false
+    /// Whether a word of its command line is a variable.
+    var hasVariableFlags = false
 
     /// `/var/lib/rancher/k3s`, under which all that it makes lies.
     var folder: String {
@@ -147,7 +149,8 @@ enum RancherReader {
     }
     return Setup(
       installer: path.holds("rke2/config.yaml") ? .rke2 : .k3s, host: HostPath.host(of: path),
-      isServer: isServer(keys, commands), location: first.node.location, keys: keys)
+      isServer: isServer(keys, commands), location: first.node.location, keys: keys,
+      hasVariableFlags: commands.joined().contains { $0.text.hasPrefix("$") })
   }
 
   /// Flags come after the keys of the files: they replace a value and add to a list (k3s,
@@ -205,12 +208,12 @@ enum RancherReader {
         for node in setup.keys[list.path] ?? [] { arguments.give(list) { _ in node } }
       }
       // The API server of k3s has this flag, and RKE2 drops it (pkg/executor/staticpod/staticpod.go).
-      if program == .kubeAPIServer { arguments.ignore("advertise-port") }
+      if program == .kubeAPIServer { arguments.removeGiven("advertise-port") }
       // A file of authenticators takes the place of the flag (pkg/daemons/control/server.go).
       if arguments.value(of: "authentication-config") != nil { arguments.remove("anonymous-auth") }
       return DescribedComponent(
         program: program, place: place(what), installer: setup.installer, arguments: arguments,
-        hasConfigFile: program == .kubelet)
+        hasConfigFile: program == .kubelet, hasVariableFlags: setup.hasVariableFlags)
     }
     var found = [
       component(.kubelet, Rancher.kubelet(setup), "nodes"),
