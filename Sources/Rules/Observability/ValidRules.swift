@@ -124,7 +124,9 @@ extension Observability {
       guard inner.holds("$labels") || inner.holds("$value") else { continue }
       if code.holds("}"), !code.holds("}}") { return "{{ is closed with a single }" }
       for word in inner.pieces(atAnyOf: " \t\n|()") {
-        if foreignFunctions.pieces(" ").contains(word) { return "templates do not support \(word)" }
+        if foreignFunctions.pieces(" ").contains(word) {
+          return "a template uses '\(word)', which Prometheus does not define"
+        }
         if word.hasPrefix("$labels."), word.holds("-") { return "\(word) cannot contain a hyphen" }
       }
     }
