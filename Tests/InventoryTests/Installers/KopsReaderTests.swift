@@ -71,6 +71,13 @@ import Text
     #expect(server["anonymous-auth"].bool == true)
     #expect(server["authorization-mode"].value == "RBAC")
     #expect(server["tls-cert-file"].value == "/srv/kubernetes/kube-apiserver/server.crt")
+    // What kops has filled in itself tells of the release that did.
+    let filled = asked.replacing(
+      "    anonymousAuth: true", with: "    image: kube-apiserver:v1.33.2")
+    let old = try hosted(.kubeAPIServer, ["cluster.yaml": filled])
+    #expect(old["enable-admission-plugins"].list == ["PodNodeSelector"])
+    #expect(old["authorization-mode"].value == "RBAC")
+    #expect(old["tls-cert-file"].value == "/own.crt")
   }
 
   @Test(arguments: [
