@@ -64,9 +64,11 @@ public enum Auditor {
       waivers, rules: waivers.isEmpty ? [] : rated(rules, as: chosen), now: cluster.now)
     let owners = OwnerFinder(options.owners, in: cluster)
     let leads = Leads(results, book)
+    let inherited = InheritedSettings(cluster)
     let mitigations = Mitigations(cluster, options)
     let judged = each(results, of: cluster) { result in
-      let judgements = copies.removed(from: leads.removed(from: result.judgements, of: result.rule))
+      let own = inherited.removed(from: leads.removed(from: result.judgements, of: result.rule))
+      let judgements = copies.removed(from: own)
         .filter {
           !cluster.inputs.leavesOut($0.location) && !mitigations.isUpToProvider($0, of: result.rule)
         }
@@ -180,7 +182,8 @@ public enum Auditor {
               ?? leads.caution(about: judgement, rule)), in: cluster,
           program: judgement.configured,
           reason: Advice.comment(on: judgement, of: rule),
-          exemption: Advice.exemption(of: judgement, from: rule)),
+          exemption: Advice.exemption(of: judgement, from: rule)
+        ).aimed(at: judgement, in: cluster),
         isNew: failure.isNew, details: details.sorted(),
         idsOfCopies: writtenWaivers[shown] != nil
           ? [] : all.map { ids.value { Fingerprint.ids(rule, failed, below: root) }[$0] })

@@ -37,6 +37,10 @@ public struct Component: Sendable {
   public let isComplete: Bool
   /// What the input shows of the running process, in addition to the file that starts it.
   public let accounts: [Account]
+  /// Whether an installer describes it for control-plane hosts that it does not name.
+  public internal(set) var isForControlPlane = false
+  /// What this kubelet has on top of the settings for all nodes.
+  public internal(set) var overrides: KubeletOverrides?
 
   /// A mistake in a command line or file, with its place.
   public typealias Problem = CommandLine.Problem

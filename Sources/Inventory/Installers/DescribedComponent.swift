@@ -32,6 +32,8 @@ struct DescribedComponent {
   /// Set if a patch, file or variable that is not applied here may add options: those that it may
   /// also replace.
   var laterChanges: Set<String>?
+  var isForControlPlane = false
+  var overrides: KubeletOverrides?
 
   /// Only what the user sets, where the input has a part of the configuration; nil if that is nothing.
   var withoutDefaults: DescribedComponent? {
@@ -88,7 +90,7 @@ struct DescribedComponent {
       program: program, version: version, settings: flags + kept + others,
       hasConfigFile: hasConfigFile || !others.isEmpty, location: location,
       configFileIsRead: isRead, argumentsAreRead: words != nil && hasAllArguments)
-    return Component(
+    var component = Component(
       program: program, host: host, options: options, version: version,
       source: isComplete ? .installer : .configuration,
       location: location,
@@ -97,6 +99,9 @@ struct DescribedComponent {
         ? []
         : commandLine.problems
           + certainRefusals(of: commandLine.settings + kept + others, as: options))
+    component.isForControlPlane = isForControlPlane
+    component.overrides = overrides
+    return component
   }
 }
 

@@ -7,6 +7,7 @@ import YAML
 /// pkg/model/components and nodeup/pkg/model).
 enum Kops: InstallerFacts {
   static let name = "kops"
+  static let document = "the Cluster (kops edit cluster)"
   static let marks = InstallerMarks(
     groups: ["kops.k8s.io"], documents: [InstallerDocuments.nodeup: "a nodeup configuration"],
     nodeKeys: ["kops.k8s.io/"], images: ["etcdadm/etcd-manager", "kops/"],
@@ -35,7 +36,6 @@ enum Kops: InstallerFacts {
 
   private static func mapping(_ program: Program) -> OptionMapping {
     let step = "run kops update cluster --yes and kops rolling-update cluster --yes"
-    let cluster = "the Cluster (kops edit cluster)"
     switch program {
     case .etcd:
       // etcd-manager hands the variables through.
@@ -43,10 +43,10 @@ enum Kops: InstallerFacts {
       variables.hasPairs = true
       return OptionMapping("the Cluster", arguments: variables, step: step)
     case .kubeAPIServer:
-      return OptionMapping(cluster, keys: apiServer, more: fields(of: program), step: step)
+      return OptionMapping(document, keys: apiServer, more: fields(of: program), step: step)
     case .kubelet:
-      return OptionMapping(cluster, keys: kubelet, more: fields(of: program), step: step)
-    default: return OptionMapping(cluster, more: fields(of: program), step: step)
+      return OptionMapping(document, keys: kubelet, more: fields(of: program), step: step)
+    default: return OptionMapping(document, more: fields(of: program), step: step)
     }
   }
 

@@ -49,15 +49,24 @@ enum KopsReader {
         installer: .kops, version: version, arguments: arguments)
     }
     // It is merged over spec.kubelet (upup/pkg/fi/cloudup/spec_builder.go).
-    let master = spec["controlPlaneKubelet"] ?? spec["masterKubelet"]
-    func kubelet(_ title: String, master: Node? = nil, group: Node? = nil) -> DescribedComponent {
+    let masterKey = spec["controlPlaneKubelet"] == nil ? "masterKubelet" : "controlPlaneKubelet"
+    let master = spec[masterKey]
+    func kubelet(_ title: String, master: Node? = nil, group: KopsGroup? = nil)
+      -> DescribedComponent
+    {
+      let own: Node? = group?.kubelet
       var found = Self.kubelet(
-        [spec["kubelet"], master, group].compactMap { $0 },
-        at: (group ?? master)?.location ?? place("kubelet"),
+        [spec["kubelet"], master, own].compactMap { $0 },
+        at: (own ?? master)?.location ?? place("kubelet"),
         .shared(title), version, spec: spec)
+      found.isForControlPlane = group?.isControlPlane ?? (master != nil)
+      if master != nil || own != nil {
+        found.overrides = KubeletOverrides(
+          base: place("kubelet"), master: master, masterKey: masterKey, group: group)
+      }
       // Here spec.kubelet wins (populate_instancegroup_spec.go).
       if let node = spec["kubelet"]["anonymousAuth"], node.bool == false,
-        group["anonymousAuth"] == nil
+        own["anonymousAuth"] == nil
       {
         found.arguments.set("anonymous-auth", "false", at: node.location)
       }
@@ -85,7 +94,7 @@ enum KopsReader {
       kubelets.append(
         kubelet(
           "the \(nodes) of the instance group \(group.name)",
-          master: group.isControlPlane ? master : nil, group: group.kubelet))
+          master: group.isControlPlane ? master : nil, group: group))
     }
     var proxies: [DescribedComponent] = []
     if let proxy = spec["kubeProxy"], proxy["enabled"]?.bool ?? !proxy["enabled"].isUnknown,
@@ -155,7 +164,16 @@ enum KopsReader {
       Kops.options(of: .kubelet)?.keyed(in: document(part, .kubelet)) ?? []
     }
     var arguments = Kops.kubelet(at: location)
-    for flag in given where Program.kubelet.hasFlag(flag.option) {
+    // Each gate keeps the place of the last part that sets it.
+    var gates: Set<Substring> = []
+    for flag in given.reversed() where flag.option == "feature-gates" {
+      let own: [Substring] = flag.value.pieces(",").filter {
+        gates.insert($0.pieces("=").first ?? "").inserted
+      }
+      if own.isEmpty { continue }
+      arguments.give(flag.option, own.joined(separator: ","), at: flag.place, isFirst: true)
+    }
+    for flag in given where Program.kubelet.hasFlag(flag.option) && flag.option != "feature-gates" {
       guard flag.option.hasSuffix("-reserved"), let earlier = arguments.value(of: flag.option)
       else {
         arguments.set(flag)

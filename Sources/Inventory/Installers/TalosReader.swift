@@ -232,7 +232,7 @@ enum TalosReader {
       DescribedComponent(
         program: .kubelet, place: place(setup, setup.isPart ? "nodes" : role),
         installer: .talos, version: version(kubelet), arguments: arguments, fields: fields,
-        hasConfigFile: true)
+        hasConfigFile: true, isForControlPlane: setup.isControlPlane)
     ]
     guard setup.isControlPlane || setup.isPart else { return found }
     let parts: [(Program, key: String, kind: String, InstallerArguments)] = [

@@ -116,8 +116,7 @@ extension Nodes {
 }
 
 extension Cluster {
-  /// Where an installer names no hosts, only its title for them shows their role.
   fileprivate func isOnControlPlane(_ kubelet: Component) -> Bool {
-    host(named: kubelet.host)?.isControlPlane ?? kubelet.host.hasPrefix("the control")
+    host(named: kubelet.host)?.isControlPlane ?? kubelet.isForControlPlane
   }
 }
