@@ -48,12 +48,20 @@ struct PodSecurityIndex: Sendable {
 
   /// Those in the configurations of machines, unless they differ, as a patch does from its base.
   private static func settingsOfTalos(_ configurations: [Object]) -> Node? {
+    // Since 1.14, each plugin has a document.
+    let documents = configurations.filter {
+      $0.kind == "KubeAdmissionControlConfig" && $0.node["name"]?.text == "PodSecurity"
+    }
     var all: [Node?] = []
     for object in configurations where object.kind == InstallerDocuments.talos {
       let list = object.node["cluster"]["apiServer"]["admissionControl"]
       guard list != nil || object.node["machine"]["type"]?.text == "controlplane" else { continue }
-      all.append(list.items.first { $0["name"]?.text == "PodSecurity" }?["configuration"])
+      let listed: Node? = list.items.first { $0["name"]?.text == "PodSecurity" }
+      let plugin: Node? = listed ?? documents.first { $0.file === object.file }?.node
+      all.append(plugin["configuration"])
     }
+    if all.isEmpty { return nil }
+    for document in documents { all.append(document.node["configuration"]) }
     let texts = Set(all.map { $0?.descendants().compactMap(\.node.text) })
     return texts.count == 1 ? all[0] : nil
   }

@@ -59,12 +59,13 @@ enum Talos: InstallerFacts {
     ) -> OptionMapping {
       let refused = refused[program, default: []].union(
         isSplit && program == .kubeAPIServer ? movedSince114 : [])
+      let hasFields = program == .kubelet || isSplit && program == .kubeProxy
       // A change of its arguments does not restart etcd.
       let pace = program == .etcd ? " and reboot, one node at a time" : ", one node at a time"
       return OptionMapping(
         isMade ? "a patch in talconfig.yaml" : "the machine configuration", keys: keys,
         arguments: .init(
-          isSplit ? document : list, program == .kubelet ? .fields : .map, additions: additions,
+          isSplit ? document : list, hasFields ? .fields : .map, additions: additions,
           refused: refused),
         step: isMade
           ? "run talhelper genconfig and talosctl apply-config" + pace
@@ -100,9 +101,10 @@ enum Talos: InstallerFacts {
     case .kubeScheduler:
       return mapping("cluster.scheduler.extraArgs", "KubeSchedulerConfig.extraArgs")
     case .kubeProxy:
+      // Since 1.14 it has a configuration file, beside which most flags have no effect.
       return mapping(
-        "cluster.proxy.extraArgs", "KubeProxyConfig.extraArgs",
-        keys: ["proxy-mode": .init(isSplit ? "KubeProxyConfig.mode" : "cluster.proxy.mode")])
+        "cluster.proxy.extraArgs", "KubeProxyConfig.config",
+        keys: isSplit ? ["mode": "KubeProxyConfig.mode"] : ["proxy-mode": "cluster.proxy.mode"])
     case .etcd: return mapping("cluster.etcd.extraArgs", "cluster.etcd.extraArgs")
     case .kubelet:
       let own = isSplit ? "KubeletConfig" : "machine.kubelet"
@@ -201,6 +203,24 @@ extension Talos {
     if let endpoint = setup.endpoint { arguments.set("service-account-issuer", endpoint) }
     if setup.isSplit { arguments.set("tls-min-version", "VersionTLS13") }
     return arguments
+  }
+
+  /// What the content of other documents means for the API server (control_plane_final.go).
+  static func applyDocuments(of setup: TalosReader.Setup, to arguments: inout InstallerArguments) {
+    let layers = setup.layers
+    // With cluster.apiServer, Talos does not pass this file.
+    if setup.documents["KubeAPIServerConfig"] != nil,
+      let file = layers.compactMap({ $0("KubeAuthenticationConfig.configuration") }).last
+    {
+      arguments.remove("anonymous-auth")
+      arguments.set(
+        "authentication-config", "\(settings)/authentication-config.yaml", at: file.location)
+    }
+    let resources: [Node] = layers.flatMap { $0("KubeEtcdEncryptionConfig.config.resources").items }
+    let providers: [Node] = resources.flatMap { $0["providers"].items }
+    if !providers.isEmpty, providers.allSatisfy({ $0["identity"] != nil }) {
+      arguments.remove("encryption-provider-config")
+    }
   }
 
   static func controllerManager(_ setup: TalosReader.Setup) -> InstallerArguments {

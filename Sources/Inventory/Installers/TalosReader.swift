@@ -110,7 +110,10 @@ enum TalosReader {
 
   /// The DaemonSet of kube-proxy, if the user sets an option and no patch in the input may disable it.
   private static func proxy(_ setup: Setup?, _ draft: Draft) -> [DescribedComponent] {
-    guard let setup, setup.documents["KubeProxyConfig"] == nil else { return [] }
+    guard let setup else { return [] }
+    if let document = setup.documents["KubeProxyConfig"] {
+      return proxy(document, of: setup, draft)
+    }
     var arguments = InstallerArguments(at: setup.location)
     var switches: [Node?] = []
     for layer in setup.layers {
@@ -131,6 +134,30 @@ enum TalosReader {
         program: .kubeProxy, place: .shared("the nodes that Talos sets up"), installer: .talos,
         version: version(setup.cluster["proxy"]) ?? version(setup.machine["kubelet"]),
         arguments: arguments, hasAllArguments: !setup.isPart)
+    ]
+  }
+
+  /// The same from a KubeProxyConfig.
+  private static func proxy(_ document: Node, of setup: Setup, _ draft: Draft)
+    -> [DescribedComponent]
+  {
+    let all: [Node] = [document] + setup.patches + draft.configurations.map(\.node)
+    for node in all where node["kind"]?.text == "KubeProxyConfig" {
+      if node["$patch"] != nil || node["enabled"].isUnknown || node["enabled"]?.bool == false {
+        return []
+      }
+    }
+    let mapping = Talos.options(of: .kubeProxy, isSplit: true)
+    var fields: [Setting] = []
+    for layer in setup.layers {
+      fields += mapping?.fields(in: layer, over: [], at: document.location) ?? []
+    }
+    if fields.isEmpty { return [] }
+    return [
+      DescribedComponent(
+        program: .kubeProxy, place: .shared("the nodes that Talos sets up"), installer: .talos,
+        version: version(document), arguments: InstallerArguments(at: document.location),
+        fields: fields, hasConfigFile: true)
     ]
   }
 
@@ -254,6 +281,7 @@ enum TalosReader {
           arguments.give(Talos.options(of: program, isSplit: isSplit), in: layer)
         }
       }
+      if program == .kubeAPIServer { Talos.applyDocuments(of: setup, to: &arguments) }
       found.append(
         DescribedComponent(
           program: program, place: place(setup, "control plane"), installer: .talos,

@@ -85,8 +85,15 @@ struct AnonymousLimit {
 extension Cluster {
   /// The file in --authentication-config.
   func authentication(of server: Component) -> Object? {
-    configuration(
-      ["AuthenticationConfiguration"], at: server["authentication-config"].value, on: server.host)
+    let (flag, kind) = (server["authentication-config"], "AuthenticationConfiguration")
+    // Talos writes the file from a document of the machine configuration.
+    for document in configurations("KubeAuthenticationConfig")
+    where document.file === flag.location.file {
+      guard let node = document.node["configuration"] else { continue }
+      return Object(
+        node, apiVersion: "apiserver.config.k8s.io/v1beta1", kind: kind, in: document.file)
+    }
+    return configuration([kind], at: flag.value, on: server.host)
   }
 
   /// The setting for which an API server answers 401 to a request for the path without credentials.

@@ -57,11 +57,19 @@ extension RBAC {
       // The file may only limit anonymous requests.
       if !file.node["jwt"].items.isEmpty { return .passes }
     }
+    // Talos refuses the flags beside this document.
+    let hasDocument = !cluster.configurations("KubeAuthenticationConfig").isEmpty
     return server.verdictOnAbsence(
       .fails(
         "has no identity provider, but roles are bound to users",
-        related: [Related("a binding to a user", at: user.location)]))
+        related: [Related("a binding to a user", at: user.location)],
+        fix: hasDocument ? issuerWithTalos : nil))
   }
+
+  private static let issuerWithTalos: Fix = """
+    Add an issuer to configuration.jwt of the KubeAuthenticationConfig, and bind roles to the \
+    identity provider's groups.
+    """
 
   /// User names that installers give to components and to their own administrator.
   private static let technicalUsers: Set<String> = [

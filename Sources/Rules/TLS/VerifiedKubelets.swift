@@ -35,7 +35,7 @@ extension TLS {
     if server.has("kubelet-certificate-authority") { return .passes }
     let fix: Fix? =
       cluster.kopsSigns(forKubeletsOf: server)
-      ? fixWithKops : cluster.installer == .talos ? fixWithTalos : nil
+      ? fixWithKops : cluster.installer == .talos ? fixWithTalos(cluster) : nil
     return server.verdictOnAbsence(
       .fails("has no --kubelet-certificate-authority", fix: fix))
   }
@@ -49,12 +49,21 @@ extension TLS {
 
   /// talos internal/app/machined/pkg/controllers/k8s/control_plane_static_pod.go: the CA is in the
   /// folder of secrets that the pod mounts.
-  private static let fixWithTalos: Fix = """
-    Check that all nodes have rotate-server-certificates: true in machine.kubelet.extraArgs, and that \
-    an approver such as kubelet-serving-cert-approver runs. Only then set \
-    kubelet-certificate-authority: /system/secrets/kubernetes/kube-apiserver/ca.crt in \
-    cluster.apiServer.extraArgs; otherwise kubectl logs and kubectl exec fail.
-    """
+  private static func fixWithTalos(_ cluster: Cluster) -> Fix {
+    // Talos rejects the old section beside the document that replaces it.
+    func section(_ old: String, _ kind: String) -> String {
+      cluster.configurations(kind).isEmpty ? old : kind
+    }
+    let kubelet = section("machine.kubelet", "KubeletConfig")
+    let server = section("cluster.apiServer", "KubeAPIServerConfig")
+    return Fix(
+      """
+      Check that all nodes have rotate-server-certificates: true in \(kubelet).extraArgs, and that \
+      an approver such as kubelet-serving-cert-approver runs. Only then set \
+      kubelet-certificate-authority: /system/secrets/kubernetes/kube-apiserver/ca.crt in \
+      \(server).extraArgs; otherwise kubectl logs and kubectl exec fail.
+      """)
+  }
 }
 
 extension Cluster {
