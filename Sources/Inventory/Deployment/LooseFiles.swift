@@ -38,6 +38,9 @@ struct LooseFiles {
     let taken = Set(others.values.joined().map(\.path))
     shared = files.filter { !taken.contains($0.path) }
     for file in unmarked where clusters.count > 1 {
+      let apart = K3sAnsible.separateGroups(in: file)
+      let rest = clusters.indices.filter { !apart.contains(clusters[$0].name ?? "") }
+      if rest.count == 1 { owners[file.path] = rest[0] }
       guard let name = ClusterFolders.owner(ofMachinesIn: file) else { continue }
       let named = clusters.indices.filter { "-\(name)-".contains("-\(clusters[$0].name ?? "")-") }
       if named.count == 1 { owners[file.path] = named[0] }

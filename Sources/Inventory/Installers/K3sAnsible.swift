@@ -20,6 +20,23 @@ enum K3sAnsible {
     return nil
   }
 
+  /// The groups of an inventory that share no host with another, so that the variables of
+  /// `k3s_cluster` do not reach them.
+  static func separateGroups(in file: SourceFile) -> [String] {
+    guard file.path.holds("inventor") || file.path.holds("hosts."),
+      file.bytes.holds("k3s_cluster:"),
+      let node = Stream(reading: file).documents.first, node["k3s_cluster"]["vars"] != nil
+    else { return [] }
+    var counts: [String: Int] = [:]
+    for (key, _) in node.descendants() { counts[key, default: 0] += 1 }
+    var names: [String] = []
+    for group in node.entries where group.key != "k3s_cluster" && counts[group.key] == 1 {
+      let hosts = group.value["hosts"].entries
+      if !hosts.isEmpty, hosts.allSatisfy({ counts[$0.key] == 1 }) { names.append(group.key) }
+    }
+    return names
+  }
+
   static func read(_ draft: Draft) -> [DescribedComponent] {
     setups(draft.configurations).flatMap(RancherReader.components).compactMap(\.withoutDefaults)
   }
