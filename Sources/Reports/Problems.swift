@@ -62,7 +62,7 @@ extension Finding {
   /// `shop/Deployment/web has only one replica`. If the subject is a file, it is named by `path`.
   func sentence(naming path: String, below root: String? = nil) -> String {
     let message = message(below: root)
-    guard subject == location.path.shownPath else { return "\(subject) \(message)" }
+    guard isAboutFile else { return "\(shownSubject) \(message)" }
     // The messages of parsers are no predicates: "unexpected text".
     return path + (rule.id == "input/readable" ? ": " : " ") + message
   }
@@ -77,7 +77,7 @@ extension Finding {
   }
 
   fileprivate func sentence(below root: String?) -> String {
-    let path = subject.path(below: root)
+    let path = shownSubject.path(below: root)
     // A long path would fill the line, and the place of the finding has all of it.
     if path.utf8.count <= 60 { return sentence(naming: path, below: root) }
     // Only its folders tell one kustomization from another.
@@ -100,8 +100,8 @@ extension Finding {
 
   /// The shortest name that tells the subject from the others of a problem.
   fileprivate func shortName(below root: String?) -> String {
-    if let object { return object.name.isEmpty ? object.kind : object.name }
-    guard let host else { return subject.path(below: root) }
+    if let object, !isAboutFile { return object.name.isEmpty ? object.kind : object.name }
+    guard let host = shownHost else { return shownSubject.path(below: root) }
     // The name without its domain, but the whole of an address.
     return host.first?.isLetter == true ? String(host.prefix { $0 != "." }) : host
   }

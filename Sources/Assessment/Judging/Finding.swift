@@ -107,6 +107,27 @@ public final class Finding: Sendable {
     Origin(rule: rule.id, file: location.path, position: location.position)
   }
 
+  /// Whether the subject is a file, or a document whose kind is only kready's name for it.
+  public var isAboutFile: Bool {
+    subject == location.path.shownPath
+      || object?.apiVersion == "" && subject == object?.kind && subject != "Kustomization"
+  }
+
+  /// `the workers` for `the workers that Talos sets up`: the report names the installer already.
+  public var shownHost: String? {
+    guard let host, host.hasSuffix(" sets up") else { return host }
+    return host.pieces(around: " that ").first.map { String($0) }
+  }
+
+  /// The subject as a sentence names it. Ids and waivers depend on `subject`.
+  public var shownSubject: String {
+    if isAboutFile { return location.path.shownPath }
+    guard let host, let short = shownHost, short != host else { return subject }
+    // Only kubelets run in several kinds of places.
+    let isNeeded = subject.hasPrefix("kubelet") && short != "the nodes"
+    return subject.replacing(" on \(host)", with: isNeeded ? " on \(short)" : "")
+  }
+
   /// The complete advice; the setting of the installer is on a separate line.
   public var fix: String { advice.whole }
 

@@ -115,9 +115,9 @@ extension Paper {
 
   private mutating func finding(_ finding: Finding, _ excerpt: Excerpt?, _ note: String) {
     // The location already contains the path.
-    let isFile = finding.subject == finding.location.path.shownPath
     let words = visible(
-      (isFile ? "" : "\(finding.subject): ") + finding.message + finding.stateNote + note)
+      (finding.isAboutFile ? "" : "\(finding.shownSubject): ") + finding.message + finding.stateNote
+        + note)
     let own = finding.location
     place(visible(own.description(below: style.root)) + own.templateNote, words)
     if let excerpt { self.excerpt(excerpt, indent: 7) }
