@@ -83,6 +83,12 @@ extension TLS {
     guard let first = secrets.first else { return .passes }
     let names = secrets.compactMap(\.name).shortList(3)
     let verdict = Verdict.fails("contains \(names) in plain text", at: first.location)
+    // docs.k3s.io/cli/token and docs.rke2.io/security/token
+    if file.kind == "RancherConfiguration", names == "token" {
+      return verdict.advising(
+        "Use token-file, and keep that file outside the repository. If others could read the server token, run k3s token rotate (RKE2: rke2 token rotate), and restart each node with the new token. Keep the old one to restore earlier snapshots."
+      )
+    }
     guard file.group == "kubeadm.k8s.io" else { return verdict }
     // The reader has taken the values out, so an example looks like a real token.
     let neverExpires = file.node["bootstrapTokens"].items.contains {
