@@ -17,6 +17,7 @@ struct InstallerRecogniser {
     recogniser.readUnits()
     recogniser.readKubeconfigs()
     for sign in draft.installerSigns { recogniser.add(sign) }
+    if draft.hasOwnPlaybooks { recogniser.found[.kubespray] = nil }
     // What something more particular has made is not made by hand.
     if recogniser.found.count > 1 { recogniser.found[.systemd] = nil }
     // In the repository of a project, the configuration of kind is for its tests.

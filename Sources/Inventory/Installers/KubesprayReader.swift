@@ -63,7 +63,18 @@ enum KubesprayReader {
     }
   }
 
+  /// Whether only `kube_version` suggests Kubespray, and a task of the repository runs kubeadm itself.
+  static func isLookalike(_ draft: Draft, among files: [SourceFile]) -> Bool {
+    var names: Set<String> = []
+    for object in draft.configurations where object.kind == InstallerDocuments.kubespray {
+      names.formUnion(object.node.entries.map(\.key).filter(Kubespray.variables.contains))
+    }
+    return names == ["kube_version"] && draft.inventories.isEmpty
+      && files.contains { $0.path.holds("/tasks/") && $0.bytes.holds(" kubeadm init") }
+  }
+
   static func read(_ draft: Draft) -> [DescribedComponent] {
+    if draft.hasOwnPlaybooks { return [] }
     let documents = draft.configurations.filter { $0.kind == InstallerDocuments.kubespray }
     // Other playbooks have a group `kube_control_plane` too, but none for etcd, which Kubespray needs.
     let inventories = draft.inventories.filter {

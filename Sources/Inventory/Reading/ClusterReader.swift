@@ -78,6 +78,7 @@ public enum ClusterReader {
       ConfigMapReader.read(object, into: &draft)
     }
     draft.configurations += draft.objects.flatMap(KubeadmReader.filesOfAPIServer)
+    draft.hasOwnPlaybooks = KubesprayReader.isLookalike(draft, among: found.files)
     let described = InstallerReader.read(draft, among: found.files)
     draft.version = options.version ?? configuredVersion(draft) ?? versionOfTalhelper(draft, found)
     draft.isVersionOfNodes = draft.version == nil

@@ -28,6 +28,8 @@ struct Draft {
   var kubeadmPatches: [KubeadmPatch] = []
   /// Documents that are patches for Talos if a `talconfig.yaml` names their files.
   var possibleTalosPatches: [Node] = []
+  /// Whether the variables that look like Kubespray's are those of other playbooks.
+  var hasOwnPlaybooks = false
   /// By its path, the words for scripts that make a file unreadable.
   var markers: [String: [Substring]] = [:]
   /// Errors that count only if the documents beside them are manifests.
