@@ -20,6 +20,11 @@ extension Quotas {
     examples: """
       # passes
       -- Deployment --
+      # not assessed: there may be more nodes
+      -- Deployment --
+      spec.replicas: 250
+      -- Node --
+      status: {allocatable: {cpu: "4", memory: 16Gi}}
       # fails, complete
       -- ↓Deployment --
       spec.replicas: 160000
@@ -54,8 +59,8 @@ extension Quotas {
       return .fails("has \(count) \(name), but Kubernetes is tested with at most \(most)")
     }
     let nodes = cluster.placement.schedulableNodes.count
-    guard nodes > 0, Workloads.unknownNodes(cluster) == nil else { return .passes }
-    if pods / nodes <= 110 { return .passes }
+    if nodes == 0 || pods / nodes <= 110 { return .passes }
+    if let unknown = Workloads.unknownNodes(cluster) { return unknown }
     let hosts = counted(nodes, "node")
     return .fails("has \(pods) pods for \(hosts), more than 110 per node")
   }

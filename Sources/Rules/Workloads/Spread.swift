@@ -167,8 +167,11 @@ extension Workloads {
     }
     if let key = terms.first?["topologyKey"],
       terms.allSatisfy({ $0["topologyKey"]?.text == "topology.kubernetes.io/zone" }),
-      unknownNodes(cluster) == nil, Set(cluster.nodes.map(\.zone)).count <= 1
+      unknownNodes(cluster) == nil
+        || cluster.isWhole && !cluster.nodes.isEmpty && !cluster.placement.showsAutoscaler,
+      Set(cluster.nodes.map(\.zone)).count <= 1
     {
+      if let unknown = unknownNodes(cluster) { return unknown }
       if let zone = cluster.nodes.first?.zone {
         return .fails("is spread only across zones, but all nodes are in \(zone)", at: key.location)
       }
