@@ -170,7 +170,8 @@ extension PlacementFacts {
 
   /// Whether a cluster autoscaler may add nodes for pending pods.
   public var addsNodes: Bool {
-    showsAutoscaler || cluster.mayInstall(["cluster-autoscaler", "karpenter"])
+    showsAutoscaler
+      || cluster.mayInstall(["cluster-autoscaler", "cluster-autoscaler-chart", "karpenter"])
   }
 
   /// Whether the input has the pods or other objects of a cluster autoscaler.

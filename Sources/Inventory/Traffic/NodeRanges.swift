@@ -42,7 +42,8 @@ extension TrafficFacts {
     {
       return true
     }
-    return usesNetworkOfCloud || cluster.mayInstall(["calico", "tigera-operator", "aws-vpc-cni"])
+    return usesNetworkOfCloud
+      || cluster.mayInstall(["calico", "tigera-operator", "aws-vpc-cni", "amazon-vpc-cni-k8s"])
       || cluster.workloads.contains { workload in
         workload.kind == "DaemonSet"
           && workload.template.containers.contains { container in

@@ -55,6 +55,8 @@ extension HA {
     }
     return isPrepared
       ? .passes
-      : .fails("have neither a DNS cache nor a DNS autoscaler (\(cluster.nodes.count) nodes)")
+      : cluster.unrenderedChart(ofAny: [
+        "node-local-dns", "nodelocaldns", "proportional-autoscaler",
+      ]) ?? .fails("have neither a DNS cache nor a DNS autoscaler (\(cluster.nodes.count) nodes)")
   }
 }

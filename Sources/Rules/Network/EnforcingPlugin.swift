@@ -127,7 +127,7 @@ extension Network {
 
   /// Whether a chart or an operator installs a plugin that may be chained to the one in the input.
   private static func installsEnforcer(_ cluster: Cluster) -> Bool {
-    cluster.mayInstall(Array(enforcing) + ["tigera-operator", "antrea"])
+    cluster.mayInstall(Array(enforcing) + ["tigera-operator", "antrea", "kube-ovn-v2"])
       || !cluster.objects("Installation", group: "operator.tigera.io").isEmpty
   }
 

@@ -128,7 +128,7 @@ extension Network {
           unknown = unknown || !cluster.isWhole
           continue
         }
-        if cluster.isWhole {
+        if cluster.showsAllObjects(in: ingress.namespace) {
           return .fails(
             "routes to Service \(backend.name), which does not exist",
             at: backend.nameNode.location)

@@ -100,6 +100,11 @@ extension Cluster {
 }
 
 extension Cluster {
+  /// The verdict on missing software; nil if no unrendered chart has one of the names.
+  func unrenderedChart(named names: [String]) -> Verdict? {
+    mayInstall(names) ? .notAssessed(missing: .other("the rendered chart")) : nil
+  }
+
   /// The verdict on a missing object that a chart may create; nil if the input has no unrendered
   /// chart with one of these words in its name. CSI drivers for secrets create no classes.
   func unrenderedChart(ofAny words: [String]) -> Verdict? {

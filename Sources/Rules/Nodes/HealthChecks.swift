@@ -58,6 +58,7 @@ extension Nodes {
     if isReported { return .passes }
     let kinds = ["MachineHealthCheck", "NodeHealthCheck"]
     if hasDetector || kinds.contains(where: { !cluster.objects($0).isEmpty }) { return .passes }
-    return .fails("have no health checks except the kubelet's Ready condition")
+    return cluster.unrenderedChart(ofAny: detectors)
+      ?? .fails("have no health checks except the kubelet's Ready condition")
   }
 }

@@ -40,7 +40,8 @@ extension Observability {
     }
     if watches { return .passes }
     return cluster.isWhole
-      ? .fails("have no alert that always fires")
+      ? cluster.unrenderedChart(named: monitoringCharts)
+        ?? .fails("have no alert that always fires")
       : .notAssessed(missing: .wholeCluster)
   }
 

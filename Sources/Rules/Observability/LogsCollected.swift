@@ -47,7 +47,8 @@ extension Observability {
       return .notAssessed(missing: .other("evidence that the agents collect container logs"))
     }
     return cluster.isWhole
-      ? .fails("has no agent that collects container logs")
+      ? cluster.unrenderedChart(named: Array(agents) + chartsWithLogAgents)
+        ?? .fails("has no agent that collects container logs")
       : .notAssessed(missing: .wholeCluster)
   }
 

@@ -51,7 +51,8 @@ extension Observability {
     }
     let all = others.reduce(into: reached) { $0.formUnion(placement.nodes(for: $1)) }
     guard let missed = controlPlane.first(where: { !all.contains($0) }) else { return .passes }
-    if cluster.mayInstall(Array(logAgents).filter { !group.workload.runs([$0]) }) {
+    let charts: [String] = logAgents.filter { !group.workload.runs([$0]) }
+    if cluster.mayInstall(charts + chartsWithLogAgents) {
       return .notAssessed(missing: .wholeCluster)
     }
     return .fails("does not run on the control-plane node \(placement.nodes[missed].name)")
@@ -60,6 +61,11 @@ extension Observability {
   private static func concerns(_ group: PodGroup, in _: Cluster) -> Bool {
     group.workload.isDaemon && group.workload.runs(logAgents)
   }
+
+  /// Charts that are not named after the agent that they install.
+  static let chartsWithLogAgents = [
+    "k8s-monitoring", "loki-stack", "rancher-logging", "victoria-logs-collector",
+  ]
 
   private static let logAgents: Set<String> = [
     "fluent-bit", "fluentbit", "aws-for-fluent-bit", "fluentd", "fluentd-kubernetes-daemonset",

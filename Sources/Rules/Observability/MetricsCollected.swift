@@ -63,7 +63,8 @@ extension Observability {
     // The image of Azure Monitor is only called `images`.
     if collects || !cluster.objects("Deployment", named: "ama-metrics").isEmpty { return .passes }
     return cluster.isWhole
-      ? .fails("has no metrics collector such as Prometheus")
+      ? cluster.unrenderedChart(named: Array(collectors) + monitoringCharts)
+        ?? .fails("has no metrics collector such as Prometheus")
       : .notAssessed(missing: .wholeCluster)
   }
 
@@ -81,6 +82,12 @@ extension Observability {
     "Prometheus", "PrometheusAgent", "VMAgent", "VMSingle", "VMCluster", "DatadogAgent", "DynaKube",
     "PodMonitoring", "ClusterPodMonitoring", "GrafanaAgent",
     "AmazonCloudWatchAgent", "Alloy",
+  ]
+
+  /// Charts that can install a collector, an agent for the nodes, and alerting rules or a service for them.
+  static let monitoringCharts = [
+    "kube-prometheus-stack", "kube-prometheus", "prometheus", "rancher-monitoring",
+    "victoria-metrics-k8s-stack", "k8s-monitoring", "datadog",
   ]
 
   private static let collectors: Set<String> = [

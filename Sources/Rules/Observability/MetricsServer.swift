@@ -58,7 +58,8 @@ extension Observability {
     }
     if !apis.isEmpty || !servers.isEmpty { return .passes }
     return cluster.isWhole
-      ? .fails("does not serve the metrics.k8s.io API")
+      ? cluster.unrenderedChart(named: ["metrics-server", "prometheus-adapter", "kube-prometheus"])
+        ?? .fails("does not serve the metrics.k8s.io API")
       : .notAssessed(missing: .wholeCluster)
   }
 }

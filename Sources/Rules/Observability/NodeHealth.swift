@@ -30,7 +30,9 @@ extension Observability {
       }
     if isMeasured { return .passes }
     return cluster.isWhole
-      ? .fails("has no agent that collects node metrics")
+      ? cluster.unrenderedChart(
+        named: Array(agents) + monitoringCharts + ["prometheus-node-exporter"])
+        ?? .fails("has no agent that collects node metrics")
       : .notAssessed(missing: .wholeCluster)
   }
 

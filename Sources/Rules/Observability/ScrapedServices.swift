@@ -49,7 +49,9 @@ extension Observability {
     judging: \.traffic.serviceMonitors
   ) { monitor, cluster in
     if monitor.matched.isEmpty {
-      guard cluster.isWhole else { return .notAssessed(missing: .wholeCluster) }
+      guard cluster.showsAllObjects(in: monitor.object.namespace) else {
+        return .notAssessed(missing: .wholeCluster)
+      }
       // The operator creates this one (`--kubelet-service`).
       if !monitor.object.isFromCluster, monitor.object.name.hasSuffix("kubelet") {
         return .notAssessed(missing: .objects("Service"))

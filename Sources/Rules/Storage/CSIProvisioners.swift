@@ -99,6 +99,7 @@ extension Storage {
     {
       return .notApplicable
     }
+    if let unknown = cluster.unrenderedChart(ofAny: ["csi", "ceph"]) { return unknown }
     if drivers.isEmpty { return .notAssessed(missing: .objects("CSIDriver")) }
     return .fails(
       old.map { "uses \(name), but its CSI driver \($0.successor) is not installed" }

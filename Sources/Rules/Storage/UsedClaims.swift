@@ -23,10 +23,13 @@ extension Storage {
       -- PersistentVolumeClaim data-2 --
       """,
     judging: \.mountedClaims
-  ) { claim, _ in
+  ) { claim, cluster in
     if claim.isMounted { return .passes }
     // An owner such as an operator may mount it later.
     if !claim.object.metadata["ownerReferences"].items.isEmpty { return .notApplicable }
+    guard cluster.showsAllObjects(in: claim.object.namespace) else {
+      return .notAssessed(missing: .other("the rendered chart"))
+    }
     return .fails("is not mounted by any pod")
   }
 }
