@@ -188,7 +188,12 @@ extension TLS {
     if ingress.annotations["traefik.ingress.kubernetes.io/router.entrypoints"] == "web",
       !ingress.ingressClass.holds("nginx")
     {
-      return fixForSecrets.adding("Also change router.entrypoints from web to websecure.")
+      // spec.tls only loads the certificate (traefik, pull request 6504).
+      return fixForSecrets.adding(
+        """
+        Add websecure to router.entrypoints, and check that this entry point has TLS enabled. \
+        Remove web once no client or proxy uses HTTP.
+        """)
     }
     if ingress.annotations["konghq.com/protocols"] == "http" {
       return fixForSecrets.adding("Also add https to konghq.com/protocols.")
