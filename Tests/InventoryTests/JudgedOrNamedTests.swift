@@ -110,8 +110,9 @@ import Text
     #expect(found.clusters == ["": ["a", "c"]] && found.notes.undeployed == ["other/b.yaml"])
   }
 
-  @Test func whatKSOPSDecryptsIsDeployed() {
-    let generator = "apiVersion: viaduct.ai/v1\nkind: ksops\nmetadata: {name: g}\n"
+  @Test(arguments: ["ksops", "Ksops"])
+  func whatKSOPSDecryptsIsDeployed(_ kind: String) {
+    let generator = "apiVersion: viaduct.ai/v1\nkind: \(kind)\nmetadata: {name: g}\n"
     let found = read([
       Self.flux(to: "apps"), ("apps/a.yaml", Self.map("a")),
       ("apps/kustomization.yaml", "resources: [a.yaml]\ngenerators: [keys/g.yaml]\n"),

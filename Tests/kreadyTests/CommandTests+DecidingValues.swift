@@ -137,6 +137,45 @@ extension CommandTests {
     metadata: {name: a}
     spec: {url: "⟨https://${HOST}⟩"}
 
+    network/named-ports
+    -- a.yaml
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: a, namespace: shop}
+    spec:
+      selector: {matchLabels: {app: a}}
+      template:
+        metadata: {labels: {app: a}}
+        spec:
+          containers: [{name: a, ports: [{containerPort: 80}]}]
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata: {name: a, namespace: shop}
+    spec:
+      selector: {app: a}
+      ports:
+      - port: 80
+        targetPort: ⟨80⟩
+
+    tls/mounted-renewals
+    -- a.yaml
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: a, namespace: shop}
+    spec:
+      selector: {matchLabels: {app: a}}
+      template:
+        metadata: {labels: {app: a}}
+        spec:
+          volumes: [{name: t, secret: {secretName: t}}]
+          containers: [{name: a, volumeMounts: [{name: t, mountPath: /t, subPath: "⟨ca.crt⟩"}]}]
+    ---
+    apiVersion: cert-manager.io/v1
+    kind: Certificate
+    metadata: {name: a, namespace: shop}
+    spec: {secretName: t}
+
     network/effective-routes
     -- a.yaml
     apiVersion: gateway.networking.k8s.io/v1

@@ -1,3 +1,4 @@
+import Flags
 import Inventory
 import Kubernetes
 import Text
@@ -13,12 +14,7 @@ extension Backup {
       A standby replicates every mistake, such as a dropped table, and the operator does not take \
       backups by default. Archived WAL files cannot be restored without a base backup.
       """,
-    fix: """
-      Configure either volume snapshots or an object store (with the Barman Cloud plugin), then \
-      create a ScheduledBackup that uses that method. The plugin needs CloudNativePG 1.26 or later \
-      (on older versions, set spec.backup.barmanObjectStore instead), and adding it restarts the \
-      instances. Check that archiving works: if it fails, WAL files fill the volume.
-      """,
+    fix: fixForMethod(supportsPlugin: nil),
     examples: """
       # passes
       -- db.yaml --
@@ -181,7 +177,8 @@ extension Backup {
       }
       guard let method = configured.first else {
         return .fails(
-          "has no backup method (object store, snapshots or plugin), so its scheduled backups fail")
+          "has no backup method (object store, snapshots or plugin), so its scheduled backups fail",
+          fix: fixForMethod(supportsPlugin: saved.supportsPlugin))
       }
       return .fails(
         "does not configure the backup method that its schedules use, so its scheduled backups fail",
@@ -201,7 +198,9 @@ extension Backup {
         missing: .other("a ScheduledBackup, or a record of other backups of the database"))
     }
     if !hasMethod {
-      return .fails("has no backup method (object store, snapshots or plugin)")
+      return .fails(
+        "has no backup method (object store, snapshots or plugin)",
+        fix: fixForMethod(supportsPlugin: saved.supportsPlugin))
     }
     guard cluster.isWhole else { return .notAssessed(missing: .objects("ScheduledBackup")) }
     return .fails(
@@ -209,6 +208,21 @@ extension Backup {
       fix:
         "Create a ScheduledBackup that uses the Cluster's backup method. Its schedule has six fields, starting with seconds."
     )
+  }
+
+  private static func fixForMethod(supportsPlugin: Bool?) -> Fix {
+    let way: String =
+      supportsPlugin == false ? "spec.backup.barmanObjectStore" : "the Barman Cloud plugin"
+    let caution: String =
+      supportsPlugin == nil
+      ? "The plugin needs CloudNativePG 1.26 or later (on older versions, set spec.backup.barmanObjectStore instead), and adding it restarts the instances."
+      : "Adding the plugin restarts the instances."
+    let fix: Fix = """
+      Configure either volume snapshots or an object store (with \(way)), then create a \
+      ScheduledBackup that uses that method.
+      """
+    return fix.adding(supportsPlugin == false ? nil : caution)
+      .adding("Check that archiving works: if it fails, WAL files fill the volume.")
   }
 
   /// In a distributed topology, all clusters name the one that is the primary.
@@ -224,6 +238,7 @@ private struct SavedDatabase: ObjectSubject {
   /// The ScheduledBackups that name it.
   let schedules: [Object]
   let mayBeSavedOtherwise: Bool
+  let supportsPlugin: Bool?
 }
 
 extension Cluster {
@@ -232,6 +247,17 @@ extension Cluster {
     let tools = ["velero", "k8up", "k10"]
     // A dump may lack the kinds of their schedules.
     return mayInstall(tools) || releases.contains { tools.contains($0.chart ?? "") }
+  }
+
+  /// Whether CloudNativePG is 1.26 (chart 0.24) or later; nil if that is not known.
+  private var supportsBarmanPlugin: Bool? {
+    if let version = Version(firstWorkload(running: ["cloudnative-pg"])?.program?.tag ?? "") {
+      return version >= Version(major: 1, minor: 26)
+    }
+    guard let release = onlyRelease(of: "cloudnative-pg"), let chart = release.exactVersion,
+      chart.major == 0, release.values[path: "image.tag"].node == nil
+    else { return nil }
+    return chart.minor >= 24
   }
 
   fileprivate var savedDatabases: [SavedDatabase] {
@@ -252,13 +278,15 @@ extension Cluster {
       || hasChartForBackups
     let saved = Set(dumped.joined())
     let coverage = BackupCoverage(self)
+    let supportsPlugin = supportsBarmanPlugin
     return databases.map { database in
       let storage = database.spec["storage"]
       let name = (storage["storageClass"] ?? storage["pvcTemplate"]["storageClassName"])?.text
       return SavedDatabase(
         object: database, schedules: schedules[ObjectIdentifier(database)] ?? [],
         mayBeSavedOtherwise: hasOthers || saved.contains(database.name[...])
-          || coverage.mayCover(volumesOf: database, className: name))
+          || coverage.mayCover(volumesOf: database, className: name), supportsPlugin: supportsPlugin
+      )
     }
   }
 

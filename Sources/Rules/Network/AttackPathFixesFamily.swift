@@ -39,22 +39,26 @@ extension Network {
     addresses to reach the port, and waive the finding.
     """
 
-  static func fixForToken(of workload: Workload, _ power: Power) -> Fix? {
-    if workload.runs(["notification-controller"]) {
+  static func fixForToken(of workload: Workload, _ power: Power, isNodePort: Bool) -> Fix? {
+    if !isNodePort, workload.runs(["notification-controller"]) {
       return """
         Flux receives webhooks here, so keep the route. Limit it to the addresses of your Git \
         provider, or waive the finding.
         """
     }
-    if workload.runs(["argocd"]) {
+    if !isNodePort, workload.runs(["argocd"]) {
       return """
         Argo CD needs these permissions. Restrict its route (or its load balancer, if dedicated) \
         to the addresses of your VPN, pipelines and Git provider's webhooks.
         """
     }
     guard power == .nodeProxy, workload.runs(["prometheus"]) else { return nil }
+    let closing: String =
+      isNodePort
+      ? "Change the Service to ClusterIP (drop nodePort and externalTrafficPolicy) if Prometheus needs no external access"
+      : "Require a login for Prometheus"
     return """
-      Require a login for Prometheus, or replace nodes/proxy with nodes/metrics in its role. If it \
+      \(closing), or replace nodes/proxy with nodes/metrics in its role. If it \
       scrapes through /api/v1/nodes/NAME/proxy, first have it scrape the kubelets directly.
       """
   }

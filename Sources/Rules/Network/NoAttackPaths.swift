@@ -217,7 +217,7 @@ extension Network {
       return .fails(
         "\(exposed.exposure), and its token allows \(Power.reaching(words))",
         related: entry + [Related("the binding", at: held.binding.object.location)],
-        fix: (isNodePort ? nil : fixForToken(of: workload, held.power))
+        fix: fixForToken(of: workload, held.power, isNodePort: isNodePort)
           ?? RBAC.fixOfBorrowedAccount(workload, cluster)
           ?? fixForPath(remedyForToken, to: workload, in: cluster)
       ).mitigated(

@@ -76,7 +76,16 @@ extension Objects {
     }
     return .fails(
       "has a selector that also matches the pods of \(other.title)",
-      related: [Related(other.title, at: other.location)])
+      related: [Related(other.title, at: other.location)],
+      fix: workload.kind == other.kind ? fixForSelectors(ofKind: other.kind) : nil)
+  }
+
+  private static func fixForSelectors(ofKind kind: String) -> Fix {
+    Fix("Give each workload a unique label, and add it to its selector.").adding(
+      kind == "StatefulSet"
+        ? "Selectors cannot be changed, and a StatefulSet must keep its name to retain its volumes: roll out the label to its pods, and then recreate it with kubectl delete --cascade=orphan."
+        : "Selectors cannot be changed, so create a new workload with the new selector before you delete the old one."
+    )
   }
 
   private static func isEarlier(_ a: Location, _ b: Location) -> Bool {

@@ -1,10 +1,11 @@
+import Flags
 import Kubernetes
 import Text
 
 extension RBAC {
   /// What to do about the permissions of Argo CD and Flux, by the name of a role or service account:
   /// with fewer they could not deploy everything.
-  static func fixForDeployers(_ name: String) -> Fix? {
+  static func fixForDeployers(_ name: String, release: Version? = nil) -> Fix? {
     // `argocd cluster add` makes argocd-manager in each cluster to which Argo CD deploys.
     if name.holds("argocd-application-controller") || name.holds("argocd-server")
       || name.hasPrefix("argocd-manager") || name == "argocd"
@@ -15,10 +16,12 @@ extension RBAC {
         """
     }
     if ["kustomize-controller", "helm-controller"].contains(name) {
+      var clause = " (Flux 0.26 or later)"
+      if let release, release >= Version(major: 0, minor: 26) { clause = "" }
       return """
         Keep the binding. Set serviceAccountName in every Kustomization and HelmRelease in all \
         repositories (use a patch for gotk-sync.yaml, because flux bootstrap overwrites it). Only \
-        then start both controllers with --default-service-account=default (Flux 0.26 or later). \
+        then start both controllers with --default-service-account=default\(clause). \
         Before moving an object to flux-system, apply suspend: true to the old object, or Flux \
         deletes what it has installed. First read the steps in kready explain \
         rbac/limited-deployers.

@@ -1,3 +1,4 @@
+import Flags
 import Inventory
 import Kubernetes
 import Text
@@ -80,7 +81,9 @@ extension RBAC {
       }
     }
     guard let name = controllers.isEmpty ? deployer.names.first : open?.name else { return .passes }
-    return .fails("lets \(name) change every object", at: place, fix: fixForDeployers(name))
+    let release = Version(deployer.object.labels["app.kubernetes.io/version"] ?? "")
+    return .fails(
+      "lets \(name) change every object", at: place, fix: fixForDeployers(name, release: release))
   }
 
   /// Whether the permissions of a program are judged here and nowhere else.

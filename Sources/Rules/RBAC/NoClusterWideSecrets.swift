@@ -75,7 +75,7 @@ extension RBAC {
       """,
     exempting: { $0.isOfFluxControllers },
     exemptingRoles: { role in needing.contains(where: role.object.name.hasSuffix) },
-    mending: { role, rule in
+    mending: { role, rule, _ in
       if rule.resources.contains("*") { return fixForWildcard }
       if role.object.name.hasSuffix("kube-state-metrics") { return fixForStateMetrics }
       return rule.verbs == ["get"] ? fixForGet : nil

@@ -95,7 +95,7 @@ extension RBAC {
       -- ClusterRoleBinding --
       subjects: [{kind: ServiceAccount, name: rbac-manager, namespace: crossplane-system}]
       """,
-    mending: { _, rule in rule.resourceNames.isEmpty ? nil : fixForNamedRights },
+    mending: { _, rule, _ in rule.resourceNames.isEmpty ? nil : fixForNamedRights },
     mitigating: isOfPrivilegedAddOn)
 
   private static let fixForNamedRights: Fix = """

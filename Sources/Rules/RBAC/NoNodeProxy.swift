@@ -1,3 +1,4 @@
+import Flags
 import Inventory
 import Kubernetes
 
@@ -11,7 +12,7 @@ extension RBAC {
       With nodes/proxy, even the get verb is enough to run commands in any pod through the kubelet \
       API. These commands bypass admission control and the audit log.
       """,
-    fix: fixOfNodeProxy,
+    fix: fixOfNodeProxy(minor: nil),
     aliases: [
       "CIS 5.1.10", "C-0279", "KSV-0047", "restrict-clusterrole-nodesproxy", "nodes_proxy",
       "RBAC005", "CKV2_K8S_2",
@@ -41,9 +42,11 @@ extension RBAC {
       subjects: [{kind: User, name: kube-apiserver}]
       """,
     exempting: isAPIServer,
-    mending: { role, _ in
+    mending: { role, rule, cluster in
       role.rules.contains { $0.covers("clusterroles") && $0.allows("create") }
-        ? fixForOperators : nil
+        ? fixForOperators
+        : fixOfNodeProxy(minor: cluster.version?.minor).adding(
+          rule.resources.contains("*") ? noteOnWildcard : nil)
     }
   )
 

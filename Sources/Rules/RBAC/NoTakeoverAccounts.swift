@@ -1,3 +1,4 @@
+import Flags
 import Inventory
 import Kubernetes
 import YAML
@@ -158,7 +159,7 @@ extension RBAC {
       fix: isBuiltIn
         ? fixOfBuiltInRole
         : fixOfBorrowedAccount(workload, cluster)
-          ?? (held.power == .nodeProxy ? fixOfNodeProxy : nil))
+          ?? (held.power == .nodeProxy ? fixOfNodeProxy(minor: cluster.version?.minor) : nil))
   }
 
   /// Changing the role would break the workload that the account is called after.
@@ -187,14 +188,21 @@ extension RBAC {
     """
 
   /// Prometheus often scrapes `/api/v1/nodes/NAME/proxy/metrics`, which needs the permission.
-  static let fixOfNodeProxy: Fix = """
-    If the application reads metrics through the API server (/api/v1/nodes/NAME/proxy/metrics), \
-    have it read them from the kubelets (port 10250) with the nodes/metrics permission \
-    (nodes/stats for /stats/summary). Check that this works: by default, kubelets have self-signed \
-    certificates. If the application also lists a kubelet's pods, add nodes/pods (requires \
-    Kubernetes 1.33). Then remove nodes/proxy from the role. If the application can use only the \
-    proxy, as for node logs, that feature then stops working.
-    """
+  static func fixOfNodeProxy(minor: Int?) -> Fix {
+    let clause: String = minor == nil ? " (requires Kubernetes 1.33)" : ""
+    let step: String =
+      (minor ?? 33) < 33
+      ? "it needs nodes/proxy until you upgrade to Kubernetes 1.33. Otherwise,"
+      : "add nodes/pods\(clause). Then"
+    return """
+      If the application reads metrics through the API server (/api/v1/nodes/NAME/proxy/metrics), \
+      have it read them from the kubelets (port 10250) with the nodes/metrics permission \
+      (nodes/stats for /stats/summary). Check that this works: by default, kubelets have \
+      self-signed certificates. If the application also lists a kubelet's pods, \(step) remove \
+      nodes/proxy from the role. If the application can use only the proxy, as for node logs, that \
+      feature then stops working.
+      """
+  }
 
   private static let controlPlane: Set<String> = [
     "kube-apiserver", "kube-controller-manager", "kube-scheduler", "hyperkube",

@@ -41,7 +41,8 @@ extension RBAC {
         verbs: [get, list, watch]
       -- ClusterRoleBinding --
       """,
-    mending: { role, _ in role.object.name.hasPrefix("crd-controller") ? fixForFluxTokens : nil })
+    mending: { role, _, _ in role.object.name.hasPrefix("crd-controller") ? fixForFluxTokens : nil }
+  )
 
   /// fluxcd.io/flux/installation/configuration/workload-identity
   private static let fixForFluxTokens: Fix = """

@@ -14,7 +14,7 @@ extension RBAC {
     examples: StaticString,
     exempting isExempt: @escaping @Sendable (Binding) -> Bool = { _ in false },
     exemptingRoles isRoleExempt: @escaping @Sendable (Role) -> Bool = { _ in false },
-    mending fixHere: @escaping @Sendable (Role, PolicyRule) -> Fix? = { _, _ in nil },
+    mending fixHere: @escaping @Sendable (Role, PolicyRule, Cluster) -> Fix? = { _, _, _ in nil },
     mitigating reason: @escaping @Sendable (Role, [Binding], Cluster) -> String? = { _, _, _ in nil
     }
   ) -> Rule {
@@ -40,7 +40,7 @@ extension RBAC {
         return .fails(
           "grants \(Power.reaching(found.grant))", at: found.rule.location,
           related: reported.prefix(3).map { Related("the binding", at: $0.object.location) },
-          fix: fixHere(role, found.rule) ?? (note == nil ? nil : fix.adding(note))
+          fix: fixHere(role, found.rule, cluster) ?? (note == nil ? nil : fix.adding(note))
         ).listing(rights + role.details(ofHolders: reported)).mitigated(
           by: reason(role, reported, cluster))
       case .namespaced(let bindings):
@@ -76,7 +76,7 @@ extension RBAC {
     other applications and their Secrets out of the namespace.
     """
 
-  private static let noteOnWildcard = """
+  static let noteOnWildcard = """
     RBAC cannot exclude a resource from "*". To remove one, first replace "*" with a list of the \
     resources in use.
     """
