@@ -81,6 +81,8 @@ enum BalancerReader {
     }
     var found: [Balancer] = []
     var httpFrontends: [Substring: Location] = [:]
+    var (defined, used) = (Set<Substring>(), Set<Substring>())
+    var targets: [Balancer.Directive] = []
     // By their names; the latest also under the empty one.
     var defaults: [Substring: [Balancer.Directive]] = [:]
     for (start, end) in zip(starts, starts.dropFirst() + [lines.count]) {
@@ -102,6 +104,16 @@ enum BalancerReader {
           backends.append(backend)
         }
       }
+      if head.count > 1, head[0] != "frontend" { defined.insert(head[1]) }
+      for line in directives where line.words.count > 1 && line.words[0].hasSuffix("_backend") {
+        used.insert(line.words[1])
+      }
+      if head[0] == "frontend", !directives.contains(where: { $0.words[0] == "disabled" }),
+        let line = directives.last(where: { $0.words[0] == "default_backend" }),
+        line.words.count == 2
+      {
+        targets.append(line)
+      }
       if head[0] == "defaults" {
         for name in [""] + head.dropFirst().prefix(1) { defaults[name] = directives.suffix(128) }
       } else if head[0] == "frontend", let mode = directives.last(where: { $0.words[0] == "mode" }),
@@ -118,8 +130,11 @@ enum BalancerReader {
         found.append(balancer)
       }
     }
+    let lost = targets.first { !defined.contains($0.words[1]) }
     for index in found.indices {
-      found[index].httpFrontend = httpFrontends[found[index].title.pieces(" ")[1]]
+      let head = found[index].title.pieces(" ")
+      found[index].httpFrontend = httpFrontends[head[1]]
+      if head[0] == "backend", !used.contains(head[1]) { found[index].lostDefault = lost }
     }
     return found
   }

@@ -32,6 +32,9 @@ public struct Balancer: Sendable {
   /// The line `mode http` of a frontend that has this section as its `default_backend`.
   public var httpFrontend: Location?
 
+  /// A `default_backend` line that names no section, in a file in which no line leads to this one.
+  public var lostDefault: Directive?
+
   /// The last line that begins with the words, unless `no` takes it back.
   public func directive(_ words: Substring...) -> Directive? {
     let last = directives.last { $0.words.drop { $0 == "no" }.starts(with: words) }

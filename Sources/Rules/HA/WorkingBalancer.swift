@@ -87,6 +87,7 @@ extension HA {
   ) { balancer, cluster in
     if balancer.directives.isEmpty { return .notApplicable }
     if let failure = portInUse(of: balancer, in: cluster) { return failure }
+    if let failure = wrongName(in: balancer) { return failure }
     let backends = balancer.backends
     if let mode = balancer.directive("mode"), mode.words.last == "http",
       !backends.contains(where: { $0.options.contains("ssl") })
@@ -128,6 +129,34 @@ extension HA {
       )
     }
     return httpCheck(of: balancer, in: cluster)
+  }
+
+  private static func wrongName(in balancer: Balancer) -> Verdict? {
+    let file = balancer.location.file
+    // `.if` and templates choose between lines.
+    func isFinal() -> Bool {
+      ![".if", "{{", "{%", "%{ ", "<%"].contains(where: file.holdsUncommented)
+    }
+    // Without the section global, this is one of several files.
+    if let line = balancer.lostDefault, !hasPlaceholder(line.words[1]),
+      !["\"", "'"].contains(where: (balancer.title + String(line.words[1])).holds),
+      file.holdsUncommented("global"), isFinal()
+    {
+      return .fails(
+        "is not used, because default_backend names \(line.words[1]), which the file does not define",
+        at: line.location,
+        fix: "Correct the name. HAProxy does not start with an undefined backend.")
+    }
+    var names: Set<Substring> = []
+    for line in balancer.directives where line.words[0] == "server" && line.words.count > 2 {
+      let name = line.words[1]
+      if line.words.contains("id") || name.holds("$") || names.insert(name).inserted { continue }
+      guard isFinal(), balancer.directive("disabled") == nil else { break }
+      return .fails(
+        "has two servers named \(name), so HAProxy does not start", at: line.location,
+        fix: "Give each server its own name.")
+    }
+    return nil
   }
 
   /// Two programs can share a port only if each listens on addresses of its own.

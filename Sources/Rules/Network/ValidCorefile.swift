@@ -206,6 +206,13 @@ extension Network {
     {
       return "has the \(name) plugin inside the block of \(block)"
     }
+    // A custom build can have other plugins, also variants such as xforward or cache2.
+    if blocks.count == 1, block.holds("."), !block.hasPrefix("("), name.last?.isNumber == false {
+      for plugin in singlePlugins + "forward health loadbalance reload rewrite".pieces(" ")
+      where areOneEditApart(plugin, name) && plugin.first == name.lowercased().first {
+        return "uses the unknown plugin \(name); did you mean \(plugin)?"
+      }
+    }
     // A snippet, whose name is in parentheses, may hold options.
     guard blocks.count == 1, block.holds(".") && !block.hasPrefix("(") || block == "hosts",
       [".", ";", "//"].contains(where: name.holds)

@@ -63,6 +63,11 @@ extension Nodes {
     guard let file = cluster.systemFile(at: "/etc/containerd/config.toml", on: kubelet.host),
       kubelet["container-runtime-endpoint"].value?.holds("/run/containerd/") == true
     else { return .notApplicable }
+    if let line = repeatedLine(in: file) {
+      return .fails(
+        "uses containerd, which does not start with a table or key that is defined twice",
+        at: line.location, fix: "Merge the two definitions before containerd restarts.")
+    }
     // From containerd 2 on, kubelets take the driver from the runtime.
     let runtime = cluster.host(named: kubelet.host)?.node?.nodeInfo["containerRuntimeVersion"]?.text
     let isAsked =
@@ -131,6 +136,26 @@ extension Nodes {
         at: section.location, fix: useSystemd)
     }
     return .passes
+  }
+
+  /// TOML allows each table once, and each key once in its table.
+  private static func repeatedLine(in file: SystemFile) -> SystemFile.Line? {
+    var tables: Set<String> = []
+    var hasDriver = false
+    for line in file.lines {
+      let text = line.words.joined(separator: " ")
+      if text.holds("{{") || text.holds("{%") { return nil }
+      // Each item of an array has tables of its own.
+      if text.hasPrefix("[[") { tables = [] }
+      if text.hasPrefix("[") { hasDriver = false }
+      if text.hasPrefix("[plugins"), text.hasSuffix("]"), !tables.insert(text).inserted {
+        return line
+      }
+      guard line.words[0] == "SystemdCgroup" else { continue }
+      if hasDriver { return line }
+      hasDriver = true
+    }
+    return nil
   }
 
   private static let useSystemd: Fix = """

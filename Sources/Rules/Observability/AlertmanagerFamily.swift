@@ -11,6 +11,8 @@ struct AlertConfiguration: ObjectSubject {
   var route: Node?
   var inhibitions: [Node] = []
   let isEmbedded: Bool
+  /// All of it, if it is known to be in the format of Alertmanager itself.
+  var document: Node?
 }
 
 extension Cluster {
@@ -29,11 +31,17 @@ extension Cluster {
       where entry.key.hasPrefix("alertmanager") || entry.key == "config.yml" {
         guard let text = entry.value.text, text.contains("receivers:") else { continue }
         let file = SourceFile(path: map.file.path, text: text)
-        let top = Stream(reading: file).documents.first
+        let stream = Stream(reading: file)
+        let top = stream.documents.first
         // The values of a chart have it further down.
         let places = [top, top["config"], top["alertmanager"]["config"]]
         guard let document = places.first(where: { $0["receivers"] != nil }) else { continue }
-        found.append(AlertConfiguration(document, in: map))
+        var configuration = AlertConfiguration(document, in: map)
+        let isFile = ["alertmanager.yml", "alertmanager.yaml", "config.yml"].contains(entry.key)
+        if !isFile || top["receivers"] == nil || !stream.errors.isEmpty {
+          configuration.document = nil
+        }
+        found.append(configuration)
       }
     }
     if found.isEmpty, inSecrets.isEmpty, let manager = objects("Alertmanager").first {
@@ -72,7 +80,7 @@ extension AlertConfiguration {
   fileprivate init(_ document: Node?, in object: Object) {
     self.init(
       object: object, receivers: document["receivers"].items, route: document["route"],
-      inhibitions: document["inhibit_rules"].items, isEmbedded: true)
+      inhibitions: document["inhibit_rules"].items, isEmbedded: true, document: document)
   }
 
   /// The configuration in the values of kube-prometheus-stack, if they have receivers.
@@ -93,6 +101,6 @@ extension AlertConfiguration {
     let isKnown = release.showsAllValues && !isReplaced && isWhole && receivers.isSequence
     self.init(
       object: release.object, receivers: isKnown ? receivers.items : nil, route: route,
-      inhibitions: config["inhibit_rules"].node.items, isEmbedded: false)
+      inhibitions: config["inhibit_rules"].node.items, isEmbedded: false, document: config.node)
   }
 }

@@ -170,6 +170,10 @@ extension Observability {
       return .notApplicable
     }
     if receivers.contains(where: delivers) {
+      if let reason = refusedField(of: configuration) {
+        return .fails(
+          "is invalid, because \(reason)", fix: "Correct it, and run amtool check-config.")
+      }
       let working = Set(receivers.filter(delivers).compactMap { $0["name"]?.text })
       if let rule = configuration.inhibitions.first(where: alwaysInhibits) {
         return .fails(

@@ -120,4 +120,14 @@ extension Object {
 
 extension Cluster {
   var ruleObjects: [Object] { objects("PrometheusRule") }
+
+  /// The ConfigMaps that Prometheus itself mounts, without those that the operator generates. Loki
+  /// and VictoriaMetrics accept more in such files.
+  var prometheusMaps: [Object] {
+    var seen: Set<ObjectIdentifier> = []
+    return workloads.filter { $0.runs(["prometheus"]) }.flatMap { mountedConfigMaps(of: $0) }
+      .filter {
+        $0.metadata["ownerReferences"] == nil && seen.insert(ObjectIdentifier($0)).inserted
+      }
+  }
 }

@@ -11,10 +11,10 @@ extension Observability {
     severity: .high, urgency: .broken,
     why: """
       A single rule that cannot be parsed invalidates the whole PrometheusRule, so none of its \
-      alerts are loaded.
+      alerts are loaded. With an invalid rule file in its ConfigMap, Prometheus does not start.
       """,
     fix: """
-      Correct the rule. Save the content of spec as a file and run promtool check rules on it. \
+      Correct the rule. Save the groups as a file and run promtool check rules on it. \
       This also finds unknown functions and wrong types, which kready does not check.
       """,
     examples: """
@@ -74,14 +74,29 @@ extension Observability {
         - alert: Down
           expr: ↓up{job=~"web\\.shop"} == 0
       """,
-    judging: \.ruleObjects
+    judging: \.prometheusInputs
   ) { object, _ in
+    guard object.kind == "ConfigMap" else { return verdict(onGroups: object.spec["groups"].items) }
+    var result = Verdict.notApplicable
+    for entry in object.node["data"].entries
+    where entry.key.isYAMLFile || entry.key.hasSuffix("rules") {
+      // Text whose credentials were taken out may have lost a bracket.
+      guard let text = entry.value.string, text.holds("expr:"), !text.holds("xxx"),
+        let groups = entry.value.embeddedDocuments.first?["groups"]
+      else { continue }
+      result = verdict(onGroups: groups.items)
+      if case .fails = result { break }
+    }
+    return result
+  }
+
+  private static func verdict(onGroups all: [Node]) -> Verdict {
     var groups: Set<String> = []
-    for name in object.spec["groups"].items.compactMap({ $0["name"] })
+    for name in all.compactMap({ $0["name"] })
     where !groups.insert(name.text ?? "").inserted {
       return .fails("cannot be loaded: two groups are named \(name.text ?? "")", at: name.location)
     }
-    for rule in object.prometheusRules {
+    for rule in all.flatMap({ $0["rules"].items }) {
       let name = (rule["alert"] ?? rule["record"])?.text ?? "a rule"
       if let node = rule["expr"], !node.isUnknown, let mistake = Query(node.text ?? "").mistake {
         return .fails("cannot be loaded: in \(name), \(mistake)", at: node.location)
@@ -136,4 +151,8 @@ extension Observability {
   /// What people know from Helm or expect, and neither Prometheus nor vmalert defines.
   private static let foreignFunctions =
     "default add sub mul div mulf divf round int upper lower trunc replace humanizeBytes * / +"
+}
+
+extension Cluster {
+  fileprivate var prometheusInputs: [Object] { ruleObjects + prometheusMaps }
 }
