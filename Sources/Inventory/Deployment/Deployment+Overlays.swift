@@ -87,7 +87,7 @@ extension Deployment {
       guard let title = tree.kustomization(in: folder).map({ TreePath.parent($0.path) }),
         notes.forgotten.contains(title),
         EnvironmentRank(TreePath.lastPart(folder)) <= .unknown,
-        !isForOtherCluster(folder), var built = build(folder)
+        !isForOtherCluster(folder), !isSandbox(folder), var built = build(folder)
       else { return nil }
       notes.forgotten.removeAll { $0 == title }
       built.root.cluster = ""
@@ -149,6 +149,22 @@ extension Deployment {
       overlays.removeAll { !names.contains(TreePath.lastPart($0)) }
     }
     return overlays.count == 1 ? overlays[0] : path
+  }
+
+  /// Whether a folder such as `devbox` has no bases, and each of its files with workloads begins with a
+  /// comment that it is for development. The name alone proves nothing: `devops`, `device-plugin`.
+  private func isSandbox(_ folder: String) -> Bool {
+    guard TreePath.lastPart(folder).hasPrefix("dev"), outline(of: folder)?.folders.isEmpty == true
+    else { return false }
+    let start = folder + "/"
+    let own = found.files.filter { tree.path(of: $0).hasPrefix(start) && Manifests.mayRun($0) }
+    return !own.isEmpty
+      && own.allSatisfy { file in
+        let head = String(decoding: file.bytes.prefix(1_500), as: UTF8.self).lowercased()
+        return head.pieces("\n").prefix { $0.hasPrefix("#") }.contains {
+          $0.holds("development sandbox") || $0.holds("development only")
+        }
+      }
   }
 
   /// `apps/local/shop`, where `clusters/local` is one of several clusters.

@@ -246,7 +246,7 @@ enum SetAside {
 
   private static let retired: Set<Substring> = [
     "deprecated", "obsolete", "retired", "unused", "graveyard", "decommissioned", "old", "legacy",
-    "old_templates",
+    "old_templates", "drafts",
   ]
 
   /// `kind-e2e` and `e2e-tests-nightly`, but not the namespace `payments-api-e2e`.

@@ -79,7 +79,14 @@ extension LiteralCredential {
     let requests = ["toreplace", "tobereplaced", "tobefilled", "tobeadded"]
     if lower.hasPrefix("to"), requests.contains(words(of: value).joined()) { return true }
     // An init container of Bitnami's chart for Kafka replaces `controller-password-placeholder`.
-    if lower.holds("password-placeholder") { return true }
+    if lower.holds("password-placeholder") || value.hasSuffix("_PLACEHOLDER") { return true }
+    // A mail provider issues the password. `db_password` may be the real one of a database.
+    let parts = lower.pieces(atAnyOf: "-_")
+    if parts.count == 2, ["smtp", "mail", "email", "gmail"].contains(parts[0]),
+      parts[1] == "pass" || parts[1] == "password"
+    {
+      return true
+    }
     // `VAULT_REPLACE_PASSWORD` and `SECRET_database_password` are patterns for sed.
     if value.holds("_REPLACE_"), value == value.uppercased() { return true }
     if value.hasPrefix("SECRET_"), value.dropFirst(7).allSatisfy({ $0.isLowercase || $0 == "_" }) {

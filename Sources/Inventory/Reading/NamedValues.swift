@@ -67,6 +67,7 @@ enum NamedValues {
     guard !word.isEmpty, !isQuote(bytes[word.lowerBound - 1]), word.count <= longestName,
       bytes[word].allSatisfy({ $0 >= 0x41 && isNameByte($0) })
     else { return false }
+    if isConstant(word, in: bytes, from: start) { return true }
     let before = Array(bytes[max(start, word.lowerBound - 4096)..<word.lowerBound])
     guard let place = before.firstRange(of: [0x20] + bytes[word] + Array(" = ".utf8)) else {
       return false
@@ -77,6 +78,27 @@ enum NamedValues {
     }
       || before[place.upperBound...].prefix { $0 != UInt8(ascii: "\n") }.contains(
         where: "([".utf8.contains)
+  }
+
+  /// Whether an argument in capitals is computed at the head of the program: `LOGIN = options.login`.
+  private static func isConstant(_ word: Range<Int>, in bytes: [UInt8], from start: Int) -> Bool {
+    func isCapital(_ byte: UInt8) -> Bool { byte >= 65 && byte <= 90 || byte == 95 }
+    guard bytes[word].allSatisfy(isCapital), word.upperBound < bytes.count,
+      ",)".utf8.contains(bytes[word.upperBound])
+    else { return false }
+    var rest = start..<min(start + 8192, word.lowerBound)
+    while let sign = bytes.firstPlace(of: " = ", in: rest) {
+      var end = sign
+      while end > start, bytes[end - 1] == 0x20 { end -= 1 }
+      var first = end
+      while first > start, isCapital(bytes[first - 1]) { first -= 1 }
+      // After a quote or the `b"` of Python stands the credential itself.
+      if bytes[first..<end] == bytes[word] {
+        return bytes[sign + 3] >= 0x61 && isNameByte(bytes[sign + 4])
+      }
+      rest = (sign + 3)..<rest.upperBound
+    }
+    return false
   }
 
   /// Lines of Redis and statements of SQL, which have no sign between name and value.
