@@ -52,7 +52,9 @@ struct DevelopmentCopies: Sendable {
     fileStems = Set(objects.compactMap { Self.fileStem(of: $0, before: ["prod", "production"]) })
     isMostlyProduction = unmarked.count * 2 > objects.count
     originals = Set(unmarked.map(Self.source))
-    for object in plainTwins(among: objects) { answers[ObjectIdentifier(object)] = true }
+    for object in plainTwins(among: objects) + copiesForTilt(among: unmarked) {
+      answers[ObjectIdentifier(object)] = true
+    }
     for object in objects { answers[ObjectIdentifier(object)] = contains(object) }
   }
 
@@ -72,6 +74,16 @@ struct DevelopmentCopies: Sendable {
         && !object.labels.pairs.contains { $0.value.isCalledProduction }
     }
     return twins.count > 1 ? twins : []
+  }
+
+  /// The workloads in a folder `tilt` that another folder has too. Any other may be an application
+  /// of that name.
+  private func copiesForTilt(among objects: [Object]) -> [Object] {
+    func isInFolder(_ object: Object) -> Bool { folders[object.folder]?.contains("tilt") == true }
+    let copies: [Object] = objects.filter { isInFolder($0) && !$0.isMarkedForProduction }
+    if copies.isEmpty { return [] }
+    let others: Set<String> = Set(objects.filter { !isInFolder($0) }.map { $0.title })
+    return copies.filter { others.contains($0.title) }
   }
 
   func contains(_ object: Object) -> Bool {
