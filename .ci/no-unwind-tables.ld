@@ -3,9 +3,18 @@
 SECTIONS { /DISCARD/ : { *(.eh_frame) *(.swift_modhash) } } INSERT AFTER .text;
 /* The buffers of the backtracer are 64 KB of zeros, which need no room in the file. */
 SECTIONS { swift5_backtrace (NOLOAD) : { *(swift5_backtrace) } } INSERT BEFORE .bss;
-/* The standard library keeps its operators for vectors although they are always inlined. Saves 90 KB;
+/* The standard library marks functions as retained although nothing here calls them. Saves 210 KB;
    a call of one would fail the link. */
-SECTIONS { /DISCARD/ : { *libswiftCore.a:Swift.o(.text.$s*SIMD*oi*) } } INSERT AFTER .text;
+SECTIONS { /DISCARD/ : { *libswiftCore.a:Swift.o(
+  /* Operators, methods and conversions of vectors. */
+  .text.$s*SIMD*oi* .text.$ss4SIMDPs[Ss]* .text.$ss4SIMDPsE[79]* .text.$ss*SIMD*V[sy]*fC
+  /* Codable for raw values. */
+  .text.$sSYsS[Ee]*
+  /* Random numbers and orders. */
+  .text.$s*6random* .text.$s*13randomElement* .text.$s*shuffle* .text.$sSGs*
+  /* Unspecialized comparisons of tuples with four or more elements. */
+  .text.$ss[12][egln]*oiySbx_q_q0_q1_*
+) } } INSERT AFTER .text;
 /* Package.swift redirects the references to these descriptions of types that nothing prints. */
 SECTIONS { /DISCARD/ : { *libswiftCore.a:Swift.o(
   .text.$ss*SIMD*V16debugDescriptionSSvg
