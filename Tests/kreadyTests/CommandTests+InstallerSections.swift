@@ -81,7 +81,7 @@ extension CommandTests {
     kind: KubeAuthenticationConfig
     configuration: {anonymous: {enabled: true⟨, conditions: [{path: /livez}]¦⟩}}
 
-    kube-apiserver: stores Secrets in plain text
+    stores new Secrets in plain text
     -- cp.yaml
     version: v1alpha1
     machine: {type: controlplane}

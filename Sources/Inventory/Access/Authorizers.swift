@@ -18,7 +18,7 @@ public enum Authorizers: Sendable {
     let file = server["authorization-config"]
     if server.has("authorization-config") {
       let document = cluster.configuration(
-        ["AuthorizationConfiguration"], at: file.value, on: server.host)
+        ["AuthorizationConfiguration"], at: file.value, of: server)
       guard let document else {
         self = .unknown(missing: .configurationFile)
         return

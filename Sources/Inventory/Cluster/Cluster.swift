@@ -113,7 +113,7 @@ public final class Cluster: Sendable {
     inputs = draft.inputs
     let kinds = CustomKinds(draft.objects)
     objectFields = ObjectFields.judged(draft.objects, kinds, minor: draft.version?.minor)
-    configurations = draft.configurations + draft.mounted.map(\.document)
+    configurations = draft.configurations + draft.mounted.map(\.document) + draft.serverFiles
     configurationFields = ObjectFields.judged(
       configurations: configurations, minor: draft.version?.minor)
     units = draft.units.map(\.unit)

@@ -2,13 +2,20 @@ public import Kubernetes
 import Text
 
 extension Cluster {
-  /// The configuration document of a kind that a component on `host` reads from `path`.
+  /// The configuration document of a kind that a component reads from `path`.
   ///
   /// Dumps may have one directory for each host or one for all, so the host is compared first, then
   /// the name of the file. If there is only one document, it is used in any case.
-  public func configuration(_ kinds: [String], at path: String?, on host: String) -> Object? {
-    let all = kinds.flatMap { configurations($0) + objects($0) }
-    let own = all.filter { isPart(host, of: $0.file.path) }
+  public func configuration(_ kinds: [String], at path: String?, of server: Component) -> Object? {
+    if let own = server.files.first(where: { kinds.contains($0.kind) }) { return own }
+    var all: [Object] = read.configurations + read.mounted.map(\.document)
+    all.removeAll { !kinds.contains($0.kind) }
+    for kind in kinds { all += objects(kind) }
+    // A server that runs may have its file from the installer's configuration.
+    if all.isEmpty, server.source != .installer {
+      all = read.serverFiles.filter { kinds.contains($0.kind) }
+    }
+    let own = all.filter { isPart(server.host, of: $0.file.path) }
     let others = hosts.map(\.name)
     let pool =
       own.isEmpty

@@ -41,6 +41,8 @@ public struct Component: Sendable {
   public internal(set) var isForControlPlane = false
   /// What this kubelet has on top of the settings for all nodes.
   public internal(set) var overrides: KubeletOverrides?
+  /// The configurations that its installer writes for it.
+  var files: [Object] = []
 
   /// A mistake in a command line or file, with its place.
   public typealias Problem = CommandLine.Problem

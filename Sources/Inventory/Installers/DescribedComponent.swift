@@ -1,4 +1,5 @@
 import Flags
+import Kubernetes
 import Text
 import YAML
 
@@ -34,6 +35,8 @@ struct DescribedComponent {
   var laterChanges: Set<String>?
   var isForControlPlane = false
   var overrides: KubeletOverrides?
+  /// The configurations that the installer writes for it.
+  var files: [Object] = []
 
   /// Only what the user sets, where the input has a part of the configuration; nil if that is nothing.
   var withoutDefaults: DescribedComponent? {
@@ -101,6 +104,7 @@ struct DescribedComponent {
           + certainRefusals(of: commandLine.settings + kept + others, as: options))
     component.isForControlPlane = isForControlPlane
     component.overrides = overrides
+    component.files = files
     return component
   }
 }

@@ -16,7 +16,9 @@ enum InstallerSigns {
       return object.file.path.holds("rke2/config.yaml")
         ? (.rke2, "an RKE2 config.yaml") : (.k3s, "a k3s config.yaml")
     }
-    if object.kind == InstallerDocuments.talosPatch, InstallerDocuments.isTalosPatch(object.node) {
+    if object.kind == InstallerDocuments.talosPatch && InstallerDocuments.isTalosPatch(object.node)
+      || Talos.hasOptions(object)
+    {
       return (.talos, "a Talos machine configuration patch")
     }
     return documents.first { $0.mark.key == object.kind }.map { ($0.installer, $0.mark.value) }

@@ -46,7 +46,8 @@ enum KopsReader {
       arguments.give(Kops.options(of: program), in: cluster.node.at, isFilledIn: isFilledIn)
       return DescribedComponent(
         program: program, place: .hosts(masters, else: "the control plane that kops sets up"),
-        installer: .kops, version: version, arguments: arguments)
+        installer: .kops, version: version, arguments: arguments,
+        files: ServerFile.named(by: arguments, among: spec["fileAssets"].items))
     }
     // It is merged over spec.kubelet (upup/pkg/fi/cloudup/spec_builder.go).
     let masterKey = spec["controlPlaneKubelet"] == nil ? "masterKubelet" : "controlPlaneKubelet"

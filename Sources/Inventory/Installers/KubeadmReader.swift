@@ -39,7 +39,10 @@ enum KubeadmReader {
       let isWorker =
         hasInit && setup.installer == .kubeadm && setup.initial == nil && setup.join != nil
         && setup.join["controlPlane"] == nil
-      found += isWorker ? nodeComponents(setup) : components(setup)
+      for var component in isWorker ? nodeComponents(setup) : components(setup) {
+        component.files = ServerFile.named(by: component.arguments, among: setup.files)
+        found.append(component)
+      }
     }
     found += draft.objects.flatMap(workers)
     var patched: Set<String> = []
@@ -110,21 +113,9 @@ enum KubeadmReader {
       files: spec["files"].items)
   }
 
-  /// The documents among the `files` of a KubeadmControlPlane that say who may use the API server,
-  /// and what it logs, if a flag names them.
-  static func filesOfAPIServer(_ object: Object) -> [Object] {
-    guard object.group == "controlplane.cluster.x-k8s.io" else { return [] }
-    let spec: Node? =
-      object.spec["kubeadmConfigSpec"] ?? object.spec["template"]["spec"]["kubeadmConfigSpec"]
-    let kinds = ["AuthenticationConfiguration", "AuthorizationConfiguration", "Policy"]
-    let flags = spec["clusterConfiguration"]["apiServer"]["extraArgs"]?.descendants() ?? []
-    let paths = Set(flags.compactMap(\.node.text))
-    return documents(at: paths, among: spec["files"].items).filter { kinds.contains($0.kind) }
-  }
-
-  /// The configurations in those of the `files` of Cluster API that have one of the paths. Templates
+  /// The configurations in those of the `files` of an installer that have one of the paths. Templates
   /// are left out, because their values are not known.
-  private static func documents(at paths: Set<String>, among files: [Node]) -> [Object] {
+  static func documents(at paths: Set<String>, among files: [Node]) -> [Object] {
     files.flatMap { entry -> [Object] in
       guard entry["encoding"] == nil, paths.contains(entry["path"]?.text ?? ""),
         let content = entry["content"], let text = content.string, text.holds("k8s.io/v"),

@@ -178,8 +178,31 @@ enum KubesprayReader {
       arguments.give(Kubespray.options(of: program), in: variables.effective)
       return DescribedComponent(
         program: program, place: Self.place(machine, "control plane"), installer: .kubespray,
-        version: version(variables), arguments: arguments, patches: variables.patches)
+        version: version(variables), arguments: arguments, patches: variables.patches,
+        files: files(variables, arguments))
     }
+  }
+
+  /// The files of the API server whose content the variables give (roles/kubernetes/control-plane).
+  private static func files(_ variables: Variables, _ arguments: InstallerArguments) -> [Object] {
+    func uses(_ file: ServerFile) -> Bool {
+      arguments.value(of: file.flag)?.holds("/apiserver-au") == true
+    }
+    var found: [Object] = []
+    if uses(.audit), let rules = variables["audit_policy_custom_rules"]?.embeddedDocuments.first {
+      found += ServerFile.audit.document("rules", listing: rules.items)
+    }
+    if uses(.authorization) {
+      let list = variables["kube_apiserver_authorization_config_authorizers"]
+      found += ServerFile.authorization.document("authorizers", listing: list.items)
+    }
+    let prefix = "kube_apiserver_authentication_config_"
+    if uses(.authentication), let anonymous = variables[prefix + "anonymous"] {
+      found += ServerFile.authentication.document(
+        fields: ["anonymous": anonymous, "jwt": variables.nodes[prefix + "jwt"]],
+        at: anonymous.location)
+    }
+    return found
   }
 
   private static func kubelet(

@@ -71,7 +71,8 @@ enum TalhelperReader {
     }
     return TalosReader.Setup(
       machine: machine, cluster: cluster, documents: documents, patches: layers, host: host,
-      location: node.location, endpoint: cluster["controlPlane"]["endpoint"]?.text)
+      location: node.location, endpoint: cluster["controlPlane"]["endpoint"]?.text,
+      isGenerated: true)
   }
 
   /// A node of which only the name, the role and the version are known.

@@ -46,6 +46,12 @@ enum Talos: InstallerFacts {
       && kind.map { $0 == object.kind } ?? true
   }
 
+  /// Whether an object is a document with options of a program, which can be a patch on its own.
+  static func hasOptions(_ object: Object) -> Bool {
+    isDocument(object) && object.kind.hasPrefix("Kube")
+      && (object.kind == "KubeletConfig" || object.node["extraArgs"]?.isMapping == true)
+  }
+
   /// Where the options are, up to 1.13 in one document and since 1.14 in one for each program
   /// (pkg/machinery/config/types/k8s).
   ///
@@ -124,7 +130,7 @@ enum Talos: InstallerFacts {
 
   private static let auditLog = "/var/log/audit/kube/kube-apiserver.log"
   private static let secrets = "/system/secrets/kubernetes"
-  private static let settings = "/system/config/kubernetes/kube-apiserver"
+  static let settings = "/system/config/kubernetes/kube-apiserver"
   private static let encryption = "\(secrets)/kube-apiserver/encryptionconfig.yaml"
 
   /// Arguments that Talos merges with its own (control_plane_final.go, MergeAdditive).
@@ -203,24 +209,6 @@ extension Talos {
     if let endpoint = setup.endpoint { arguments.set("service-account-issuer", endpoint) }
     if setup.isSplit { arguments.set("tls-min-version", "VersionTLS13") }
     return arguments
-  }
-
-  /// What the content of other documents means for the API server (control_plane_final.go).
-  static func applyDocuments(of setup: TalosReader.Setup, to arguments: inout InstallerArguments) {
-    let layers = setup.layers
-    // With cluster.apiServer, Talos does not pass this file.
-    if setup.documents["KubeAPIServerConfig"] != nil,
-      let file = layers.compactMap({ $0("KubeAuthenticationConfig.configuration") }).last
-    {
-      arguments.remove("anonymous-auth")
-      arguments.set(
-        "authentication-config", "\(settings)/authentication-config.yaml", at: file.location)
-    }
-    let resources: [Node] = layers.flatMap { $0("KubeEtcdEncryptionConfig.config.resources").items }
-    let providers: [Node] = resources.flatMap { $0["providers"].items }
-    if !providers.isEmpty, providers.allSatisfy({ $0["identity"] != nil }) {
-      arguments.remove("encryption-provider-config")
-    }
   }
 
   static func controllerManager(_ setup: TalosReader.Setup) -> InstallerArguments {

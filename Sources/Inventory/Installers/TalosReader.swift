@@ -27,6 +27,8 @@ enum TalosReader {
     var isPart = false
     /// Whether a patch could not be read, so that only the host, its role and its version are known.
     var hasUnreadPatch = false
+    /// Whether the patches apply to a generated configuration that is not in the input.
+    var isGenerated = false
     /// The place that stands for what Talos sets of a program.
     func place(_ kind: String, _ key: String) -> Location {
       (documents[kind] ?? cluster[key] ?? cluster).location
@@ -57,13 +59,13 @@ enum TalosReader {
     let written = setups(draft.configurations)
     let all = written + TalhelperReader.setups(draft)
     if all.isEmpty { return ofPatches(draft) }
+    // talhelper names the patches that apply.
+    let loose = written.count == all.count ? TalosFiles.loosePatches(beside: written, draft) : []
     var found: [DescribedComponent] = all.flatMap { setup in
-      components(setup).map { setup.hasUnreadPatch ? $0.withUnknownDefaults : $0 }
+      components(setup, loose: loose).map { setup.hasUnreadPatch ? $0.withUnknownDefaults : $0 }
     }
     found += proxy(all.first(where: \.isControlPlane), draft)
-    // talhelper names the patches that apply.
-    let patches: [Set<String>] =
-      written.count == all.count ? namesInPatches(beside: written, draft) : []
+    let patches = namesInPatches(loose, beside: written)
     for index in found.indices {
       let keys: [String] = sectionsOfPatches(for: found[index].program)
       for names in patches where !names.isDisjoint(with: keys) {
@@ -75,33 +77,32 @@ enum TalosReader {
 
   private static func sectionsOfPatches(for program: Program) -> [String] {
     switch program {
-    case .kubelet: ["kubelet"]
+    case .kubelet: ["kubelet", "KubeletConfig"]
     case .etcd: ["etcd"]
-    case .kubeAPIServer: ["apiServer", "serviceSubnets"]
-    case .kubeScheduler: ["scheduler"]
-    case .kubeControllerManager: ["controllerManager", "podSubnets"]
-    default: ["proxy", "podSubnets"]
+    case .kubeAPIServer: ["apiServer", "serviceSubnets", "KubeAPIServerConfig"]
+    case .kubeScheduler: ["scheduler", "KubeSchedulerConfig"]
+    case .kubeControllerManager: ["controllerManager", "podSubnets", "KubeControllerManagerConfig"]
+    default: ["proxy", "podSubnets", "KubeProxyConfig"]
     }
   }
 
   /// The keys of each patch with options, which `talosctl apply-config --config-patch` may apply.
-  private static func namesInPatches(beside setups: [Setup], _ draft: Draft) -> [Set<String>] {
+  private static func namesInPatches(_ patches: [Node], beside setups: [Setup]) -> [Set<String>] {
     func values(_ part: Node) -> [String] {
       part.descendants().compactMap { key, node in node.text.map { "\(key)=\($0)" } }
     }
-    let read = Set(setups.map(\.location.path) + setups.compactMap(\.common?.location.path))
     var present: Set<String> = []
     for setup in setups { present.formUnion(values(setup.machine) + values(setup.cluster)) }
     var found: [Set<String>] = []
-    for patch in draft.possibleTalosPatches where !read.contains(patch.location.path) {
+    for patch in patches {
       // `talosctl gen config` has applied it already.
       if present.isSuperset(of: values(patch)) { continue }
-      var names: [String] = []
+      var names: [String] = [patch["kind"]?.text ?? ""]
       for (key, node) in patch.descendants() {
         names += key == "path" ? (node.text ?? "").pieces("/").map { String($0) } : [key]
       }
       if names.contains("podSubnets") { names.append("cluster-cidr") }
-      if ["extraArgs", "extraConfig", "podSubnets"].contains(where: names.contains) {
+      if ["extraArgs", "extraConfig", "config", "podSubnets"].contains(where: names.contains) {
         found.append(Set(names))
       }
     }
@@ -165,8 +166,9 @@ enum TalosReader {
   private static func ofPatches(_ draft: Draft) -> [DescribedComponent] {
     let configurations = draft.configurations
     let kinds = [InstallerDocuments.talos, InstallerDocuments.talosPatch]
-    let patches = configurations.filter { kinds.contains($0.kind) }.map(\.node)
+    var patches = configurations.filter { kinds.contains($0.kind) }.map(\.node)
       .filter(InstallerDocuments.isTalosPatch)
+    patches += configurations.filter(Talos.hasOptions).map(\.node)
     guard let first = patches.first,
       !configurations.contains(where: { $0.kind == InstallerDocuments.talhelper })
     else { return [] }
@@ -196,8 +198,10 @@ enum TalosReader {
       }
       if machine["type"] == nil, common != nil { return nil }
       var documents: [String: Node] = [:]
+      var named: [Node] = []
       for file in [object.file, common?.file] {
         for other in configurations where other.file === file && Talos.isDocument(other) {
+          if documents[other.kind] != nil, other.node["name"] != nil { named.append(other.node) }
           documents[other.kind] = documents[other.kind] ?? other.node
         }
       }
@@ -214,7 +218,7 @@ enum TalosReader {
         hostname?.text?.hasPrefix("ENC[") == true
         ? String(object.file.path.lastPiece("/").prefix { $0 != "." }) : hostname?.text
       return Setup(
-        machine: machine, cluster: cluster, documents: documents,
+        machine: machine, cluster: cluster, documents: documents, patches: named,
         host: HostPath.host(of: object.file.path) ?? name,
         location: machine.location,
         endpoint: endpoint?.text,
@@ -237,7 +241,7 @@ enum TalosReader {
     }
   }
 
-  private static func components(_ setup: Setup) -> [DescribedComponent] {
+  private static func components(_ setup: Setup, loose: [Node] = []) -> [DescribedComponent] {
     let kubelet = setup.machine["kubelet"] ?? setup.documents["KubeletConfig"]
     let location = (kubelet ?? setup.machine).location
     var arguments = InstallerArguments(at: location)
@@ -281,13 +285,14 @@ enum TalosReader {
           arguments.give(Talos.options(of: program, isSplit: isSplit), in: layer)
         }
       }
-      if program == .kubeAPIServer { Talos.applyDocuments(of: setup, to: &arguments) }
+      let hasFiles = program == .kubeAPIServer && !setup.isPart
+      let files = hasFiles ? TalosFiles(setup: setup, loose: loose).read(with: &arguments) : []
       found.append(
         DescribedComponent(
           program: program, place: place(setup, "control plane"), installer: .talos,
           version: version(document ?? setup.cluster[key])
             ?? (program == .etcd ? nil : version(kubelet)),
-          arguments: arguments))
+          arguments: arguments, files: files))
     }
     return found
   }

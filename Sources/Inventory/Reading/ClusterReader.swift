@@ -77,9 +77,9 @@ public enum ClusterReader {
     for object in draft.objects where object.kind == "ConfigMap" {
       ConfigMapReader.read(object, into: &draft)
     }
-    draft.configurations += draft.objects.flatMap(KubeadmReader.filesOfAPIServer)
     draft.hasOwnPlaybooks = KubesprayReader.isLookalike(draft, among: found.files)
     let described = InstallerReader.read(draft, among: found.files)
+    draft.serverFiles = ServerFile.all(of: described) + ServerFile.ofRKE(draft)
     draft.version = options.version ?? configuredVersion(draft) ?? versionOfTalhelper(draft, found)
     draft.isVersionOfNodes = draft.version == nil
     if draft.version == nil {

@@ -25,6 +25,8 @@ struct Draft {
   var configurations: [Object] = []
   /// The configurations that stand in ConfigMaps, and where.
   var mounted: [(place: MountedFile, document: Object)] = []
+  /// The configurations that installers write for API servers.
+  var serverFiles: [Object] = []
   var kubeadmPatches: [KubeadmPatch] = []
   /// Documents that are patches for Talos if a `talconfig.yaml` names their files.
   var possibleTalosPatches: [Node] = []

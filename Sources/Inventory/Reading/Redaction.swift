@@ -130,6 +130,7 @@ enum Redaction {
         withoutPadding($0, in: bytes)
       }
       harmless += keys.filter { isPlaceholder($0, in: bytes) }
+    case "DiscoveryIdentityConfig": keyed(node, &ranges, &harmless) { $0 == "clusterSecret" }
     case "ConfigMap":
       for entry in node["data"].entries { written(entry.value, named: entry.key, &ranges) }
       for entry in node["metadata"]["annotations"].entries { written(entry.value, &ranges) }

@@ -91,7 +91,9 @@ public struct SecretTraits: Sendable {
 
   /// Whether two keys of EncryptionConfigurations are both known, and not the same.
   public func differ(_ one: Node, _ other: Node) -> Bool {
-    guard let a = digests[one.location], let b = digests[other.location] else { return false }
+    guard let a = digests[one.location.outermost], let b = digests[other.location.outermost] else {
+      return false
+    }
     return a != b
   }
 
@@ -144,12 +146,14 @@ public struct SecretTraits: Sendable {
           else { continue }
           lineBreaks.insert(place(entry.value))
         }
-      } else if object.kind.hasPrefix("EncryptionConfig") {
-        for secret in object.node.encryptionKeys.compactMap({ $0["secret"] }) {
+      } else if object.kind.holds("EncryptionConfig") {
+        // Talos has them under `config`.
+        let keys = (object.node["config"] ?? object.node).encryptionKeys
+        for secret in keys.compactMap({ $0["secret"] }) {
           guard let bytes = Base64.decode((secret.text ?? "").utf8), bytes.count >= 16,
             Set(bytes).count > 8, secret.text?.hasPrefix("REMOVED") != true
           else { continue }
-          digests[place(secret)] = SHA256.hex(bytes)
+          digests[place(secret).outermost] = SHA256.hex(bytes)
         }
       } else if let fields = ResourceCredentials.found(in: object) {
         ofResources[place(object.node)] = fields.map {

@@ -141,6 +141,8 @@ extension Object {
       InstallerDocuments.talos, InstallerDocuments.talosPatch, InstallerDocuments.talhelper,
       InstallerDocuments.talosSecrets, InstallerDocuments.talosClient,
       InstallerDocuments.kubespray, InstallerDocuments.rancher, InstallerDocuments.k3sAnsible,
+      "KubeAPIServerCAConfig", "KubeAggregatorCAConfig", "KubeServiceAccountConfig",
+      "KubeEtcdEncryptionConfig", "DiscoveryIdentityConfig",
     ]
     return (kinds.contains(kind) || group == "kubeadm.k8s.io")
       && HostPath.host(of: file.path) == nil
@@ -158,7 +160,12 @@ extension Object {
       for entry in node.entries.reversed() {
         pending.append((entry.value, path.isEmpty ? entry.key : "\(path).\(entry.key)"))
       }
-      if let text = node.string, LiteralCredential.wasTaken(text) {
+      guard let text = node.string else { continue }
+      // A private key keeps its first and last lines.
+      let isKey =
+        text.hasPrefix("-----BEGIN ") && text.holds("PRIVATE KEY-----")
+        && text.holds("xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx")
+      if isKey || LiteralCredential.wasTaken(text) {
         found.append(TakenCredential(name: path, location: node.location))
       }
     }

@@ -149,7 +149,7 @@ extension APIServer {
   {
     guard server.program == .kubeAPIServer, server.source == .staticPod,
       let file = cluster.configuration(
-        ["EncryptionConfiguration"], at: server["encryption-provider-config"].value, on: server.host
+        ["EncryptionConfiguration"], at: server["encryption-provider-config"].value, of: server
       )
     else { return nil }
     // In most images, /var/run is a link to /run.

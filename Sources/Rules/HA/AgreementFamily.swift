@@ -157,12 +157,12 @@ extension Cluster {
     let paths = option.list.isEmpty ? [option.value ?? ""] : option.list
     switch sameness {
     case .document(let kinds):
-      return configuration(kinds, at: option.value, on: component.host).map {
+      return configuration(kinds, at: option.value, of: component).map {
         (String(decoding: Canonical.text($0.node), as: UTF8.self), nil, $0.node.location)
       }
     case .encryption:
       let kinds = ["EncryptionConfiguration", "EncryptionConfig"]
-      return configuration(kinds, at: option.value, on: component.host).map {
+      return configuration(kinds, at: option.value, of: component).map {
         let words = Self.providers(of: $0)
         return (words, "“\(words)”", $0.node.location)
       }

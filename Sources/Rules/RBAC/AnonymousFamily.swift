@@ -85,15 +85,8 @@ struct AnonymousLimit {
 extension Cluster {
   /// The file in --authentication-config.
   func authentication(of server: Component) -> Object? {
-    let (flag, kind) = (server["authentication-config"], "AuthenticationConfiguration")
-    // Talos writes the file from a document of the machine configuration.
-    for document in configurations("KubeAuthenticationConfig")
-    where document.file === flag.location.file {
-      guard let node = document.node["configuration"] else { continue }
-      return Object(
-        node, apiVersion: "apiserver.config.k8s.io/v1beta1", kind: kind, in: document.file)
-    }
-    return configuration([kind], at: flag.value, on: server.host)
+    configuration(
+      ["AuthenticationConfiguration"], at: server["authentication-config"].value, of: server)
   }
 
   /// The setting for which an API server answers 401 to a request for the path without credentials.

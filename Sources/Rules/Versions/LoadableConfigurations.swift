@@ -110,7 +110,7 @@ extension Versions {
         $0["enable-admission-plugins"].list.contains("EventRateLimit")
       }
     let policies = cluster.apiServers.filter { $0.has("audit-policy-file") }.compactMap {
-      cluster.configuration(["Policy"], at: $0["audit-policy-file"].value, on: $0.host)
+      cluster.configuration(["Policy"], at: $0["audit-policy-file"].value, of: $0)
     }
     return documents.flatMap { document -> [ReviewedObject] in
       server.readsPolicy = policies.contains { $0 === document }
