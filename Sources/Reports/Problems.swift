@@ -46,6 +46,7 @@ extension Audit.Context {
     if !hosts.isEmpty { words.append(counted(hosts.count, "host")) }
     words.append("\(counted(inputs.objects, "object")) in \(counted(inputs.files, "file"))")
     if inputs.deployment.showsOnlyExamples { words.append("only examples") }
+    if inputs.excluded > 0 { words.append("\(counted(inputs.excluded, "file")) excluded") }
     return words
   }
 }

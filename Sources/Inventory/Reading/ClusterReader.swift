@@ -190,7 +190,8 @@ public enum ClusterReader {
       }
     }
     draft.inputs.copies = CopiedFiles(among: read)
-    ForgottenCertificates.leaveOut(of: &draft.inputs, among: read)
+    ForgottenCertificates.leaveOut(
+      of: &draft.inputs, among: read, named: named, hasDocuments: !documents.isEmpty)
     let listed = KustomizedFiles(
       of: documents.flatMap { kustomizations(in: $0.stream, $0.file) })
     // Evidence names files by path: all paths are known by now.

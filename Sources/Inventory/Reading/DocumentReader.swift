@@ -18,11 +18,26 @@ struct DocumentReader {
     if let plan { draft.listedControlPlanes.append(plan) }
     let (objects, isList) = ListedObject.read(document, arrays: SupportBundle.mayHoldArrays(file))
     var isRecognised = isList || plan != nil
-    for each in objects
-    where readOne(each.node, kind: each.kind, apiVersion: each.apiVersion, into: &draft) {
-      isRecognised = true
+    for each in objects {
+      if readOne(each.node, kind: each.kind, apiVersion: each.apiVersion, into: &draft) {
+        isRecognised = true
+      } else if isList, each.kind.isEmpty || each.apiVersion.isEmpty,
+        document["kind"]?.text == "List", !patches.contains(file.path)
+      {
+        skip(item: each.node, in: &draft)
+      }
     }
     return isRecognised
+  }
+
+  /// Records an item of a List that has no type, as for a document without one.
+  private func skip(item: Node, in draft: inout Draft) {
+    let path = "\(file.path):\(item.location.position.line)"
+    draft.inputs.unrecognised.append(
+      .init(path: path, reason: "a list item without apiVersion or kind"))
+    if let error = MissingType.suspected(in: item, of: file, named: draft.named) {
+      draft.missingTypes.append(error)
+    }
   }
 
   private func readOne(

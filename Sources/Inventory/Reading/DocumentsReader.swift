@@ -114,7 +114,11 @@ enum DocumentsReader {
     if !paths.isEmpty, unknown.count == stream.documents.count { return }
     guard isManifest || unknown.count < stream.documents.count else {
       if stream.errors.isEmpty, unknown.allSatisfy(\.isNull) { return }
-      draft.inputs.unrecognised.append(.init(path: file.path, reason: notAnObject))
+      let error = ManifestSigns.mayBeManifest(file.path) ? stream.errors.first : nil
+      let reason: String? = error.map {
+        "cannot be parsed at line \($0.location.position.line): \($0.message)"
+      }
+      draft.inputs.unrecognised.append(.init(path: file.path, reason: reason ?? notAnObject))
       return
     }
     reportRemarks(on: stream, into: &draft)

@@ -8,11 +8,19 @@ enum ForgottenCertificates {
   private static let endings: [StaticString] = [".crt", ".cer", ".der", ".pem"]
 
   /// Counts damaged ones as files that kready does not recognise, instead of as mistakes.
-  static func leaveOut(of inputs: inout Inputs, among files: [SourceFile]) {
+  ///
+  /// This does not apply to a named file, or to the files of a named folder without YAML or JSON.
+  static func leaveOut(
+    of inputs: inout Inputs, among files: [SourceFile], named: [String], hasDocuments: Bool
+  ) {
     guard inputs.unreadable.contains(where: { isInRepository($0.location.path) }) else { return }
     let names = names(in: files)
-    let forgotten = inputs.unreadable.filter {
-      isInRepository($0.location.path) && !names.contains(name(of: $0.location.path))
+    let named: Set<String> = Set(named.map { $0.hasSuffix("/") ? String($0.dropLast()) : $0 })
+    let forgotten = inputs.unreadable.filter { error in
+      let path: String = error.location.path
+      if named.contains(path) { return false }
+      if !hasDocuments, named.contains(String(path.folder)) { return false }
+      return isInRepository(path) && !names.contains(name(of: path))
     }
     if forgotten.isEmpty { return }
     let paths = Set(forgotten.map(\.location.path))

@@ -60,9 +60,14 @@ enum ManifestSigns {
 
   /// Whether the text has both keys at its root, whatever else is wrong with it.
   static func areIn(_ text: ArraySlice<UInt8>) -> Bool {
-    let start = text.drop { $0 <= 0x20 }
-    // Two braces are a template's.
-    if start.starts(with: "{".utf8), !start.starts(with: "{{".utf8) { return areInBrackets(text) }
+    let text = text.dropFirst(text.starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0)
+    var start = text.drop { $0 <= 0x20 }
+    if opensMapping(start) { return areInBrackets(text) }
+    // KYAML has a separator, and often comments, before the brace.
+    while start.starts(with: "#".utf8) || start.starts(with: "---".utf8) {
+      start = start.drop { $0 != 0x0A }.drop { $0 <= 0x20 }
+    }
+    if opensMapping(start), areInBrackets(start) { return true }
     var (hasVersion, hasKind, hasMetadata) = (false, false, false)
     var isIndented = false
     var next = text.startIndex
@@ -83,6 +88,11 @@ enum ManifestSigns {
       next = text[next...].firstIndex(of: UInt8(ascii: "\n")).map { $0 + 1 } ?? text.endIndex
     }
     return false
+  }
+
+  /// Two braces are a template's.
+  private static func opensMapping(_ text: ArraySlice<UInt8>) -> Bool {
+    text.starts(with: "{".utf8) && !text.starts(with: "{{".utf8)
   }
 
   private static func isKey(_ key: StaticString, at text: ArraySlice<UInt8>) -> Bool {

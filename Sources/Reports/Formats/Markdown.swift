@@ -56,6 +56,10 @@ extension MarkdownWriter {
     if let absent = audit.context.inputs.deployment.absent {
       paragraph("Not judged: \(plain(absent)).")
     }
+    let excluded = audit.context.inputs.excluded
+    if excluded > 0 {
+      paragraph("\(counted(excluded, "file")) excluded by `.kreadyignore` or `--exclude-path`.")
+    }
     let (known, waived) = (audit.count(.baseline), audit.count(.waived))
     if known + waived > 0 {
       paragraph("Not counted: \(known) known since the baseline, \(waived) waived.")
