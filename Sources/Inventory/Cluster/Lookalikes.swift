@@ -165,7 +165,8 @@ extension Cluster {
     else { return nil }
     if !shared.contains(reference.kind) {
       // One that is created by hand can have such a name on purpose.
-      return neighbour(oneSlipFrom: reference).map { ($0, false) }
+      let meant = neighbour(oneSlipFrom: reference) ?? unusedVariables(for: reference)
+      return meant.map { ($0, false) }
     }
     let defined = objects(reference.kind).filter { counts[$0.name] != nil }.prefix(200)
     if let like = defined.first(where: {
@@ -215,6 +216,29 @@ extension Cluster {
       }
     }
     return nil
+  }
+
+  /// For `envFrom`: the only object of the kind in the folder, if nothing uses it, its keys are
+  /// variables, and its name is related.
+  private func unusedVariables(for reference: ObjectReference) -> Lookalike? {
+    let place = "\(reference.kind) \(reference.source.sourceFolder)"
+    guard let all = unused[place], all.count == 1, let only = all.first,
+      unused["used \(place)"] == nil, only.isInNamespace(of: reference),
+      let template = reference.source.template
+    else { return nil }
+    let (own, other) = (reference.name.pieces("-"), only.name.pieces("-"))
+    let isSecret = reference.kind == "Secret"
+    guard own.first == other.first || !isSecret && own.last == other.last else { return nil }
+    // A Secret in plain text is often an example.
+    let data: Node? = isSecret ? only.object.spec["encryptedData"] : only.object.node["data"]
+    let areVariables = data.entries.allSatisfy { entry in
+      entry.key.first?.isUppercase == true && entry.key.pieces(atAnyOf: ".-").count == 1
+    }
+    let field: String = isSecret ? "secretRef" : "configMapRef"
+    let isImported = template.containers.contains { container in
+      container.node["envFrom"].items.contains { $0[field]["name"]?.text == reference.name }
+    }
+    return areVariables && isImported && !data.entries.isEmpty ? only : nil
   }
 
   /// By kind and folder, and by kind and namespace. The keys of those in use begin with `used`.

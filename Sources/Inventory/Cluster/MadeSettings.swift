@@ -80,7 +80,8 @@ struct MadeSettings: Sendable {
       return spec["listeners"].items.flatMap { $0["tls"]["certificateRefs"].items }
         .compactMap { $0["name"]?.text }
     case "ClusterPolicy", "Policy", "GeneratingPolicy": return generated("Secret", by: object)
-    case "SealedSecret": return name(spec["template"]["metadata"]["name"])
+    // The name in the template is overwritten (bitnami-labs/sealed-secrets, `Unseal`).
+    case "SealedSecret": return [object.name]
     case "ExternalSecret": return name(spec["target"]["name"])
     case "ClusterExternalSecret":
       return name(

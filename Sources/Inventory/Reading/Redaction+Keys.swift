@@ -133,7 +133,7 @@ extension Redaction {
       return
     }
     if LiteralCredential.isKnownDefault(name: name, value: text) { return }
-    if name == "NEO4J_AUTH", text == "none" { return }
+    if value.kind == .bool || name == "NEO4J_AUTH" && text == "none" { return }
     if name.holds("ALLOW_EMPTY_"), ["yes", "true", "1", "no", "false"].contains(text) { return }
     let isOne =
       LiteralCredential.speaks(name)

@@ -29,6 +29,7 @@ enum Redaction {
       file,
       [
         (harmless, LiteralCredential.harmlessFiller),
+        (harmless.filter { isUnquotedNumber($0, in: file.bytes) }, UInt8(ascii: "1")),
         (ranges, LiteralCredential.filler),
         (defaultsInSecrets(objects), LiteralCredential.knownFiller),
         // A number stays one, since a Secret that holds one is refused.
@@ -37,6 +38,13 @@ enum Redaction {
         (plainTextsInData(objects, placeholders: false), UInt8(ascii: "^")),
         (plainTextsInData(objects, placeholders: true), UInt8(ascii: "~")),
       ])
+  }
+
+  /// Whether it is the number in `value: 60`. The API server rejects it, so it must stay a number.
+  private static func isUnquotedNumber(_ range: Range<Int>, in bytes: [UInt8]) -> Bool {
+    let text: ArraySlice<UInt8> = bytes[range.clamped(to: bytes.indices)]
+    return bytes[..<text.startIndex].suffix(7).elementsEqual("value: ".utf8)
+      && text.allSatisfy { $0 >= UInt8(ascii: "0") && $0 <= UInt8(ascii: "9") }
   }
 
   /// The documents with the values of a chart, without the secrets in them.
