@@ -1,12 +1,20 @@
 import Assessment
+import Inventory
 import Text
 
 // What the formats say beside the verdict.
 extension Audit {
   /// What the input lacks. Without a blocking problem, the headlines say it.
   var caveat: String? {
-    blockingProblems.isEmpty
-      ? nil : context.gap.map { $0 + " This report covers only what was audited." }
+    if blockingProblems.isEmpty { return nil }
+    let gap = context.gap.map { $0 + " This report covers only what was audited." }
+    guard context.isWhole,
+      context.inputs.deployment.missing.contains(where: {
+        [.chart, .localChart, .remote].contains($0.kind)
+      })
+    else { return gap }
+    return (gap.map { $0 + " " } ?? "")
+      + "With --complete, objects that charts or remote bases create count as missing."
   }
 
   /// Whether the coverage may stand beside the verdict. It leaves out checks that have nothing to

@@ -81,13 +81,8 @@ import Testing
     try Variants.expectOnlySecondToFail(text[...])
   }
 
-  @Test(arguments: [
-    "storage/used-claims", "network/ingress-backends", "network/route-backends",
-    "workloads/existing-scale-targets", "workloads/vertical-autoscalers",
-    "observability/scraped-services",
-  ])
-  func aChartMayAddToItsNamespace(_ id: String) throws {
-    let text: String = id + "\n" + input(chart: "wiki", namespace: "⟨shop¦ops⟩")
+  @Test func aChartMayMountAClaim() throws {
+    let text: String = "storage/used-claims\n" + input(chart: "wiki", namespace: "⟨shop¦ops⟩")
     try Variants.expectOnlySecondToFail(text[...])
   }
 

@@ -32,13 +32,6 @@ extension Cluster {
     names.contains(where: unrenderedSoftware.contains)
   }
 
-  /// Whether the input has all objects of the namespace: it is whole, and no chart that is not rendered
-  /// adds to it.
-  public func showsAllObjects(in namespace: String?) -> Bool {
-    guard isWhole else { return false }
-    return releases(into: namespace ?? "").allSatisfy { $0.object.isFromCluster }
-  }
-
   /// The names of charts, and of the repositories, folders and files of remote bases.
   public var unrenderedSoftware: Set<String> {
     cache.unrenderedSoftware.value {

@@ -75,8 +75,10 @@ extension Backup {
     {
       return .notAssessed(missing: .other("evidence that RKE takes recurring snapshots"))
     }
-    // Where a provider hosts the control plane, a dump has only workers.
-    if cluster.nodes.contains(where: \.object.isFromCluster), cluster.controlPlaneHosts.isEmpty,
+    // Where a provider hosts the control plane, a dump has only workers, and a repository no nodes.
+    if cluster.nodes.contains(where: \.object.isFromCluster)
+      || cluster.inputs.deployment.isGitOps && cluster.installer == nil,
+      cluster.controlPlaneHosts.isEmpty,
       cluster.controlPlaneNodes.isEmpty, cluster.etcd.main == nil
     {
       return .notAssessed(

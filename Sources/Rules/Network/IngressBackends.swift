@@ -128,7 +128,7 @@ extension Network {
           unknown = unknown || !cluster.isWhole
           continue
         }
-        if cluster.showsAllObjects(in: ingress.namespace) {
+        if cluster.isWhole {
           return .fails(
             "routes to Service \(backend.name), which does not exist",
             at: backend.nameNode.location)

@@ -99,10 +99,6 @@ extension Network {
       guard let service = services.first else {
         if cluster.isWhole {
           if cluster.makes("Service", text, for: route, in: namespace) { continue }
-          guard cluster.showsAllObjects(in: namespace ?? route.namespace) else {
-            isUnknown = true
-            continue
-          }
           return .fails("routes to Service \(text), which does not exist", at: name.location)
         }
         isUnknown = true

@@ -49,7 +49,7 @@ extension Observability {
     judging: \.traffic.serviceMonitors
   ) { monitor, cluster in
     if monitor.matched.isEmpty {
-      guard cluster.showsAllObjects(in: monitor.object.namespace) else {
+      guard cluster.isWhole else {
         return .notAssessed(missing: .wholeCluster)
       }
       // The operator creates this one (`--kubelet-service`).

@@ -27,7 +27,11 @@ extension Storage {
     if claim.isMounted { return .passes }
     // An owner such as an operator may mount it later.
     if !claim.object.metadata["ownerReferences"].items.isEmpty { return .notApplicable }
-    guard cluster.showsAllObjects(in: claim.object.namespace) else {
+    // The fix deletes data that a chart may mount.
+    let releases = cluster.releases(into: claim.object.namespace ?? "")
+    if releases.contains(where: { !$0.object.isFromCluster })
+      || cluster.hasUnrenderedChart(in: claim.object.namespace)
+    {
       return .notAssessed(missing: .other("the rendered chart"))
     }
     return .fails("is not mounted by any pod")

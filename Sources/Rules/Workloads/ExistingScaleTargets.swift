@@ -94,7 +94,7 @@ extension Workloads {
         "targets \(kind)/\(text), but that workload is a Rollout", at: name.location,
         leading: ["objects/resolved-references"])
     }
-    guard cluster.showsAllObjects(in: autoscaler.namespace) else {
+    guard cluster.isWhole else {
       return .notAssessed(missing: .wholeCluster)
     }
     // Dumps often leave out custom resources.

@@ -108,7 +108,7 @@ extension Workloads {
       ["Deployment", "StatefulSet", "DaemonSet", "ReplicaSet"].contains(kind)
     else { return .notApplicable }
     guard let found = cluster.referenced(kind, text, from: object).flatMap(Workload.init) else {
-      return cluster.showsAllObjects(in: object.namespace)
+      return cluster.isWhole
         ? .fails(
           "targets \(kind)/\(text), which does not exist", at: name.location,
           fix: "Correct targetRef, or delete the VerticalPodAutoscaler.")
