@@ -194,18 +194,19 @@ extension Problem {
       let rest = counted(more, "similar finding") + (files > 1 ? "; \(files) files in all" : "")
       var others = Names()
       for other in findings.dropFirst() {
-        if other.message != finding.message { return "\(sentence) (and \(rest))" }
+        if other.message != finding.message { return sentence.noting("and \(rest)") }
         others.add(other.shortName(below: root))
       }
       return others.list == [finding.shortName(below: root)]
-        ? "\(sentence) (and \(rest))" : "\(sentence) (also \(others.list.shortList(3)))"
+        ? sentence.noting("and \(rest)") : sentence.noting("also \(others.list.shortList(3))")
     }
     var names = Names()
     for name in self.names(below: root) { names.add(name) }
     guard names.list.count == 1, let first = findings.first else {
       return "\(rule.problem): \(names.list.shortList(4))"
     }
-    return "\(first.sentence(below: root)) (and \(counted(findings.count - 1, "similar finding")))"
+    return first.sentence(below: root).noting(
+      "and \(counted(findings.count - 1, "similar finding"))")
   }
 
   /// The first finding in full, if `sentence` only lists names, and the fix depends on a port, a claim or

@@ -13,3 +13,13 @@ extension [String] {
 
 /// ` (and 2 more)` to follow the first of 3 things; empty if there is only one.
 public func othersNote(of count: Int) -> String { count > 1 ? " (and \(count - 1) more)" : "" }
+
+extension String {
+  /// The text with a note in parentheses, which joins a note at its end: `it fails (a; b)`.
+  public func noting(_ note: String) -> String {
+    let parts = pieces(around: " (")
+    // Not the parenthesis of `$(NAME)`.
+    let hasNote = hasSuffix(")") && parts.count > 1 && parts.last?.utf8.contains(0x28) == false
+    return hasNote ? "\(dropLast()); \(note))" : "\(self) (\(note))"
+  }
+}

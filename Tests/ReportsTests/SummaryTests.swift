@@ -123,7 +123,7 @@ import Text
   }
 
   @Test func aRiskThatDoesNotBlockShowsItsSeverity() {
-    #expect(words([finding("web", fix: "Mend it.", .medium)]).contains("is wrong (medium)"))
+    #expect(words([finding("web", fix: "Mend it.", .medium)]).contains("1 medium: "))
   }
 
   @Test(arguments: [(nil, true), (1, false)] as [(Int?, Bool)])

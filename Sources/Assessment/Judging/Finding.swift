@@ -1,4 +1,5 @@
 public import Engine
+import Inventory
 public import Kubernetes
 public import Text
 
@@ -122,6 +123,10 @@ public final class Finding: Sendable {
   /// The subject as a sentence names it. Ids and waivers depend on `subject`.
   public var shownSubject: String {
     if isAboutFile { return location.path.shownPath }
+    let nameless = " on " + Host.nameless
+    if host == Host.nameless, subject.hasSuffix(nameless) {
+      return String(subject.dropLast(nameless.count))
+    }
     guard let host, let short = shownHost, short != host else { return subject }
     // Only kubelets run in several kinds of places.
     let isNeeded = subject.hasPrefix("kubelet") && short != "the nodes"

@@ -86,7 +86,7 @@ extension Paper {
     let (sentence, name) = (problem.sentence(below: style.root), problem.severity.rawValue)
     let isSaid = problem.severity == .high || sentence.contains("(lowered to \(name),")
     paragraph(
-      visible(isSaid ? sentence : "\(sentence) (\(name))"), indent: 4,
+      visible(isSaid ? sentence : "\(name): \(sentence)"), indent: 4,
       lead: ink(fitted("\(number)", 2, .right), problem.severity.ink) + "  ")
     if let consequence = problem.consequence { paragraph(consequence, indent: 4) }
   }
