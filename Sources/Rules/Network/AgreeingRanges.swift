@@ -47,14 +47,17 @@ extension Network {
       """,
     judging: \.configuredRanges
   ) { ranges, _ in
-    guard let first = ranges.reference.first,
+    guard let first = ranges.reference,
       first.title != ranges.title,
       // ha/agreeing-… reports instances of one program that differ.
       ranges.program == nil || ranges.program != first.program
     else { return .notApplicable }
     if first.networks == ranges.networks { return .passes }
+    func shown(_ all: Set<CIDR>) -> String {
+      all.map(\.description).sorted().joined(separator: ",")
+    }
     return .fails(
-      "is \(ranges.shown), but \(first.title) is \(first.shown)",
+      "is \(shown(ranges.networks)), but \(first.title) is \(shown(first.networks))",
       related: [Related(first.title, at: first.location)])
   }
 }
@@ -67,10 +70,9 @@ struct ConfiguredRanges: Subject {
   let program: Program?
   let hostName: String?
   let location: Location
-  /// The first ranges of its role in its cluster. It is a list because a struct cannot contain itself.
-  var reference: [ConfiguredRanges] = []
+  /// The first ranges of its role in its cluster.
+  var reference: (title: String, networks: Set<CIDR>, program: Program?, location: Location)?
 
-  var shown: String { networks.map(\.description).sorted().joined(separator: ",") }
 }
 
 extension Cluster {
@@ -124,7 +126,8 @@ extension Cluster {
       let (own, unnamed) = ("\(role) \(name)", "\(role) ")
       for key in [role, own] where firsts[key] == nil { firsts[key] = index }
       let first: Int = firsts[name.isEmpty ? role : own] ?? index
-      found[index].reference = [all[min(first, firsts[unnamed] ?? index)]]
+      let other = all[min(first, firsts[unnamed] ?? index)]
+      found[index].reference = (other.title, other.networks, other.program, other.location)
     }
     return found
   }
