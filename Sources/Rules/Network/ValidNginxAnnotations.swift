@@ -33,6 +33,15 @@ extension Network {
       # fails
       -- Ingress --
       metadata.annotations: {↓nginx.ingress.kubernetes.io/whitelist-source-ranges: 10.0.0.0/8}
+      # fails
+      -- Ingress --
+      metadata.annotations: {↓nginx.ingress.kubernetes.io/auth-signing: "https://login"}
+      # fails
+      -- Ingress --
+      metadata.annotations: {↓nginx.ingress.kubernetes.io/rate-limit: "100"}
+      # fails, mitigated: old versions read it
+      -- Ingress --
+      metadata.annotations: {↓nginx.ingress.kubernetes.io/secure-backends: "true"}
       # not applicable
       -- Ingress --
       """,
@@ -40,9 +49,14 @@ extension Network {
   ) { ingress, _ in
     let prefix = "nginx.ingress.kubernetes.io/"
     let entries = ingress.annotations.node.entries.filter { $0.key.hasPrefix(prefix) }
+    var unknown: [Node.Entry] = []
     for entry in entries {
       let name = String(entry.key.dropFirst(prefix.count))
-      if let meant = nginxNames.first(where: { name == $0 + "s" || name + "s" == $0 }) {
+      if !nginxNames.contains(name[...]) {
+        guard let meant = nginxNames.first(where: { areOneEditApart($0, name[...]) }) else {
+          if ingress.mayBeForIngressNginx, !hasPlaceholder(name) { unknown.append(entry) }
+          continue
+        }
         return .fails(
           "has the unknown annotation \(name); did you mean \(meant)?", at: entry.keyLocation,
           fix: meant.hasSuffix("-snippet")
@@ -56,7 +70,7 @@ extension Network {
         "sets \(name) to \(entry.value.text ?? ""), but the value must be \(form)",
         at: entry.value.location)
     }
-    return entries.isEmpty ? .notApplicable : .passes
+    return entries.isEmpty ? .notApplicable : unknownName(among: unknown) ?? .passes
   }
 
   /// ingress-nginx `internal/ingress/annotations/parser/validators.go`.
@@ -75,10 +89,54 @@ extension Network {
     }
   }
 
-  /// Names that people write with or without a last `s` by mistake.
-  private static let nginxNames = [
-    "whitelist-source-range", "allowlist-source-range", "denylist-source-range", "server-snippet",
-    "configuration-snippet", "auth-response-headers", "cors-allow-origin", "cors-allow-methods",
-    "cors-allow-headers", "limit-connections", "custom-http-errors",
-  ]
+  /// Fails for a name that is not a misspelling, such as a key of the controller's ConfigMap.
+  private static func unknownName(among entries: [Node.Entry]) -> Verdict? {
+    let signs: [StaticString] = ["rate-limit", "force-ssl", "ssl-protocols", "/x-", "-range"]
+    let protection = entries.first { signs.contains(where: $0.key.holds) }
+    guard let entry = protection ?? entries.first else { return nil }
+    let name = entry.key.lastPiece("/")
+    return Verdict.fails(
+      "has the annotation \(name), which ingress-nginx does not define\(othersNote(of: entries.count))",
+      at: entry.keyLocation,
+      fix: name.holds("rate-limit")
+        ? "Requests are not limited by it. Use limit-rps or limit-rpm, but first check that the controller sees the clients' addresses; otherwise all clients share one limit."
+        : "Look up the setting in the documentation of your controller's version; many settings exist only in its ConfigMap. If the annotation is not listed there, replace or delete it."
+    ).mitigated(by: protection == nil ? "an old version or a fork may read it" : nil)
+  }
+
+  /// All names of the last release, 1.15 (`annotations-risk.md`), and its two aliases.
+  private static let nginxNames = """
+    affinity affinity-canary-behavior affinity-mode allowlist-source-range app-root \
+    auth-always-set-cookie auth-cache-duration auth-cache-key auth-keepalive \
+    auth-keepalive-requests auth-keepalive-share-vars auth-keepalive-timeout auth-method \
+    auth-proxy-set-headers auth-realm auth-request-redirect auth-response-headers auth-secret \
+    auth-secret-type auth-signin auth-signin-redirect-param auth-snippet auth-tls-error-page \
+    auth-tls-match-cn auth-tls-pass-certificate-to-upstream auth-tls-secret \
+    auth-tls-verify-client auth-tls-verify-depth auth-type auth-url backend-protocol canary \
+    canary-by-cookie canary-by-header canary-by-header-pattern canary-by-header-value \
+    canary-weight canary-weight-total client-body-buffer-size configuration-snippet \
+    connection-proxy-header cors-allow-credentials cors-allow-headers cors-allow-methods \
+    cors-allow-origin cors-expose-headers cors-max-age custom-headers custom-http-errors \
+    default-backend denylist-source-range disable-proxy-intercept-errors enable-access-log \
+    enable-cors enable-global-auth enable-modsecurity enable-opentelemetry \
+    enable-owasp-core-rules enable-rewrite-log fastcgi-index fastcgi-params-configmap \
+    force-ssl-redirect from-to-www-redirect http2-push-preload limit-allowlist \
+    limit-burst-multiplier limit-connections limit-rate limit-rate-after limit-rpm limit-rps \
+    limit-whitelist load-balance mirror-host mirror-request-body mirror-target \
+    modsecurity-snippet modsecurity-transaction-id opentelemetry-operation-name \
+    opentelemetry-trust-incoming-span permanent-redirect permanent-redirect-code \
+    preserve-trailing-slash proxy-body-size proxy-buffer-size proxy-buffering \
+    proxy-buffers-number proxy-busy-buffers-size proxy-connect-timeout proxy-cookie-domain \
+    proxy-cookie-path proxy-http-version proxy-max-temp-file-size proxy-next-upstream \
+    proxy-next-upstream-timeout proxy-next-upstream-tries proxy-read-timeout proxy-redirect-from \
+    proxy-redirect-to proxy-request-buffering proxy-send-timeout proxy-ssl-ciphers \
+    proxy-ssl-name proxy-ssl-protocols proxy-ssl-secret proxy-ssl-server-name proxy-ssl-verify \
+    proxy-ssl-verify-depth relative-redirects rewrite-target satisfy server-alias server-snippet \
+    service-upstream session-cookie-change-on-failure session-cookie-conditional-samesite-none \
+    session-cookie-domain session-cookie-expires session-cookie-max-age session-cookie-name \
+    session-cookie-path session-cookie-samesite session-cookie-secure ssl-ciphers \
+    ssl-passthrough ssl-prefer-server-ciphers ssl-redirect stream-snippet temporal-redirect \
+    temporal-redirect-code upstream-hash-by upstream-hash-by-subset upstream-hash-by-subset-size \
+    upstream-vhost use-port-in-redirects use-regex whitelist-source-range x-forwarded-prefix
+    """.pieces(" ")
 }
