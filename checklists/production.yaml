@@ -191,6 +191,7 @@ items:
       - input/nested-values
       - input/known-sync-options
       - input/known-finalizers
+      - input/known-metadata-keys
       - input/valid-charts
       - input/substituted-variables
       - input/acyclic-dependencies

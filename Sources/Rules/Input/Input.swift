@@ -13,6 +13,6 @@ enum Input: Area {
     separatedDocuments, knownAddOnFields, buildableProduction, decryptedSecrets,
     substitutedVariables, validApplications, acyclicDependencies, knownSyncOptions, knownFinalizers,
     validCharts, knownTalosFields, knownInstallerFields,
-    earlierDefinitions, installedFluxControllers, nestedValues, validDurations,
+    earlierDefinitions, installedFluxControllers, nestedValues, knownMetadataKeys, validDurations,
   ]
 }
