@@ -11,10 +11,6 @@ extension Cluster {
     var all: [Object] = read.configurations + read.mounted.map(\.document)
     all.removeAll { !kinds.contains($0.kind) }
     for kind in kinds { all += objects(kind) }
-    // A server that runs may have its file from the installer's configuration.
-    if all.isEmpty, server.source != .installer {
-      all = read.serverFiles.filter { kinds.contains($0.kind) }
-    }
     let own = all.filter { isPart(server.host, of: $0.file.path) }
     let others = hosts.map(\.name)
     let pool =

@@ -24,6 +24,8 @@ struct ServerFile {
     var found: [Object] = []
     for file in [audit, encryption, authentication, authorization, admission] {
       guard let path = arguments.value(of: file.flag) else { continue }
+      // A second entry replaces the first, is appended to it, or is for other hosts.
+      if entries.filter({ $0["path"]?.text == path }).count > 1 { continue }
       found += KubeadmReader.documents(at: [path], among: entries).filter { $0.kind == file.kind }
     }
     return found

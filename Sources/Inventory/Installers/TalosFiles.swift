@@ -42,9 +42,9 @@ struct TalosFiles {
       }
     }
     if Self.uses(.audit, arguments) {
-      // A patch replaces the policy, so each one is complete.
+      // A strategic merge patch replaces the policy. The result of a JSON patch is not known.
       let (own, others) = parts("KubeAuditPolicyConfig", "configuration", or: "auditPolicy")
-      files += ServerFile.audit.document(own.last)
+      if others.allSatisfy({ $0["op"] == nil }) { files += ServerFile.audit.document(own.last) }
       for other in others where other["rules"] != nil { files += ServerFile.audit.document(other) }
     }
     // A patch is merged into the other files, so it does not show their content.

@@ -92,7 +92,10 @@ enum TalosReader {
       part.descendants().compactMap { key, node in node.text.map { "\(key)=\($0)" } }
     }
     var present: Set<String> = []
-    for setup in setups { present.formUnion(values(setup.machine) + values(setup.cluster)) }
+    for setup in setups {
+      present.formUnion(values(setup.machine) + values(setup.cluster))
+      for document in setup.documents.values { present.formUnion(values(document)) }
+    }
     var found: [Set<String>] = []
     for patch in patches {
       // `talosctl gen config` has applied it already.
@@ -102,7 +105,8 @@ enum TalosReader {
         names += key == "path" ? (node.text ?? "").pieces("/").map { String($0) } : [key]
       }
       if names.contains("podSubnets") { names.append("cluster-cidr") }
-      if ["extraArgs", "extraConfig", "config", "podSubnets"].contains(where: names.contains) {
+      let hasOptions = ["extraArgs", "extraConfig", "podSubnets"].contains(where: names.contains)
+      if hasOptions || patch["config"] != nil {
         found.append(Set(names))
       }
     }
@@ -209,9 +213,8 @@ enum TalosReader {
         cluster["controlPlane"]["endpoint"] ?? documents["KubeClusterConfig"]?["endpoint"]
         ?? common?.node["cluster"]["controlPlane"]["endpoint"]
       // A patch may set the type too.
-      if endpoint == nil, object.node["version"] == nil, common?.node["version"] == nil {
-        return nil
-      }
+      let isPatch = object.node["version"] == nil && common?.node["version"] == nil
+      if endpoint == nil, isPatch { return nil }
       let hostname = machine["network"]["hostname"] ?? documents["HostnameConfig"]?["hostname"]
       // The name of the file stands for one that SOPS has encrypted.
       let name =
@@ -222,7 +225,8 @@ enum TalosReader {
         host: HostPath.host(of: object.file.path) ?? name,
         location: machine.location,
         endpoint: endpoint?.text,
-        common: cluster["controlPlane"]["endpoint"] == nil ? common?.node : nil)
+        common: cluster["controlPlane"]["endpoint"] == nil ? common?.node : nil,
+        isGenerated: isPatch)
     }
   }
 
