@@ -8,13 +8,14 @@ extension Audit {
   var caveat: String? {
     if blockingProblems.isEmpty { return nil }
     let gap = context.gap.map { $0 + " This report covers only what was audited." }
-    guard context.isWhole,
+    // A dump has the objects of its releases.
+    guard context.isWhole, context.hosts.isEmpty || context.inputs.deployment.isGitOps,
       context.inputs.deployment.missing.contains(where: {
         [.chart, .localChart, .remote].contains($0.kind)
       })
     else { return gap }
     return (gap.map { $0 + " " } ?? "")
-      + "With --complete, objects that charts or remote bases create count as missing."
+      + "Objects of charts or remote bases count as missing unless they are in the input."
   }
 
   /// Whether the coverage may stand beside the verdict. It leaves out checks that have nothing to

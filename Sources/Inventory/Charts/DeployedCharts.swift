@@ -51,7 +51,10 @@ extension Cluster {
   /// Whether an Application installs a chart of the repository in the namespace.
   public func hasUnrenderedChart(in namespace: String?) -> Bool {
     cache.namespacesOfLocalCharts.value {
-      let users = objects("Application").filter { DeployedCharts.source(of: $0) != nil }
+      // A whole dump has the objects of its charts.
+      let users = objects("Application").filter {
+        DeployedCharts.source(of: $0) != nil && !(isWhole && $0.isFromCluster)
+      }
       return Set(users.compactMap { $0.spec["destination"]["namespace"]?.text })
     }.contains(namespace ?? "")
   }

@@ -236,7 +236,9 @@ extension Cluster {
     }
     let field: String = isSecret ? "secretRef" : "configMapRef"
     let isImported = template.containers.contains { container in
-      container.node["envFrom"].items.contains { $0[field]["name"]?.text == reference.name }
+      container.node["envFrom"].items.prefix(32).contains {
+        $0[field]["name"]?.text == reference.name
+      }
     }
     return areVariables && isImported && !data.entries.isEmpty ? only : nil
   }

@@ -130,7 +130,11 @@ enum BalancerReader {
         found.append(balancer)
       }
     }
-    let lost = targets.first { !defined.contains($0.words[1]) }
+    // Without the section global, this is one of several files. A variable may be any name.
+    let showsAll: Bool =
+      starts.contains { lines[$0].words[0].text == "global" }
+      && !defined.contains { $0.holds("$") || hasPlaceholder($0) }
+    let lost = targets.first { showsAll && !defined.contains($0.words[1]) }
     for index in found.indices {
       let head = found[index].title.pieces(" ")
       found[index].httpFrontend = httpFrontends[head[1]]

@@ -35,6 +35,8 @@ struct DocumentReader {
     let path = "\(file.path):\(item.location.position.line)"
     draft.inputs.unrecognised.append(
       .init(path: path, reason: "a list item without apiVersion or kind"))
+    // One error for each file: an excerpt reads the whole list.
+    if draft.missingTypes.last?.location.file === item.location.file { return }
     if let error = MissingType.suspected(in: item, of: file, named: draft.named) {
       draft.missingTypes.append(error)
     }

@@ -137,10 +137,9 @@ extension HA {
     func isFinal() -> Bool {
       ![".if", "{{", "{%", "%{ ", "<%"].contains(where: file.holdsUncommented)
     }
-    // Without the section global, this is one of several files.
     if let line = balancer.lostDefault, !hasPlaceholder(line.words[1]),
       !["\"", "'"].contains(where: (balancer.title + String(line.words[1])).holds),
-      file.holdsUncommented("global"), isFinal()
+      isFinal()
     {
       return .fails(
         "is not used, because default_backend names \(line.words[1]), which the file does not define",
@@ -152,8 +151,9 @@ extension HA {
       let name = line.words[1]
       if line.words.contains("id") || name.holds("$") || names.insert(name).inserted { continue }
       guard isFinal(), balancer.directive("disabled") == nil else { break }
+      // Earlier releases only warn (haproxy, commit b01302f9a).
       return .fails(
-        "has two servers named \(name), so HAProxy does not start", at: line.location,
+        "has two servers named \(name), so HAProxy 2.0 or later does not start", at: line.location,
         fix: "Give each server its own name.")
     }
     return nil

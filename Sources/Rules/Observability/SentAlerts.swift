@@ -247,7 +247,7 @@ extension Cluster {
 
 extension Object {
   /// The configuration of Prometheus in a ConfigMap, unless it is a template.
-  fileprivate var prometheusFile: Node? {
+  var prometheusFile: Node? {
     let data = node["data"]
     guard let text = (data["prometheus.yml"] ?? data["prometheus.yaml"])?.text, !text.holds("{{")
     else { return nil }

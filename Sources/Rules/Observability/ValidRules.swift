@@ -75,11 +75,14 @@ extension Observability {
           expr: ↓up{job=~"web\\.shop"} == 0
       """,
     judging: \.prometheusInputs
-  ) { object, _ in
+  ) { input, _ in
+    let object = input.object
     guard object.kind == "ConfigMap" else { return verdict(onGroups: object.spec["groups"].items) }
     var result = Verdict.notApplicable
     for entry in object.node["data"].entries
     where entry.key.isYAMLFile || entry.key.hasSuffix("rules") {
+      let key: [UInt8] = Array(entry.key.utf8)
+      if let loaded = input.loaded, !loaded.contains(where: { $0.matches(key[...]) }) { continue }
       // Text whose credentials were taken out may have lost a bracket.
       guard let text = entry.value.string, text.holds("expr:"), !text.holds("xxx"),
         let groups = entry.value.embeddedDocuments.first?["groups"]
@@ -153,6 +156,24 @@ extension Observability {
     "default add sub mul div mulf divf round int upper lower trunc replace humanizeBytes * / +"
 }
 
+private struct PrometheusInput: ObjectSubject {
+  let object: Object
+  /// The file names in `rule_files`; nil if the input has no configuration.
+  let loaded: [Glob]?
+}
+
 extension Cluster {
-  fileprivate var prometheusInputs: [Object] { ruleObjects + prometheusMaps }
+  fileprivate var prometheusInputs: [PrometheusInput] {
+    let maps: [Object] = prometheusMaps
+    let files: [Node] = maps.compactMap { $0.prometheusFile }
+    var loaded: [Glob] = []
+    for file in files {
+      for item in file["rule_files"].items where loaded.count < 256 {
+        loaded.append(Glob((item.text ?? "").lastPiece("/").utf8))
+      }
+    }
+    return (ruleObjects + maps).map {
+      PrometheusInput(object: $0, loaded: files.isEmpty ? nil : loaded)
+    }
+  }
 }
