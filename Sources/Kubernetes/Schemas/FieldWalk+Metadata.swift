@@ -2,8 +2,8 @@ import Text
 import YAML
 
 extension FieldWalk {
-  /// The fields of `metadata` that are misspelt or stand beside it. It is the same for all kinds, so this
-  /// needs no definition (apimachinery `pkg/apis/meta/v1/types.go`, `ObjectMeta`).
+  /// The fields of `metadata` that are misspelt, stand beside it or nest too deeply. It is the same for all
+  /// kinds, so this needs no definition (apimachinery `pkg/apis/meta/v1/types.go`, `ObjectMeta`).
   public static func problems(inMetadataOf object: Object) -> [FieldProblem] {
     guard object.group.holds("."), let metadata = object.metadata, metadata["name"] != nil
     else { return [] }
@@ -24,6 +24,17 @@ extension FieldWalk {
     }
     // Kinds without a spec have fields of their own at the top.
     let beside = object.spec == nil ? [] : names.filter { object.node[$0] != nil }
-    return misspelt + beside.map { problem($0, in: object.node, path: "", .below("metadata")) }
+    var nested: [FieldProblem] = []
+    for name in names.dropFirst() where !object.isFromCluster {
+      for entry in metadata[name].entries where entry.value.isMapping && !entry.value.isUnknown {
+        nested.append(
+          FieldProblem(
+            kind: .wrongType(due: "a string", is: "a mapping"), name: entry.key,
+            path: "metadata.\(name).\(entry.key)", type: "meta.v1.ObjectMeta",
+            location: entry.value.location))
+      }
+    }
+    return misspelt + nested
+      + beside.map { problem($0, in: object.node, path: "", .below("metadata")) }
   }
 }

@@ -117,6 +117,11 @@ extension Input {
       metadata: {name: web}
       spec:
         externalName: {name}
+      # fails: metadata is the same for all kinds
+      -- queue.yaml --
+      apiVersion: acme.io/v1
+      kind: Queue
+      metadata: {name: mail, annotations: {limits: ↓{size: 1}}}
       """,
     judging: \.objectFields
   ) { fields, cluster in
