@@ -6,12 +6,12 @@ import YAML
 extension Input {
   static let knownMetadataKeys = Rule(
     "input/known-metadata-keys",
-    title: "Well-known annotations and labels are spelled correctly",
-    problem: "Misspelled annotation or label",
+    title: "Well-known annotations and labels are spelled and placed correctly",
+    problem: "Misspelled or misplaced annotation or label",
     severity: .medium,
     why: """
-      The API server accepts any key, but controllers look for the exact one. With a misspelled \
-      key, a load balancer can be public, a certificate is not issued, or a volume is pruned.
+      The API server accepts any key, but controllers look for the exact one in a specific place. \
+      Without it, a load balancer can be public, a certificate is not issued, or a volume is pruned.
       """,
     fix: Fix(
       byMessage: """
@@ -34,12 +34,15 @@ extension Input {
       # fails
       -- Deployment --
       spec.template.metadata.annotations: {↓prometheus.io/scape: "true"}
+      # fails: it must be a label
+      -- Namespace --
+      metadata.annotations: {↓pod-security.kubernetes.io/enforce: baseline}
       # not applicable: it was turned off on purpose
       -- Deployment --
       spec.template.metadata.annotations: {xprometheus.io/scrape: "true", prometheus.io/scrape2: "true"}
       """,
     judging: \.objects
-  ) { object, _ in
+  ) { object, cluster in
     // A controller has copied the keys from the owner.
     if object.metadata["ownerReferences"] != nil { return .notApplicable }
     let labels = ["Namespace", "Secret"].contains(object.kind) ? object.metadata["labels"] : nil
@@ -49,22 +52,99 @@ extension Input {
         let key = entry.key.hasPrefix("traefik.") ? entry.key.lowercased() : entry.key
         let candidates = wellKnownKeys[key.utf8.first] ?? []
         if candidates.contains(key[...]) {
+          if let failure = misplaced(entry, meaning: key, in: object, cluster) { return failure }
           verdict = .passes
         } else if let meant = candidates.first(where: { areOneEditApart($0, key[...]) }),
           key.last?.isLetter == true, map[String(meant)] == nil
         {
+          // Prometheus replaces all punctuation with underscores (prometheus/docs#735).
+          if key.pieces(atAnyOf: "./_-") == ["prometheus", "io", "scrape"] { continue }
+          // The API server rejects a new Ingress whose annotation differs from the field.
+          if meant == "kubernetes.io/ingress.class", object.spec["ingressClassName"] != nil {
+            continue
+          }
+          if let failure = misplaced(entry, meaning: String(meant), in: object, cluster) {
+            return failure
+          }
           return .fails(
             "has the unknown key \(entry.key); did you mean \(meant)?", at: entry.keyLocation,
-            fix: meant.holds("load-balancer") || meant.hasSuffix("/scheme") ? fixForBalancers : nil)
+            fix: ["/scheme", "-scheme", "-internal", "balancer-type"].contains(
+              where: String(meant).hasSuffix) ? fixForBalancers : nil)
         }
       }
     }
     return verdict
   }
 
+  /// nil unless the key is in a place where nothing reads it, and is missing from the right place.
+  private static func misplaced(
+    _ entry: Node.Entry, meaning key: String, in object: Object, _ cluster: Cluster
+  ) -> Verdict? {
+    func fails(_ place: String, fix: Fix) -> Verdict {
+      let spelling = entry.key.lowercased() == key ? "" : ", spelled \(key.lastPiece("/"))"
+      return .fails(
+        "has \(entry.key), which works only as \(place)\(spelling)", at: entry.keyLocation, fix: fix
+      )
+    }
+    let isAnnotation = object.annotations[entry.key] != nil
+    switch key {
+    case "pod-security.kubernetes.io/enforce":
+      guard object.kind == "Namespace", isAnnotation, object.labels[key] == nil else { return nil }
+      return fails(
+        "a label",
+        fix: """
+          Check that the level is still wanted, and that the pods meet it, with kubectl label \
+          --dry-run=server. Then move the key to metadata.labels, or delete it.
+          """
+      ).mitigated(by: entry.value.text == "privileged" ? "this level restricts nothing" : nil)
+    case "linkerd.io/inject":
+      // linkerd/linkerd2#4856.
+      guard object.kind == "Namespace", object.annotations[key] == nil, !isAnnotation,
+        entry.value.text == "enabled"
+      else { return nil }
+      return fails(
+        "an annotation",
+        fix:
+          "If all new pods in the namespace should get the proxy, add the key to metadata.annotations. Otherwise, delete the label unless a selector uses it."
+      ).mitigated(by: "the pods may have the annotation")
+    case "prometheus.io/scrape":
+      guard object.group == "apps", isAnnotation, entry.value.text == "true",
+        let template = object.template, template.annotations[key] == nil
+      else { return nil }
+      return fails(
+        "an annotation of pods or Services",
+        fix:
+          "If the pods are already scraped, delete the prometheus.io annotations. Otherwise, move them to spec.template.metadata.annotations, which restarts the pods."
+      ).mitigated(by: "the pods may be scraped in another way")
+    default:
+      // Traefik `pkg/provider/kubernetes/ingress`: `parseServiceConfig(service.Annotations)`.
+      guard object.kind == "Ingress", key.holds("/service."), !object.ingressClass.holds("nginx")
+      else { return nil }
+      let services: [Object] = object.ingressBackends.compactMap { backend in
+        guard let name = backend["service"]["name"]?.text else { return nil }
+        return cluster.referenced("Service", name, from: object)
+      }
+      for service in services {
+        if service.annotations.pairs.contains(where: { $0.key.lowercased() == key }) { return nil }
+      }
+      return fails(
+        "an annotation of the Service",
+        fix: """
+          If the service.* settings are needed, move them to the backend Service and test all of its \
+          Ingresses; otherwise delete them. Name a ServersTransport as NAMESPACE-NAME@kubernetescrd, \
+          because an unknown name breaks the route.
+          """
+      ).mitigated(
+        by: services.isEmpty
+          ? "the Service may have it too"
+          : entry.value.text?.hasPrefix("http") == true ? "the port may imply the scheme" : nil)
+    }
+  }
+
   private static let fixForBalancers: Fix = """
-    Correcting the key can replace the load balancer and change its address. Create a second object \
-    with the correct key, move the clients to it, and then delete this one.
+    Correcting the key can replace the load balancer, change its address, or make it public. If \
+    the setting is not needed, delete the key. Otherwise, create a second object with the correct \
+    key, move the clients to it, and then delete this one.
     """
 
   /// Keys that change what a controller does, by their first byte.
@@ -91,6 +171,7 @@ extension Input {
     storageclass.kubernetes.io/is-default-class traefik.ingress.kubernetes.io/router.entrypoints \
     traefik.ingress.kubernetes.io/router.middlewares \
     traefik.ingress.kubernetes.io/router.tls.certresolver \
+    traefik.ingress.kubernetes.io/service.sticky.cookie \
     traefik.ingress.kubernetes.io/service.serversscheme \
     traefik.ingress.kubernetes.io/service.serverstransport
     """

@@ -57,6 +57,7 @@ extension Network {
           if ingress.mayBeForIngressNginx, !hasPlaceholder(name) { unknown.append(entry) }
           continue
         }
+        if ingress.annotations[prefix + String(meant)] != nil { continue }
         return .fails(
           "has the unknown annotation \(name); did you mean \(meant)?", at: entry.keyLocation,
           fix: meant.hasSuffix("-snippet")
@@ -91,14 +92,15 @@ extension Network {
 
   /// Fails for a name that is not a misspelling, such as a key of the controller's ConfigMap.
   private static func unknownName(among entries: [Node.Entry]) -> Verdict? {
-    let signs: [StaticString] = ["rate-limit", "force-ssl", "ssl-protocols", "/x-", "-range"]
+    // Not global-rate-limit, which worked until 1.12 removed it.
+    let signs: [StaticString] = ["/rate-limit", "force-ssl", "ssl-protocols", "/x-", "-range"]
     let protection = entries.first { signs.contains(where: $0.key.holds) }
     guard let entry = protection ?? entries.first else { return nil }
     let name = entry.key.lastPiece("/")
     return Verdict.fails(
       "has the annotation \(name), which ingress-nginx does not define\(othersNote(of: entries.count))",
       at: entry.keyLocation,
-      fix: name.holds("rate-limit")
+      fix: name.hasPrefix("rate-limit")
         ? "Requests are not limited by it. Use limit-rps or limit-rpm, but first check that the controller sees the clients' addresses; otherwise all clients share one limit."
         : "Look up the setting in the documentation of your controller's version; many settings exist only in its ConfigMap. If the annotation is not listed there, replace or delete it."
     ).mitigated(by: protection == nil ? "an old version or a fork may read it" : nil)
