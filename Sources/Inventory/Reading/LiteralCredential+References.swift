@@ -1,6 +1,15 @@
 import Text
 
 extension LiteralCredential {
+  /// Whether it is a JWT that every browser gets (supabase.com/docs/guides/api/api-keys).
+  static func isAnonymousToken(_ text: String) -> Bool {
+    let parts = text.pieces(".")
+    guard text.hasPrefix("eyJ"), parts.count == 3 else { return false }
+    let encoded = String(parts[1]).replacing("-", with: "+").replacing("_", with: "/")
+    let claims: [UInt8] = (Base64.decode(encoded.utf8) ?? []).filter { $0 > 0x20 }
+    return claims.holds("\"role\":\"anon\"") && !claims.holds("\"sub\"")
+  }
+
   /// Whether kubeseal wrote it: the length of an RSA-4096 block, that block, and the value with its tag
   /// (bitnami-labs/sealed-secrets, `HybridEncrypt`).
   private static func isSealed(_ value: String) -> Bool {

@@ -33,7 +33,7 @@ extension LiteralCredential {
     {
       return true
     }
-    for mark in ["$(", "${", "$__", "{env:", "{file:", "{{", "<", "%(", "%env("]
+    for mark in ["$(", "${", "$__", "{env:", "{file:", "{{", "<", "%(", "%env(", "[%key:"]
     where value.contains(mark) {
       return true
     }

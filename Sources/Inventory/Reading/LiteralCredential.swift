@@ -68,6 +68,7 @@ public enum LiteralCredential {
       {
         return false
       }
+      if isAnonymousToken(value) { return false }
       // Somebody has cut off the rest.
       if value.hasSuffix("...") { return false }
       // A token comes from another party, so this is a gap to fill.

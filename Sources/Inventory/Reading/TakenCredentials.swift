@@ -149,6 +149,26 @@ extension Object {
       && !file.path.hasPrefix("/etc/") && !file.path.holds("etc/rancher/")
   }
 
+  /// The first plain-text key in an EncryptionConfiguration that Cluster API, kops or RKE writes.
+  public var embeddedEncryptionKey: Node? {
+    let kubeadm: Node? =
+      spec["kubeadmConfigSpec"] ?? node.at("spec.template.spec.kubeadmConfigSpec")
+    let ofRKE: Node? = node.at("services.kube-api.secrets_encryption_config.custom_config")
+    var keys: [Node] = ofRKE?.encryptionKeys ?? []
+    for entry in kubeadm["files"].items + spec["fileAssets"].items {
+      guard let content = entry["content"], content.text?.holds("EncryptionConfig") == true
+      else { continue }
+      for document in content.embeddedDocuments { keys += document.encryptionKeys }
+    }
+    for key in keys {
+      let text: String = key["secret"]?.text ?? ""
+      // Keys have 16, 24 or 32 bytes.
+      guard [24, 32, 44].contains(text.utf8.count) else { continue }
+      if LiteralCredential.wasTaken(text) { return key["secret"] }
+    }
+    return nil
+  }
+
   /// The secrets that the reader took out of the document, by their paths.
   public var takenSecrets: [TakenCredential] {
     var found: [TakenCredential] = []

@@ -29,7 +29,9 @@ func textualSecrets(_ bytes: [UInt8]) -> [Range<Int>] {
         bytes[at..<end].contains(UInt8(ascii: ".")) || matches(bytes, at, "eyJhdXRocyI6")
         || matches(bytes, at, "eyJhIjoi")
       // Mapbox issues `pk.eyJ…` for browsers.
-      let isPublic = at >= 3 && matches(bytes, at - 3, "pk.")
+      let isPublic =
+        at >= 3 && matches(bytes, at - 3, "pk.")
+        || LiteralCredential.isAnonymousToken(String(decoding: bytes[at..<end], as: UTF8.self))
       if end - at >= 40, isSecret, !isPublic { ranges.append(at..<end) }
       at = max(at, end - 1)
     case UInt8(ascii: "L") where matches(bytes, at, "LS0tLS1CRUdJTi"):

@@ -30,7 +30,7 @@ extension FieldWalk {
         nested.append(
           FieldProblem(
             kind: .wrongType(due: "a string", is: "a mapping"), name: entry.key,
-            path: "metadata.\(name).\(entry.key)", type: "meta.v1.ObjectMeta",
+            path: "metadata.\(name)", type: "meta.v1.ObjectMeta",
             location: entry.value.location))
       }
     }

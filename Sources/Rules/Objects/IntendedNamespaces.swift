@@ -62,7 +62,7 @@ extension Objects {
     let found =
       object.namespace.map { "is in namespace \($0)" }
       ?? (object.kind == "Namespace" ? "is empty" : "has no namespace")
-    return .fails("\(found), but other objects in its folder are in \(usual)", at: place?.location)
+    return .fails("\(found), but \(neighbours.others) in \(usual)", at: place?.location)
   }
 }
 
@@ -70,6 +70,7 @@ extension Objects {
 private struct Neighbourhood: ObjectSubject {
   let object: Object
   let stray: (object: Object, usual: String)?
+  var others = "other objects in its folder are"
 }
 
 extension Cluster {
@@ -86,7 +87,7 @@ extension Cluster {
       let names = own.compactMap(\.namespace)
       let counts = Dictionary(grouping: names, by: \.self).mapValues(\.count)
       guard let usual = counts.first(where: { $0.value > 1 && $0.value * 2 > names.count })?.key
-      else { return nil }
+      else { return isOfFlux ? routeWithoutNamespace(among: own) : nil }
       let stray = own.first { object in
         if object.kind == "Namespace" {
           return uses[object.name] == nil && objects("Namespace", named: usual).isEmpty
@@ -104,6 +105,18 @@ extension Cluster {
         Neighbourhood(object: $0, stray: stray.map { ($0, usual) })
       }
     }
+  }
+
+  /// An overlay often has only a route, and the Service in its base shows the namespace.
+  private func routeWithoutNamespace(among own: [Object]) -> Neighbourhood? {
+    for route in own where route.namespace == nil && route.file.origins != nil {
+      guard ["Ingress", "HTTPRoute", "IngressRoute"].contains(route.kind),
+        let backend = route.references.first(where: { $0.kind == "Service" }),
+        let usual = targets(of: backend).first(where: { $0.file === route.file })?.namespace
+      else { continue }
+      return Neighbourhood(object: route, stray: (route, usual), others: "its Service is")
+    }
+    return nil
   }
 
   private static func needsNamespace(_ object: Object) -> Bool {

@@ -79,7 +79,17 @@ extension TLS {
     judging: \.installerFiles
   ) { file, _ in
     // With encrypted_regex, SOPS leaves all other fields as they are.
-    let secrets = file.takenSecrets.filter { $0.name?.hasPrefix("sops.") != true }
+    let own: [TakenCredential] = file.isSharedInstallerFile ? file.takenSecrets : []
+    let secrets = own.filter { $0.name?.hasPrefix("sops.") != true }
+    if secrets.isEmpty, let key = file.embeddedEncryptionKey {
+      return .fails(
+        "contains an encryption key in plain text", at: key.location,
+        fix: """
+          If others could read the key, rotate it and rewrite all encrypted resources. Keep the old \
+          key to restore earlier snapshots. Encrypt the file with SOPS, or keep it outside the \
+          repository. With Cluster API, use contentFrom.secret.
+          """)
+    }
     guard let first = secrets.first else { return .passes }
     let names = secrets.compactMap(\.name).shortList(3)
     let verdict = Verdict.fails("contains \(names) in plain text", at: first.location)
@@ -101,5 +111,11 @@ extension TLS {
 }
 
 extension Cluster {
-  fileprivate var installerFiles: [Object] { configurations.filter(\.isSharedInstallerFile) }
+  fileprivate var installerFiles: [Object] {
+    let kinds = ["KubeadmControlPlane", "KubeadmControlPlaneTemplate"]
+    let all: [Object] = configurations + kinds.flatMap { objects($0) }
+    return all.filter {
+      $0.isSharedInstallerFile || $0.embeddedEncryptionKey != nil && isInRepository($0)
+    }
+  }
 }
