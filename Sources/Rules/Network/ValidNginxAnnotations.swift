@@ -52,7 +52,7 @@ extension Network {
     var unknown: [Node.Entry] = []
     for entry in entries {
       let name = String(entry.key.dropFirst(prefix.count))
-      if !nginxNames.contains(name[...]) {
+      if !knownNginxNames.contains(name) {
         guard let meant = nginxNames.first(where: { areOneEditApart($0, name[...]) }) else {
           if ingress.mayBeForIngressNginx, !hasPlaceholder(name) { unknown.append(entry) }
           continue
@@ -105,6 +105,8 @@ extension Network {
         : "Look up the setting in the documentation of your controller's version; many settings exist only in its ConfigMap. If the annotation is not listed there, replace or delete it."
     ).mitigated(by: protection == nil ? "an old version or a fork may read it" : nil)
   }
+
+  private static let knownNginxNames = Set(nginxNames.map { String($0) })
 
   /// All names of the last release, 1.15 (`annotations-risk.md`), and its two aliases.
   private static let nginxNames = """
