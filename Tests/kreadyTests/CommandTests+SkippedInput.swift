@@ -51,4 +51,11 @@ extension CommandTests {
     let ended = try run("audit", "tool.yaml")
     #expect(ended.code == 3 && ended.out.contains("cannot be parsed at line 2"))
   }
+
+  @Test(arguments: [("guide.md", false), ("guide.yaml", true)])
+  func aWaiverInADocumentIsOnlyAnExample(_ name: String, _ isUnused: Bool) throws {
+    let waiver = "# kready:waive pods/no-privileged until=2027-03-31 the driver needs it"
+    try write("# ```\na: true  \(waiver)\n", name)
+    #expect(try run("audit", ".", "--now", "2027-01-01").out.contains("\(name):2") == isUnused)
+  }
 }

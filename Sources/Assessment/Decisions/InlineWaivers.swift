@@ -46,6 +46,8 @@ public enum InlineWaivers {
 
   private static func comments(in file: SourceFile) -> [Waiver] {
     let bytes = file.bytes
+    // An example in a README waives nothing, and is not an unused waiver.
+    if file.path.hasSuffix(".md"), bytes.holds("```") { return [] }
     var found: [Waiver] = []
     var from = 0
     while let place = bytes.firstPlace(of: mark, in: from..<bytes.count) {
