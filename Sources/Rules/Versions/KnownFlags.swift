@@ -46,9 +46,13 @@ extension Versions {
     judging: \.startedComponents
   ) { component, _ in
     if let setting = component.options.removedFlags.first {
+      let isFromTalos = setting.value.hasPrefix("/system/config/")
       return .fails(
         "uses --\(setting.name), which does not exist in \(version(component))",
-        at: setting.location)
+        at: setting.location,
+        fix: isFromTalos
+          ? "Talos sets this flag itself. Use a Kubernetes version that your Talos release supports."
+          : nil)
     }
     if let setting = component.options.unknownFlags.first, !component.mayHaveOtherFlags {
       return .fails(
