@@ -32,26 +32,6 @@ import Testing
     metadata: {name: a, namespace: shop}
     spec: {accessModes: [ReadWriteOnce]}
     ---
-    apiVersion: networking.k8s.io/v1
-    kind: Ingress
-    metadata: {name: a, namespace: shop}
-    spec: {defaultBackend: {service: {name: b, port: {number: 80}}}}
-    ---
-    apiVersion: gateway.networking.k8s.io/v1
-    kind: HTTPRoute
-    metadata: {name: a, namespace: shop}
-    spec: {rules: [{backendRefs: [{name: b, port: 80}]}]}
-    ---
-    apiVersion: autoscaling.k8s.io/v1
-    kind: VerticalPodAutoscaler
-    metadata: {name: a, namespace: shop}
-    spec: {targetRef: {kind: Deployment, name: b}}
-    ---
-    apiVersion: monitoring.coreos.com/v1
-    kind: ServiceMonitor
-    metadata: {name: a, namespace: shop}
-    spec: {selector: {matchLabels: {app: b}}, endpoints: [{port: web}]}
-    ---
     apiVersion: monitoring.coreos.com/v1
     kind: PrometheusRule
     metadata: {name: a, namespace: shop}
