@@ -132,4 +132,27 @@ import Text
       ])
     #expect(Made.audit([]).headlines.count == 1)
   }
+
+  @Test(arguments: [("ClusterIP", RuleResult.Status.passed), ("NodePort", .notAssessed)])
+  func aRuleDoesNotPassBecauseAnotherReportsItsFailure(type: String, status: RuleResult.Status) {
+    let manifest = """
+      apiVersion: v1
+      kind: Service
+      metadata: {name: db, namespace: a}
+      spec: {type: \(type), selector: {app: db}, ports: [{port: 5432}]}
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata: {name: web, namespace: a}
+      spec: {selector: {app: web}, ports: [{port: 80}]}
+      ---
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: db, namespace: a, labels: {app: db}}
+      spec: {containers: [{name: a, image: "postgres:17"}]}
+      """
+    let cluster = Made.cluster([SourceFile(path: "a.yaml", text: manifest)])
+    let outcomes = Auditor.audit(cluster, in: Catalog.areas, AuditOptions()).outcomes
+    #expect(outcomes.first { $0.rule.id == "network/no-node-ports" }?.status == status)
+  }
 }

@@ -67,16 +67,19 @@ public enum Auditor {
     let inherited = InheritedSettings(cluster)
     let mitigations = Mitigations(cluster, options)
     let judged = each(results, of: cluster) { result in
-      let own = inherited.removed(from: leads.removed(from: result.judgements, of: result.rule))
-      let judgements = copies.removed(from: own)
+      let own = copies.removed(from: inherited.removed(from: result.judgements))
         .filter {
           !cluster.inputs.leavesOut($0.location) && !mitigations.isUpToProvider($0, of: result.rule)
         }
         .filter {
           !options.isBesideProduction || !options.reported.has($0, of: result.rule, in: cluster)
         }
+      let judgements = leads.removed(from: own, of: result.rule)
       var outcome = result
       outcome.keep(judgements)
+      if judgements.count < own.count {
+        outcome.postpone(failures: own.count { $0.failure != nil })
+      }
       outcome.mitigated = judgements.count { mitigations.reason(for: $0, of: result.rule) != nil }
       return (
         outcome: outcome,
