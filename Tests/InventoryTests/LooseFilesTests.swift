@@ -254,6 +254,7 @@ import Text
     ("README.md", "# Cluster\nManifests for my home lab.\n", true),
     ("README.md", "# Cluster\nWelcome to my home Kubernetes setup!\n", true),
     ("README.md", "# A wiki for homelabs\n", false),
+    ("README.md", "# home-cluster\n", true),
     ("README.md", "# Wiki\nGreat in a homelab.\n", false),
     ("README.md", "# Homelab\nNow in production.\n", false),
     ("README.md", "# Homelab\nTest changes before pushing to production.\n", true),

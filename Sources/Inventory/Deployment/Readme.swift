@@ -3,7 +3,8 @@ import Text
 /// What the README in the folder that was named says about the cluster.
 struct Readme {
   private static let homeLabs: [StaticString] = [
-    "homelab", "home lab", "home-lab", "home-ops", "home cluster", "home kubernetes",
+    "homelab", "home lab", "home-lab", "home-ops", "home cluster", "home-cluster",
+    "home kubernetes", "home-kubernetes",
   ]
   private static let distributions: Set<Substring> = [
     "k3s", "k0s", "rke2", "talos", "microk8s", "kubeadm", "kubernetes", "k8s", "cluster",
