@@ -184,7 +184,26 @@ public enum NodeAgent: Sendable {
     let readsLogs =
       !paths.isEmpty
       && paths.allSatisfy { path in logs.contains { path == $0 || path.hasPrefix($0 + "/") } }
-    return readsLogs ? .observer : nil
+    return readsLogs || measuresNode(template) ? .observer : nil
+  }
+
+  /// Whether it tells gopsutil where the node's files are (README of shirou/gopsutil), and writes
+  /// only to a folder of its own on the node.
+  private static func measuresNode(_ template: PodTemplate) -> Bool {
+    guard template.containers.count == 1, let container = template.containers.first,
+      let program = container.image?.baseName
+    else { return false }
+    let variables: [String?] = ["HOST_PROC", "HOST_SYS", "HOST_ETC"]
+    return container.environment.contains { variables.contains($0["name"]?.text) }
+      && template.volumes.allSatisfy { volume in
+        guard let path = volume["hostPath"]["path"]?.text, path != "/var/lib/\(program)" else {
+          return true
+        }
+        let name: String? = volume["name"]?.text
+        return container.volumeMounts.allSatisfy {
+          $0["name"]?.text != name || $0["readOnly"]?.bool == true
+        }
+      }
   }
 
   /// The folders of a node in which only one kind of agent has to write.
