@@ -59,6 +59,8 @@ private func begins(at index: Int, in text: UnsafeBufferPointer<UInt8>) -> Bool 
     let rest = text[(index + 2)...].drop { $0 != mark && $0 != UInt8(ascii: ")") }
     return rest.starts(with: "))".utf8)
   case UInt8(ascii: "<"):
+    // `< key | base64encode >`: argocd-vault-plugin trims the key (`genericReplacement`).
+    if index == 0, next == UInt8(ascii: " ") { return text.last == UInt8(ascii: ">") }
     guard next == UInt8(ascii: "%") || isWord(next, first: true) else { return false }
     return text[(index + 1)...].contains(UInt8(ascii: ">"))
   case UInt8(ascii: "%") where next == UInt8(ascii: "("):
