@@ -26,7 +26,16 @@ extension Cluster {
     }
     // The operators add the routes of these objects to those of the Secret.
     let inSecrets: [AlertConfiguration] = found.isEmpty ? secretAlertConfigurations : []
+    // prometheus-operator, `AlertmanagerSpec`: configMaps are only mounted, as for templates.
+    var mounted: Set<String> = []
+    for manager in objects("Alertmanager")
+    where manager.spec["alertmanagerConfiguration"]["name"] != nil {
+      for name in manager.spec["configMaps"].items {
+        mounted.insert("\(manager.namespace ?? "")/\(name.text ?? "")")
+      }
+    }
     for map in objects("ConfigMap", group: "") {
+      if mounted.contains("\(map.namespace ?? "")/\(map.name)") { continue }
       for entry in map.node["data"].entries
       where entry.key.hasPrefix("alertmanager") || entry.key == "config.yml" {
         guard let text = entry.value.text, text.contains("receivers:") else { continue }

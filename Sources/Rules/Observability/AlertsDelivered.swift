@@ -116,6 +116,13 @@ extension Observability {
       kind: Alertmanager
       metadata: {name: main}
       spec: {alertmanagerConfiguration: {name: all}}
+      # not assessed: the ConfigMap is mounted, but not loaded
+      apiVersion: monitoring.coreos.com/v1
+      kind: Alertmanager
+      metadata: {name: main, namespace: shop}
+      spec: {alertmanagerConfiguration: {name: all}, configMaps: [old]}
+      -- ConfigMap old --
+      data: {alertmanager.yml: "receivers: [{name: none}]"}
       # not assessed: VictoriaMetrics adds a matcher for the namespace too
       apiVersion: operator.victoriametrics.com/v1beta1
       kind: VMAlertmanagerConfig
