@@ -1,4 +1,4 @@
-import Kubernetes
+public import Kubernetes
 import Synchronization
 import Text
 
@@ -8,6 +8,7 @@ struct AccountRights: Sendable {
   let watches: Bool
   /// It may create StatefulSets, Deployments or pods.
   let createsWorkloads: Bool
+  let createsJobs: Bool
   let changesDeployments: Bool
   let registersWebhooks: Bool
   /// It may write the status or the finalizers of custom resources.
@@ -21,6 +22,7 @@ struct AccountRights: Sendable {
         && ($0.covers("statefulsets", in: "apps") || $0.covers("deployments", in: "apps")
           || $0.covers("pods"))
     }
+    createsJobs = rules.contains { $0.allows("create") && $0.covers("jobs", in: "batch") }
     changesDeployments = changing.contains { $0.covers("deployments", in: "apps") }
     registersWebhooks = rules.contains { $0.grant(of: .webhooks) != nil || $0.grantsEverything }
     reconciles = changing.contains { rule in
@@ -42,5 +44,13 @@ extension AccessFacts {
     let rights = AccountRights(own.compactMap { role(of: $0) }.flatMap(\.rules))
     cluster.cache.rights.withLock { $0[key] = rights }
     return rights
+  }
+
+  /// Whether a workload beside the object may create pods that no manifest shows.
+  public func mayCreatePods(beside object: Object) -> Bool {
+    cluster.workloads(besides: object).prefix(200).contains { workload in
+      let own = rights(of: workload)
+      return own.createsWorkloads || own.createsJobs
+    }
   }
 }

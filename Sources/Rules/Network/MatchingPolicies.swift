@@ -36,6 +36,16 @@ extension Network {
       # fails
       -- NetworkPolicy --
       spec.podSelector: ↓{matchLabels: {app: wbe}}
+      # not assessed: an application creates Jobs
+      -- Deployment runner --
+      spec.template.spec.serviceAccountName: runner
+      -- Role jobs --
+      rules: [{apiGroups: [batch], resources: [jobs], verbs: [create]}]
+      -- RoleBinding jobs --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: jobs}
+      subjects: [{kind: ServiceAccount, name: runner, namespace: shop}]
+      -- NetworkPolicy --
+      spec.podSelector: {matchLabels: {role: sandbox}}
       # not assessed: the pods may be in another folder
       -- b/policy.yaml --
       apiVersion: networking.k8s.io/v1
@@ -51,6 +61,11 @@ extension Network {
     guard cluster.isClosed(around: policy),
       cluster.isWhole || !cluster.hasUnrenderedChart(in: policy.namespace)
     else {
+      return .notAssessed(missing: .wholeCluster)
+    }
+    if !cluster.isWhole, cluster.access.mayCreatePods(beside: policy),
+      cluster.misspelt(Labels(selector.node["matchLabels"]), of: policy) == nil
+    {
       return .notAssessed(missing: .wholeCluster)
     }
     return .fails("selects no pods", at: selector.node.location)
