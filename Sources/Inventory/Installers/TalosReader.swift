@@ -61,15 +61,18 @@ enum TalosReader {
     if all.isEmpty { return ofPatches(draft) }
     // talhelper names the patches that apply.
     let loose = written.count == all.count ? TalosFiles.loosePatches(beside: written, draft) : []
+    let parts = LooseTalosPatches(loose)
     var found: [DescribedComponent] = all.flatMap { setup in
-      components(setup, loose: loose).map { setup.hasUnreadPatch ? $0.withUnknownDefaults : $0 }
+      components(setup, loose: parts).map { setup.hasUnreadPatch ? $0.withUnknownDefaults : $0 }
     }
     found += proxy(all.first(where: \.isControlPlane), draft)
     let patches = namesInPatches(loose, beside: written)
-    for index in found.indices {
-      let keys: [String] = sectionsOfPatches(for: found[index].program)
-      for names in patches where !names.isDisjoint(with: keys) {
-        found[index].laterChanges = names.union(found[index].laterChanges ?? [])
+    for program in Set(found.map(\.program)) {
+      let keys: [String] = sectionsOfPatches(for: program)
+      var changes: Set<String> = []
+      for names in patches where !names.isDisjoint(with: keys) { changes.formUnion(names) }
+      for index in found.indices where found[index].program == program && !changes.isEmpty {
+        found[index].laterChanges = changes
       }
     }
     return found
@@ -180,7 +183,8 @@ enum TalosReader {
     let setup = Setup(
       machine: first, cluster: first, documents: [:], patches: patches, host: nil,
       location: first.location, isPart: true)
-    return components(setup).compactMap(\.withoutDefaults) + proxy(setup, draft)
+    return components(setup, loose: LooseTalosPatches([])).compactMap(\.withoutDefaults)
+      + proxy(setup, draft)
   }
 
   private static func setups(_ configurations: [Object]) -> [Setup] {
@@ -189,6 +193,10 @@ enum TalosReader {
         && object.node["machine"] != nil
         && object.node["cluster"] != nil
     }
+    let byFolder = Dictionary(grouping: mains) {
+      "\($0.node["machine"]["type"] == nil) \($0.folder)"
+    }
+    let byFile = Dictionary(grouping: configurations) { ObjectIdentifier($0.file) }
     return mains.compactMap { object in
       guard object.kind == InstallerDocuments.talos, let machine = object.node["machine"],
         let cluster = object.node["cluster"]
@@ -196,15 +204,13 @@ enum TalosReader {
         return nil
       }
       // What all machines share is often a file of its own, to be patched with that of a role.
-      let common = mains.first { other in
-        other.file !== object.file && other.folder == object.folder
-          && (other.node["machine"]["type"] == nil) != (machine["type"] == nil)
-      }
+      let others: [Object] = byFolder["\(machine["type"] != nil) \(object.folder)"] ?? []
+      let common = others.first { $0.file !== object.file }
       if machine["type"] == nil, common != nil { return nil }
       var documents: [String: Node] = [:]
       var named: [Node] = []
-      for file in [object.file, common?.file] {
-        for other in configurations where other.file === file && Talos.isDocument(other) {
+      for case let file? in [object.file, common?.file] {
+        for other in byFile[ObjectIdentifier(file)] ?? [] where Talos.isDocument(other) {
           if documents[other.kind] != nil, other.node["name"] != nil { named.append(other.node) }
           documents[other.kind] = documents[other.kind] ?? other.node
         }
@@ -245,7 +251,7 @@ enum TalosReader {
     }
   }
 
-  private static func components(_ setup: Setup, loose: [Node] = []) -> [DescribedComponent] {
+  private static func components(_ setup: Setup, loose: LooseTalosPatches) -> [DescribedComponent] {
     let kubelet = setup.machine["kubelet"] ?? setup.documents["KubeletConfig"]
     let location = (kubelet ?? setup.machine).location
     var arguments = InstallerArguments(at: location)
