@@ -28,6 +28,33 @@ import Text
     spec:
       kubeAPIServer: {auditPolicyFile: /srv/audit.yaml}
       fileAssets:
+      - path: /srv/audit.yaml
+        roles: [Node⟨¦, ControlPlane⟩]
+        content: |
+          {apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: None}]}
+
+    apiserver/audit-policy
+    -- cluster.yaml --
+    apiVersion: kops.k8s.io/v1alpha2
+    kind: Cluster
+    metadata: {name: shop.example.com}
+    spec:
+      kubeAPIServer: {auditPolicyFile: /srv/audit.yaml}
+      fileAssets:
+      - {path: /srv/audit.yaml, roles: [⟨Master¦Node⟩], content: other}
+      - path: /srv/audit.yaml
+        roles: [Master]
+        content: |
+          {apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: None}]}
+
+    apiserver/audit-policy
+    -- cluster.yaml --
+    apiVersion: kops.k8s.io/v1alpha2
+    kind: Cluster
+    metadata: {name: shop.example.com}
+    spec:
+      kubeAPIServer: {auditPolicyFile: /srv/audit.yaml}
+      fileAssets:
       - path: /srv/⟨unused¦audit⟩.yaml
         content: |
           {apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: None}]}

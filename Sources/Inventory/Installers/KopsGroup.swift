@@ -5,7 +5,6 @@ import YAML
 /// An InstanceGroup of kops: machines of one kind in one or more subnets.
 struct KopsGroup {
   let name: String
-  /// The roles of the older API are called `Master` and `Node`.
   let isControlPlane: Bool
   /// How many machines the group has at least.
   let size: Int
@@ -20,6 +19,11 @@ struct KopsGroup {
   /// More masters than this no cluster has.
   private static let mostHosts = 50
 
+  /// The older API calls the role `Master`.
+  static func namesControlPlane(_ role: String?) -> Bool {
+    role == "Master" || role == "ControlPlane"
+  }
+
   static func groups(of cluster: Object, _ draft: Draft) -> [KopsGroup] {
     var seen: Set<String> = []
     return draft.configurations.compactMap { object in
@@ -29,7 +33,7 @@ struct KopsGroup {
       let role = spec["role"]?.text
       let size = spec["minSize"]?.int.flatMap { Int(exactly: $0) } ?? 1
       return KopsGroup(
-        name: object.name, isControlPlane: role == "Master" || role == "ControlPlane",
+        name: object.name, isControlPlane: namesControlPlane(role),
         size: min(max(size, 0), mostHosts), zones: zones(of: spec, in: cluster),
         kubelet: spec["kubelet"])
     }

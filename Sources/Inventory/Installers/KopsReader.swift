@@ -40,6 +40,11 @@ enum KopsReader {
     let isFilledIn = spec["kubeAPIServer"]["image"] != nil
     let masters = isOnly ? groups.filter(\.isControlPlane).flatMap(\.hostNames) : []
     let whole = cluster.node.keyLocation("spec") ?? spec.location
+    // Without roles, a file is on all machines (pkg/apis/nodeup/config.go, `filterFileAssets`).
+    let assets: [Node] = spec["fileAssets"].items.filter { asset in
+      let roles: [Node] = asset["roles"].items
+      return roles.isEmpty || roles.contains { KopsGroup.namesControlPlane($0.text) }
+    }
     func place(_ key: String) -> Location { spec.keyLocation(key) ?? whole }
     func component(_ program: Program, _ own: InstallerArguments) -> DescribedComponent {
       var arguments = own
@@ -47,7 +52,7 @@ enum KopsReader {
       return DescribedComponent(
         program: program, place: .hosts(masters, else: "the control plane that kops sets up"),
         installer: .kops, version: version, arguments: arguments,
-        files: ServerFile.named(by: arguments, among: spec["fileAssets"].items))
+        files: ServerFile.named(by: arguments, among: assets))
     }
     // It is merged over spec.kubelet (upup/pkg/fi/cloudup/spec_builder.go).
     let masterKey = spec["controlPlaneKubelet"] == nil ? "masterKubelet" : "controlPlaneKubelet"
