@@ -164,6 +164,16 @@ public struct Advice: Sendable {
 }
 
 extension Advice {
+  /// The advice with the installer's steps, if it changes a file that the installer writes.
+  func forEmbeddedFile(of judgement: Judgement, in cluster: Cluster) -> Advice {
+    var file: SourceFile? = judgement.object?.file
+    if judgement.configured == .kubeAPIServer { file = judgement.location.file }
+    guard setting == nil, let file, let own = cluster.instruction(forChangesTo: file) else {
+      return self
+    }
+    return Advice(saved: text, setting: own, steps: steps)
+  }
+
   /// The comment beside the place of a failure, where it may be a reason against the fix.
   static func comment(on judgement: Judgement, of rule: Rule) -> String? {
     // A comment beside a credential may repeat it.

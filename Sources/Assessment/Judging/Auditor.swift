@@ -186,7 +186,7 @@ public enum Auditor {
           program: judgement.configured,
           reason: Advice.comment(on: judgement, of: rule),
           exemption: Advice.exemption(of: judgement, from: rule)
-        ).aimed(at: judgement, in: cluster),
+        ).aimed(at: judgement, in: cluster).forEmbeddedFile(of: judgement, in: cluster),
         isNew: failure.isNew, details: details.sorted(),
         idsOfCopies: writtenWaivers[shown] != nil
           ? [] : all.map { ids.value { Fingerprint.ids(rule, failed, below: root) }[$0] })

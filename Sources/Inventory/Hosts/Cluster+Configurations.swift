@@ -1,5 +1,6 @@
+import Flags
 public import Kubernetes
-import Text
+public import Text
 
 extension Cluster {
   /// The configuration document of a kind that a component reads from `path`.
@@ -21,6 +22,24 @@ extension Cluster {
       return found
     }
     return pool.count == 1 ? pool.first : nil
+  }
+
+  /// How a change reaches the API servers, if the file is embedded in an installer's configuration.
+  public func instruction(forChangesTo file: SourceFile) -> String? {
+    guard let installer = read.writers[file.location()],
+      [.talos, .kops, .clusterAPI].contains(installer),
+      let mapping = installer.facts.options(of: .kubeAPIServer, in: configurations)
+    else { return nil }
+    // A patch of a running machine would append to the lists that it has.
+    let step =
+      installer == .talos && configurations(InstallerDocuments.talhelper).isEmpty
+      ? "run talosctl apply-config with the whole configuration, one node at a time" : mapping.step
+    // Talos writes machine.files at boot. Unlike its own files, they are not put together from parts.
+    let restart =
+      installer == .talos && file.origins == nil
+      ? "The change takes effect when the node reboots." : "This restarts the API servers."
+    return
+      "With \(installer.displayName), make each change in \(mapping.document), not on the hosts. Then \(step). \(restart)"
   }
 
   private func isPart(_ name: String, of path: String) -> Bool {

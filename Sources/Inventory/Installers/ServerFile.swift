@@ -31,8 +31,16 @@ struct ServerFile {
     return found
   }
 
+  /// Adds the files of all installers to the draft.
+  static func record(_ components: [DescribedComponent], in draft: inout Draft) {
+    draft.serverFiles = all(of: components) + ofRKE(draft)
+    for component in components {
+      for object in component.files { draft.writers[object.file.location()] = component.installer }
+    }
+  }
+
   /// The files of the components. One that several hosts get is listed once.
-  static func all(of components: [DescribedComponent]) -> [Object] {
+  private static func all(of components: [DescribedComponent]) -> [Object] {
     var seen: Set<String> = []
     return components.flatMap(\.files).filter {
       seen.insert("\($0.location) " + String(decoding: $0.file.bytes, as: UTF8.self)).inserted
@@ -40,7 +48,7 @@ struct ServerFile {
   }
 
   /// The files in the `cluster.yml` of RKE (rancher/rke, types/rke_types.go, `KubeAPIService`).
-  static func ofRKE(_ draft: Draft) -> [Object] {
+  private static func ofRKE(_ draft: Draft) -> [Object] {
     var found: [Object] = []
     for object in draft.configurations where object.kind == InstallerDocuments.rke {
       let server = object.node.at("services.kube-api")

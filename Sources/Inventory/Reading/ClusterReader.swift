@@ -79,7 +79,7 @@ public enum ClusterReader {
     }
     draft.hasOwnPlaybooks = KubesprayReader.isLookalike(draft, among: found.files)
     let described = InstallerReader.read(draft, among: found.files)
-    draft.serverFiles = ServerFile.all(of: described) + ServerFile.ofRKE(draft)
+    ServerFile.record(described, in: &draft)
     draft.version = options.version ?? configuredVersion(draft) ?? versionOfTalhelper(draft, found)
     draft.isVersionOfNodes = draft.version == nil
     if draft.version == nil {

@@ -27,6 +27,8 @@ struct Draft {
   var mounted: [(place: MountedFile, document: Object)] = []
   /// The configurations that installers write for API servers.
   var serverFiles: [Object] = []
+  /// By the start of such a file, the installer that writes it.
+  var writers: [Location: Installer] = [:]
   var kubeadmPatches: [KubeadmPatch] = []
   /// Documents that are patches for Talos if a `talconfig.yaml` names their files.
   var possibleTalosPatches: [Node] = []

@@ -14,7 +14,7 @@ extension APIServer {
       yours contain none, they do not need encryption.
       """,
     fix: """
-      On all control-plane hosts, add an entry for configmaps with the same providers as for \
+      On all API servers, add an entry for configmaps with the same providers as for \
       secrets, but with identity first. A kms provider needs a different name in this entry. Once \
       all API servers have loaded it, move identity to the end and rewrite the ConfigMaps: kubectl \
       get configmaps -A -o json | kubectl replace -f -.

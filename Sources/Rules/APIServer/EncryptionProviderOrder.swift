@@ -14,8 +14,8 @@ extension APIServer {
       lists secrets. Only the first provider encrypts; the others only decrypt existing data.
       """,
     fix: """
-      Add secretbox, or kms with apiVersion: v2, to the providers for secrets on all control-plane \
-      hosts, after identity. When all API servers use it, put it first and identity last, and \
+      Add secretbox, or kms with apiVersion: v2, to the providers for secrets on all API \
+      servers, after identity. When all API servers use it, put it first and identity last, and \
       restart them one at a time. Then rewrite the Secrets: kubectl get secrets -A -o json | \
       kubectl replace -f -.
       """,
@@ -79,7 +79,7 @@ extension APIServer {
         at: slip.location,
         fix: """
           Add an entry for secrets with identity first and an encrypting provider second, on all \
-          hosts. A kms provider needs a different name in this entry. Once all API servers have \
+          API servers. A kms provider needs a different name in this entry. Once all API servers have \
           loaded it, move identity to the end, and restart them one at a time. Then rewrite the \
           Secrets: kubectl get secrets -A -o json | kubectl replace -f -.
           """

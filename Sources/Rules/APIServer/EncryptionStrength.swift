@@ -15,8 +15,8 @@ extension APIServer {
       count the writes.
       """,
     fix: """
-      Add secretbox, or kms with apiVersion: v2, as the second provider on all control-plane \
-      hosts. Once all API servers have loaded it, move it to first place and restart them one at a \
+      Add secretbox, or kms with apiVersion: v2, as the second provider on all API \
+      servers. Once all of them have loaded it, move it to first place and restart them one at a \
       time. Rewrite all resources that the entry lists, not only Secrets, before you remove \
       aesgcm. If aesgcm stays first, rotate its key with a scheduled job.
       """,

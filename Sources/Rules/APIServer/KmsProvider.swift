@@ -16,7 +16,7 @@ extension APIServer {
       every object.
       """,
     fix: """
-      Run a plugin that supports v2, and add it as a second provider on all control-plane hosts, \
+      Run a plugin that supports v2, and add it as a second provider on all API servers, \
       with apiVersion: v2, a new name and no cachesize. When all API servers use it, move it to \
       the top of the list and restart the servers one at a time. Rewrite all resources that the \
       entry lists, not only Secrets, before you remove the v1 provider. Until then, Kubernetes \

@@ -114,7 +114,7 @@ extension RBAC {
         missing: .other("the AuthenticationConfiguration file of kube-apiserver"))
     }
     guard let anonymous = file.node["anonymous"].given else {
-      return open("allows anonymous requests, which is the default")
+      return open("allows anonymous requests, which is the default", at: file.node.location)
     }
     let enabled = anonymous["enabled"].given
     if enabled?.bool == false || enabled == nil && anonymous.isMapping { return .passes }

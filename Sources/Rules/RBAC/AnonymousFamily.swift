@@ -15,6 +15,7 @@ struct AnonymousLimit {
   private let isVersionKnown: Bool
   /// Another file in its place would lock out the users of the issuers in it.
   private let hasFile: Bool
+  private let hasFlag: Bool
   /// That of an AuthenticationConfiguration: v1 exists since Kubernetes 1.34.
   private let apiVersion: String
 
@@ -27,6 +28,7 @@ struct AnonymousLimit {
     let version = server.version ?? cluster.version
     isVersionKnown = version != nil
     hasFile = server.has("authentication-config")
+    hasFlag = server["anonymous-auth"].isSet
     hasConditions = version.map { $0 >= Version(major: 1, minor: 32) } ?? true
     apiVersion = "apiserver.config.k8s.io/" + (version?.minor ?? 0 >= 34 ? "v1" : "v1beta1")
   }
@@ -41,9 +43,10 @@ struct AnonymousLimit {
         ansible-playbook cluster.yml for one control-plane host at a time.
         """
     case (true, _) where hasFile:
+      let next = hasFlag ? "Remove --anonymous-auth, and" : "Then"
       return """
         On Kubernetes 1.32 and later, set anonymous: \(anonymous) in the existing \
-        AuthenticationConfiguration, and keep its other settings. Remove --anonymous-auth, and \
+        AuthenticationConfiguration, and keep its other settings. \(next) \
         restart the API servers one at a time.
         """
     case (true, _):
