@@ -37,6 +37,15 @@ extension TLS {
         token: ENC[AES256_GCM,data:Zm9v,type:str]
       cluster: {controlPlane: {endpoint: "https://10.0.0.1:6443"}}
       sops: {version: 3.9.0}
+      # fails: one finding for all documents of a file
+      -- talos/controlplane.yaml --
+      version: v1alpha1
+      machine: {type: controlplane, token: ↓2z19nz.e8oeemr4l3caw64b}
+      cluster: {controlPlane: {endpoint: "https://10.0.0.1:6443"}}
+      ---
+      apiVersion: v1alpha1
+      kind: DiscoveryIdentityConfig
+      clusterSecret: q7Lw2Zk9Rb4Tn1Vd8Hs3Jm6Pc0Yf5GaEu2Ki7No4Wr8=
       # passes: a template
       -- talos/controlplane.yaml --
       version: v1alpha1
@@ -77,10 +86,8 @@ extension TLS {
       discovery: {bootstrapToken: {token: ↓7k2m9x.q4v8r1t6z3b5n0wd}}
       """,
     judging: \.installerFiles
-  ) { file, _ in
-    // With encrypted_regex, SOPS leaves all other fields as they are.
-    let own: [TakenCredential] = file.isSharedInstallerFile ? file.takenSecrets : []
-    let secrets = own.filter { $0.name?.hasPrefix("sops.") != true }
+  ) { subject, _ in
+    let (file, secrets) = (subject.object, subject.secrets)
     if secrets.isEmpty, let key = file.embeddedEncryptionKey {
       return .fails(
         "contains an encryption key in plain text", at: key.location,
@@ -110,12 +117,45 @@ extension TLS {
   }
 }
 
+/// The configuration of an installer, with the secrets of all its documents.
+private struct InstallerFile: Subject {
+  /// The first document with a secret, if there is one.
+  var object: Object
+  var secrets: [TakenCredential] = []
+
+  var title: String { object.title }
+  var location: Location { object.location }
+  var apiObject: Object? { object }
+
+  mutating func add(_ document: Object) {
+    if secrets.isEmpty { object = document }
+    let start =
+      document.kind == object.kind || document.apiVersion.isEmpty ? "" : document.kind + "."
+    // With encrypted_regex, SOPS leaves all other fields as they are.
+    for secret in document.takenSecrets where secret.name?.hasPrefix("sops.") != true {
+      secrets.append(
+        TakenCredential(name: secret.name.map { start + $0 }, location: secret.location))
+    }
+  }
+}
+
 extension Cluster {
-  fileprivate var installerFiles: [Object] {
+  fileprivate var installerFiles: [InstallerFile] {
     let kinds = ["KubeadmControlPlane", "KubeadmControlPlaneTemplate"]
     let all: [Object] = configurations + kinds.flatMap { objects($0) }
-    return all.filter {
-      $0.isSharedInstallerFile || $0.embeddedEncryptionKey != nil && isInRepository($0)
+    var found: [InstallerFile] = []
+    for object in all {
+      if object.isSharedInstallerFile {
+        // Each document of kubeadm has tokens with a lifetime of their own.
+        let last: Object? = found.last?.object
+        if last?.file !== object.file || last?.group != "" || !object.group.isEmpty {
+          found.append(InstallerFile(object: object))
+        }
+        found[found.count - 1].add(object)
+      } else if object.embeddedEncryptionKey != nil, isInRepository(object) {
+        found.append(InstallerFile(object: object))
+      }
     }
+    return found
   }
 }
