@@ -103,6 +103,32 @@ enum ClusterFolders {
     return split(inputs, by: homes)
   }
 
+  /// The same for a `cluster.yml` of RKE beside a `config.yaml` of RKE2 or k3s, which cannot share a
+  /// cluster with it.
+  static func splitByDistribution(_ inputs: ClusterInputs) -> [ClusterInputs] {
+    func has(_ kind: String, _ file: SourceFile) -> Bool {
+      !Cluster.isSample(file.path) && HostPath.host(of: file.path) == nil
+        && Stream(reading: file).documents.contains {
+          InstallerDocuments.kind(of: $0, path: file.path) == kind
+        }
+    }
+    let files = inputs.found.files
+    var names: [String?] = files.map { file -> String? in
+      guard file.path.holds("/config.yaml"), has(InstallerDocuments.rancher, file) else {
+        return nil
+      }
+      return file.path.holds("rke2/config.yaml") ? "rke2" : "k3s"
+    }
+    if names.allSatisfy({ $0 == nil }) { return [inputs] }
+    for (index, file) in files.enumerated()
+    where file.path.isYAMLFile && file.bytes.holds("controlplane")
+      && has(InstallerDocuments.rke, file)
+    {
+      names[index] = "rke"
+    }
+    return names.contains("rke") ? split(inputs, by: names) : [inputs]
+  }
+
   /// By the name of a folder, the files and names of its workloads: all, and those with a namespace.
   private static func workloads(in files: [SourceFile], byFolderAt depth: Int)
     -> (all: [Substring: Set<String>], placed: [Substring: Set<String>])

@@ -51,9 +51,12 @@ final class Deployment {
     let suffixed = SuffixedFolders.split(only)
     if suffixed.count > 1 { return suffixed }
     let guessed = ClusterFolders.splitByWorkloads(only)
-    if guessed.count > 1 || judgesAll { return guessed }
+    if guessed.count > 1 { return guessed }
+    if judgesAll { return ClusterFolders.splitByDistribution(only) }
     let named = EnvironmentFiles.split(only)
-    return named.count > 1 ? named : ClusterFolders.splitByRivals(only)
+    if named.count > 1 { return named }
+    let rivals = ClusterFolders.splitByRivals(only)
+    return rivals.count > 1 ? rivals : ClusterFolders.splitByDistribution(only)
   }
 
   private init(_ found: FoundInputs, judgesAll: Bool) {

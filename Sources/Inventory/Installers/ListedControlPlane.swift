@@ -167,7 +167,7 @@ extension Cluster {
     return (near.isEmpty ? real : near.map(\.0)).map(withDatastore)
   }
 
-  private static func isSample(_ path: String) -> Bool {
+  static func isSample(_ path: String) -> Bool {
     let parts = path.pieces("/").suffix(3)
     return ["sample", "example"].contains(where: path.lastPiece("/").holds)
       || parts.contains("molecule")
