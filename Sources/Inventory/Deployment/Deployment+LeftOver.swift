@@ -73,19 +73,6 @@ extension Deployment {
     }
   }
 
-  /// The files that KSOPS decrypts for these kustomizations: they are deployed, although no build has them.
-  func decryptedFiles(in built: Set<String>) -> Set<String> {
-    var paths: Set<String> = []
-    for generator in decrypters {
-      let path = tree.path(of: generator)
-      let above = TreePath.folders(above: path).first { tree.kustomization(in: $0) != nil }
-      guard let folder = above, built.contains(folder), tree.used.contains(path) else { continue }
-      paths.formUnion(listed("files", in: generator, from: folder))
-    }
-    if paths.isEmpty { return [] }
-    return Set(found.files.filter { paths.contains(tree.path(of: $0)) }.map(\.path))
-  }
-
   /// The paths of the workloads that kustomizations of the kind Component bring, if no build takes these.
   func workloads(ofComponentsAmong folders: [String], besides built: Set<String>) -> Set<String> {
     let taken = Set(built.map { tree.origin(of: $0) })
@@ -283,7 +270,10 @@ extension Deployment {
     let names = objects.filter { $0.kind != "Secret" || $0.node["sops"] != nil }.map {
       "\($0.kind)/\($0.name)"
     }
-    if hasGitOps, names.allSatisfy(known.contains) { return }
+    let areBuilt: Bool =
+      names.allSatisfy(known.contains)
+      && !objects.contains { isForOtherNamespace($0, below: folder) }
+    if hasGitOps, areBuilt { return }
     let made = objects.flatMap(MadeSettings.secrets).map { "Secret/\($0)" }
     for name in names + made { notes.unlistedObjects[name] = file.path.shownPath }
     if isMentioned || TreePath.lastPart(path).hasPrefix("_") { return }
@@ -307,11 +297,11 @@ extension Deployment {
       """
     var note = DeploymentNotes.Note(
       file.path, message, at: object.node.location,
-      fix: names.isEmpty ? fix : names.allSatisfy(known.contains) ? fixForTwins : nil)
+      fix: names.isEmpty ? fix : areBuilt ? fixForTwins : nil)
     if !hasGitOps, isAppliedFileByFile(folder) {
       note.doubt = "the files of this folder are applied one by one"
     }
     notes.unlisted.append(note)
-    if judgesAll, !names.allSatisfy(known.contains) { plain.append(file) }
+    if judgesAll, !areBuilt { plain.append(file) }
   }
 }

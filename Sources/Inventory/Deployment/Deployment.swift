@@ -17,6 +17,7 @@ final class Deployment {
   /// The generators of KSOPS.
   let decrypters: [SourceFile]
   var notes = DeploymentNotes()
+  private(set) var builtNamespaces = BuiltNamespaces()
   /// The kustomizations that could not be built.
   private var unbuilt: [String] = []
   /// The files that by convention do not run, with the name of the folder that says so.
@@ -133,6 +134,7 @@ final class Deployment {
     let built = Set(roots.flatMap { $0.folders })
     var known = Set(roots.flatMap { $0.root.objects.map { "\($0.kind)/\($0.name)" } })
     known.formUnion(Self.projects(inFilesOf: roots))
+    for each in roots { builtNamespaces.add(each.root) }
     noteUnlistedFolders(overlays, built)
     let options = unbuilt.isEmpty ? [] : components(among: folders, unusedBy: unbuilt)
     let environments = Environments(
