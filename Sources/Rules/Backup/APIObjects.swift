@@ -45,7 +45,9 @@ extension Backup {
     }.sorted()
     if !plans.isEmpty, left.isEmpty { return .passes }
     guard cluster.isWhole else { return .notAssessed(missing: .wholeCluster) }
-    if plans.isEmpty, let unknown = cluster.unrenderedChart(named: ["velero"]) { return unknown }
+    if plans.isEmpty, let unknown = cluster.unrenderedChart(where: { $0 == "velero" }) {
+      return unknown
+    }
     guard let plan = plans.first, let first = left.first else {
       return .fails("are not backed up on a schedule")
     }

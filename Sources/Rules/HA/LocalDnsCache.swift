@@ -53,10 +53,9 @@ extension HA {
         return name.contains("node-cache") || name.contains("nodelocaldns")
       }
     }
-    return isPrepared
-      ? .passes
-      : cluster.unrenderedChart(ofAny: [
-        "node-local-dns", "nodelocaldns", "proportional-autoscaler",
-      ]) ?? .fails("have neither a DNS cache nor a DNS autoscaler (\(cluster.nodes.count) nodes)")
+    if isPrepared { return .passes }
+    let signs: [StaticString] = ["node-local-dns", "nodelocaldns", "proportional-autoscaler"]
+    return cluster.unrenderedChart { signs.contains(where: $0.holds) }
+      ?? .fails("have neither a DNS cache nor a DNS autoscaler (\(cluster.nodes.count) nodes)")
   }
 }

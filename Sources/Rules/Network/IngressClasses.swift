@@ -65,7 +65,7 @@ extension Network {
     if let name = ingress.spec["ingressClassName"], let text = name.text {
       if classes.contains(where: { $0.name == text }) { return .passes }
       let chart = text == "alb" ? "aws-load-balancer-controller" : text
-      if let unknown = cluster.unrenderedChart(ofAny: [chart]) { return unknown }
+      if let unknown = cluster.unrenderedChart(where: { $0.contains(chart) }) { return unknown }
       return .fails(
         "uses IngressClass \(text), but the cluster has only \(classes.map(\.name).firstNames)",
         at: name.location)
@@ -97,20 +97,4 @@ extension Network {
 
 extension Cluster {
   var ingressClasses: [Object] { objects("IngressClass", group: "networking.k8s.io") }
-}
-
-extension Cluster {
-  /// The verdict on missing software; nil if no unrendered chart has one of the names.
-  func unrenderedChart(named names: [String]) -> Verdict? {
-    mayInstall(names) ? .notAssessed(missing: .other("the rendered chart")) : nil
-  }
-
-  /// The verdict on a missing object that a chart may create; nil if the input has no unrendered
-  /// chart with one of these words in its name. CSI drivers for secrets create no classes.
-  func unrenderedChart(ofAny words: [String]) -> Verdict? {
-    unrenderedSoftware.contains { name in
-      !name.holds("secrets-store") && !name.holds("cert-manager")
-        && words.contains { name.contains($0) }
-    } ? .notAssessed(missing: .other("the rendered chart")) : nil
-  }
 }

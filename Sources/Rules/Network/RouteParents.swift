@@ -107,7 +107,7 @@ extension Network {
         continue
       }
       guard let found else {
-        return cluster.unrenderedChart(ofAny: name.text == "traefik-gateway" ? ["traefik"] : [])
+        return cluster.unrenderedChart { name.text == "traefik-gateway" && $0.holds("traefik") }
           ?? .fails(
             "refers to Gateway \(name.text ?? ""), which does not exist", at: name.location)
       }

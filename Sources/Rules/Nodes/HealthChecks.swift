@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 extension Nodes {
@@ -58,7 +59,7 @@ extension Nodes {
     if isReported { return .passes }
     let kinds = ["MachineHealthCheck", "NodeHealthCheck"]
     if hasDetector || kinds.contains(where: { !cluster.objects($0).isEmpty }) { return .passes }
-    return cluster.unrenderedChart(ofAny: detectors)
+    return cluster.unrenderedChart { chart in detectors.contains { chart.contains($0) } }
       ?? .fails("have no health checks except the kubelet's Ready condition")
   }
 }

@@ -40,7 +40,7 @@ extension Observability {
     }
     if watches { return .passes }
     return cluster.isWhole
-      ? cluster.unrenderedChart(named: monitoringCharts)
+      ? cluster.unrenderedChart(where: monitoringCharts.contains)
         ?? .fails("have no alert that always fires")
       : .notAssessed(missing: .wholeCluster)
   }

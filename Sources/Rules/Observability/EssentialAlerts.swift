@@ -52,7 +52,7 @@ extension Observability {
     }
     if missing.isEmpty { return .passes }
     guard cluster.isWhole else { return .notAssessed(missing: .wholeCluster) }
-    if let unknown = cluster.unrenderedChart(named: monitoringCharts) { return unknown }
+    if let unknown = cluster.unrenderedChart(where: monitoringCharts.contains) { return unknown }
     if texts.isEmpty {
       let hasService =
         cluster.managedControlPlane != nil && cluster.objects("Prometheus").isEmpty

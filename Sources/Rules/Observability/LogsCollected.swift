@@ -47,7 +47,7 @@ extension Observability {
       return .notAssessed(missing: .other("evidence that the agents collect container logs"))
     }
     return cluster.isWhole
-      ? cluster.unrenderedChart(named: Array(agents) + chartsWithLogAgents)
+      ? cluster.unrenderedChart { agents.contains($0) || chartsWithLogAgents.contains($0) }
         ?? .fails("has no agent that collects container logs")
       : .notAssessed(missing: .wholeCluster)
   }

@@ -63,7 +63,7 @@ extension Observability {
     // The image of Azure Monitor is only called `images`.
     if collects || !cluster.objects("Deployment", named: "ama-metrics").isEmpty { return .passes }
     return cluster.isWhole
-      ? cluster.unrenderedChart(named: Array(collectors) + monitoringCharts)
+      ? cluster.unrenderedChart { collectors.contains($0) || monitoringCharts.contains($0) }
         ?? .fails("has no metrics collector such as Prometheus")
       : .notAssessed(missing: .wholeCluster)
   }

@@ -57,8 +57,9 @@ extension Observability {
         fix: "Scale metrics-server up again.")
     }
     if !apis.isEmpty || !servers.isEmpty { return .passes }
+    let charts: [String] = ["metrics-server", "prometheus-adapter", "kube-prometheus"]
     return cluster.isWhole
-      ? cluster.unrenderedChart(named: ["metrics-server", "prometheus-adapter", "kube-prometheus"])
+      ? cluster.unrenderedChart(where: charts.contains)
         ?? .fails("does not serve the metrics.k8s.io API")
       : .notAssessed(missing: .wholeCluster)
   }

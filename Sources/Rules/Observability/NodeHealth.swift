@@ -29,9 +29,9 @@ extension Observability {
         !cluster.objects($0).isEmpty
       }
     if isMeasured { return .passes }
+    let charts: [String] = Array(agents) + monitoringCharts + ["prometheus-node-exporter"]
     return cluster.isWhole
-      ? cluster.unrenderedChart(
-        named: Array(agents) + monitoringCharts + ["prometheus-node-exporter"])
+      ? cluster.unrenderedChart(where: charts.contains)
         ?? .fails("has no agent that collects node metrics")
       : .notAssessed(missing: .wholeCluster)
   }

@@ -85,7 +85,8 @@ extension Storage {
       }
       if version.major == 1, version.minor < old.aloneSince { return .passes }
     }
-    if drivers.contains(old?.successor ?? name) { return .passes }
+    let driver: String = old?.successor ?? name
+    if drivers.contains(driver) { return .passes }
     // Other provisioners need no CSIDriver object.
     let shared = ["efs.csi.aws.com", "file.csi.azure.com", "nfs.csi.k8s.io", "smb.csi.k8s.io"]
     let isKnown = VolumeDriver.blockOnly.contains(name) || shared.contains(name)
@@ -99,10 +100,27 @@ extension Storage {
     {
       return .notApplicable
     }
-    if let unknown = cluster.unrenderedChart(ofAny: ["csi", "ceph"]) { return unknown }
+    if let unknown = cluster.unrenderedChart(where: { mayInstall(driver, chart: $0) }) {
+      return unknown
+    }
     if drivers.isEmpty { return .notAssessed(missing: .objects("CSIDriver")) }
     return .fails(
       old.map { "uses \(name), but its CSI driver \($0.successor) is not installed" }
         ?? "uses the CSI driver \(name), which is not installed", at: node.location)
   }
+
+  /// A CSI chart may install any driver, unless its name says that it is for other storage.
+  private static func mayInstall(_ driver: String, chart: String) -> Bool {
+    guard chart.holds("csi"), mayCreateClasses(chart) else { return false }
+    let words: [Substring] = chart.pieces("-")
+    let named: [[Substring]] = storageSystems.filter { words.contains($0[0]) }
+    return named.isEmpty || named.joined().contains { driver.contains(String($0)) }
+  }
+
+  /// Words in the names of charts. If the driver's name has another word, that follows the `=`.
+  private static let storageSystems: [[Substring]] = """
+    azuredisk=disk.csi.azure azurefile=file.csi.azure blob ceph cinder democratic digitalocean ebs \
+    efs fsx gcp=gke hcloud=hetzner iscsi juicefs linode manila nfs proxmox s3 smb spiffe synology \
+    vsphere
+    """.pieces(" ").map { $0.pieces("=") }
 }

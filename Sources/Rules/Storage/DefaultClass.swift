@@ -50,7 +50,7 @@ extension Storage {
     let defaults = cluster.storageClasses.filter(\.isDefaultStorageClass)
     guard let first = defaults.first else {
       return cluster.isWhole
-        ? cluster.unrenderedChart(ofAny: chartsWithClasses) ?? .fails("have no default")
+        ? cluster.unrenderedChart(where: mayCreateClasses) ?? .fails("have no default")
         : .notAssessed(missing: .wholeCluster)
     }
     let others = defaults.dropFirst().filter {

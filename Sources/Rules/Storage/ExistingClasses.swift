@@ -1,5 +1,6 @@
 public import Inventory
 public import Kubernetes
+import Text
 import YAML
 
 extension Storage {
@@ -52,14 +53,18 @@ extension Storage {
     let volumes = cluster.objects("PersistentVolume", group: "")
     if volumes.contains(where: { $0.spec["storageClassName"]?.text == name }) { return .passes }
     guard cluster.isWhole else { return .notAssessed(missing: .wholeCluster) }
-    if let unknown = cluster.unrenderedChart(ofAny: chartsWithClasses) { return unknown }
+    if let unknown = cluster.unrenderedChart(where: mayCreateClasses) { return unknown }
     return .fails(
       "uses StorageClass \(name), which does not exist",
       at: claim.node["spec"]["storageClassName"]?.location)
   }
 
-  /// Parts of the names of charts that can create StorageClasses.
-  static let chartsWithClasses = ["csi", "provisioner", "longhorn", "ceph", "openebs", "storage"]
+  /// Whether a chart can create StorageClasses. CSI drivers for secrets create none.
+  static func mayCreateClasses(_ chart: String) -> Bool {
+    let signs: [StaticString] = ["csi", "provisioner", "longhorn", "ceph", "openebs", "storage"]
+    return signs.contains(where: chart.holds) && !chart.holds("secrets-store")
+      && !chart.holds("cert-manager")
+  }
 }
 
 extension StorageClaim: Subject {

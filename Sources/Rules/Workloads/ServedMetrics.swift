@@ -62,7 +62,7 @@ extension Workloads {
       }
       if isServed { continue }
       guard cluster.isWhole else { return .notAssessed(missing: .wholeCluster) }
-      if let unknown = cluster.unrenderedChart(ofAny: ["-adapter"]) { return unknown }
+      if let unknown = cluster.unrenderedChart(where: { $0.holds("-adapter") }) { return unknown }
       let reason = servers.isEmpty ? "no APIService serves it" : "KEDA serves only ScaledObjects"
       return .fails("needs metrics from \(api).metrics.k8s.io, but \(reason)", at: metric.location)
     }
