@@ -80,6 +80,16 @@ struct DocumentReader {
       draft.inputs.unreadable.append(error)
       return true
     }
+    // apimachinery, `unstructuredJSONScheme.decodeToList`. A placeholder in braces has no values.
+    if kind.hasSuffix("List"), KindNames.isBuiltIn(apiVersion), !patches.contains(file.path),
+      node["items"].entries.contains(where: { !$0.value.isNull }),
+      let place = node.keyLocation("items")
+    {
+      draft.inputs.unreadable.append(
+        .init("items must be a list, but is a mapping; start each object with '- '", showing: place)
+      )
+      return true
+    }
     if apiVersion.isEmpty || Self.isOfAnotherTool(object) { return false }
     if hasPlaceholder(kind) || hasPlaceholder(apiVersion) {
       // SOPS may encrypt these too, which is not a template.

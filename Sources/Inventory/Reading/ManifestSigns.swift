@@ -68,6 +68,7 @@ enum ManifestSigns {
       start = start.drop { $0 != 0x0A }.drop { $0 <= 0x20 }
     }
     if opensMapping(start), areInBrackets(start) { return true }
+    if areIndented(text, from: start.startIndex) { return true }
     var (hasVersion, hasKind, hasMetadata) = (false, false, false)
     var isIndented = false
     var next = text.startIndex
@@ -88,6 +89,20 @@ enum ManifestSigns {
       next = text[next...].firstIndex(of: UInt8(ascii: "\n")).map { $0 + 1 } ?? text.endIndex
     }
     return false
+  }
+
+  /// Whether a whole object is indented. A reference to an object has no `metadata`.
+  private static func areIndented(_ text: ArraySlice<UInt8>, from start: Int) -> Bool {
+    let keys: [StaticString] = ["apiVersion", "kind", "metadata"]
+    let lineStart: Int = text[..<start].lastIndex(of: 0x0A).map { $0 + 1 } ?? text.startIndex
+    let margin: ArraySlice<UInt8> = text[lineStart..<start]
+    guard !margin.isEmpty, keys.contains(where: { isKey($0, at: text[start...]) }) else {
+      return false
+    }
+    let lines: [ArraySlice<UInt8>] = text.split(separator: UInt8(ascii: "\n"))
+    return keys.allSatisfy { key in
+      lines.contains { $0.starts(with: margin) && isKey(key, at: $0.dropFirst(margin.count)) }
+    }
   }
 
   /// Two braces are a template's.
