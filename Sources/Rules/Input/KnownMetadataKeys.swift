@@ -6,8 +6,8 @@ import YAML
 extension Input {
   static let knownMetadataKeys = Rule(
     "input/known-metadata-keys",
-    title: "Well-known annotations and labels are spelled and placed correctly",
-    problem: "Misspelled or misplaced annotation or label",
+    title: "Well-known keys are spelled and placed correctly",
+    problem: "Misspelled or misplaced key",
     severity: .medium,
     why: """
       The API server accepts any key, but controllers look for the exact one in a specific place. \
@@ -45,16 +45,23 @@ extension Input {
   ) { object, cluster in
     // A controller has copied the keys from the owner.
     if object.metadata["ownerReferences"] != nil { return .notApplicable }
+    if object.kind == "StorageClass", let failure = misspelledParameter(of: object) {
+      return failure
+    }
     let labels = ["Namespace", "Secret"].contains(object.kind) ? object.metadata["labels"] : nil
     var verdict = Verdict.notApplicable
     for map in [object.metadata["annotations"], object.template?.annotations.node, labels] {
       for entry in map.entries {
         let key = entry.key.hasPrefix("traefik.") ? entry.key.lowercased() : entry.key
         let candidates = wellKnownKeys[key.utf8.first] ?? []
+        let long: String =
+          key.holds("k8s.io/") ? key.replacing("k8s.io/", with: "kubernetes.io/") : key
         if candidates.contains(key[...]) {
           if let failure = misplaced(entry, meaning: key, in: object, cluster) { return failure }
           verdict = .passes
-        } else if let meant = candidates.first(where: { areOneEditApart($0, key[...]) }),
+        } else if let meant = candidates.first(where: {
+          $0 == long[...] || areOneEditApart($0, key[...])
+        }),
           key.last?.isLetter == true, map[String(meant)] == nil
         {
           // Prometheus replaces all punctuation with underscores (prometheus/docs#735).
@@ -141,6 +148,35 @@ extension Input {
     }
   }
 
+  /// Other unknown keys are not reported, because new releases add some.
+  private static func misspelledParameter(of object: Object) -> Verdict? {
+    for entry in object.node["parameters"].entries where !csiParameters.contains(entry.key) {
+      let key: String = entry.key.lowercased().replacing("kubernetes.io/", with: "k8s.io/")
+      guard
+        let meant = csiParameters.first(where: { $0 == key || areOneEditApart($0[...], key[...]) })
+      else { continue }
+      return .fails(
+        "has the unknown parameter \(entry.key); did you mean \(meant)?", at: entry.keyLocation,
+        fix: """
+          Correct or delete the key: CSI provisioners reject unknown csi.storage.k8s.io parameters. \
+          Parameters cannot be changed, so delete the StorageClass and create it again. This does \
+          not affect existing volumes.
+          """)
+    }
+    return nil
+  }
+
+  /// kubernetes-csi/external-provisioner, `removePrefixedParameters`.
+  private static let csiParameters: [String] = {
+    var names: [String] = ["fstype", "secret-name", "secret-namespace"]
+    let calls = """
+      provisioner controller-expand controller-modify controller-publish node-expand node-publish \
+      node-stage
+      """
+    for call in calls.pieces(" ") { names += ["\(call)-secret-name", "\(call)-secret-namespace"] }
+    return names.map { "csi.storage.k8s.io/" + $0 }
+  }()
+
   private static let fixForBalancers: Fix = """
     Correcting the key can replace the load balancer, change its address, or make it public. If \
     the setting is not needed, delete the key. Otherwise, create a second object with the correct \
@@ -168,6 +204,7 @@ extension Input {
     service.beta.kubernetes.io/aws-load-balancer-ssl-cert \
     service.beta.kubernetes.io/aws-load-balancer-type \
     service.beta.kubernetes.io/azure-load-balancer-internal sidecar.istio.io/inject \
+    snapshot.storage.kubernetes.io/is-default-class \
     storageclass.kubernetes.io/is-default-class traefik.ingress.kubernetes.io/router.entrypoints \
     traefik.ingress.kubernetes.io/router.middlewares \
     traefik.ingress.kubernetes.io/router.tls.certresolver \
