@@ -28,6 +28,7 @@ extension CommandTests {
     try write("apiVersion: v1\nkind: List\nitems:\n" + item, "shop.yaml")
     let errors = try readErrors(in: ".")
     #expect(errors.contains("shop.yaml:4:") && errors.contains(message))
+    #expect(try run("audit", ".", "-o", "json").out.contains("both apiVersion and kind"))
   }
 
   @Test(arguments: [("app/ca.crt", true), ("certs", true), ("certs/", true), ("app", false)])

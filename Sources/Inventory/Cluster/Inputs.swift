@@ -9,6 +9,8 @@ public struct Inputs: Sendable {
     public let location: Location
     /// The line with the mistake, if it helps to show it.
     public let excerpt: Excerpt?
+    /// What to do, if it is not a syntax error.
+    public var fix: String?
 
     public init(message: String, location: Location, excerpt: Excerpt? = nil) {
       self.message = message

@@ -21,7 +21,7 @@ enum MissingType {
     }
     if let typo {
       return .init(
-        "the object has no apiVersion; is \(typo.key) a typo?", showing: typo.keyLocation)
+        "the object has no apiVersion; is \(typo.key) a typo?", showing: typo.keyLocation, fix: fix)
     }
     return object.file.origins == nil ? nil : withoutVersion(object)
   }
@@ -108,19 +108,25 @@ enum MissingType {
       && node["spec"]["selector"] == nil
   }
 
+  private static let fix = """
+    Give the object both apiVersion and kind, spelled exactly like this; kubectl api-resources lists \
+    their values. If the file is not a manifest, add it to .kreadyignore.
+    """
+
   private static func withoutKind(_ object: Object) -> Inputs.Unreadable {
     let typo = object.node.entries.first {
       $0.key != "kind" && nearest(to: $0.key, among: ["kind"]) != nil
     }
     return .init(
       "the object has no kind" + (typo.map { "; is \($0.key) a typo?" } ?? ""),
-      showing: typo?.keyLocation ?? object.node.keyLocation("apiVersion") ?? object.location)
+      showing: typo?.keyLocation ?? object.node.keyLocation("apiVersion") ?? object.location,
+      fix: fix)
   }
 
   private static func withoutVersion(_ object: Object) -> Inputs.Unreadable {
     .init(
       "the \(object.kind) has no apiVersion",
-      showing: object.node.keyLocation("kind") ?? object.location)
+      showing: object.node.keyLocation("kind") ?? object.location, fix: fix)
   }
 
   private static func isEmpty(_ value: Node?) -> Bool { value?.isNull != false && !value.isUnknown }
@@ -128,7 +134,8 @@ enum MissingType {
 
 extension Inputs.Unreadable {
   /// An error with an excerpt of its line.
-  init(_ message: String, showing place: Location) {
+  init(_ message: String, showing place: Location, fix: String? = nil) {
     self.init(message: message, location: place, excerpt: ExcerptMaker.excerpt(at: place))
+    self.fix = fix
   }
 }

@@ -79,7 +79,7 @@ extension Input {
     let more = input.others.isEmpty ? "" : ", and \(counted(input.others.count, "more mistake"))"
     return .fails(
       mistake + more, related: input.others.prefix(9).map { Related($0.message, at: $0.location) },
-      fix: input.location.file.bytes.isEmpty ? unopened : nil
+      fix: input.location.file.bytes.isEmpty ? unopened : input.fix
     ).mitigated(by: stopsBuild ? "another finding reports the build that it stops" : nil)
   }
 
@@ -95,6 +95,7 @@ struct ReadInput: Subject {
   let title: String
   let location: Location
   let mistake: String?
+  var fix: Fix?
   /// The other mistakes in the same file.
   var others: [Inputs.Unreadable] = []
 }
@@ -110,7 +111,9 @@ extension Cluster {
       } else {
         places[path] = subjects.count
         subjects.append(
-          ReadInput(title: path.shownPath, location: each.location, mistake: each.message))
+          ReadInput(
+            title: path.shownPath, location: each.location, mistake: each.message,
+            fix: each.fix.map { Fix($0) }))
       }
     }
     let bad = places.count
