@@ -59,4 +59,15 @@ extension CommandTests {
     try write("# ```\na: true  \(waiver)\n", name)
     #expect(try run("audit", ".", "--now", "2027-01-01").out.contains("\(name):2") == isUnused)
   }
+
+  @Test func cloudRunIsNamedHoweverManyFilesAreSkipped() throws {
+    for name in ["a", "b", "c", "d"] {
+      let metadata = "{name: \(name), annotations: {run.googleapis.com/ingress: all}}"
+      try write(
+        "apiVersion: serving.knative.dev/v1\nkind: Service\nmetadata: \(metadata)\n",
+        "run/\(name).yaml")
+    }
+    let ended = try run("audit", "run", "--width", "200")
+    #expect(ended.code == 3 && ended.out.contains("Cloud Run services were skipped"))
+  }
 }

@@ -17,10 +17,10 @@ public struct Headline: Sendable {
     if inputs.excluded > 0 {
       return [".kreadyignore or --exclude-path left out \(counted(inputs.excluded, "file"))."]
     }
-    guard inputs.unrecognised.count <= 3 else {
-      return inputs.objects == 0
-        ? [] : ["No rule could assess the \(counted(inputs.objects, "object")) in it."]
+    if inputs.unrecognised.contains(where: { $0.reason == Inputs.Unrecognised.cloudRun }) {
+      return ["Cloud Run services were skipped, because they do not run in a Kubernetes cluster."]
     }
+    if inputs.unrecognised.count > 3 { return [] }
     return inputs.unrecognised.map { visible("Skipped \($0.path.shownPath): \($0.reason).") }
   }
 

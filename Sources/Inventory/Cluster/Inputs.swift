@@ -21,6 +21,9 @@ public struct Inputs: Sendable {
 
   /// A file or document that kready does not recognise.
   public struct Unrecognised: Sendable {
+    /// The reason for objects that have the format of Knative, but do not run in a cluster.
+    public static let cloudRun = "a Cloud Run service"
+
     public let path: String
     public let reason: String
 

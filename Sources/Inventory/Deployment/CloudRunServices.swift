@@ -18,7 +18,7 @@ enum CloudRunServices {
       paths.insert(object.file.path)
       return true
     }
-    return paths.sorted().map { .init(path: $0, reason: "a Cloud Run service") }
+    return paths.sorted().map { .init(path: $0, reason: Inputs.Unrecognised.cloudRun) }
   }
 
   private static func isAnnotated(_ object: Object) -> Bool {

@@ -2,21 +2,6 @@ import Foundation
 import Testing
 
 extension CommandTests {
-  @Test(arguments: [false, true])
-  func objectsThatNoRuleAssessesAreCounted(hasObject: Bool) throws {
-    for index in 1...4 { try write("colour: \(index)\n", "in/\(index).yaml") }
-    if hasObject {
-      let service = """
-        apiVersion: serving.knative.dev/v1
-        kind: Service
-        metadata: {name: a, annotations: {run.googleapis.com/ingress: all}}
-        """
-      try write(service, "in/a.yaml")
-    }
-    let report = try run("audit", "in", "--now", "2027-01-01", "-o", "json").out
-    #expect(report.contains("No rule could assess the") == hasObject)
-  }
-
   @Test(arguments: [("v1.27.3", "{}", true), ("v1.35.2", "{insecure-port: '0'}", false)])
   func onlyTheUsersOwnFlagIsToBeRemoved(version: String, flags: String, isOfTalos: Bool) throws {
     let machine = """
