@@ -167,9 +167,7 @@ extension Workloads {
     }
     if let key = terms.first?["topologyKey"],
       terms.allSatisfy({ $0["topologyKey"]?.text == "topology.kubernetes.io/zone" }),
-      unknownNodes(cluster) == nil
-        || cluster.isWhole && !cluster.nodes.isEmpty && !cluster.placement.showsAutoscaler,
-      Set(cluster.nodes.map(\.zone)).count <= 1
+      showsAtMostOneZone(cluster)
     {
       if let unknown = unknownNodes(cluster) { return unknown }
       if let zone = cluster.nodes.first?.zone {
@@ -270,6 +268,14 @@ extension Workloads {
     guard let own = workload.namespace, term["namespaceSelector"].given == nil else { return false }
     return !names.isEmpty && !names.contains(own)
       && !(names + [own]).contains(where: hasPlaceholder)
+  }
+
+  /// A few of the nodes say nothing about the others, and an autoscaler may add zones.
+  private static func showsAtMostOneZone(_ cluster: Cluster) -> Bool {
+    if cluster.placement.showsAutoscaler { return false }
+    let hasNodes = cluster.isWhole && !cluster.nodes.isEmpty
+    guard hasNodes || unknownNodes(cluster) == nil else { return false }
+    return Set(cluster.nodes.map(\.zone)).count <= 1
   }
 
   private static func concerns(_ workload: Workload, in cluster: Cluster) -> Bool {
