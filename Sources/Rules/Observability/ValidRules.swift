@@ -172,6 +172,20 @@ extension Cluster {
         loaded.append(Glob((item.text ?? "").lastPiece("/").utf8))
       }
     }
+    // A key can be mounted under another name.
+    func rename(_ key: Node?, to path: Node?) {
+      guard loaded.count < 256, let key = key?.text, let path = path?.text else { return }
+      let name: [UInt8] = Array(path.lastPiece("/").utf8)
+      if loaded.contains(where: { $0.matches(name[...]) }) { loaded.append(Glob(key.utf8)) }
+    }
+    for workload in workloads where !loaded.isEmpty && workload.runs(["prometheus"]) {
+      for volume in workload.template.volumes {
+        for item in volume["configMap"]["items"].items { rename(item["key"], to: item["path"]) }
+      }
+      for container in workload.template.containers {
+        for mount in container.volumeMounts { rename(mount["subPath"], to: mount["mountPath"]) }
+      }
+    }
     return (ruleObjects + maps).map {
       PrometheusInput(object: $0, loaded: files.isEmpty ? nil : loaded)
     }
