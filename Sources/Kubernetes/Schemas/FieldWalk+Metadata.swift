@@ -26,10 +26,11 @@ extension FieldWalk {
     let beside = object.spec == nil ? [] : names.filter { object.node[$0] != nil }
     var nested: [FieldProblem] = []
     for name in names.dropFirst() where !object.isFromCluster {
-      for entry in metadata[name].entries where entry.value.isMapping && !entry.value.isUnknown {
+      for entry in metadata[name].entries where entry.value.isMapping {
+        guard let kind = FieldValue.problem(entry.value, due: .text) else { continue }
         nested.append(
           FieldProblem(
-            kind: .wrongType(due: "a string", is: "a mapping"), name: entry.key,
+            kind: kind, name: entry.key,
             path: "metadata.\(name)", type: "meta.v1.ObjectMeta",
             location: entry.value.location))
       }

@@ -127,6 +127,8 @@ extension Input {
       // Traefik `pkg/provider/kubernetes/ingress`: `parseServiceConfig(service.Annotations)`.
       guard object.kind == "Ingress", key.holds("/service."), !object.ingressClass.holds("nginx")
       else { return nil }
+      // That is the default.
+      if entry.value.text == "false" { return nil }
       let services: [Object] = object.ingressBackends.compactMap { backend in
         guard let name = backend["service"]["name"]?.text else { return nil }
         return cluster.referenced("Service", name, from: object)
