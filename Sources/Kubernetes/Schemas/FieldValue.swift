@@ -7,6 +7,7 @@ enum FieldValue {
   static func problem(_ node: Node, due code: FieldCode) -> FieldProblem.Kind? {
     switch code {
     case .anything: return nil
+    case .list where startsWithWord(node): return .wrongType(due: "a list", is: "a string")
     case .list, .map, .object: return wrong(node, due: collection(code))
     case .text:
       switch node.kind {
@@ -45,6 +46,14 @@ enum FieldValue {
     }
     if isLong || Int32(exactly: value) != nil { return nil }
     return .outOfRange(due: "32-bit integer")
+  }
+
+  /// Whether it is a text such as `echo $HOME`, which no value of its variables turns into a list.
+  private static func startsWithWord(_ node: Node) -> Bool {
+    guard node.kind == .string, let text = node.string else { return false }
+    let word = text.prefix { !$0.isWhitespace }
+    return word.contains(where: \.isLowercase)
+      && word.allSatisfy { $0.isLowercase || "#!/.-".contains($0) }
   }
 
   private static func collection(_ code: FieldCode) -> String {

@@ -27,6 +27,16 @@ extension Input {
       # passes: a tool replaces the placeholder
       -- Deployment --
       spec.replicas: ${REPLICAS}
+      # passes: the placeholder may stand for a list
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        args: ${ARGUMENTS}
+      # fails: it stays a string
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        args: ↓echo $HOME
       # fails
       -- Deployment --
       spec.replicas: ↓"2"

@@ -23,7 +23,8 @@ extension Input {
     return .fails(
       first.message + words + more, at: first.location,
       related: definition
-        + own.dropFirst().prefix(9).map { Related($0.message, at: $0.location) }
+        + own.dropFirst().prefix(9).map { Related($0.message, at: $0.location) },
+      whateverValue: first.kind == .wrongType(due: "a list", is: "a string")
     ).listing(own.map { $0.printableField.replacing("***", with: "?") }.asDetails)
   }
 }
