@@ -6,13 +6,13 @@ import YAML
 extension TLS {
   static let issuerSecrets = Rule(
     "tls/issuer-secrets",
-    title: "ClusterIssuer Secrets are in cert-manager's namespace",
-    problem: "ClusterIssuer Secret is in another namespace",
+    title: "ClusterIssuers can read their Secrets",
+    problem: "ClusterIssuer cannot read its Secret",
     severity: .high, urgency: .broken,
     why: """
       A ClusterIssuer reads Secrets only from the cluster resource namespace, which is \
-      cert-manager's namespace by default. If the Secrets are elsewhere, it cannot issue or renew \
-      certificates.
+      cert-manager's namespace by default. If the Secrets are elsewhere or lack the key, it cannot \
+      issue or renew certificates.
       """,
     fix: """
       Copy the Secret to the cluster resource namespace. That is cert-manager's namespace, unless \
@@ -55,6 +55,23 @@ extension TLS {
       kind: ExternalSecret
       metadata: {name: token, namespace: shop}
       spec: {secretStoreRef: {name: vault, kind: ClusterSecretStore}}
+      # fails: the Secret has another key
+      -- issuer.yaml --
+      apiVersion: cert-manager.io/v1
+      kind: ClusterIssuer
+      metadata: {name: zones}
+      spec:
+        acme:
+          server: https://acme.example
+          privateKeySecretRef: {name: account}
+          solvers: [{dns01: {cloudflare: {apiTokenSecretRef: {name: token, key: ↓token}}}}]
+      ---
+      apiVersion: external-secrets.io/v1
+      kind: ExternalSecret
+      metadata: {name: token, namespace: cert-manager}
+      spec:
+        secretStoreRef: {name: vault, kind: ClusterSecretStore}
+        data: [{secretKey: value, remoteRef: {key: dns}}]
       # not assessed
       -- issuer.yaml --
       apiVersion: cert-manager.io/v1
@@ -69,12 +86,12 @@ extension TLS {
     judging: clusterIssuers
   ) { issuer, cluster in
     let fields = issuer.spec["acme"]["solvers"]?.descendants(limit: 500) ?? []
-    let names =
+    let references: [Node] =
       fields.filter { $0.key.hasSuffix("ecretRef") && !$0.node.holdsUnknown }.compactMap {
-        $0.node["name"]
+        $0.node["name"] == nil ? nil : $0.node
       }
       + [issuer.spec["ca"]["secretName"]].compactMap(\.self)
-    if names.isEmpty { return .notApplicable }
+    if references.isEmpty { return .notApplicable }
     // `templates/deployment.yaml` of the chart.
     guard let release = cluster.onlyRelease(of: "cert-manager"),
       release.values["namespace"].text ?? "" == "",
@@ -84,10 +101,20 @@ extension TLS {
       let home = [release.values["clusterResourceNamespace"].text, release.targetNamespace]
         .compactMap(\.self).first(where: { !$0.isEmpty })
     else { return .notAssessed(missing: .other("cert-manager's settings")) }
-    for node in names {
+    for reference in references {
+      let node: Node = reference["name"] ?? reference
       let name = node.text ?? ""
       let found = cluster.objects("Secret", named: name) + cluster.writers(ofSecret: name)
-      if found.contains(where: { $0.namespace ?? home == home }) { continue }
+      if let own = found.first(where: { $0.namespace ?? home == home }) {
+        guard own.namespace != nil, !cluster.isWhole, let key = reference["key"],
+          let text = key.text,
+          let written = cluster.writtenSecret(name, lacking: text, for: own), written.isCertain
+        else { continue }
+        return .fails(
+          "needs key \(text.unlessSecret), but Secret \(name) has only \(written.keys.firstNames)",
+          at: key.location, related: [Related("the Secret", at: own.location)],
+          fix: "Use the same key in both places.")
+      }
       // Other programs have Secrets of such names too, and controllers copy them.
       let signs: [StaticString] = ["reflect", "replicat", "kubed"]
       guard
