@@ -64,6 +64,14 @@ extension Network {
       spec:
         from: [{group: gateway.networking.k8s.io, kind: HTTPRoute, namespace: shop}]
         to: [{group: "", kind: Service}]
+      # fails, mitigated: the grant is for another namespace
+      -- grant.yaml --
+      apiVersion: gateway.networking.k8s.io/v1beta1
+      kind: ReferenceGrant
+      metadata: {name: blog, namespace: bank}
+      spec: {from: [{kind: HTTPRoute, namespace: blog}], to: [{kind: Service}]}
+      -- HTTPRoute --
+      spec.rules: [{backendRefs: [{name: ↓api, namespace: bank, port: 80}]}]
       # fails, complete: the grant is for another Service
       -- Service bank/api --
       spec.ports: [{port: 80}]
@@ -78,6 +86,7 @@ extension Network {
     judging: \.gatewayRoutes
   ) { route, cluster in
     var isUnknown = false
+    var doubt: Verdict?
     for backend in route.spec["rules"].items.flatMap({ $0["backendRefs"].items }) {
       guard backend["kind"]?.text ?? "Service" == "Service", backend["group"]?.text ?? "" == "",
         let name = backend["name"], let text = name.text
@@ -88,12 +97,21 @@ extension Network {
       let parents = route.spec["parentRefs"].items
       let isOfMesh = !parents.isEmpty && parents.allSatisfy { $0["kind"]?.text == "Service" }
       if isForeign, route.namespace != nil, !isOfMesh, let namespace,
-        cluster.showsGrants(for: route),
         !cluster.isGranted("Service", text, in: namespace, to: route)
       {
-        return .fails(
+        let failure = Verdict.fails(
           "routes to Service \(text) in \(namespace), which has no ReferenceGrant for it",
           at: name.location, leading: ["objects/resolved-references"])
+        if cluster.showsGrants(for: route) { return failure }
+        // The grants for one Service are usually kept together.
+        let grants = cluster.grants(for: "Service", text, in: namespace)
+        if !grants.isEmpty, !route.metadata["namespace"].isUnknown,
+          !cluster.mayBeKustomizedLater(route),
+          !grants.contains(where: { $0.spec?.holdsUnknown == true }),
+          cluster.referenceGrants.allSatisfy({ $0.namespace != nil })
+        {
+          doubt = doubt ?? failure.mitigated(by: "another ReferenceGrant may be created elsewhere")
+        }
       }
       let services = cluster.services(named: text, in: namespace ?? route.namespace, for: route)
       guard let service = services.first else {
@@ -117,6 +135,7 @@ extension Network {
         ).relying(on: services.flatMap(\.ports).map { $0["port"] })
       }
     }
+    if let doubt { return doubt }
     return isUnknown ? .notAssessed(missing: .wholeCluster) : .passes
   }
 }

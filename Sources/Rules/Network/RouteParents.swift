@@ -237,11 +237,17 @@ extension Cluster {
 
   /// Whether a ReferenceGrant allows the object to refer to the kind in another namespace.
   func isGranted(_ kind: String, _ name: String, in namespace: String, to object: Object) -> Bool {
-    referenceGrants.contains { grant in
+    grants(for: kind, name, in: namespace).contains { grant in
+      grant.spec["from"].items.contains {
+        $0["kind"]?.text == object.kind && $0["namespace"]?.text == object.namespace
+      }
+    }
+  }
+
+  /// The ReferenceGrants that allow some namespace to refer to an object.
+  func grants(for kind: String, _ name: String, in namespace: String) -> [Object] {
+    referenceGrants.filter { grant in
       grant.namespace == namespace
-        && grant.spec["from"].items.contains {
-          $0["kind"]?.text == object.kind && $0["namespace"]?.text == object.namespace
-        }
         && grant.spec["to"].items.contains {
           let only = $0["name"].given?.text
           return $0["kind"]?.text == kind && only.map { $0 == name || hasPlaceholder($0) } != false
