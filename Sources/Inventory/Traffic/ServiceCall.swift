@@ -2,7 +2,7 @@ public import Kubernetes
 public import Text
 import YAML
 
-/// The address of a Service in a variable or an argument of a container.
+/// The address of a Service in a variable or an argument of a container, or in the rules of a tunnel.
 public struct ServiceCall: Sendable {
   public let client: Workload
   /// As it is written: `orders`, `orders.shop.svc`.
@@ -54,9 +54,10 @@ extension TrafficFacts {
     let all = cluster.variables(of: container, in: workload).all
     for one in all where one.name.hasSuffix("PORT") { variables[one.name] = one.value }
     let arguments = container.arguments
-    let named =
+    var named: [(String, Node?)] =
       all.map { ($0.name, $0.value) }
       + arguments.indices.map { ($0 > 0 ? Self.flag(arguments[$0 - 1]) : "", arguments[$0]) }
+    for node in tunnelTargets(of: container, in: workload) { named.append(("service", node)) }
     for (index, (name, node)) in named.enumerated() {
       guard let node, let text = node.string, text.utf8.count < 1024,
         text.holds(":") || text.holds(".svc") || name.hasSuffix("HOST"), !text.holds(" "),
@@ -98,6 +99,21 @@ extension TrafficFacts {
       }
     }
     return found
+  }
+
+  /// The addresses in the configuration file of cloudflared. A tunnel with a token gets its rules from
+  /// Cloudflare instead (cloudflare/cloudflared#633).
+  private func tunnelTargets(of container: Container, in workload: Workload) -> [Node] {
+    guard container.image?.baseName == "cloudflared",
+      !container.settings.contains(where: { $0.name.hasPrefix("token") }),
+      cluster.variables(of: container, in: workload)["TUNNEL_TOKEN"] == nil,
+      let path = container.settings.first(where: { $0.name == "config" })?.value,
+      let file = workload.template.mountedFile(at: String(path)),
+      let map = cluster.referenced("ConfigMap", file.map, from: workload.object),
+      let text = map.node["data"][file.key], let settings = EmbeddedDocument.read(text).first?.node,
+      settings["credentials-file"] != nil
+    else { return [] }
+    return settings["ingress"].items.compactMap { $0["service"] }
   }
 
   /// The flag whose value is the next argument.

@@ -35,6 +35,23 @@ extension Network {
       spec.template.spec.containers:
       - name: web
         env: [{name: ORDERS_HOST, value: orders}, {name: ORDERS_PORT, value: ↓"8080"}]
+      # fails: the address is in the rules of a tunnel
+      -- tunnel.yaml --
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: {name: tunnel, namespace: shop}
+      data:
+        rules.yaml: |
+          credentials-file: /run/tunnel.json
+          ingress:
+          - service: ↓http://orders:8080
+      -- Deployment --
+      spec.template.spec.volumes: [{name: a, configMap: {name: tunnel}}]
+      spec.template.spec.containers:
+      - name: web
+        image: cloudflare/cloudflared:2025.8.1
+        args: [tunnel, --config, /etc/tunnel/rules.yaml, run]
+        volumeMounts: [{name: a, mountPath: /etc/tunnel}]
       # not applicable: clients of a headless Service connect to the pods
       -- Service orders --
       spec.clusterIP: None
