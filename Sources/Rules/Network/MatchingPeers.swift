@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 extension Network {
@@ -53,6 +54,16 @@ extension Network {
       spec.ingress:
       - from:
         - podSelector: ↓{matchLabels: {app: wbe}}
+      # fails: the controller is in another namespace
+      -- traefik.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: traefik, namespace: edge}
+      spec: {chart: {spec: {chart: traefik, sourceRef: {kind: HelmRepository, name: charts}}}}
+      -- NetworkPolicy --
+      spec.ingress:
+      - from:
+        - podSelector: ↓{matchLabels: {app.kubernetes.io/name: traefik}}
       # fails, complete: two list items instead of one
       -- Namespace --
       metadata.labels.team: shop
@@ -72,6 +83,7 @@ extension Network {
             cluster.isWhole
             ? dangling(peer, beside: peers, of: policy, in: cluster)
             : misspeltPeer(peer, of: policy, in: cluster)
+              ?? distantController(peer, of: policy, in: cluster)
           if let failure { return failure }
         }
       }
@@ -95,6 +107,23 @@ extension Network {
     return .fails(
       "has a peer with \(pair.key)=\(pair.value), which matches no pods; did you mean \(own)?",
       at: pods.node.location, related: [Related("the similar pods", at: meant.location)])
+  }
+
+  /// Without a namespaceSelector, a peer selects only pods in the namespace of the policy. These charts
+  /// label their pods with their own name.
+  private static func distantController(_ peer: Node, of policy: Object, in cluster: Cluster)
+    -> Verdict?
+  {
+    guard peer["namespaceSelector"].given == nil, let pods = LabelSelector(peer["podSelector"]),
+      let chart = pods.node["matchLabels"]["app.kubernetes.io/name"]?.text,
+      ["traefik", "ingress-nginx"].contains(chart),
+      let home = cluster.releases(ofChart: chart).first?.targetNamespace,
+      let own = policy.namespace, own != "kube-system", !hasPlaceholder(own + home),
+      cluster.releases(into: own).isEmpty, cluster.workloads(selectedBy: pods, of: policy).isEmpty,
+      !cluster.mayBeKustomizedLater(policy)
+    else { return nil }
+    return .fails(
+      "has a peer that selects \(chart) in \(own), but it runs in \(home)", at: pods.node.location)
   }
 
   private static func dangling(
