@@ -45,6 +45,12 @@ import Text
     #expect(status(["one/nothing", "one/unknown"]) == .notAssessed)
   }
 
+  @Test func anItemDoesNotPassWhileSomeSubjectsAreNotAssessed() {
+    let partly = Made.rule("one/partly", .high, passed: 1, failed: 0, unassessed: 3)
+    let item = result([partly]) { $0.rules = [partly.id] }
+    #expect(item?.status == .notAssessed && item?.reason == "a file")
+  }
+
   @Test func whatIsNotWrittenYetIsNotAssessed() {
     #expect(status([], notYet: "later") == .notAssessed)
     #expect(status(["one/good"], notYet: "later") == .notAssessed)

@@ -70,7 +70,8 @@ struct ItemJudge {
     } else if decided.count < part.rules.count {
       missing = ["rules that this audit did not run"]
     } else {
-      for outcome in binding where outcome.status == .notAssessed {
+      // An item speaks of all objects, so those that passed do not answer for the others.
+      for outcome in binding where outcome.status == .notAssessed || outcome.unassessed > 0 {
         for input in outcome.missing.lazy.map(\.input) where !missing.contains(input) {
           missing.append(input)
         }
