@@ -194,16 +194,20 @@ public enum NodeAgent: Sendable {
       let program = container.image?.baseName
     else { return false }
     let variables: [String?] = ["HOST_PROC", "HOST_SYS", "HOST_ETC"]
-    return container.environment.contains { variables.contains($0["name"]?.text) }
-      && template.volumes.allSatisfy { volume in
-        guard let path = volume["hostPath"]["path"]?.text, path != "/var/lib/\(program)" else {
-          return true
-        }
-        let name: String? = volume["name"]?.text
-        return container.volumeMounts.allSatisfy {
-          $0["name"]?.text != name || $0["readOnly"]?.bool == true
-        }
+    let given: [Node] = container.environment.filter { variables.contains($0["name"]?.text) }
+    var readsNode = false
+    for volume in template.volumes where !given.isEmpty {
+      guard let path = volume["hostPath"]["path"]?.text, path != "/var/lib/\(program)" else {
+        continue
       }
+      for mount in container.volumeMounts where mount["name"]?.text == volume["name"]?.text {
+        guard mount["readOnly"]?.bool == true, let at = mount["mountPath"]?.text else {
+          return false
+        }
+        if given.contains(where: { $0["value"]?.text?.hasPrefix(at) == true }) { readsNode = true }
+      }
+    }
+    return readsNode
   }
 
   /// The folders of a node in which only one kind of agent has to write.
