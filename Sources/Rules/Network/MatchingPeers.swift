@@ -64,6 +64,14 @@ extension Network {
       spec.ingress:
       - from:
         - podSelector: ↓{matchLabels: {app.kubernetes.io/name: traefik}}
+      # not assessed: the values move the controller
+      -- traefik.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: traefik, namespace: edge}
+      spec: {chart: {spec: {chart: traefik}}, values: {namespaceOverride: shop}}
+      -- NetworkPolicy --
+      spec.ingress: [{from: [{podSelector: {matchLabels: {app.kubernetes.io/name: traefik}}}]}]
       # fails, complete: two list items instead of one
       -- Namespace --
       metadata.labels.team: shop
@@ -120,6 +128,9 @@ extension Network {
       let home = cluster.releases(ofChart: chart).first?.targetNamespace,
       let own = policy.namespace, own != "kube-system", !hasPlaceholder(own + home),
       cluster.releases(into: own).isEmpty, cluster.workloads(selectedBy: pods, of: policy).isEmpty,
+      cluster.releases(ofChart: chart).allSatisfy({
+        $0.values["namespaceOverride"].text ?? "" == ""
+      }),
       !cluster.mayBeKustomizedLater(policy)
     else { return nil }
     return .fails(
