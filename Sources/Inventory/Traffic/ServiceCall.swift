@@ -106,7 +106,9 @@ extension TrafficFacts {
   private func tunnelTargets(of container: Container, in workload: Workload) -> [Node] {
     guard container.image?.baseName == "cloudflared",
       !container.settings.contains(where: { $0.name.hasPrefix("token") }),
-      cluster.variables(of: container, in: workload)["TUNNEL_TOKEN"] == nil,
+      !cluster.variables(of: container, in: workload).all.contains(where: {
+        $0.name.hasPrefix("TUNNEL_TOKEN")
+      }),
       let path = container.settings.first(where: { $0.name == "config" })?.value,
       let file = workload.template.mountedFile(at: String(path)),
       let map = cluster.referenced("ConfigMap", file.map, from: workload.object),
