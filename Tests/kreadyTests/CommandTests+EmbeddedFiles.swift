@@ -16,6 +16,19 @@ extension CommandTests {
     cluster:
       apiServer: {auditPolicy: {apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: None}]}}
 
+    needs a reboot, which this command may start at once
+    -- cp.yaml
+    version: v1alpha1
+    machine:
+      type: controlplane
+      files:
+      - path: /var/audit.yaml
+        op: create
+        content: |
+          {apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: None}]}
+    cluster:
+      apiServer: {extraArgs: {audit-policy-file: /var/audit.yaml}}
+
     not on the hosts. Then run kops update cluster
     -- cluster.yaml
     apiVersion: kops.k8s.io/v1alpha2

@@ -37,7 +37,8 @@ extension Cluster {
     // Talos writes machine.files at boot. Unlike its own files, they are not put together from parts.
     let restart =
       installer == .talos && file.origins == nil
-      ? "The change takes effect when the node reboots." : "This restarts the API servers."
+      ? "The change needs a reboot, which this command may start at once."
+      : "This restarts the API servers."
     return
       "With \(installer.displayName), make each change in \(mapping.document), not on the hosts. Then \(step). \(restart)"
   }
