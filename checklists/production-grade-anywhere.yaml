@@ -59,7 +59,7 @@ items:
     decided-by: [tls/certificates-valid, tls/current-bundles, tls/certificates-renewed, tls/certificates-expiring, tls/authorities-valid, tls/signed-by-its-ca, tls/authorities-may-sign, tls/authorities-not-shown, tls/kubeconfig-authority, tls/token-keys-match, tls/front-proxy-names, tls/root-ca-file, tls/trusted-signer, tls/signing-duration, tls/readable-bundles, tls/readable-secrets, tls/renewable-certificates, tls/mounted-renewals, tls/suitable-issuers, tls/issuer-secrets, tls/matching-keys, tls/paired-keys, tls/matching-secret-keys, tls/no-authority-keys, tls/no-keys-in-configurations, tls/etcd-names, tls/allowed-peers, tls/version-three, tls/certificate-usage, tls/serving-certificate, tls/strong-keys, tls/strong-signatures, tls/separate-etcd-ca, tls/separate-front-proxy-ca, tls/short-lived-leaves]
   - id: G-18
     says: API access requires authentication and authorization, and Secrets are encrypted at rest
-    decided-by: [rbac/authorization-mode, rbac/anonymous-auth, apiserver/encryption-at-rest, apiserver/encryption-provider-order, apiserver/service-account-keys]
+    decided-by: [rbac/authorization-mode, rbac/anonymous-auth, apiserver/encryption-at-rest, apiserver/encryption-provider-order, apiserver/service-account-keys, rbac/no-anonymous-bindings]
   - id: G-19
     says: Images are pinned and come from a trusted, maintained registry
     decided-by: [images/pinned-tags, images/digests, pods/pinned-node-agents, images/live-registries, images/updated-registries, images/released-builds, images/valid-references, images/pull-policy]
@@ -89,7 +89,7 @@ items:
     decided-by: [pods/no-literal-credentials, pods/no-default-passwords]
   - id: G-27
     says: Sensitive data is stored in Secret objects, or in an external secret manager where more is needed
-    decided-by: [pods/no-literal-credentials, apiserver/encryption-at-rest]
+    decided-by: [pods/no-literal-credentials, apiserver/encryption-at-rest, pods/no-credentials-in-config-maps, pods/no-credentials-in-values, pods/no-credentials-in-resources]
   - id: G-28
     says: A disaster recovery plan covers backups, replacements, procedures and people, and is tested regularly
     evidence: {max-age: 180d, needs-file: true, holds: runbook, asks: [tried, result]}
@@ -141,7 +141,7 @@ items:
     decided-by: [workloads/priority-class]
   - id: G-39
     says: Stateful services store their data on external volumes, and these volumes are backed up
-    decided-by: [storage/no-local-state, storage/persistent-registry, storage/durable-chart-databases, storage/durable-brokers, backup/volumes-covered]
+    decided-by: [storage/no-local-state, storage/persistent-registry, storage/durable-chart-databases, storage/durable-brokers, backup/volumes-covered, storage/mounted-data-directories]
   - id: G-40
     says: Clustered stateful services keep their quorum when one host fails
     decided-by: [workloads/spread, disruption/survives-with-quorum]

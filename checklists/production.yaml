@@ -1,10 +1,11 @@
 # The requirements of the five checklists that follow documents, each once (joins), and checks that go
-# beyond them (decided-by).
+# beyond them (decided-by). A rule belongs to every item whose sentence its findings contradict.
 checklist: production
 title: Production readiness
 items:
   - id: K-01
     says: The control plane survives the failure of any single host
+    decided-by: [etcd/distinct-hosts]
     joins: [P-02, R-02, Z-01]
   - id: K-02
     says: Clients reach the API server through an address that survives the failure of any single host
@@ -112,12 +113,14 @@ items:
       - workloads/stateful-recovery
       - quotas/default-priority
       - quotas/low-default-priority
+      - quotas/fits-a-node
   - id: K-75
     says: PodDisruptionBudgets protect each workload, and liveness probes check only their own pod
     decided-by:
       - disruption/one-workload-per-budget
       - disruption/countable-pods
       - workloads/own-liveness
+      - disruption/every-workload
   - id: K-76
     says: Critical add-ons have at least two replicas, and the control plane is monitored
     decided-by: [ha/replicated-add-ons, ha/replicated-controllers, ha/replicated-ingress-charts, ha/replicated-metrics-apis, observability/reachable-metrics]
@@ -179,6 +182,8 @@ items:
       - observability/logs-of-every-node
       - observability/readable-logs
       - observability/scraped-services
+      - observability/logs-collected
+      - observability/metrics-collected
   - id: K-30
     says: Manifests and configuration files are valid and unambiguous
     decided-by:
@@ -237,6 +242,9 @@ items:
       - input/plain-line-breaks
       - input/octal-modes
       - input/no-tabs
+      - quotas/valid-quantities
+      - storage/claim-sizes
+      - storage/claim-modes
   - id: K-60
     says: Manifests, configuration files and custom resources use API versions and fields that the cluster supports
     decided-by:
@@ -250,6 +258,9 @@ items:
       - versions/last-applied-apis
       - versions/pruned-objects
       - versions/current-names
+      - versions/served-apis
+      - versions/served-fields
+      - versions/scheduler-configuration
   - id: K-61
     says: Objects refer only to existing objects, and no failed or obsolete objects are left over
     decided-by:
@@ -291,6 +302,7 @@ items:
       - objects/followed-files
       - objects/recommended-labels
       - rbac/mapped-node-roles
+      - storage/existing-claims
   - id: K-31
     says: Secrets are encrypted with a strong cipher and do not appear in audit logs, and pod tokens expire
     decided-by:
@@ -304,6 +316,7 @@ items:
       - apiserver/encrypted-config-maps
       - apiserver/short-lived-tokens
       - apiserver/token-issuer
+      - apiserver/encryption-provider-order
   - id: K-32
     says: The API server is reachable only from selected networks, and its authorization and admission checks fail closed
     decided-by:
@@ -400,6 +413,9 @@ items:
       - versions/current-flags
       - versions/compatible-add-ons
       - versions/lasting-labels
+      - versions/known-flags
+      - versions/valid-options
+      - versions/loadable-configurations
   - id: K-38
     says: Admission policies are enforced, and admission webhooks cannot block the cluster
     decided-by:
@@ -419,6 +435,8 @@ items:
       - network/no-nginx-snippets
       - network/trusted-proxies
       - network/agreeing-proxy-protocol
+      - network/webhook-failure-policy
+      - network/restartable-webhooks
   - id: K-39
     says: Credentials are stored only in Secrets or a Vault with TLS, bootstrap tokens expire, and users log in through an identity provider
     decided-by:
@@ -438,12 +456,14 @@ items:
       - observability/redacted-access-logs
       - rbac/argocd-login
       - rbac/argocd-default-role
+      - pods/no-literal-credentials
   - id: K-40
-    says: The API server accepts all ConfigMaps and Secrets, and each component flag is set once
+    says: The API server accepts all ConfigMaps, Secrets and namespaces, and each component flag is set once
     decided-by:
       - input/secret-types
       - input/object-size
       - input/single-flags
+      - objects/accepted-settings
   - id: K-41
     says: Components run with the configuration in their files
     decided-by: [versions/running-as-configured, versions/effective-flags]
@@ -469,6 +489,10 @@ items:
       - pods/unprivileged-ports
       - pods/no-shared-processes
       - pods/no-host-aliases
+      - pods/no-host-paths
+      - pods/no-runtime-socket
+      - pods/no-privileged
+      - pods/no-host-namespaces
   - id: K-43
     says: Images have existing pull secrets, supported base releases and fixed content
     decided-by:
@@ -479,6 +503,7 @@ items:
       - images/fixed-tags
       - images/qualified-names
       - images/verified-images
+      - images/pinned-tags
   - id: K-50
     says: No role or pod has permissions that allow it to take over the cluster
     decided-by:
@@ -497,6 +522,7 @@ items:
       - rbac/bindings-within-namespace
       - rbac/quiet-default-accounts
       - rbac/short-lived-projections
+      - rbac/limited-deployers
   - id: K-51
     says: NetworkPolicies allow only the intended traffic and do not block required connections
     decided-by:
@@ -512,6 +538,12 @@ items:
       - network/strict-mesh
       - network/required-tokens
       - network/agreeing-mesh-tls
+      - network/dns-allowed
+      - network/allowed-calls
+      - network/agreeing-policies
+      - network/reachable-api-server
+      - network/reachable-dns
+      - network/reachable-load-balancers
   - id: K-52
     says: Services, Ingresses and Gateways route traffic to the intended pods and to nothing else
     decided-by:
@@ -537,6 +569,9 @@ items:
       - network/gateway-certificates
       - network/local-traffic
       - network/effective-affinity
+      - network/services-match
+      - network/ingress-backends
+      - network/named-ports
   - id: K-53
     says: No database or admin port is exposed to the internet, and exposed pods cannot take over the cluster
     decided-by: [network/no-attack-paths, network/no-open-servers, network/kafka-logins, network/guarded-consoles,
@@ -553,6 +588,7 @@ items:
       - network/no-dns-loop
       - ha/dns-memory
       - network/outside-names
+      - network/reachable-dns
   - id: K-55
     says: PersistentVolumeClaims are bound, and no data is deleted by accident
     decided-by:
@@ -592,6 +628,7 @@ items:
       - backup/six-field-schedules
       - backup/snapshot-retention
       - backup/retained-snapshots
+      - backup/snapshot-off-host
   - id: K-57
     says: Charts and add-ons are supported and patched, and change only with a commit
     decided-by:

@@ -18,10 +18,10 @@ items:
     decided-by: [workloads/spread, workloads/even-spread, workloads/quorum-members]
   - id: R-05
     says: Containers have liveness and readiness probes that check different things
-    decided-by: [workloads/readiness-probe, workloads/liveness-probe, workloads/distinct-probes, workloads/probe-timing, workloads/plausible-units]
+    decided-by: [workloads/readiness-probe, workloads/liveness-probe, workloads/distinct-probes, workloads/probe-timing, workloads/plausible-units, workloads/cache-readiness, workloads/readiness-after-start]
   - id: R-06
     says: Each replicated workload has a valid PodDisruptionBudget that does not block node drains
-    decided-by: [disruption/every-workload, disruption/matches-something, disruption/allows-drains, disruption/one-budget-per-pod, disruption/valid-budget, disruption/evicts-unhealthy-pods]
+    decided-by: [disruption/every-workload, disruption/matches-something, disruption/allows-drains, disruption/one-budget-per-pod, disruption/valid-budget, disruption/evicts-unhealthy-pods, disruption/countable-pods]
   - id: R-07
     says: Recovery time and recovery point objectives are defined, and backups run often enough to meet them
     decided-by: [backup/schedule-meets-rpo]
@@ -42,7 +42,7 @@ items:
     evidence: {max-age: 180d, holds: restore}
   - id: R-12
     says: Databases are backed up with their own tools to a separate location, the backups are encrypted, and a restore has been tested
-    decided-by: [backup/volumes-covered, backup/snapshot-drivers, backup/matching-annotations]
+    decided-by: [backup/volumes-covered, backup/snapshot-drivers, backup/matching-annotations, backup/database-backups]
     evidence: {max-age: 180d, holds: restore}
   - id: R-13
     says: Metrics of the cluster, nodes and applications are collected
@@ -56,7 +56,7 @@ items:
     evidence: {max-age: 365d}
   - id: R-16
     says: RBAC, Pod Security Standards, NetworkPolicies, encryption at rest and audit logging are enabled
-    decided-by: [rbac/rbac-enabled, rbac/no-wildcard-roles, pods/namespace-level, pods/restricted-context, pods/root-user, pods/no-dangerous-capabilities, pods/no-network-capabilities, pods/unconfined-seccomp, pods/proc-mount, pods/no-unsafe-sysctls, pods/read-only-root, pods/no-host-ports, network/default-deny, apiserver/encryption-at-rest, apiserver/audit-log, apiserver/audit-policy, apiserver/audit-retention]
+    decided-by: [rbac/rbac-enabled, rbac/no-wildcard-roles, pods/namespace-level, pods/restricted-context, pods/root-user, pods/no-dangerous-capabilities, pods/no-network-capabilities, pods/unconfined-seccomp, pods/proc-mount, pods/no-unsafe-sysctls, pods/read-only-root, pods/no-host-ports, network/default-deny, apiserver/encryption-at-rest, apiserver/audit-log, apiserver/audit-policy, apiserver/audit-retention, apiserver/encryption-provider-order]
   - id: R-17
     says: Nodes are patched, hardened and restricted by the Node authorizer
     decided-by: [rbac/node-authorizer, apiserver/node-restriction, nodes/kubelet-anonymous-auth, nodes/kubelet-authorization, nodes/no-read-only-port, nodes/graceful-node-shutdown]

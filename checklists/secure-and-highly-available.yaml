@@ -24,10 +24,10 @@ items:
     decided-by: [rbac/rbac-enabled, rbac/authorization-mode]
   - id: Z-07
     says: Privileged containers and hostPath volumes are restricted to known workloads
-    decided-by: [pods/no-privileged, pods/no-host-paths, pods/no-runtime-socket, pods/namespace-level, rbac/no-escalation-verbs]
+    decided-by: [pods/no-privileged, pods/no-host-paths, pods/no-runtime-socket, pods/namespace-level, rbac/no-escalation-verbs, pods/node-parameters, pods/no-sensitive-host-paths]
   - id: Z-08
     says: etcd rejects unauthenticated connections, even from control-plane hosts
-    decided-by: [etcd/encrypted-clients, etcd/client-certificates, etcd/encrypted-peers]
+    decided-by: [etcd/encrypted-clients, etcd/client-certificates, etcd/encrypted-peers, etcd/own-client-ca, etcd/peer-certificates, etcd/no-plain-loopback]
   - id: Z-09
     says: The network plugin does not require unauthenticated access to etcd
     decided-by: [etcd/guarded-network-state]
@@ -36,4 +36,4 @@ items:
     decided-by: [ha/three-control-plane-hosts, etcd/quorum-size, etcd/client-certificates, tls/etcd-connection]
   - id: Z-11
     says: Every control-plane connection is encrypted, and both ends are authenticated
-    decided-by: [etcd/encrypted-clients, etcd/encrypted-peers, etcd/client-certificates, etcd/peer-certificates, tls/etcd-connection, tls/client-ca, tls/verified-kubelets, tls/kubelet-client-certificate, tls/verified-kubeconfigs, tls/encrypted-kubeconfigs, tls/authority-in-kubeconfigs, tls/encrypted-components, tls/encrypted-tunnels, tls/verified-webhooks, tls/verified-aggregated-apis, nodes/kubelet-client-ca, tls/minimum-version, tls/strong-ciphers]
+    decided-by: [etcd/encrypted-clients, etcd/encrypted-peers, etcd/client-certificates, etcd/peer-certificates, tls/etcd-connection, tls/client-ca, tls/verified-kubelets, tls/kubelet-client-certificate, tls/verified-kubeconfigs, tls/encrypted-kubeconfigs, tls/authority-in-kubeconfigs, tls/encrypted-components, tls/encrypted-tunnels, tls/verified-webhooks, tls/verified-aggregated-apis, nodes/kubelet-client-ca, tls/minimum-version, tls/strong-ciphers, etcd/own-client-ca, etcd/no-auto-tls, etcd/no-plain-loopback]

@@ -5,7 +5,7 @@ document: 003_4c9d1f119c76cb34.txt
 items:
   - id: N-01
     says: The infrastructure, Kubernetes and the applications are each highly available
-    decided-by: [ha/workers-across-zones, ha/three-control-plane-hosts, workloads/replicas]
+    decided-by: [ha/workers-across-zones, ha/three-control-plane-hosts, workloads/replicas, workloads/autoscaler-floor, workloads/database-instances, workloads/shared-data, workloads/cache-replicas]
   - id: N-02
     says: Each zone has a control-plane host
     decided-by: [ha/control-plane-across-zones]
@@ -20,7 +20,7 @@ items:
     decided-by: [network/ingress-backends, network/no-node-ports, network/safe-node-port-range, network/no-database-node-ports]
   - id: N-06
     says: Applications run under controllers, not as bare pods, and are spread over failure domains
-    decided-by: [workloads/controlled-pods, workloads/replicas, workloads/spread, workloads/matching-selector]
+    decided-by: [workloads/controlled-pods, workloads/replicas, workloads/spread, workloads/matching-selector, workloads/autoscaler-floor, workloads/running-apart]
   - id: N-07
     says: Nodes are labeled with their failure domain, and pods are scheduled accordingly
     decided-by: [ha/zone-labels, workloads/spread, workloads/no-fixed-node]
@@ -29,7 +29,7 @@ items:
     decided-by: [network/enforcing-plugin, network/plugin-on-every-node, network/plugin-on-host-network, network/separate-ranges, network/agreeing-ranges, network/room-for-nodes, network/room-for-pods, network/room-for-services]
   - id: N-09
     says: Application data is stored on dynamically provisioned persistent volumes, not on nodes
-    decided-by: [storage/no-local-state, storage/mounted-data-directories, storage/default-class, storage/existing-classes, storage/existing-claims, storage/shared-volumes]
+    decided-by: [storage/no-local-state, storage/mounted-data-directories, storage/default-class, storage/existing-classes, storage/existing-claims, storage/shared-volumes, storage/durable-chart-databases]
   - id: N-10
     says: Few people can log in to nodes, and access to containers with kubectl exec is restricted
     decided-by: [rbac/no-pod-exec, rbac/no-node-proxy]
@@ -42,7 +42,7 @@ items:
     decided-by: [quotas/every-namespace, quotas/requests, quotas/memory-limits, quotas/room-for-workloads, quotas/admitted-pods, quotas/storage-quota]
   - id: N-13
     says: NetworkPolicies deny traffic by default and allow all required connections
-    decided-by: [network/default-deny, network/dns-allowed, network/inspected-dns, network/effective-policy-rules, network/reachable-api-server, network/reachable-dns, network/allowed-calls, network/agreeing-policies, network/reachable-load-balancers, network/matching-policies]
+    decided-by: [network/default-deny, network/dns-allowed, network/inspected-dns, network/effective-policy-rules, network/reachable-api-server, network/reachable-dns, network/allowed-calls, network/agreeing-policies, network/reachable-load-balancers, network/matching-policies, network/open-service-ports, network/reachable-webhooks, network/reachable-ingress-backends, network/no-allow-all]
   - id: N-14
     says: Secrets are encrypted at rest and available only to the pods that reference them
     decided-by: [apiserver/encryption-at-rest, apiserver/encryption-provider-order, pods/no-literal-credentials, rbac/no-cluster-wide-secrets]

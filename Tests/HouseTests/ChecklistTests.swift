@@ -104,6 +104,23 @@ import Text
     }
   }
 
+  /// The rules that report these faults also decide other items.
+  @Test(arguments: [
+    ["K-30", "memory: 512Mi", "memory: 512MB"],
+    ["K-42", "allowPrivilegeEscalation: false", "privileged: true"],
+    ["K-52", "targetPort: http", "targetPort: rest"],
+    ["K-60", "apiVersion: policy/v1", "apiVersion: policy/v1beta1"],
+  ])
+  func anItemFailsForWhatContradictsIt(_ row: [String]) throws {
+    let files = Story(name: "healthy-ha").files.map { file -> SourceFile in
+      guard file.path.hasSuffix("shop/orders.yaml") else { return file }
+      let text = String(decoding: file.bytes, as: UTF8.self)
+      return SourceFile(path: file.path, text: text.replacingOccurrences(of: row[1], with: row[2]))
+    }
+    let failed = try items(files, .failed)
+    #expect(failed.contains(row[0]))
+  }
+
   private func items(_ files: [SourceFile], _ status: ItemResult.Status) throws -> [String] {
     let audit = try Story(name: "").audit(files)
     let production = audit.checklists.first { $0.checklist.name == "production" }
