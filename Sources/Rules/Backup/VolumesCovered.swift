@@ -43,7 +43,7 @@ extension Backup {
       # fails, complete
       -- Schedule --
       spec.template: {labelSelector: {matchLabels: {app: web}}}
-      # not applicable, complete: backup/api-objects reports that there is no schedule
+      # not assessed, complete: backup/api-objects reports that there is no schedule
       # not assessed
       # not assessed: this job of Longhorn takes no backups
       -- job.yaml --
@@ -62,7 +62,9 @@ extension Backup {
   ) { saved, cluster in
     if saved.isCovered { return .passes }
     // backup/api-objects reports a cluster without any schedule.
-    if cluster.isWhole, !saved.hasPlans { return .notApplicable }
+    if cluster.isWhole, !saved.hasPlans {
+      return .notAssessed(missing: .other("a backup schedule"))
+    }
     if !cluster.isWhole { return .notAssessed(missing: .wholeCluster) }
     if saved.mayBeCovered {
       return .notAssessed(
