@@ -3,7 +3,7 @@
 SECTIONS { /DISCARD/ : { *(.eh_frame) *(.swift_modhash) } } INSERT AFTER .text;
 /* The buffers of the backtracer are 64 KB of zeros, which need no room in the file. */
 SECTIONS { swift5_backtrace (NOLOAD) : { *(swift5_backtrace) } } INSERT BEFORE .bss;
-/* The standard library marks functions as retained although nothing here calls them. Saves 210 KB;
+/* The standard library marks functions as retained although nothing here calls them. Saves 280 KB;
    a call of one would fail the link. */
 SECTIONS { /DISCARD/ : { *libswiftCore.a:Swift.o(
   /* Operators, methods and conversions of vectors. */
@@ -14,6 +14,14 @@ SECTIONS { /DISCARD/ : { *libswiftCore.a:Swift.o(
   .text.$s*6random* .text.$s*13randomElement* .text.$s*shuffle* .text.$sSGs*
   /* Unspecialized comparisons of tuples with four or more elements. */
   .text.$ss[12][egln]*oiySbx_q_q0_q1_*
+  /* Unspecialized shifts, conversions and parsing of integers. */
+  .text.$ss17FixedWidthIntegerPsE[23y]* .text.$sSZss* .text.$sSzsE8* .text.$s*_parse*ASCII*
+  /* Sets of ranges, and differences of collections. */
+  .text.$s*Subranges* .text.$sSmsE8applying*
+  /* Conversions between encodings. */
+  .text.$ss10_UTFParser* .text.$s*transcodedLength*
+  /* Custom mirrors, and bridges to Objective-C. */
+  .text.$ss6MirrorV_* .text.$ss6MirrorV10descendant* .text.$ss20_SwiftNewtype*
 ) } } INSERT AFTER .text;
 /* Package.swift redirects the references to these descriptions of types that nothing prints. */
 SECTIONS { /DISCARD/ : { *libswiftCore.a:Swift.o(
