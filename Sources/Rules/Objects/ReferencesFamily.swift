@@ -3,6 +3,13 @@ public import Kubernetes
 public import Text
 import YAML
 
+extension ObjectReference {
+  /// Whether a placeholder hides the name. Two names with placeholders can still be compared.
+  func isUnknown(beside similar: Lookalike?) -> Bool {
+    hasPlaceholder(name) && !hasPlaceholder(similar?.name ?? "")
+  }
+}
+
 extension ObjectReference: Subject {
   public var title: String { source.title }
   public var location: Location { node.location }

@@ -216,6 +216,7 @@ extension Objects {
     }
     let meant = cluster.lookalike(for: reference)
     if reference.isByConvention, meant == nil { return .notApplicable }
+    if reference.isUnknown(beside: meant) { return .notAssessed(missing: .finalValues) }
     if let wrong = wrongScope(of: reference, wanted, in: cluster) { return wrong }
     if isExchanged(reference, in: cluster) {
       return .fails(
