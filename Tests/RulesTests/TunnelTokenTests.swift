@@ -1,9 +1,14 @@
 import Testing
 
 @Suite struct TunnelTokenTests {
-  @Test func aTunnelWithATokenDoesNotUseItsLocalRules() throws {
-    try Variants.expectOnlySecondToFail(
-      """
+  @Test(arguments: [
+    ("env: [{name: ⟨TUNNEL_TOKEN_FILE¦TUNNEL_LOGFILE⟩, value: /run/a}]", "retries: 5"),
+    ("envFrom: [⟨{secretRef: {name: unread}}¦⟩]", "retries: 5"),
+    ("env: []", "⟨token¦tunnel⟩: abc"),
+    ("env: []", "⟨token-file¦logfile⟩: /run/a"),
+  ])
+  func aTunnelWithATokenDoesNotUseItsLocalRules(_ field: String, _ setting: String) throws {
+    let text = """
       network/called-ports
       -- Service orders --
       spec.ports: [{port: 80, targetPort: 8080}]
@@ -14,6 +19,7 @@ import Testing
       data:
         rules.yaml: |
           credentials-file: /run/tunnel.json
+          \(setting)
           ingress:
           - service: http://orders:8080
       -- Deployment --
@@ -22,8 +28,9 @@ import Testing
       - name: web
         image: cloudflare/cloudflared:2025.8.1
         args: [tunnel, --config, /etc/tunnel/rules.yaml, run]
-        env: [{name: ⟨TUNNEL_TOKEN_FILE¦TUNNEL_LOGFILE⟩, value: /run/a}]
+        \(field)
         volumeMounts: [{name: a, mountPath: /etc/tunnel}]
-      """)
+      """
+    try Variants.expectOnlySecondToFail(text[...])
   }
 }

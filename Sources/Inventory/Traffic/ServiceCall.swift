@@ -104,16 +104,17 @@ extension TrafficFacts {
   /// The addresses in the configuration file of cloudflared. A tunnel with a token gets its rules from
   /// Cloudflare instead (cloudflare/cloudflared#633).
   private func tunnelTargets(of container: Container, in workload: Workload) -> [Node] {
-    guard container.image?.baseName == "cloudflared",
+    guard container.image?.baseName == "cloudflared" else { return [] }
+    let variables = cluster.variables(of: container, in: workload)
+    guard !variables.isPartial,
+      !variables.all.contains(where: { $0.name.hasPrefix("TUNNEL_TOKEN") }),
       !container.settings.contains(where: { $0.name.hasPrefix("token") }),
-      !cluster.variables(of: container, in: workload).all.contains(where: {
-        $0.name.hasPrefix("TUNNEL_TOKEN")
-      }),
       let path = container.settings.first(where: { $0.name == "config" })?.value,
       let file = workload.template.mountedFile(at: String(path)),
       let map = cluster.referenced("ConfigMap", file.map, from: workload.object),
       let text = map.node["data"][file.key], let settings = EmbeddedDocument.read(text).first?.node,
-      settings["credentials-file"] != nil
+      settings["credentials-file"] != nil, settings["token"].given == nil,
+      settings["token-file"].given == nil
     else { return [] }
     return settings["ingress"].items.compactMap { $0["service"] }
   }
