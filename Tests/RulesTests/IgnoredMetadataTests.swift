@@ -46,6 +46,14 @@ import Text
     spec.template.metadata.annotations: {⟨prometheus.io/scrape¦reviewed⟩: "true"}
 
     input/known-metadata-keys
+    -- Deployment --
+    metadata.annotations: {prometheus.io/scrape: "true"}
+    spec.template.metadata.labels: {app: web}
+    -- Service --
+    metadata.annotations: {prometheus.io/scrape: "true"}
+    spec.selector: {app: ⟨web¦orders⟩}
+
+    input/known-metadata-keys
     -- Ingress --
     metadata.annotations: {traefik.ingress.kubernetes.io/service.serversscheme: h2c}
     spec.defaultBackend: {service: {name: web, port: {number: 80}}}

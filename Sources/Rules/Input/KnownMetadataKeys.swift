@@ -118,6 +118,11 @@ extension Input {
       guard object.group == "apps", isAnnotation, entry.value.text == "true",
         let template = object.template, template.annotations[key] == nil
       else { return nil }
+      if let workload = cluster.workload(of: object),
+        cluster.services(of: workload).contains(where: { $0.object.annotations[key] == "true" })
+      {
+        return nil
+      }
       return fails(
         "an annotation of pods or Services",
         fix:
