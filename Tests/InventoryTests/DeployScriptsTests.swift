@@ -83,7 +83,7 @@ import Text
     let secret =
       "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {a: b}\nsops: {mac: a}\n"
     let notes = read(Self.web + [("web/db.yaml", secret), ("deploy.sh", line)]).notes
-    #expect(notes.unlistedObjects.keys.contains("Secret/db") == isLeftOut)
+    #expect((notes.unlistedObjects.path(of: "Secret", "db", in: nil) != nil) == isLeftOut)
     #expect(notes.unlisted.isEmpty)
   }
 

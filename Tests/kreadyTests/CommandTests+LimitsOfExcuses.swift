@@ -16,6 +16,23 @@ extension CommandTests {
 
   /// A phrase, and files with two variants.
   private static let excuseCases = """
+    but no kustomization lists
+    -- kustomization.yaml
+    resources: [web, more]
+    -- web/kustomization.yaml
+    {namespace: shop, resources: [pod.yaml]}
+    -- web/pod.yaml
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: web}
+    spec: {containers: [{name: a, image: "a:1", envFrom: [{configMapRef: {name: settings}}]}]}
+    -- more/kustomization.yaml
+    {namespace: ⟨blog¦shop⟩, resources: [account.yaml]}
+    -- more/account.yaml
+    {apiVersion: v1, kind: ServiceAccount, metadata: {name: more}}
+    -- more/settings.yaml
+    {apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {A: b}}
+
     CLUSTERS
     -- app.yaml
     {apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: all}, spec: {source: {path: central}}}

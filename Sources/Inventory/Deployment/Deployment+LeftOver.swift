@@ -267,15 +267,19 @@ extension Deployment {
       return
     }
     // Secrets are kept out of GitOps on purpose, unless they are encrypted for it.
-    let names = objects.filter { $0.kind != "Secret" || $0.node["sops"] != nil }.map {
-      "\($0.kind)/\($0.name)"
-    }
+    let wanted = objects.filter { $0.kind != "Secret" || $0.node["sops"] != nil }
+    let names = wanted.map { "\($0.kind)/\($0.name)" }
     let areBuilt: Bool =
       names.allSatisfy(known.contains)
       && !objects.contains { isForOtherNamespace($0, below: folder) }
     if hasGitOps, areBuilt { return }
-    let made = objects.flatMap(MadeSettings.secrets).map { "Secret/\($0)" }
-    for name in names + made { notes.unlistedObjects[name] = file.path.shownPath }
+    for one in wanted {
+      let possible = namespaces(ofUnlisted: one, below: folder)
+      let made: [String] = MadeSettings.secrets(of: one).map { "Secret/\($0)" }
+      for name in ["\(one.kind)/\(one.name)"] + made {
+        notes.unlistedObjects.add(name, in: possible, path: file.path.shownPath)
+      }
+    }
     if isMentioned || TreePath.lastPart(path).hasPrefix("_") { return }
     // Its first comment says why it is not listed.
     let head = String(

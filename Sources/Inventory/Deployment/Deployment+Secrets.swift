@@ -37,15 +37,22 @@ extension Deployment {
   /// Whether all built Secrets with the name of an unlisted one are in other namespaces.
   func isForOtherNamespace(_ secret: Object, below folder: String) -> Bool {
     guard secret.kind == "Secret", secret.node["sops"] != nil,
-      let taken = builtNamespaces.ofSecrets[secret.name], !taken.contains(""),
-      let list = tree.kustomization(in: folder)
+      let taken = builtNamespaces.ofSecrets[secret.name], !taken.contains("")
     else { return false }
+    let possible = namespaces(ofUnlisted: secret, below: folder)
+    return !possible.isEmpty && possible.isDisjoint(with: taken)
+  }
+
+  /// The namespaces that an object may get once it is listed; none if they are unknown.
+  func namespaces(ofUnlisted object: Object, below folder: String) -> Set<String> {
     // A build may replace its namespace, as it does for the objects beside it.
-    var possible: Set<String> = builtNamespaces.ofFolders[String(secret.file.path.folder)] ?? []
-    if let own = secret.namespace { possible.insert(own) }
-    if let given = Stream(reading: list).documents.first["namespace"]?.text {
+    var possible: Set<String> = builtNamespaces.ofFolders[String(object.file.path.folder)] ?? []
+    if possible.isEmpty, let list = tree.kustomization(in: folder),
+      let given = Stream(reading: list).documents.first["namespace"]?.text
+    {
       possible.insert(given)
     }
-    return !possible.isEmpty && possible.allSatisfy { !hasPlaceholder($0) && !taken.contains($0) }
+    if let own = object.namespace { possible.insert(own) }
+    return possible.contains(where: { hasPlaceholder($0) }) ? [] : possible
   }
 }

@@ -117,8 +117,8 @@ public struct DeploymentNotes: Sendable {
   public var unfollowed: [Note] = []
   /// Manifests beside a kustomization that does not list them.
   public var unlisted: [Note] = []
-  /// The paths of these, by the `Kind/name` of their objects.
-  public var unlistedObjects: [String: String] = [:]
+  /// The objects in these.
+  public var unlistedObjects = UnlistedObjects()
   /// Keys and tokens in committed Secrets that nothing deploys. Of several clusters, one has them.
   public var straySecrets: [Note] = []
   public var missing: [Missing] = []

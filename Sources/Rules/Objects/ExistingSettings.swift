@@ -247,7 +247,7 @@ extension Objects {
             at: reference.name.location)
           continue
         }
-        doubt = doubt ?? unlisted(reference.kind, reference.name, in: cluster)
+        doubt = doubt ?? unlisted(reference.kind, reference.name, for: workload, in: cluster)
         isUnsure = true
         continue
       }
@@ -278,9 +278,12 @@ extension Objects {
   }
 
   /// Fails if only a file that its kustomization has forgotten defines the object.
-  private static func unlisted(_ kind: String, _ name: Node, in cluster: Cluster) -> Verdict? {
+  private static func unlisted(
+    _ kind: String, _ name: Node, for user: Workload, in cluster: Cluster
+  ) -> Verdict? {
     let notes = cluster.inputs.deployment
-    guard let text = name.text, let path = notes.unlistedObjects["\(kind)/\(text)"],
+    guard let text = name.text,
+      let path = notes.unlistedObjects.path(of: kind, text, in: user.namespace),
       notes.unlisted.contains(where: { $0.subject.shownPath == path })
     else { return nil }
     return Verdict.fails(

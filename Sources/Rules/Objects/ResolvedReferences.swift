@@ -227,7 +227,8 @@ extension Objects {
     }
     let elsewhere = cluster.objects(reference.kind, named: reference.name)
     if elsewhere.isEmpty,
-      let path = cluster.inputs.deployment.unlistedObjects["\(reference.kind)/\(reference.name)"],
+      let path = cluster.inputs.deployment.unlistedObjects.path(
+        of: reference.kind, reference.name, in: reference.namespace),
       // People apply the first GitRepository by hand.
       reference.kind != "GitRepository",
       reference.isWithinFlux || path.folder == String(reference.source.sourceFolder).shownPath
