@@ -29,6 +29,50 @@ import Text
       kubeAPIServer: {auditPolicyFile: /srv/audit.yaml}
       fileAssets:
       - path: /srv/audit.yaml
+        content: |
+          {apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: None}]}
+    ---
+    apiVersion: kops.k8s.io/v1alpha2
+    kind: InstanceGroup
+    metadata: {name: a}
+    spec:
+      role: ⟨Master¦Node⟩
+      fileAssets:
+      - path: /srv/audit.yaml
+        content: |
+          {apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}
+
+    apiserver/audit-policy
+    -- cluster.yaml --
+    apiVersion: kops.k8s.io/v1alpha2
+    kind: Cluster
+    metadata: {name: shop.example.com}
+    spec:
+      kubeAPIServer: {auditPolicyFile: /srv/audit.yaml}
+      fileAssets:
+      - path: /srv/audit.yaml
+        content: |
+          {apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}
+    ---
+    apiVersion: kops.k8s.io/v1alpha2
+    kind: InstanceGroup
+    metadata: {name: a}
+    spec:
+      role: ⟨Node¦Master⟩
+      fileAssets:
+      - path: /srv/audit.yaml
+        content: |
+          {apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: None}]}
+
+    apiserver/audit-policy
+    -- cluster.yaml --
+    apiVersion: kops.k8s.io/v1alpha2
+    kind: Cluster
+    metadata: {name: shop.example.com}
+    spec:
+      kubeAPIServer: {auditPolicyFile: /srv/audit.yaml}
+      fileAssets:
+      - path: /srv/audit.yaml
         roles: [Node⟨¦, ControlPlane⟩]
         content: |
           {apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: None}]}

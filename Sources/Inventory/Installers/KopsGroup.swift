@@ -12,6 +12,8 @@ struct KopsGroup {
   let zones: [String]
   /// What the group's kubelets have of their own.
   let kubelet: Node?
+  /// The files that only the machines of this group get.
+  let fileAssets: [Node]
 
   /// kops names the machines of a cloud by their addresses: a group of one is called as the group.
   var hostNames: [String] { size == 1 ? [name] : (0..<size).map { "\(name)-\($0 + 1)" } }
@@ -35,7 +37,7 @@ struct KopsGroup {
       return KopsGroup(
         name: object.name, isControlPlane: namesControlPlane(role),
         size: min(max(size, 0), mostHosts), zones: zones(of: spec, in: cluster),
-        kubelet: spec["kubelet"])
+        kubelet: spec["kubelet"], fileAssets: spec["fileAssets"].items)
     }
   }
 

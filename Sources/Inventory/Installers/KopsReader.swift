@@ -40,11 +40,6 @@ enum KopsReader {
     let isFilledIn = spec["kubeAPIServer"]["image"] != nil
     let masters = isOnly ? groups.filter(\.isControlPlane).flatMap(\.hostNames) : []
     let whole = cluster.node.keyLocation("spec") ?? spec.location
-    // Without roles, a file is on all machines (pkg/apis/nodeup/config.go, `filterFileAssets`).
-    let assets: [Node] = spec["fileAssets"].items.filter { asset in
-      let roles: [Node] = asset["roles"].items
-      return roles.isEmpty || roles.contains { KopsGroup.namesControlPlane($0.text) }
-    }
     func place(_ key: String) -> Location { spec.keyLocation(key) ?? whole }
     func component(_ program: Program, _ own: InstallerArguments) -> DescribedComponent {
       var arguments = own
@@ -52,7 +47,7 @@ enum KopsReader {
       return DescribedComponent(
         program: program, place: .hosts(masters, else: "the control plane that kops sets up"),
         installer: .kops, version: version, arguments: arguments,
-        files: ServerFile.named(by: arguments, among: assets))
+        files: files(namedBy: arguments, spec, groups))
     }
     // It is merged over spec.kubelet (upup/pkg/fi/cloudup/spec_builder.go).
     let masterKey = spec["controlPlaneKubelet"] == nil ? "masterKubelet" : "controlPlaneKubelet"
@@ -118,6 +113,30 @@ enum KopsReader {
         .kubeControllerManager, Kops.controllerManager(at: place("kubeControllerManager"))),
       component(.kubeScheduler, Kops.scheduler(at: place("kubeScheduler"))),
     ] + proxies + kubelets
+  }
+
+  /// The files that the arguments name on the machines of the control plane. The file of a group
+  /// replaces that of the cluster (nodeup/pkg/model/file_assets.go).
+  private static func files(
+    namedBy arguments: InstallerArguments, _ spec: Node, _ groups: [KopsGroup]
+  ) -> [Object] {
+    // Without roles, a file is on all machines (pkg/apis/nodeup/config.go, `filterFileAssets`).
+    func applies(_ asset: Node) -> Bool {
+      let roles: [Node] = asset["roles"].items
+      return roles.isEmpty || roles.contains { KopsGroup.namesControlPlane($0.text) }
+    }
+    var found: [Object] = []
+    var replaced: Set<String>?
+    for group in groups where group.isControlPlane {
+      let own: [Node] = group.fileAssets.filter(applies)
+      found += ServerFile.named(by: arguments, among: own)
+      let paths = Set<String>(own.compactMap { $0["path"]?.text })
+      replaced = replaced?.intersection(paths) ?? paths
+    }
+    let shared: [Node] = spec["fileAssets"].items.filter {
+      applies($0) && replaced?.contains($0["path"]?.text ?? "") != true
+    }
+    return found + ServerFile.named(by: arguments, among: shared)
   }
 
   /// The components of a machine as its `nodeupconfig.yaml` has them.
