@@ -9,6 +9,46 @@ import Text
   }
 
   private static let cases = """
+    apiserver/audit-policy
+    -- cp.yaml --
+    version: v1alpha1
+    machine: {type: controlplane}
+    cluster: {apiServer: {auditPolicy: {rules: [{level: None⟨, users: [probe]¦⟩}]}}}
+    -- patch.yaml --
+    - op: add
+      path: /cluster/apiServer/auditPolicy/rules/-
+      value: {level: Metadata}
+
+    apiserver/audit-policy
+    -- cp.yaml --
+    version: v1alpha1
+    machine: {type: controlplane}
+    cluster: {apiServer: {auditPolicy: {rules: [{level: ⟨Metadata}], omitStages: [ResponseComplete]¦None}]⟩}}}
+    -- patch.yaml --
+    - op: add
+      path: /cluster/apiServer/auditPolicy/omitStages
+      value: [RequestReceived]
+
+    apiserver/audit-policy
+    -- cp.yaml --
+    version: v1alpha1
+    machine: {type: controlplane}
+    cluster: {apiServer: {auditPolicy: {rules: [{level: Metadata}]}}}
+    -- patch.yaml --
+    - op: replace
+      path: /cluster/apiServer/auditPolicy
+      value: {rules: [{level: ⟨Metadata¦None⟩}]}
+
+    apiserver/audit-policy
+    -- talconfig.yaml --
+    clusterName: shop
+    talosVersion: v1.11.0
+    endpoint: https://10.0.0.1:6443
+    nodes: [{hostname: cp-1, ipAddress: 10.0.0.1, controlPlane: true, installDisk: /dev/sda}]
+    patches:
+    - |
+      - {op: add, path: /cluster/apiServer/auditPolicy/⟨omitStages, value: [Panic]¦rules, value: [{level: None}]⟩}
+
     versions/valid-options
     -- cp.yaml --
     version: v1alpha1

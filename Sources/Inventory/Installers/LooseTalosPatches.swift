@@ -41,21 +41,63 @@ final class LooseTalosPatches {
   private var contents: [String] = []
   /// The contents whose policies no machine has been given yet.
   private var pending: [String] = []
+  /// The JSON patches that matter only to some audit policies.
+  private var appendsRules = false
+  private var mayRestoreResults = false
 
   init(_ patches: [Node]) {
     for section in TalosSection.allCases {
-      for part in patches.flatMap({ section.parts(in: $0) }) {
-        let content = Self.content(part)
-        // A strategic merge patch replaces the policy. The result of a JSON patch is not known.
-        if section != .audit || part["op"] != nil {
-          changes[section.rawValue, default: []].insert(content)
-        } else if part["rules"] != nil, let policy = ServerFile.audit.document(part).first {
-          if policies[content] == nil { contents.append(content) }
-          policies[content, default: []].append(policy)
+      for patch in patches {
+        let parts = section.parts(in: patch)
+        for part in parts where section != .audit || !readAudit(part, isAlone: parts.count == 1) {
+          changes[section.rawValue, default: []].insert(Self.content(part))
         }
       }
     }
     pending = contents
+  }
+
+  /// Notes what a part of a patch does to the audit policy; false if that is unknown.
+  private func readAudit(_ part: Node, isAlone: Bool) -> Bool {
+    // A strategic merge patch replaces the policy.
+    guard let operation = part["op"]?.text else {
+      add(policy: part)
+      return true
+    }
+    guard ["add", "replace", "remove"].contains(operation), !part.holdsUnknown else { return false }
+    let path: String = (part["path"]?.text ?? "").pieces("/").dropFirst(3).joined(separator: "/")
+    let value: Node? = part["value"]
+    if path.isEmpty, isAlone, let value, value["rules"] != nil {
+      add(policy: value)
+    } else if path == "rules/-", operation == "add" {
+      appendsRules = true
+    } else if path.hasPrefix("omitStages"), !Self.omitsResults(value) {
+      mayRestoreResults = true
+    } else {
+      return path == "omitManagedFields"
+    }
+    return true
+  }
+
+  private func add(policy node: Node) {
+    guard node["rules"] != nil, let policy = ServerFile.audit.document(node).first else { return }
+    let content = Self.content(node)
+    if policies[content] == nil { contents.append(content) }
+    policies[content, default: []].append(policy)
+  }
+
+  private static func omitsResults(_ stages: Node?) -> Bool {
+    stages?.text == "ResponseComplete" || stages.items.contains { $0.text == "ResponseComplete" }
+  }
+
+  /// Whether a JSON patch may change what an audit policy records.
+  func mayChange(policy: Node) -> Bool {
+    // The first rule that matches applies, so none after a rule without conditions does.
+    let isClosed = policy["rules"].items.contains { rule in
+      rule.entries.allSatisfy { $0.key == "level" || $0.key.hasPrefix("omit") }
+    }
+    return mayChange(.audit, []) || appendsRules && !isClosed
+      || mayRestoreResults && Self.omitsResults(policy["omitStages"])
   }
 
   /// Whether a patch may add something to the parts that a machine has.

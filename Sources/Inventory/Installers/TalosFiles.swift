@@ -44,7 +44,12 @@ struct TalosFiles {
     }
     if Self.uses(.audit, arguments) {
       let own = parts(.audit)
-      if !loose.mayChange(.audit, own) { files += ServerFile.audit.document(own.last) }
+      // In talhelper, a part without rules may come from a JSON patch that sets one other field.
+      if let policy = own.last, policy["rules"] != nil || !setup.isGenerated,
+        !loose.mayChange(policy: policy)
+      {
+        files += ServerFile.audit.document(policy)
+      }
       files += loose.takePolicies(replacing: own)
     }
     // A patch is merged into the other files, so it does not show their content.
