@@ -79,6 +79,7 @@ final class AnswerCache: Sendable {
   let callers = Once<[Substring: [Object]]>()
   let stoppedCallers = Once<Set<ObjectIdentifier>>()
   let calls = Once<[ServiceCall]>()
+  let grants = Once<ReferenceGrants>()
   let addressesInConfigMaps = Once<Set<Substring>>()
   let references = Once<[ObjectReference]>()
   let unused = Once<[String: [Lookalike]]>()

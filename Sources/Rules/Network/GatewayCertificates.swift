@@ -69,7 +69,7 @@ extension Network {
         return .fails("uses Secret \(text), which does not exist", at: name.location)
       }
       if let namespace, let own = gateway.namespace, namespace != own,
-        !cluster.isGranted("Secret", text, in: namespace, to: gateway)
+        !cluster.traffic.grants.allow("Secret", text, in: namespace, to: gateway)
       {
         return .fails(
           "uses Secret \(text) in \(namespace), which has no ReferenceGrant for it",

@@ -72,6 +72,21 @@ extension Network {
       spec: {from: [{kind: HTTPRoute, namespace: blog}], to: [{kind: Service}]}
       -- HTTPRoute --
       spec.rules: [{backendRefs: [{name: ↓api, namespace: bank, port: 80}]}]
+      # fails, complete: one grant admits the route, and another offers the Service
+      -- Service bank/api --
+      spec.ports: [{port: 80}]
+      -- grants.yaml --
+      apiVersion: gateway.networking.k8s.io/v1beta1
+      kind: ReferenceGrant
+      metadata: {name: shop, namespace: bank}
+      spec: {from: [{kind: HTTPRoute, namespace: shop}], to: [{kind: Secret}]}
+      ---
+      apiVersion: gateway.networking.k8s.io/v1beta1
+      kind: ReferenceGrant
+      metadata: {name: blog, namespace: bank}
+      spec: {from: [{kind: HTTPRoute, namespace: blog}], to: [{kind: Service}]}
+      -- HTTPRoute --
+      spec.rules: [{backendRefs: [{name: ↓api, namespace: bank, port: 80}]}]
       # fails, complete: the grant is for another Service
       -- Service bank/api --
       spec.ports: [{port: 80}]
@@ -97,18 +112,15 @@ extension Network {
       let parents = route.spec["parentRefs"].items
       let isOfMesh = !parents.isEmpty && parents.allSatisfy { $0["kind"]?.text == "Service" }
       if isForeign, route.namespace != nil, !isOfMesh, let namespace,
-        !cluster.isGranted("Service", text, in: namespace, to: route)
+        !cluster.traffic.grants.allow("Service", text, in: namespace, to: route)
       {
         let failure = Verdict.fails(
           "routes to Service \(text) in \(namespace), which has no ReferenceGrant for it",
           at: name.location, leading: ["objects/resolved-references"])
-        if cluster.showsGrants(for: route) { return failure }
+        if cluster.isWhole || cluster.traffic.grants.areMisplaced(for: route) { return failure }
         // The grants for one Service are usually kept together.
-        let grants = cluster.grants(for: "Service", text, in: namespace)
-        if !grants.isEmpty, !route.metadata["namespace"].isUnknown,
-          !cluster.mayBeKustomizedLater(route),
-          !grants.contains(where: { $0.spec?.holdsUnknown == true }),
-          cluster.referenceGrants.allSatisfy({ $0.namespace != nil })
+        if cluster.traffic.grants.areKnown(for: "Service", text, in: namespace),
+          !route.metadata["namespace"].isUnknown, !cluster.mayBeKustomizedLater(route)
         {
           doubt = doubt ?? failure.mitigated(by: "another ReferenceGrant may be created elsewhere")
         }

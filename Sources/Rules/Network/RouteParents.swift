@@ -221,37 +221,4 @@ extension Cluster {
       objects($0, group: Self.gatewayGroup)
     }
   }
-  var referenceGrants: [Object] { objects("ReferenceGrant", group: Self.gatewayGroup) }
-
-  /// Whether the input would show a ReferenceGrant for the object: it is the whole cluster, or has one
-  /// for the object in its own namespace, where it has no effect.
-  func showsGrants(for object: Object) -> Bool {
-    isWhole
-      || referenceGrants.contains { grant in
-        grant.namespace != nil && grant.namespace == object.namespace
-          && grant.spec["from"].items.contains {
-            $0["kind"]?.text == object.kind && $0["namespace"]?.text == object.namespace
-          }
-      }
-  }
-
-  /// Whether a ReferenceGrant allows the object to refer to the kind in another namespace.
-  func isGranted(_ kind: String, _ name: String, in namespace: String, to object: Object) -> Bool {
-    grants(for: kind, name, in: namespace).contains { grant in
-      grant.spec["from"].items.contains {
-        $0["kind"]?.text == object.kind && $0["namespace"]?.text == object.namespace
-      }
-    }
-  }
-
-  /// The ReferenceGrants that allow some namespace to refer to an object.
-  func grants(for kind: String, _ name: String, in namespace: String) -> [Object] {
-    referenceGrants.filter { grant in
-      grant.namespace == namespace
-        && grant.spec["to"].items.contains {
-          let only = $0["name"].given?.text
-          return $0["kind"]?.text == kind && only.map { $0 == name || hasPlaceholder($0) } != false
-        }
-    }
-  }
 }
