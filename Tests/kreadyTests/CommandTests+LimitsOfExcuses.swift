@@ -16,6 +16,25 @@ extension CommandTests {
 
   /// A phrase, and files with two variants.
   private static let excuseCases = """
+    depends on itself through
+    -- flux/root.yaml
+    apiVersion: kustomize.toolkit.fluxcd.io/v1
+    kind: Kustomization
+    metadata: {name: flux-system, namespace: flux-system}
+    spec: {path: ./flux}
+    ---
+    apiVersion: kustomize.toolkit.fluxcd.io/v1
+    kind: Kustomization
+    metadata: {name: apps, namespace: flux-system}
+    spec: {path: ./apps, wait: ⟨false¦true⟩}
+    -- apps/web.yaml
+    apiVersion: kustomize.toolkit.fluxcd.io/v1
+    kind: Kustomization
+    metadata: {name: web, namespace: flux-system}
+    spec: {path: ./web, dependsOn: [{name: apps}]}
+    -- web/settings.yaml
+    {apiVersion: v1, kind: ConfigMap, metadata: {name: web, namespace: shop}}
+
     but no kustomization lists
     -- kustomization.yaml
     resources: [web, more]

@@ -25,16 +25,24 @@ public struct FluxContent: Sendable {
   public private(set) var encrypted: Location?
   /// Each name once for each kind of place.
   public private(set) var variables: [Variable] = []
+  /// The names of the Flux Kustomizations in the folder.
+  public private(set) var kustomizations: [String] = []
 
   init(of files: [SourceFile]) {
     var names: Set<String> = []
-    for file in files where file.bytes.holds("sops:") || file.bytes.holds("${") {
+    for file in files
+    where file.bytes.holds("sops:") || file.bytes.holds("${") || file.names(kind: "Kustomization") {
       for document in Stream(reading: file).documents {
         func isDisabled(_ step: String) -> Bool {
           let (key, metadata) = ("kustomize.toolkit.fluxcd.io/" + step, document["metadata"])
           return (metadata["annotations"][key] ?? metadata["labels"][key])?.text == "disabled"
         }
         let kind = document["kind"]?.text
+        if document["apiVersion"]?.text?.hasPrefix("kustomize.toolkit.fluxcd.io/") == true,
+          !isDisabled("reconcile"), let name = document["metadata"]["name"]?.text
+        {
+          kustomizations.append(name)
+        }
         if kind == "Secret", document["sops"]["mac"] != nil, !isDisabled("decrypt") {
           encrypted = encrypted ?? document["sops"]?.location
         }

@@ -28,7 +28,7 @@ public struct FluxIndex: Sendable {
   }
 
   private mutating func addPatches(of document: Node) {
-    let fields = ["decryption", "postBuild", "sourceRef", "chart", "interval", "prune"]
+    let fields = ["decryption", "postBuild", "sourceRef", "chart", "interval", "prune", "wait"]
     let lists = [
       document["patches"], document["spec"]["patches"], document["spec"]["kustomize"]["patches"],
       document["spec"]["values"]["instance"]["kustomize"]["patches"],

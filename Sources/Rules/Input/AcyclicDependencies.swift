@@ -12,11 +12,12 @@ extension Input {
     why: """
       Flux applies a Kustomization or HelmRelease only when everything in its dependsOn is ready. \
       Objects in a cycle wait for each other forever. You may not notice until the cluster is \
-      rebuilt.
+      rebuilt. A Kustomization with wait: true also waits for the Kustomizations that it deploys.
       """,
     fix: """
       Remove one dependsOn entry to break the cycle. If each side needs resources from the other, \
-      such as CustomResourceDefinitions, move those to a third object that both depend on.
+      such as CustomResourceDefinitions, move those to a third object that both depend on. If \
+      the cycle includes a parent with wait: true, you can remove that field instead.
       """,
     examples: """
       -- db.yaml --
@@ -52,7 +53,7 @@ extension Input {
   }
 }
 
-/// An object of Flux with `dependsOn`.
+/// An object of Flux that waits for others.
 struct FluxDependent: ObjectSubject {
   let object: Object
   /// The other objects of the cycle that one of its entries closes, and the place of that entry.
@@ -65,10 +66,11 @@ extension Cluster {
     let all =
       objects("Kustomization", group: "kustomize.toolkit.fluxcd.io")
       + objects("HelmRelease", group: "helm.toolkit.fluxcd.io")
-    var dependents = all.filter { !$0.spec["dependsOn"].items.isEmpty }.map {
-      FluxDependent(object: $0)
-    }
-    let edges = Self.edges(of: dependents.map(\.object), among: all)
+    var dependents = all.filter { !$0.spec["dependsOn"].items.isEmpty || !awaited(by: $0).isEmpty }
+      .map {
+        FluxDependent(object: $0)
+      }
+    let edges = self.edges(of: dependents.map(\.object), among: all)
     // A depth-first search without recursion, since a chain may be long.
     var isSeen = dependents.map { _ in false }
     var depths: [Int: Int] = [:]
@@ -95,9 +97,21 @@ extension Cluster {
     return dependents
   }
 
+  /// The Kustomizations that one deploys and waits for (kustomize-controller, `checkHealth`).
+  private func awaited(by parent: Object) -> [Object] {
+    guard parent.spec["wait"]?.bool == true, parent.spec["kubeConfig"] == nil,
+      let names = content(ofFlux: parent)?.kustomizations, !names.isEmpty,
+      !mayPatchFlux(with: "wait")
+    else { return [] }
+    return names.compactMap { name -> Object? in
+      let found = objects("Kustomization", named: name)
+      return found.count == 1 && name != parent.name ? found.first : nil
+    }
+  }
+
   /// For each dependent, those that it names. Objects with the same name are alternatives, of which
   /// the input does not say which one is meant.
-  private static func edges(of dependents: [Object], among all: [Object]) -> [[(Int, Location)]] {
+  private func edges(of dependents: [Object], among all: [Object]) -> [[(Int, Location)]] {
     func key(_ object: Object) -> String {
       "\(object.kind)/\(object.namespace ?? "")/\(object.name)"
     }
@@ -108,14 +122,20 @@ extension Cluster {
     where counts[key(object)] == 1 && !hasPlaceholder(key(object)) {
       indices[key(object)] = index
     }
-    return dependents.map { object in
-      object.spec["dependsOn"].items.compactMap { entry -> (Int, Location)? in
+    return dependents.map { object -> [(Int, Location)] in
+      var found: [(Int, Location)] = object.spec["dependsOn"].items.compactMap {
+        entry -> (Int, Location)? in
         let namespace = entry["namespace"]?.text ?? object.namespace ?? ""
         guard let name = entry["name"],
           let index = indices["\(object.kind)/\(namespace)/\(name.text ?? "")"]
         else { return nil }
         return (index, name.location)
       }
+      for child in awaited(by: object) {
+        guard let index = indices[key(child)], let wait = object.spec["wait"] else { continue }
+        found.append((index, wait.location))
+      }
+      return found
     }
   }
 }
