@@ -28,8 +28,8 @@ items:
     says: etcd members run on different hosts, and etcd is backed up regularly
     decided-by: [etcd/distinct-hosts, etcd/quorum-size, etcd/synced-writes, etcd/durable-data, etcd/corruption-checks, backup/etcd-snapshots]
   - id: P-09
-    says: The scheduler runs as several instances that use leader election
-    decided-by: [ha/leader-election, ha/leader-election-timings, ha/valid-leader-election, ha/scheduler-and-controllers-on-two-hosts]
+    says: The control plane has at least three hosts, and the scheduler runs as several instances that use leader election
+    decided-by: [ha/leader-election, ha/leader-election-timings, ha/valid-leader-election, ha/scheduler-and-controllers-on-two-hosts, ha/three-control-plane-hosts]
   - id: P-10
     says: The control plane and the worker nodes span several zones
     decided-by: [ha/control-plane-across-zones, ha/workers-across-zones, ha/zone-labels]
@@ -61,7 +61,7 @@ items:
     says: Each namespace has quotas and default limits for memory and CPU
     decided-by: [quotas/every-namespace, quotas/default-limits]
   - id: P-20
-    says: Cluster DNS scales with its load
+    says: Several replicas share the load of cluster DNS
     decided-by: [ha/cluster-dns-replicated]
   - id: P-21
     says: Applications have their own service accounts and roles, and no unnecessary tokens

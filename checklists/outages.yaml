@@ -4,8 +4,8 @@ checklist: outages
 title: Outages that happened to others
 items:
   - id: O-01
-    says: An admission webhook that is down does not stop the control plane or the nodes
-    decided-by: [network/webhook-failure-policy, network/narrow-webhooks]
+    says: An admission webhook that is down does not stop the control plane, the nodes or its own restart
+    decided-by: [network/webhook-failure-policy, network/narrow-webhooks, network/restartable-webhooks]
     happened:
       - to: Jetstack
         year: 2019
@@ -76,8 +76,8 @@ items:
         what: nodes with systemd-resolved sent CoreDNS back to itself, and it did not start
         source: https://github.com/coredns/coredns/issues/2087
   - id: O-09
-    says: The replicas of a workload do not all run on one node
-    decided-by: [workloads/running-apart, workloads/spread]
+    says: The replicas of a workload are spread over failure domains
+    decided-by: [workloads/running-apart, workloads/spread, workloads/even-spread]
     happened:
       - to: Moonlight
         year: 2019
@@ -105,7 +105,7 @@ items:
         source: https://skarlso.github.io/2019/10/01/killing-kubernetes-cluster/
   - id: O-12
     says: Every node can be drained for an upgrade
-    decided-by: [disruption/allows-drains, disruption/drainable-nodes]
+    decided-by: [disruption/allows-drains, disruption/drainable-nodes, disruption/one-budget-per-pod, disruption/countable-pods]
     happened:
       - to: Epiphany users
         year: 2021

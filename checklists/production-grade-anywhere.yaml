@@ -15,8 +15,8 @@ items:
     says: Several API servers run behind a load balancer
     decided-by: [ha/three-control-plane-hosts, ha/balanced-endpoint, ha/distinct-advertise-addresses, ha/lease-endpoint-reconciler, ha/agreeing-api-servers, ha/agreeing-encryption, ha/agreeing-audit-policies, ha/agreeing-authorities, ha/agreeing-service-account-keys, ha/known-backends, ha/agreeing-ports, ha/floating-address, ha/checked-backends, ha/working-balancer, ha/balancer-on-every-host, ha/soft-shutdown, ha/spread-connections, tls/endpoint-in-certificate]
   - id: G-04
-    says: Several schedulers and controller managers run with leader election
-    decided-by: [ha/scheduler-and-controllers-on-two-hosts, ha/leader-election, ha/leader-election-timings, ha/agreeing-controllers]
+    says: The control plane has at least three hosts, and several schedulers and controller managers run with leader election
+    decided-by: [ha/scheduler-and-controllers-on-two-hosts, ha/leader-election, ha/leader-election-timings, ha/agreeing-controllers, ha/three-control-plane-hosts]
   - id: G-05
     says: etcd has an odd number of members, preferably three or five, and at most seven
     decided-by: [etcd/quorum-size, etcd/odd-members, etcd/at-most-seven-members, etcd/agreeing-members, etcd/agreeing-timings, ha/known-etcd-servers, etcd/election-timing, etcd/no-forced-new-cluster, etcd/answering-members, etcd/agreed-leader, etcd/started-members, etcd/promoted-learners, etcd/caught-up-members, etcd/distinct-identities, etcd/reachable-addresses, etcd/listeners, etcd/guarded-reconfiguration, etcd/supervised-pod]
@@ -37,8 +37,8 @@ items:
     says: With two hosts, all etcd members run on the more reliable one, because a split of two and one is no safer
     decided-by: [etcd/distinct-hosts]
   - id: G-11
-    says: With three or more hosts, etcd keeps its quorum when any one of them fails
-    decided-by: [etcd/distinct-hosts, etcd/distinct-zones, ha/control-plane-across-zones]
+    says: etcd runs on three or more hosts and keeps its quorum when a host or a zone fails
+    decided-by: [etcd/distinct-hosts, etcd/distinct-zones, ha/control-plane-across-zones, etcd/quorum-size]
   - id: G-12
     says: The limits on API requests match the size of the cluster
     decided-by: [apiserver/request-limits, apiserver/enough-concurrency, apiserver/priority-and-fairness, apiserver/no-exempt-flows, apiserver/mounted-files]
@@ -85,8 +85,8 @@ items:
     decided-by: [storage/encrypted-classes]
     stated-by: operator
   - id: G-26
-    says: Cloud provider credentials are not stored in plain text
-    decided-by: [pods/no-literal-credentials, pods/no-default-passwords]
+    says: Credentials, such as those of the cloud provider, are not stored in plain text
+    decided-by: [pods/no-literal-credentials, pods/no-default-passwords, pods/no-issued-tokens, pods/no-credentials-in-config-maps, pods/no-credentials-in-values, pods/no-credentials-in-resources]
   - id: G-27
     says: Sensitive data is stored in Secret objects, or in an external secret manager where more is needed
     decided-by: [pods/no-literal-credentials, apiserver/encryption-at-rest, pods/no-credentials-in-config-maps, pods/no-credentials-in-values, pods/no-credentials-in-resources]
@@ -134,8 +134,8 @@ items:
         - authentication
         - cloud-accounts
   - id: G-37
-    says: Replicas of clustered services are spread over nodes and rebalanced after a node failure
-    decided-by: [workloads/spread]
+    says: Replicas are spread over failure domains
+    decided-by: [workloads/spread, workloads/even-spread, workloads/running-apart]
   - id: G-38
     says: Pod priorities define which pods are preempted when resources are short
     decided-by: [workloads/priority-class]
@@ -143,8 +143,8 @@ items:
     says: Stateful services store their data on external volumes, and these volumes are backed up
     decided-by: [storage/no-local-state, storage/persistent-registry, storage/durable-chart-databases, storage/durable-brokers, backup/volumes-covered, storage/mounted-data-directories]
   - id: G-40
-    says: Clustered stateful services keep their quorum when one host fails
-    decided-by: [workloads/spread, disruption/survives-with-quorum]
+    says: Replicas are spread over failure domains, and services with a quorum have an odd number of members and survive the loss of one
+    decided-by: [workloads/spread, disruption/survives-with-quorum, workloads/even-spread, workloads/running-apart, workloads/quorum-members, workloads/operated-quorums, workloads/search-masters]
   - id: G-41
     says: Logs and metrics are collected and stored outside the cluster
     decided-by: [observability/metrics-collected, observability/logs-collected]

@@ -33,7 +33,7 @@ items:
     says: Nodes are protected from overload, and their health is monitored
     joins: [G-13, G-14, G-15, P-14]
   - id: K-10
-    says: Cluster DNS is replicated and scales with its load
+    says: Cluster DNS is replicated
     joins: [P-12, P-20]
   - id: K-11
     says: etcd accepts only authenticated clients and peers
@@ -115,15 +115,15 @@ items:
       - quotas/low-default-priority
       - quotas/fits-a-node
   - id: K-75
-    says: PodDisruptionBudgets protect each workload, and liveness probes check only their own pod
+    says: PodDisruptionBudgets protect each replicated workload, and liveness probes check only their own pod
     decided-by:
       - disruption/one-workload-per-budget
       - disruption/countable-pods
       - workloads/own-liveness
       - disruption/every-workload
   - id: K-76
-    says: Critical add-ons have at least two replicas, and the control plane is monitored
-    decided-by: [ha/replicated-add-ons, ha/replicated-controllers, ha/replicated-ingress-charts, ha/replicated-metrics-apis, observability/reachable-metrics]
+    says: Critical add-ons have at least two replicas, and Prometheus can reach any control-plane component that it scrapes
+    decided-by: [ha/replicated-add-ons, ha/replicated-controllers, ha/replicated-ingress-charts, ha/replicated-metrics-apis, observability/reachable-metrics, ha/cluster-dns-replicated]
   - id: K-72
     says: Rollouts, probes, autoscalers and jobs are configured correctly
     decided-by:
@@ -151,6 +151,7 @@ items:
       - workloads/cron-overlap
       - workloads/restart-policy
       - observability/termination-messages
+      - workloads/plausible-units
   - id: K-73
     says: Pods declare special resources such as memory volumes, and the cluster stays within the tested limits of Kubernetes
     decided-by:
@@ -465,7 +466,7 @@ items:
       - input/single-flags
       - objects/accepted-settings
   - id: K-41
-    says: Components run with the configuration in their files
+    says: No flag or running process in the input contradicts the configuration files
     decided-by: [versions/running-as-configured, versions/effective-flags]
   - id: K-42
     says: Pods have no unnecessary access to their node
@@ -505,7 +506,7 @@ items:
       - images/verified-images
       - images/pinned-tags
   - id: K-50
-    says: No role or pod has permissions that allow it to take over the cluster
+    says: No role or pod has permissions that allow it to take over the cluster or a namespace
     decided-by:
       - rbac/no-takeover-accounts
       - rbac/no-pod-creation
@@ -523,6 +524,12 @@ items:
       - rbac/quiet-default-accounts
       - rbac/short-lived-projections
       - rbac/limited-deployers
+      - rbac/no-wildcard-roles
+      - rbac/no-escalation-verbs
+      - rbac/no-cluster-admin-bindings
+      - rbac/guarded-system-namespace
+      - rbac/no-token-requests
+      - rbac/no-node-proxy
   - id: K-51
     says: NetworkPolicies allow only the intended traffic and do not block required connections
     decided-by:

@@ -14,11 +14,11 @@ items:
     says: Workloads have several replicas and are updated without downtime
     decided-by: [workloads/replicas, workloads/cache-replicas, workloads/standby-replicas, workloads/database-instances, workloads/spare-standbys, workloads/enough-brokers, workloads/replicated-topics, workloads/search-masters, workloads/operated-quorums, workloads/joined-replicas, storage/redundant-ceph, storage/no-ceph-cleanup, storage/redundant-longhorn, workloads/production-mode, workloads/shared-data, workloads/safe-rollout, workloads/autoscaler-floor, workloads/autoscaler-range, workloads/one-autoscaler, workloads/graceful-shutdown]
   - id: R-04
-    says: Replicas of a workload run on different nodes
-    decided-by: [workloads/spread, workloads/even-spread, workloads/quorum-members]
+    says: Anti-affinity or spread constraints ask the scheduler to keep the replicas of a workload apart
+    decided-by: [workloads/spread, workloads/even-spread]
   - id: R-05
     says: Containers have liveness and readiness probes that check different things
-    decided-by: [workloads/readiness-probe, workloads/liveness-probe, workloads/distinct-probes, workloads/probe-timing, workloads/plausible-units, workloads/cache-readiness, workloads/readiness-after-start]
+    decided-by: [workloads/readiness-probe, workloads/liveness-probe, workloads/distinct-probes, workloads/probe-timing, workloads/cache-readiness, workloads/readiness-after-start]
   - id: R-06
     says: Each replicated workload has a valid PodDisruptionBudget that does not block node drains
     decided-by: [disruption/every-workload, disruption/matches-something, disruption/allows-drains, disruption/one-budget-per-pod, disruption/valid-budget, disruption/evicts-unhealthy-pods, disruption/countable-pods]
@@ -66,13 +66,13 @@ items:
     decided-by: [images/pinned-tags, images/live-registries, images/updated-registries]
     evidence: {max-age: 180d}
   - id: R-19
-    says: Containers have resource requests and limits, and pods and nodes scale with the load
+    says: Containers have resource requests and limits, and any pod autoscalers are able to scale
     decided-by: [quotas/requests, quotas/memory-limits, workloads/autoscaled-by-requests, workloads/reachable-targets, workloads/existing-scale-targets, workloads/measured-containers, quotas/room-for-workloads]
   - id: R-20
     says: The network plugin suits the cluster, and Services reach their pods
     decided-by: [network/services-match, network/announced-addresses, network/unique-balancer-addresses, network/pooled-addresses, network/separate-pools, network/listening-addresses, network/internal-traffic, network/called-services, network/called-databases, network/well-formed-names, network/called-ports, network/named-ports, network/unique-ingress-paths, network/effective-paths, network/valid-nginx-annotations, network/no-external-ips, network/ingress-backends, network/accepted-ingress-routes, network/qualified-middlewares, network/service-addresses, network/cluster-dns-address, network/cluster-domain]
   - id: R-21
-    says: A default StorageClass exists, and volumes can be expanded and are kept when their claim is deleted
+    says: A default StorageClass exists, volumes can be expanded, and quotas limit storage
     decided-by: [storage/default-class, storage/expandable-classes, storage/retained-volumes, quotas/storage-quota]
   - id: R-22
     says: Changes are reviewed, tested in staging and can be rolled back

@@ -9,7 +9,7 @@ items:
     decided-by: [etcd/quorum-size, etcd/odd-members, ha/three-control-plane-hosts]
   - id: Z-02
     says: etcd requires clients and peers to present certificates from a trusted CA
-    decided-by: [etcd/client-certificates, etcd/own-client-ca, etcd/peer-certificates, etcd/no-auto-tls]
+    decided-by: [etcd/client-certificates, etcd/own-client-ca, etcd/peer-certificates, etcd/no-auto-tls, etcd/encrypted-clients, etcd/encrypted-peers, etcd/no-plain-loopback]
   - id: Z-03
     says: The API server verifies the certificate of etcd and presents a client certificate
     decided-by: [tls/etcd-connection]

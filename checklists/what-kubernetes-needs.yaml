@@ -7,8 +7,8 @@ items:
     says: The infrastructure, Kubernetes and the applications are each highly available
     decided-by: [ha/workers-across-zones, ha/three-control-plane-hosts, workloads/replicas, workloads/autoscaler-floor, workloads/database-instances, workloads/shared-data, workloads/cache-replicas]
   - id: N-02
-    says: Each zone has a control-plane host
-    decided-by: [ha/control-plane-across-zones]
+    says: The control plane is spread over zones, so that it survives the failure of one
+    decided-by: [ha/control-plane-across-zones, etcd/distinct-zones]
   - id: N-03
     says: Control-plane nodes run no application workloads
     decided-by: [ha/dedicated-control-plane]
@@ -20,10 +20,10 @@ items:
     decided-by: [network/ingress-backends, network/no-node-ports, network/safe-node-port-range, network/no-database-node-ports]
   - id: N-06
     says: Applications run under controllers, not as bare pods, and are spread over failure domains
-    decided-by: [workloads/controlled-pods, workloads/replicas, workloads/spread, workloads/matching-selector, workloads/autoscaler-floor, workloads/running-apart]
+    decided-by: [workloads/controlled-pods, workloads/replicas, workloads/spread, workloads/matching-selector, workloads/autoscaler-floor, workloads/running-apart, workloads/even-spread]
   - id: N-07
     says: Nodes are labeled with their failure domain, and pods are scheduled accordingly
-    decided-by: [ha/zone-labels, workloads/spread, workloads/no-fixed-node]
+    decided-by: [ha/zone-labels, workloads/spread, workloads/no-fixed-node, workloads/even-spread]
   - id: N-08
     says: The pod network works on all nodes, and its address ranges are large enough
     decided-by: [network/enforcing-plugin, network/plugin-on-every-node, network/plugin-on-host-network, network/separate-ranges, network/agreeing-ranges, network/room-for-nodes, network/room-for-pods, network/room-for-services]
@@ -35,7 +35,7 @@ items:
     decided-by: [rbac/no-pod-exec, rbac/no-node-proxy]
     stated-by: operator
   - id: N-11
-    says: Each application has its own namespace, and the default namespace is not used
+    says: Applications do not run in the default namespace
     decided-by: [workloads/not-in-default-namespace]
   - id: N-12
     says: Namespaces have ResourceQuotas, and pods have resource limits

@@ -121,6 +121,29 @@ import Text
     #expect(failed.contains(row[0]))
   }
 
+  /// Each of these items also has a rule that passes in this cluster.
+  @Test(arguments: [
+    ("insecure-legacy", "Z-02"), ("single-host", "G-04"), ("single-host", "P-09"),
+  ])
+  func aMinorRuleDoesNotPassAnItem(_ story: String, _ id: String) throws {
+    let results = try Story(name: story).audit().checklists.flatMap(\.items)
+    let status = results.first { $0.item.id == id }?.status
+    #expect(status == .failed)
+  }
+
+  /// The first rule leaves some faults to the second one.
+  @Test(arguments: [
+    ("workloads/spread", "workloads/even-spread"),
+    ("ha/replicated-add-ons", "ha/cluster-dns-replicated"),
+    ("rbac/limited-deployers", "rbac/no-wildcard-roles"),
+    ("network/webhook-failure-policy", "network/restartable-webhooks"),
+  ])
+  func rulesThatShareAFaultDecideTheSameItems(_ rule: String, _ other: String) {
+    for item in library.checklists.flatMap(\.items) where item.rules.contains(rule) {
+      #expect(item.rules.contains(other), "\(item.id)")
+    }
+  }
+
   private func items(_ files: [SourceFile], _ status: ItemResult.Status) throws -> [String] {
     let audit = try Story(name: "").audit(files)
     let production = audit.checklists.first { $0.checklist.name == "production" }
