@@ -49,6 +49,8 @@ items:
   - id: N-15
     says: Requests between pods are authenticated
     decided-by: [network/strict-mesh, rbac/no-long-lived-tokens, rbac/short-lived-projections, apiserver/short-lived-tokens]
+    stated-by: operator
   - id: N-16
     says: External traffic is encrypted, and applications manage sessions and limit request rates
     decided-by: [tls/encrypted-ingresses, tls/ingress-certificate-names, tls/verifying-clients]
+    stated-by: operator

@@ -95,11 +95,11 @@ import Text
     #expect(try items([file], .passed).contains("K-26") == false)
   }
 
-  @Test func restoresAreTestedOnlyByEvidence() throws {
+  @Test func whatNoFileShowsPassesOnlyByEvidence() throws {
     let story = Story(name: "healthy-ha")
     let stated = try items(story.files, .passed)
     let silent = try items(story.files.filter { !$0.path.hasSuffix("evidence.yaml") }, .passed)
-    for item in ["K-24", "K-25", "K-26"] {
+    for item in ["K-18", "K-19", "K-24", "K-25", "K-26"] {
       #expect(stated.contains(item) && !silent.contains(item), "\(item)")
     }
   }
