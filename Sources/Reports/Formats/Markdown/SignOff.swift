@@ -39,6 +39,11 @@ extension MarkdownWriter {
         ["Result", "**\(audit.readiness.rawValue)**\(score)"],
         ["Checked with", "\(Product.name) \(Product.version)"],
       ])
+    if context.inputs.excluded > 0 {
+      let files = counted(context.inputs.excluded, "file")
+      paragraph("Not checked: \(files) excluded by `.kreadyignore` or `--exclude-path`.")
+    }
+    for notice in context.inputs.notices { paragraph("Note: \(plain(notice)).") }
   }
 
   private mutating func items(_ result: ChecklistResult) {
@@ -102,12 +107,18 @@ extension MarkdownWriter {
     heading(2, "Open risks")
     let failed = results.filter { $0.status == .failed }
     var rows: [[String]] = []
-    for problem in audit.problems where problem.severity > .info {
+    // A baseline or a waiver opens the gate, but the risk remains.
+    let excused = [Finding.State.baseline, .waived].flatMap { state in
+      Problem.list(audit.findings.filter { $0.state == state })
+    }
+    for problem in audit.problems + excused where problem.severity > .info {
+      let state = problem.findings.first?.state ?? .open
+      let note = state == .open ? "" : " (\(state.rawValue))"
       let rules = [problem.rule.id] + problem.effects.map(\.id)
       let items = failed.filter { $0.item.rules.contains(where: rules.contains) }
       let owners = items.flatMap { $0.owners(of: rules) }
       rows.append([
-        problem.severity.rawValue, plain(problem.sentence()),
+        problem.severity.rawValue + note, plain(problem.sentence()),
         plain(items.map(\.item.id).joined(separator: ", ")), Self.names(owners), "",
       ])
     }
