@@ -1,4 +1,5 @@
 import Assessment
+import Engine
 import Inventory
 import Rules
 import Testing
@@ -24,7 +25,8 @@ import Text
 
   /// The severity and the subject of the findings of a rule, by the environment.
   private func findings(
-    of rule: String, base: String, beside name: String, _ loose: [(String, String)] = []
+    of rule: String, base: String, beside name: String, _ loose: [(String, String)] = [],
+    inspect: (Audit) -> Void = { _ in }
   ) -> [String: [String]] {
     let overlays = ["prod", name].map {
       ("overlays/\($0)/kustomization.yaml", "resources: [../../base]")
@@ -41,6 +43,7 @@ import Text
       let cluster = ClusterReader.readOne(inputs.found, reading)
       let audit = Auditor.audit(cluster, in: Catalog.areas, options)
       if inputs.isDecisive { options.reported.add(audit) }
+      inspect(audit)
       result[inputs.name ?? ""] = audit.findings.map {
         "\($0.severity.rawValue) \($0.subject)"
       }
@@ -87,5 +90,16 @@ import Text
     let base = Self.pod("db", "image: 'postgres:18', env: [{name: \(variable), value: k3Jd8vQz1p}]")
     let found = findings(of: "pods/no-literal-credentials", base: base, beside: name)
     #expect(found == ["prod": ["high Deployment/db"], name: ["\(severity) Deployment/db"]])
+  }
+
+  @Test func whatIsReportedWithProductionDoesNotPassInStaging() {
+    var statuses: [RuleResult.Status] = []
+    _ = findings(
+      of: "pods/no-privileged", base: Self.pod("web", "image: a"), beside: "staging",
+      [("tools/agent.yaml", Self.pod("agent", Self.privileged))]
+    ) { audit in
+      statuses += audit.outcomes.filter { $0.rule.id == "pods/no-privileged" }.map(\.status)
+    }
+    #expect(statuses == [.failed, .notAssessed])
   }
 }

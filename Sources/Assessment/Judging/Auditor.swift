@@ -67,18 +67,18 @@ public enum Auditor {
     let inherited = InheritedSettings(cluster)
     let mitigations = Mitigations(cluster, options)
     let judged = each(results, of: cluster) { result in
-      let own = copies.removed(from: inherited.removed(from: result.judgements))
+      let inScope = copies.removed(from: inherited.removed(from: result.judgements))
         .filter {
           !cluster.inputs.leavesOut($0.location) && !mitigations.isUpToProvider($0, of: result.rule)
         }
-        .filter {
-          !options.isBesideProduction || !options.reported.has($0, of: result.rule, in: cluster)
-        }
+      let own = inScope.filter {
+        !options.isBesideProduction || !options.reported.has($0, of: result.rule, in: cluster)
+      }
       let judgements = leads.removed(from: own, of: result.rule)
       var outcome = result
       outcome.keep(judgements)
-      if judgements.count < own.count {
-        outcome.postpone(failures: own.count { $0.failure != nil })
+      if judgements.count < (outcome.passed > 0 ? inScope : own).count {
+        outcome.postpone(failures: inScope.count { $0.failure != nil })
       }
       outcome.mitigated = judgements.count { mitigations.reason(for: $0, of: result.rule) != nil }
       return (

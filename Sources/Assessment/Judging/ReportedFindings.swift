@@ -25,8 +25,7 @@ public struct ReportedFindings: Sendable {
     keys.formUnion(audit.findings.map { Key($0.rule, at: $0.location) })
   }
 
-  /// Whether the judgement is about such a file, and says nothing new. What passes is left out too, so
-  /// that a rule does not pass because only its failures were taken away.
+  /// Whether the judgement is about such a file, and says nothing new.
   func has(_ judgement: Judgement, of rule: Rule, in cluster: Cluster) -> Bool {
     cluster.inputs.isShared(judgement.object?.file ?? judgement.location.file)
       && (judgement.failure == nil || keys.contains(Key(rule, at: judgement.location)))
