@@ -46,6 +46,11 @@ extension HA {
       -- Node cp-{2..3} --
       metadata.labels: {node-role.kubernetes.io/control-plane: "", topology.kubernetes.io/zone: b}
       cp-1$ kube-apiserver --etcd-servers=https://etcd-1:2379
+      # not applicable: etcd/distinct-zones reports the members
+      -- Node cp-{2..3} --
+      metadata.labels: {node-role.kubernetes.io/control-plane: "", topology.kubernetes.io/zone: b}
+      cp-{1..3}$ etcd --name=cp-# --initial-cluster=\
+      cp-1=https://cp-1:2380,cp-2=https://cp-2:2380,cp-3=https://cp-3:2380
       # not applicable: a single control-plane node
       -- Node --
       """,
@@ -65,7 +70,7 @@ extension HA {
       return .notAssessed(missing: .other("the label topology.kubernetes.io/zone of each node"))
     }
     // etcd/distinct-zones reports a stacked etcd in too few zones.
-    if inside.count < nodes.count, cluster.knowsZonesOfEtcd { return .passes }
+    if inside.count < nodes.count, cluster.knowsZonesOfEtcd { return .notApplicable }
     if inside.count < nodes.count, cluster.usesExternalEtcd {
       return .notAssessed(missing: .other("the zone of each etcd member"))
     }
