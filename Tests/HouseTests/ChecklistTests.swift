@@ -144,6 +144,12 @@ import Text
     }
   }
 
+  @Test func nothingIsSpreadOverOneNode() throws {
+    let results = try Story(name: "single-host").audit().checklists.flatMap(\.items)
+    let status = results.first { $0.item.id == "O-09" }?.status
+    #expect(status == .notAssessed)
+  }
+
   private func items(_ files: [SourceFile], _ status: ItemResult.Status) throws -> [String] {
     let audit = try Story(name: "").audit(files)
     let production = audit.checklists.first { $0.checklist.name == "production" }

@@ -156,7 +156,9 @@ extension Workloads {
   ) { workload, cluster in
     let pod = workload.template
     let own = pod.spreadSelectors
-    if pod.takesHostPorts { return .passes }
+    let hasOneNode = cluster.nodes.count < 2 && cluster.limitOfOneNode != nil
+    let apart: Verdict = hasOneNode ? .notAssessed(missing: .other("a second node")) : .passes
+    if pod.takesHostPorts { return apart }
     if let tie = tieToOwnPods(of: workload, in: cluster) {
       return .fails(
         "has a required podAffinity that keeps its replicas on one node", at: tie.location,
@@ -205,7 +207,7 @@ extension Workloads {
       )
     }
     // No term can spread pods that name their node.
-    if !terms.isEmpty { return pod.onlyNode != nil ? .notApplicable : .passes }
+    if !terms.isEmpty { return pod.onlyNode != nil ? .notApplicable : apart }
     // workloads/even-spread covers constraints that select other pods.
     if !pod.spec["topologySpreadConstraints"].items.isEmpty { return .notApplicable }
     guard let first = own.first else {
