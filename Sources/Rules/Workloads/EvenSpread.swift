@@ -24,6 +24,7 @@ extension Workloads {
     examples: """
       # passes
       -- Deployment --
+      spec.replicas: 2
       spec.template.spec.topologySpreadConstraints:
       - topologyKey: topology.kubernetes.io/zone
         maxSkew: 1
@@ -58,11 +59,17 @@ extension Workloads {
         labelSelector: {matchLabels: {app: web}}
       # passes: people may label their nodes
       -- Deployment --
+      spec.replicas: 2
       spec.template.spec.topologySpreadConstraints:
       - topologyKey: topology.kubernetes.io/rack
         maxSkew: 1
         whenUnsatisfiable: ScheduleAnyway
         labelSelector: {matchLabels: {app: web}}
+      # not applicable: one replica cannot be spread
+      -- Deployment --
+      spec.replicas: 1
+      spec.template.spec.topologySpreadConstraints:
+      - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}
       # not applicable
       -- Deployment --
       """,
@@ -76,7 +83,7 @@ extension Workloads {
       if fault(of: constraint, for: workload.podLabels) == nil { continue }
       if let failure = fault(of: constraint, for: workload.template.labels) { return failure }
     }
-    return .passes
+    return cluster.keepsSeveral(workload) ? .passes : .notApplicable
   }
 
   private static func concerns(_ workload: Workload, in _: Cluster) -> Bool {
