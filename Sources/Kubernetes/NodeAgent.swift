@@ -179,11 +179,11 @@ public enum NodeAgent: Sendable {
     if running.count == 1, running.allSatisfy({ $0.isPrivileged && $0.restsAfterWork }) {
       return .setup
     }
-    let paths = template.volumes.compactMap { $0["hostPath"]["path"]?.text }
+    let paths = template.hostPaths.map { $0.path }
     let logs = ["/var/log", "/var/lib/docker/containers"]
     let readsLogs =
       !paths.isEmpty
-      && paths.allSatisfy { path in logs.contains { path == $0 || path.hasPrefix($0 + "/") } }
+      && paths.allSatisfy { path in logs.contains(where: path.isInside) }
     return readsLogs || measuresNode(template) ? .observer : nil
   }
 
@@ -197,14 +197,14 @@ public enum NodeAgent: Sendable {
     let given: [Node] = container.environment.filter { variables.contains($0["name"]?.text) }
     var readsNode = false
     for volume in template.volumes where !given.isEmpty {
-      guard let path = volume["hostPath"]["path"]?.text, path != "/var/lib/\(program)" else {
+      guard let path = HostVolume(volume)?.path, path != "/var/lib/\(program)" else {
         continue
       }
       for mount in container.volumeMounts where mount["name"]?.text == volume["name"]?.text {
         guard mount["readOnly"]?.bool == true, let at = mount["mountPath"]?.text else {
           return false
         }
-        if given.contains(where: { $0["value"]?.text?.hasPrefix(at) == true }) { readsNode = true }
+        if given.contains(where: { $0["value"]?.text?.isInside(at) == true }) { readsNode = true }
       }
     }
     return readsNode

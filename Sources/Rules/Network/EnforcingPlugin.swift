@@ -138,9 +138,7 @@ extension Network {
           || $0.baseName == "aws-network-policy-agent"
           // Otherwise, it only replaces kube-proxy, or announces routes.
           || $0.baseName == "kube-router"
-            && workload.template.volumes.contains {
-              $0["hostPath"]["path"]?.text?.plainPath == "/etc/cni/net.d"
-            }
+            && workload.template.hasHostPath("/etc/cni/net.d")
       }
   }
 }

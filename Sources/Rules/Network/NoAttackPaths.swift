@@ -190,7 +190,7 @@ extension Network {
           : fixForPath(remedy(removing: "privileged: true"), to: workload, in: cluster))
     }
     if let volume = workload.template.volumes.first(where: {
-      opensNode($0) && workload.template.mounts($0)
+      HostVolume($0)?.opensNode == true && workload.template.mounts($0)
     }) {
       let path = volume["hostPath"]["path"]?.text ?? ""
       return .fails(
@@ -233,7 +233,7 @@ extension Network {
     var all: [String] = []
     for container in pod.running where container.isPrivileged { all.append("privileged") }
     all = all.asDetails
-    for volume in pod.volumes where opensNode(volume) && pod.mounts(volume) {
+    for volume in pod.volumes where HostVolume(volume)?.opensNode == true && pod.mounts(volume) {
       if let path = volume["hostPath"]["path"] { all.append(Pods.detail(ofHostPath: path)) }
     }
     guard cluster.access.mountsToken(workload) == true,
@@ -246,21 +246,5 @@ extension Network {
       }
     }
     return all
-  }
-
-  /// Whether the volume is a host path that lets a container become root on its node.
-  private static func opensNode(_ volume: Node) -> Bool {
-    guard let written = volume["hostPath"]["path"]?.text else { return false }
-    let path = "/" + written.pieces("/").joined(separator: "/")
-    let folders = [
-      "/", "/etc", "/root", "/proc", "/var/lib/kubelet", "/var/lib/kubelet/pods", "/run",
-      "/var/run",
-    ]
-    return folders.contains(path) || path.hasPrefix("/etc/kubernetes")
-      || [
-        "docker.sock", "containerd.sock", "crio.sock", "/run/containerd", "/run/k3s/containerd",
-        "/run/crio",
-      ]
-      .contains { path.hasSuffix($0) }
   }
 }

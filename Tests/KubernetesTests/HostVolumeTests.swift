@@ -1,0 +1,22 @@
+import Kubernetes
+import Testing
+import Text
+import YAML
+
+struct HostVolumeTests {
+  @Test(arguments: [
+    ("/", true, true), ("/./etc//", true, true), ("/var/lib", true, true),
+    ("/etc/rancher", true, true), ("/var/lib/k0s", true, true), ("/system/secrets", true, true),
+    ("/etc/shadow", true, false), ("/root/.aws", true, false), ("/sys/", true, false),
+    ("/var/lib/kubelet/device-plugins", true, false), ("/var/lib/docker/containers", true, false),
+    ("/run/k3s", false, true), ("/var/run/cri-dockerd.sock", false, true),
+    ("/var/lib/rancher/k3s/storage", false, false), ("/etc/kubernetes-notes", false, false),
+    ("/home/shop/data", false, false), ("./etc", false, false), ("", false, false),
+  ])
+  func whatAPodGets(_ path: String, _ isSensitive: Bool, _ opensNode: Bool) throws {
+    let file = SourceFile(path: "a.yaml", text: "hostPath: {path: '\(path)'}")
+    let host = Stream(reading: file).documents.first.flatMap(HostVolume.init)
+    #expect(host?.isSensitive ?? false == isSensitive)
+    #expect(host?.opensNode ?? false == opensNode)
+  }
+}
