@@ -6,6 +6,7 @@ import Text
 /// dot, a colon or is `localhost`; otherwise the image comes from docker.io.
 public final class ImageReference: Sendable {
   public let text: String
+  /// The host, which is `docker.io` under each name of Docker Hub.
   public let registry: String
   public let repository: String
   public let tag: String?
@@ -37,7 +38,8 @@ public final class ImageReference: Sendable {
       tag = nil
     }
     if let slash = rest.utf8.firstIndex(of: UInt8(ascii: "/")), Self.isRegistry(rest[..<slash]) {
-      registry = String(rest[..<slash])
+      let host = String(rest[..<slash])
+      registry = Self.namesOfDockerHub.contains(host) ? "docker.io" : host
       repository = String(rest[slash...].dropFirst())
     } else {
       registry = "docker.io"
@@ -55,7 +57,7 @@ public final class ImageReference: Sendable {
   /// The name of an official image of Docker Hub, or of its copy in a mirror.
   public var officialName: String? {
     guard let folder = repository.pieces("/").dropLast().last else {
-      return registry.hasSuffix("docker.io") || registry == "mirror.gcr.io" ? repository : nil
+      return registry == "docker.io" || registry == "mirror.gcr.io" ? repository : nil
     }
     return folder == "library" || folder == "docker.io" ? baseName : nil
   }
@@ -64,6 +66,13 @@ public final class ImageReference: Sendable {
   public func resemblesOfficial(_ name: String) -> Bool {
     repository == name || officialName == name
   }
+
+  /// Whether the text begins with a registry.
+  public var namesRegistry: Bool { text.holds("/") && Self.isRegistry(text.prefix { $0 != "/" }) }
+
+  private static let namesOfDockerHub = [
+    "index.docker.io", "registry-1.docker.io", "registry.hub.docker.com",
+  ]
 
   private static func isRegistry(_ part: Substring) -> Bool {
     part == "localhost"

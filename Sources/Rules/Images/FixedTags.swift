@@ -84,11 +84,9 @@ extension Images {
 
   private static func isMutable(_ tag: String, of image: ImageReference) -> Bool {
     if mutableTags.contains(tag.lowercased()) { return true }
-    let isOfficial =
-      image.registry == "docker.io"
-      && (image.repository.hasPrefix("library/")
-        || !image.repository.utf8.contains(UInt8(ascii: "/")))
-    guard isOfficial, let version = tag.utf8.split(separator: UInt8(ascii: "-")).first else {
+    guard image.officialName != nil,
+      let version = tag.utf8.split(separator: UInt8(ascii: "-")).first
+    else {
       return false
     }
     // A variant without a version: `alpine`, `lts-slim`.

@@ -65,7 +65,7 @@ extension Images {
     if use.isOfChart || cluster.namesLocalStream(image, in: use.workload) {
       return .notApplicable
     }
-    if image.registry != "docker.io" || image.text.hasPrefix("docker.io/") { return .passes }
+    if image.namesRegistry { return .passes }
     return .fails(
       "uses \(image.text), which does not specify a registry", at: use.container.imageLocation)
   }
