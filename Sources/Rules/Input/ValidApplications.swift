@@ -14,7 +14,7 @@ extension Input {
       of its resources are deployed or updated.
       """,
     fix: """
-      Correct the field as the message says.
+      Correct the field, and check that argocd app get NAME --refresh shows no error.
       """,
     examples: """
       # passes

@@ -14,7 +14,7 @@ extension Objects {
       objects in that API cannot be created. If an admission policy or its binding is missing, the \
       policy is not enforced.
       """,
-    fix: Fix(byMessage: "Correct the field as the message says."),
+    fix: fixForRefusals,
     examples: """
       # passes
       apiVersion: apiextensions.k8s.io/v1

@@ -58,6 +58,9 @@ extension Objects {
     }
   }
 
+  static let fixForRefusals = Fix(
+    byMessage: "Correct the field, and check the object with kubectl apply --dry-run=server.")
+
   /// An object with more mistakes is probably generated, and all have one cause.
   private static let most = 10
 

@@ -12,7 +12,7 @@ extension Objects {
       The API server rejects the object, so the permissions or limits that it describes do not \
       exist in the cluster.
       """,
-    fix: Fix(byMessage: "Correct the field as the message says."),
+    fix: fixForRefusals,
     examples: """
       # passes
       -- Role a --

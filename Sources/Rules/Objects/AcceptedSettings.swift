@@ -12,7 +12,7 @@ extension Objects {
       The API server rejects the object, so pods that use the ConfigMap or Secret do not start, and \
       nothing can be created in the namespace.
       """,
-    fix: Fix(byMessage: "Correct the field as the message says."),
+    fix: fixForRefusals,
     examples: """
       # passes
       -- ConfigMap a --

@@ -11,7 +11,7 @@ extension Objects {
     why: """
       The API server rejects the object, so the pods that need the volume stay pending.
       """,
-    fix: Fix(byMessage: "Correct the field as the message says."),
+    fix: fixForRefusals,
     examples: """
       # passes
       -- PersistentVolumeClaim a --

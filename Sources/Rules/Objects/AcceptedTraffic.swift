@@ -14,7 +14,7 @@ extension Objects {
       The API server rejects the object, so no traffic reaches the pods, or the network policy \
       does not protect them. This often stops a deployment halfway.
       """,
-    fix: Fix(byMessage: "Correct the field as the message says."),
+    fix: fixForRefusals,
     examples: """
       # passes
       -- Service a --

@@ -17,7 +17,7 @@ extension Objects {
       """,
     fix: Fix(
       byMessage:
-        "Correct the field as the message says. If a patch causes the error, correct the patch, not its base."
+        "Correct the field, and check the object with kubectl apply --dry-run=server. If a patch causes the error, correct the patch, not its base."
     ),
     examples: """
       # passes

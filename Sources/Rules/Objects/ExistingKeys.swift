@@ -14,7 +14,8 @@ extension Objects {
       read the value, so the release is not installed, or the feature does not work.
       """,
     fix: """
-      Use the same key in both places. Without valuesKey, a HelmRelease reads the key values.yaml.
+      Correct the key in the reference, or add it to the ConfigMap or Secret. Keep the existing \
+      keys, which others may read. Without valuesKey, a HelmRelease reads the key values.yaml.
       """,
     examples: """
       # passes

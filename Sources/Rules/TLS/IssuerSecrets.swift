@@ -113,7 +113,9 @@ extension TLS {
         return .fails(
           "needs key \(text.unlessSecret), but Secret \(name) has only \(written.keys.firstNames)",
           at: key.location, related: [Related("the Secret", at: own.location)],
-          fix: "Use the same key in both places.")
+          fix:
+            "Correct the key in the issuer, or add it to the Secret. Keep the existing keys, which others may read."
+        )
       }
       // Other programs have Secrets of such names too, and controllers copy them.
       let signs: [StaticString] = ["reflect", "replicat", "kubed"]

@@ -15,7 +15,10 @@ extension Versions {
       The API server, the scheduler, the kubelet and kube-proxy exit when a configuration file \
       that they read is invalid. The error stays hidden until the next restart.
       """,
-    fix: Fix(byMessage: "Correct the field as the message says."),
+    fix: Fix(
+      byMessage:
+        "Correct the field. Restart the component on one host, and check that it runs before you change the others."
+    ),
     examples: """
       # passes
       -- Policy --

@@ -11,7 +11,9 @@ extension Versions {
       kubeadm fails when you use this configuration to create the cluster, join a node or upgrade. \
       A failed node cannot be replaced until the file is corrected.
       """,
-    fix: Fix(byMessage: "Correct the field as the message says."),
+    fix: Fix(
+      byMessage: "Correct the field, and check the file with kubeadm config validate --config FILE."
+    ),
     examples: """
       # passes
       -- ClusterConfiguration --
