@@ -52,7 +52,7 @@ public struct RuleResult: Sendable {
 
   /// Keeps the rule from passing when all its failures are left out for other findings about the same
   /// objects. None of its subjects then counts as assessed.
-  public mutating func postpone(failures: Int) {
+  public mutating func markNotAssessed(hiddenFailures failures: Int) {
     guard failures > 0, failed == 0 else { return }
     (unassessed, passed) = (unassessed + passed + failures, 0)
     missing.insert(.other("the same objects, after their other findings are fixed"), at: 0)

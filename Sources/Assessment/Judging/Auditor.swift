@@ -78,7 +78,7 @@ public enum Auditor {
       var outcome = result
       outcome.keep(judgements)
       if judgements.count < (outcome.passed > 0 ? inScope : own).count {
-        outcome.postpone(failures: inScope.count { $0.failure != nil })
+        outcome.markNotAssessed(hiddenFailures: inScope.count { $0.failure != nil })
       }
       outcome.mitigated = judgements.count { mitigations.reason(for: $0, of: result.rule) != nil }
       return (
