@@ -98,7 +98,7 @@ public enum GoValue {
     return pairs
   }
 
-  private static func trimmed(_ part: Substring.UTF8View) -> String {
+  static func trimmed(_ part: Substring.UTF8View) -> String {
     var bytes = Array(part)[...]
     while let first = bytes.first, first == 0x20 || first == 0x09 { bytes = bytes.dropFirst() }
     while let last = bytes.last, last == 0x20 || last == 0x09 { bytes = bytes.dropLast() }

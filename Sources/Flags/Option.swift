@@ -31,7 +31,9 @@ public struct Option: Sendable {
     // What only a variable or a command tells is no list of its words.
     if isSet && isUnknown { return [] }
     if values.isEmpty { return value.map(GoValue.list) ?? [] }
-    return values.flatMap { GoValue.list($0.value) }
+    let items = values.flatMap { GoValue.list($0.value) }
+    // Only etcd has such options, and its `types.NewURLs` trims each URL.
+    return name.hasSuffix("-urls") ? items.map { GoValue.trimmed(Substring($0).utf8) } : items
   }
 
   /// All uses together, each made of comma-separated pairs; later pairs win.

@@ -38,7 +38,12 @@ public final class Options: Sendable {
     self.ignored = ignored
     var uses: [String: [Setting]] = [:]
     for setting in kept {
-      uses[Self.key(setting.name, program, table), default: []].append(setting)
+      let key = Self.key(setting.name, program, table)
+      // etcd's pkg/flags: unlike in pflag, a list replaces an earlier one.
+      if program == .etcd, table.kind(of: key) == .list {
+        uses[key]?.removeAll { $0.origin == setting.origin }
+      }
+      uses[key, default: []].append(setting)
     }
     self.uses = uses.mapValues(Self.counting)
   }

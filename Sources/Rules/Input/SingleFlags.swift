@@ -20,6 +20,8 @@ extension Input {
       cp-1$ kube-apiserver --profiling=false --profiling=false
       # fails
       cp-1$ kube-apiserver --profiling=false ↓--profiling=true
+      # fails: etcd does not join lists
+      cp-1$ etcd --listen-client-urls=https://10.0.1.11:2379 ↓--listen-client-urls=https://[::1]:2379
       # passes: these flags may be repeated
       cp-1$ kube-apiserver --service-account-key-file=/a.pub --service-account-key-file=/b.pub \
       --service-account-issuer=https://a --service-account-issuer=https://b
@@ -29,7 +31,9 @@ extension Input {
     var first: [String: Setting] = [:]
     for setting in component.options.settings where setting.origin == .flag {
       let name = component[setting.name].name
-      guard let kind = component.options.kind(of: name), kind != .list, kind != .map else {
+      guard let kind = component.options.kind(of: name), kind != .map,
+        kind != .list || component.program == .etcd
+      else {
         continue
       }
       guard let other = first[name] else {
