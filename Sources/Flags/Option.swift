@@ -37,11 +37,20 @@ public struct Option: Sendable {
   }
 
   /// All uses together, each made of comma-separated pairs; later pairs win.
+  /// Feature gates and APIs are `true` or `false`, however they are written.
   public var map: [String: String] {
     var pairs: [String: String] = [:]
     if isSet && isUnknown { return [:] }
     for text in values.isEmpty ? [value ?? ""] : values.map(\.value) {
       for (key, value) in GoValue.pairs(text) { pairs[key] = value }
+    }
+    guard name == "feature-gates" || name == "runtime-config" else { return pairs }
+    for (key, value) in pairs {
+      // apiserver's pkg/server/resourceconfig: api/all and its kin accept only true and false, and
+      // an API without a value is enabled.
+      if ["api/all", "api/ga", "api/beta", "api/alpha"].contains(key) { continue }
+      let isOn: Bool? = name == "runtime-config" && value.isEmpty ? true : GoValue.bool(value)
+      if let isOn { pairs[key] = isOn.description }
     }
     return pairs
   }

@@ -68,6 +68,16 @@ public final class Options: Sendable {
     uses[Self.key(name, program, OptionTable.of(program))] != nil
   }
 
+  /// What a feature gate is set to, by its name or else by AllAlpha or AllBeta; nil if it is not.
+  public func gate(_ name: String) -> Bool? {
+    let given = self["feature-gates"].map
+    if let own = given[name] { return own != "false" }
+    guard let version, let kind = FeatureGates.gate(name, of: program)?.stage(in: version)?.kind,
+      kind == .alpha || kind == .beta
+    else { return nil }
+    return given[kind == .alpha ? "AllAlpha" : "AllBeta"].flatMap(GoValue.bool)
+  }
+
   /// How the values of an option are written; nil when the option is not known.
   public func kind(of name: String) -> OptionKind? {
     OptionTable.of(program).kind(of: Self.key(name, program, OptionTable.of(program)))

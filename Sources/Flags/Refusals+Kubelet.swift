@@ -137,7 +137,7 @@ extension Options {
       problems.append(problem("imageMaximumGCAge is not above imageMinimumGCAge", most))
     }
     if self["serverTLSBootstrap"].bool == true,
-      self["featureGates"].map["RotateKubeletServerCertificate"] == "false"
+      gate("RotateKubeletServerCertificate") == false
     {
       problems.append(
         problem(

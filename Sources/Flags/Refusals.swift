@@ -272,9 +272,7 @@ extension Options {
     guard let version, let stage = FeatureGates.gate(name, of: program)?.stage(in: version),
       !gates.isUnknown, gates.values.allSatisfy({ Self.isFinal($0.value) })
     else { return [] }
-    let given = gates.map
-    let all = given[stage.kind == .alpha ? "AllAlpha" : "AllBeta"].flatMap(GoValue.bool)
-    let isOn = given[name].map { GoValue.bool($0) != false } ?? (stage.isOn || all == true)
+    let isOn = gate(name) ?? stage.isOn
     return isOn ? [] : [problem("\(subject) requires the feature gate \(name)", option)]
   }
 

@@ -77,12 +77,12 @@ extension Objects {
     let ranges = cluster.apiServers.compactMap {
       $0["service-node-port-range"].value.flatMap(ports)
     }
-    let zeroByDefault = (cluster.version?.minor ?? 0) >= 37 ? "true" : "false"
+    let zeroByDefault = (cluster.version?.minor ?? 0) >= 37
     return Server(
       minor: cluster.version?.minor, nodePorts: ranges.first,
       scalesToZero: cluster.apiServers.first.flatMap {
         let gates = $0["feature-gates"]
-        return gates.isUnknown ? nil : (gates.map["HPAScaleToZero"] ?? zeroByDefault) == "true"
+        return gates.isUnknown ? nil : ($0.options.gate("HPAScaleToZero") ?? zeroByDefault)
       })
   }
 

@@ -37,7 +37,7 @@ extension Quotas {
   static func keepsPodLevel(of workload: Workload, _ cluster: Cluster) -> Bool {
     cluster.version?.minor ?? .max >= 34 || workload.object.isFromCluster
       || cluster.apiServers.contains {
-        $0["feature-gates"].value?.holds("PodLevelResources=true") == true
+        $0.options.gate("PodLevelResources") == true
       }
   }
 
