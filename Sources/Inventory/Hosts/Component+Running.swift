@@ -15,7 +15,7 @@ extension Component {
     accounts.flatMap { account in
       names(with: account).compactMap { name in
         let (configured, running) = (options[name], account.options[name])
-        guard Self.differ(configured, running, options.kind(of: name), account),
+        guard differ(configured, running, account),
           !isExcused(name, configured, running, account)
         else { return nil }
         return Difference(
@@ -42,27 +42,17 @@ extension Component {
     return configured.origin == .environment || running.origin == .environment
   }
 
-  private static func differ(
-    _ a: Option, _ b: Option, _ kind: OptionKind?, _ account: Account
-  ) -> Bool {
+  private func differ(_ a: Option, _ b: Option, _ account: Account) -> Bool {
     if a.isUnknown || b.isUnknown { return false }
     if !a.isSet && a.defaultDependsOnVersion || !b.isSet && b.defaultDependsOnVersion {
       return false
     }
     let (left, right) = (a.value ?? "", b.value ?? "")
-    if isOpen(left) || isOpen(right) { return false }
-    if !account.isExact, isCutShort(right, left, account) { return false }
-    switch kind {
-    case .bool: return a.bool != b.bool
-    case .int, .size: return a.int != b.int
-    case .duration: return a.seconds != b.seconds
-    case .float: return Double(left) != Double(right)
-    case .list: return a.list.sorted() != b.list.sorted()
-    case .map: return a.map != b.map
-    case .string: return left != right
-    // Of an option that no table tells of, only its presence counts.
-    case nil: return a.isSet != b.isSet || left != right
-    }
+    if Self.isOpen(left) || Self.isOpen(right) { return false }
+    if !account.isExact, Self.isCutShort(right, left, account) { return false }
+    // The default of an option that no table tells of is not known.
+    if options.kind(of: a.name) == nil, a.isSet != b.isSet { return true }
+    return options.meaning(of: a.name) != account.options.meaning(of: a.name)
   }
 
   /// Whether something else fills in a part of the value.

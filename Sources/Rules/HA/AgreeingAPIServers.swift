@@ -42,6 +42,15 @@ extension HA {
       ↓apiVersion: apiserver.config.k8s.io/v1
       kind: AuthorizationConfiguration
       authorizers: [{type: Webhook}]
+      # passes: other spellings of the same values
+      cp-1$ kube-apiserver --authorization-mode=Node,RBAC --tls-min-version=VersionTLS12
+      cp-2$ kube-apiserver --authorization-mode=RBAC --authorization-mode=Node --etcd-prefix=/registry/
+      # fails: a webhook can deny a request before RBAC allows it
+      cp-1$ kube-apiserver --authorization-mode=RBAC,Webhook
+      cp-2$ kube-apiserver ↓--authorization-mode=Webhook,RBAC
+      # fails: each rejects the tokens of the other
+      cp-1$ kube-apiserver --service-account-issuer=https://a --service-account-issuer=https://c
+      cp-2$ kube-apiserver --service-account-issuer=https://b ↓--service-account-issuer=https://c
       # not applicable: a single API server
       cp-1$ kube-apiserver --authorization-mode=Node,RBAC
       """,
@@ -55,14 +64,14 @@ extension Cluster {
       .kubeAPIServer, "the API servers",
       [
         ("service-cluster-ip-range", .text), ("service-account-issuer", .text),
-        ("api-audiences", .set), ("authorization-mode", .text),
+        ("api-audiences", .text), ("authorization-mode", .text),
         ("authorization-config", .document(["AuthorizationConfiguration"])),
         ("authentication-config", .document(["AuthenticationConfiguration"])),
         ("anonymous-auth", .text), ("enable-admission-plugins", .plugins),
         ("admission-control-config-file", .document(["AdmissionConfiguration"])),
-        ("feature-gates", .map), ("runtime-config", .map), ("etcd-prefix", .text),
+        ("feature-gates", .text), ("runtime-config", .text), ("etcd-prefix", .text),
         ("oidc-issuer-url", .text), ("oidc-client-id", .text), ("oidc-username-claim", .text),
-        ("oidc-groups-claim", .text), ("requestheader-allowed-names", .set),
+        ("oidc-groups-claim", .text), ("requestheader-allowed-names", .text),
         ("tls-min-version", .text),
       ])
   }

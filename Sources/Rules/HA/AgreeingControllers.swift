@@ -47,8 +47,8 @@ extension Cluster {
         ("cluster-cidr", .text), ("service-cluster-ip-range", .text),
         ("allocate-node-cidrs", .text), ("node-cidr-mask-size", .text),
         ("node-cidr-mask-size-ipv4", .text), ("node-cidr-mask-size-ipv6", .text),
-        ("cluster-name", .text), ("cluster-signing-duration", .text), ("controllers", .set),
-        ("feature-gates", .map), ("node-monitor-grace-period", .text),
+        ("cluster-name", .text), ("cluster-signing-duration", .text), ("controllers", .text),
+        ("feature-gates", .text), ("node-monitor-grace-period", .text),
         ("terminated-pod-gc-threshold", .text),
         ("leader-elect-resource-name", .text), ("leader-elect-resource-namespace", .text),
         ("cloud-provider", .text), ("service-account-private-key-file", .presence),
@@ -57,7 +57,7 @@ extension Cluster {
       + shared(
         .kubeScheduler, "the schedulers",
         [
-          ("feature-gates", .map), ("leader-elect-resource-name", .text),
+          ("feature-gates", .text), ("leader-elect-resource-name", .text),
           ("config", .document(["KubeSchedulerConfiguration"])),
         ])
   }

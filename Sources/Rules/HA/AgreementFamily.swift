@@ -71,7 +71,8 @@ struct SharedOption: Subject {
 
 /// How two values of an option are compared.
 enum Sameness {
-  case text, set, map
+  /// What the value means to the program.
+  case text
   /// Whether the option is set.
   case presence
   /// The admission plugins that are enabled.
@@ -118,11 +119,8 @@ extension Cluster {
       key = name.hasSuffix("ipv6") ? "64" : "24"
       words = key
     case .text:
-      let kind = component.options.kind(of: name)
-      if kind == .bool, let isOn = option.bool { key = isOn.description }
-      if kind == .duration, let seconds = option.seconds { key = seconds.description }
-    case .set: key = option.list.sorted().joined(separator: ",")
-    case .map: key = option.map.map { "\($0.key)=\($0.value)" }.sorted().joined(separator: ",")
+      key = component.options.meaning(of: name)
+      if option.values.count > 1 { words = key }
     case .presence:
       isSet = !text.isEmpty
       key = ""

@@ -53,6 +53,9 @@ extension Nodes {
       apiVersion: kubelet.config.k8s.io/v1beta1
       kind: KubeletConfiguration
       clusterDNS: ↓[10.32.0.10]
+      # passes: Go ignores the order of cipher suites
+      w-1$ kubelet --tls-cipher-suites=TLS_AES_128_GCM_SHA256,TLS_AES_256_GCM_SHA384
+      w-2$ kubelet --tls-cipher-suites=TLS_AES_256_GCM_SHA384,TLS_AES_128_GCM_SHA256
       # not applicable
       -- KubeletConfiguration --
       cgroupDriver: systemd
@@ -80,8 +83,8 @@ extension Nodes {
     for name in comparedOptions {
       let option = kubelet[name]
       guard knows(name, of: kubelet), !option.defaultDependsOnVersion else { continue }
-      let own = text(option)
-      let values = peers.filter { knows(name, of: $0) }.map { text($0[name]) }
+      let own = kubelet.options.meaning(of: name)
+      let values = peers.filter { knows(name, of: $0) }.map { $0.options.meaning(of: name) }
       // Only the kubelet that differs is reported, not all the others.
       guard let common = values.first, common != own, values.allSatisfy({ $0 == common }),
         !peers.dropFirst().isEmpty || kubelet.host > next.host
@@ -99,11 +102,6 @@ extension Nodes {
     let derived = ["cluster-dns", "cluster-domain", "cgroup-driver", "resolv-conf"]
     return !kubelet[name].isUnknown
       && (kubelet[name].isSet || kubelet.source != .installer || !derived.contains(name))
-  }
-
-  private static func text(_ option: Option) -> String {
-    option.isSet && option.values.count > 1
-      ? option.values.map(\.value).sorted().joined(separator: ",") : option.value ?? ""
   }
 
   /// The options that apply to the whole cluster and that no other rule checks. Sizes and
