@@ -37,6 +37,12 @@ extension TLS {
       - name: kube-apiserver
         image: registry.k8s.io/kube-apiserver:v1.31.14
         command: [↓kube-apiserver, --secure-port=6443]
+      # fails, mitigated: an empty list means the defaults
+      -- Pod kube-system/kube-apiserver --
+      spec.containers:
+      - name: kube-apiserver
+        image: registry.k8s.io/kube-apiserver:v1.31.14
+        command: [↓kube-apiserver, --tls-cipher-suites=]
       # passes: TLS 1.3 ignores the list
       cp-1$ kube-apiserver --tls-min-version=VersionTLS13 --tls-cipher-suites=TLS_RSA_WITH_AES_256_GCM_SHA384
       """,
@@ -46,7 +52,9 @@ extension TLS {
     if component["tls-min-version"].value == "VersionTLS13" { return .passes }
     let name = component.program == .etcd ? "cipher-suites" : "tls-cipher-suites"
     let option = component[name]
-    guard option.isSet else { return verdictOnDefaultCiphers(of: component) }
+    guard option.values.contains(where: { !$0.value.isEmpty }) else {
+      return verdictOnDefaultCiphers(of: component)
+    }
     let weak = option.list.filter(isInsecure)
     guard let first = weak.first else { return .passes }
     let message =
