@@ -31,6 +31,7 @@ import Testing
     #expect(Endpoint("http://10.127.0.1:2379")?.isLoopback == false)
     #expect(Endpoint("http://0.0.0.0:2379")?.isWildcard == true)
     #expect(Endpoint("http://[::]:2379")?.isWildcard == true)
+    #expect(Endpoint("http://[::0]:2379")?.isWildcard == true)
     #expect(Endpoint("http://10.0.0.0:2379")?.isWildcard == false)
   }
 }

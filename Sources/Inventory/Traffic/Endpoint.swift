@@ -1,3 +1,5 @@
+import Text
+
 /// The parts of a URL such as `https://10.0.1.11:2379` or of a bare `host:port`.
 public struct Endpoint: Sendable, Hashable {
   /// In lower case; nil when the text has none.
@@ -43,5 +45,5 @@ public struct Endpoint: Sendable, Hashable {
   }
 
   /// Whether it means every address of the machine.
-  public var isWildcard: Bool { host == "0.0.0.0" || host == "::" }
+  public var isWildcard: Bool { IPAddress(host)?.bytes.allSatisfy { $0 == 0 } == true }
 }

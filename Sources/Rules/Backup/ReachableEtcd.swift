@@ -35,6 +35,10 @@ extension Backup {
       spec.jobTemplate.spec.template.spec:
         hostNetwork: true
         containers: [{name: save, command: [etcdctl, "--endpoints=127.0.0.1:2379", snapshot, save, /b]}]
+      # fails
+      -- CronJob ↓save --
+      spec.jobTemplate.spec.template.spec:
+        containers: [{name: save, command: [etcdctl, "--endpoints=[::1]:2379", snapshot, save, /b]}]
       # fails: every node runs Linux
       -- CronJob ↓save --
       spec.jobTemplate.spec.template.spec:
@@ -54,7 +58,8 @@ extension Backup {
     let text =
       job.script + template.containers.flatMap(\.settings).map(\.value).joined(separator: " ")
     // These commands run etcdctl somewhere else.
-    guard job.workload.isScheduled, text.holds("127.0.0.1:2379") || text.holds("localhost:2379"),
+    guard job.workload.isScheduled,
+      ["127.0.0.1:2379", "localhost:2379", "[::1]:2379"].contains(where: text.holds),
       !["kubectl", "oc ", "ssh", "nsenter", "crictl", "docker", ":-"].contains(where: text.holds)
     else { return .notApplicable }
     if !template.hostNetwork {

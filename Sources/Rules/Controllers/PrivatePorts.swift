@@ -32,6 +32,8 @@ extension Controllers {
       cp-1$ ↓kube-scheduler --leader-elect=true
       # passes
       cp-1$ kube-scheduler --bind-address=::1
+      # passes
+      cp-1$ kube-scheduler --bind-address=127.0.1.1
       # passes: --secure-port=0 closes the port
       cp-1$ kube-scheduler --secure-port=0
       """,
@@ -40,7 +42,7 @@ extension Controllers {
     let address = component["bind-address"]
     if component["secure-port"].isSet, component["secure-port"].int == 0 { return .passes }
     let value = address.value ?? "0.0.0.0"
-    if ["127.0.0.1", "::1", "localhost"].contains(value) { return .passes }
+    if URLHost.isLoopback(value) { return .passes }
     if address.isSet { return .fails("listens on \(value)", at: address.location) }
     return component.verdictOnAbsence(.fails("listens on all addresses, which is the default"))
   }
