@@ -12,6 +12,8 @@ struct AccessIndex: Sendable {
   let bindingsByAccountName: [String: [Int]]
   /// Indexes of bindings by the name of a group among their subjects.
   let bindingsByGroup: [String: [Int]]
+  /// The rules of each role, including aggregated ones.
+  let rules: [[PolicyRule]]
   /// The risky permissions that each role grants, including aggregated rules.
   let powers: [[Power: RoleGrant]]
   /// Names of the roles into which one with the label, as `key=value`, is aggregated.
@@ -53,8 +55,9 @@ struct AccessIndex: Sendable {
     bindingsByGroup = byGroup
     let aggregation = Aggregation(roles)
     aggregators = aggregation.aggregators
-    powers = roles.map { role in
-      Role.powers(of: aggregation.rules(of: role)).mapValues {
+    rules = roles.map { aggregation.rules(of: $0) }
+    powers = rules.map { own in
+      Role.powers(of: own).mapValues {
         RoleGrant(rule: $0.rule, words: $0.grant)
       }
     }
@@ -120,9 +123,9 @@ extension AccessFacts {
     return given.isEmpty ? .unbound : .namespaced(given)
   }
 
-  /// The role that a binding refers to, if it is in the input.
+  /// The role that a binding refers to, with its aggregated rules, if it is in the input.
   public func role(of binding: Binding) -> Role? {
-    roleIndex(of: binding).map { cluster.roles[$0] }
+    roleIndex(of: binding).map { cluster.roles[$0].keeping(cluster.index.access.rules[$0]) }
   }
 
   func roleIndex(of binding: Binding) -> Int? {

@@ -13,12 +13,16 @@ struct Aggregation {
   /// Names of the roles that select a label, by `key=value`.
   private(set) var aggregators: [String: [String]] = [:]
   private var rolesByKey: [String: [Role]] = [:]
+  private let clusterRoles: [Role]
+  /// Bounds the work for roles that all select each other.
+  private static let mostSelectors = 64
 
   init(_ roles: [Role]) {
-    for role in roles where role.isClusterRole {
+    clusterRoles = roles.filter(\.isClusterRole)
+    for role in clusterRoles {
       for pair in role.object.labels.pairs { rolesByKey[pair.key, default: []].append(role) }
     }
-    for role in roles where role.isClusterRole {
+    for role in clusterRoles {
       for selector in Self.selectors(of: role) {
         // In practice there is one label; others would only narrow the selection.
         guard let key = Self.key(of: selector) else { continue }
@@ -43,9 +47,23 @@ struct Aggregation {
 
   /// The role's rules; those of the roles it selects while the control plane has not filled it.
   func rules(of role: Role) -> [PolicyRule] {
-    let selectors = role.isClusterRole ? Self.selectors(of: role) : []
+    var selectors = role.isClusterRole ? Self.selectors(of: role) : []
     if selectors.isEmpty || !role.rules.isEmpty { return role.rules }
-    return selectors.flatMap { selected(by: $0) }.flatMap(\.rules)
+    var seen: Set<ObjectIdentifier> = [ObjectIdentifier(role.object)]
+    var found: [PolicyRule] = []
+    var next = 0
+    while next < selectors.count {
+      for part in selected(by: selectors[next])
+      where seen.insert(ObjectIdentifier(part.object)).inserted {
+        found += part.rules
+        // A part may be aggregated itself, as edit is in admin.
+        if part.rules.isEmpty, selectors.count < Self.mostSelectors {
+          selectors += Self.selectors(of: part)
+        }
+      }
+      next += 1
+    }
+    return found
   }
 
   /// A label that every selected role has.
@@ -58,7 +76,8 @@ struct Aggregation {
   }
 
   private func selected(by node: Node) -> [Role] {
-    guard let selector = LabelSelector(node), let key = Self.key(of: node) else { return [] }
-    return (rolesByKey[key] ?? []).filter { selector.matches($0.object.labels) }
+    guard let selector = LabelSelector(node) else { return [] }
+    let candidates: [Role] = Self.key(of: node).map { rolesByKey[$0] ?? [] } ?? clusterRoles
+    return candidates.filter { selector.matches($0.object.labels) }
   }
 }

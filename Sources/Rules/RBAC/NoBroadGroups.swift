@@ -148,7 +148,7 @@ extension RBAC {
     guard let broad = broadGroup(of: binding), !isDiscovery(binding, in: cluster) else {
       return .passes
     }
-    let role = cluster.access.role(of: binding).flatMap { aggregated($0, in: cluster) }
+    let role = cluster.access.role(of: binding).flatMap { lacksParts($0, in: cluster) ? nil : $0 }
     // rbac/no-shared-objects covers single objects.
     if let role,
       role.rules.allSatisfy({ isHarmless($0, within: binding) || isOfOneObject($0, binding) })
@@ -199,15 +199,10 @@ extension RBAC {
       by: viewsOneNamespace ? "it only allows reading one namespace, excluding Secrets" : nil)
   }
 
-  /// The role with the rules that the controller manager gathers into it; nil if none is in the input.
-  private static func aggregated(_ role: Role, in cluster: Cluster) -> Role? {
-    let selectors = role.object.node["aggregationRule"]["clusterRoleSelectors"].items
-      .compactMap { LabelSelector($0) }
-    if selectors.isEmpty || !role.rules.isEmpty { return role }
-    let rules = cluster.roles.filter { part in
-      part.isClusterRole && selectors.contains { $0.matches(part.object.labels) }
-    }.flatMap(\.rules)
-    return rules.isEmpty && !cluster.isWhole ? nil : role.keeping(rules)
+  /// Whether the role is aggregated from others that may be outside the input.
+  private static func lacksParts(_ role: Role, in cluster: Cluster) -> Bool {
+    role.rules.isEmpty && !cluster.isWhole
+      && !role.object.node["aggregationRule"]["clusterRoleSelectors"].items.isEmpty
   }
 
   private static let usersOfOpenShift = "system:authenticated:oauth"
