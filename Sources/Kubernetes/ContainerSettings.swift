@@ -24,10 +24,28 @@ extension Container {
   /// Its arguments, and after the script of `sh -c` the words of the command in which that ends.
   public var words: [(text: String, node: Node)] {
     let all = arguments.compactMap { node in node.text.map { (text: $0, node: node) } }
-    guard all.count == 3, all[0].text.hasSuffix("sh"), all[1].text.hasPrefix("-"),
-      all[1].text.hasSuffix("c")
-    else { return all }
-    return all + Self.lastCommand(of: all[2].text).map { (String($0), all[2].node) }
+    guard let script = shellScript else { return all }
+    return all + Self.lastCommand(of: script.text ?? "").map { (String($0), script) }
+  }
+
+  /// The words of the only command that it runs, without `sh -c` and `exec` before them. A script that
+  /// does more stays as it is written.
+  public var plainCommand: [Substring] {
+    let written: [Substring] = arguments.map { Substring($0.text ?? "") }
+    guard let script = shellScript?.text, script.utf8.count < 4096 else { return written }
+    let lines = script.replacing("\\\n", with: " ").pieces(atAnyOf: "\n;&|").filter {
+      !$0.hasPrefix("set -")
+    }
+    guard lines.count == 1 else { return written }
+    return Array(lines[0].pieces(" ").drop { $0 == "exec" })
+  }
+
+  /// The script of `sh -c`.
+  private var shellScript: Node? {
+    guard arguments.count == 3, arguments[0].text?.hasSuffix("sh") == true,
+      let option = arguments[1].text, option.hasPrefix("-"), option.hasSuffix("c")
+    else { return nil }
+    return arguments[2]
   }
 
   /// Empty if the script may skip it, copy its files or run something beside it, or if only a shell can
@@ -69,7 +87,7 @@ extension Container {
   /// Whether its command is known to run until it is stopped.
   public var runsForever: Bool {
     var words = arguments.compactMap(\.text).flatMap { $0.pieces(atAnyOf: " \n") }[...]
-    if words.dropFirst().first == "-c" { words = words.dropFirst(2) }
+    if words.dropFirst().first == "-c" { words = words.dropFirst(2).drop { $0 == "exec" } }
     let isEndless =
       switch words.first?.lastPiece("/") {
       case "tail": words.contains { $0 == "-f" || $0 == "-F" }

@@ -218,7 +218,7 @@ extension Container {
     }
     if arguments.last?.text?.hasSuffix("/dev/null") == true {
       let words = arguments.compactMap(\.text).flatMap { $0.pieces(" ") }.map { $0.lastPiece("/") }
-      if Array(words.drop { ["sh", "bash", "-c"].contains($0) }) == ["tail", "-f", "null"] {
+      if Array(words.drop { ["sh", "bash", "-c", "exec"].contains($0) }) == ["tail", "-f", "null"] {
         return true
       }
     }

@@ -12,7 +12,7 @@ extension Cluster {
     }
     return ["mongos", "connect-distributed.sh", "connect-mirror-maker.sh", "kafka_exporter_run.sh"]
       .contains(
-        container.arguments.first?.text?.lastPiece("/"))
+        container.plainCommand.first?.lastPiece("/"))
       || container.image?.baseName == "minio"
         && container.arguments.contains { $0.text?.pieces(" ").contains("gateway") == true }
       || settings.contains {
@@ -29,7 +29,7 @@ extension Cluster {
 extension Container {
   fileprivate var isProxyOfEtcd: Bool {
     image?.baseName == "etcd"
-      && arguments.prefix(2).contains { $0.text == "grpc-proxy" || $0.text == "gateway" }
+      && plainCommand.prefix(2).contains { $0 == "grpc-proxy" || $0 == "gateway" }
   }
 
   /// Whether its command or script runs a client of a database, and nothing that may start a server.

@@ -67,8 +67,8 @@ extension Cluster {
 extension Workload {
   /// What a flag such as `--leader-elect` says; nil if there is none.
   public var leaderElectionFlag: Bool? {
-    for argument in template.running.flatMap(\.arguments).reversed() {
-      let parts = (argument.text ?? "").drop { $0 == "-" }.pieces("=", atMost: 2)
+    for argument in template.running.flatMap(\.words).reversed() {
+      let parts = argument.text.drop { $0 == "-" }.pieces("=", atMost: 2)
       guard let name = parts.first else { continue }
       let isOn = parts.count < 2 ? true : GoValue.bool(String(parts[1]))
       switch name {

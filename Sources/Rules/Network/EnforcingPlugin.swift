@@ -114,7 +114,7 @@ extension Network {
 
   /// kube-router and the agent of the Amazon VPC CNI plugin can run without enforcing policies.
   private static func isEnabled(_ workload: Workload) -> Bool {
-    !workload.template.containers.flatMap(\.arguments).contains {
+    !workload.template.containers.flatMap(\.words).contains {
       ["--enable-network-policy=false", "--run-firewall=false"].contains($0.text)
     }
   }

@@ -68,7 +68,7 @@ extension Network {
         "server_address",
       ].contains(name)
       guard
-        isMain || name == "b" && container.arguments.first?.text == "gunicorn"
+        isMain || name == "b" && container.plainCommand.first == "gunicorn"
           || name.holds("listen") || name.holds("bind") || name == "aspnetcore_urls",
         setting.value.pieces(atAnyOf: ",; ").count == 1,
         let address = Endpoint(String(setting.value)), address.isLoopback,

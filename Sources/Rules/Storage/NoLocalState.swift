@@ -152,7 +152,7 @@ extension Storage {
     // thanos.io, "Store" and "Compactor": their folders are caches of the bucket.
     if workload.runs(["thanos"]),
       workload.template.running.contains(where: {
-        ["store", "compact"].contains($0.arguments.first?.text)
+        $0.plainCommand.prefix(2).contains { $0 == "store" || $0 == "compact" }
       })
     {
       return .notApplicable
