@@ -82,13 +82,27 @@ extension Cluster {
   }
 
   /// `Container.settings`, and the variables from ConfigMaps that are meant for this container.
+  /// An argument whose whole value is `$(NAME)` has the value and the place of that variable.
   public func settings(of container: Container, in workload: Workload) -> [Container.Setting] {
-    guard container.loadsConfigMaps else { return container.settings }
     var settings = container.settings
+    guard container.loadsConfigMaps || settings.contains(where: { $0.value.hasPrefix("$(") }) else {
+      return settings
+    }
+    let own = variables(of: container, in: workload).own
+    var values: [String: Node] = [:]
+    for variable in own { values["$(\(variable.name))"] = variable.value }
+    // Arguments see all variables, whatever their order.
+    let places = Set(container.arguments.map(\.location))
+    for (index, setting) in container.settings.enumerated() {
+      guard places.contains(setting.node.location), let node = values[String(setting.value)],
+        let text = node.text
+      else { continue }
+      settings[index] = .init(name: setting.name, value: text[...], node: node)
+    }
     // `--server.port` overrides SERVER_PORT.
     let flags = Set(
       settings.map { $0.name.uppercased().pieces(atAnyOf: ".-").joined(separator: "_") })
-    for variable in variables(of: container, in: workload).own where !variable.isInline {
+    for variable in own where !variable.isInline {
       guard let node = variable.value, let text = node.text, !flags.contains(variable.name) else {
         continue
       }
