@@ -119,7 +119,7 @@ extension Cluster {
   private func hasNoCapabilities(_ container: Container) -> Bool {
     let capabilities = container.node["securityContext"]["capabilities"]
     return !container.isPrivileged && capabilities["add"].items.isEmpty
-      && capabilities["drop"].items.contains { $0.text == "ALL" }
+      && capabilities["drop"].items.contains { $0.text?.uppercased() == "ALL" }
   }
 
   /// The DaemonSets that a node needs for its network.
