@@ -50,12 +50,12 @@ public struct RuleResult: Sendable {
     judgements = kept
   }
 
-  /// Keeps the rule from passing when all its failures are left out for other findings about the same
-  /// objects. None of its subjects then counts as assessed.
-  public mutating func markNotAssessed(hiddenFailures failures: Int) {
-    guard failures > 0, failed == 0 else { return }
+  /// Keeps the rule from passing when other findings stand for all its failures: those that were left
+  /// out, and `Verdict.reportedElsewhere`. None of its subjects then counts as assessed.
+  public mutating func withholdPass(leftOut failures: Int) {
+    guard failed == 0, failures > 0 || missing.contains(.otherFixes) else { return }
     (unassessed, passed) = (unassessed + passed + failures, 0)
-    missing.insert(.other("the same objects, after their other findings are fixed"), at: 0)
+    missing = [.otherFixes] + missing.filter { $0 != .otherFixes }
   }
 
   mutating func add(_ judgement: Judgement) {
@@ -83,4 +83,8 @@ public struct RuleResult: Sendable {
     case .notApplicable: break
     }
   }
+}
+
+extension Need {
+  static let otherFixes = other("the same objects, after their other findings are fixed")
 }

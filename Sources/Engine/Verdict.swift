@@ -75,6 +75,10 @@ public enum Verdict: Sendable {
     hasPlaceholder(text ?? "") ? .notAssessed(missing: .finalValues) : .passes
   }
 
+  /// The rule's title is not true of the subject, but another rule has the finding. The rule then does
+  /// not pass, whatever it says of other subjects.
+  public static var reportedElsewhere: Verdict { .notAssessed(missing: .otherFixes) }
+
   /// The verdict, or "not assessed" if a value that it was compared with is a placeholder. The engine does
   /// the same for the value that a finding points to.
   public func relying(on values: [Node?]) -> Verdict {

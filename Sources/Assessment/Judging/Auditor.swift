@@ -77,9 +77,8 @@ public enum Auditor {
       let judgements = leads.removed(from: own, of: result.rule)
       var outcome = result
       outcome.keep(judgements)
-      if judgements.count < (outcome.passed > 0 ? inScope : own).count {
-        outcome.markNotAssessed(hiddenFailures: inScope.count { $0.failure != nil })
-      }
+      let lostSome = judgements.count < (outcome.passed > 0 ? inScope : own).count
+      outcome.withholdPass(leftOut: lostSome ? inScope.count { $0.failure != nil } : 0)
       outcome.mitigated = judgements.count { mitigations.reason(for: $0, of: result.rule) != nil }
       return (
         outcome: outcome,

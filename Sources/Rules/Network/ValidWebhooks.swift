@@ -25,7 +25,9 @@ extension Network {
       webhooks:
       - name: guard.example.com
         sideEffects: None
-      # passes: input/required-fields reports missing fields
+        admissionReviewVersions: [v1]
+        clientConfig: {service: {name: guard, namespace: shop}}
+      # not assessed: input/required-fields reports missing fields
       -- ValidatingWebhookConfiguration --
       webhooks:
       - name: guard.example.com

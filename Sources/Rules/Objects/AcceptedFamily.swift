@@ -31,7 +31,12 @@ extension Objects {
               $0.location == refusal.location || "\($0.path).\($0.name)" == refusal.field
             }
       }
-      if refusals.isEmpty { return [ReviewedObject(object: fields.object, refusal: nil)] }
+      if refusals.isEmpty {
+        return [
+          ReviewedObject(
+            object: fields.object, refusal: nil, lacksRequiredField: isWhole && !reported.isEmpty)
+        ]
+      }
       if refusals.count > 1, refusals.allSatisfy(\.isMissingImage) {
         return [
           ReviewedObject(
@@ -110,11 +115,13 @@ struct ReviewedObject: ObjectSubject {
   var hiddenFields: [String] = []
   /// Whether overlays outside the input may build on it.
   var isOfBase = false
+  /// Whether input/required-fields reports the object.
+  var lacksRequiredField = false
 
   var faultDetails: [String] { ([refusal?.field ?? ""] + hiddenFields).asDetails }
 
   var verdict: Verdict {
-    guard let refusal else { return .passes }
+    guard let refusal else { return lacksRequiredField ? .reportedElsewhere : .passes }
     if !all.isEmpty {
       let joined: Verdict = Objects.verdict(on: all)
       guard refusal.isMissingImage else { return joined }

@@ -78,7 +78,7 @@ extension Objects {
       metadata.uid: 0c8f1a9e
       spec.terminationGracePeriodSeconds: 30
       spec.activeDeadlineSeconds: 0
-      # passes: input/required-fields reports it
+      # not assessed: input/required-fields reports it
       -- web.yaml --
       apiVersion: apps/v1
       kind: Deployment

@@ -38,7 +38,7 @@ extension Versions {
       - name: etcd
         image: registry.k8s.io/etcd:3.6.14-0
         command: [etcd, --name=cp-1, ↓--experimental-initial-corrupt-check=true]
-      # passes: versions/known-flags reports it
+      # not assessed: versions/known-flags reports it
       -- Pod kube-system/kube-apiserver --
       spec.containers:
       - name: kube-apiserver
@@ -77,6 +77,7 @@ extension Versions {
     let later = component.refusedOptions(in: next).filter {
       !now.contains($0.location) && !changing.contains($0.location)
     }
+    if later.isEmpty, !now.isEmpty { return .reportedElsewhere }
     return verdict(later) { "will not start after the next upgrade: it \($0)" }
   }
 }
