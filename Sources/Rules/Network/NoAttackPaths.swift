@@ -179,13 +179,10 @@ extension Network {
     if let container = workload.template.running.first(where: {
       $0.securityContext["privileged"]?.bool == true
     }) {
-      let propagates = container.volumeMounts.contains {
-        $0["mountPropagation"]?.text == "Bidirectional"
-      }
       return .fails(
         "\(exposed.exposure) and runs the privileged \(container.phrase)",
         related: entry,
-        fix: propagates
+        fix: Pods.propagatesMounts(container)
           ? fixForPropagation
           : fixForPath(remedy(removing: "privileged: true"), to: workload, in: cluster))
     }
