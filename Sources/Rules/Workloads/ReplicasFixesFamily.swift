@@ -33,12 +33,12 @@ extension Workloads {
 
   private static func fixForSecondPod(of workload: Workload, in cluster: Cluster) -> Fix? {
     let hasBudget = !cluster.budgets(of: workload).isEmpty
-    let pause = pauseForSecondPod(of: workload, in: cluster)
+    let steps = stepsForSecondPod(of: workload, in: cluster)
     guard let fix = fixForProgram(of: workload, in: cluster) else {
-      if hasBudget { return fixForStateless(hasBudget: true, pause) }
+      if hasBudget { return fixForStateless(hasBudget: true, steps) }
       // The other rules about one replica have general fixes of their own.
-      guard pause != nil, mustBeReplicated(workload, cluster) else { return nil }
-      return fixForStateless(hasBudget: false, pause)
+      guard steps != nil, mustBeReplicated(workload, cluster) else { return nil }
+      return fixForStateless(hasBudget: false, steps)
     }
     guard fix.text.holds("replicas: 2") else { return fix }
     return fix.adding(
@@ -48,18 +48,26 @@ extension Workloads {
         Spread the pods over nodes, and add a PodDisruptionBudget with maxUnavailable: 1 and \
         unhealthyPodEvictionPolicy: AlwaysAllow.
         """
-    ).adding(pause)
+    ).adding(steps)
+  }
+
+  /// What keeps requests away from a pod that starts or stops beside another.
+  private static func stepsForSecondPod(of workload: Workload, in cluster: Cluster) -> String? {
+    let pause = pauseForSecondPod(of: workload, in: cluster)
+    guard cluster.lacksReadinessProbe(workload) else { return pause }
+    return Fix("Add a readinessProbe, with a lower failureThreshold than any livenessProbe.")
+      .adding(pause).text
   }
 
   static let budgetForSecondPod =
     "Add a PodDisruptionBudget with maxUnavailable: 1 and unhealthyPodEvictionPolicy: AlwaysAllow."
 
   /// The API server evicts no pod that two PodDisruptionBudgets select, so `hasBudget` asks for no other.
-  static func fixForStateless(hasBudget: Bool, _ pause: String? = nil) -> Fix {
+  static func fixForStateless(hasBudget: Bool, _ steps: String? = nil) -> Fix {
     let budget = hasBudget ? "It already has a PodDisruptionBudget." : budgetForSecondPod
     return Fix(
       "If it is stateless and runs no scheduled tasks, set replicas (or minReplicas) to 2 or more, and spread the pods over nodes."
-    ).adding(budget).adding(pause).adding(
+    ).adding(budget).adding(steps).adding(
       """
       If it has state or scheduled tasks, first move these out of the pod, or waive the finding.
       """)
@@ -68,6 +76,14 @@ extension Workloads {
   /// What to do where raising the number is not enough, or does harm.
   private static func fixForProgram(of workload: Workload, in cluster: Cluster) -> Fix? {
     if cluster.isNumberedMember(workload) { return fixForMembers }
+    // argo-cd, docs/operator-manual/high_availability.md
+    if workload.runs(["argocd"]), workload.name.hasSuffix("application-controller") {
+      return """
+        Do not just raise replicas: Argo CD divides clusters among its controllers \
+        (ARGOCD_CONTROLLER_REPLICAS), and none is a standby. Applications keep running while it is \
+        down, so waive the finding.
+        """
+    }
     if workload.leaderElectionFlag != true, cluster.traffic.isOperator(workload) {
       return
         "Check that leader election is enabled; otherwise both pods do the same work. Then set replicas: 2."
@@ -133,8 +149,12 @@ extension Workloads {
     if workload.template.running.contains(where: {
       $0.node["resources"]["limits"].entries.contains { $0.key.hasSuffix("/gpu") }
     }) {
-      return
+      return Fix(
         "Each pod needs its own GPU. Set replicas: 2 if another node has one free. Otherwise, waive the finding."
+      ).adding(
+        workload.kind == "Deployment"
+          ? "With two pods, use RollingUpdate with maxSurge: 0 and maxUnavailable: 1, so that an update needs no third GPU."
+          : nil)
     }
     if workload.neverOverlaps {
       return """
@@ -236,4 +256,11 @@ extension Workloads {
     automatic failover; use an operator if the application has one, and turn on its backups. If \
     the downtime is acceptable, waive the finding.
     """
+}
+
+extension Cluster {
+  /// Whether the pods get requests, and none of their containers says when it is ready.
+  func lacksReadinessProbe(_ workload: Workload) -> Bool {
+    workload.template.running.allSatisfy { $0.readinessProbe == nil } && traffic.isServed(workload)
+  }
 }
