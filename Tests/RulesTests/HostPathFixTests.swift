@@ -5,6 +5,8 @@ import Testing
 @Suite struct HostPathFixTests {
   @Test(arguments: [
     ("pods/no-host-paths", "/srv/data", "", "Remove the volume"),
+    ("pods/no-host-paths", "/srv/data", "{name: a}", "Use a ConfigMap"),
+    ("pods/no-host-paths", "/dev/log", "{name: a}", "No claim can replace /dev/log"),
     ("pods/no-sensitive-host-paths", "/etc/kubernetes", "", "Remove the volume"),
     (
       "pods/no-sensitive-host-paths", "/etc/kubernetes", "{name: a, readOnly: true}",
