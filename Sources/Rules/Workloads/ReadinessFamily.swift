@@ -31,7 +31,7 @@ extension Workloads {
     Set strategy: {type: Recreate}, then add a readinessProbe that fails while the container cannot \
     serve requests. With a probe, a rolling update can hang, because the new pod cannot use the old \
     pod's volume. With Flux or server-side apply, first change the strategy with kubectl patch, and \
-    set rollingUpdate to null.
+    set rollingUpdate to null. The pod is then down during each update (see workloads/shared-data).
     """
 
   /// Pods that find each other through a headless Service would wait for each other to be ready.

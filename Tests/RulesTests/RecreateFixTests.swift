@@ -1,0 +1,23 @@
+import Rules
+import Testing
+
+@Suite struct RecreateFixTests {
+  @Test func aProbeThatRequiresRecreateNamesTheDowntime() throws {
+    let text = """
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec:
+        selector: {matchLabels: {app: web}}
+        template:
+          metadata: {labels: {app: web}}
+          spec:
+            containers: [{name: a, image: web}]
+            volumes: [{name: a, gcePersistentDisk: {pdName: a}}]
+      ---
+      {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+      """
+    let fix = try #require(Judged.failure("workloads/readiness-probe", text).fix)
+    #expect(fix.text.contains("down during each update"))
+  }
+}
