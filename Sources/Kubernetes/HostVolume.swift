@@ -24,8 +24,12 @@ public struct HostVolume: Sendable {
 
   /// Whether it is a runtime's own directory, which contains its socket.
   public var isRuntimeDirectory: Bool {
-    (path.isInside("/run") || path.isInside("/var/run"))
-      && ["containerd", "crio", "podman", "k3s", "k0s"].contains(String(path.lastPiece("/")))
+    guard path.isInside("/run") || path.isInside("/var/run"),
+      let top = path.pieces("/").drop(while: { $0 != "run" }).dropFirst().first
+    else { return false }
+    let runtimes: [String] = ["containerd", "crio", "podman", "k3s", "k0s"]
+    return runtimes.contains(String(path.lastPiece("/")))
+      && (runtimes.contains(String(top)) || top == "docker" || top == "user")
   }
 
   /// Whether the socket of the runtime is at this path or below it.
@@ -47,6 +51,7 @@ public struct HostVolume: Sendable {
   public var opensNode: Bool {
     reachesRuntime || hasCredentials || path.isInside("/etc/kubernetes")
       || ["/root", "/proc", "/var/lib/kubelet/pods"].contains(path)
+      || Self.sockets.contains { path.hasSuffix($0) }
   }
 
   private var hasCredentials: Bool {

@@ -10,6 +10,8 @@ struct HostVolumeTests {
     ("/etc/shadow", true, false), ("/root/.aws", true, false), ("/sys/", true, false),
     ("/var/lib/kubelet/device-plugins", true, false), ("/var/lib/docker/containers", true, false),
     ("/run/k3s", false, true), ("/var/run/cri-dockerd.sock", false, true),
+    ("/run/k3s/containerd", false, true), ("/var/run/system-docker.sock", false, true),
+    ("/var/run/secrets/k3s", false, false), ("/run/log/containerd", false, false),
     ("/var/lib/rancher/k3s/storage", false, false), ("/etc/kubernetes-notes", false, false),
     ("/home/shop/data", false, false), ("./etc", false, false), ("", false, false),
   ])
