@@ -24,6 +24,14 @@ import Text
     -- ClusterRoleBinding --
     subjects: [{kind: Group, name: "system:authenticated"}]
     -- ClusterRole --
+    aggregationRule.clusterRoleSelectors: [{matchLabels: ⟨"${LABELS}"¦{}⟩}]
+    -- ClusterRole secrets --
+    rules: [{apiGroups: [""], resources: [secrets], verbs: [get]}]
+
+    rbac/no-broad-groups
+    -- ClusterRoleBinding --
+    subjects: [{kind: Group, name: "system:authenticated"}]
+    -- ClusterRole --
     metadata.labels: {to: middle}
     aggregationRule.clusterRoleSelectors: [{matchLabels: {to: watcher}}]
     -- ClusterRole middle --

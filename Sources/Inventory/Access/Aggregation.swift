@@ -12,23 +12,29 @@ public struct RoleGrant: Sendable {
 struct Aggregation {
   /// Names of the roles that select a label, by `key=value`.
   private(set) var aggregators: [String: [String]] = [:]
-  private var rolesByKey: [String: [Role]] = [:]
+  private var rolesByKey: [String: [Int]] = [:]
   private let clusterRoles: [Role]
+  /// The indexes of the ClusterRoles that each role without rules selects.
+  private var parts: [ObjectIdentifier: [Int]] = [:]
   /// Bounds the work for roles that all select each other.
-  private static let mostSelectors = 64
+  private static let mostNested = 64
 
   init(_ roles: [Role]) {
     clusterRoles = roles.filter(\.isClusterRole)
-    for role in clusterRoles {
-      for pair in role.object.labels.pairs { rolesByKey[pair.key, default: []].append(role) }
+    for (index, role) in clusterRoles.enumerated() {
+      for pair in role.object.labels.pairs { rolesByKey[pair.key, default: []].append(index) }
     }
     for role in clusterRoles {
       for selector in Self.selectors(of: role) {
+        if role.rules.isEmpty {
+          let found = selected(by: selector)
+          parts[ObjectIdentifier(role.object), default: []] += found
+        }
         // In practice there is one label; others would only narrow the selection.
         guard let key = Self.key(of: selector) else { continue }
         let values: [String] =
           Labels(selector["matchLabels"])[key].map { [$0] }
-          ?? selected(by: selector).compactMap { $0.object.labels[key] }
+          ?? selected(by: selector).compactMap { clusterRoles[$0].object.labels[key] }
         for value in Set(values) {
           aggregators["\(key)=\(value)", default: []].append(role.object.name)
         }
@@ -47,18 +53,19 @@ struct Aggregation {
 
   /// The role's rules; those of the roles it selects while the control plane has not filled it.
   func rules(of role: Role) -> [PolicyRule] {
-    var selectors = role.isClusterRole ? Self.selectors(of: role) : []
-    if selectors.isEmpty || !role.rules.isEmpty { return role.rules }
-    var seen: Set<ObjectIdentifier> = [ObjectIdentifier(role.object)]
+    guard let own = parts[ObjectIdentifier(role.object)] else { return role.rules }
+    var lists: [[Int]] = [own]
+    var isSeen = [Bool](repeating: false, count: clusterRoles.count)
     var found: [PolicyRule] = []
     var next = 0
-    while next < selectors.count {
-      for part in selected(by: selectors[next])
-      where seen.insert(ObjectIdentifier(part.object)).inserted {
+    while next < lists.count {
+      for index in lists[next] where !isSeen[index] {
+        isSeen[index] = true
+        let part = clusterRoles[index]
         found += part.rules
         // A part may be aggregated itself, as edit is in admin.
-        if part.rules.isEmpty, selectors.count < Self.mostSelectors {
-          selectors += Self.selectors(of: part)
+        if lists.count < Self.mostNested, let nested = parts[ObjectIdentifier(part.object)] {
+          lists.append(nested)
         }
       }
       next += 1
@@ -75,9 +82,11 @@ struct Aggregation {
     return required?["key"]?.text
   }
 
-  private func selected(by node: Node) -> [Role] {
+  private func selected(by node: Node) -> [Int] {
     guard let selector = LabelSelector(node) else { return [] }
-    let candidates: [Role] = Self.key(of: node).map { rolesByKey[$0] ?? [] } ?? clusterRoles
-    return candidates.filter { selector.matches($0.object.labels) }
+    let key = Self.key(of: node)
+    if key == nil, node.holdsUnknown { return [] }
+    let candidates: [Int] = key.map { rolesByKey[$0] ?? [] } ?? Array(clusterRoles.indices)
+    return candidates.filter { selector.matches(clusterRoles[$0].object.labels) }
   }
 }
