@@ -98,14 +98,17 @@ extension Cluster {
   }
 
   /// The Kustomizations that one deploys and waits for (kustomize-controller, `checkHealth`).
+  /// `healthCheckExprs` and `readyExpr` replace the check for readiness, so they may end the wait.
   private func awaited(by parent: Object) -> [Object] {
     guard parent.spec["wait"]?.bool == true, parent.spec["kubeConfig"] == nil,
       let names = content(ofFlux: parent)?.kustomizations, !names.isEmpty,
+      !parent.spec["healthCheckExprs"].items.contains(where: { $0["kind"]?.text == parent.kind }),
       !mayPatchFlux(with: "wait")
     else { return [] }
     return names.compactMap { name -> Object? in
       let found = objects("Kustomization", named: name)
-      return found.count == 1 && name != parent.name ? found.first : nil
+      guard found.count == 1, name != parent.name, let child = found.first else { return nil }
+      return child.spec["dependsOn"].items.allSatisfy { $0["readyExpr"] == nil } ? child : nil
     }
   }
 
