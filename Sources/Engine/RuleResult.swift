@@ -52,8 +52,13 @@ public struct RuleResult: Sendable {
 
   /// Keeps the rule from passing when other findings stand for all its failures: those that were left
   /// out, and `Verdict.reportedElsewhere`. None of its subjects then counts as assessed.
-  public mutating func withholdPass(leftOut failures: Int) {
-    guard failed == 0, failures > 0 || missing.contains(.otherFixes) else { return }
+  public mutating func withholdPass(leftOut failures: Int, among inScope: [Judgement]) {
+    let isElsewhere = inScope.contains { judgement in
+      guard case .notAssessed(let need) = judgement.verdict else { return false }
+      return need == .otherFixes
+    }
+    if !isElsewhere { missing = missing.filter { $0 != .otherFixes } }
+    guard failed == 0, failures > 0 || isElsewhere else { return }
     (unassessed, passed) = (unassessed + passed + failures, 0)
     missing = [.otherFixes] + missing.filter { $0 != .otherFixes }
   }

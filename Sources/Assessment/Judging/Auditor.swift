@@ -78,7 +78,8 @@ public enum Auditor {
       var outcome = result
       outcome.keep(judgements)
       let lostSome = judgements.count < (outcome.passed > 0 ? inScope : own).count
-      outcome.withholdPass(leftOut: lostSome ? inScope.count { $0.failure != nil } : 0)
+      outcome.withholdPass(
+        leftOut: lostSome ? inScope.count { $0.failure != nil } : 0, among: inScope)
       outcome.mitigated = judgements.count { mitigations.reason(for: $0, of: result.rule) != nil }
       return (
         outcome: outcome,
