@@ -4,8 +4,7 @@ import Testing
 /// What a workload needs besides a higher number of replicas.
 @Suite struct SecondReplicaFixTests {
   @Test(arguments: [
-    ("web", "image: web", "readinessProbe", true),
-    ("web", "image: web, readinessProbe: {tcpSocket: {port: 80}}", "readinessProbe", false),
+    ("web", "image: web", "maxSurge: 0", false),
     ("web", "image: web, resources: {limits: {nvidia.com/gpu: 1}}", "maxSurge: 0", true),
     ("argocd-application-controller", "image: quay.io/argoproj/argocd", "standby", true),
   ]) func adviceFitsThePod(name: String, container: String, advice: String, isGiven: Bool) throws {

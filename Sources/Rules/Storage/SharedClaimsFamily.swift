@@ -59,6 +59,7 @@ extension Storage {
   }
 
   static func fixOfStrategy(_ workload: Workload, _ cluster: Cluster) -> Fix {
+    let isProbed = workload.template.running.contains { $0.readinessProbe != nil }
     var fix = fixOfRecreate(workload, cluster)
     // The new pod may get another node, while the other workload keeps the volume attached.
     if cluster.sharesAttachedClaim(workload) {
@@ -67,7 +68,7 @@ extension Storage {
       ).adding(fix.text)
     }
     return fix.adding(
-      cluster.lacksReadinessProbe(workload) ? "Also add a readinessProbe." : nil)
+      isProbed || !cluster.traffic.isServed(workload) ? nil : "Also add a readinessProbe.")
   }
 
   /// Flux applies on the server, where a null removes nothing, and the API server refuses Recreate beside

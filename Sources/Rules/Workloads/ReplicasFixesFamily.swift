@@ -33,12 +33,12 @@ extension Workloads {
 
   private static func fixForSecondPod(of workload: Workload, in cluster: Cluster) -> Fix? {
     let hasBudget = !cluster.budgets(of: workload).isEmpty
-    let steps = stepsForSecondPod(of: workload, in: cluster)
+    let pause = pauseForSecondPod(of: workload, in: cluster)
     guard let fix = fixForProgram(of: workload, in: cluster) else {
-      if hasBudget { return fixForStateless(hasBudget: true, steps) }
+      if hasBudget { return fixForStateless(hasBudget: true, pause) }
       // The other rules about one replica have general fixes of their own.
-      guard steps != nil, mustBeReplicated(workload, cluster) else { return nil }
-      return fixForStateless(hasBudget: false, steps)
+      guard pause != nil, mustBeReplicated(workload, cluster) else { return nil }
+      return fixForStateless(hasBudget: false, pause)
     }
     guard fix.text.holds("replicas: 2") else { return fix }
     return fix.adding(
@@ -48,26 +48,18 @@ extension Workloads {
         Spread the pods over nodes, and add a PodDisruptionBudget with maxUnavailable: 1 and \
         unhealthyPodEvictionPolicy: AlwaysAllow.
         """
-    ).adding(steps)
-  }
-
-  /// What keeps requests away from a pod that starts or stops beside another.
-  private static func stepsForSecondPod(of workload: Workload, in cluster: Cluster) -> String? {
-    let pause = pauseForSecondPod(of: workload, in: cluster)
-    guard cluster.lacksReadinessProbe(workload) else { return pause }
-    return Fix("Add a readinessProbe, with a lower failureThreshold than any livenessProbe.")
-      .adding(pause).text
+    ).adding(pause)
   }
 
   static let budgetForSecondPod =
     "Add a PodDisruptionBudget with maxUnavailable: 1 and unhealthyPodEvictionPolicy: AlwaysAllow."
 
   /// The API server evicts no pod that two PodDisruptionBudgets select, so `hasBudget` asks for no other.
-  static func fixForStateless(hasBudget: Bool, _ steps: String? = nil) -> Fix {
+  static func fixForStateless(hasBudget: Bool, _ pause: String? = nil) -> Fix {
     let budget = hasBudget ? "It already has a PodDisruptionBudget." : budgetForSecondPod
     return Fix(
       "If it is stateless and runs no scheduled tasks, set replicas (or minReplicas) to 2 or more, and spread the pods over nodes."
-    ).adding(budget).adding(steps).adding(
+    ).adding(budget).adding(pause).adding(
       """
       If it has state or scheduled tasks, first move these out of the pod, or waive the finding.
       """)
@@ -256,11 +248,4 @@ extension Workloads {
     automatic failover; use an operator if the application has one, and turn on its backups. If \
     the downtime is acceptable, waive the finding.
     """
-}
-
-extension Cluster {
-  /// Whether the pods get requests, and none of their containers says when it is ready.
-  func lacksReadinessProbe(_ workload: Workload) -> Bool {
-    workload.template.running.allSatisfy { $0.readinessProbe == nil } && traffic.isServed(workload)
-  }
 }
