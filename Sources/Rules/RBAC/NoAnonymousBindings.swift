@@ -100,13 +100,25 @@ extension RBAC {
       -- RoleBinding --
       roleRef: {kind: ClusterRole, name: "system:webhook"}
       subjects: [{kind: Group, name: "system:unauthenticated"}]
+      # not assessed: roles outside the input may be aggregated into it
+      -- ClusterRoleBinding --
+      subjects: [{kind: User, name: "system:anonymous"}]
+      -- ClusterRole --
+      aggregationRule.clusterRoleSelectors: [{matchLabels: {to: watcher}}]
+      -- ClusterRole health --
+      metadata.labels: {to: watcher}
+      rules: [{nonResourceURLs: [/healthz], verbs: [get]}]
       """,
     judging: \.bindings
   ) { binding, cluster in
     let anonymous = binding.subjects.first {
       ($0.kind == "User" && $0.name == "system:anonymous") || $0.group == "system:unauthenticated"
     }
-    guard let anonymous, !isDiscovery(binding, in: cluster) else { return .passes }
+    guard let anonymous else { return .passes }
+    if isDiscovery(binding, in: cluster) {
+      let isOpen = cluster.access.role(of: binding).map { mayLackParts($0, in: cluster) } ?? false
+      return isOpen ? .notAssessed(missing: .roles) : .passes
+    }
     return .fails(
       "grants \(binding.roleKind) \(binding.roleName) to anyone who can reach the API server (\(anonymous.name))",
       at: anonymous.location

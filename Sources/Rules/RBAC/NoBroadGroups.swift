@@ -148,7 +148,9 @@ extension RBAC {
     guard let broad = broadGroup(of: binding), !isDiscovery(binding, in: cluster) else {
       return .passes
     }
-    let role = cluster.access.role(of: binding).flatMap { lacksParts($0, in: cluster) ? nil : $0 }
+    let role = cluster.access.role(of: binding).flatMap {
+      $0.rules.isEmpty && mayLackParts($0, in: cluster) ? nil : $0
+    }
     // rbac/no-shared-objects covers single objects.
     if let role,
       role.rules.allSatisfy({ isHarmless($0, within: binding) || isOfOneObject($0, binding) })
@@ -200,8 +202,8 @@ extension RBAC {
   }
 
   /// Whether the role is aggregated from others that may be outside the input.
-  private static func lacksParts(_ role: Role, in cluster: Cluster) -> Bool {
-    role.rules.isEmpty && !cluster.isWhole
+  static func mayLackParts(_ role: Role, in cluster: Cluster) -> Bool {
+    role.object.node["rules"].items.isEmpty && !cluster.isWhole
       && !role.object.node["aggregationRule"]["clusterRoleSelectors"].items.isEmpty
   }
 
