@@ -61,6 +61,7 @@ public struct HostVolume: Sendable {
   /// Whether it has the passwords or keys of people who log in to the node.
   private var isOfLogin: Bool {
     if path == "/etc/shadow" || path.isInside("/etc/ssh") { return true }
+    if path.hasSuffix("/known_hosts") || path.hasSuffix(".pub") { return false }
     return (path.isInside("/root") || path.isInside("/home"))
       && path.pieces("/").prefix(3).contains { $0 == ".ssh" || $0 == ".kube" || $0 == ".aws" }
   }

@@ -13,7 +13,8 @@ struct HostVolumeTests {
     ("/run/k3s/containerd", false, true), ("/var/run/system-docker.sock", false, true),
     ("/var/run/secrets/k3s", false, false), ("/run/log/containerd", false, false),
     ("/var/lib/rancher/k3s/storage", false, false), ("/etc/kubernetes-notes", false, false),
-    ("/home/shop/data", false, false), ("./etc", false, false), ("", false, false),
+    ("/home/shop/data", false, false), ("/home/shop/.ssh/known_hosts", false, false),
+    ("./etc", false, false), ("", false, false),
   ])
   func whatAPodGets(_ path: String, _ isSensitive: Bool, _ opensNode: Bool) throws {
     let file = SourceFile(path: "a.yaml", text: "hostPath: {path: '\(path)'}")
