@@ -91,5 +91,5 @@ public struct RuleResult: Sendable {
 }
 
 extension Need {
-  static let otherFixes = other("the same objects, after their other findings are fixed")
+  static let otherFixes = other("a new audit after other findings are fixed")
 }
