@@ -119,6 +119,9 @@ enum Auditing {
       let (a, b) = (audits[one], audits[other])
       if a.isDecisive != b.isDecisive { return a.isDecisive }
       if a.audit.exitCode != b.audit.exitCode { return a.audit.exitCode == .gateFailed }
+      // A baseline opens the gate, but makes no cluster ready.
+      let isBlocked: Bool = a.audit.readiness == .notReady
+      if isBlocked != (b.audit.readiness == .notReady) { return isBlocked }
       let isNamed = EnvironmentRank.soundsLikeProduction(a.audit.context.environment ?? "")
       let isOtherNamed = EnvironmentRank.soundsLikeProduction(b.audit.context.environment ?? "")
       // A small cluster can have a low score, and a large one most of what is wrong.

@@ -20,7 +20,7 @@ extension Paper {
       row += "  \(fitted(score, 7, .right))"
       for severity in [Severity.critical, .high] {
         row +=
-          "  \(fitted("\(each.openCounts[severity, default: 0])", 3, .right)) \(severity.rawValue)"
+          "  \(fitted("\(each.count(severity))", 3, .right)) \(severity.rawValue)"
       }
       line((row + (each.context.isBesideProduction ? " *" : "")).trimmedEnd)
     }

@@ -1,0 +1,37 @@
+import Foundation
+import Testing
+
+/// No report claims more than is true when options hide findings.
+extension CommandTests {
+  /// Two production clusters, of which the second runs a privileged container.
+  private func writeUnequalClusters(comment: String = "") throws {
+    for (name, isPrivileged) in [("prod-eu", false), ("prod-us", true)] {
+      try write("resources: [web.yaml]", "clusters/\(name)/kustomization.yaml")
+      try write(
+        """
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: web, namespace: shop}
+        spec:
+          replicas: 3
+          selector: {matchLabels: {app: web}}
+          template:
+            metadata: {labels: {app: web}}
+            spec:
+              containers:
+              - name: web
+                image: registry.example/web:1.2.3
+                readinessProbe: {httpGet: {port: 8080}}
+                resources: {requests: {cpu: 100m, memory: 128Mi}, limits: {memory: 128Mi}}
+                securityContext: {privileged: \(isPrivileged), runAsNonRoot: true} \(comment)
+        """, "clusters/\(name)/web.yaml")
+    }
+  }
+
+  @Test func aBaselineDoesNotPutTheBetterClusterFirst() throws {
+    try writeUnequalClusters()
+    let ended = try run("audit", "clusters", "--write-baseline", "known.yaml")
+    #expect(ended.code == 0 && ended.out.contains("\nNOT READY"))
+    #expect(ended.out.contains("critical    1 high"))
+  }
+}
