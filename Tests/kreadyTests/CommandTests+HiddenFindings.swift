@@ -34,4 +34,13 @@ extension CommandTests {
     #expect(ended.code == 0 && ended.out.contains("\nNOT READY"))
     #expect(ended.out.contains("critical    1 high"))
   }
+
+  @Test func thePageToSignNamesRulesThatAreSwitchedOff() throws {
+    try writeUnequalClusters()
+    let page = try run(
+      "checklist", "production", "clusters", "--exclude", "pods/no-privileged", "-o", "markdown")
+    #expect(page.out.contains("switched off: pods/no-privileged (high)"))
+    let empty = try run("checklist", "production", "notes.md", "-o", "markdown")
+    #expect(empty.out.contains("Nothing was audited."))
+  }
 }

@@ -53,9 +53,7 @@ extension MarkdownWriter {
       table(shown, style)
     }
     let rest = problems.count - shown.count
-    if let absent = audit.context.inputs.deployment.absent {
-      paragraph("Not judged: \(plain(absent)).")
-    }
+    notJudged(audit)
     let excluded = audit.context.inputs.excluded
     if excluded > 0 {
       paragraph("\(counted(excluded, "file")) excluded by `.kreadyignore` or `--exclude-path`.")
@@ -65,7 +63,17 @@ extension MarkdownWriter {
       paragraph("Not counted: \(known) known since the baseline, \(waived) waived.")
     }
     if rest > 0 { paragraph("\(counted(rest, "more problem")) of lower priority (`--all`).") }
-    let notes = audit.choice.notes(most: 5)
+    rules(audit.choice, most: 5)
+  }
+
+  mutating func notJudged(_ audit: Audit) {
+    if let absent = audit.context.inputs.deployment.absent {
+      paragraph("Not judged: \(plain(absent)).")
+    }
+  }
+
+  mutating func rules(_ choice: RuleChoice, most: Int) {
+    let notes = choice.notes(most: most)
     if !notes.isEmpty { paragraph("Rules: \(plain(notes.joined(separator: "; "))).") }
   }
 

@@ -44,6 +44,9 @@ extension MarkdownWriter {
       paragraph("Not checked: \(files) excluded by `.kreadyignore` or `--exclude-path`.")
     }
     for notice in context.inputs.notices { paragraph("Note: \(plain(notice)).") }
+    if let gap = audit.caveat ?? context.gap { paragraph(plain(gap)) }
+    notJudged(audit)
+    rules(audit.choice, most: .max)
   }
 
   private mutating func items(_ result: ChecklistResult) {
@@ -132,7 +135,11 @@ extension MarkdownWriter {
         ])
       }
     }
-    if rows.isEmpty { paragraph("None were found.") }
+    if rows.isEmpty {
+      paragraph(
+        audit.readiness == .notAudited
+          ? "Nothing was audited." : "None were found in the checks that ran.")
+    }
     table(["Severity", "Risk", "Items", "Owner", "Fixed on"], rows)
     let unknown = results.count { $0.status == .notAssessed }
     if unknown > 0 {
