@@ -36,11 +36,12 @@ extension Audit {
   }
 
   /// Why the audit fails, where no finding says so.
-  var failuresBesideFindings: [String] {
+  func failuresBesideFindings(_ style: Style) -> [String] {
     if readiness == .notAudited { return headlines.map(\.text) }
     let figures =
       (shownScore.map { "score \($0)" } ?? "no score") + ", coverage \(score.coverage) %"
-    return gateFailures.filter { !$0.hasPrefix("--fail-on") }.map {
+    let showsFindings: Bool = openCounts.keys.contains { $0 >= style.minSeverity }
+    return gateFailures.filter { !showsFindings || !$0.hasPrefix("--fail-on") }.map {
       "The audit fails the gate \($0) (\(figures))."
     }
   }

@@ -91,10 +91,10 @@ import YAML
       let document = try #require(Stream(reading: file).documents.first)
       let audit = try #require(SavedReport(document, rules: Catalog.rules).audit)
       for format in Format.all {
-        // A list of findings can be empty.
+        // A list of findings can be empty; the other formats still name the failed gate.
         #expect(
           format.report(audit).isEmpty
-            == (["lines", "github"].contains(format.name) && audit.findings.isEmpty))
+            == (format.name == "lines" && audit.findings.isEmpty))
       }
     }
   }

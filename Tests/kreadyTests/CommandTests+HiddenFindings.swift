@@ -43,4 +43,15 @@ extension CommandTests {
     let empty = try run("checklist", "production", "notes.md", "-o", "markdown")
     #expect(empty.out.contains("Nothing was audited."))
   }
+
+  @Test func findingsBelowTheShownSeverityStillBlock() throws {
+    try writeUnequalClusters()
+    for format in ["junit", "github", "sarif"] {
+      let ended = try run("audit", "clusters", "--min-severity", "critical", "-o", format)
+      #expect(ended.out.contains("fails the gate --fail-on high"), "\(format)")
+    }
+    let comment = try run(
+      "audit", "clusters", "--min-severity", "critical", "--fail-on", "critical", "-o", "markdown")
+    #expect(comment.out.contains("1 problem blocks go-live"))
+  }
 }

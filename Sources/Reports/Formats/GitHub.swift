@@ -9,7 +9,9 @@ extension Format {
   public static let github = Format(
     name: "github", summary: "annotations for a GitHub Actions job"
   ) { audit, style, out in
-    for (command, texts) in [("error", audit.failuresBesideFindings), ("notice", audit.warnings)] {
+    for (command, texts) in [
+      ("error", audit.failuresBesideFindings(style)), ("notice", audit.warnings),
+    ] {
       for text in texts {
         out += "::\(command) title=\(Product.name)::\(escaped(text, ["%", "\r", "\n"]))\n"
       }

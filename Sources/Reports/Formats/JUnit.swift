@@ -21,7 +21,7 @@ extension Format {
       cases[outcome.rule.id] = TestCase(outcome).map { [$0] }
     }
     // Without these, passed and skipped tests would look like a success.
-    var general = audit.failuresBesideFindings.map { TestCase($0) }
+    var general = audit.failuresBesideFindings(style).map { TestCase($0) }
     let rest = findings.count - most
     if rest > 0 { general.append(TestCase("\(counted(rest, "more finding")) did not fit here.")) }
     var writer = XMLWriter()

@@ -25,9 +25,9 @@ extension MarkdownWriter {
     let blocking = audit.blockingProblems.filter { $0.severity >= style.minSeverity }
     var words: [String] = []
     if let score = audit.shownScore { words.append("Score \(score) of 100") }
-    if !blocking.isEmpty {
-      words.append(
-        "\(counted(blocking.count, "problem")) \(blocking.count == 1 ? "blocks" : "block") go-live")
+    let count = audit.blockingProblems.count
+    if count > 0 {
+      words.append("\(counted(count, "problem")) \(count == 1 ? "blocks" : "block") go-live")
     } else if let gate = audit.gateFailures.first {
       words.append("\(words.isEmpty ? "Failed" : "failed") gate \(gate)")
     } else if audit.shownScore != nil {

@@ -67,7 +67,7 @@ extension JSONWriter {
           shown += 1
         }
       }
-      json.invocation(audit, leftOut: annotations.count - shown)
+      json.invocation(audit, style, leftOut: annotations.count - shown)
     }
   }
 
@@ -167,12 +167,12 @@ extension JSONWriter {
   }
 
   /// What could not be checked, and what found no room.
-  private mutating func invocation(_ audit: Audit, leftOut: Int) {
+  private mutating func invocation(_ audit: Audit, _ style: Style, leftOut: Int) {
     array("invocations") { json in
       json.object { json in
         json.bool("executionSuccessful", audit.readiness != .notAudited)
         json.array("toolExecutionNotifications") { json in
-          var warnings = audit.failuresBesideFindings + audit.warnings
+          var warnings = audit.failuresBesideFindings(style) + audit.warnings
           if leftOut > 0 {
             warnings.append("\(counted(leftOut, "more finding")) did not fit here.")
           }
