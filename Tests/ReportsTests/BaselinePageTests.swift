@@ -19,6 +19,6 @@ import Text
     #expect(BaselinePage.summary(whole, before: nil) == "9 findings")
     #expect(
       BaselinePage.summary(part, before: whole).hasSuffix(
-        "0 new and 2 fixed since it was last written"))
+        "0 new and 2 removed since it was last written"))
   }
 }

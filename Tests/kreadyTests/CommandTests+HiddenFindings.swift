@@ -54,4 +54,13 @@ extension CommandTests {
       "audit", "clusters", "--min-severity", "critical", "--fail-on", "critical", "-o", "markdown")
     #expect(comment.out.contains("1 problem blocks go-live"))
   }
+
+  @Test func whatWasLeftOutIsNotCalledFixed() throws {
+    try writeUnequalClusters()
+    _ = try run("audit", "clusters", "--cluster", "prod-eu", "-o", "json=eu.json")
+    #expect(try run("diff", "clusters", "eu.json").out.contains(" 0 fixed"))
+    _ = try run("audit", "clusters", "--write-baseline", "known.yaml")
+    let part = try run("audit", "clusters/prod-eu", "--baseline", "known.yaml")
+    #expect(part.out.contains("no longer reported"))
+  }
 }

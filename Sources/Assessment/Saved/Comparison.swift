@@ -49,6 +49,8 @@ public final class Comparison: Sendable {
     let seen = Set(now.flatMap(\.findings).map(\.subject))
     let hidden = HiddenFindings(by: now.flatMap(\.findings))
     func isFixed(_ finding: Finding) -> Bool {
+      // One cluster without a name may be any of the former ones.
+      if !old.others.isEmpty, new.context.environment == nil { return false }
       if hidden.contains(finding.rule.id, of: finding.subject) { return false }
       return readLess
         ? after.judged.contains(finding.rule.id) && seen.contains(finding.subject)

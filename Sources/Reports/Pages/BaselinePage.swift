@@ -44,12 +44,12 @@ public enum BaselinePage {
     return page
   }
 
-  /// `34 findings, 2 new and 5 fixed since it was last written`
+  /// `34 findings, 2 new and 5 removed since it was last written`
   public static func summary(_ new: Baseline, before: Baseline?) -> String {
     let count = counted(new.entries.count, "finding")
     guard let before else { return count }
     let (old, now) = (Set(before.entries.map(\.id)), Set(new.entries.map(\.id)))
-    return "\(count), \(now.subtracting(old).count) new and \(old.subtracting(now).count) fixed"
+    return "\(count), \(now.subtracting(old).count) new and \(old.subtracting(now).count) removed"
       + " since it was last written"
   }
 

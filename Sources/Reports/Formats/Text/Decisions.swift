@@ -10,7 +10,7 @@ extension Paper {
     let notes = audit.choice.notes(most: 3)
     if !notes.isEmpty { rows.append(("Rules", notes.joined(separator: "; "))) }
     if let fixed = audit.fixed {
-      let gone = fixed.isEmpty ? "" : "; \(fixed.count) of its findings are fixed"
+      let gone = fixed.isEmpty ? "" : "; \(fixed.count) no longer reported"
       rows.append(("Baseline", "\(counted(audit.count(.baseline), "known finding"))\(gone)"))
     }
     let waived = audit.count(.waived)
