@@ -63,4 +63,12 @@ extension CommandTests {
     let part = try run("audit", "clusters/prod-eu", "--baseline", "known.yaml")
     #expect(part.out.contains("no longer reported"))
   }
+
+  @Test func aComparisonCountsAFindingThatComesWithItsWaiver() throws {
+    try writeUnequalClusters(comment: "# kready:waive pods/no-privileged until=2027-03-31 a driver")
+    let ended = try run(
+      "diff", "clusters/prod-eu", "clusters/prod-us", "--now", "2027-01-01", "--min-score", "100",
+      "-o", "markdown")
+    #expect(ended.out.contains("1 newly waived") && ended.out.contains("Failed gate"))
+  }
 }

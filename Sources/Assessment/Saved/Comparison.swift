@@ -20,6 +20,8 @@ public final class Comparison: Sendable {
   public let incomparable: [Incomparable]
   /// How many findings are in both.
   public let same: Int
+  /// How many findings are waived that were open or absent before.
+  public let newlyWaived: Int
   /// The other clusters with new findings that fail the gate, if the reported cluster has none.
   public let failingOthers: [String]
   private let gate: Gate
@@ -62,6 +64,7 @@ public final class Comparison: Sendable {
       open.filter { !isNew($0) }.map { Incomparable(finding: $0, isOld: false) }
       + missed.filter { !isFixed($0) }.map { Incomparable(finding: $0, isOld: true) }
     same = now.reduce(0) { $0 + $1.count(.baseline) }
+    newlyWaived = new.waivedIDs.subtracting(old.waivedIDs).count
     var failing: [String] = []
     for (index, audit) in now.enumerated() {
       var counts: [Severity: Int] = [:]
@@ -97,6 +100,11 @@ public final class Comparison: Sendable {
 }
 
 extension Audit {
+  fileprivate var waivedIDs: Set<String> {
+    let all: [Finding] = ([self] + others).flatMap(\.findings)
+    return Set(all.filter { $0.state == .waived }.map(\.id))
+  }
+
   /// How many kustomizations cannot be built, in all clusters.
   private var unbuilt: Int {
     ([self] + others).flatMap(\.findings).count {

@@ -47,6 +47,7 @@ extension Comparison {
 
   fileprivate var counts: String {
     "\(appeared.count) new, \(fixed.count) fixed, \(same) the same, \(incomparable.count) not comparable"
+      + (newlyWaived > 0 ? ", \(newlyWaived) newly waived" : "")
   }
 }
 
@@ -110,6 +111,7 @@ extension MarkdownWriter {
   fileprivate mutating func comparison(_ comparison: Comparison, _ style: Style) {
     heading(2, "\(Product.name): \(comparison.verdicts)")
     paragraph("\(comparison.counts).")
+    for gate in comparison.gateFailures { paragraph("Failed gate: `\(gate)`.") }
     if let note = comparison.noteOnClusters { paragraph(plain(note)) }
     for (title, findings, audit) in [
       ("New", comparison.appeared, comparison.new), ("Fixed", comparison.fixed, comparison.old),
@@ -141,6 +143,7 @@ extension Shape<Comparison> {
       .object("new", .side) { $0.new },
       .texts("failed") { $0.gateFailures },
       .number("same") { $0.same },
+      .number("newlyWaived") { $0.newlyWaived },
       .objects("appeared", .finding) { $0.appeared.map { PlacedFinding($0) } },
       .objects("fixed", .finding) { $0.fixed.map { PlacedFinding($0) } },
       .objects("onlyOld", .finding) {
