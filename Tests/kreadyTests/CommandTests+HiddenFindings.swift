@@ -71,4 +71,14 @@ extension CommandTests {
       "-o", "markdown")
     #expect(ended.out.contains("1 newly waived") && ended.out.contains("Failed gate"))
   }
+
+  @Test func aFleetShowsClustersWithoutOpenFindings() throws {
+    try writeUnequalClusters()
+    _ = try run("audit", "clusters/prod-us", "--write-baseline", "known.yaml", "-o", "json=us.json")
+    _ = try run("audit", "notes.md", "-o", "json=none.json")
+    let text = try run("fleet", "none.json", "us.json").out
+    #expect(text.contains("1 not ready, 1 incomplete or not audited") && text.contains("1  us"))
+    let table = try run("fleet", "none.json", "us.json", "-o", "csv").out
+    #expect(table.contains("NOT READY") && table.contains("NOT AUDITED"))
+  }
 }

@@ -18,6 +18,8 @@ public struct Fleet: Sendable {
 
   public init(_ reports: [ReportOutline]) {
     func isWorse(_ a: ReportOutline, _ b: ReportOutline) -> Bool {
+      let isBlocked: Bool = a.verdict == .notReady
+      if isBlocked != (b.verdict == .notReady) { return isBlocked }
       if a.hasPassed != b.hasPassed { return b.hasPassed }
       let (first, second) = (a.score ?? 101, b.score ?? 101)
       return (first, a.name, a.path) < (second, b.name, b.path)

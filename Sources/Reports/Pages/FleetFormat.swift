@@ -21,12 +21,14 @@ public enum FleetFormat: String, CaseIterable, Sendable {
         "cluster", "verdict", "score", "severity", "rule", "problem", "findings",
       ])
       for (index, cluster) in fleet.clusters.enumerated() {
+        let start: [String] = [
+          cluster.name, cluster.verdict.rawValue, cluster.score.map(String.init) ?? "",
+        ]
+        if cluster.problems.isEmpty { table += csvRow(start + ["", "", "", ""]) }
         for problem in fleet.problems {
           guard let count = problem.findings[index] else { continue }
-          table += csvRow([
-            cluster.name, cluster.verdict.rawValue, cluster.score.map(String.init) ?? "",
-            problem.severity.rawValue, problem.rule, problem.problem, "\(count)",
-          ])
+          table += csvRow(
+            start + [problem.severity.rawValue, problem.rule, problem.problem, "\(count)"])
         }
       }
       return table
@@ -41,15 +43,18 @@ extension Paper {
 
   fileprivate mutating func fleet(_ fleet: Fleet) {
     let failed = fleet.clusters.count { $0.verdict == .notReady }
+    let unknown = fleet.clusters.count { $0.verdict == .incomplete || $0.verdict == .notAudited }
+    let more = unknown > 0 ? ", \(unknown) incomplete or not audited" : ""
     line(
       ink(
-        "\(counted(fleet.clusters.count, "cluster")), \(failed) not ready", .bold))
+        "\(counted(fleet.clusters.count, "cluster")), \(failed) not ready\(more)", .bold))
     line()
     clusters(fleet.clusters)
     let shown = fleet.problems.filter { style.showsAll || $0.severity >= .high }
     let differences = shown.filter { $0.findings.count < fleet.clusters.count }
-    problems("IN SOME CLUSTERS", differences, fleet)
-    problems("IN ALL CLUSTERS", shown.filter { $0.findings.count == fleet.clusters.count }, fleet)
+    problems("OPEN IN SOME CLUSTERS", differences, fleet)
+    problems(
+      "OPEN IN ALL CLUSTERS", shown.filter { $0.findings.count == fleet.clusters.count }, fleet)
     let rest = fleet.problems.count - shown.count
     if rest > 0 { line("\(counted(rest, "more problem")) of lower severity (--all)") }
   }
