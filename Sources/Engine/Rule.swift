@@ -96,7 +96,9 @@ public final class Rule: Sendable {
     // What charts tell of their pods is enough for some rules, without any workload.
     if unmet == [.manifests],
       !cluster.chartPods.isEmpty
-        || cluster.privilegedReleases.contains(where: \.hasContainers)
+        || cluster.privilegedReleases.contains(where: {
+          $0.hasContainers || $0.runtimeSocket != nil
+        })
     {
       let told = subjects(cluster)
       if told.count > 0 { return told }

@@ -9,8 +9,11 @@ public struct HostVolume: Sendable {
   public let path: String
 
   /// nil for other kinds of volumes, and for a volume without a path.
-  public init?(_ volume: Node) {
-    guard let node = volume["hostPath"]["path"].given, let text = node.text else { return nil }
+  public init?(_ volume: Node) { self.init(path: volume["hostPath"]["path"]) }
+
+  /// nil if no path is given.
+  public init?(path written: Node?) {
+    guard let node = written.given, let text = node.text else { return nil }
     self.node = node
     path =
       text.hasPrefix("/")
@@ -86,7 +89,7 @@ public struct HostVolume: Sendable {
 
 extension PodTemplate {
   /// The paths of the `hostPath` volumes, whether or not a container mounts them.
-  public var hostPaths: [HostVolume] { volumes.compactMap(HostVolume.init) }
+  public var hostPaths: [HostVolume] { volumes.compactMap { HostVolume($0) } }
 
   /// Whether a volume has this path of the node, which is given without a slash at its end.
   public func hasHostPath(_ path: String) -> Bool { hostPaths.contains { $0.path == path } }

@@ -18,7 +18,7 @@ struct HostVolumeTests {
   ])
   func whatAPodGets(_ path: String, _ isSensitive: Bool, _ opensNode: Bool) throws {
     let file = SourceFile(path: "a.yaml", text: "hostPath: {path: '\(path)'}")
-    let host = Stream(reading: file).documents.first.flatMap(HostVolume.init)
+    let host = Stream(reading: file).documents.first.flatMap { HostVolume($0) }
     #expect(host?.isSensitive ?? false == isSensitive)
     #expect(host?.opensNode ?? false == opensNode)
   }

@@ -2,7 +2,7 @@ public import Kubernetes
 public import Text
 import YAML
 
-/// A release with `privileged: true` in values that are not switched off.
+/// A release with `privileged: true` or the runtime socket in values that are not switched off.
 public struct PrivilegedRelease: Sendable {
   /// A security context of the values that makes a container privileged.
   public struct Context: Sendable {
@@ -26,6 +26,8 @@ public struct PrivilegedRelease: Sendable {
   public let contexts: [Context]
   /// The value for which the chart of GitHub's runners adds a privileged Docker daemon.
   public let dockerMode: Location?
+  /// A volume with the socket of the container runtime, unless the chart is that of a node agent.
+  public let runtimeSocket: HostVolume?
 
   /// Whether the values ask for a privileged container that is not a node agent.
   public var hasContainers: Bool { !contexts.isEmpty || dockerMode != nil }
@@ -36,9 +38,23 @@ public struct PrivilegedRelease: Sendable {
     let mode = release.values[path: "containerMode.type"].node
     dockerMode =
       release.isOfRunners && mode?.text == "dind" ? mode?.location : nil
-    if parts.isEmpty, dockerMode == nil { return nil }
+    runtimeSocket = Self.socket(of: release)
+    if parts.isEmpty, dockerMode == nil, runtimeSocket == nil { return nil }
     self.release = release
     contexts = parts.compactMap { Self.context($0, of: release) }
+  }
+
+  private static func socket(of release: ChartRelease) -> HostVolume? {
+    for part in release.activeParts {
+      let source: ChartValues = part["hostPath"]
+      guard !source.isOff, let host = HostVolume(path: source["path"].node ?? source.node),
+        host.isRuntimeSocket || host.isRuntimeDirectory
+      else { continue }
+      let names: [String] = [release.chart ?? "", release.object.name]
+      let images = ValueImage.find(in: release.values).map { ImageReference($0.text) }
+      return NodeAgent.needsPrivilege(names: names, images: images) ? nil : host
+    }
+    return nil
   }
 
   private struct Part {
