@@ -51,7 +51,7 @@ public enum NodeAgent: Sendable {
   }
 
   private static func recognise(_ workload: Workload) -> NodeAgent? {
-    if workload.isControlPlanePart { return .controlPlane }
+    if workload.isControlPlanePart, !workload.template.onlyWaits { return .controlPlane }
     // Elastic's operator runs the Beats and Agents of this field on each node.
     if workload.object.group.hasSuffix(".k8s.elastic.co"), workload.spec["daemonSet"] != nil {
       return .monitor
@@ -172,7 +172,8 @@ public enum NodeAgent: Sendable {
     let changesNetwork = running.contains {
       $0.securityContext["capabilities"]["add"].items.contains { $0.text == "NET_ADMIN" }
     }
-    if changesNetwork, template.spec["hostNetwork"]?.bool == true { return .network }
+    let isOnNode = template.spec["hostNetwork"]?.bool == true
+    if changesNetwork, isOnNode, !template.onlyWaits { return .network }
     // The init containers do the work once, and the pod only stays.
     let works = template.containers.contains { $0.role == .initial && $0.isPrivileged }
     if works, running.allSatisfy(\.rests) { return .setup }

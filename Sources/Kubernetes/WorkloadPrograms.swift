@@ -208,8 +208,9 @@ extension Workload {
 
 extension Container {
   /// Whether it does nothing, so that its pod stays and somebody can work in it.
-  public var rests: Bool {
-    if isPrivileged { return false }
+  public var rests: Bool { !isPrivileged && onlyWaits }
+
+  fileprivate var onlyWaits: Bool {
     if image?.baseName.hasPrefix("pause") == true { return true }
     if node["stdin"]?.bool == true, node["command"].items.count == 1, arguments.count == 1,
       ["sh", "bash"].contains(arguments[0].text?.lastPiece("/"))
@@ -253,6 +254,12 @@ extension Container {
 }
 
 extension PodTemplate {
+  /// Whether no container or hook does any work, as in a pod for debugging.
+  var onlyWaits: Bool {
+    !containers.isEmpty
+      && containers.allSatisfy { $0.onlyWaits && $0.node["lifecycle"].entries.isEmpty }
+  }
+
   /// Whether a container runs a program that needs more than half of its members.
   public var hasQuorumMember: Bool {
     running.contains { container in
