@@ -106,7 +106,7 @@ import Text
     -- DaemonSet --
     spec.template.spec.volumes: [{name: a, hostPath: {path: /}}]
     spec.template.spec.containers:
-    - {name: a, image: "⟨node-exporter¦shop⟩:1", volumeMounts: [{name: a, mountPath: /host}]}
+    - {name: a, image: "⟨node-exporter¦shop⟩:1", volumeMounts: [{name: a, mountPath: /host, readOnly: true}]}
     - {name: logs, image: "fluent/fluent-bit:3.1"}
 
     storage/no-local-state
