@@ -106,6 +106,12 @@ extension PolicyRule {
     }
   }
 
+  /// Whether it allows to create or change any workload of a kind, and so to run programs with its account.
+  public var writesWorkloads: Bool {
+    guard !isNarrowed, let places = Self.plainPowers[.podCreation]?.on else { return false }
+    return places.contains { grant(["create", "update", "patch"], on: $0.1, in: $0.0) != nil }
+  }
+
   /// The same through a RoleBinding, which grants nothing on ClusterRoleBindings.
   public func grantInNamespace(of power: Power) -> String? {
     guard let whole = grant(of: power) else { return nil }

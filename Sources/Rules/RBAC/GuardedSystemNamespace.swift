@@ -60,8 +60,7 @@ extension RBAC {
   ) { binding, cluster in
     let isBuiltIn =
       binding.roleKind == "ClusterRole" && ["edit", "admin"].contains(binding.roleName)
-    // Other rules report what other ClusterRoles allow in all namespaces.
-    guard binding.isClusterWide ? isBuiltIn : binding.object.namespace == "kube-system" else {
+    guard binding.isClusterWide || binding.object.namespace == "kube-system" else {
       return .notApplicable
     }
     let groups = binding.subjects.filter {
@@ -78,6 +77,14 @@ extension RBAC {
             && cluster.workloads(runningAs: $0).isEmpty)
     }
     if groups.isEmpty, singles.isEmpty { return .notApplicable }
+    let rules: [PolicyRule] = cluster.access.role(of: binding)?.rules ?? []
+    let writesWorkloads = rules.contains(where: \.writesWorkloads)
+    // Other rules report the other rights in all namespaces, and the groups of all users or accounts.
+    if binding.isClusterWide, !isBuiltIn {
+      guard writesWorkloads, !rules.contains(where: \.grantsEverything),
+        groups.contains(where: { !$0.name.hasPrefix("system:") })
+      else { return .notApplicable }
+    }
     let administrators = Set(
       cluster.bindings.filter { $0.isClusterWide && $0.roleName == "cluster-admin" }
         .flatMap(\.subjects).map(\.name))
@@ -110,12 +117,9 @@ extension RBAC {
         by: isOfStaff(people.name, binding)
           ? "the name suggests a group of cluster administrators" : nil)
     }
-    let rules = (cluster.access.role(of: binding)?.rules ?? []).filter { !$0.isNarrowed }
     let writes =
-      rules.contains {
-        $0.covers("configmaps") && ($0.allows("update") || $0.allows("patch"))
-          || $0.covers("pods") && $0.allows("create")
-      } || !Role.powers(of: rules, among: [.podCreation, .exec, .tokens]).isEmpty
+      writesWorkloads || rules.contains(where: changesClusterSettings)
+      || !Role.powers(of: rules, among: [.exec, .tokens]).isEmpty
     guard writes || isBuiltIn else {
       let isKnown =
         cluster.access.role(of: binding) != nil || Role.isBuiltInName(binding.roleName)
@@ -124,6 +128,12 @@ extension RBAC {
     }
     return .fails("lets the group \(people.name) write to kube-system", at: people.location)
       .listing(details)
+  }
+
+  /// On EKS, aws-auth can put anyone in the group system:masters.
+  private static func changesClusterSettings(_ rule: PolicyRule) -> Bool {
+    rule.covers("configmaps") && !rule.granted(["update", "patch"]).isEmpty
+      && (!rule.isNarrowed || rule.resourceNames.contains("aws-auth"))
   }
 
   /// `cluster-admins`, but neither `non-admins` nor `sales-administration`.
