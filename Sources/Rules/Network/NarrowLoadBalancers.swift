@@ -230,7 +230,8 @@ extension Network {
   private static let guarded = [
     22: "SSH", 2375: "Docker", 3389: "RDP", 5900: "VNC", 6443: "Kubernetes API", 9090: "Prometheus",
     10250: "kubelet", 15672: "RabbitMQ management", 8545: "Ethereum JSON-RPC",
-    9229: "Node.js debugger", 10255: "kubelet", 44134: "Tiller",
+    9229: "Node.js debugger", 10255: "kubelet", 44134: "Tiller", 2049: "NFS",
+    26379: "Redis Sentinel",
   ]
 
   /// Ports that nothing else uses, so that they tell of a database behind any other port too.
