@@ -18,7 +18,7 @@ extension TrafficFacts {
   public var serviceMonitors: [MonitorReach] { cluster.cache.monitors.value(findMonitors) }
 
   /// Whether Prometheus reads metrics from the port of the Service, as a ServiceMonitor tells.
-  func isScraped(_ port: Node, of service: Service) -> Bool {
+  public func isScraped(_ port: Node, of service: Service) -> Bool {
     let scraped = cluster.cache.scrapedPorts.value {
       var ports: [ObjectIdentifier: Set<String>] = [:]
       for monitor in serviceMonitors {

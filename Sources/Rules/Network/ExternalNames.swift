@@ -50,6 +50,29 @@ extension Network {
       # not applicable
       -- Service --
       spec.ports: [{port: 80}]
+      # not applicable: Prometheus reads the Endpoints
+      -- Service --
+      metadata.labels: {app: web}
+      spec: {type: ExternalName, externalName: 10.0.0.7, ports: [{name: metrics, port: 80}]}
+      -- monitor.yaml --
+      apiVersion: monitoring.coreos.com/v1
+      kind: ServiceMonitor
+      metadata: {name: web, namespace: shop}
+      spec: {selector: {matchLabels: {app: web}}, endpoints: [{port: metrics}]}
+      -- endpoints.yaml --
+      apiVersion: v1
+      kind: Endpoints
+      metadata: {name: web, namespace: shop}
+      subsets: [{addresses: [{ip: 10.0.0.7}], ports: [{name: metrics, port: 80}]}]
+      # fails: there are no Endpoints for Prometheus
+      -- Service --
+      metadata.labels: {app: web}
+      spec: {type: ExternalName, externalName: ↓10.0.0.7, ports: [{name: metrics, port: 80}]}
+      -- monitor.yaml --
+      apiVersion: monitoring.coreos.com/v1
+      kind: ServiceMonitor
+      metadata: {name: web, namespace: shop}
+      spec: {selector: {matchLabels: {app: web}}, endpoints: [{port: metrics}]}
       # not applicable: Traefik connects to the address without DNS
       -- Service --
       spec: {type: ExternalName, externalName: 10.0.0.7, ports: [{port: 80}]}
@@ -77,6 +100,14 @@ extension Network {
       && routes.allSatisfy { $0.group.hasPrefix("traefik.") || $0.ingressClass.holds("traefik") }
     if isForTraefik, IPAddress(text) != nil || text == "localhost" { return .notApplicable }
     if IPAddress(text) != nil {
+      // Prometheus takes its targets from the Endpoints, without DNS (prometheus-operator #218).
+      if !cluster.traffic.hasClients(service),
+        service.ports.contains(where: { cluster.traffic.isScraped($0, of: service) }),
+        cluster.objects("Endpoints", named: service.object.name)
+          .contains(where: { cluster.sharesNamespace($0, service.object) })
+      {
+        return .notApplicable
+      }
       if !routes.isEmpty, !text.hasPrefix("127."),
         routes.allSatisfy({ $0.ingressClass.holds("nginx") })
       {
