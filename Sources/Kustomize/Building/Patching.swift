@@ -145,9 +145,11 @@ extension Layer {
     guard expectsMatches, !isForLabels, !isDefault else { return }
     let words = ["kind", "name"].compactMap { target?.text($0)?.text }
     let named = words.isEmpty ? "" : " (\(words.joined(separator: " ")))"
+    let namespace: String? = target?.text("namespace")?.text
+    let scope: String = namespace.map { " in namespace \($0)" } ?? ""
     yield.remarks.append(
       BuildRemark(
-        kind: .unusedPatch, message: "has a patch whose target\(named) matches no object",
+        kind: .unusedPatch, message: "has a patch whose target\(named) matches no object\(scope)",
         place: entry["target"]?.location ?? entry.place))
   }
 
