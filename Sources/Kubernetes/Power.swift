@@ -109,7 +109,12 @@ extension PolicyRule {
   /// Whether it allows to create or change any workload of a kind, and so to run programs with its account.
   public var writesWorkloads: Bool {
     guard !isNarrowed, let places = Self.plainPowers[.podCreation]?.on else { return false }
-    return places.contains { grant(["create", "update", "patch"], on: $0.1, in: $0.0) != nil }
+    return places.contains { place -> Bool in
+      // The containers of a Job are immutable (Kubernetes, `validatePodTemplateUpdate`).
+      let mutable: [String] = place.1.filter { $0 != "jobs" }
+      return grant(["create"], on: place.1, in: place.0) != nil
+        || grant(["update", "patch"], on: mutable, in: place.0) != nil
+    }
   }
 
   /// The same through a RoleBinding, which grants nothing on ClusterRoleBindings.

@@ -30,6 +30,12 @@ extension RBAC {
       -- ClusterRoleBinding team --
       roleRef: {kind: ClusterRole, name: edit}
       subjects: [{kind: Group, name: ↓developers}]
+      # passes: the containers of a Job cannot be changed
+      -- Role kube-system/jobs --
+      rules: [{apiGroups: [batch], resources: [jobs], verbs: [patch]}]
+      -- RoleBinding kube-system/team --
+      roleRef: {kind: Role, name: jobs}
+      subjects: [{kind: Group, name: developers}]
       # fails: a CronJob creates pods
       -- Role kube-system/jobs --
       rules: [{apiGroups: [batch], resources: [cronjobs], verbs: [create]}]
