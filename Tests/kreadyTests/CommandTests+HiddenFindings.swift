@@ -33,6 +33,7 @@ extension CommandTests {
     let ended = try run("audit", "clusters", "--write-baseline", "known.yaml")
     #expect(ended.code == 0 && ended.out.contains("\nNOT READY"))
     #expect(ended.out.contains("critical    1 high"))
+    #expect(ended.out.contains("these counts include known and waived findings"))
   }
 
   @Test func thePageToSignNamesRulesThatAreSwitchedOff() throws {

@@ -29,6 +29,10 @@ extension Paper {
       ? "* judged less strictly than production; --cluster NAME judges one in full"
       : "--cluster NAME selects another one"
     line(ink("   " + note, .faint))
+    let countsKnown = all.contains { cluster -> Bool in
+      cluster.findings.contains { $0.state != .open && $0.severity >= .high }
+    }
+    if countsKnown { line(ink("   these counts include known and waived findings", .faint)) }
     if audit.others.contains(where: { $0.readiness == .incomplete }) {
       line(ink("   INCOMPLETE: too little of the cluster could be judged for a verdict", .faint))
     }
