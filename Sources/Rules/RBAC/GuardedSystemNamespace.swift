@@ -117,7 +117,9 @@ extension RBAC {
         at: people.location,
         fix: """
           If these users administer the cluster, waive the finding. Otherwise, create a \
-          RoleBinding in each namespace that they work in, and then delete this binding.
+          RoleBinding in each namespace that they work in, and then remove the group from this \
+          binding. Rights on nodes and other cluster-wide resources need a separate ClusterRole \
+          and ClusterRoleBinding.
           """
       ).listing(details).mitigated(
         by: isOfStaff(people.name, binding)
