@@ -186,15 +186,20 @@ extension Network {
           ? fixForPropagation
           : fixForPath(remedy(removing: "privileged: true"), to: workload, in: cluster))
     }
-    if let volume = workload.template.volumes.first(where: {
-      HostVolume($0)?.opensNode == true && workload.template.mounts($0)
-    }) {
-      let path = volume["hostPath"]["path"]?.text ?? ""
+    let paths: [String] = workload.template.volumes.compactMap { volume -> String? in
+      guard let host = HostVolume(volume), host.opensNode, workload.template.mounts(volume) else {
+        return nil
+      }
+      return host.node.text
+    }
+    if !paths.isEmpty {
+      let volumes: String = paths.count == 1 ? "the hostPath volume" : "each of these volumes"
       return .fails(
-        "\(exposed.exposure) and mounts \(path) from its node", related: entry,
+        "\(exposed.exposure) and mounts \(paths.joined(separator: ", ")) from its node",
+        related: entry,
         fix: workload.runs(["spegel"])
           ? fixForSpegel
-          : fixForPath(remedy(removing: "the hostPath volume"), to: workload, in: cluster))
+          : fixForPath(remedy(removing: volumes), to: workload, in: cluster))
     }
     if cluster.access.mountsToken(workload) == true,
       let held = cluster.access.takeover(by: workload)
