@@ -12,10 +12,16 @@ extension Backup {
       If most etcd members are lost, or objects are deleted by mistake, only a snapshot can \
       restore the cluster.
       """,
-    fix: """
+    fix: Fix(
+      """
       Run etcdctl snapshot save several times a day with a CronJob or a systemd timer, and store \
-      the files outside the etcd hosts. On Talos, run talosctl etcd snapshot instead.
+      the files outside the etcd hosts.
       """,
+      with: [
+        .talos: """
+        Run talosctl etcd snapshot several times a day, and store the files outside the cluster.
+        """
+      ]),
     aliases: ["etcd_backup", "general_backup_solution_installed"],
     examples: """
       # passes, complete

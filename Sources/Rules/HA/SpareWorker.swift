@@ -101,7 +101,7 @@ extension HA {
       guard cluster.isWhole || !cluster.controlPlaneHosts.isEmpty else {
         return .notAssessed(missing: .nodes)
       }
-      return .fails("consist of only one node: if \(nodes[0].name) fails, no pod can run")
+      return .fails("have no spare: if the only node, \(nodes[0].name), fails, no pod can run")
         .mitigated(by: cluster.placement.addsNodes ? "an autoscaler may replace it" : nil)
     }
     if cluster.placement.showsAutoscaler { return .passes }
