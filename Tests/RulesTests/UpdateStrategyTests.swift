@@ -1,3 +1,4 @@
+import Engine
 import Rules
 import Testing
 
@@ -163,5 +164,17 @@ import Testing
         "scaleTargetRef: {kind: Deployment, name: web}, maxReplicas: 9")
     #expect(try Judged.failures("disruption/allows-drains", text).count == count)
     #expect(try Judged.failures("workloads/autoscaler-floor", text).isEmpty)
+  }
+
+  @Test func aBudgetUnderAnAutoscalerAsksForItsMinimum() throws {
+    let text =
+      object("apps/v1", "Deployment", "web", Self.pods)
+      + budget("app: web").replacing("maxUnavailable: 1", with: "minAvailable: 1")
+      + object(
+        "autoscaling/v1", "HorizontalPodAutoscaler", "web",
+        "scaleTargetRef: {kind: Deployment, name: web}, maxReplicas: 9")
+    let stateless = text.replacing("persistentVolumeClaim: {claimName: data}", with: "emptyDir: {}")
+    let fix = try Judged.failure("disruption/allows-drains", stateless).fix
+    #expect(fix?.text.contains("the autoscaler's minReplicas to 2") == true)
   }
 }

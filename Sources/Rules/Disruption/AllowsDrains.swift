@@ -150,10 +150,23 @@ extension Disruption {
     guard
       workload.keepsData || hasOwnVolumes
         || cluster.hasDataOfOnePod(workload) ?? workload.hasPersistentVolumes
-    else { return Workloads.pauseForSecondPod(of: workload, in: cluster).map(fixForBudgets.adding) }
+    else {
+      let fix = cluster.autoscaler(ofPodsOf: workload).map(fixOfBudget(under:)) ?? fixForBudgets
+      return fix.adding(Workloads.pauseForSecondPod(of: workload, in: cluster))
+    }
     return """
       Delete the budget, and accept a short outage during each drain. Do not just raise replicas: \
       the pods would not share their data.
+      """
+  }
+
+  /// The autoscaler would undo a change to `replicas`.
+  private static func fixOfBudget(under autoscaler: Object) -> Fix {
+    let field = autoscaler.kind == "ScaledObject" ? "minReplicaCount" : "minReplicas"
+    return """
+      Set maxUnavailable: 1, and remove minAvailable. If the application can run twice, first raise \
+      the autoscaler's \(field) to 2, or each drain causes a short outage. If the budget protects \
+      sessions or jobs on purpose, waive the finding.
       """
   }
 
