@@ -99,6 +99,8 @@ extension Workload {
     {
       return .tooling
     }
+    // istio/istio, `samples`: Bookinfo and helloworld.
+    if !keepsData, program?.repository.holds("istio/examples-") == true { return .accessory }
     if name.hasPrefix("not-available") { return .accessory }
     return !keepsData && [noun, name[...], image[...]].contains(where: Self.accessories.contains)
       ? .accessory : nil
