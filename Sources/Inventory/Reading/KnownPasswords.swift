@@ -24,6 +24,8 @@ extension LiteralCredential {
     // None of them is longer.
     guard value.utf8.count <= 64 else { return false }
     if asksForChange(value) { return true }
+    // grafana/grafana, `conf/defaults.ini`: `secret_key`.
+    if value == "SW2YcwTIb9zpOOhoPsMm" { return true }
     let plain = value.lowercased().filter { $0 != "-" && $0 != "_" }
     // openshift/oauth-proxy, `contrib/sidecar.yaml`: it signs the sessions.
     if plain == "secret", words.suffix(2) == ["cookie", "secret"] { return true }
