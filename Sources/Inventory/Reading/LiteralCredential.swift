@@ -124,6 +124,8 @@ public enum LiteralCredential {
     {
       return nil
     }
+    // So is this one (amplitude.com/docs/apis/keys-and-tokens).
+    if words.contains("amplitude"), words.joined().hasSuffix("amplitudeapikey") { return nil }
     // Rails derives all its keys from it.
     if words.suffix(3) == ["secret", "key", "base"] { return .key }
     // `input_cost_per_token`
