@@ -40,6 +40,14 @@ extension Objects {
       # passes: an immutable ConfigMap never changes
       -- ConfigMap a --
       immutable: true
+      # not applicable: the chart replaces the pods when its settings change
+      -- ConfigMap a --
+      data: {b: c}
+      -- Deployment --
+      spec.template.metadata.annotations: {checksum/config: 5d41}
+      spec.template.spec:
+        volumes: [{name: a, configMap: {name: a}}]
+        containers: [{name: web, volumeMounts: [{name: a, mountPath: /a/b, subPath: b}]}]
       # passes: Reloader restarts the pods
       -- Deployment --
       metadata.annotations: {reloader.stakater.com/auto: 'true'}
@@ -56,6 +64,11 @@ extension Objects {
     if mounts.isEmpty || !subject.container.runsAlong || !subject.workload.isLongRunning {
       return .notApplicable
     }
+    // helm.sh, "Automatically Roll Deployments". It does not show which of the chart's objects it covers.
+    let hasChecksum = subject.workload.template.annotations.pairs.contains {
+      $0.key.hasPrefix("checksum/")
+    }
+    var verdict: Verdict = .passes
     for mount in mounts {
       guard let path = mount["subPath"], let file = path.text, !file.isEmpty,
         let source = cluster.settingsVolume(of: mount, in: subject.workload)?.source(of: file)
@@ -66,10 +79,14 @@ extension Objects {
       if name.withoutGeneratedHash != name { continue }
       if object?.node["immutable"]?.bool == true { continue }
       if subject.workload.isReloaded(after: kind, name) { continue }
+      if hasChecksum, kind == "ConfigMap", object != nil {
+        verdict = .notApplicable
+        continue
+      }
       return .fails(
         "mounts a file from \(kind) \(name) with subPath, so the file is never updated",
         at: path.location)
     }
-    return .passes
+    return verdict
   }
 }
