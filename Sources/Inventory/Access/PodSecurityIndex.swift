@@ -14,6 +14,8 @@ struct PodSecurityIndex: Sendable {
   let otherEngine: Object?
   /// Whether a mutating webhook or policy sets missing fields of pods.
   let fillsIn: Bool
+  /// Whether a configuration of Talos has a default level that is encrypted or a variable.
+  let hidesDefault: Bool
 
   init(_ draft: Draft, apiServers: [Component]) {
     let (objects, version) = (draft.objects, draft.version)
@@ -35,6 +37,11 @@ struct PodSecurityIndex: Sendable {
     isOff = isTooOld || isDisabled
     otherEngine = objects.first { $0.judgesPods }
     fillsIn = objects.contains { $0.fillsInPods }
+    let plugins: [Node] = draft.configurations.flatMap {
+      $0.node["cluster"]["apiServer"]["admissionControl"].items
+    }
+    let levels: [String] = plugins.compactMap { $0["configuration"]["defaults"]["enforce"]?.text }
+    hidesDefault = levels.contains { hasPlaceholder($0) }
   }
 
   /// The plugin's own configuration: within the AdmissionConfiguration, or a file that it names.
@@ -119,6 +126,9 @@ extension Object {
 extension AccessFacts {
   /// The policy of another engine that judges what pods may do, when there is one.
   public var podPolicyOfAnotherEngine: Object? { cluster.index.podSecurity.otherEngine }
+
+  /// Whether namespaces without a label have a Pod Security level that the input does not show.
+  public var hidesDefaultLevel: Bool { cluster.index.podSecurity.hidesDefault }
 
   /// Whether admission may set what a manifest leaves out, as OpenShift and mutating policies do.
   public var fillsInPods: Bool { cluster.index.podSecurity.fillsIn }
