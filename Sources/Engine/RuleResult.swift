@@ -48,18 +48,16 @@ public struct RuleResult: Sendable {
     for judgement in judgements { count(judgement, by: -1) }
     for judgement in kept { count(judgement, by: 1) }
     judgements = kept
+    if !kept.contains(where: { $0.verdict.isReportedElsewhere }) {
+      missing = missing.filter { $0 != .otherFixes }
+    }
   }
 
-  /// Keeps the rule from passing when other findings stand for all its failures: those that were left
-  /// out, and `Verdict.reportedElsewhere`. None of its subjects then counts as assessed.
-  public mutating func withholdPass(leftOut failures: Int, among inScope: [Judgement]) {
-    let isElsewhere = inScope.contains { judgement in
-      guard case .notAssessed(let need) = judgement.verdict else { return false }
-      return need == .otherFixes
-    }
-    if !isElsewhere { missing = missing.filter { $0 != .otherFixes } }
-    guard failed == 0, failures > 0 || isElsewhere else { return }
-    (unassessed, passed) = (unassessed + passed + failures, 0)
+  /// Counts the subjects that passed, and the failures that other findings cover, as not assessed
+  /// until those findings are fixed.
+  public mutating func withholdPass(coveredFailures: Int) {
+    unassessed += passed + coveredFailures
+    passed = 0
     missing = [.otherFixes] + missing.filter { $0 != .otherFixes }
   }
 

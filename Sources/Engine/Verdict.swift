@@ -79,6 +79,11 @@ public enum Verdict: Sendable {
   /// not pass, whatever it says of other subjects.
   public static var reportedElsewhere: Verdict { .notAssessed(missing: .otherFixes) }
 
+  public var isReportedElsewhere: Bool {
+    guard case .notAssessed(let need) = self else { return false }
+    return need == .otherFixes
+  }
+
   /// The verdict, or "not assessed" if a value that it was compared with is a placeholder. The engine does
   /// the same for the value that a finding points to.
   public func relying(on values: [Node?]) -> Verdict {

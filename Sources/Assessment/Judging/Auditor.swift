@@ -77,9 +77,14 @@ public enum Auditor {
       let judgements = leads.removed(from: own, of: result.rule)
       var outcome = result
       outcome.keep(judgements)
-      let lostSome = judgements.count < (outcome.passed > 0 ? inScope : own).count
-      outcome.withholdPass(
-        leftOut: lostSome ? inScope.count { $0.failure != nil } : 0, among: inScope)
+      // With no subjects but those that production reports, a rule has nothing to judge here.
+      let onlyRepeats = outcome.passed == 0 && judgements.count == own.count
+      let covered: Int = onlyRepeats ? 0 : inScope.count { $0.failure != nil }
+      // A rule without findings does not pass if other findings cover its failures.
+      if outcome.failed == 0, covered > 0 || inScope.contains(where: \.verdict.isReportedElsewhere)
+      {
+        outcome.withholdPass(coveredFailures: covered)
+      }
       outcome.mitigated = judgements.count { mitigations.reason(for: $0, of: result.rule) != nil }
       return (
         outcome: outcome,
