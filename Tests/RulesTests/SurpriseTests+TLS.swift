@@ -13,7 +13,7 @@ extension SurpriseTests {
     let files = Self.etcd("\(urls) --trusted-ca-file=/ca.crt")
     let etcd = try #require(Self.read(files).etcdProcesses.first)
     #expect(etcd["listen-client-urls"].list == ["http://127.0.0.1:4001", "https://10.0.0.1:2379"])
-    #expect(try verdict("etcd/encrypted-clients", files) == .passed)
+    #expect(try verdict("etcd/encrypted-clients", files) == .notAssessed)
     let open = Self.etcd("--listen-client-urls=https://10.0.0.1:2379,http://10.0.0.1:4001")
     #expect(try verdict("etcd/encrypted-clients", open) == .failed)
   }

@@ -30,7 +30,7 @@ extension Etcd {
       --listen-client-urls=https://127.0.0.1:2379,https://10.0.1.11:2379
       # fails
       etcd-1$ etcd --name=etcd-1 ↓--listen-client-urls=http://0.0.0.0:2379
-      # passes: etcd/no-plain-loopback reports http:// on 127.0.0.1
+      # not assessed: etcd/no-plain-loopback reports http:// on 127.0.0.1
       etcd-1$ etcd --name=etcd-1 \
       --listen-client-urls=https://10.0.1.11:2379,http://127.0.0.1:4001
       # fails
@@ -42,7 +42,10 @@ extension Etcd {
     judging: \.etcd.members
   ) { member, cluster in
     judge(member, .etcdClient, in: cluster) { row in
-      row.encrypted.verdict("serves clients \(row.encrypted.words)")
+      let verdict: Verdict = row.encrypted.verdict("serves clients \(row.encrypted.words)")
+      guard case .passes = verdict else { return verdict }
+      let loopback = member.component?.plainURL("listen-client-urls", besidesLoopback: false)
+      return loopback == nil ? .passes : .reportedElsewhere
     }
   }
 }

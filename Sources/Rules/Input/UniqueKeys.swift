@@ -29,7 +29,7 @@ extension Input {
       kind: Namespace
       metadata:
       ↓metadata: {name: shop}
-      # passes: input/separated-documents reports two objects in one document
+      # not assessed: input/separated-documents reports two objects in one document
       -- two.yaml --
       apiVersion: v1
       kind: Namespace
@@ -61,8 +61,10 @@ extension Input {
           ↓ports: [{containerPort: 8080}]
       """,
     judging: \.uniqueKeyInputs
-  ) { input, _ in
-    guard let twin = input.duplicate else { return .passes }
+  ) { input, cluster in
+    guard let twin = input.duplicate else {
+      return cluster.inputs.lostSeparators.isEmpty ? .passes : .reportedElsewhere
+    }
     return .fails(
       "has the key \(twin.key) twice", related: [Related("first occurrence", at: twin.first)]
     ).listing(["key " + twin.key.unlessSecret.replacing("***", with: "?")]).mitigated(

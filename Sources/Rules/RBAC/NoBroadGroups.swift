@@ -60,7 +60,7 @@ extension RBAC {
         kind: ClusterRole
         name: system:cluster-trust-bundle-discovery
       subjects: [{kind: Group, name: system:serviceaccounts}]
-      # passes: rbac/no-shared-objects covers a single ConfigMap
+      # not assessed: rbac/no-shared-objects covers a single ConfigMap
       -- Role --
       rules:
       - apiGroups: [""]
@@ -155,7 +155,8 @@ extension RBAC {
     if let role,
       role.rules.allSatisfy({ isHarmless($0, within: binding) || isOfOneObject($0, binding) })
     {
-      return .passes
+      return role.rules.allSatisfy { isHarmless($0, within: binding) }
+        ? .passes : .reportedElsewhere
     }
     if role == nil, !Role.isBuiltInName(binding.roleName) {
       return .notAssessed(missing: .roles)

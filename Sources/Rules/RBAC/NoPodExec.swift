@@ -45,7 +45,7 @@ extension RBAC {
         resources: [pods, pods/log]
         verbs: [get, list, watch]
       -- ClusterRoleBinding --
-      # passes: rbac/no-cluster-wide-secrets reports this role
+      # not assessed: rbac/no-cluster-wide-secrets reports this role
       -- ClusterRole --
       rules:
       - apiGroups: ["*"]

@@ -29,7 +29,8 @@ extension RBAC {
       if role.rules.contains(where: \.grantsEverything) { return .notApplicable }
       let granted = Role.powers(of: role.rules, among: powers)
       guard let found = powers.lazy.compactMap({ granted[$0] }).first, !isRoleExempt(role) else {
-        return .passes
+        return powers.contains(.exec) && entersPodsByWildcard(role, in: cluster)
+          ? .reportedElsewhere : .passes
       }
       let note: String? = found.rule.resources.contains("*") ? noteOnWildcard : nil
       let rights: [String] = powers.filter { granted[$0] != nil }.map { $0.rawValue }
@@ -61,6 +62,15 @@ extension RBAC {
         return cluster.isWhole ? .passes : .notAssessed(missing: .roles)
       }
     }
+  }
+
+  /// Reading `*` includes get on pods/exec. rbac/no-cluster-wide-secrets reports such a role.
+  private static func entersPodsByWildcard(_ role: Role, in cluster: Cluster) -> Bool {
+    guard
+      role.rules.contains(where: { !$0.isNarrowed && $0.allows("get") && $0.covers("pods/exec") }),
+      case .clusterWide = cluster.access.reach(of: role)
+    else { return false }
+    return true
   }
 
   /// With this Role, Actions Runner Controller starts the runners of a scale set

@@ -28,7 +28,7 @@ extension TLS {
       # fails
       -- hosts/cp-1/etc/kubernetes/pki/apiserver.crt --
       ↓<not-yet-valid.crt>
-      # passes: tls/current-bundles reports the expired one
+      # not assessed: tls/current-bundles reports the expired one
       -- clients.pem --
       <server.crt>
       <expired.crt>
@@ -44,8 +44,19 @@ extension TLS {
       ↓<sealing.crt>
       """,
     judging: \.distinctCertificates,
-    where: { !$0.isInBundle && !$0.isAppendedByKubelet && !$0.isUnused(in: $1) },
-    currentlyValid)
+    where: { !$0.isAppendedByKubelet && !$0.isUnused(in: $1) },
+    validUnlessInBundle)
+
+  /// tls/current-bundles judges the certificates in bundles.
+  @Sendable
+  private static func validUnlessInBundle(_ subject: DistinctCertificate, _ cluster: Cluster)
+    -> Verdict
+  {
+    let verdict = currentlyValid(subject, cluster)
+    guard subject.isInBundle else { return verdict }
+    if case .fails = verdict { return .reportedElsewhere }
+    return .notApplicable
+  }
 
   /// Fails a certificate that is expired or not yet valid.
   @Sendable

@@ -1,5 +1,6 @@
 import Flags
 import Inventory
+import Text
 
 extension Versions {
   static let currentFlags = Rule(
@@ -27,7 +28,7 @@ extension Versions {
       - name: kube-apiserver
         image: registry.k8s.io/kube-apiserver:v1.31.14
         command: [kube-apiserver, ↓--cloud-config=/etc/cloud.conf]
-      # passes: versions/starts-after-upgrade reports it, because the next release removes it
+      # not assessed: versions/starts-after-upgrade reports it, because the next release removes it
       -- Pod kube-system/kube-apiserver --
       spec.containers:
       - name: kube-apiserver
@@ -50,9 +51,17 @@ extension Versions {
         missing: component.program == .etcd ? .etcdVersion : .kubernetesVersion)
     }
     let next = Version(major: version.major, minor: version.minor + 1)
-    let leaving = component.options.flagsOnTheWayOut(in: version).filter {
+    let deprecated = component.options.flagsOnTheWayOut(in: version)
+    let leaving = deprecated.filter {
       // Before 1.20, the API server opens port 8080 without this flag.
       $0.removed > next && !($0.0.name == "insecure-port" && version.minor < 20)
+    }
+    if leaving.isEmpty, !deprecated.isEmpty {
+      let changing = cluster.optionsByVersion(of: component)
+      let stopsUpgrade = deprecated.contains {
+        $0.removed <= next && !changing.contains($0.setting.location)
+      }
+      if stopsUpgrade { return .reportedElsewhere }
     }
     return verdict(
       leaving.map { setting, removed in

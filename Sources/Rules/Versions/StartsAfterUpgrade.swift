@@ -85,7 +85,7 @@ extension Versions {
 extension Cluster {
   /// The places of options that the installer sets only for some versions
   /// (kops, pkg/model/components: IsLT("1.33") and IsLT("1.34"); Talos, control_plane_final.go).
-  fileprivate func optionsByVersion(of component: Component) -> Set<Location> {
+  func optionsByVersion(of component: Component) -> Set<Location> {
     let names: Set<String> =
       installer == .kops || installer == .talos ? ["cloud-provider", "register-schedulable"] : []
     // The installer's own arguments have the place of the component; those of users have their own.

@@ -83,7 +83,7 @@ extension Workloads {
       metadata.ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-7c9, uid: a}]
       spec.nodeName: ↓w-2
       status.phase: Running
-      # passes: ha/workers-across-zones reports a cluster in one zone
+      # not assessed: ha/workers-across-zones reports a cluster in one zone
       -- Node w-1 --
       metadata.labels: {topology.kubernetes.io/zone: a}
       -- Node w-2 --
@@ -144,7 +144,11 @@ extension Workloads {
       guard let other = node.zone, other != zone, node.taints.isEmpty else { return false }
       return selector.allSatisfy { node.labels[$0.key] == $0.value.text }
     }
-    guard hasChoice else { return nil }
+    guard hasChoice else {
+      // ha/workers-across-zones reports a cluster in one zone.
+      let hasOneZone = cluster.placement.schedulableNodes.allSatisfy { $0.zone == zone }
+      return hasOneZone ? Verdict.reportedElsewhere : nil
+    }
     return Verdict.fails(
       "has all \(replicas.pods.count) replicas in one zone, \(zone)",
       at: pod.spec["nodeName"]?.location,
