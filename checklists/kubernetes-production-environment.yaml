@@ -17,7 +17,8 @@ items:
     decided-by: [ha/spare-worker]
   - id: P-05
     says: Resource requests, limits and quotas restrict what containers can use
-    decided-by: [quotas/every-namespace, quotas/default-limits, quotas/requests, quotas/memory-limits, quotas/cpu-limits, quotas/requests-within-limits]
+    proved-by: [quotas/every-namespace]
+    decided-by: [quotas/default-limits, quotas/requests, quotas/memory-limits, quotas/cpu-limits, quotas/requests-within-limits]
   - id: P-06
     says: A deployment tool installs the cluster, and the container runtime is supported
     decided-by: [nodes/supported-runtime, nodes/supported-systems]
@@ -35,7 +36,8 @@ items:
     decided-by: [ha/control-plane-across-zones, ha/workers-across-zones, ha/zone-labels]
   - id: P-11
     says: Versions are supported, and no removed APIs or flags are used
-    decided-by: [versions/supported, versions/no-pre-releases, versions/supported-patch, versions/skew, versions/served-apis, versions/deprecated-apis, versions/known-flags, versions/valid-options, versions/valid-kubeadm-configuration, versions/loadable-configurations]
+    proved-by: [versions/supported]
+    decided-by: [versions/no-pre-releases, versions/supported-patch, versions/skew, versions/served-apis, versions/deprecated-apis, versions/known-flags, versions/valid-options, versions/valid-kubeadm-configuration, versions/loadable-configurations]
   - id: P-12
     says: Cluster DNS has several replicas
     decided-by: [ha/cluster-dns-replicated, ha/local-dns-cache]

@@ -10,7 +10,8 @@ items:
     evidence: {max-age: 365d}
   - id: G-02
     says: Updates can be applied safely, one node and one release at a time
-    decided-by: [workloads/safe-rollout, disruption/every-workload, disruption/allows-drains, disruption/one-budget-per-pod, disruption/valid-budget, disruption/matches-something, versions/skew, versions/known-flags]
+    proved-by: [versions/skew]
+    decided-by: [workloads/safe-rollout, disruption/every-workload, disruption/allows-drains, disruption/one-budget-per-pod, disruption/valid-budget, disruption/matches-something, versions/known-flags]
   - id: G-03
     says: Several API servers run behind a load balancer
     decided-by: [ha/three-control-plane-hosts, ha/balanced-endpoint, ha/distinct-advertise-addresses, ha/lease-endpoint-reconciler, ha/agreeing-api-servers, ha/agreeing-encryption, ha/agreeing-audit-policies, ha/agreeing-authorities, ha/agreeing-service-account-keys, ha/known-backends, ha/agreeing-ports, ha/floating-address, ha/checked-backends, ha/working-balancer, ha/balancer-on-every-host, ha/soft-shutdown, ha/spread-connections, tls/endpoint-in-certificate]
@@ -53,7 +54,8 @@ items:
     decided-by: [nodes/eviction-thresholds, nodes/allocatable-resources]
   - id: G-16
     says: Namespaces have ResourceQuotas for CPU and memory, and default limits
-    decided-by: [quotas/every-namespace, quotas/default-limits, quotas/consistent-limit-ranges, quotas/within-limit-ranges, quotas/claims-within-limit-ranges, quotas/pods-within-limit-ranges, quotas/valid-quantities, quotas/plausible-requests, quotas/admitted-pods, quotas/room-for-workloads]
+    proved-by: [quotas/every-namespace]
+    decided-by: [quotas/default-limits, quotas/consistent-limit-ranges, quotas/within-limit-ranges, quotas/claims-within-limit-ranges, quotas/pods-within-limit-ranges, quotas/valid-quantities, quotas/plausible-requests, quotas/admitted-pods, quotas/room-for-workloads]
   - id: G-17
     says: Every component has a valid certificate from the right CA that does not expire soon
     decided-by: [tls/certificates-valid, tls/current-bundles, tls/certificates-renewed, tls/certificates-expiring, tls/authorities-valid, tls/signed-by-its-ca, tls/authorities-may-sign, tls/authorities-not-shown, tls/kubeconfig-authority, tls/token-keys-match, tls/front-proxy-names, tls/root-ca-file, tls/trusted-signer, tls/signing-duration, tls/readable-bundles, tls/readable-secrets, tls/renewable-certificates, tls/mounted-renewals, tls/suitable-issuers, tls/issuer-secrets, tls/matching-keys, tls/paired-keys, tls/matching-secret-keys, tls/no-authority-keys, tls/no-keys-in-configurations, tls/etcd-names, tls/allowed-peers, tls/version-three, tls/certificate-usage, tls/serving-certificate, tls/strong-keys, tls/strong-signatures, tls/separate-etcd-ca, tls/separate-front-proxy-ca, tls/short-lived-leaves]
@@ -73,10 +75,12 @@ items:
     decided-by: [apiserver/profiling, apiserver/node-restriction, nodes/no-read-only-port, nodes/kubelet-anonymous-auth, nodes/kubelet-authorization, etcd/private-metrics, etcd/no-plain-loopback]
   - id: G-22
     says: Every namespace enforces a Pod Security Standard
-    decided-by: [pods/namespace-level, pods/restricted-context, pods/no-privileged, pods/node-parameters, pods/no-host-namespaces, pods/no-host-probes]
+    proved-by: [pods/namespace-level]
+    decided-by: [pods/restricted-context, pods/no-privileged, pods/node-parameters, pods/no-host-namespaces, pods/no-host-probes]
   - id: G-23
     says: NetworkPolicies are in use, and the network plugin enforces them
-    decided-by: [network/default-deny, network/enforcing-plugin, network/matching-policies]
+    proved-by: [network/default-deny, network/enforcing-plugin]
+    decided-by: [network/matching-policies]
   - id: G-24
     says: RBAC roles define what users and applications are allowed to do
     decided-by: [rbac/rbac-enabled, rbac/no-wildcard-roles, rbac/no-cluster-admin-bindings, rbac/guarded-system-namespace, rbac/limited-deployers, rbac/existing-roles, rbac/leader-locks, rbac/effective-rules, rbac/working-controllers, rbac/existing-service-accounts]
@@ -98,7 +102,8 @@ items:
     evidence: {max-age: 365d}
   - id: G-30
     says: etcd is backed up by regular snapshots
-    decided-by: [backup/etcd-snapshots, backup/snapshot-schedule, etcd/restorable-snapshots]
+    proved-by: [backup/etcd-snapshots]
+    decided-by: [backup/snapshot-schedule, etcd/restorable-snapshots]
   - id: G-31
     says: Each etcd snapshot is copied to another failure domain
     decided-by: [backup/snapshot-off-host]
@@ -141,7 +146,8 @@ items:
     decided-by: [workloads/priority-class]
   - id: G-39
     says: Stateful services store their data on external volumes, and these volumes are backed up
-    decided-by: [storage/no-local-state, storage/persistent-registry, storage/durable-chart-databases, storage/durable-brokers, backup/volumes-covered, storage/mounted-data-directories]
+    proved-by: [backup/volumes-covered]
+    decided-by: [storage/no-local-state, storage/persistent-registry, storage/durable-chart-databases, storage/durable-brokers, storage/mounted-data-directories]
   - id: G-40
     says: Replicas are spread over failure domains, and services with a quorum have an odd number of members and survive the loss of one
     decided-by: [workloads/spread, disruption/survives-with-quorum, workloads/even-spread, workloads/running-apart, workloads/quorum-members, workloads/operated-quorums, workloads/search-masters]

@@ -122,7 +122,8 @@ items:
       - workloads/own-liveness
       - disruption/every-workload
   - id: K-76
-    says: Critical add-ons have at least two replicas, and Prometheus can reach any control-plane component that it scrapes
+    says: Critical add-ons have at least two replicas, and the control plane is monitored
+    proved-by: [observability/metrics-collected, observability/essential-alerts]
     decided-by: [ha/replicated-add-ons, ha/replicated-controllers, ha/replicated-ingress-charts, ha/replicated-metrics-apis, observability/reachable-metrics, ha/cluster-dns-replicated]
   - id: K-72
     says: Rollouts, probes, autoscalers and jobs are configured correctly
@@ -154,6 +155,7 @@ items:
       - workloads/plausible-units
   - id: K-73
     says: Pods declare special resources such as memory volumes, and the cluster stays within the tested limits of Kubernetes
+    proved-by: [quotas/cluster-size]
     decided-by:
       - quotas/memory-volumes
       - quotas/ephemeral-storage
@@ -162,7 +164,6 @@ items:
       - quotas/heap-within-limit
       - quotas/valid-heap-sizes
       - quotas/critical-priorities
-      - quotas/cluster-size
       - quotas/cpu-for-requests
   - id: K-74
     says: Metrics and logs of all nodes are collected and retained, and the monitoring itself is monitored
@@ -306,11 +307,11 @@ items:
       - storage/existing-claims
   - id: K-31
     says: Secrets are encrypted with a strong cipher and do not appear in audit logs, and pod tokens expire
+    proved-by: [apiserver/encryption-strength]
     decided-by:
       - apiserver/encryption-at-rest
       - apiserver/audit-secrets
       - apiserver/valid-encryption-configuration
-      - apiserver/encryption-strength
       - apiserver/kms-provider
       - apiserver/kms-plugin-on-every-host
       - apiserver/kms-timeout
@@ -466,8 +467,9 @@ items:
       - input/single-flags
       - objects/accepted-settings
   - id: K-41
-    says: No flag or running process in the input contradicts the configuration files
-    decided-by: [versions/running-as-configured, versions/effective-flags]
+    says: Components run with the configuration in their files
+    proved-by: [versions/running-as-configured]
+    decided-by: [versions/effective-flags]
   - id: K-42
     says: Pods have no unnecessary access to their node
     decided-by:
@@ -532,6 +534,7 @@ items:
       - rbac/no-node-proxy
   - id: K-51
     says: NetworkPolicies allow only the intended traffic and do not block required connections
+    proved-by: [network/default-deny]
     decided-by:
       - network/dns-over-tcp
       - network/open-service-ports

@@ -12,13 +12,15 @@ items:
     decided-by: [ha/three-control-plane-hosts, ha/odd-control-plane-hosts, ha/control-plane-across-zones, ha/balanced-endpoint, etcd/quorum-size, etcd/odd-members, etcd/distinct-zones]
   - id: R-03
     says: Workloads have several replicas and are updated without downtime
-    decided-by: [workloads/replicas, workloads/cache-replicas, workloads/standby-replicas, workloads/database-instances, workloads/spare-standbys, workloads/enough-brokers, workloads/replicated-topics, workloads/search-masters, workloads/operated-quorums, workloads/joined-replicas, storage/redundant-ceph, storage/no-ceph-cleanup, storage/redundant-longhorn, workloads/production-mode, workloads/shared-data, workloads/safe-rollout, workloads/autoscaler-floor, workloads/autoscaler-range, workloads/one-autoscaler, workloads/graceful-shutdown]
+    proved-by: [workloads/replicas]
+    decided-by: [workloads/cache-replicas, workloads/standby-replicas, workloads/database-instances, workloads/spare-standbys, workloads/enough-brokers, workloads/replicated-topics, workloads/search-masters, workloads/operated-quorums, workloads/joined-replicas, storage/redundant-ceph, storage/no-ceph-cleanup, storage/redundant-longhorn, workloads/production-mode, workloads/shared-data, workloads/safe-rollout, workloads/autoscaler-floor, workloads/autoscaler-range, workloads/one-autoscaler, workloads/graceful-shutdown]
   - id: R-04
     says: Anti-affinity or spread constraints ask the scheduler to keep the replicas of a workload apart
     decided-by: [workloads/spread, workloads/even-spread]
   - id: R-05
     says: Containers have liveness and readiness probes that check different things
-    decided-by: [workloads/readiness-probe, workloads/liveness-probe, workloads/distinct-probes, workloads/probe-timing, workloads/cache-readiness, workloads/readiness-after-start]
+    proved-by: [workloads/readiness-probe]
+    decided-by: [workloads/liveness-probe, workloads/distinct-probes, workloads/probe-timing, workloads/cache-readiness, workloads/readiness-after-start]
   - id: R-06
     says: Each replicated workload has a valid PodDisruptionBudget that does not block node drains
     decided-by: [disruption/every-workload, disruption/matches-something, disruption/allows-drains, disruption/one-budget-per-pod, disruption/valid-budget, disruption/evicts-unhealthy-pods, disruption/countable-pods]

@@ -24,7 +24,8 @@ items:
     decided-by: [rbac/rbac-enabled, rbac/authorization-mode]
   - id: Z-07
     says: Privileged containers and hostPath volumes are restricted to known workloads
-    decided-by: [pods/no-privileged, pods/no-host-paths, pods/no-runtime-socket, pods/namespace-level, rbac/no-escalation-verbs, pods/node-parameters, pods/no-sensitive-host-paths]
+    proved-by: [pods/namespace-level]
+    decided-by: [pods/no-privileged, pods/no-host-paths, pods/no-runtime-socket, rbac/no-escalation-verbs, pods/node-parameters, pods/no-sensitive-host-paths]
   - id: Z-08
     says: etcd rejects unauthenticated connections, even from control-plane hosts
     decided-by: [etcd/encrypted-clients, etcd/client-certificates, etcd/encrypted-peers, etcd/own-client-ca, etcd/peer-certificates, etcd/no-plain-loopback]

@@ -20,7 +20,8 @@ items:
     decided-by: [network/ingress-backends, network/no-node-ports, network/safe-node-port-range, network/no-database-node-ports]
   - id: N-06
     says: Applications run under controllers, not as bare pods, and are spread over failure domains
-    decided-by: [workloads/controlled-pods, workloads/replicas, workloads/spread, workloads/matching-selector, workloads/autoscaler-floor, workloads/running-apart, workloads/even-spread]
+    proved-by: [workloads/replicas]
+    decided-by: [workloads/controlled-pods, workloads/spread, workloads/matching-selector, workloads/autoscaler-floor, workloads/running-apart, workloads/even-spread]
   - id: N-07
     says: Nodes are labeled with their failure domain, and pods are scheduled accordingly
     decided-by: [ha/zone-labels, workloads/spread, workloads/no-fixed-node, workloads/even-spread]
@@ -39,10 +40,12 @@ items:
     decided-by: [workloads/not-in-default-namespace]
   - id: N-12
     says: Namespaces have ResourceQuotas, and pods have resource limits
-    decided-by: [quotas/every-namespace, quotas/requests, quotas/memory-limits, quotas/room-for-workloads, quotas/admitted-pods, quotas/storage-quota]
+    proved-by: [quotas/every-namespace]
+    decided-by: [quotas/requests, quotas/memory-limits, quotas/room-for-workloads, quotas/admitted-pods, quotas/storage-quota]
   - id: N-13
     says: NetworkPolicies deny traffic by default and allow all required connections
-    decided-by: [network/default-deny, network/dns-allowed, network/inspected-dns, network/effective-policy-rules, network/reachable-api-server, network/reachable-dns, network/allowed-calls, network/agreeing-policies, network/reachable-load-balancers, network/matching-policies, network/open-service-ports, network/reachable-webhooks, network/reachable-ingress-backends, network/no-allow-all]
+    proved-by: [network/default-deny]
+    decided-by: [network/dns-allowed, network/inspected-dns, network/effective-policy-rules, network/reachable-api-server, network/reachable-dns, network/allowed-calls, network/agreeing-policies, network/reachable-load-balancers, network/matching-policies, network/open-service-ports, network/reachable-webhooks, network/reachable-ingress-backends, network/no-allow-all]
   - id: N-14
     says: Secrets are encrypted at rest and available only to the pods that reference them
     decided-by: [apiserver/encryption-at-rest, apiserver/encryption-provider-order, pods/no-literal-credentials, rbac/no-cluster-wide-secrets]

@@ -96,7 +96,7 @@ import Text
     #expect(waivers.map(\.rule) == ["pods/no-host-paths", "etcd/odd-members"])
     #expect(try ChecklistReader.read(file(DocumentTemplate.checklist)).items.count == 1)
     let list = try ChecklistReader.read(file(uncommented(DocumentTemplate.checklist)))
-    #expect(list.items.map(\.id) == ["O-1", "O-2", "O-3"])
+    #expect(list.items.map(\.id) == ["O-1", "O-2", "O-3", "O-4"])
     #expect(list.items[1].evidence?.maxAge == 365)
     let options = ReadingOptions(now: Timestamp(seconds: 0))
     let empty = ClusterReader.read([file(DocumentTemplate.topology)], options: options)

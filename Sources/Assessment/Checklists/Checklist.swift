@@ -27,6 +27,8 @@ public struct ChecklistItem: Sendable {
   public var weight = 1
   /// The ids of the rules that decide it.
   public var rules: [String] = []
+  /// Those of `rules` that must pass. For the others, it is enough to have nothing to judge.
+  public var proofs: [String] = []
   /// The requirements for evidence records of the item.
   public var evidence: EvidenceDemand?
   /// Who has to confirm the item, if no rule can decide it.

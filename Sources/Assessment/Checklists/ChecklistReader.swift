@@ -42,7 +42,7 @@ public struct ChecklistReader {
   private mutating func item(_ node: Node) -> ChecklistItem? {
     let known = [
       "id", "says", "lines", "weight", "decided-by", "evidence", "stated-by", "until", "not-yet",
-      "joins", "happened",
+      "joins", "happened", "proved-by",
     ]
     keys.check(node, known: known, needed: ["id", "says"])
     guard let id = keys.text(node, "id"), let says = keys.text(node, "says") else { return nil }
@@ -50,7 +50,9 @@ public struct ChecklistReader {
     item.lines = keys.text(node, "lines")
     item.statedBy = keys.text(node, "stated-by")
     item.notYet = keys.text(node, "not-yet")
-    item.rules = keys.list(node, "decided-by")
+    let proofs = keys.list(node, "proved-by")
+    item.proofs = proofs
+    item.rules = proofs + keys.list(node, "decided-by").filter { !proofs.contains($0) }
     item.joins = keys.list(node, "joins")
     item.happened = node["happened"].items.compactMap { incident($0) }
     if let weight = node["weight"] {

@@ -9,11 +9,13 @@ struct ItemJudge {
   let outcomes: [String: RuleResult]
   let records: [String: [EvidenceRecord]]
   let now: Timestamp
+  let isWhole: Bool
 
   init(outcomes: [RuleResult], cluster: Cluster) {
     self.outcomes = Dictionary(outcomes.map { ($0.rule.id, $0) }) { first, _ in first }
     records = Dictionary(grouping: cluster.evidence) { $0.item.lowercased() }
     now = cluster.now
+    isWhole = cluster.isWhole
   }
 
   func result(_ checklist: Checklist) -> ChecklistResult {
@@ -62,7 +64,11 @@ struct ItemJudge {
         id: part.id, status: .notAssessed,
         reasons: ["recommended, but not followed: \(first.rule.id)"])
     }
-    let hasPassed = decided.contains { $0.status == .passed }
+    let unproved: [RuleResult] = decided.filter {
+      $0.status != .passed && part.proofs.contains($0.rule.id)
+    }
+    let applies = decided.contains { $0.status == .passed }
+    let hasPassed = applies && unproved.isEmpty
     var answer = Answer(id: part.id, status: hasPassed ? .passed : .notApplicable)
     var missing: [String] = []
     if let reason = part.notYet {
@@ -77,6 +83,9 @@ struct ItemJudge {
         }
       }
     }
+    if applies, missing.isEmpty, let proof = unproved.first(where: { !isKnownNotToApply($0) }) {
+      missing = ["input that passes \(proof.rule.id)"]
+    }
     if part.acceptsRecords {
       let stated = stated(part)
       if stated?.status == .failed { return stated ?? answer }
@@ -89,6 +98,11 @@ struct ItemJudge {
       answer.reasons = missing
     }
     return answer
+  }
+
+  /// Only an input with all objects shows that a rule about workloads applies to none of them.
+  private func isKnownNotToApply(_ outcome: RuleResult) -> Bool {
+    isWhole && outcome.status == .notApplicable && outcome.rule.needs.contains(.manifests)
   }
 
   /// The answer of the records for a part; nil if it has no records.

@@ -79,5 +79,10 @@ public enum DocumentTemplate {
     #   says: Somebody answers at night
     #   stated-by: the head of operations
 
+    # - id: O-4
+    #   says: NetworkPolicies deny by default and allow DNS
+    #   proved-by: [network/default-deny]  # must pass
+    #   decided-by: [network/dns-allowed]  # must pass if it applies
+
     """
 }

@@ -20,6 +20,9 @@ extension Quotas {
     examples: """
       # passes
       -- Deployment --
+      -- Node --
+      # not applicable: manifests alone do not show the size of a cluster
+      -- Deployment --
       # not assessed: there may be more nodes
       -- Deployment --
       spec.replicas: 250
@@ -59,6 +62,7 @@ extension Quotas {
       return .fails("has \(count) \(name), but Kubernetes is tested with at most \(most)")
     }
     let nodes = cluster.placement.schedulableNodes.count
+    if cluster.nodes.isEmpty { return .notApplicable }
     if nodes == 0 || pods / nodes <= 110 { return .passes }
     if let unknown = Workloads.unknownNodes(cluster) { return unknown }
     let hosts = counted(nodes, "node")
