@@ -144,6 +144,15 @@ import Text
     }
   }
 
+  @Test func itemsAboutManifestsStayOpenBesideAnUnreadableManifest() throws {
+    let file = SourceFile(
+      path: "fixtures/clusters/healthy-ha/web.yaml",
+      text: "apiVersion: v1\nkind: Pod\nmetadata: {name: [\n")
+    let passed = try items(Story(name: "healthy-ha").files + [file], .passed)
+    #expect(passed.contains("K-01"))
+    #expect(!passed.contains("K-42"))
+  }
+
   @Test func nothingIsSpreadOverOneNode() throws {
     let results = try Story(name: "single-host").audit().checklists.flatMap(\.items)
     let status = results.first { $0.item.id == "O-09" }?.status

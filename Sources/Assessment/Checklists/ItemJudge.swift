@@ -9,12 +9,16 @@ struct ItemJudge {
   let outcomes: [String: RuleResult]
   let records: [String: [EvidenceRecord]]
   let now: Timestamp
+  let hasUnreadableFiles: Bool
   let isWhole: Bool
 
   init(outcomes: [RuleResult], cluster: Cluster) {
     self.outcomes = Dictionary(outcomes.map { ($0.rule.id, $0) }) { first, _ in first }
     records = Dictionary(grouping: cluster.evidence) { $0.item.lowercased() }
     now = cluster.now
+    hasUnreadableFiles = cluster.inputs.unreadable.contains {
+      !cluster.inputs.leavesOut($0.location)
+    }
     isWhole = cluster.isWhole
   }
 
@@ -85,6 +89,12 @@ struct ItemJudge {
     }
     if applies, missing.isEmpty, let proof = unproved.first(where: { !isKnownNotToApply($0) }) {
       missing = ["input that passes \(proof.rule.id)"]
+    }
+    // Such a file may contain what a rule would report.
+    if missing.isEmpty, hasUnreadableFiles,
+      decided.contains(where: { $0.rule.needs.contains(.manifests) })
+    {
+      missing = [Need.readableFiles.input]
     }
     if part.acceptsRecords {
       let stated = stated(part)
