@@ -21,7 +21,8 @@ items:
     decided-by: [quotas/default-limits, quotas/requests, quotas/memory-limits, quotas/cpu-limits, quotas/requests-within-limits]
   - id: P-06
     says: A deployment tool installs the cluster, and the container runtime is supported
-    decided-by: [nodes/supported-runtime, nodes/supported-systems]
+    decided-by: [nodes/supported-runtime, nodes/supported-systems, backup/recorded-installation]
+    stated-by: operator
   - id: P-07
     says: Certificates are managed and renewed before they expire
     decided-by: [tls/certificates-valid, tls/current-bundles, tls/no-unused-certificates, tls/certificates-renewed, tls/certificates-expiring, tls/authorities-valid, nodes/kubelet-certificate-rotation, nodes/kubelet-serving-certificate]
@@ -56,6 +57,7 @@ items:
   - id: P-17
     says: Every user has their own credentials and role bindings, and no user bypasses authorization
     decided-by: [rbac/no-system-masters, rbac/no-admins-on-workers, rbac/no-cluster-admin-bindings, rbac/guarded-system-namespace, rbac/no-broad-groups, rbac/no-widened-view]
+    stated-by: operator
   - id: P-18
     says: Admission controllers are enabled
     decided-by: [apiserver/admission-plugins, apiserver/node-restriction, apiserver/no-always-admit, network/webhook-failure-policy, network/restartable-webhooks]
@@ -63,8 +65,9 @@ items:
     says: Each namespace has quotas and default limits for memory and CPU
     decided-by: [quotas/every-namespace, quotas/default-limits]
   - id: P-20
-    says: Several replicas share the load of cluster DNS
-    decided-by: [ha/cluster-dns-replicated]
+    says: Cluster DNS scales with its load
+    decided-by: [ha/cluster-dns-replicated, ha/local-dns-cache]
+    stated-by: operator
   - id: P-21
     says: Applications have their own service accounts and roles, and no unnecessary tokens
     decided-by: [rbac/own-service-account, rbac/no-needless-tokens, rbac/no-long-lived-tokens, rbac/no-token-requests, rbac/controller-credentials]

@@ -35,8 +35,8 @@ items:
     says: A cluster on a single host has redundant storage, error-correcting memory and two power supplies
     stated-by: operator
   - id: G-10
-    says: With two hosts, all etcd members run on the more reliable one, because a split of two and one is no safer
-    decided-by: [etcd/distinct-hosts]
+    says: If there are only two hosts, all etcd members run on the more reliable one, and the other control-plane components run on both
+    stated-by: operator
   - id: G-11
     says: etcd runs on three or more hosts and keeps its quorum when a host or a zone fails
     decided-by: [etcd/distinct-hosts, etcd/distinct-zones, ha/control-plane-across-zones, etcd/quorum-size]
@@ -139,8 +139,9 @@ items:
         - authentication
         - cloud-accounts
   - id: G-37
-    says: Replicas are spread over failure domains
+    says: Replicas are spread over failure domains and rebalanced after a node failure
     decided-by: [workloads/spread, workloads/even-spread, workloads/running-apart]
+    stated-by: operator
   - id: G-38
     says: Pod priorities define which pods are preempted when resources are short
     decided-by: [workloads/priority-class]

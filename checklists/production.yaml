@@ -16,13 +16,13 @@ items:
     joins: [G-04, P-09]
   - id: K-04
     says: etcd keeps its quorum when a host or a zone fails
-    joins: [G-05, G-10, G-11, P-08]
+    joins: [G-05, G-11, P-08]
   - id: K-05
     says: etcd and the limits on API requests are sized for the cluster
     joins: [G-06, G-07, G-12]
   - id: K-06
     says: The control plane, nodes, storage and workloads are spread over known failure domains
-    joins: [P-10, N-02, N-04, N-07, G-09, R-08]
+    joins: [P-10, N-02, N-04, N-07, G-09, G-10, R-08]
   - id: K-07
     says: Control-plane nodes run no application workloads
     joins: [P-01, N-03]
@@ -33,7 +33,7 @@ items:
     says: Nodes are protected from overload, and their health is monitored
     joins: [G-13, G-14, G-15, P-14]
   - id: K-10
-    says: Cluster DNS is replicated
+    says: Cluster DNS is replicated and scales with its load
     joins: [P-12, P-20]
   - id: K-11
     says: etcd accepts only authenticated clients and peers

@@ -15,8 +15,8 @@ items:
     proved-by: [workloads/replicas]
     decided-by: [workloads/cache-replicas, workloads/standby-replicas, workloads/database-instances, workloads/spare-standbys, workloads/enough-brokers, workloads/replicated-topics, workloads/search-masters, workloads/operated-quorums, workloads/joined-replicas, storage/redundant-ceph, storage/no-ceph-cleanup, storage/redundant-longhorn, workloads/production-mode, workloads/shared-data, workloads/safe-rollout, workloads/autoscaler-floor, workloads/autoscaler-range, workloads/one-autoscaler, workloads/graceful-shutdown]
   - id: R-04
-    says: Anti-affinity or spread constraints ask the scheduler to keep the replicas of a workload apart
-    decided-by: [workloads/spread, workloads/even-spread]
+    says: Anti-affinity or spread constraints keep the replicas of a workload on different nodes, and not all in one zone
+    decided-by: [workloads/spread, workloads/even-spread, workloads/running-apart]
   - id: R-05
     says: Containers have liveness and readiness probes that check different things
     proved-by: [workloads/readiness-probe]
@@ -68,14 +68,16 @@ items:
     decided-by: [images/pinned-tags, images/live-registries, images/updated-registries]
     evidence: {max-age: 180d}
   - id: R-19
-    says: Containers have resource requests and limits, and any pod autoscalers are able to scale
-    decided-by: [quotas/requests, quotas/memory-limits, workloads/autoscaled-by-requests, workloads/reachable-targets, workloads/existing-scale-targets, workloads/measured-containers, quotas/room-for-workloads]
+    says: Containers have resource requests and limits, namespaces have quotas, and pods and nodes scale with the load
+    decided-by: [quotas/requests, quotas/memory-limits, workloads/autoscaled-by-requests, workloads/reachable-targets, workloads/existing-scale-targets, workloads/measured-containers, quotas/room-for-workloads, quotas/every-namespace, workloads/autoscaler-range, workloads/served-metrics]
+    stated-by: operator
   - id: R-20
     says: The network plugin suits the cluster, and Services reach their pods
     decided-by: [network/services-match, network/announced-addresses, network/unique-balancer-addresses, network/pooled-addresses, network/separate-pools, network/listening-addresses, network/internal-traffic, network/called-services, network/called-databases, network/well-formed-names, network/called-ports, network/named-ports, network/unique-ingress-paths, network/effective-paths, network/valid-nginx-annotations, network/no-external-ips, network/ingress-backends, network/accepted-ingress-routes, network/qualified-middlewares, network/service-addresses, network/cluster-dns-address, network/cluster-domain]
   - id: R-21
-    says: A default StorageClass exists, volumes can be expanded, and quotas limit storage
+    says: A default StorageClass exists, volumes can be expanded, reclaim policies keep important data, and quotas limit storage
     decided-by: [storage/default-class, storage/expandable-classes, storage/retained-volumes, quotas/storage-quota]
+    stated-by: operator
   - id: R-22
     says: Changes are reviewed, tested in staging and can be rolled back
     decided-by: [workloads/rollback, workloads/rollout-deadline]

@@ -17,7 +17,8 @@ items:
     decided-by: [storage/topology-aware-binding, storage/matching-topologies]
   - id: N-05
     says: Services that are exposed externally are behind a load balancer
-    decided-by: [network/ingress-backends, network/no-node-ports, network/safe-node-port-range, network/no-database-node-ports]
+    decided-by: [network/ingress-backends, network/no-node-ports, network/safe-node-port-range, network/no-database-node-ports, network/assigned-addresses, network/no-external-ips]
+    stated-by: operator
   - id: N-06
     says: Applications run under controllers, not as bare pods, and are spread over failure domains
     proved-by: [workloads/replicas]
@@ -31,13 +32,15 @@ items:
   - id: N-09
     says: Application data is stored on dynamically provisioned persistent volumes, not on nodes
     decided-by: [storage/no-local-state, storage/mounted-data-directories, storage/default-class, storage/existing-classes, storage/existing-claims, storage/shared-volumes, storage/durable-chart-databases]
+    stated-by: operator
   - id: N-10
     says: Few people can log in to nodes, and access to containers with kubectl exec is restricted
-    decided-by: [rbac/no-pod-exec, rbac/no-node-proxy]
+    decided-by: [rbac/no-pod-exec, rbac/no-node-proxy, rbac/no-wildcard-roles]
     stated-by: operator
   - id: N-11
-    says: Applications do not run in the default namespace
+    says: Namespaces separate applications, and the default namespace is not used
     decided-by: [workloads/not-in-default-namespace]
+    stated-by: operator
   - id: N-12
     says: Namespaces have ResourceQuotas, and pods have resource limits
     proved-by: [quotas/every-namespace]

@@ -99,7 +99,7 @@ import Text
     let story = Story(name: "healthy-ha")
     let stated = try items(story.files, .passed)
     let silent = try items(story.files.filter { !$0.path.hasSuffix("evidence.yaml") }, .passed)
-    for item in ["K-18", "K-19", "K-24", "K-25", "K-26"] {
+    for item in ["K-10", "K-18", "K-19", "K-20", "K-21", "K-23", "K-24", "K-25", "K-26"] {
       #expect(stated.contains(item) && !silent.contains(item), "\(item)")
     }
   }
@@ -134,6 +134,7 @@ import Text
   /// The first rule leaves some faults to the second one.
   @Test(arguments: [
     ("workloads/spread", "workloads/even-spread"),
+    ("rbac/no-pod-exec", "rbac/no-wildcard-roles"),
     ("ha/replicated-add-ons", "ha/cluster-dns-replicated"),
     ("rbac/limited-deployers", "rbac/no-wildcard-roles"),
     ("network/webhook-failure-policy", "network/restartable-webhooks"),
