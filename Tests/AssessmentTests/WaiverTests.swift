@@ -206,4 +206,20 @@ import Text
         ])
     }
   }
+
+  @Test(arguments: [
+    ("until 2026-06-01 so", 0), ("Expires=2026-06-01 so", 0), ("so (until: 2026-06-01)", 0),
+    ("until the next release, agreed on 2026-06-01", 1),
+  ])
+  func aMisspelledEndDoesNotWaiveForEver(_ remark: String, _ count: Int) {
+    let text = "# kready:waive quotas/requests \(remark)\n" + pod(annotated: "")
+    let result = audit(text) { $0.selection = Selection(included: ["quotas/requests"]) }
+    #expect(waived(result).count == count)
+  }
+
+  @Test func theWaiverOfARemovedObjectDoesNotGoToTheNext() {
+    let mark = "# kready:waive pods/no-privileged until=2027-03-31 needs the device"
+    let text = "\(mark)\n# apiVersion: v1\n# kind: Pod\n---\n" + pod(annotated: "")
+    #expect(waived(audit(text)) == [])
+  }
 }

@@ -71,11 +71,14 @@ public enum InlineWaivers {
   }
 
   /// Where the next line begins that is neither blank, nor a comment, nor the mark of a document.
+  /// An object that is commented out ends the search, or its waiver would go to the next object.
   private static func content(after end: Int, in bytes: [UInt8]) -> Int {
     var start = end + 1
     while start < bytes.count {
       let next = bytes[start...].firstIndex(of: UInt8(ascii: "\n")) ?? bytes.count
       let text = bytes[start..<next].drop { $0 <= 0x20 }
+      let words = text.drop { $0 <= 0x20 || $0 == UInt8(ascii: "#") }
+      if words.starts(with: "apiVersion:".utf8) { return text.startIndex }
       if let first = text.first, first != UInt8(ascii: "#"), !text.starts(with: "---".utf8) {
         return text.startIndex
       }

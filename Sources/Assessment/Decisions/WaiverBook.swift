@@ -41,8 +41,8 @@ struct WaiverBook {
       return "critical findings can be waived only in a file named with --waivers"
     }
     guard let until = waiver.until else {
-      if waiver.isInline, waiver.reason.holds("until=") {
-        return "the expiry date must come before the reason: until=2027-03-31"
+      if waiver.isInline, waiver.hasEndInReason {
+        return "the expiry date must be valid and come before the reason, as in until=2027-03-31"
       }
       return rule.severity >= .high
         ? "a waiver for a \(rule.severity.rawValue) rule needs an expiry: until=2027-03-31" : nil
@@ -76,6 +76,15 @@ struct WaiverBook {
 }
 
 extension Waiver {
+  /// Whether its author meant it to end, as with `expires: 2027-03-31`.
+  fileprivate var hasEndInReason: Bool {
+    let words: [Substring] = reason.lowercased().pieces(atAnyOf: " =:,.()")
+    return reason.holds("until=")
+      || zip(words, words.dropFirst()).contains { word, next in
+        (word == "until" || word.hasPrefix("expir")) && Timestamp(next) != nil
+      }
+  }
+
   fileprivate func accepts(_ judgement: Judgement) -> Bool {
     switch scope {
     case .matching(let match): return match.covers(judgement)
