@@ -46,12 +46,24 @@ extension Audit {
     }
   }
 
+  /// The rules and files that options took out of the audit, as sentences.
+  var omissions: [String] {
+    let notes = choice.notes(most: 5)
+    var sentences: [String] = notes.isEmpty ? [] : ["Rules: \(notes.joined(separator: "; "))."]
+    let excluded = context.inputs.excluded
+    if excluded > 0 {
+      sentences.append("\(counted(excluded, "file")) excluded by .kreadyignore or --exclude-path.")
+    }
+    return sentences.map { visible($0) }
+  }
+
   /// What a list of findings does not show, for formats without a verdict.
   var warnings: [String] {
     let lack =
       readiness == .incomplete
       ? "INCOMPLETE. " + (context.gap ?? "Only \(score.coverage) % of the checks could run.")
       : caveat
-    return [lack, noteOnExitCode].compactMap { $0.map { visible($0) } }
+    let notes: [String] = [lack, noteOnExitCode].compactMap { $0.map { visible($0) } }
+    return notes + omissions
   }
 }

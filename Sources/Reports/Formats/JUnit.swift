@@ -22,6 +22,7 @@ extension Format {
     }
     // Without these, passed and skipped tests would look like a success.
     var general = audit.failuresBesideFindings(style).map { TestCase($0) }
+    general += audit.omissions.map { TestCase($0, fails: false) }
     let rest = findings.count - most
     if rest > 0 { general.append(TestCase("\(counted(rest, "more finding")) did not fit here.")) }
     var writer = XMLWriter()
@@ -92,12 +93,12 @@ private struct TestCase {
     }
   }
 
-  /// A failure of the audit itself.
-  init(_ problem: String) {
+  /// A failure of the audit itself, or what it has left out.
+  init(_ problem: String, fails: Bool = true) {
     suite = Product.name
     name = problem
     file = ""
-    result = .failed(type: "audit", message: problem)
+    result = fails ? .failed(type: "audit", message: problem) : .skipped
     text = problem
   }
 }

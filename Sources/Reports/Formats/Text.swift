@@ -109,6 +109,8 @@ extension Paper {
     let (known, waived) = (audit.count(.baseline), audit.count(.waived))
     if known > 0 { words.append("\(known) known") }
     if waived > 0 { words.append("\(waived) waived") }
+    let choice = audit.choice
+    if choice.run < choice.all { words.append("\(choice.run) of \(choice.all) rules") }
     // The coverage can be high although an essential part is missing; a gate may ask for it.
     if audit.readiness != .incomplete || audit.context.gap == nil || !audit.gateFailures.isEmpty {
       words.append("coverage \(audit.score.coverage) %")

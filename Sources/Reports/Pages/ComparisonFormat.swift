@@ -81,6 +81,7 @@ extension Paper {
       paragraph(visible(note), indent: 1)
       line()
     }
+    for note in comparison.new.omissions { paragraph(note, indent: 0) }
     let gate = comparison.gateFailures
     let end = gate.isEmpty ? "exit 0" : "failed gate: \(gate.joined(separator: ", ")) · exit 1"
     line("\(comparison.counts) · \(end)")
@@ -113,6 +114,7 @@ extension MarkdownWriter {
     paragraph("\(comparison.counts).")
     for gate in comparison.gateFailures { paragraph("Failed gate: `\(gate)`.") }
     if let note = comparison.noteOnClusters { paragraph(plain(note)) }
+    for note in comparison.new.omissions { paragraph(plain(note)) }
     for (title, findings, audit) in [
       ("New", comparison.appeared, comparison.new), ("Fixed", comparison.fixed, comparison.old),
     ] where !findings.isEmpty {
