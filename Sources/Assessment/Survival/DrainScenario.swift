@@ -26,7 +26,8 @@ extension Scenario {
   init(upgrading prospects: Prospects) {
     var prospects = prospects
     let state = prospects.state
-    title = "all \(counted(state.nodes.count, "node")) are drained, one after the other"
+    let number = state.nodes.count > 1 ? "\(state.nodes.count) " : ""
+    title = "all \(number)nodes are drained, one after the other"
     (members, down, tracks) = ([], [], [])
     var notes = NodeNotes()
     for domain in prospects.domains where domain.kind == "node" && !domain.machines.isEmpty {

@@ -117,6 +117,20 @@ struct Key<Thing>: Sendable {
     Key(name, about, { $0.type("boolean") }, { $1.bool(name, value($0)) })
   }
 
+  static func optionalFlag(
+    _ name: String, _ about: String? = nil, _ value: @escaping @Sendable (Thing) -> Bool?
+  ) -> Key {
+    Key(
+      name, about, { $0.type("boolean", true) },
+      { thing, json in
+        if let flag = value(thing) {
+          json.bool(name, flag)
+        } else {
+          json.string(name, String?.none)
+        }
+      })
+  }
+
   static func number(
     _ name: String, _ about: String? = nil, from least: Int? = 0, to most: Int? = nil,
     _ value: @escaping @Sendable (Thing) -> Int

@@ -80,8 +80,8 @@ extension Shape<ScenarioReport> {
     [
       .constant("apiVersion", Product.reportVersion),
       .constant("kind", "Survival"),
-      .flag("survives", "whether everything requested keeps running or recovers by itself") {
-        $0.survives
+      .optionalFlag("survives", "whether all scenarios are survived; null without any") {
+        $0.scenarios.isEmpty ? nil : $0.survives
       },
       .objects("scenarios", nil, .scenario) { $0.scenarios },
       .optionalObject("survival", .outlook) { $0.outlook },
