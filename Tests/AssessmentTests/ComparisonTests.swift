@@ -50,7 +50,7 @@ import Text
   }
 
   private func outline(_ text: String, _ path: String = "prod.json") -> ReportOutline? {
-    ReportOutline(SourceFile(path: path, text: text))
+    ReportOutline.clusters(in: SourceFile(path: path, text: text)).first
   }
 
   private func report(_ name: String, _ score: Int, _ rules: [String]) -> String {

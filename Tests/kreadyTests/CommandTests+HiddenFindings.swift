@@ -82,4 +82,12 @@ extension CommandTests {
     let table = try run("fleet", "none.json", "us.json", "-o", "csv").out
     #expect(table.contains("NOT READY") && table.contains("NOT AUDITED"))
   }
+
+  @Test func aFleetShowsEachClusterOfAReport() throws {
+    try writeUnequalClusters()
+    _ = try run("audit", "clusters", "-o", "json=shop.json")
+    let text = try run("fleet", "shop.json").out
+    #expect(text.contains("2 clusters, 1 not ready") && text.contains("prod-eu (shop)"))
+    #expect(text.contains("OPEN IN SOME CLUSTERS"))
+  }
 }

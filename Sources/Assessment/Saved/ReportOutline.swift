@@ -26,22 +26,39 @@ public struct ReportOutline: Sendable {
 
   private static let members: Set<String> = [
     "kind", "cluster", "time", "verdict", "score", "coverage", "counts", "gate", "problems",
+    "clusters",
   ]
 
-  /// nil if the file is no report of `-o json`.
-  public init?(_ file: SourceFile) {
+  /// The clusters of a report; none if the file is no report of `-o json`.
+  ///
+  /// Staging and development are left out: a report omits findings that they share with production.
+  public static func clusters(in file: SourceFile) -> [ReportOutline] {
     guard let text = TopMembers.extract(Self.members, of: file.bytes),
       let document = Stream(reading: SourceFile(path: file.path, bytes: text)).documents.first,
-      document["kind"]?.text == "Report"
-    else { return nil }
-    let node = Optional(document)
-    guard let time = node["time"]?.text.flatMap({ Timestamp($0) }),
-      let verdict = node["verdict"]?.text.flatMap(Readiness.init(rawValue:))
-    else { return nil }
-    path = file.path
+      document["kind"]?.text == "Report",
+      let time = document["time"]?.text.flatMap({ Timestamp($0) })
+    else { return [] }
     let last = file.path.pieces("/").last.map(String.init) ?? file.path
-    name =
-      node["cluster"]["name"]?.text ?? (last.hasSuffix(".json") ? String(last.dropLast(5)) : last)
+    let stem: String = last.hasSuffix(".json") ? String(last.dropLast(5)) : last
+    let name: String = document["cluster"]["name"]?.text ?? stem
+    // Older reports have only the problems of their first cluster.
+    let listed: [Node] = document["clusters"].items.filter {
+      $0["problems"] != nil && $0["besideProduction"]?.bool != true
+    }
+    guard listed.count > 1 else {
+      return ReportOutline(document, named: name, path: file.path, time: time).map { [$0] } ?? []
+    }
+    return listed.enumerated().compactMap { index, cluster in
+      let own: String = cluster["name"]?.text ?? "other"
+      return ReportOutline(
+        index == 0 ? document : cluster, named: "\(own) (\(name))", path: file.path, time: time)
+    }
+  }
+
+  private init?(_ node: Node?, named name: String, path: String, time: Timestamp) {
+    guard let verdict = node["verdict"]?.text.flatMap(Readiness.init(rawValue:)) else { return nil }
+    self.path = path
+    self.name = name
     kubernetesVersion = node["cluster"]["kubernetesVersion"]?.text
     self.time = time
     self.verdict = verdict

@@ -68,6 +68,7 @@ extension Shape<Audit> {
       .object("counts", .counts) { $0.counts },
       .object("gate", .gate) { $0 },
       .objects("areas", .area) { $0.areas },
+      .objects("problems", .problem) { $0.problems },
       .rules("passed", .passed), .rules("notAssessed", .notAssessed),
       .rules("notApplicable", .notApplicable),
     ])

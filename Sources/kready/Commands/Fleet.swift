@@ -18,16 +18,17 @@ extension Command {
     if paths.isEmpty {
       throw UsageError("no reports", hint: "write them with kready audit PATH -o json=NAME.json")
     }
-    let outlines = concurrently(paths.count) { index -> Result<ReportOutline, UsageError> in
+    let outlines = concurrently(paths.count) { index -> Result<[ReportOutline], UsageError> in
       Result { () throws(UsageError) in
         let file = try SavedReports.file(paths[index])
-        guard let outline = ReportOutline(file) else {
+        let clusters = ReportOutline.clusters(in: file)
+        if clusters.isEmpty {
           throw UsageError("\(visible(paths[index])) is not a report from kready audit -o json")
         }
-        return outline
+        return clusters
       }
     }
-    let fleet = Fleet(try outlines.map { try $0.get() })
+    let fleet = Fleet(try outlines.flatMap { try $0.get() })
     try output.write { $0.text(fleet, $1) }
     return .passed
   }
