@@ -90,4 +90,12 @@ extension CommandTests {
     #expect(text.contains("2 clusters, 1 not ready") && text.contains("prod-eu (shop)"))
     #expect(text.contains("OPEN IN SOME CLUSTERS"))
   }
+
+  @Test func aComparisonNamesTheClustersOfItsVerdicts() throws {
+    try writeUnequalClusters()
+    _ = try run("audit", "clusters", "-o", "json=old.json")
+    let ended = try run("diff", "old.json", "clusters", "--cluster", "prod-eu")
+    #expect(ended.out.contains("for cluster prod-us → prod-eu"))
+    #expect(ended.error.contains("--cluster has no effect"))
+  }
 }

@@ -32,7 +32,13 @@ extension Comparison {
       ? new.readiness.rawValue : "\(old.readiness.rawValue) → \(new.readiness.rawValue)"
     func score(_ audit: Audit) -> String { audit.shownScore.map(String.init) ?? "none" }
     let scores = score(old) == score(new) ? score(new) : "\(score(old)) → \(score(new))"
-    return "\(verdict), score \(scores)"
+    let text = "\(verdict), score \(scores)"
+    if old.others.isEmpty, new.others.isEmpty { return text }
+    // Each audit leads with its worst cluster, which need not be the same.
+    let before: String = old.context.environment ?? "unnamed"
+    let after: String = new.context.environment ?? "unnamed"
+    let names: String = before == after ? after : "\(before) → \(after)"
+    return "\(text) for cluster \(visible(names))"
   }
 
   /// Why the gate fails here, although `kready audit` may pass.
@@ -110,7 +116,7 @@ extension Paper {
 
 extension MarkdownWriter {
   fileprivate mutating func comparison(_ comparison: Comparison, _ style: Style) {
-    heading(2, "\(Product.name): \(comparison.verdicts)")
+    heading(2, "\(Product.name): \(plain(comparison.verdicts))")
     paragraph("\(comparison.counts).")
     for gate in comparison.gateFailures { paragraph("Failed gate: `\(gate)`.") }
     if let note = comparison.noteOnClusters { paragraph(plain(note)) }
@@ -162,6 +168,7 @@ extension Shape<Audit> {
     nil, nil,
     [
       .text("time") { $0.context.now.description },
+      .optionalText("cluster") { $0.context.environment },
       .choice("verdict") { $0.readiness },
       .optionalNumber("score") { $0.shownScore },
       .object("counts", .counts) { $0.counts },

@@ -41,7 +41,9 @@ extension Command {
     audit: Audit, input: AuditedInput?
   ) {
     if path.hasSuffix(".json"), let saved = try SavedReports.audit(in: SavedReports.file(path)) {
-      for flag in ["--include", "--exclude", "--waivers", "--baseline"]
+      for flag in [
+        "--include", "--exclude", "--waivers", "--baseline", "--cluster", "--exclude-path",
+      ]
       where request.given.contains(flag) {
         Output.complain("\(flag) has no effect on the saved report \(visible(path))")
       }
