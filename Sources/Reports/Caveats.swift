@@ -1,4 +1,4 @@
-import Assessment
+public import Assessment
 import Inventory
 import Text
 
@@ -36,7 +36,7 @@ extension Audit {
   }
 
   /// Why the audit fails, where no finding says so.
-  func failuresBesideFindings(_ style: Style) -> [String] {
+  public func failuresBesideFindings(_ style: Style) -> [String] {
     if readiness == .notAudited { return headlines.map(\.text) }
     let figures =
       (shownScore.map { "score \($0)" } ?? "no score") + ", coverage \(score.coverage) %"

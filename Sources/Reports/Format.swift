@@ -8,6 +8,8 @@ public struct Format: Sendable {
   public let summary: String
   /// Whether its reports always include the checklists.
   public var showsChecklists = false
+  /// Whether its reports have no place for the verdict or for a failed gate.
+  public var isOnlyList = false
   public let write: @Sendable (Audit, Style, inout String) -> Void
 
   /// In the order of the help.

@@ -34,6 +34,9 @@ struct ReportOutput {
         }
       } else {
         try Output.print(format.report(audit, style))
+        if format.isOnlyList {
+          for failure in audit.failuresBesideFindings(style) { Output.complain(visible(failure)) }
+        }
       }
     }
     if targets.allSatisfy({ $0.file != nil }) {

@@ -98,4 +98,16 @@ extension CommandTests {
     #expect(ended.out.contains("for cluster prod-us → prod-eu"))
     #expect(ended.error.contains("--cluster has no effect"))
   }
+
+  @Test func anEmptyListComesWithTheReasonForTheExitCode() throws {
+    try writeUnequalClusters()
+    for format in ["lines", "csv", "gitlab", "checkstyle", "openreports"] {
+      let ended = try run("audit", "clusters", "--min-severity", "critical", "-o", format)
+      #expect(ended.error.contains("fails the gate --fail-on high"), "\(format)")
+    }
+    #expect(try run("audit", "clusters", "-o", "lines").error.isEmpty)
+    #expect(try !run("audit", "notes.md", "-o", "lines").error.isEmpty)
+    let comment = try run("audit", "clusters", "--min-severity", "critical", "-o", "markdown")
+    #expect(comment.out.contains("hidden by `--min-severity`"))
+  }
 }

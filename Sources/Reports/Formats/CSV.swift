@@ -5,7 +5,7 @@ import Text
 extension Format {
   /// One row for each finding (RFC 4180).
   public static let csv = Format(
-    name: "csv", summary: "one row per finding, for spreadsheets"
+    name: "csv", summary: "one row per finding, for spreadsheets", isOnlyList: true
   ) { audit, style, out in
     out += csvRow([
       "severity", "state", "rule", "problem", "cluster", "subject", "kind", "namespace", "name",

@@ -7,7 +7,7 @@ extension Format {
   ///
   /// https://github.com/checkstyle/checkstyle/blob/master/config/checkstyle-report-1.0.0.xsd
   public static let checkstyle = Format(
-    name: "checkstyle", summary: "Checkstyle XML, for Jenkins and reviewdog"
+    name: "checkstyle", summary: "Checkstyle XML, for Jenkins and reviewdog", isOnlyList: true
   ) { audit, style, out in
     var files: [String] = []
     var byFile: [String: [Annotation]] = [:]

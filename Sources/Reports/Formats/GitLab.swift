@@ -7,7 +7,7 @@ extension Format {
   ///
   /// https://docs.gitlab.com/ci/testing/code_quality/#code-quality-report-format
   public static let gitlab = Format(
-    name: "gitlab", summary: "code quality report for merge requests on GitLab"
+    name: "gitlab", summary: "code quality report for merge requests on GitLab", isOnlyList: true
   ) { audit, style, out in
     var writer = JSONWriter()
     writer.array { json in

@@ -5,7 +5,7 @@ import Text
 extension Format {
   /// One line for each place, as compilers print them, for grep and editors.
   public static let lines = Format(
-    name: "lines", summary: "one line per finding, for grep and editors"
+    name: "lines", summary: "one line per finding, for grep and editors", isOnlyList: true
   ) { audit, style, out in
     var seen: Set<String> = []
     for (finding, _) in audit.findings(style) {

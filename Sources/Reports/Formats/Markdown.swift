@@ -63,6 +63,8 @@ extension MarkdownWriter {
       paragraph("Not counted: \(known) known since the baseline, \(waived) waived.")
     }
     if rest > 0 { paragraph("\(counted(rest, "more problem")) of lower priority (`--all`).") }
+    let hidden = audit.problems.count - problems.count
+    if hidden > 0 { paragraph("\(counted(hidden, "problem")) hidden by `--min-severity`.") }
     rules(audit.choice, most: 5)
   }
 

@@ -9,7 +9,8 @@ extension Format {
   /// Policy Reporter shows them, and takes the property `resultID` for the identity of a result
   /// (kyverno/policy-reporter, `pkg/report/result/id_generator.go`).
   public static let openReports = Format(
-    name: "openreports", summary: "Report objects for kubectl apply and Policy Reporter"
+    name: "openreports", summary: "Report objects for kubectl apply and Policy Reporter",
+    isOnlyList: true
   ) { audit, style, out in
     var json = JSONWriter()
     json.object { json in
