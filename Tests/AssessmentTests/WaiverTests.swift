@@ -71,6 +71,8 @@ import Text
     ("kready.dev/waive.pods.no-privileged: until=2027-03-31", "no reason"),
     ("kready.dev/waive.pods.no-privileged: until=2026-11-19 because", "expired on 2026-11-19"),
     ("kready.dev/waive.pods.read-only-root: until=2026-3-31 because", "the expiry date must"),
+    ("kready.dev/waive.no-such: until=2027-03-31 because", "unknown rule"),
+    ("kready.dev/waive.pods.read-only-root: because", "its rule did not run"),
     ("kready.dev/waive.pods.no-such: until=2027-03-31 because", "unknown rule"),
   ])
   func whatIsIncompleteWaivesNothing(_ annotation: String, _ problem: String) {

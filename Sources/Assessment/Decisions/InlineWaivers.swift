@@ -25,11 +25,11 @@ public enum InlineWaivers {
         for entry in metadata["annotations"].entries where entry.key.utf8.starts(with: prefix.utf8)
         {
           let parts = entry.key.dropFirst(prefix.utf8.count).pieces(".", atMost: 3)
-          guard parts.count > 1 else { continue }
           let remark = Remark(entry.value.text ?? "")
           found.append(
             Waiver(
-              rule: "\(parts[0])/\(parts[1])", reason: remark.reason, until: remark.until,
+              rule: parts.prefix(2).joined(separator: "/"), reason: remark.reason,
+              until: remark.until,
               owner: remark.owner, location: entry.keyLocation,
               scope: .object(
                 at: object.location, container: parts.count > 2 ? String(parts[2]) : nil)))

@@ -12,7 +12,8 @@ struct WaiverBook {
   private let lapsed: [String: [Waiver]]
   private let now: Timestamp
 
-  init(_ waivers: [Waiver], rules: [Rule], now: Timestamp) {
+  init(_ waivers: [Waiver], rules: [Rule], chosen: [Rule], now: Timestamp) {
+    let ran: Set<String> = waivers.isEmpty ? [] : Set(chosen.map(\.id))
     self.now = now
     var valid: [String: [Waiver]] = [:]
     var lapsed: [String: [Waiver]] = [:]
@@ -27,6 +28,9 @@ struct WaiverBook {
         if problem == nil { valid[rule.id, default: []].append(waiver) }
         if problem != nil { lapsed[rule.id, default: []].append(waiver) }
         first = first ?? problem
+      }
+      if first == nil, !named.contains(where: { ran.contains($0.id) }) {
+        first = "its rule did not run"
       }
       return (waiver, first)
     }

@@ -39,7 +39,8 @@ struct KeyReader {
   mutating func check(_ node: Node, known: [String], needed: [String]) {
     guard checksKeys else { return }
     guard node.isMapping else {
-      problem("must be a mapping with \(needed.joined(separator: ", "))", at: node.location)
+      let keys: String = needed.isEmpty ? "" : " with " + needed.joined(separator: ", ")
+      problem("must be a mapping\(keys)", at: node.location)
       return
     }
     for entry in node.entries where !known.contains(entry.key) {

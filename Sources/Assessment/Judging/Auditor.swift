@@ -61,7 +61,8 @@ public enum Auditor {
     let annotations = options.readsAnnotations ? InlineWaivers.annotations(in: cluster) : []
     let waivers = options.waivers + annotations
     let book = WaiverBook(
-      waivers, rules: waivers.isEmpty ? [] : rated(rules, as: chosen), now: cluster.now)
+      waivers, rules: waivers.isEmpty ? [] : rated(rules, as: chosen), chosen: chosen,
+      now: cluster.now)
     let owners = OwnerFinder(options.owners, in: cluster)
     let leads = Leads(results, book)
     let inherited = InheritedSettings(cluster)
