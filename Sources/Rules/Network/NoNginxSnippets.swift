@@ -16,12 +16,11 @@ extension Network {
       its service account token.
       """,
     fix: """
-      Replace each snippet with annotations or Gateway API filters, and test its routes. Some \
-      annotations have prerequisites: custom-headers returns 503 unless \
-      global-allowed-response-headers lists the headers, and proxy-ssl-name needs other \
-      annotations to work. Move fixed responses and redirects (return) to the backend. \
-      permanent-redirect affects a whole Ingress, so it needs a separate one with the same tls. \
-      Keep an auth-snippet while auth-signin uses its variables. Check that no \
+      Replace each snippet with annotations or Gateway API filters, and test its routes. \
+      custom-headers returns 503 unless global-allowed-response-headers lists the headers, and \
+      proxy-ssl-name needs other annotations to work. Move fixed responses and redirects (return) \
+      to the backend. permanent-redirect affects a whole Ingress, so it needs a separate one with \
+      the same tls. Keep an auth-snippet while auth-signin uses its variables. Check that no \
       Ingress in the cluster still has a snippet, including modsecurity-snippet and snippets added \
       by charts or operators. Then set allow-snippet-annotations: "false" in the controller's \
       ConfigMap. In the chart, set controller.allowSnippetAnnotations: false, without quotes.

@@ -10,7 +10,9 @@ extension RBAC {
     severity: .medium,
     why: """
       With nodes/proxy, even the get verb is enough to run commands in any pod through the kubelet \
-      API. These commands bypass admission control and the audit log.
+      API. These commands bypass admission control and the audit log. Monitoring that connects \
+      directly to the kubelets needs only nodes/metrics for /metrics, and nodes/stats for \
+      /stats/summary.
       """,
     fix: fixOfNodeProxy(minor: nil),
     aliases: [

@@ -13,10 +13,9 @@ extension RBAC {
       of these objects.
       """,
     fix: """
-      Load balancer controllers, job controllers and applications that publish devices or \
-      readiness gates need this permission. Keep it for them, and let only administrators create \
-      pods in their namespace. Remove the status subresources only if the application does not \
-      write them.
+      Remove the status subresources only if the application does not write them. Keep them for \
+      load balancer controllers, job controllers and applications that publish devices or \
+      readiness gates, and let only administrators create pods in their namespace.
       """,
     aliases: [
       "CKV2_K8S_4", "modify_node_status", "modify_pod_status",

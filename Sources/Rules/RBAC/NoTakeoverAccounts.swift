@@ -195,12 +195,10 @@ extension RBAC {
       ? "it needs nodes/proxy until you upgrade to Kubernetes 1.33. Otherwise,"
       : "add nodes/pods\(clause). Then"
     return """
-      If the application reads metrics through the API server (/api/v1/nodes/NAME/proxy/metrics), \
-      have it read them from the kubelets (port 10250) with the nodes/metrics permission \
-      (nodes/stats for /stats/summary). Check that this works: by default, kubelets have \
-      self-signed certificates. If the application also lists a kubelet's pods, \(step) remove \
-      nodes/proxy from the role. If the application can use only the proxy, as for node logs, that \
-      feature then stops working.
+      Scrape any metrics directly from the kubelets (port 10250), with the nodes/metrics or \
+      nodes/stats permission. Test this, because their certificates are self-signed by default. If \
+      the application also lists a kubelet's pods, \(step) remove nodes/proxy from the role. \
+      Requests to /api/v1/nodes/NAME/proxy, such as for node logs, then fail.
       """
   }
 

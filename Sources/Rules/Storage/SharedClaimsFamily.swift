@@ -88,7 +88,7 @@ extension Storage {
     if cluster.objects("Kustomization", group: "kustomize.toolkit.fluxcd.io").isEmpty {
       return Fix(
         "Set strategy: {type: Recreate, rollingUpdate: null}, which stops the old pod first. "
-          + "If you use server-side apply, which rejects this change, make the change with kubectl patch first.",
+          + "With server-side apply, make this change with kubectl patch first.",
         .write("spec.strategy", as: "{type: Recreate, rollingUpdate: null}"))
     }
     let namespace = workload.namespace.map { " -n \($0)" } ?? ""

@@ -29,9 +29,9 @@ extension Workloads {
 
   static let fixForVolumes: Fix = """
     Set strategy: {type: Recreate}, then add a readinessProbe that fails while the container cannot \
-    serve requests. With a probe, a rolling update can hang, because the new pod cannot use the old \
-    pod's volume. With Flux or server-side apply, first change the strategy with kubectl patch, and \
-    set rollingUpdate to null. The pod is then down during each update (see workloads/shared-data).
+    serve requests. With Recreate, the pod is down during each update; without it, updates can \
+    hang on the volume. With Flux or server-side apply, first set the strategy and rollingUpdate: \
+    null with kubectl patch.
     """
 
   /// Pods that find each other through a headless Service would wait for each other to be ready.

@@ -197,9 +197,8 @@ extension Workloads {
     """
 
   private static let fixForOneNode: Fix = """
-    The pod is pinned to one node. If it keeps files or sessions, move them to a shared store. If \
-    two copies can run at the same time (no scheduled tasks, no bot), let it run on other nodes, \
-    and then set replicas: 2.
+    Move any files or sessions to shared storage. Then, if two copies can run at once (no \
+    scheduled tasks or bots), unpin the pod from its node and set replicas: 2.
     """
 
   /// The containers that run a database or a cache.

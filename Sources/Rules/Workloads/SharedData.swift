@@ -14,10 +14,9 @@ extension Workloads {
       someone confirms its shutdown.
       """,
     fix: """
-      Keep one replica if only one instance may run at a time, for example because it uses SQLite: \
-      a second pod would damage the data. Plan for downtime, and test that backups can be \
-      restored. If the downtime is not acceptable, use an application that keeps its data in a \
-      replicated database or in object storage. If several pods may share a ReadWriteMany volume, \
+      Keep one replica if only one instance may run at a time, as with SQLite: a second pod would \
+      corrupt the data. Plan for downtime, and test restores. To avoid downtime, keep the data in \
+      a replicated database or object storage. If several pods may share a ReadWriteMany volume, \
       use the RollingUpdate strategy and two replicas.
       """,
     needs: [.manifests, .controllers],
