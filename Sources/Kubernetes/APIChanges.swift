@@ -19,7 +19,7 @@ public enum APIChanges {
     "discovery.k8s.io/v1beta1 EndpointSlice":
       "replace topology in each endpoint with nodeName and zone",
     "flowcontrol.apiserver.k8s.io/v1beta3 PriorityLevelConfiguration":
-      "nominalConcurrencyShares defaults to 30 only if it is not set; 0 now stays 0",
+      "the field nominalConcurrencyShares defaults to 30 only if it is not set, so 0 now stays 0",
     "node.k8s.io/v1alpha1 RuntimeClass": "replace spec.runtimeHandler with handler",
     "policy/v1beta1 PodDisruptionBudget":
       "an empty selector now selects all pods in the namespace, not none",
@@ -61,13 +61,12 @@ public enum APIChanges {
     + "NoneOnDryRun; both are now required; "
     + "the defaults are now failurePolicy: Fail, matchPolicy: Equivalent and timeoutSeconds: 10"
   private static let selectors =
-    "if spec.selector is missing, set it to the labels of the pod template, since it is now required "
-    + "and cannot be changed later"
+    "if spec.selector is missing, set it to the pod template's labels (it is immutable)"
   /// Earlier, the default was OnDelete.
   private static let updates = "; the update strategy now defaults to RollingUpdate"
   private static let ingresses =
     "move serviceName to service.name, and servicePort to service.port.number or service.port.name; "
-    + "give paths without a pathType the type ImplementationSpecific; rename spec.backend to spec.defaultBackend"
+    + "set any missing pathType to ImplementationSpecific; rename spec.backend to spec.defaultBackend"
   private static let arguments =
-    "extraArgs are now lists of {name, value}; kubeadm config migrate converts the file"
+    "the extraArgs are now lists of {name, value}, and kubeadm config migrate converts the file"
 }

@@ -68,12 +68,9 @@ extension Versions {
       return Fix(text + caution)
     }
     let version = life.replacement.pieces(" ").first.map(String.init) ?? ""
-    var text = "Set apiVersion to \(version)\(words.isEmpty ? "" : " (\(words))")."
-    if object.kind == "Ingress" {
-      let steps = words.pieces(around: "; ").map {
-        " \($0.prefix(1).uppercased())\($0.dropFirst())."
-      }
-      text = "Set apiVersion to \(version)." + steps.joined()
+    var text = "Set apiVersion to \(version)."
+    for step in words.pieces(around: "; ") where !step.isEmpty {
+      text += " \(step.prefix(1).uppercased())\(step.dropFirst())."
     }
     if object.kind == "CustomResourceDefinition" {
       text += " If the definition belongs to an add-on, upgrade the add-on instead."
