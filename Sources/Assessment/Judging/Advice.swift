@@ -70,8 +70,8 @@ public struct Advice: Sendable {
   private static func asAlternative(_ text: String) -> String {
     let verb = text.prefix(while: \.isLetter).lowercased()
     let verbs = """
-      add allow change check choose correct create delete enable first give keep let limit lower make \
-      mount move pin raise remove replace run set turn upgrade use
+      add allow change check choose configure correct create delete enable first give keep let limit \
+      lower make migrate mount move pin raise remove replace run scrape set turn upgrade use
       """
     return verbs.pieces(" ").contains(verb[...])
       ? "Otherwise, \(verb)\(text.dropFirst(verb.count))" : text

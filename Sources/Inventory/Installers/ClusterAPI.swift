@@ -26,7 +26,7 @@ enum ClusterAPI: InstallerFacts {
     case .kubelet:
       return OptionMapping(
         "the machines' configuration", arguments: .init(Kubeadm.kubeletArguments.path, form),
-        step: "\(step); workers only when their MachineDeployment names a new template")
+        step: "\(step). To replace workers, point their MachineDeployment to a new template")
     case .kubeProxy: return Kubeadm.options(of: program)
     default: return Kubeadm.options(of: program, in: "the KubeadmControlPlane", step: step, form)
     }

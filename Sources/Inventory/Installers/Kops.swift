@@ -102,7 +102,7 @@ enum Kops: InstallerFacts {
     // nodeup mounts this folder into the API server's pod.
     "admission-control-config-file": .init(
       "spec.kubeAPIServer.admissionControlConfigFile",
-      note: "with the file put under /srv/kubernetes/kube-apiserver by spec.fileAssets"),
+      note: "using spec.fileAssets to put the file in /srv/kubernetes/kube-apiserver"),
   ]
 
   /// Fields of the kubelet that have no flag and go into its configuration file.

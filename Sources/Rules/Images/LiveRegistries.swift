@@ -220,8 +220,7 @@ extension Images {
   private static let fixForBitnami: Fix = """
     Migrate to the application's official image. It has different variables, paths and users, so \
     changing only the image name breaks the container. If a bitnami/ image cannot be pulled, use \
-    the same tag in bitnamilegacy/ until then; images/updated-registries reports that these images \
-    are unpatched.
+    the same tag in bitnamilegacy/ until then, although it gets no security patches.
     """
 
   private static let fixForIngressNginx: Fix = """

@@ -217,7 +217,7 @@ extension Storage {
           continue
         }
         return .fails(
-          "starts a second server on claim \(name) in each rolling update, which can get stuck or corrupt the data",
+          "starts a second server on PVC \(name) during each rolling update, which can get stuck or corrupt the data",
           at: reference.location, fix: fixOfStrategy(workload, cluster)
         ).relying(on: [strategy.node])
       }
