@@ -72,7 +72,7 @@ public struct Fix: Sendable, Equatable, ExpressibleByStringInterpolation {
 
   /// A fix that is one option of the program.
   public static func option(_ name: String, _ value: String) -> Fix {
-    Fix("--\(name)=\(value)", .set(name, to: value))
+    Fix("Set --\(name)=\(value).", .set(name, to: value))
   }
 
   /// A fix that is one field of the object.

@@ -12,6 +12,7 @@ import Text
       [SourceFile(path: "hosts/a/etc/etcd/etcd.env", text: text)],
       options: ReadingOptions(now: Timestamp(seconds: 0)))
     let advice = Advice(.option("client-cert-auth", "true"), in: cluster, program: .etcd)
+    #expect(advice.text == "Set --client-cert-auth=true.")
     #expect(
       advice.setting == "In etcd's environment file, write instead: ETCD_CLIENT_CERT_AUTH=true"
     )

@@ -47,7 +47,8 @@ extension Etcd {
         return .fails(
           "rejects all writes when its database reaches \(bytes) bytes; the default is 2 GiB",
           at: option.location,
-          fix: .option("quota-backend-bytes", "2147483648"))
+          fix: Fix.option("quota-backend-bytes", "2147483648").adding(
+            "Restart one member at a time."))
       }
       if bytes > 8 << 30 {
         return .fails(

@@ -63,7 +63,8 @@ extension Etcd {
       }
       let place = gates.isSet ? gates.location : process["initial-cluster"].location
       return .fails(
-        "does not check its data against the other members", at: place, fix: fix(process))
+        "does not check its data against the other members", at: place,
+        fix: fix(process)?.adding("Restart one member at a time."))
     }
   }
 
