@@ -224,4 +224,14 @@ import Text
     let text = "\(mark)\n# apiVersion: v1\n# kind: Pod\n---\n" + pod(annotated: "")
     #expect(waived(audit(text)) == [])
   }
+
+  @Test func aCommentInOneContainerDoesNotCoverAnother() {
+    let mark = "# kready:waive pods/no-privileged until=2027-03-31 needs the device"
+    let both = pod(annotated: "")
+      .replacing("name: logs,", with: "name: logs, securityContext: {privileged: true},")
+    let result = audit(both.replacing("privileged: true\n", with: "privileged: true \(mark)\n"))
+    #expect(waived(result) == [])
+    #expect(result.waivers.first?.problem?.contains("other containers") == true)
+    #expect(waived(audit("\(mark)\n\(both)")) == ["pods/no-privileged"])
+  }
 }

@@ -67,13 +67,24 @@ struct WaiverBook {
   /// What became of each waiver, in their order.
   func uses(by findings: [Finding]) -> [WaiverUse] {
     var counts: [Location: Int] = [:]
+    var tooNarrow: [Location: String] = [:]
     for finding in findings {
-      if let waiver = finding.waiver { counts[waiver.location, default: 0] += 1 }
+      if let waiver = finding.waiver {
+        counts[waiver.location, default: 0] += 1
+        continue
+      }
+      for waiver in valid[finding.rule.id] ?? [] {
+        guard case .line(let path, let line) = waiver.scope, finding.location.isOn(line, of: path)
+        else { continue }
+        tooNarrow[waiver.location] =
+          "the finding names other containers too; fix those, or move the comment above the object"
+      }
     }
     return waivers.map { waiver, problem in
       let count = counts[waiver.location] ?? 0
       return WaiverUse(
-        waiver: waiver, problem: count > 0 ? nil : problem, findings: count,
+        waiver: waiver, problem: count > 0 ? nil : problem ?? tooNarrow[waiver.location],
+        findings: count,
         daysLeft: waiver.until?.daysLeft(at: now))
     }
   }
@@ -96,7 +107,7 @@ extension Waiver {
       guard judgement.object?.location == place else { return false }
       return container.map { judgement.containers == [$0] } ?? true
     case .line(let path, let number):
-      if judgement.location.isOn(number, of: path) { return true }
+      if judgement.location.isOn(number, of: path), !judgement.coversOtherContainers { return true }
       return judgement.object?.node.location.isOn(number, of: path) ?? false
     }
   }
@@ -153,6 +164,17 @@ extension String {
 }
 
 extension Judgement {
+  /// Whether its place is in one container, although it is about others too.
+  fileprivate var coversOtherContainers: Bool {
+    let names = containers
+    guard names.count > 1, failure?.message.holds("containers ") == true else { return false }
+    let here = (object?.template?.containers ?? []).count { container in
+      container.node.location == location
+        || container.node.descendants().contains { $0.node.location == location }
+    }
+    return here > 0 && here < names.count
+  }
+
   /// The containers of the object that the judgement names, for it can be about several.
   fileprivate var containers: [String] {
     let names = object?.template?.containers.map(\.name) ?? []
