@@ -10,6 +10,19 @@ import Testing
     ("v1, kind: Service", "spec: {type: NodePort, clusterIP: None}", "may not be None"),
     ("v1, kind: Service", "spec: {type: ExternalName, clusterIP: None}", "clusterIP to None"),
     ("v1, kind: Service", "spec: {ports: [{port: 80}], ipFamilyPolicy: ''}", "must have a value"),
+    (
+      "resource.k8s.io/v1, kind: ResourceClaim", "spec: {devices: {requests: [{name: a}]}}",
+      "exactly"
+    ),
+    (
+      "resource.k8s.io/v1, kind: ResourceClaimTemplate",
+      "spec: {spec: {devices: {requests: [{name: a, exactly: {deviceClassName: my_gpu}}]}}}",
+      "my_gpu"
+    ),
+    (
+      "v1, kind: PersistentVolume",
+      "spec: {csi: {nodePublishSecretRef: {name: my_key, namespace: a}}}", "my_key"
+    ),
     ("v1, kind: Pod", "spec: {serviceAccount: my_web}", "sets spec.serviceAccount to my_web"),
     ("apps/v1, kind: Deployment", "spec: {selector: {}, minReadySeconds: 600}", "600 by default"),
     (

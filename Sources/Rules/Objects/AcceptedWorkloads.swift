@@ -151,6 +151,7 @@ extension Objects {
 
   private static let kinds: Set<String> = [
     "Pod", "PodTemplate", "Deployment", "ReplicaSet", "DaemonSet", "StatefulSet", "Job", "CronJob",
-    "ReplicationController", "HorizontalPodAutoscaler", "PodDisruptionBudget",
+    "ReplicationController", "HorizontalPodAutoscaler", "PodDisruptionBudget", "ResourceClaim",
+    "ResourceClaimTemplate",
   ]
 }

@@ -52,6 +52,8 @@ extension Review {
       if let spec = require("spec", in: object.node) { claimSpec(spec) }
     case ("storage.k8s.io", "StorageClass"): storageClass()
     case ("storage.k8s.io", "CSIDriver"): storageDriver()
+    case ("resource.k8s.io", "ResourceClaim"): deviceRequests(object.spec)
+    case ("resource.k8s.io", "ResourceClaimTemplate"): deviceRequests(object.spec["spec"])
     case ("", "LimitRange"): limitRange()
     case ("", "ResourceQuota"): resourceQuota()
     case ("rbac.authorization.k8s.io", "Role"), ("rbac.authorization.k8s.io", "ClusterRole"): role()

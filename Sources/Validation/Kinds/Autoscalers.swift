@@ -104,7 +104,10 @@ extension Review {
     } else if let identifier = require("metric", in: source) {
       if let name = require("name", in: identifier) { form(.segment, name) }
     }
-    if let described = source.field("describedObject") { require("name", in: described) }
+    if let described = source.field("describedObject") {
+      require("name", in: described)
+      notEmpty("kind", in: described)
+    }
     guard let target = require("target", in: source) else { return }
     self.target(target, of: key)
   }

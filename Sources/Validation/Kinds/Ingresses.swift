@@ -77,6 +77,7 @@ extension Review {
     if let resource = backend.field("resource") {
       if service != nil { refuse(resource, "may not be set with service") }
       referenceGroup(resource)
+      notEmpty("kind", "name", in: resource)
       return
     }
     guard let service else {

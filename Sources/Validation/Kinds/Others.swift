@@ -190,4 +190,20 @@ extension Review {
       refuse(node, "must be at least handSize, which is 8 by default")
     }
   }
+
+  /// `pkg/apis/resource/validation`, `validateDeviceRequest`.
+  mutating func deviceRequests(_ claim: Node?) {
+    var names: Set<String> = []
+    for request in claim["devices"]["requests"].items {
+      notEmpty("name", in: request)
+      form(.label, request["name"])
+      beUnique(request["name"], among: &names)
+      if let exactly = request.field("exactly") {
+        notEmpty("deviceClassName", in: exactly)
+        form(.subdomain, exactly["deviceClassName"])
+      } else if object.apiVersion == "resource.k8s.io/v1", request["firstAvailable"].items.isEmpty {
+        miss("exactly", in: request, "is required without firstAvailable")
+      }
+    }
+  }
 }

@@ -35,8 +35,8 @@ extension Review {
       // `validatePVSecretReference`, which is not called for nodeStageSecretRef.
       for use in ["controllerPublish", "controllerExpand", "nodePublish", "nodeExpand"] {
         guard let secret = source.field(use + "SecretRef") else { continue }
-        require("name", in: secret)
-        require("namespace", in: secret)
+        form(.subdomain, require("name", in: secret))
+        form(.label, require("namespace", in: secret))
       }
     } else {
       sharedSource(kind, source)
