@@ -21,6 +21,7 @@ extension Network {
       """,
     aliases: ["dnsconfig-options", "WRK020", "add-ndots"],
     needs: [.manifests],
+    traits: [.ignoresComments],
     examples: """
       # fails
       -- Deployment --
