@@ -15,9 +15,7 @@ public struct HostVolume: Sendable {
   public init?(path written: Node?) {
     guard let node = written.given, let text = node.text else { return nil }
     self.node = node
-    path =
-      text.hasPrefix("/")
-      ? "/" + text.pieces("/").filter { $0 != "." }.joined(separator: "/") : text
+    path = text.hasPrefix("/") ? text.plainPath : text
   }
 
   /// Whether it is the socket of a container runtime; on Windows, `\\.\pipe\docker_engine`.

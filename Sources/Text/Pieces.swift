@@ -136,9 +136,11 @@ extension StringProtocol where SubSequence == Substring {
 }
 
 extension String {
-  /// The absolute path without repeated slashes and without one at its end.
-  public var plainPath: String { "/" + pieces("/").joined(separator: "/") }
+  /// The absolute path without `/./`, repeated slashes and a slash at its end.
+  public var plainPath: String { "/" + namesInPath.joined(separator: "/") }
 
   /// Whether the path is that of the folder, or of something in it.
-  public func isInside(_ folder: String) -> Bool { pieces("/").starts(with: folder.pieces("/")) }
+  public func isInside(_ folder: String) -> Bool { namesInPath.starts(with: folder.namesInPath) }
+
+  private var namesInPath: [Substring] { pieces("/").filter { $0 != "." } }
 }

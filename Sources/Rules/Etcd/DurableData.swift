@@ -129,7 +129,7 @@ extension Etcd {
   private static func judge(_ path: String, at location: Location) -> Verdict {
     // file-hierarchy(7): directories that are cleared at boot.
     let temporary = ["/tmp/", "/dev/shm/", "/run/", "/var/run/"]
-    let isTemporary = temporary.contains { "\(path)/".hasPrefix($0) }
+    let isTemporary = temporary.contains { path.isInside($0) }
     return isTemporary
       ? .fails("stores its data in \(path), which is cleared when the host restarts", at: location)
       : .passes

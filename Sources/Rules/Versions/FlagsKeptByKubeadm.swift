@@ -100,7 +100,8 @@ extension Versions {
       servers.first { server in
         server.has(flag)
           && !kept.contains {
-            $0.flag == flag && ($0.value.isUnknown || $0.value.text == server[flag].value)
+            $0.flag == flag
+              && ($0.value.isUnknown || isSameValue($0.value.text ?? "", server[flag].value ?? ""))
           }
       }
     }
@@ -123,6 +124,10 @@ extension Versions {
       related: [Related("the ClusterConfiguration", at: configuration.location)],
       whateverValue: true
     ).mitigated(by: mitigation)
+  }
+
+  private static func isSameValue(_ one: String, _ other: String) -> Bool {
+    one.hasPrefix("/") && other.hasPrefix("/") ? one.plainPath == other.plainPath : one == other
   }
 
   /// kubeadm sets none of them itself. Those whose loss does most harm come first.
