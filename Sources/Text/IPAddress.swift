@@ -21,6 +21,12 @@ public struct IPAddress: Sendable, Hashable {
     self.bytes = bytes
   }
 
+  /// `::1` for `0:0:0:0:0:0:0:1`. Anything but an IPv6 address stays as it is.
+  public static func shortened(_ host: String) -> String {
+    guard host.holds(":"), let address = IPAddress(host) else { return host }
+    return address.description
+  }
+
   public var isIPv4: Bool { bytes.count == 4 }
 
   /// The IPv4 address inside `::ffff:0:0/96`, which Go takes for the same address.

@@ -10,21 +10,20 @@ public enum URLHost {
     if let slash = rest.firstIndex(of: "/") { rest = rest[..<slash] }
     if let at = rest.lastIndex(of: "@") { rest = rest[rest.index(after: at)...] }
     if rest.first == "[", let close = rest.firstIndex(of: "]") {
-      return String(rest[rest.index(after: rest.startIndex)..<close])
+      return IPAddress.shortened(String(rest[rest.index(after: rest.startIndex)..<close]))
     }
     let colons = rest.utf8.count { $0 == UInt8(ascii: ":") }
     if colons == 1, let colon = rest.firstIndex(of: ":") { rest = rest[..<colon] }
-    return rest.isEmpty ? nil : String(rest)
+    return rest.isEmpty ? nil : IPAddress.shortened(String(rest))
   }
 
   /// Whether the host is the machine itself, or every address of it.
   public static func isLocal(_ host: String) -> Bool {
-    host == "localhost" || host.hasPrefix("127.") || host == "::1" || host == "0.0.0.0"
-      || host == "::" || host.isEmpty
+    isLoopback(host) || host == "0.0.0.0" || IPAddress.shortened(host) == "::" || host.isEmpty
   }
 
   /// Whether the host is the machine's loopback, which no other machine reaches.
   public static func isLoopback(_ host: String) -> Bool {
-    host == "localhost" || host.hasPrefix("127.") || host == "::1"
+    host == "localhost" || host.hasPrefix("127.") || IPAddress.shortened(host) == "::1"
   }
 }

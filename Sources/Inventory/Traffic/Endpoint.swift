@@ -4,7 +4,7 @@ import Text
 public struct Endpoint: Sendable, Hashable {
   /// In lower case; nil when the text has none.
   public let scheme: String?
-  /// In lower case and without the brackets of an IPv6 address.
+  /// In lower case. An IPv6 address is in its short form, without brackets.
   public let host: String
   public let port: String?
 
@@ -23,7 +23,7 @@ public struct Endpoint: Sendable, Hashable {
     if let at = rest.utf8.lastIndex(of: UInt8(ascii: "@")) { rest = rest[at...].dropFirst() }
     if rest.hasPrefix("[") {
       let inside = rest.dropFirst().prefix { $0 != "]" }
-      host = inside.lowercased()
+      host = IPAddress.shortened(inside.lowercased())
       let behind = rest.dropFirst(inside.count + 1).drop { $0 == "]" }
       port = behind.hasPrefix(":") ? String(behind.dropFirst()) : nil
     } else if let colon = rest.utf8.lastIndex(of: UInt8(ascii: ":")),
@@ -32,7 +32,7 @@ public struct Endpoint: Sendable, Hashable {
       host = rest[..<colon].lowercased()
       port = String(rest[colon...].dropFirst())
     } else {
-      host = rest.lowercased()
+      host = IPAddress.shortened(rest.lowercased())
       port = nil
     }
     if host.isEmpty { return nil }
@@ -40,8 +40,7 @@ public struct Endpoint: Sendable, Hashable {
 
   /// Whether only the machine itself can reach it.
   public var isLoopback: Bool {
-    host == "localhost" || host == "::1" || host.hasPrefix("127.") || scheme == "unix"
-      || scheme == "unixs"
+    URLHost.isLoopback(host) || scheme == "unix" || scheme == "unixs"
   }
 
   /// Whether it means every address of the machine.

@@ -44,7 +44,7 @@ extension APIServer {
     if let version = server.version, version.major == 1, version.minor >= 24 { return .passes }
     if port.isSet, port.int == 0 { return .passes }
     let address = server["insecure-bind-address"]
-    let isLocal = !address.isSet || ["127.0.0.1", "::1", "localhost"].contains(address.value)
+    let isLocal = !address.isSet || URLHost.isLoopback(address.value ?? "")
     // kops `pkg/model/components/apiserver.go`
     if let version = server.version, version.minor < 17, isLocal, !cluster.kopsClusters.isEmpty {
       let number = port.isSet ? port.value ?? "" : "8080"

@@ -44,7 +44,7 @@ extension Nodes {
     judging: \.proxyAddresses
   ) { address, _ in
     let value = address.value
-    let isLocal = ["127.", "[::1]", "localhost", "::1"].contains { value.hasPrefix($0) }
+    let isLocal = Endpoint(value)?.isLoopback == true
     if value.isEmpty { return .notApplicable }
     if isLocal { return .passes }
     return .fails("serves metrics on \(value) without authentication")

@@ -103,6 +103,6 @@ extension Observability {
     let ranges = (grafana["AUTH_PROXY_WHITELIST"]?.text ?? "").pieces(atAnyOf: ", ")
     return !ranges.isEmpty && !ranges.contains("0.0.0.0/0")
       || grafana["SERVER_PROTOCOL"]?.text == "socket"
-      || ["127.0.0.1", "localhost", "::1"].contains(grafana["SERVER_HTTP_ADDR"]?.text)
+      || URLHost.isLoopback(grafana["SERVER_HTTP_ADDR"]?.text ?? "")
   }
 }

@@ -152,7 +152,7 @@ extension TLS {
       let words = body.lowercased().pieces(atAnyOf: " \t\r=\",")
       func value(_ name: Substring) -> Substring? { words.drop { $0 != name }.dropFirst().first }
       let address = value("address") ?? "127."
-      if ["127.", "localhost", "[::1]"].contains(where: address.hasPrefix) { continue }
+      if Endpoint(String(address))?.isLoopback == true { continue }
       let isOff = value("tls_disable") ?? "0"
       if isOff == "1" || isOff == "true", !["$", "{"].contains(address.first) { return true }
       isKnown = isKnown && (isOff == "0" || isOff == "false")

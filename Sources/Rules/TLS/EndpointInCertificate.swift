@@ -112,7 +112,7 @@ extension TLS {
     if missing.isEmpty {
       // ha/distinct-advertise-addresses reports addresses that are shared or local.
       guard let option = subject.server?["advertise-address"], let address = option.value,
-        IPAddress(address) != nil, !["0.0.0.0", "::", "127.0.0.1", "::1"].contains(address),
+        IPAddress(address) != nil, !URLHost.isLocal(address),
         cluster.apiServers.count(where: { $0["advertise-address"].value == address }) == 1,
         !certificate.names(address)
       else { return .passes }
