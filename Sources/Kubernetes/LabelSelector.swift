@@ -77,3 +77,8 @@ public struct LabelSelector: Sendable {
     }
   }
 }
+
+extension LabelSelector {
+  /// Whether a new label could make a namespace match. The API server keeps the one with its name fixed.
+  public var readsMoreThanName: Bool { keys.contains { $0 != "kubernetes.io/metadata.name" } }
+}

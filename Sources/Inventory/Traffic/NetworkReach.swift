@@ -167,7 +167,7 @@ extension TrafficFacts {
     let nameKey = "kubernetes.io/metadata.name"
     let object = cluster.index.objectsByName["Namespace/\(namespace)"].map { cluster.objects[$0] }
       .first(where: \.group.isEmpty)
-    if object == nil, selector.keys.contains(where: { $0 != nameKey }) { return nil }
+    if object == nil, selector.readsMoreThanName { return nil }
     return selector.matches { key in key == nameKey ? namespace : object?.labels[key] }
   }
 

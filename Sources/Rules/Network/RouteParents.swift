@@ -154,7 +154,9 @@ extension Network {
       }
       let doubt: String? =
         cluster.isWhole
-          || !listeners.contains { $0["allowedRoutes"]["namespaces"]["selector"] != nil }
+          || !listeners.contains {
+            LabelSelector($0["allowedRoutes"]["namespaces"]["selector"])?.readsMoreThanName == true
+          }
         ? nil : "something else may label the namespace"
       if accepting.isEmpty {
         return .fails(

@@ -89,7 +89,10 @@ extension Objects {
       at: name.location, related: [Related("the conditions", at: first.location)]
     ).relying(on: conditions + cluster.objects("Namespace", named: namespace).map(\.labels.node))
       .mitigated(
-        by: cluster.isWhole || conditions.allSatisfy { $0["namespaceSelector"] == nil }
+        by: cluster.isWhole
+          || conditions.allSatisfy {
+            LabelSelector($0["namespaceSelector"])?.readsMoreThanName != true
+          }
           ? nil : "something else may label the namespace")
   }
 }
