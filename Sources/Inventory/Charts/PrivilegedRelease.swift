@@ -2,7 +2,7 @@ public import Kubernetes
 public import Text
 import YAML
 
-/// A release with `privileged: true` or the runtime socket in values that are not switched off.
+/// A release with `privileged: true` or other access to the node in values that are not switched off.
 public struct PrivilegedRelease: Sendable {
   /// A security context of the values that makes a container privileged.
   public struct Context: Sendable {
@@ -20,6 +20,25 @@ public struct PrivilegedRelease: Sendable {
     public let servesNFS: Bool
   }
 
+  /// Access to the node that charts write as a pod spec does.
+  public enum Access: Sendable, CaseIterable {
+    case hostPID, sysAdmin, rootDirectory
+
+    fileprivate func location(in values: ChartValues) -> Location? {
+      switch self {
+      case .hostPID:
+        let node = values["hostPID"].node
+        return node?.bool == true ? node?.location : nil
+      case .sysAdmin:
+        let added: [Node] = values["capabilities"]["add"].node.items
+        return added.first { $0.text == "SYS_ADMIN" || $0.text == "CAP_SYS_ADMIN" }?.location
+      case .rootDirectory:
+        let host = PrivilegedRelease.hostVolume(in: values)
+        return host?.path == "/" ? host?.node.location : nil
+      }
+    }
+  }
+
   public let release: ChartRelease
   /// Without those of node agents that need privileged mode. It is empty too where only a switch of
   /// the chart's own has the name `privileged`.
@@ -28,33 +47,71 @@ public struct PrivilegedRelease: Sendable {
   public let dockerMode: Location?
   /// A volume with the socket of the container runtime, unless the chart is that of a node agent.
   public let runtimeSocket: HostVolume?
+  /// Without that of node agents. Empty if the values ask for privileged mode, which gives more.
+  public let access: [(kind: Access, location: Location)]
 
   /// Whether the values ask for a privileged container that is not a node agent.
   public var hasContainers: Bool { !contexts.isEmpty || dockerMode != nil }
 
   /// nil if the values have no such setting.
   init?(_ release: ChartRelease) {
-    let parts = Self.privilegedParts(of: release.values)
+    let parts = Self.parts(of: release.values) { $0["privileged"].node?.bool == true }
     let mode = release.values[path: "containerMode.type"].node
     dockerMode =
       release.isOfRunners && mode?.text == "dind" ? mode?.location : nil
     runtimeSocket = Self.socket(of: release)
-    if parts.isEmpty, dockerMode == nil, runtimeSocket == nil { return nil }
+    access = parts.isEmpty ? Self.nodeAccess(of: release) : []
+    if parts.isEmpty, dockerMode == nil, runtimeSocket == nil, access.isEmpty { return nil }
     self.release = release
     contexts = parts.compactMap { Self.context($0, of: release) }
   }
 
   private static func socket(of release: ChartRelease) -> HostVolume? {
     for part in release.activeParts {
-      let source: ChartValues = part["hostPath"]
-      guard !source.isOff, let host = HostVolume(path: source["path"].node ?? source.node),
-        host.isRuntimeSocket || host.isRuntimeDirectory
+      guard let host = hostVolume(in: part), host.isRuntimeSocket || host.isRuntimeDirectory
       else { continue }
       let names: [String] = [release.chart ?? "", release.object.name]
       let images = ValueImage.find(in: release.values).map { ImageReference($0.text) }
       return NodeAgent.needsPrivilege(names: names, images: images) ? nil : host
     }
     return nil
+  }
+
+  private static func hostVolume(in values: ChartValues) -> HostVolume? {
+    let source: ChartValues = values["hostPath"]
+    return source.isOff ? nil : HostVolume(path: source["path"].node ?? source.node)
+  }
+
+  private static func nodeAccess(of release: ChartRelease) -> [(kind: Access, location: Location)] {
+    var found: [(kind: Access, location: Location)] = []
+    let active: [ChartValues] = release.activeParts
+    for kind in Access.allCases where active.contains(where: { kind.location(in: $0) != nil }) {
+      // The values do not tell which workload a setting is for.
+      if active.contains(where: {
+        ($0["type"].text ?? $0["kind"].text)?.lowercased() == "daemonset"
+      }) {
+        return []
+      }
+      let images = ValueImage.find(in: release.values).map { ImageReference($0.text) }
+      for part in parts(of: release.values, where: { kind.location(in: $0) != nil }) {
+        let names: [String] = [release.chart ?? "", release.object.name] + part.keys
+        guard !NodeAgent.needsPrivilege(names: names, images: images),
+          !names.contains(where: mayWatchNodes), let location = kind.location(in: part.values)
+        else { continue }
+        found.append((kind, location))
+        break
+      }
+    }
+    return found
+  }
+
+  /// Whether a chart or key may be that of an agent on each node, or of a policy that only allows access.
+  private static func mayWatchNodes(_ name: String) -> Bool {
+    let signs: [StaticString] = [
+      "agent", "daemon", "exporter", "collector", "monitor", "sensor", "bpf", "alloy", "vector",
+      "promtail", "fluent", "beat", "telegraf", "polic", "psp", "scc",
+    ]
+    return signs.contains(where: name.lowercased().holds)
   }
 
   private struct Part {
@@ -66,14 +123,15 @@ public struct PrivilegedRelease: Sendable {
   /// No real values have so many privileged containers.
   private static let mostParts = 100
 
-  private static func privilegedParts(of values: ChartValues) -> [Part] {
+  private static func parts(of values: ChartValues, where isWanted: (ChartValues) -> Bool) -> [Part]
+  {
     var found: [Part] = []
     var steps = 0
     var pending = [Part(values: values, parent: values, keys: [])]
     while let part = pending.popLast(), steps < ChartValues.mostSteps, found.count < mostParts {
       steps += 1
       if part.values.isOff { continue }
-      if part.values["privileged"].node?.bool == true { found.append(part) }
+      if isWanted(part.values) { found.append(part) }
       for item in part.values.items.reversed() where item.text == nil {
         pending.append(Part(values: item, parent: part.values, keys: part.keys))
       }

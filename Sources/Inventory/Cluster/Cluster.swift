@@ -54,7 +54,7 @@ public final class Cluster: Sendable {
   public var chartFiles: [SourceFile] { read.chartFiles }
   /// What is known of the pods of these charts: an image each.
   public let chartPods: [Workload]
-  /// The releases whose values ask for privileged mode or the runtime socket.
+  /// The releases whose values ask for privileged mode or other access to the node.
   public let privilegedReleases: [PrivilegedRelease]
   /// The containers of `podSpecs` that name an image, and those of `chartPods`.
   public let imageUses: [WorkloadContainer]
