@@ -98,7 +98,8 @@ extension PolicyRule {
       return "\(shown.joined(separator: ", ")) on nodes/proxy"
     case .secrets: return grant(["get", "list", "watch"], on: ["secrets"])
     default:
-      guard let (verbs, places) = Self.plainPowers[power], !isJudgedAsAWhole else { return nil }
+      let isCovered = power == .deletion ? grantsEverything : isJudgedAsAWhole
+      guard let (verbs, places) = Self.plainPowers[power], !isCovered else { return nil }
       for (group, resources) in places {
         if let found = grant(verbs, on: resources, in: group) { return found }
       }

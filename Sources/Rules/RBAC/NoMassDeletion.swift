@@ -38,6 +38,13 @@ extension RBAC {
       -- ClusterRoleBinding --
       # passes
       -- RoleBinding --
+      # fails: the wildcard includes namespaces
+      -- ClusterRole --
+      rules:
+      - ↓apiGroups: ["*"]
+        resources: ["*"]
+        verbs: [delete]
+      -- ClusterRoleBinding --
       # fails
       -- ClusterRoleBinding --
       """,
