@@ -5,12 +5,13 @@ import Text
 extension RBAC {
   static let guardedSystemNamespace = Rule(
     "rbac/guarded-system-namespace",
-    title: "Only administrators can write to kube-system",
-    problem: "Write access to kube-system",
+    title: "Only administrators can write to kube-system or read its Secrets",
+    problem: "Broad access to kube-system",
     severity: .high,
     why: """
       The controllers' service accounts are in kube-system. Anyone who can create pods there or \
-      change the DNS and kube-proxy configuration can take over the cluster.
+      change the DNS and kube-proxy configuration can take over the cluster. Its Secrets include \
+      the tokens with which nodes join.
       """,
     fix: """
       Recreate the binding with the view role (roleRef is immutable). Or move the resources that \
@@ -129,6 +130,11 @@ extension RBAC {
       writesWorkloads || rules.contains(where: changesClusterSettings)
       || !Role.powers(of: rules, among: [.exec, .tokens]).isEmpty
     guard writes || isBuiltIn else {
+      if rules.contains(where: { $0.grant(of: .secrets) != nil }) {
+        return Verdict.fails(
+          "lets the group \(people.name) read all Secrets in kube-system", at: people.location
+        ).listing(details).mitigated(by: "the harm depends on which Secrets are there")
+      }
       let isKnown =
         cluster.access.role(of: binding) != nil || Role.isBuiltInName(binding.roleName)
         || binding.namesBootstrapRole || cluster.isWhole
@@ -138,9 +144,15 @@ extension RBAC {
       .listing(details)
   }
 
-  /// On EKS, aws-auth can put anyone in the group system:masters.
+  /// On EKS, aws-auth can put anyone in the group system:masters. A new Secret can be a
+  /// bootstrap token (kubernetes.io/docs/reference/access-authn-authz/bootstrap-tokens).
   private static func changesClusterSettings(_ rule: PolicyRule) -> Bool {
-    rule.covers("configmaps") && !rule.granted(["update", "patch"]).isEmpty
+    if rule.covers("secrets"), !rule.isNarrowed,
+      !rule.granted(["create", "update", "patch"]).isEmpty
+    {
+      return true
+    }
+    return rule.covers("configmaps") && !rule.granted(["update", "patch"]).isEmpty
       && (!rule.isNarrowed || rule.resourceNames.contains("aws-auth"))
   }
 
