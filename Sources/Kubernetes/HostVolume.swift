@@ -55,6 +55,17 @@ public struct HostVolume: Sendable {
       || Self.sockets.contains { path.hasSuffix($0) }
   }
 
+  /// Whether its files decide what runs as root on the node: cron(8), systemd.unit(5), sudoers(5).
+  public var startsPrograms: Bool {
+    let folders: [String] = [
+      "/var/spool/cron", "/etc/systemd/system", "/lib/systemd/system", "/usr/lib/systemd/system",
+      "/etc/crontab", "/etc/sudoers", "/etc/sudoers.d",
+    ]
+    guard path.hasPrefix("/") else { return false }
+    return path.hasPrefix("/etc/cron.")
+      || folders.contains { path.isInside($0) || $0.isInside(path) }
+  }
+
   private var hasCredentials: Bool {
     path.hasPrefix("/") && Self.credentials.contains { $0.isInside(path) }
   }
