@@ -40,6 +40,16 @@ extension Container {
     return Array(lines[0].pieces(" ").drop { $0 == "exec" })
   }
 
+  /// `plainCommand`, with the argument in which each word is written.
+  public var plainWords: [(text: String, node: Node)] {
+    let script = shellScript
+    var found: [(text: String, node: Node)] = []
+    for (index, word) in plainCommand.enumerated() {
+      found.append((String(word), script ?? arguments[index]))
+    }
+    return found
+  }
+
   /// The script of `sh -c`.
   private var shellScript: Node? {
     guard arguments.count == 3, arguments[0].text?.hasSuffix("sh") == true,

@@ -98,7 +98,7 @@ extension Workload {
           || container.image.map { $0.baseName == "neo4j" && $0.tag?.holds("enterprise") != true }
             ?? false
           || (container.image?.baseName == "dex"
-            && container.arguments.contains { $0.text == "rundex" })
+            && container.plainCommand.contains("rundex"))
       }
   }
 

@@ -36,17 +36,19 @@ extension Network {
     let words = container.arguments
     switch serverName(of: container) {
     case "argocli":
+      let words = container.plainWords
       guard words.contains(where: { $0.text == "server" }) else { return nil }
       for (index, word) in words.enumerated() {
-        guard let text = word.text, text.hasPrefix("--auth-mode") else { continue }
+        let text = word.text
+        guard text.hasPrefix("--auth-mode") else { continue }
         let next = index + 1 < words.count ? words[index + 1].text : nil
         let mode = text == "--auth-mode" ? next : String(text.dropFirst("--auth-mode=".count))
         if mode == "server" {
-          return Opening("requires no login (auth mode server)", word.location)
+          return Opening("requires no login (auth mode server)", word.node.location)
         }
       }
       // argo-workflows, docs/argo-server-auth-mode.md
-      let isSet = words.contains { $0.text?.hasPrefix("--auth-mode") == true }
+      let isSet = words.contains { $0.text.hasPrefix("--auth-mode") || $0.text.hasPrefix("$") }
       let isOld = ["2.", "v2."].contains { container.image?.tag?.hasPrefix($0) == true }
       return isOld && !isSet
         ? Opening("requires no login (the default before 3.0)", container.imageLocation)

@@ -47,17 +47,22 @@ extension Quotas {
     judging: \.runningContainers
   ) { subject, cluster in
     let container = subject.container
-    let isJava = container.arguments.first?.text?.lastPiece("/") == "java"
+    let command = container.plainWords
+    let isJava = command.first?.text.lastPiece("/") == "java"
     // What follows the name of the JAR file is for the program.
-    var texts = isJava ? Array(container.arguments.prefix { $0.text != "-jar" }) : []
-    if isJava {
-      texts += container.arguments.dropFirst(texts.count).prefix { $0.text?.hasPrefix("-") == true }
+    var texts: [(text: String, node: Node)] = []
+    var isAfterJar = false
+    for word in command where isJava {
+      if isAfterJar, !word.text.hasPrefix("-") { break }
+      if word.text == "-jar" { isAfterJar = true }
+      texts.append(word)
     }
+    let hasScript = container.arguments.first?.text?.lastPiece("/") != "java"
     var isJudged = false
     for setting in cluster.settings(of: container, in: subject.workload) {
       let (name, node) = (setting.name, setting.node)
-      if javaVariables.contains(name) || !isJava && scriptVariables.contains(name) {
-        texts.append(node)
+      if javaVariables.contains(name) || hasScript && scriptVariables.contains(name) {
+        texts.append((node.text ?? "", node))
       }
       guard name == "GOMEMLIMIT", let text = node.text, text.first?.isNumber == true,
         !text.holds("$")
@@ -67,14 +72,14 @@ extension Quotas {
       if ["", "B", "KiB", "MiB", "GiB", "TiB"].contains(text.drop(while: \.isNumber)) { continue }
       return .fails("sets GOMEMLIMIT to \(text), which makes a Go program exit", at: node.location)
     }
-    for node in texts {
-      let words = (node.text ?? "").pieces(atAnyOf: " \t\r\n\"'").filter {
+    for (text, node) in texts {
+      let words = text.pieces(atAnyOf: " \t\r\n\"'").filter {
         ($0.hasPrefix("-Xmx") || $0.hasPrefix("-Xms")) && !$0.holds("$")
           && $0.dropFirst(4).first { $0 != "=" }?.isNumber == true
       }
       isJudged = isJudged || !words.isEmpty
       if let mistake = mistake(
-        inJavaSizes: words, isFinal: texts.count { $0.text?.holds("-Xmx") == true } == 1)
+        inJavaSizes: words, isFinal: texts.count { $0.text.holds("-Xmx") } == 1)
       {
         return .fails("sets \(mistake)", at: node.location)
       }

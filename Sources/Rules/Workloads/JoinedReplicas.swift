@@ -86,7 +86,11 @@ extension Workloads {
     else { return false }
     let official = ["postgres", "mysql", "mariadb", "mongo", "redis", "valkey/valkey"]
     let servers = ["postgres", "mysqld", "mariadbd", "mongod", "redis-server", "valkey-server"]
-    let program = container.arguments.first?.text ?? "-"
+    // Only the shell knows which options its variables add.
+    let command: [Substring] = container.plainCommand
+    let isLiteral = !command.contains { $0.holds("$") || $0.holds("`") }
+    let written: String = container.arguments.first?.text ?? "-"
+    let program: String = isLiteral ? String(command.first ?? "-") : written
     let isStock =
       official.contains(where: image.resemblesOfficial)
       && (program.hasPrefix("-") || servers.contains(program))

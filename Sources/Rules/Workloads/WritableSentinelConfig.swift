@@ -51,18 +51,18 @@ extension Workloads {
     judging: \.runningContainers
   ) { subject, cluster in
     // redis/redis, `src/sentinel.c`: sentinelCheckConfigFile. Scripts may copy the file first.
-    let words = subject.container.arguments
+    let words = subject.container.plainWords
     guard words.count > 1, !cluster.isParked(subject.workload),
-      let program = words[0].text?.lastPiece("/"),
+      let program = words.first?.text.lastPiece("/"),
       ["redis-sentinel", "valkey-sentinel"].contains(program)
         || ["redis-server", "valkey-server"].contains(program)
           && words.contains(where: { $0.text == "--sentinel" }),
-      let path = words[1].text, let mount = subject.container.mount(of: path)
+      let mount = subject.container.mount(of: words[1].text)
     else { return .notApplicable }
     guard let volume = cluster.settingsVolume(of: mount, in: subject.workload) else {
       return .passes
     }
     return .fails(
-      "starts Sentinel with a read-only file from \(volume.title)", at: words[1].location)
+      "starts Sentinel with a read-only file from \(volume.title)", at: words[1].node.location)
   }
 }
