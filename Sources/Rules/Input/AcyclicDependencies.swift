@@ -46,7 +46,14 @@ extension Input {
       """,
     judging: \.fluxDependents
   ) { dependent, _ in
-    guard let (names, place) = dependent.cycle else { return .passes }
+    guard let (names, place) = dependent.cycle else {
+      guard let child = dependent.ownChild else { return .passes }
+      return .fails(
+        "depends on \(child.text ?? ""), which it has to deploy first", at: child.location,
+        fix:
+          "Remove this dependsOn entry. If the order matters, deploy the dependency from another Kustomization instead."
+      )
+    }
     return .fails(
       names.isEmpty ? "depends on itself" : "depends on itself through \(names.firstNames)",
       at: place)
@@ -58,6 +65,8 @@ struct FluxDependent: ObjectSubject {
   let object: Object
   /// The other objects of the cycle that one of its entries closes, and the place of that entry.
   var cycle: (names: [String], place: Location)?
+  /// The name in an entry for a Kustomization that nothing else deploys.
+  var ownChild: Node?
 }
 
 extension Cluster {
@@ -66,9 +75,13 @@ extension Cluster {
     let all =
       objects("Kustomization", group: "kustomize.toolkit.fluxcd.io")
       + objects("HelmRelease", group: "helm.toolkit.fluxcd.io")
+    var deployers: [String: Int] = [:]
+    for object in all where object.kind == "Kustomization" {
+      for name in content(ofFlux: object)?.kustomizations ?? [] { deployers[name, default: 0] += 1 }
+    }
     var dependents = all.filter { !$0.spec["dependsOn"].items.isEmpty || !awaited(by: $0).isEmpty }
       .map {
-        FluxDependent(object: $0)
+        FluxDependent(object: $0, ownChild: ownChild(of: $0, deployers: deployers))
       }
     let edges = self.edges(of: dependents.map(\.object), among: all)
     // A depth-first search without recursion, since a chain may be long.
@@ -95,6 +108,25 @@ extension Cluster {
       }
     }
     return dependents
+  }
+
+  /// Flux applies nothing while a dependency is missing (kustomize-controller, `checkDependencies`).
+  /// The folder with which Flux starts is applied by other means first.
+  private func ownChild(of parent: Object, deployers: [String: Int]) -> Node? {
+    guard parent.kind == "Kustomization", parent.spec["kubeConfig"] == nil,
+      deployers[parent.name] != nil, showsStartOfFlux,
+      let names = content(ofFlux: parent)?.kustomizations, !names.contains(parent.name)
+    else { return nil }
+    let children = Set(names)
+    for entry in parent.spec["dependsOn"].items {
+      guard let name = entry["name"]?.text, name != "flux-system", children.contains(name),
+        deployers[name] == 1
+      else { continue }
+      let found = objects("Kustomization", named: name)
+      let namespace: String? = entry["namespace"]?.text ?? parent.namespace
+      if found.count == 1, found[0].namespace == namespace { return entry["name"] }
+    }
+    return nil
   }
 
   /// The Kustomizations that one deploys and waits for (kustomize-controller, `checkHealth`).
