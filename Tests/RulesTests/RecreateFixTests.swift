@@ -20,4 +20,22 @@ import Testing
     let fix = try #require(Judged.failure("workloads/readiness-probe", text).fix)
     #expect(fix.text.contains("down during each update"))
   }
+
+  @Test func aClaimInPlaceOfAHostPathNamesItsLimit() throws {
+    let text = """
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec:
+        strategy: {type: Recreate}
+        selector: {matchLabels: {app: web}}
+        template:
+          metadata: {labels: {app: web}}
+          spec:
+            containers: [{name: a, image: web, volumeMounts: [{name: a, mountPath: /a}]}]
+            volumes: [{name: a, hostPath: {path: /srv/a}}]
+      """
+    let fix = try #require(Judged.failure("pods/no-host-paths", text).fix)
+    #expect(fix.text.contains("workloads/shared-data"))
+  }
 }
