@@ -110,7 +110,10 @@ import Testing
     let plugins = try #require(setting(.kops, "enable-admission-plugins", of: .kubeAPIServer))
     #expect(plugins.hasPrefix("With kops, set spec.kubeAPIServer.appendAdmissionPlugins in the"))
     let limits = try #require(setting(.kops, "admission-control-config-file", of: .kubeAPIServer))
-    #expect(limits.contains("by spec.fileAssets. Then run kops update cluster"))
+    #expect(
+      limits.contains(
+        "spec.fileAssets to put the file in /srv/kubernetes/kube-apiserver. Then run kops update cluster"
+      ))
     // Written over whatever the Cluster says.
     #expect(setting(.kops, "etcd-cafile", of: .kubeAPIServer) == nil)
   }
