@@ -1,0 +1,106 @@
+import Engine
+import Flags
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Auditor {
+  /// What a report says about its input, beside the findings.
+  static func context(_ cluster: Cluster, _ options: AuditOptions) -> Audit.Context {
+    var context = Audit.Context(now: cluster.now, inputs: cluster.inputs)
+    context.clusterName = options.clusterName ?? cluster.configuredName
+    context.environment = options.environment
+    context.isBesideProduction = options.isBesideProduction
+    context.root = options.root
+    context.kubernetesVersion = cluster.version.map { "\($0.major).\($0.minor)" }
+    context.isWhole = cluster.isWhole
+    context.isOfApplications = cluster.showsOnlyApplications
+    context.gap = gap(in: cluster)
+    context.installer = cluster.installer?.displayName
+    context.connections = cluster.connections
+    context.certificates = cluster.trust.certificateRows
+    context.hosts = cluster.hosts.map(\.name).sorted()
+    context.controlPlane = ControlPlane(cluster)
+    context.outlook = Outlook(cluster)
+    return context
+  }
+
+  /// What is not there although the verdict depends on it, by the kind of the inputs.
+  private static func gap(in cluster: Cluster) -> String? {
+    if cluster.inputs.files == 0 { return nil }
+    let unreached =
+      cluster.inputs.deployment.forgotten.count + cluster.inputs.deployment.undeployed.count
+    if unreached > max(10, cluster.objects.count) {
+      return
+        "Most manifests are left out, because no Flux or Argo CD object leads to them (--all-files)."
+    }
+    let absent = cluster.inputs.deployment.missing.filter { $0.kind != .repository }
+    let hasOnlyCharts = cluster.objects.isEmpty && cluster.hosts.isEmpty && !absent.isEmpty
+    if !cluster.showsOnlyApplications, !hasOnlyCharts {
+      let isManaged = cluster.installer?.isManaged == true
+      if cluster.apiServers.isEmpty, !isManaged {
+        return "The cluster's API servers are not in the input (kready collect control-plane)."
+      }
+      if absent.isEmpty { return nil }
+    }
+    // `flux bootstrap` writes this file into every repository.
+    let workloads = cluster.workloads.filter {
+      !$0.object.location.path.hasSuffix("gotk-components.yaml")
+    }
+    if workloads.isEmpty {
+      let which = cluster.workloads.isEmpty ? "workload" : "workload but Flux itself"
+      if !absent.isEmpty {
+        return
+          "The workloads come from charts, templates or other repositories; the input contains none\(cluster.workloads.isEmpty ? "" : " but those of Flux")."
+      }
+      if let custom = cluster.objects.first(where: {
+        ["Application", "App"].contains($0.kind) && $0.spec["image"] != nil
+      }) {
+        return
+          "The input contains no \(which): an operator creates them from its \(custom.kind) objects. Audit what runs (kubectl get all -A -o yaml | kready audit -)."
+      }
+      let advice =
+        unreached > 0 && !cluster.workloads.isEmpty
+        ? "No Flux object leads to the other manifests; --all-files audits them."
+        : cluster.inputs.deployment.adviceOnSubmodules
+          ?? (cluster.inputs.deployment.missing.isEmpty
+            ? "Add the application manifests." : "Audit the repositories that it deploys from.")
+      return "The input contains no \(which). \(advice)"
+    }
+    if absent.contains(where: { $0.kind == .chart }),
+      workloads.allSatisfy({ $0.object.namespace == "kube-system" })
+    {
+      return "The input contains no workload outside kube-system. The others come from charts."
+    }
+    // Of a chart in the input, the names of its templates tell how much it makes.
+    let inCharts = cluster.inputs.templates.count { path in
+      let name = path.lastPiece("/")
+      return ["deployment", "statefulset", "daemonset"].contains { name.contains($0) }
+    }
+    // A few jobs and single pods are not the product that the charts beside them install.
+    let lasting = workloads.count { $0.isLongRunning && $0.kind != "Pod" }
+    let elsewhere = max(inCharts, Set(absent.map(\.name)).count, releases(inHelmfilesOf: absent))
+    if elsewhere > lasting + (workloads.count - lasting + 1) / 2 {
+      return
+        "Most workloads are not in the input: they come from charts, templates or other repositories."
+    }
+    if !cluster.isWhole, cluster.traffic.countOfUnseenServices > max(2, workloads.count) {
+      return
+        "Most workloads are not in the input: the routes lead to Services that are missing from it."
+    }
+    let scalable = workloads.filter { $0.declaredReplicas != nil }
+    if scalable.count(where: cluster.isParked) > max(2, scalable.count * 3 / 4) {
+      return "Most workloads have replicas: 0, so their availability cannot be judged."
+    }
+    return workloads.allSatisfy { $0.kind == "Pod" }
+      ? "The input contains only single pods. Add the workloads that create them." : nil
+  }
+
+  private static func releases(inHelmfilesOf absent: [DeploymentNotes.Missing]) -> Int {
+    let lines = absent.filter { $0.kind == .helmfile }.flatMap {
+      String(decoding: $0.place.file.bytes, as: UTF8.self).pieces("\n")
+    }
+    return lines.count { $0.pieces(atAnyOf: " -").first == "chart:" }
+  }
+}
