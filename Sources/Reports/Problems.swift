@@ -63,9 +63,7 @@ extension Finding {
   /// `shop/Deployment/web has only one replica`. If the subject is a file, it is named by `path`.
   func sentence(naming path: String, below root: String? = nil) -> String {
     let message = message(below: root)
-    guard isAboutFile else { return "\(shownSubject) \(message)" }
-    // The messages of parsers are no predicates: "unexpected text".
-    return path + (rule.id == "input/readable" ? ": " : " ") + message
+    return (isAboutFile ? path : shownSubject) + separator + message
   }
 
   /// Other files are named from `root`, as the place of the finding is.

@@ -120,6 +120,9 @@ public final class Finding: Sendable {
     return host.pieces(around: " that ").first.map { String($0) }
   }
 
+  /// What stands between subject and message. Those of parsers are no predicates: "unexpected text".
+  public var separator: String { isAboutFile && rule.id == "input/readable" ? ": " : " " }
+
   /// The subject as a sentence names it. Ids and waivers depend on `subject`.
   public var shownSubject: String {
     if isAboutFile { return location.path.shownPath }

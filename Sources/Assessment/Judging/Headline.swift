@@ -43,7 +43,8 @@ public struct Headline: Sendable {
     for finding in open where finding.severity >= .high {
       if headlines.contains(where: { $0.rule?.id == finding.rule.id }) { continue }
       let more = othersNote(of: open.count { $0.rule.group == finding.rule.group })
-      let text = "\(finding.shownSubject) \(finding.message)\(more). \(firstSentence(finding.why))."
+      let sentence = finding.shownSubject + finding.separator + finding.message
+      let text = "\(sentence)\(more). \(firstSentence(finding.why))."
       headlines.append(Headline(text: text, rule: finding.rule))
       if headlines.count == 2 { break }
     }
