@@ -98,4 +98,18 @@ import YAML
       }
     }
   }
+
+  @Test func anotherClusterKeepsItsOwnResults() throws {
+    func audit(_ name: String, _ result: RuleResult) -> Audit {
+      var context = MadeAudit.audit().context
+      context.environment = name
+      return Audit(
+        context: context, gate: Gate(), areas: [], outcomes: [result], findings: [], checklists: [])
+    }
+    var both = audit("eu", RuleResult(rule: MadeAudit.spread, passed: 1))
+    both.others = [audit("us", RuleResult(rule: MadeAudit.spread, missing: [.nodes]))]
+    let other = try #require(try saved(both).others.first)
+    #expect(other.outcomes.first?.missing == [Need.nodes])
+    #expect(other.context.certificates.count == both.context.certificates.count)
+  }
 }

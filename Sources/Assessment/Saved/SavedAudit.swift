@@ -70,6 +70,7 @@ public struct SavedReport {
       var context = Audit.Context(now: now, inputs: Inputs())
       context.environment = saved["name"]?.text
       context.isBesideProduction = saved["besideProduction"]?.bool ?? false
+      context.certificates = saved["certificates"].items.compactMap { CertificateRow(saved: $0) }
       let own = findings.filter { $0.cluster == context.environment }.map(\.finding)
       var other = Audit(
         context: context, gate: gate, areas: [], outcomes: outcomes(of: saved, own), findings: own,
@@ -81,18 +82,24 @@ public struct SavedReport {
     return audit
   }
 
-  /// The outcomes of one of several clusters, of which reports keep the status alone.
+  /// The outcomes of one of several clusters, of which reports keep the status and the missing inputs.
   private func outcomes(of cluster: Node, _ findings: [Finding]) -> [RuleResult] {
     let failed = Dictionary(grouping: findings, by: \.rule.id)
     let passed = Set(cluster["passed"].texts)
-    let unknown = Set(cluster["notAssessed"].texts)
+    var missing: [String: [String]] = [:]
+    for id in cluster["notAssessed"].texts {
+      missing[id] = ["inputs that this older report does not name"]
+    }
+    for each in cluster["missing"].items {
+      missing[each["rule"]?.text ?? ""] = each["inputs"].texts
+    }
     return node["rules"].items.compactMap { saved in
       guard let rule = rules[saved["id"]?.text ?? ""] else { return nil }
       return RuleResult(
         rule: rule, passed: passed.contains(rule.id) ? 1 : 0,
         failed: failed[rule.id]?.count ?? 0,
         mitigated: failed[rule.id]?.count(where: \.rule.isMitigated) ?? 0,
-        missing: unknown.contains(rule.id) ? saved["missing"].texts.map(Need.init(input:)) : [])
+        missing: missing[rule.id, default: []].map(Need.init(input:)))
     }
   }
 

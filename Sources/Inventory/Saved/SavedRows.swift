@@ -3,15 +3,16 @@ public import YAML
 
 /// What a saved report says of places, certificates and connections.
 extension Location {
-  /// `file`, `line` and `column`, and `template` where there is one.
+  /// `file`, `line` and `column`, with the comments that `template` and `generated` stand for.
   public init?(saved node: Node?) {
     guard let node, let path = node["file"]?.text, let line = node["line"]?.int,
       let column = node["column"]?.int, line > 0, column > 0
     else { return nil }
     let end = max(column, node["endColumn"]?.int ?? column)
-    let template = node["template"]?.text.map { "---\n# Source: \($0)\n" } ?? " "
+    let template = node["template"]?.text.map { "---\n# Source: \($0)\n" } ?? ""
+    let head: String = template + (node["generated"]?.bool == true ? "# @generated" : " ")
     self = SourceFile(
-      path: path, bytes: Array(template.utf8),
+      path: path, bytes: Array(head.utf8),
       remembered: Position(line: line, column: column)..<Position(line: line, column: end)
     ).location(length: end > column ? 1 : 0)
   }
@@ -125,6 +126,14 @@ extension Inputs {
     deployment.forgotten = node["notBuilt"].texts
     deployment.undeployed = node["notDeployedFiles"].items.compactMap(\.text)
     deployment.variants = node["variants"].texts
+    for (variant, path) in zip(deployment.variants, node["judgedInstead"].texts) where !path.isEmpty
+    {
+      deployment.judgedInstead[variant] = path
+    }
+    deployment.partlyJudged = Set(node["partlyJudged"].texts)
+    deployment.overlaysOfFleet = node["fleetOverlays"].texts
+    deployment.refused = node["unbuildable"].texts.map { DeploymentNotes.Note($0, "", at: nowhere) }
+    deployment.isGitOps = node["gitOps"]?.bool ?? false
     deployment.showsOnlyExamples = node["onlyExamples"]?.bool ?? false
     // Only the sum is kept, and older reports do not name the places.
     let (aside, places) = (count("setAside"), node["setAsideIn"].texts)

@@ -73,6 +73,9 @@ extension Shape<Location> {
       .sometimes("template", "the Helm chart template that the text was rendered from") {
         $0.template.map { $0 }
       },
+      .flagIfSet("generated", "whether a program writes the file") {
+        $0.outermost.file.isGenerated
+      },
     ])
 }
 

@@ -38,6 +38,25 @@ extension Shape<Audit.Context> {
       .texts("variants", "folders and files left out, since others have the same objects") {
         $0.inputs.deployment.variants.map(\.shownPath)
       },
+      .textsIfAny("judgedInstead", "for each variant, what it repeats; empty if not known") {
+        let notes = $0.inputs.deployment
+        return notes.variants.map { variant -> String in
+          guard let path = notes.judgedInstead[variant] else { return "" }
+          return path.isEmpty ? "." : path.shownPath
+        }
+      },
+      .textsIfAny("partlyJudged", "variants whose other objects are judged") {
+        $0.inputs.deployment.partlyJudged.sorted().map(\.shownPath)
+      },
+      .textsIfAny("fleetOverlays", "variants that Fleet applies only to other clusters") {
+        $0.inputs.deployment.overlaysOfFleet.map(\.shownPath)
+      },
+      .textsIfAny("unbuildable", "the kustomization of each build error") { context in
+        context.inputs.deployment.refused.filter { !$0.isBuilt }.map(\.subject)
+      },
+      .flagIfSet("gitOps", "whether a GitOps tool deploys the input") {
+        $0.inputs.deployment.isGitOps
+      },
       .flag("onlyExamples", "whether there is nothing but examples, which were therefore audited") {
         $0.inputs.deployment.showsOnlyExamples
       },

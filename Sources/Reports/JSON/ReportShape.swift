@@ -71,6 +71,10 @@ extension Shape<Audit> {
       .objects("problems", .problem) { $0.problems },
       .rules("passed", .passed), .rules("notAssessed", .notAssessed),
       .rules("notApplicable", .notApplicable),
+      .objects("missing", "what each rule of notAssessed needs", .unchecked) { audit in
+        audit.outcomes.filter { $0.status == .notAssessed }
+      },
+      .objects("certificates", .certificate) { $0.context.certificates },
     ])
 
   fileprivate static let gate = Shape(

@@ -25,6 +25,9 @@ extension Shape<RuleResult> {
       },
     ])
 
+  static let unchecked = Shape(
+    nil, nil, [.rule { $0.rule }, .texts("inputs") { $0.missing.map(\.input) }])
+
   private static let subjects = Shape(
     nil, nil,
     [

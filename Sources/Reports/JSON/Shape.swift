@@ -117,6 +117,14 @@ struct Key<Thing>: Sendable {
     Key(name, about, { $0.type("boolean") }, { $1.bool(name, value($0)) })
   }
 
+  static func flagIfSet(
+    _ name: String, _ about: String, _ value: @escaping @Sendable (Thing) -> Bool
+  ) -> Key {
+    var key = Key(name, about, { $0.type("boolean") }, { if value($0) { $1.bool(name, true) } })
+    key.isAlwaysThere = false
+    return key
+  }
+
   static func optionalFlag(
     _ name: String, _ about: String? = nil, _ value: @escaping @Sendable (Thing) -> Bool?
   ) -> Key {
