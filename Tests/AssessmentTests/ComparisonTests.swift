@@ -91,4 +91,22 @@ import Text
     #expect(fleet.problems.map(\.rule) == ["one/some", "one/all"])
     #expect(fleet.problems.first?.findings == [2: 2] && fleet.differences == 1)
   }
+
+  @Test func eachClusterIsComparedByItsOwnChecks() {
+    func both(_ eu: Verdict, _ us: Verdict) -> Audit {
+      func one(_ name: String, _ verdict: Verdict) -> Audit {
+        Made.audit([Made.rule("one/a", .high, [(Thing(name, host: "h"), verdict)])]) {
+          $0.environment = name
+        }
+      }
+      var audit = one("eu", eu)
+      audit.others = [one("us", us)]
+      return audit
+    }
+    let (bad, unknown) = (Verdict.fails("is bad"), Verdict.notAssessed(missing: .nodes))
+    let lost = Comparison(from: both(.passes, bad), to: both(.passes, unknown), gate: Gate())
+    #expect(lost.fixed.isEmpty && lost.incomparable.count == 1)
+    let worse = Comparison(from: both(unknown, .passes), to: both(unknown, bad), gate: Gate())
+    #expect(worse.appeared.count == 1 && worse.failingOthers == ["us"])
+  }
 }

@@ -31,7 +31,6 @@ public final class Comparison: Sendable {
     self.gate = gate
     self.old = old
     self.new = new
-    let (before, after) = (Checks(old), Checks(new))
     let baseline = Baseline(of: [old] + old.others).following(
       ([new] + new.others).compactMap(\.context.environment))
     let now = ([new] + new.others).map { $0.marked(by: baseline) }
@@ -42,7 +41,7 @@ public final class Comparison: Sendable {
     let missed = Self.once(([old] + old.others).map { $0.findings.filter { gone.contains($0.id) } })
     // In a repository, a rule has nothing to judge until the first object of its kind is added.
     let asked = Set(old.outcomes.map(\.rule.id))
-    func isNew(_ finding: Finding) -> Bool {
+    func isNew(_ finding: Finding, _ before: Checks) -> Bool {
       before.ran(finding.rule)
         || new.context.isOfApplications && finding.object != nil && asked.contains(finding.rule.id)
     }
@@ -50,7 +49,7 @@ public final class Comparison: Sendable {
     let readLess = new.readLess(than: old)
     let seen = Set(now.flatMap(\.findings).map(\.subject))
     let hidden = HiddenFindings(by: now.flatMap(\.findings))
-    func isFixed(_ finding: Finding) -> Bool {
+    func isFixed(_ finding: Finding, _ after: Checks) -> Bool {
       // One cluster without a name may be any of the former ones.
       if !old.others.isEmpty, new.context.environment == nil { return false }
       if hidden.contains(finding.rule.id, of: finding.subject) { return false }
@@ -58,17 +57,28 @@ public final class Comparison: Sendable {
         ? after.judged.contains(finding.rule.id) && seen.contains(finding.subject)
         : after.ran(finding.rule)
     }
-    appeared = open.filter(isNew)
-    fixed = missed.filter(isFixed)
+    let added: [[Finding]] = now.map { cluster in
+      let before = Checks(of: cluster, in: old)
+      return cluster.findings.filter { $0.state == .open && isNew($0, before) }
+    }
+    let addedIDs = Set(added.flatMap { $0.map(\.id) })
+    for cluster in [old] + old.others {
+      let after = Checks(of: cluster, in: new)
+      for finding in cluster.findings where gone.contains(finding.id) && !isFixed(finding, after) {
+        gone.remove(finding.id)
+      }
+    }
+    appeared = Self.once(added)
+    fixed = missed.filter { gone.contains($0.id) }
     incomparable =
-      open.filter { !isNew($0) }.map { Incomparable(finding: $0, isOld: false) }
-      + missed.filter { !isFixed($0) }.map { Incomparable(finding: $0, isOld: true) }
+      open.filter { !addedIDs.contains($0.id) }.map { Incomparable(finding: $0, isOld: false) }
+      + missed.filter { !gone.contains($0.id) }.map { Incomparable(finding: $0, isOld: true) }
     same = now.reduce(0) { $0 + $1.count(.baseline) }
     newlyWaived = new.waivedIDs.subtracting(old.waivedIDs).count
     var failing: [String] = []
     for (index, audit) in now.enumerated() {
       var counts: [Severity: Int] = [:]
-      for finding in audit.findings where finding.state == .open && isNew(finding) {
+      for finding in added[index] {
         counts[finding.severity, default: 0] += 1
       }
       if gate.failures(score: new.shownScore, coverage: new.score.coverage, counts: counts).isEmpty
@@ -130,7 +140,10 @@ private struct Checks {
   /// Those that had subjects.
   let judged: Set<String>
 
-  init(_ audit: Audit) {
+  /// Those of the cluster with the same name in another report, or else of its first cluster.
+  init(of cluster: Audit, in report: Audit) {
+    let audit =
+      report.others.first { $0.context.environment == cluster.context.environment } ?? report
     judged = Set(audit.outcomes.filter { $0.passed > 0 || $0.failed > 0 }.map(\.rule.id))
     ran = Set(audit.outcomes.filter { $0.status != .notAssessed }.map(\.rule.id))
   }
