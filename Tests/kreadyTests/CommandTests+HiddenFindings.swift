@@ -110,4 +110,13 @@ extension CommandTests {
     let comment = try run("audit", "clusters", "--min-severity", "critical", "-o", "markdown")
     #expect(comment.out.contains("hidden by `--min-severity`"))
   }
+
+  @Test func aFleetTellsUncheckedFromPassed() throws {
+    try writeUnequalClusters()
+    _ = try run("audit", "clusters", "-o", "json=shop.json")
+    _ = try run(
+      "audit", "clusters/prod-us", "--exclude", "pods/no-privileged", "-o", "json=off.json")
+    #expect(try !run("fleet", "shop.json").out.contains("   ?"))
+    #expect(try run("fleet", "shop.json", "off.json").out.contains("   ?"))
+  }
 }

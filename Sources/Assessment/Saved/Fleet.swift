@@ -9,6 +9,8 @@ public struct Fleet: Sendable {
     public let severity: Severity
     /// The number of findings in each cluster that has the problem, by its place in `clusters`.
     public let findings: [Int: Int]
+    /// The places of the clusters in which the rule did not run.
+    public let unchecked: [Int]
   }
 
   /// The least ready first.
@@ -24,7 +26,8 @@ public struct Fleet: Sendable {
       let (first, second) = (a.score ?? 101, b.score ?? 101)
       return (first, a.name, a.path) < (second, b.name, b.path)
     }
-    clusters = reports.sorted(by: isWorse)
+    let clusters = reports.sorted(by: isWorse)
+    self.clusters = clusters
     var order: [String] = []
     var found: [String: (of: ReportOutline.Problem, findings: [Int: Int])] = [:]
     for (index, cluster) in clusters.enumerated() {
@@ -38,10 +41,13 @@ public struct Fleet: Sendable {
       }
     }
     let count = clusters.count
-    problems = order.compactMap { found[$0] }.map { problem, findings in
-      Problem(
+    problems = order.compactMap { found[$0] }.map { problem, findings -> Problem in
+      let unchecked: [Int] = clusters.indices.filter {
+        findings[$0] == nil && !clusters[$0].checked.contains(problem.rule)
+      }
+      return Problem(
         rule: problem.rule, problem: problem.problem, severity: problem.severity,
-        findings: findings)
+        findings: findings, unchecked: unchecked)
     }.sorted { a, b in
       let (isShared, isOtherShared) = (a.findings.count == count, b.findings.count == count)
       if isShared != isOtherShared { return isOtherShared }

@@ -55,6 +55,7 @@ extension Paper {
     problems("OPEN IN SOME CLUSTERS", differences, fleet)
     problems(
       "OPEN IN ALL CLUSTERS", shown.filter { $0.findings.count == fleet.clusters.count }, fleet)
+    if shown.contains(where: { !$0.unchecked.isEmpty }) { line("? means not checked") }
     let rest = fleet.problems.count - shown.count
     if rest > 0 { line("\(counted(rest, "more problem")) of lower severity (--all)") }
   }
@@ -89,17 +90,19 @@ extension Paper {
     let hasColumns = count <= Self.mostColumns
     let cells =
       hasColumns
-      ? (1...max(1, count)).map { fitted("#\($0)", 4, .right) }.joined() : fitted("CLUSTERS", 14)
+      ? (1...max(1, count)).map { fitted("#\($0)", 4, .right) }.joined() : fitted("CLUSTERS", 18)
     let room = width - 12 - columns(cells)
     line(ink(" \(fitted(title, room + 10)) \(cells)", .faint).trimmedEnd)
     let shown = style.showsAll ? problems[...] : problems.prefix(Self.mostRows)
     for problem in shown {
+      let unknown = problem.unchecked.isEmpty ? "" : ", \(problem.unchecked.count) ?"
       let values =
         hasColumns
-        ? (0..<count).map { index in
-          fitted(problem.findings[index].map(String.init) ?? "·", 4, .right)
+        ? (0..<count).map { index -> String in
+          let sign: String = problem.unchecked.contains(index) ? "?" : "·"
+          return fitted(problem.findings[index].map(String.init) ?? sign, 4, .right)
         }.joined()
-        : fitted("\(problem.findings.count) of \(count)", 14)
+        : fitted("\(problem.findings.count) of \(count)\(unknown)", 18)
       let severity = ink(fitted(problem.severity.rawValue, 8), problem.severity.ink)
       line(
         " \(severity)  \(fitted("\(problem.problem) [\(problem.rule)]", room)) \(values)".trimmedEnd
@@ -151,6 +154,7 @@ extension Shape<(problem: Fleet.Problem, names: [String])> {
       .objects("clusters", .count) { problem, names in
         problem.findings.sorted { $0.key < $1.key }.map { (names[$0.key], $0.value) }
       },
+      .texts("notChecked") { problem, names in problem.unchecked.map { names[$0] } },
     ])
 }
 
