@@ -119,4 +119,14 @@ extension CommandTests {
     #expect(try !run("fleet", "shop.json").out.contains("   ?"))
     #expect(try run("fleet", "shop.json", "off.json").out.contains("   ?"))
   }
+
+  @Test func openReportsCountHiddenFailures() throws {
+    try writeUnequalClusters()
+    func counts(_ text: String) -> [String] {
+      text.components(separatedBy: "\n").filter { $0.contains(#""fail": "#) }
+    }
+    let all = try run("audit", "clusters", "-o", "openreports").out
+    let few = try run("audit", "clusters", "--min-severity", "critical", "-o", "openreports").out
+    #expect(counts(few) == counts(all) && !few.contains(#""result": "fail""#))
+  }
 }

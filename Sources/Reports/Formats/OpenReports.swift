@@ -41,8 +41,9 @@ private struct OpenReport {
   static func reports(_ audit: Audit, named cluster: String?, _ style: Style) -> [OpenReport] {
     var ofCluster: [OpenResult] = []
     var byNamespace: [String: [OpenResult]] = [:]
-    for finding in audit.findings where finding.severity >= style.minSeverity {
-      let result = OpenResult(finding, audit)
+    for finding in audit.findings {
+      var result = OpenResult(finding, audit)
+      result.isListed = finding.severity >= style.minSeverity
       if let namespace = finding.object?.namespace, namespace.isLabel {
         byNamespace[namespace, default: []].append(result)
       } else {
@@ -67,7 +68,7 @@ private struct OpenReport {
       parts.append(OpenReport(name: name, namespace: namespace, results: results[start..<end]))
     }
     for (index, result) in results.enumerated() {
-      let more = result.size
+      let more = result.isListed ? result.size : 0
       if index > start, size + more > mostBytes {
         add(upTo: index)
         (start, size) = (index, 0)
@@ -91,6 +92,8 @@ private struct OpenResult {
   let resource: ObjectReference?
   let time: Timestamp
   let properties: [(String, String)]
+  /// What `--min-severity` hides still counts in the summary.
+  var isListed = true
 
   /// Waived findings are skipped; known ones and opinions are warnings, which do not score.
   init(_ finding: Finding, _ audit: Audit) {
@@ -167,7 +170,9 @@ extension JSONWriter {
           json.number(outcome.rawValue, report.results.count { $0.outcome == outcome })
         }
       }
-      json.array("results") { json in for result in report.results { json.result(result) } }
+      json.array("results") { json in
+        for result in report.results where result.isListed { json.result(result) }
+      }
     }
   }
 
