@@ -44,7 +44,7 @@ extension Objects {
       -- ConfigMap a --
       data: {b: c}
       -- Deployment --
-      spec.template.metadata.annotations: {checksum/config: 5d41}
+      spec.template.metadata.annotations: {checksum/config: 5d41402a}
       spec.template.spec:
         volumes: [{name: a, configMap: {name: a}}]
         containers: [{name: web, volumeMounts: [{name: a, mountPath: /a/b, subPath: b}]}]
@@ -65,8 +65,9 @@ extension Objects {
       return .notApplicable
     }
     // helm.sh, "Automatically Roll Deployments". It does not show which of the chart's objects it covers.
-    let hasChecksum = subject.workload.template.annotations.pairs.contains {
-      $0.key.hasPrefix("checksum/")
+    let hasChecksum = subject.workload.template.annotations.node.entries.contains { entry in
+      guard entry.key.hasPrefix("checksum/"), let hash = entry.value.text else { return false }
+      return !entry.key.holds("secret") && hash.count >= 8 && hash.allSatisfy(\.isHexDigit)
     }
     var verdict: Verdict = .passes
     for mount in mounts {
