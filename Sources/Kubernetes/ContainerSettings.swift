@@ -37,7 +37,9 @@ extension Container {
       !$0.hasPrefix("set -")
     }
     guard lines.count == 1 else { return written }
-    return Array(lines[0].pieces(" ").drop { $0 == "exec" })
+    let words: [Substring] = lines[0].pieces(" ")
+    let command = words.drop(while: { $0 == "exec" }).prefix(while: { !$0.hasPrefix("#") })
+    return command.isEmpty ? written : Array(command)
   }
 
   /// `plainCommand`, with the argument in which each word is written.

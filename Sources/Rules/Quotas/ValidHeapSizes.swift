@@ -57,6 +57,7 @@ extension Quotas {
       if word.text == "-jar" { isAfterJar = true }
       texts.append(word)
     }
+    let options = texts
     let hasScript = container.arguments.first?.text?.lastPiece("/") != "java"
     var isJudged = false
     for setting in cluster.settings(of: container, in: subject.workload) {
@@ -72,15 +73,22 @@ extension Quotas {
       if ["", "B", "KiB", "MiB", "GiB", "TiB"].contains(text.drop(while: \.isNumber)) { continue }
       return .fails("sets GOMEMLIMIT to \(text), which makes a Go program exit", at: node.location)
     }
+    // The last size wins, and a variable may contain one.
+    let last = options.last { $0.text.hasPrefix("-Xmx") || $0.text.hasPrefix("$") }
+    let maximums: Int = texts.count { $0.text.holds("-Xmx") }
+    let isFinal: Bool = maximums == 1 && last?.text.hasPrefix("$") != true
+    // -Xms and -Xmx can contradict each other from separate arguments.
+    if let last {
+      let line: String = options.map { $0.text }.joined(separator: " ")
+      texts.append((line, last.node))
+    }
     for (text, node) in texts {
       let words = text.pieces(atAnyOf: " \t\r\n\"'").filter {
         ($0.hasPrefix("-Xmx") || $0.hasPrefix("-Xms")) && !$0.holds("$")
           && $0.dropFirst(4).first { $0 != "=" }?.isNumber == true
       }
       isJudged = isJudged || !words.isEmpty
-      if let mistake = mistake(
-        inJavaSizes: words, isFinal: texts.count { $0.text.holds("-Xmx") } == 1)
-      {
+      if let mistake = mistake(inJavaSizes: words, isFinal: isFinal) {
         return .fails("sets \(mistake)", at: node.location)
       }
     }

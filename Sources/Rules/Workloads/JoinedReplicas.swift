@@ -53,7 +53,7 @@ extension Workloads {
   ) { workload, cluster in
     guard let container = workload.template.containers.first else { return .notApplicable }
     let variables = cluster.variables(of: container, in: workload)
-    let arguments = container.arguments.compactMap(\.text)
+    let arguments: [String] = container.plainCommand.map { String($0) }
     // The images of MariaDB and Valkey take these settings from variables too.
     let readsVariables = ["mariadb", "valkey"].contains(container.image?.baseName)
     var words = zip(arguments, arguments.dropFirst() + [""]).filter { $1 != "no" }.map(\.0)
