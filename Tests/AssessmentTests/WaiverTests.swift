@@ -211,7 +211,7 @@ import Text
 
   @Test(arguments: [
     ("until 2026-06-01 so", 0), ("Expires=2026-06-01 so", 0), ("so (until: 2026-06-01)", 0),
-    ("until the next release, agreed on 2026-06-01", 1),
+    ("until the next release, agreed on 2026-06-01", 1), ("support expired 2024-01-01", 1),
   ])
   func aMisspelledEndDoesNotWaiveForEver(_ remark: String, _ count: Int) {
     let text = "# kready:waive quotas/requests \(remark)\n" + pod(annotated: "")
@@ -233,5 +233,11 @@ import Text
     #expect(waived(result) == [])
     #expect(result.waivers.first?.problem?.contains("other containers") == true)
     #expect(waived(audit("\(mark)\n\(both)")) == ["pods/no-privileged"])
+  }
+
+  @Test func anOldVersionInACommentIsNoRemovedObject() {
+    let mark = "# kready:waive pods/no-privileged until=2027-03-31 needs the device"
+    let text = "\(mark)\n# apiVersion: v1beta3\n" + pod(annotated: "")
+    #expect(waived(audit(text)) == ["pods/no-privileged"])
   }
 }

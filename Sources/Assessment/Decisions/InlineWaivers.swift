@@ -74,11 +74,14 @@ public enum InlineWaivers {
   /// An object that is commented out ends the search, or its waiver would go to the next object.
   private static func content(after end: Int, in bytes: [UInt8]) -> Int {
     var start = end + 1
+    var (hasVersion, hasKind) = (false, false)
     while start < bytes.count {
       let next = bytes[start...].firstIndex(of: UInt8(ascii: "\n")) ?? bytes.count
       let text = bytes[start..<next].drop { $0 <= 0x20 }
       let words = text.drop { $0 <= 0x20 || $0 == UInt8(ascii: "#") }
-      if words.starts(with: "apiVersion:".utf8) { return text.startIndex }
+      if words.starts(with: "apiVersion:".utf8) { hasVersion = true }
+      if words.starts(with: "kind:".utf8) { hasKind = true }
+      if hasVersion, hasKind { return text.startIndex }
       if let first = text.first, first != UInt8(ascii: "#"), !text.starts(with: "---".utf8) {
         return text.startIndex
       }

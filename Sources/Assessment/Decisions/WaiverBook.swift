@@ -96,7 +96,7 @@ extension Waiver {
     let words: [Substring] = reason.lowercased().pieces(atAnyOf: " =:,.()")
     return reason.holds("until=")
       || zip(words, words.dropFirst()).contains { word, next in
-        (word == "until" || word.hasPrefix("expir")) && Timestamp(next) != nil
+        (word == "until" || word.hasPrefix("expir") && word != "expired") && Timestamp(next) != nil
       }
   }
 
