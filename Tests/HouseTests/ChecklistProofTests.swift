@@ -21,6 +21,12 @@ import Text
     }
   }
 
+  @Test func anUnknownNetworkPluginLeavesItsItemOpen() throws {
+    let story = Story(name: "healthy-ha")
+    let audit = try story.audit(story.files.filter { !$0.path.hasSuffix("cilium.yaml") })
+    #expect(status(of: "G-23", in: audit) == .notAssessed)
+  }
+
   private func status(of id: String, in audit: Audit) -> ItemResult.Status? {
     audit.checklists.flatMap(\.items).first { $0.item.id == id }?.status
   }

@@ -87,8 +87,12 @@ struct ItemJudge {
         }
       }
     }
-    if applies, missing.isEmpty, let proof = unproved.first(where: { !isKnownNotToApply($0) }) {
-      missing = ["input that passes \(proof.rule.id)"]
+    // If one proof passes, the item applies and needs the others too.
+    let isPartlyProved = unproved.count < part.proofs.count
+    if applies, missing.isEmpty,
+      let proof = unproved.first(where: { isPartlyProved || !isKnownNotToApply($0) })
+    {
+      missing = ["input that proves it (see kready explain \(proof.rule.id))"]
     }
     // Such a file may contain what a rule would report.
     if missing.isEmpty, hasUnreadableFiles,

@@ -23,6 +23,8 @@ extension Quotas {
       -- Node --
       # not applicable: manifests alone do not show the size of a cluster
       -- Deployment --
+      # not assessed, complete: every cluster has nodes
+      -- Deployment --
       # not assessed: there may be more nodes
       -- Deployment --
       spec.replicas: 250
@@ -62,7 +64,9 @@ extension Quotas {
       return .fails("has \(count) \(name), but Kubernetes is tested with at most \(most)")
     }
     let nodes = cluster.placement.schedulableNodes.count
-    if cluster.nodes.isEmpty { return .notApplicable }
+    if cluster.nodes.isEmpty {
+      return cluster.isWhole ? .notAssessed(missing: .nodes) : .notApplicable
+    }
     if nodes == 0 || pods / nodes <= 110 { return .passes }
     if let unknown = Workloads.unknownNodes(cluster) { return unknown }
     let hosts = counted(nodes, "node")
