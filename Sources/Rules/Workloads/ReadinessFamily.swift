@@ -30,8 +30,8 @@ extension Workloads {
   static let fixForVolumes: Fix = """
     Set strategy: {type: Recreate}, then add a readinessProbe that fails while the container cannot \
     serve requests. With Recreate, the pod is down during each update; without it, updates can \
-    hang on the volume. With Flux or server-side apply, first set the strategy and rollingUpdate: \
-    null with kubectl patch.
+    hang on the volume. With Flux or server-side apply, first set type: Recreate and \
+    rollingUpdate: null with kubectl patch.
     """
 
   /// Pods that find each other through a headless Service would wait for each other to be ready.
