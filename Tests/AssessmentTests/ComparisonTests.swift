@@ -109,4 +109,19 @@ import Text
     let worse = Comparison(from: both(unknown, .passes), to: both(unknown, bad), gate: Gate())
     #expect(worse.appeared.count == 1 && worse.failingOthers == ["us"])
   }
+
+  @Test func aMilderFindingInTheSamePlaceDoesNotPassTheGate() {
+    func both(_ verdict: Verdict) -> Audit {
+      func one(_ name: String, _ verdict: Verdict) -> Audit {
+        Made.audit([Made.rule("one/a", .high, [(Thing(name, host: "h"), verdict)])]) {
+          $0.environment = name
+        }
+      }
+      var audit = one("eu", verdict.mitigated(by: "it is unused"))
+      audit.others = [one("us", verdict)]
+      return audit
+    }
+    let comparison = Comparison(from: both(.passes), to: both(.fails("is bad")), gate: Gate())
+    #expect(comparison.gateFailures == ["--fail-on high"])
+  }
 }

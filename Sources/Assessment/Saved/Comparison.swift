@@ -91,12 +91,13 @@ public final class Comparison: Sendable {
     failingOthers = failing
   }
 
-  /// The findings of several clusters, without what an earlier one has from the same place.
+  /// The findings of several clusters, without what an earlier one has from the same place and
+  /// with the same severity.
   private static func once(_ clusters: [[Finding]]) -> [Finding] {
-    var seen: Set<Finding.Origin> = []
+    var seen: [Severity: Set<Finding.Origin>] = [:]
     return clusters.flatMap { findings in
-      let new = findings.filter { !seen.contains($0.origin) }
-      seen.formUnion(new.map(\.origin))
+      let new = findings.filter { seen[$0.severity]?.contains($0.origin) != true }
+      for finding in new { seen[finding.severity, default: []].insert(finding.origin) }
       return new
     }
   }
