@@ -40,10 +40,12 @@ public final class Comparison: Sendable {
     gone.subtract(now.flatMap(\.findings).map(\.id))
     let missed = Self.once(([old] + old.others).map { $0.findings.filter { gone.contains($0.id) } })
     // In a repository, a rule has nothing to judge until the first object of its kind is added.
-    let asked = Set(old.outcomes.map(\.rule.id))
+    // Other input may leave out a whole kind, unless one of its clusters had it.
+    let outcomes: [RuleResult] = ([old] + old.others).flatMap(\.outcomes)
+    let asked = Set(
+      outcomes.filter { new.context.isOfApplications || $0.status != .notAssessed }.map(\.rule.id))
     func isNew(_ finding: Finding, _ before: Checks) -> Bool {
-      before.ran(finding.rule)
-        || new.context.isOfApplications && finding.object != nil && asked.contains(finding.rule.id)
+      before.ran(finding.rule) || finding.object != nil && asked.contains(finding.rule.id)
     }
     // Where less was read, only what is still seen can be fixed.
     let readLess = new.readLess(than: old)
