@@ -32,4 +32,27 @@ extension CommandTests {
     }
     #expect(try run("diff", "old", "new").out.contains("failed gate"))
   }
+
+  @Test func theFirstBindingInAGitOpsRepositoryIsNew() throws {
+    let sync = """
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: flux-system, namespace: flux-system}
+      spec: {path: ./flux}
+      """
+    for folder in ["old", "new"] {
+      try write(sync, folder + "/flux/sync.yaml")
+      try write(
+        "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration", folder + "/kubeadm.yaml")
+    }
+    try write(
+      """
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: ClusterRoleBinding
+      metadata: {name: b}
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
+      subjects: [{kind: ServiceAccount, name: s, namespace: a}]
+      """, "new/flux/binding.yaml")
+    #expect(try run("diff", "old", "new").out.contains("failed gate"))
+  }
 }

@@ -41,9 +41,10 @@ public final class Comparison: Sendable {
     let missed = Self.once(([old] + old.others).map { $0.findings.filter { gone.contains($0.id) } })
     // In a repository, a rule has nothing to judge until the first object of its kind is added.
     // Other input may leave out a whole kind, unless one of its clusters had it.
+    let isRepository = new.context.isOfApplications || new.context.inputs.deployment.isGitOps
     let outcomes: [RuleResult] = ([old] + old.others).flatMap(\.outcomes)
     let asked = Set(
-      outcomes.filter { new.context.isOfApplications || $0.status != .notAssessed }.map(\.rule.id))
+      outcomes.filter { isRepository || $0.status != .notAssessed }.map(\.rule.id))
     func isNew(_ finding: Finding, _ before: Checks) -> Bool {
       before.ran(finding.rule) || finding.object != nil && asked.contains(finding.rule.id)
     }
