@@ -21,6 +21,10 @@ import Text
     -- Deployment --
     spec.template.spec.containers: [{name: web, command: [sh, -c, "java -Xms⟨1¦2⟩g -Xmx1g -jar a.jar"]}]
 
+    quotas/valid-heap-sizes
+    -- Deployment --
+    spec.template.spec.containers: [{name: web, command: [sh, -c, "java -Xmx1g -cp x ⟨Main -Xms2g¦-Xms2g Main⟩"]}]
+
     workloads/joined-replicas
     -- Deployment --
     spec.replicas: 3

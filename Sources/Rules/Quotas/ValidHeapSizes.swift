@@ -49,11 +49,16 @@ extension Quotas {
     let container = subject.container
     let command = container.plainWords
     let isJava = command.first?.text.lastPiece("/") == "java"
-    // What follows the name of the JAR file is for the program.
+    // What follows the JAR file or the main class is for the program.
     var texts: [(text: String, node: Node)] = []
     var isAfterJar = false
     for word in command where isJava {
       if isAfterJar, !word.text.hasPrefix("-") { break }
+      if let before = texts.last?.text, word.text.first?.isLetter == true,
+        !["-cp", "-classpath", "-p"].contains(before), !before.hasPrefix("--")
+      {
+        break
+      }
       if word.text == "-jar" { isAfterJar = true }
       texts.append(word)
     }
