@@ -68,8 +68,8 @@ struct ItemJudge {
         id: part.id, status: .notAssessed,
         reasons: ["recommended, but not followed: \(first.rule.id)"])
     }
-    let unproved: [RuleResult] = decided.filter {
-      $0.status != .passed && part.proofs.contains($0.rule.id)
+    let unproved: [RuleResult] = part.proofs.compactMap { outcomes[$0] }.filter {
+      $0.status != .passed
     }
     let applies = decided.contains { $0.status == .passed }
     let hasPassed = applies && unproved.isEmpty
