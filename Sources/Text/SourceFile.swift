@@ -21,6 +21,7 @@ public final class SourceFile: Sendable {
   /// The only positions that are known of a file that is not there: those of its first two bytes.
   private let remembered: Range<Position>?
   private let lines = Mutex<LineIndex?>(nil)
+  private let generated = Once<Bool>()
 
   public init(
     path: String, bytes: [UInt8], enclosing: Location? = nil, origins: Origins? = nil,
@@ -91,6 +92,39 @@ public final class SourceFile: Sendable {
       let own = index.position(at: offset, in: bytes)
       return Position(line: skipped.lines + own.line, column: own.column)
     }
+  }
+}
+
+extension SourceFile {
+  /// Whether a program writes the file, by its name, the comment at its head or its first object, so that
+  /// changes to it are lost.
+  public var isGenerated: Bool { generated.value { hasSignOfGenerator } }
+
+  private var hasSignOfGenerator: Bool {
+    // kubebuilder writes the second one from comments in Go.
+    if [".generated.yaml", "config/rbac/role.yaml"].contains(where: path.hasSuffix) { return true }
+    let signs: [StaticString] = [
+      "DO NOT EDIT", "Do not edit", "do not edit", "Do not modify", "utogenerated", "uto-generated",
+      "enerated by", "@generated",
+    ]
+    // These write a first version, which people edit.
+    let starters: [StaticString] = ["by kubeadm", "by kubectl", "by kompose"]
+    func holds(_ word: StaticString, in range: Range<Int>) -> Bool {
+      bytes.firstPlace(of: word, in: range) != nil
+    }
+    let head = 0..<min(bytes.count, 1_500)
+    let found = signs.filter { holds($0, in: head) }
+    var rest = bytes[head]
+    while !found.isEmpty, let first = rest.first, "#-/\n".utf8.contains(first) {
+      let line = rest.prefix { $0 != UInt8(ascii: "\n") }.indices
+      if found.contains(where: { holds($0, in: line) }),
+        !starters.contains(where: { holds($0, in: line) })
+      {
+        return true
+      }
+      rest = rest.dropFirst(line.count + 1)
+    }
+    return holds("controller-gen.kubebuilder.io/version", in: 0..<500)
   }
 }
 
