@@ -48,7 +48,7 @@ public struct RuleResult: Sendable {
     for judgement in judgements { count(judgement, by: -1) }
     for judgement in kept { count(judgement, by: 1) }
     judgements = kept
-    if !kept.contains(where: { $0.verdict.isReportedElsewhere }) {
+    if missing.contains(.otherFixes), !kept.contains(where: { $0.verdict.isReportedElsewhere }) {
       missing = missing.filter { $0 != .otherFixes }
     }
   }

@@ -52,7 +52,8 @@ public struct ChecklistReader {
     item.notYet = keys.text(node, "not-yet")
     let proofs = keys.list(node, "proved-by")
     item.proofs = proofs
-    item.rules = proofs + keys.list(node, "decided-by").filter { !proofs.contains($0) }
+    let others = keys.list(node, "decided-by")
+    item.rules = proofs.isEmpty ? others : proofs + others.filter { !proofs.contains($0) }
     item.joins = keys.list(node, "joins")
     item.happened = node["happened"].items.compactMap { incident($0) }
     if let weight = node["weight"] {

@@ -68,8 +68,9 @@ struct ItemJudge {
         id: part.id, status: .notAssessed,
         reasons: ["recommended, but not followed: \(first.rule.id)"])
     }
-    let unproved: [RuleResult] = part.proofs.compactMap { outcomes[$0] }.filter {
-      $0.status != .passed
+    var unproved: [RuleResult] = []
+    for id in part.proofs {
+      if let own = outcomes[id], own.status != .passed { unproved.append(own) }
     }
     let applies = decided.contains { $0.status == .passed }
     let hasPassed = applies && unproved.isEmpty
