@@ -45,11 +45,7 @@ extension Container {
   /// `plainCommand`, with the argument in which each word is written.
   public var plainWords: [(text: String, node: Node)] {
     let script = shellScript
-    var found: [(text: String, node: Node)] = []
-    for (index, word) in plainCommand.enumerated() {
-      found.append((String(word), script ?? arguments[index]))
-    }
-    return found
+    return plainCommand.enumerated().map { (String($0.element), script ?? arguments[$0.offset]) }
   }
 
   /// The script of `sh -c`.

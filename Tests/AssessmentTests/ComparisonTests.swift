@@ -92,17 +92,18 @@ import Text
     #expect(fleet.problems.first?.findings == [2: 2] && fleet.differences == 1)
   }
 
-  @Test func eachClusterIsComparedByItsOwnChecks() {
-    func both(_ eu: Verdict, _ us: Verdict) -> Audit {
-      func one(_ name: String, _ verdict: Verdict) -> Audit {
-        Made.audit([Made.rule("one/a", .high, [(Thing(name, host: "h"), verdict)])]) {
-          $0.environment = name
-        }
+  private func both(_ eu: Verdict, _ us: Verdict) -> Audit {
+    func one(_ name: String, _ verdict: Verdict) -> Audit {
+      Made.audit([Made.rule("one/a", .high, [(Thing(name, host: "h"), verdict)])]) {
+        $0.environment = name
       }
-      var audit = one("eu", eu)
-      audit.others = [one("us", us)]
-      return audit
     }
+    var audit = one("eu", eu)
+    audit.others = [one("us", us)]
+    return audit
+  }
+
+  @Test func eachClusterIsComparedByItsOwnChecks() {
     let (bad, unknown) = (Verdict.fails("is bad"), Verdict.notAssessed(missing: .nodes))
     let lost = Comparison(from: both(.passes, bad), to: both(.passes, unknown), gate: Gate())
     #expect(lost.fixed.isEmpty && lost.incomparable.count == 1)
@@ -111,17 +112,9 @@ import Text
   }
 
   @Test func aMilderFindingInTheSamePlaceDoesNotPassTheGate() {
-    func both(_ verdict: Verdict) -> Audit {
-      func one(_ name: String, _ verdict: Verdict) -> Audit {
-        Made.audit([Made.rule("one/a", .high, [(Thing(name, host: "h"), verdict)])]) {
-          $0.environment = name
-        }
-      }
-      var audit = one("eu", verdict.mitigated(by: "it is unused"))
-      audit.others = [one("us", verdict)]
-      return audit
-    }
-    let comparison = Comparison(from: both(.passes), to: both(.fails("is bad")), gate: Gate())
+    let bad = Verdict.fails("is bad")
+    let worse = both(bad.mitigated(by: "it is unused"), bad)
+    let comparison = Comparison(from: both(.passes, .passes), to: worse, gate: Gate())
     #expect(comparison.gateFailures == ["--fail-on high"])
   }
 }
