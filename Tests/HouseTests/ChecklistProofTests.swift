@@ -27,6 +27,10 @@ import Text
     #expect(status(of: "G-23", in: audit) == .notAssessed)
   }
 
+  @Test func manifestsDoNotShowThatAnItemAboutProcessesDoesNotApply() throws {
+    #expect(status(of: "K-41", in: try Story(name: "manifests-only").audit()) == .notAssessed)
+  }
+
   private func status(of id: String, in audit: Audit) -> ItemResult.Status? {
     audit.checklists.flatMap(\.items).first { $0.item.id == id }?.status
   }

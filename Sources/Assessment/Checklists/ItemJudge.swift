@@ -11,6 +11,7 @@ struct ItemJudge {
   let now: Timestamp
   let hasUnreadableFiles: Bool
   let isWhole: Bool
+  let showsOnlyApplications: Bool
 
   init(outcomes: [RuleResult], cluster: Cluster) {
     self.outcomes = Dictionary(outcomes.map { ($0.rule.id, $0) }) { first, _ in first }
@@ -20,6 +21,7 @@ struct ItemJudge {
       !cluster.inputs.leavesOut($0.location)
     }
     isWhole = cluster.isWhole
+    showsOnlyApplications = cluster.showsOnlyApplications
   }
 
   func result(_ checklist: Checklist) -> ChecklistResult {
@@ -90,7 +92,7 @@ struct ItemJudge {
     }
     // If one proof passes, the item applies and needs the others too.
     let isPartlyProved = unproved.count < part.proofs.count
-    if applies, missing.isEmpty,
+    if applies || showsOnlyApplications, missing.isEmpty,
       let proof = unproved.first(where: { isPartlyProved || !isKnownNotToApply($0) })
     {
       missing = ["input that proves it (see kready explain \(proof.rule.id))"]
