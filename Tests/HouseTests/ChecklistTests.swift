@@ -140,7 +140,9 @@ import Text
     ("network/webhook-failure-policy", "network/restartable-webhooks"),
   ])
   func rulesThatShareAFaultDecideTheSameItems(_ rule: String, _ other: String) {
-    for item in library.checklists.flatMap(\.items) where item.rules.contains(rule) {
+    let items = library.checklists.flatMap(\.items).filter { $0.rules.contains(rule) }
+    #expect(!items.isEmpty)
+    for item in items {
       #expect(item.rules.contains(other), "\(item.id)")
     }
   }
