@@ -22,10 +22,7 @@ import Text
       case .passes: #expect(result.status == .passed, comment)
       case .fails: #expect(result.status == .failed, comment)
       case .notApplicable: #expect(result.status == .notApplicable, comment)
-      case .notAssessed:
-        // An audit then withholds the pass of the other subjects.
-        let isElsewhere = result.judgements.contains { $0.verdict.isReportedElsewhere }
-        #expect(result.status == .notAssessed || isElsewhere, comment)
+      case .notAssessed: #expect(result.status == .notAssessed, comment)
       }
     }
   }

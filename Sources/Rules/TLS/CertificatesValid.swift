@@ -31,6 +31,7 @@ extension TLS {
       # not assessed: tls/current-bundles reports the expired one
       -- clients.pem --
       <server.crt>
+      <administrator.crt>
       <expired.crt>
       # fails, mitigated: it is a personal copy beside the manifests
       -- Deployment --
