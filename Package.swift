@@ -202,6 +202,10 @@ for target in package.targets {
     // Where size counts, instructions that repeat become a function.
     if optimisation(of: target.name).contains("-Osize") {
       linux += ["-Xllvm", "-enable-machine-outliner=always"]
+      // Without symbols, the address of a failed check says nothing, so checks may share one trap.
+      linux += ["-Xfrontend", "-mergeable-traps"]
+      // Values that are moved out of loops often end up on the stack, which takes more code.
+      linux += ["-Xllvm", "-disable-machine-licm"]
     }
     target.swiftSettings?.append(
       .unsafeFlags(linux, .when(platforms: [.linux], configuration: .release)))
