@@ -13,6 +13,8 @@ public protocol Subject: Sendable {
   var apiObject: Object? { get }
   /// The host it is on.
   var hostName: String? { get }
+  /// The name of the container, if it is one.
+  var containerName: String? { get }
   /// The program whose options decide it.
   var configured: Program? { get }
   /// Whether something else completes it, so that what is written cannot prove it good.
@@ -24,6 +26,7 @@ public protocol Subject: Sendable {
 extension Subject {
   public var apiObject: Object? { nil }
   public var hostName: String? { nil }
+  public var containerName: String? { nil }
   public var configured: Program? { nil }
   public var isPartial: Bool { false }
   public var faultDetails: [String] { [] }
@@ -48,6 +51,7 @@ extension WorkloadContainer: Subject {
     return container.name.isEmpty ? kind : "\(kind) \(container.name)"
   }
   public var location: Location { container.location }
+  public var containerName: String? { isOfChart ? nil : container.name }
   public var apiObject: Object? { workload.object }
   public var isPartial: Bool { workload.isPartial }
 }

@@ -48,6 +48,18 @@ public enum Verdict: Sendable {
     return .fails(failure)
   }
 
+  /// The verdict; a failure stands for these parts, each of which needs a waiver.
+  public func covering(_ parts: [Failure.Part]) -> Verdict {
+    guard case .fails(var failure) = self else { return self }
+    failure.parts = parts
+    return .fails(failure)
+  }
+
+  /// The same for the entries of a list, including the one that the failure points to.
+  public func covering(places: [Location]) -> Verdict {
+    covering(places.map { Failure.Part(at: $0) })
+  }
+
   /// The verdict; a failure gets this fix.
   public func advising(_ fix: Fix) -> Verdict {
     guard case .fails(var failure) = self else { return self }
@@ -114,6 +126,19 @@ public struct Failure: Sendable {
   ///
   /// Baselines keep them, so their form must not change. Leave out secrets and positions.
   public fileprivate(set) var details: [String] = []
+  fileprivate(set) var parts: [Part] = []
+
+  /// One of the containers or list entries that a failure stands for.
+  public struct Part: Sendable {
+    public let location: Location
+    /// The name of the container, for waivers that are limited to one.
+    public let container: String?
+
+    public init(at location: Location, container: String? = nil) {
+      self.location = location
+      self.container = container
+    }
+  }
 }
 
 /// Another place that a finding rests on, and what stands there.

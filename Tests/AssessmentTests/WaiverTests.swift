@@ -231,7 +231,7 @@ import Text
       .replacing("name: logs,", with: "name: logs, securityContext: {privileged: true},")
     let result = audit(both.replacing("privileged: true\n", with: "privileged: true \(mark)\n"))
     #expect(waived(result) == [])
-    #expect(result.waivers.first?.problem?.contains("other containers") == true)
+    #expect(result.waivers.first?.problem?.contains("also about pod.yaml:14:") == true)
     #expect(waived(audit("\(mark)\n\(both)")) == ["pods/no-privileged"])
   }
 

@@ -54,39 +54,74 @@ struct WaiverBook {
     return until.daysLeft(at: now) < 0 ? "expired on \(until.date)" : nil
   }
 
-  /// The waiver that accepts a failed judgement.
+  /// The waiver that accepts a failed judgement; if it takes several, the one that ends first.
   func waiver(for rule: Rule, _ judgement: Judgement) -> Waiver? {
-    valid[rule.id]?.first { $0.accepts(judgement) }
+    valid[rule.id].flatMap { Acceptance(of: judgement, by: $0).waiver }
   }
 
   /// The waiver that would accept a failed judgement if it held, such as an expired one.
   func lapsed(for rule: Rule, _ judgement: Judgement) -> Waiver? {
-    lapsed[rule.id]?.first { $0.accepts(judgement) }
+    lapsed[rule.id].flatMap {
+      Acceptance(of: judgement, by: $0 + valid[rule.id, default: []]).waiver
+    }
   }
 
   /// What became of each waiver, in their order.
-  func uses(by findings: [Finding]) -> [WaiverUse] {
+  func uses(by findings: [Finding], of outcomes: [RuleResult]) -> [WaiverUse] {
     var counts: [Location: Int] = [:]
-    var tooNarrow: [Location: String] = [:]
     for finding in findings {
-      if let waiver = finding.waiver {
-        counts[waiver.location, default: 0] += 1
-        continue
-      }
-      for waiver in valid[finding.rule.id] ?? [] {
-        guard case .line(let path, let line) = waiver.scope, finding.location.isOn(line, of: path)
-        else { continue }
-        tooNarrow[waiver.location] =
-          "the finding names other containers too; fix those, or move the comment above the object"
+      if let waiver = finding.waiver { counts[waiver.location, default: 0] += 1 }
+    }
+    // The places of the findings that need a waiver, but show another one.
+    var shared: [Location: Set<Location>] = [:]
+    var tooNarrow: [Location: String] = [:]
+    for outcome in outcomes {
+      guard let candidates = valid[outcome.rule.id] else { continue }
+      for judgement in outcome.judgements where judgement.parts.count > 1 {
+        let acceptance = Acceptance(of: judgement, by: candidates)
+        let shown: Waiver? = acceptance.waiver
+        for waiver in acceptance.used where waiver !== shown {
+          if let place = acceptance.firstOpen {
+            tooNarrow[waiver.location] =
+              "the finding is also about \(place.description); fix or waive that too"
+          } else {
+            shared[waiver.location, default: []].insert(judgement.location.outermost)
+          }
+        }
       }
     }
     return waivers.map { waiver, problem in
-      let count = counts[waiver.location] ?? 0
+      let count: Int = counts[waiver.location, default: 0] + (shared[waiver.location]?.count ?? 0)
       return WaiverUse(
         waiver: waiver, problem: count > 0 ? nil : problem ?? tooNarrow[waiver.location],
         findings: count,
         daysLeft: waiver.until?.daysLeft(at: now))
     }
+  }
+}
+
+/// Which parts of a failed judgement have a waiver.
+private struct Acceptance {
+  private(set) var used: [Waiver] = []
+  /// The place of the first part without one.
+  private(set) var firstOpen: Location?
+
+  init(of judgement: Judgement, by waivers: [Waiver]) {
+    let parts: [Failure.Part] = judgement.parts
+    let isAtPart: Bool = parts.contains { $0.location == judgement.location }
+    for part in parts {
+      if let found = waivers.first(where: { $0.accepts(part, of: judgement, isAtPart: isAtPart) }) {
+        used.append(found)
+      } else if firstOpen == nil {
+        firstOpen = part.location
+      }
+    }
+  }
+
+  /// The one that ends first; nil unless all parts have one.
+  var waiver: Waiver? {
+    func end(_ waiver: Waiver) -> Int64 { waiver.until?.seconds ?? Int64.max }
+    return firstOpen == nil ? used.min(by: { end($0) < end($1) }) : nil
   }
 }
 
@@ -100,14 +135,16 @@ extension Waiver {
       }
   }
 
-  fileprivate func accepts(_ judgement: Judgement) -> Bool {
+  /// A comment on the reported line is for all parts, unless that is the place of one of them.
+  fileprivate func accepts(_ part: Failure.Part, of judgement: Judgement, isAtPart: Bool) -> Bool {
     switch scope {
-    case .matching(let match): return match.covers(judgement)
+    case .matching(let match): return match.covers(part, of: judgement)
     case .object(let place, let container):
       guard judgement.object?.location == place else { return false }
-      return container.map { judgement.containers == [$0] } ?? true
+      return container == nil || container == part.container
     case .line(let path, let number):
-      if judgement.location.isOn(number, of: path), !judgement.coversOtherContainers { return true }
+      if part.location.isOn(number, of: path) { return true }
+      if !isAtPart, judgement.location.isOn(number, of: path) { return true }
       return judgement.object?.node.location.isOn(number, of: path) ?? false
     }
   }
@@ -140,7 +177,7 @@ extension Location {
 }
 
 extension Waiver.Match {
-  fileprivate func covers(_ judgement: Judgement) -> Bool {
+  fileprivate func covers(_ part: Failure.Part, of judgement: Judgement) -> Bool {
     func fits(_ pattern: String?, _ text: String?) -> Bool {
       guard let pattern else { return true }
       return text.map { Selection.matches(Array($0.utf8), Array(pattern.utf8)) } ?? false
@@ -150,8 +187,7 @@ extension Waiver.Match {
     return fits(kind, object?.kind) && fits(namespace, object?.namespace)
       && fits(name, object?.name) && fits(host, judgement.host)
       && (fits(file, path) || fits(file, path.below(".")) || fits(file, path.below(root)))
-      && (container == nil
-        || !judgement.containers.isEmpty && judgement.containers.allSatisfy { fits(container, $0) })
+      && fits(container, part.container)
   }
 }
 
@@ -160,25 +196,5 @@ extension String {
   fileprivate func below(_ folder: String?) -> String {
     guard let folder, hasPrefix(folder + "/") else { return self }
     return String(dropFirst(folder.count + 1))
-  }
-}
-
-extension Judgement {
-  /// Whether its place is in one container, although it is about others too.
-  fileprivate var coversOtherContainers: Bool {
-    let names = containers
-    guard names.count > 1, failure?.message.holds("containers ") == true else { return false }
-    let here = (object?.template?.containers ?? []).count { container in
-      container.node.location == location
-        || container.node.descendants().contains { $0.node.location == location }
-    }
-    return here > 0 && here < names.count
-  }
-
-  /// The containers of the object that the judgement names, for it can be about several.
-  fileprivate var containers: [String] {
-    let names = object?.template?.containers.map(\.name) ?? []
-    let words = "\(subject) \(failure?.message ?? "")".pieces(atAnyOf: " ,;:()")
-    return names.filter { name in words.contains { $0 == name } }
   }
 }

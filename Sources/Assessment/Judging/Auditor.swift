@@ -107,7 +107,7 @@ public enum Auditor {
         ? []
         : RecordJudge(now: cluster.now).statements(
           cluster.evidence, options.knownItems + options.checklists.flatMap(\.items)))
-    audit.waivers = book.uses(by: findings)
+    audit.waivers = book.uses(by: findings, of: outcomes)
     audit.choice = choice
     return audit
   }

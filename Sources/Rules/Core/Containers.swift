@@ -2,7 +2,16 @@ import Kubernetes
 import Text
 import YAML
 
+extension Container {
+  /// The container as a part of a failure: at the setting that is wrong, or else where it begins.
+  func part(at setting: Node?) -> Failure.Part {
+    Failure.Part(at: (setting ?? node).location, container: name)
+  }
+}
+
 extension [Container] {
+  var parts: [Failure.Part] { map { $0.part(at: nil) } }
+
   /// Where the first of them is, if another file than that of the workload adds it.
   func place(outside workload: Workload) -> Location? {
     first.flatMap { $0.node.location.file === workload.object.file ? nil : $0.node.location }

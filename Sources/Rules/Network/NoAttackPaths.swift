@@ -184,7 +184,8 @@ extension Network {
         related: entry,
         fix: Pods.propagatesMounts(container)
           ? fixForPropagation
-          : fixForPath(remedy(removing: "privileged: true"), to: workload, in: cluster))
+          : fixForPath(remedy(removing: "privileged: true"), to: workload, in: cluster)
+      ).covering([container].parts)
     }
     let paths: [String] = workload.template.volumes.compactMap { volume -> String? in
       guard let host = HostVolume(volume), host.opensNode, workload.template.mounts(volume) else {

@@ -107,7 +107,8 @@ extension Objects {
             "has container \(name) in \(reason.text ?? "")", at: reason.location,
             fix: reason.text?.holds("Image") == true
               ? "Run kubectl describe pod, and check the image name and the pull secret."
-              : nil)
+              : nil
+          ).covering([Failure.Part(at: reason.location, container: name)])
         }
         let last = container["lastState"]["terminated"]["reason"]
         let restarts = container["restartCount"]?.int ?? 0
@@ -115,7 +116,8 @@ extension Objects {
         if let last, last.text == "OOMKilled", restarts > 2, !isPast {
           return .fails(
             "has container \(name), which ran out of memory and has restarted \(restarts) times",
-            at: last.location)
+            at: last.location
+          ).covering([Failure.Part(at: last.location, container: name)])
         }
         // A container in a crash loop is not always in CrashLoopBackOff.
         if let code = container["state"]["terminated"]["exitCode"], code.int != 0, restarts > 2,
@@ -123,7 +125,8 @@ extension Objects {
         {
           return .fails(
             "has container \(name), which has failed again after \(restarts) restarts",
-            at: code.location)
+            at: code.location
+          ).covering([Failure.Part(at: code.location, container: name)])
         }
       }
     }
@@ -164,8 +167,8 @@ extension Objects {
       return .fails(
         "has container \(container["name"]?.text ?? ""), which has restarted \(count.int ?? 0) times and failed within the last day",
         at: count.location
-      )
-      .mitigated(by: "it is running now")
+      ).covering([Failure.Part(at: count.location, container: container["name"]?.text)])
+        .mitigated(by: "it is running now")
     }
     return .passes
   }

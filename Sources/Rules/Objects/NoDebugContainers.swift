@@ -32,7 +32,11 @@ extension Objects {
     if let container = pod.spec["ephemeralContainers"].items.first {
       return .fails(
         "has the debug container \(container["name"]?.text ?? "")",
-        at: container["name"]?.location ?? container.location)
+        at: container["name"]?.location ?? container.location
+      ).covering(
+        pod.spec["ephemeralContainers"].items.map {
+          Failure.Part(at: ($0["name"] ?? $0).location, container: $0["name"]?.text)
+        })
     }
     return pod.name.hasPrefix("node-debugger-")
       ? .fails("was created by kubectl debug to access a node") : .passes

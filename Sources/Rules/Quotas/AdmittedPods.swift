@@ -96,7 +96,7 @@ extension Quotas {
         return .fails(
           "sets no \(list).\(resource) in \(bare.named), but ResourceQuota \(quota.name) requires it",
           related: [Related("ResourceQuota", at: entry.value.location)]
-        ).relying(
+        ).covering(bare.parts).relying(
           on: bare.map { $0.node["resources"] }
             + cluster.placement.objects("LimitRange", beside: workload.object).map(\.spec))
       }

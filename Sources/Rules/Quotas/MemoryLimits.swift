@@ -62,6 +62,7 @@ extension Quotas {
       ? zero("limits", "memory", in: workload) ?? .passes
       : .fails(
         "has no memory limit in \(bare.named)", at: bare.place(outside: workload),
-        related: bare.added(to: workload))
+        related: bare.added(to: workload)
+      ).covering(bare.parts)
   }
 }

@@ -86,7 +86,7 @@ extension Quotas {
     if cpu.map(\.name) == memory.map(\.name) {
       return .fails(
         "has no CPU or memory request in \(cpu.named)", related: cpu.added(to: workload)
-      ).mitigated(by: setByAutoscaler(workload, cluster))
+      ).covering(cpu.parts).mitigated(by: setByAutoscaler(workload, cluster))
     }
     let parts = [("CPU", cpu), ("memory", memory)].filter { !$0.1.isEmpty }
       .map { "no \($0.0) request in \($0.1.named)" }
@@ -96,6 +96,7 @@ extension Quotas {
         : "Set resources.requests.cpu to the container's typical usage."
     ).adding("Check it in your monitoring or with kubectl top pod --containers.")
     return .fails("has " + parts.joined(separator: " and "), fix: parts.count > 1 ? nil : fixForOne)
+      .covering((cpu + memory).parts)
       .mitigated(by: setByAutoscaler(workload, cluster))
   }
 

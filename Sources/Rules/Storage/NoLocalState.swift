@@ -185,7 +185,8 @@ extension Storage {
     if let container = running.first(where: \.servesDatabase) {
       return .fails(
         "runs a database in \([container].named) \(storage)",
-        at: placeOfData(workload), leading: second)
+        at: placeOfData(workload), leading: second
+      ).covering([container].parts)
     }
     if let option = running.compactMap(persistence(ofRedis:)).first, local == nil,
       !Workloads.evictsAnyKey(workload, cluster)

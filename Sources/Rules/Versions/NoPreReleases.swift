@@ -89,6 +89,7 @@ struct ReleasedPart: Subject {
   let title: String
   let location: Location
   let apiObject: Object?
+  var containerName: String?
   let version: String
 }
 
@@ -101,6 +102,7 @@ extension Cluster {
       guard let tag = use.container.image?.tag, isNumbered(tag) else { return nil }
       return ReleasedPart(
         title: use.title, location: use.container.imageLocation, apiObject: use.apiObject,
+        containerName: use.containerName,
         version: tag)
     }
     let kubelets = nodes.compactMap { node -> ReleasedPart? in

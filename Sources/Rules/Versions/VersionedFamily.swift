@@ -8,6 +8,7 @@ struct Versioned<Value: Sendable>: Subject {
   let title: String
   let location: Location
   var apiObject: Object?
+  var containerName: String?
   var isPartial = false
   /// Where the version is set.
   var place: Location?
@@ -23,7 +24,8 @@ struct Versioned<Value: Sendable>: Subject {
 extension Versioned {
   init(_ use: WorkloadContainer, _ value: Value) {
     self.init(
-      title: use.title, location: use.location, apiObject: use.apiObject, isPartial: use.isPartial,
+      title: use.title, location: use.location, apiObject: use.apiObject,
+      containerName: use.containerName, isPartial: use.isPartial,
       place: use.container.imageLocation, value: value)
   }
 

@@ -155,6 +155,7 @@ private struct StartedServer: Subject {
   var isPartial = false
   var use: WorkloadContainer?
   var release: ChartRelease?
+  var containerName: String? { use?.containerName }
 }
 
 extension Cluster {

@@ -1,0 +1,58 @@
+import Assessment
+import Inventory
+import Rules
+import Testing
+import Text
+
+/// A finding that stands for several containers or entries needs a waiver for each.
+@Suite struct WaivedPartsTests {
+  private static let pod = """
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: web, namespace: shop, annotations: {}}
+    spec:
+      containers:
+
+    """
+
+  private func audit(_ text: String, _ rule: String) -> Audit {
+    let file = SourceFile(path: "a.yaml", text: text)
+    var options = AuditOptions()
+    options.selection = Selection(included: [rule])
+    options.waivers = InlineWaivers.comments(in: [file])
+    return Auditor.audit(Made.cluster([file]), in: Catalog.areas, options)
+  }
+
+  private func expectNeedsBoth(_ rule: String, _ start: String, _ one: String, _ other: String) {
+    let late = " # kready:waive \(rule) until=2027-06-30 needed"
+    let early = " # kready:waive \(rule) until=2027-03-31 needed"
+    for (first, second) in [(late, ""), ("", early)] {
+      let half = audit("\(start)  - \(one)\(first)\n  - \(other)\(second)\n", rule)
+      #expect(half.findings.map(\.state) == [.open], "\(rule)")
+      #expect(half.waivers.first?.problem?.contains("also about") == true, "\(rule)")
+    }
+    let both = audit("\(start)  - \(one)\(late)\n  - \(other)\(early)\n", rule)
+    #expect(both.findings.first?.waiver?.until?.date == "2027-03-31", "\(rule)")
+    #expect(both.waivers.map(\.findings) == [1, 1], "\(rule)")
+  }
+
+  @Test(arguments: [
+    ("pods/no-privileged", "securityContext: {privileged: true}"),
+    ("quotas/memory-limits", "resources: {}"),
+  ])
+  func eachContainerNeedsAComment(_ rule: String, _ field: String) {
+    expectNeedsBoth(
+      rule, Self.pod, "{name: a, image: a, \(field)}", "{name: b, image: b, \(field)}")
+  }
+
+  @Test(arguments: [3, 4]) func containersCountThatTheMessageOmits(_ count: Int) {
+    let names = ["a", "b", "c", "d"]
+    let waivers: [String] = names.prefix(count).map {
+      "kready.dev/waive.quotas.memory-limits.\($0): so"
+    }
+    var text: String = Self.pod.replacing("{}", with: "{\(waivers.joined(separator: ", "))}")
+    for name in names { text += "  - {name: \(name), image: a}\n" }
+    let state: Finding.State = count == 4 ? .waived : .open
+    #expect(audit(text, "quotas/memory-limits").findings.map(\.state) == [state])
+  }
+}
