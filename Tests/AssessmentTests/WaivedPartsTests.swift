@@ -55,4 +55,23 @@ import Text
     let state: Finding.State = count == 4 ? .waived : .open
     #expect(audit(text, "quotas/memory-limits").findings.map(\.state) == [state])
   }
+
+  @Test func eachEntryOfAPodNeedsAComment() {
+    let volumes: String = Self.pod + "  - {name: a, image: a}\n  volumes:\n"
+    expectNeedsBoth(
+      "pods/no-host-paths", volumes, "{name: a, hostPath: {path: /data/a}}",
+      "{name: b, hostPath: {path: /data/b}}")
+    for (rule, field) in [
+      ("pods/no-host-ports", "ports: [{containerPort: 80, hostPort: 80}]"),
+      ("pods/no-literal-credentials", "env: [{name: DB_PASSWORD, value: k8Hq2xVw9zLp}]"),
+    ] { eachContainerNeedsAComment(rule, field) }
+  }
+
+  @Test func eachRuleOfARoleNeedsAComment() {
+    expectNeedsBoth(
+      "rbac/no-wildcard-roles",
+      "apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRole\nmetadata: {name: a}\nrules:\n",
+      "{apiGroups: [''], resources: ['*'], verbs: ['*']}",
+      "{apiGroups: ['*'], resources: ['*'], verbs: ['*']}")
+  }
 }

@@ -25,7 +25,8 @@ extension Input {
       related: definition
         + own.dropFirst().prefix(9).map { Related($0.message, at: $0.location) },
       whateverValue: first.kind == .wrongType(due: "a list", is: "a string")
-    ).listing(own.map { $0.printableField.replacing("***", with: "?") }.asDetails)
+    ).covering(places: own.map { $0.location }).listing(
+      own.map { $0.printableField.replacing("***", with: "?") }.asDetails)
   }
 }
 

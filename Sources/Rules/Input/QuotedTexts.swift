@@ -88,7 +88,7 @@ extension Input {
       first.message, at: first.place,
       related: places.dropFirst().map { Related("another unquoted value", at: $0.place) },
       fix: isSubstituted(first.place) ? fixForFlux : nil
-    ).mitigated(
+    ).covering(places: places.map { $0.place }).mitigated(
       by: losesOnlyLabels(fields.object, faults: places.count, cluster)
         ? "Flux applies the object, but without its labels" : nil)
   }

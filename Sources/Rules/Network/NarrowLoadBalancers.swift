@@ -114,8 +114,10 @@ extension Network {
     }
     var first: Verdict?
     var open: [String] = []
+    var settings: [Node?] = []
     if service.getsPortOfPostgres {
       open.append("port 5432")
+      settings.append(service.object.spec["type"])
       first = Verdict.fails(
         "exposes port 5432 (PostgreSQL) to all IP addresses",
         at: service.object.spec["type"]?.location)
@@ -136,6 +138,7 @@ extension Network {
           ?? loki(at: port, of: service, in: cluster)
       else { continue }
       open.append("port \(number)")
+      settings.append(port["port"])
       if first != nil { continue }
       if hasCloudFirewall(service) {
         return .notAssessed(missing: .other("the firewall rules of the cloud"))
@@ -145,7 +148,9 @@ extension Network {
         fix: fix(forPort: number, of: service)
       ).relying(on: scopes(of: service))
     }
-    if let first { return first.listing(open) }
+    if let first {
+      return first.listing(open).covering(places: settings.compactMap { $0?.location })
+    }
     return .passing(on: service.ports.map { $0["port"] })
   }
 

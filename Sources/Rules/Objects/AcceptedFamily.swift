@@ -75,7 +75,7 @@ extension Objects {
     return .fails(
       first.message + othersNote(of: refusals.count), at: first.location,
       related: refusals.dropFirst().prefix(9).map { Related($0.message, at: $0.location) }
-    ).listing(refusals.map { $0.field }.asDetails)
+    ).covering(places: refusals.map { $0.location }).listing(refusals.map { $0.field }.asDetails)
   }
 
   static func server(of cluster: Cluster) -> Server {

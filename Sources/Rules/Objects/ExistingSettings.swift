@@ -219,6 +219,7 @@ extension Objects {
     var doubt: Verdict?
     var first: Verdict?
     var details: [String] = []
+    var places: [Location] = []
     for reference in references where !reference.isOptional {
       let name = reference.name.text ?? ""
       if hasPlaceholder(name) { unknown = name }
@@ -236,6 +237,7 @@ extension Objects {
         if cluster.makes(reference.kind, name, for: workload.object) { continue }
         if cluster.isWhole && cluster.shows(reference.kind) {
           details.append("\(reference.kind) \(name.withoutGeneratedHash.ifValidName) *")
+          places.append(reference.name.location)
           if first != nil { continue }
           let meant = cluster.lookalike(
             for: ObjectReference(
@@ -259,6 +261,7 @@ extension Objects {
       if name == "coredns", text == "NodeHosts" { continue }
       if written?.isCertain != false {
         details.append("\(reference.kind) \(name.withoutGeneratedHash) \(text.ifValidName)")
+        places.append(key.location)
       }
       if first != nil { continue }
       let missing = references.filter {
@@ -272,7 +275,7 @@ extension Objects {
       if written?.isCertain != false { first = failure }
       doubt = doubt ?? failure.mitigated(by: "the Secret in the cluster may have other keys")
     }
-    if let first { return first.listing(details) }
+    if let first { return first.listing(details).covering(places: places) }
     if let doubt { return doubt }
     return isUnsure ? .notAssessed(missing: .wholeCluster) : .passing(unlessUnknown: unknown)
   }

@@ -58,11 +58,13 @@ extension Objects {
     var paths: Set<String> = []
     var first: Verdict?
     var details: [String] = []
+    var places: [Location] = []
     for mount in mounts + devices {
       if let name = mount["name"], let text = name.text, !names.contains(text),
         !isTemplate(text), !text.isEmpty
       {
         details.append("volume " + text)
+        places.append(name.location)
         first =
           first
           ?? Verdict.fails(
@@ -73,6 +75,7 @@ extension Objects {
       guard let path = mount["mountPath"], let text = path.text else { continue }
       if !paths.insert(text).inserted {
         details.append("path " + text)
+        places.append(path.location)
         first =
           first
           ?? Verdict.fails(
@@ -80,6 +83,6 @@ extension Objects {
             fix: "Remove one of the two mounts, or give it another mountPath.")
       }
     }
-    return first?.listing(details) ?? .passes
+    return first?.listing(details).covering(places: places) ?? .passes
   }
 }

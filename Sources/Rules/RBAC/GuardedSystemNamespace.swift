@@ -96,6 +96,9 @@ extension RBAC {
       cluster.bindings.filter { $0.isClusterWide && $0.roleName == "cluster-admin" }
         .flatMap(\.subjects).map(\.name))
     let details: [String] = binding.details(of: groups + singles, for: binding.object)
+    let places: [Location] = (groups + singles).filter { !administrators.contains($0.name) }.map {
+      $0.location
+    }
     let others = groups.filter { !administrators.contains($0.name) }
     guard let people = others.first(where: { !isOfStaff($0.name, binding) }) ?? others.first else {
       guard let single = singles.first(where: { !administrators.contains($0.name) }) else {
@@ -109,7 +112,7 @@ extension RBAC {
           RoleBinding in each namespace that it works in, and then remove the account from this \
           binding.
           """
-      ).listing(details).mitigated(
+      ).covering(places: places).listing(details).mitigated(
         by: "it lists individual accounts, which may belong to administrators")
     }
     if binding.isClusterWide {
@@ -122,7 +125,7 @@ extension RBAC {
           binding. Rights on nodes and other cluster-wide resources need a separate ClusterRole \
           and ClusterRoleBinding.
           """
-      ).listing(details).mitigated(
+      ).covering(places: places).listing(details).mitigated(
         by: isOfStaff(people.name, binding)
           ? "the name suggests a group of cluster administrators" : nil)
     }
@@ -133,7 +136,8 @@ extension RBAC {
       if rules.contains(where: { $0.grant(of: .secrets) != nil }) {
         return Verdict.fails(
           "lets the group \(people.name) read all Secrets in kube-system", at: people.location
-        ).listing(details).mitigated(by: "the harm depends on which Secrets are there")
+        ).covering(places: places).listing(details).mitigated(
+          by: "the harm depends on which Secrets are there")
       }
       let isKnown =
         cluster.access.role(of: binding) != nil || Role.isBuiltInName(binding.roleName)
@@ -141,7 +145,7 @@ extension RBAC {
       return isKnown ? .passes : .notAssessed(missing: .roles)
     }
     return .fails("lets the group \(people.name) write to kube-system", at: people.location)
-      .listing(details)
+      .covering(places: places).listing(details)
   }
 
   /// On EKS, aws-auth can put anyone in the group system:masters. A new Secret can be a

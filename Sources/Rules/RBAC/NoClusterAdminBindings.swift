@@ -147,7 +147,9 @@ extension RBAC {
     return .fails(
       "grants cluster-admin to \(subject.described)\(rest)", at: subject.location,
       fix: fixForAdministrators(subjects)
-    ).listing(binding.details(of: subjects, for: binding.object)).mitigated(
+    ).covering(places: subjects.map { $0.location }).listing(
+      binding.details(of: subjects, for: binding.object)
+    ).mitigated(
       by: subjects.allSatisfy { $0.group?.lowercased().hasSuffix("cluster-admins") == true }
         ? "only groups of cluster administrators have it" : nil
     )

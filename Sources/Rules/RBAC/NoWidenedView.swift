@@ -88,6 +88,7 @@ extension RBAC {
       return .passes
     }
     return verdict.listing(PolicyRule.details(of: widening) + (isViewed ? ["view"] : []))
+      .covering(places: widening.map { $0.location })
   }
 
   private static func excess(of rule: PolicyRule, in role: Role) -> Verdict? {

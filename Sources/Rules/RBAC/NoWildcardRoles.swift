@@ -135,10 +135,10 @@ extension RBAC {
   ) { role, cluster in
     if isDeployer(role.object.name) { return .notApplicable }
     // What can only write in one namespace is as much as the default role edit has.
-    let found = role.rules.first { rule in
+    let found: [PolicyRule] = role.rules.filter { rule in
       rule.grantsEverything && (role.isClusterRole || rule.verbs.contains("*"))
     }
-    guard let rule = found else { return .passes }
+    guard let rule = found.first else { return .passes }
     let groups = groups(of: role, with: rule.verbs)
     let bindings = cluster.access.bindings(of: role)
     let holders = bindings.flatMap(\.subjects)
@@ -173,7 +173,9 @@ extension RBAC {
       fix: installs
         ? fixForInstallers
         : !holders.isEmpty && holders.allSatisfy(\.isServiceAccount) ? fixForAccounts : nil
-    ).listing(rights + role.details(ofHolders: bindings)).mitigated(
+    ).covering(places: found.map { $0.location }).listing(
+      rights + role.details(ofHolders: bindings)
+    ).mitigated(
       by: installs ? "it installs objects of any kind" : nil
     )
     .mitigated(

@@ -33,7 +33,11 @@ extension RBAC {
           ? .reportedElsewhere : .passes
       }
       let note: String? = found.rule.resources.contains("*") ? noteOnWildcard : nil
-      let rights: [String] = powers.filter { granted[$0] != nil }.map { $0.rawValue }
+      let held: [Power] = powers.filter { granted[$0] != nil }
+      let rights: [String] = held.map { $0.rawValue }
+      let granting: [PolicyRule] = role.rules.filter { rule in
+        held.contains { rule.grant(of: $0) != nil }
+      }
       switch cluster.access.reach(of: role) {
       case .clusterWide(let bindings):
         let reported = bindings.filter { !isExempt($0) }
@@ -42,7 +46,9 @@ extension RBAC {
           "grants \(Power.reaching(found.grant))", at: found.rule.location,
           related: reported.prefix(3).map { Related("the binding", at: $0.object.location) },
           fix: fixHere(role, found.rule, cluster) ?? (note == nil ? nil : fix.adding(note))
-        ).listing(rights + role.details(ofHolders: reported)).mitigated(
+        ).covering(places: granting.map { $0.location }).listing(
+          rights + role.details(ofHolders: reported)
+        ).mitigated(
           by: reason(role, reported, cluster))
       case .namespaced(let bindings):
         if isOfRunnerController(role, bindings) { return .notApplicable }
@@ -57,7 +63,8 @@ extension RBAC {
           "grants \(found.grant) in \(place)\(more)", at: found.rule.location,
           related: reported.prefix(3).map { Related("the binding", at: $0.object.location) },
           fix: fixInNamespace.adding(note)
-        ).listing(rights + role.details(ofHolders: reported))
+        ).covering(places: granting.map { $0.location }).listing(
+          rights + role.details(ofHolders: reported))
       case .unbound:
         return cluster.isWhole ? .passes : .notAssessed(missing: .roles)
       }

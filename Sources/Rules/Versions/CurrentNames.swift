@@ -102,7 +102,8 @@ extension Versions {
     return .fails(
       "uses \(first.old) instead of \(first.new)", at: first.location,
       related: found.dropFirst().map { Related($0.old, at: $0.location) },
-      fix: fixesForAnnotations[first.new])
+      fix: fixesForAnnotations[first.new]
+    ).covering(places: found.map { $0.location })
   }
 
   /// For claims, see `validateStorageClassUpgrade` in `pkg/apis/core/validation`.

@@ -61,7 +61,8 @@ extension Versions {
     guard let first = found.first else { return .passes }
     return .fails(
       first.message + othersNote(of: found.count), at: first.place,
-      related: found.dropFirst().map { Related($0.message, at: $0.place) })
+      related: found.dropFirst().map { Related($0.message, at: $0.place) }
+    ).covering(places: found.map { $0.place })
   }
 
   /// The minor version since which the annotation has no effect, and the field that replaced it.

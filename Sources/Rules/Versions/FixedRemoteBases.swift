@@ -56,7 +56,8 @@ extension Versions {
     let source = moving.allSatisfy(\.isOfRelease) ? "the latest release" : "a branch"
     return .fails(
       "pulls \(what) from \(source) of \(moving.map(\.repository).firstNames)", at: first.location,
-      related: moving.dropFirst().prefix(9).map { Related("another", at: $0.location) })
+      related: moving.dropFirst().prefix(9).map { Related("another", at: $0.location) }
+    ).covering(places: moving.map { $0.location })
   }
 }
 

@@ -159,7 +159,8 @@ extension Versions {
     guard let first = problems.first else { return withoutKubeconfig(component) ?? .passes }
     return .fails(
       "cannot start: \(first.message)", at: first.location,
-      related: problems.dropFirst().map { Related($0.message, at: $0.location) })
+      related: problems.dropFirst().map { Related($0.message, at: $0.location) }
+    ).covering(places: problems.map { $0.location })
   }
 
   /// kubernetes `cmd/kube-scheduler/app/options/options.go`. Only a pod of a workload has a token instead.
