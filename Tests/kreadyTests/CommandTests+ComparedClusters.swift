@@ -55,4 +55,25 @@ extension CommandTests {
       """, "new/flux/binding.yaml")
     #expect(try run("diff", "old", "new").out.contains("failed gate"))
   }
+
+  @Test(arguments: [("", 1), (", uid: a1", 0)])
+  func theFirstBindingIsNewExceptInADump(_ uid: String, _ code: Int) throws {
+    for folder in ["old", "new"] {
+      try write(
+        "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration", folder + "/kubeadm.yaml")
+    }
+    try write(
+      """
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: ClusterRoleBinding
+      metadata: {name: b\(uid)}
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
+      subjects: [{kind: ServiceAccount, name: s, namespace: a}]
+      """, "new/binding.yaml")
+    _ = try run("audit", "new", "-o", "json=new.json")
+    for path in ["new", "new.json"] {
+      let ended = try run("diff", "old", path)
+      #expect(Int(ended.code) == code, "\(path)")
+    }
+  }
 }

@@ -19,6 +19,8 @@ public struct Audit: Sendable {
     public var isWhole = false
     /// Whether the inputs are those of applications, so that hosts and nodes are not missed.
     public var isOfApplications = false
+    /// Whether the objects were collected from a running cluster, so that whole kinds may be left out.
+    public var isDump = false
     /// Why the inputs show too little for a verdict, as a sentence; nil if they show enough.
     public var gap: String?
     public var inputs: Inputs

@@ -16,6 +16,11 @@ extension Auditor {
     context.kubernetesVersion = cluster.version.map { "\($0.major).\($0.minor)" }
     context.isWhole = cluster.isWhole
     context.isOfApplications = cluster.showsOnlyApplications
+    if !context.isOfApplications, !cluster.inputs.deployment.isGitOps {
+      // Repositories often contain a few exported objects.
+      let collected: Int = cluster.objects.count { $0.isFromCluster }
+      context.isDump = collected > cluster.objects.count / 2
+    }
     context.gap = gap(in: cluster)
     context.installer = cluster.installer?.displayName
     context.connections = cluster.connections

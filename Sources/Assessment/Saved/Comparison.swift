@@ -40,11 +40,10 @@ public final class Comparison: Sendable {
     gone.subtract(now.flatMap(\.findings).map(\.id))
     let missed = Self.once(([old] + old.others).map { $0.findings.filter { gone.contains($0.id) } })
     // In a repository, a rule has nothing to judge until the first object of its kind is added.
-    // Other input may leave out a whole kind, unless one of its clusters had it.
-    let isRepository = new.context.isOfApplications || new.context.inputs.deployment.isGitOps
+    // A dump may leave out a whole kind, unless one of its clusters had it.
     let outcomes: [RuleResult] = ([old] + old.others).flatMap(\.outcomes)
     let asked = Set(
-      outcomes.filter { isRepository || $0.status != .notAssessed }.map(\.rule.id))
+      outcomes.filter { !new.context.isDump || $0.status != .notAssessed }.map(\.rule.id))
     func isNew(_ finding: Finding, _ before: Checks) -> Bool {
       before.ran(finding.rule) || finding.object != nil && asked.contains(finding.rule.id)
     }

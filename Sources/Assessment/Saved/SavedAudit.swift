@@ -42,6 +42,7 @@ public struct SavedReport {
     context.installer = cluster["installer"]?.text
     context.isWhole = cluster["whole"]?.bool ?? false
     context.isOfApplications = cluster["applicationsOnly"]?.bool ?? false
+    context.isDump = cluster["dump"]?.bool ?? false
     context.gap = cluster["gap"]?.text
     context.hosts = node["inputs"]["hosts"].texts
     if let plane = node["controlPlane"], !plane.isNull {

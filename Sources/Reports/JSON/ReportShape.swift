@@ -115,6 +115,7 @@ extension Shape<Audit.Context> {
       .flag("applicationsOnly", "whether the input has only applications and no control plane") {
         $0.isOfApplications
       },
+      .flagIfSet("dump", "whether the input was collected from a running cluster") { $0.isDump },
       .optionalText("gap", "why the inputs show too little for a verdict") { $0.gap },
     ])
 }
