@@ -117,4 +117,12 @@ import Text
     let comparison = Comparison(from: both(.passes, .passes), to: worse, gate: Gate())
     #expect(comparison.gateFailures == ["--fail-on high"])
   }
+
+  @Test func onlyRulesThatAReportListsCountAsChecked() {
+    let checked: String = report("\"b\"", 20, []).replacing(
+      #""inputs": null"#, with: #""checked": ["one/a"]"#)
+    let texts: [String] = [report("\"a\"", 10, ["one/a"]), checked, report("\"c\"", 30, [])]
+    let fleet = Fleet(texts.compactMap { outline($0) })
+    #expect(fleet.problems.first?.unchecked == [2])
+  }
 }

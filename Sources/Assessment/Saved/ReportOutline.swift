@@ -25,11 +25,11 @@ public struct ReportOutline: Sendable {
   public let hasPassed: Bool
   public let problems: [Problem]
   /// The ids of the rules that were selected and had their inputs.
-  private(set) var checked: Set<String> = []
+  let checked: Set<String>
 
   private static let members: Set<String> = [
     "kind", "cluster", "time", "verdict", "score", "coverage", "counts", "gate", "problems",
-    "clusters", "rules",
+    "clusters", "checked",
   ]
 
   /// The clusters of a report; none if the file is no report of `-o json`.
@@ -49,19 +49,19 @@ public struct ReportOutline: Sendable {
       $0["problems"] != nil && $0["besideProduction"]?.bool != true
     }
     guard listed.count > 1 else {
-      return ReportOutline(document, of: document, named: name, path: file.path, time: time).map {
+      return ReportOutline(document, named: name, path: file.path, time: time).map {
         [$0]
       } ?? []
     }
     return listed.enumerated().compactMap { index, cluster in
       let own: String = cluster["name"]?.text ?? "other"
       return ReportOutline(
-        index == 0 ? document : cluster, of: document, named: "\(own) (\(name))", path: file.path,
+        index == 0 ? document : cluster, named: "\(own) (\(name))", path: file.path,
         time: time)
     }
   }
 
-  private init?(_ node: Node?, of report: Node, named name: String, path: String, time: Timestamp) {
+  private init?(_ node: Node?, named name: String, path: String, time: Timestamp) {
     guard let verdict = node["verdict"]?.text.flatMap(Readiness.init(rawValue:)) else { return nil }
     self.path = path
     self.name = name
@@ -80,13 +80,6 @@ public struct ReportOutline: Sendable {
         rule: rule, problem: problem["problem"]?.text ?? rule, severity: severity,
         findings: max(0, problem["findings"]?.int ?? 0))
     }
-    if verdict == .notAudited { return }
-    // The statuses in `rules` are those of the first cluster; the others have `notAssessed`.
-    let unchecked: Node? = node["notAssessed"]
-    for rule in report["rules"].items
-    where unchecked != nil || rule["status"]?.text != RuleResult.Status.notAssessed.rawValue {
-      checked.insert(rule["id"]?.text ?? "")
-    }
-    checked.subtract(unchecked.texts)
+    checked = verdict == .notAudited ? [] : Set(node["checked"].texts)
   }
 }

@@ -30,6 +30,7 @@ extension Shape<Audit> {
         .problem
       ) { $0.problems },
       .objects("rules", .rule) { $0.outcomes },
+      .checked,
       .object("selection", .choice) { $0.choice },
       .objects("findings", .finding) { audit in
         ([audit] + audit.others).flatMap { each in
@@ -70,7 +71,7 @@ extension Shape<Audit> {
       .objects("areas", .area) { $0.areas },
       .objects("problems", .problem) { $0.problems },
       .rules("passed", .passed), .rules("notAssessed", .notAssessed),
-      .rules("notApplicable", .notApplicable),
+      .rules("notApplicable", .notApplicable), .checked,
       .objects("missing", "what each rule of notAssessed needs", .unchecked) { audit in
         audit.outcomes.filter { $0.status == .notAssessed }
       },
@@ -90,6 +91,18 @@ extension Shape<Audit> {
 }
 
 extension Key<Audit> {
+  /// For `kready fleet`, which takes several times as long if it reads `rules`.
+  fileprivate static var checked: Key<Audit> {
+    .textsIfAny("checked", "ids of the rules that were selected and had their inputs") { audit in
+      var ids: [String] = []
+      // A result is costly to copy.
+      for index in audit.outcomes.indices where audit.outcomes[index].status != .notAssessed {
+        ids.append(audit.outcomes[index].rule.id)
+      }
+      return ids
+    }
+  }
+
   /// The ids of the rules with a result; those that failed have findings.
   fileprivate static func rules(_ name: String, _ status: RuleResult.Status) -> Key {
     .texts(name, "ids of rules") { audit in
