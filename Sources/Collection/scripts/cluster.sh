@@ -26,7 +26,8 @@ is_unused() {
   esac
 }
 
-# What kubectl prints of the Secrets: the values never reach the disk.
+# What kubectl prints of the Secrets: the values never reach the disk. Without the uid, the audit
+# would take them for manifests that Argo CD or Flux does not deploy.
 # shellcheck disable=SC2016
 secrets='# Only certificates are left of the values.
 {{range .items}}{{$type := .type}}---
@@ -36,9 +37,13 @@ metadata:
   name: {{printf "%q" .metadata.name}}
   namespace: {{printf "%q" .metadata.namespace}}
   resourceVersion: {{printf "%q" .metadata.resourceVersion}}
-{{with .metadata.annotations}}{{with index . "kubernetes.io/service-account.name"}}  annotations:
+  uid: {{printf "%q" .metadata.uid}}
+{{with .metadata.labels}}{{with index . "argocd.argoproj.io/secret-type"}}  labels:
+    argocd.argoproj.io/secret-type: {{printf "%q" .}}
+{{end}}{{end}}{{with $all := .metadata.annotations}}{{with index . "kubernetes.io/service-account.name"}}  annotations:
     kubernetes.io/service-account.name: {{printf "%q" .}}
-{{end}}{{end}}type: {{printf "%q" $type}}
+{{with index $all "kubernetes.io/created-by"}}    kubernetes.io/created-by: {{printf "%q" .}}
+{{end}}{{end}}{{end}}type: {{printf "%q" $type}}
 {{if .data}}data:
 {{range $key, $value := .data}}  {{printf "%q" $key}}: {{if and (eq $type "kubernetes.io/tls") (eq $key "tls.crt")}}{{if eq (printf "%.36s" $value) "LS0tLS1CRUdJTiBDRVJUSUZJQ0FURS0tLS0t"}}{{$value}}{{else}}REMOVED+{{end}}{{else}}REMOVED+{{end}}
 {{end}}{{end}}{{end}}'
