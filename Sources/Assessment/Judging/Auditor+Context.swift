@@ -34,6 +34,9 @@ extension Auditor {
   /// What is not there although the verdict depends on it, by the kind of the inputs.
   private static func gap(in cluster: Cluster) -> String? {
     if cluster.inputs.files == 0 { return nil }
+    if !cluster.inputs.unlistedKinds.isEmpty {
+      return "Some kinds of objects could not be read from the cluster (objects/not-read.txt)."
+    }
     let unreached =
       cluster.inputs.deployment.forgotten.count + cluster.inputs.deployment.undeployed.count
     if unreached > max(10, cluster.objects.count) {

@@ -95,6 +95,7 @@ extension Cluster {
   /// with workloads beside it and nothing from which an operator would make more.
   public func isClosed(around object: Object) -> Bool {
     if isWhole { return true }
+    if inputs.lacksWorkloadsOrPolicies { return false }
     return index.workloadsByFolder[object.folder] != nil && !mayBeJoined(object)
   }
 

@@ -38,6 +38,16 @@ public struct Inputs: Sendable {
   public var objects = 0
   public var unreadable: [Unreadable] = []
   public var unrecognised: [Unrecognised] = []
+  /// What `kready collect` could not list, such as `deployments.apps`. Secrets do not count, because
+  /// auditors are often denied them on purpose.
+  public var unlistedKinds: [String] = []
+  /// Whether pods, their controllers or their NetworkPolicies are among these.
+  var lacksWorkloadsOrPolicies: Bool {
+    unlistedKinds.contains { (kind: String) -> Bool in
+      kind == "pods" || kind.hasSuffix(".apps") || kind.hasSuffix(".batch")
+        || kind.hasPrefix("networkpolicies.")
+    }
+  }
   /// Files with encrypted values, and the tools that encrypted them.
   public var encrypted: [Unrecognised] = []
   /// How many files `.kreadyignore` and `--exclude-path` left out.

@@ -104,6 +104,8 @@ public enum ClusterReader {
     // `kready collect cluster` leaves this file if a request failed.
     if let list = found.files.first(where: { ("/" + $0.path).hasSuffix("/objects/not-read.txt") }) {
       draft.claimsToBeWhole = false
+      let lines = String(decoding: list.bytes, as: UTF8.self).pieces(atAnyOf: "\r\n")
+      draft.inputs.unlistedKinds = lines.dropFirst().filter { $0 != "secrets" }.map { String($0) }
       draft.inputs.notices.append(
         "the input does not count as complete: \(list.path.shownPath) names kinds that were not read"
       )

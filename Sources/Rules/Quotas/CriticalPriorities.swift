@@ -52,7 +52,9 @@ extension Quotas {
     let name = group.workload.namespace ?? ""
     let namespace = cluster.referenced(
       "Namespace", name, from: group.workload.object, clusterScoped: true)
-    guard cluster.isWhole || namespace != nil else {
+    guard cluster.isWhole || namespace != nil,
+      !cluster.inputs.unlistedKinds.contains("resourcequotas")
+    else {
       return .notAssessed(missing: .wholeCluster)
     }
     return .fails(

@@ -9,7 +9,9 @@ extension Quotas {
   /// cluster, or have at least one of them. The Namespace alone is not enough, because its quotas
   /// can be in other files.
   static func isKnown(_ namespace: NamespaceView, _ cluster: Cluster) -> Bool {
-    cluster.isWhole || !namespace.quotas.isEmpty || !namespace.limitRanges.isEmpty
+    let unlisted = cluster.inputs.unlistedKinds
+    if unlisted.contains("resourcequotas") || unlisted.contains("limitranges") { return false }
+    return cluster.isWhole || !namespace.quotas.isEmpty || !namespace.limitRanges.isEmpty
   }
 
   /// The namespaces that have a name and do not belong to the system.

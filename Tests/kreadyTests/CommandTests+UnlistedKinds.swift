@@ -1,0 +1,23 @@
+import Foundation
+import Testing
+
+extension CommandTests {
+  @Test(arguments: ["secrets", "resourcequotas"])
+  func aKindThatWasNotListedIsAGap(_ kind: String) throws {
+    try write("These kinds could not be read.\n\(kind)\n", "dump/objects/not-read.txt")
+    try write(
+      """
+      {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
+      ---
+      {apiVersion: v1, kind: LimitRange, metadata: {name: a, namespace: shop}, spec: {limits: []}}
+      ---
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: web, namespace: shop}
+      spec: {containers: [{name: a, image: "a:1"}]}
+      """, "dump/objects/all.yaml")
+    let report = try run("audit", "dump", "-o", "json").out
+    #expect(report.contains("Some kinds of objects could not be read") == (kind != "secrets"))
+    #expect(report.contains("\"message\": \"has no ResourceQuota") == (kind == "secrets"))
+  }
+}
