@@ -1,0 +1,24 @@
+import Collection
+import Foundation
+import Testing
+
+extension ScriptTests {
+  @Test func aSecondRunReplacesOnlyTheKubeletFilesThatItFetched() throws {
+    let sandbox = try Sandbox()
+    let script = try #require(Script.all.first)
+    let path = "/var/lib/kubelet/config.yaml"
+    try sandbox.write("secrets\n", "answers/api-resources---verbs=list")
+    try sandbox.write("node/a\nnode/b\nnode/gone\n", "answers/get-nodes")
+    try sandbox.write(#"{"kubeletconfig":{"maxPods":110}}"#, "answers/raw")
+    _ = try sandbox.run(script, "out")
+    try sandbox.write("maxPods: 70\n", "out/hosts/b" + path)
+    try sandbox.write("node/a\nnode/b\n", "answers/get-nodes")
+    try sandbox.write(#"{"kubeletconfig":{"maxPods":50}}"#, "answers/raw")
+    _ = try sandbox.run(script, "out")
+    let files = try sandbox.files(in: "out/hosts")
+    let (fetched, copied) = (files["a" + path] ?? "", files["b" + path] ?? "")
+    #expect(files.count == 2)
+    #expect(fetched.hasSuffix(":50}\n"))
+    #expect(copied == "maxPods: 70\n")
+  }
+}
