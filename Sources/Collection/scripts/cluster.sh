@@ -51,6 +51,25 @@ metadata:
 # Descriptions of fields speak of passwords, but hold none.
 without_keys() { awk "$value_functions"'{ print withoutEncodedKeys($0) }'; }
 
+# Objects of Crossplane and the values of charts may hold whole Secrets. kubectl sorts the members,
+# so data comes before kind, and stringData after it. Descriptor 3 tells fetch of a failure.
+without_secrets() {
+  { redact || echo filter >&3; } | awk '
+    function flush(isSecret,  i) {
+      for (i = 1; i <= count; i++) {
+        if (isSecret && held[i] !~ /^ *"[^"]*": "(REMOVED[A-Z_]*=*)?",?$/) sub(/": ".*"/, "\": \"<removed>\"", held[i])
+        print held[i]
+      }
+      count = 0
+    }
+    count && /^ *("[^"]*": "|"immutable"|[}])/ && match($0, /[^ ]/) >= column &&
+      (RSTART > column || $1 ~ /^([}]|"immutable")/) { held[++count] = $0; next }
+    count { flush(held[1] ~ /stringData/ || $0 ~ /^ *"kind": "(Cluster)?Secret"/) }
+    /^ *"(data|stringData)": [{]$/ { column = index($0, "\""); held[++count] = $0; next }
+    { print }
+    END { flush(1) }'
+}
+
 as_kubelet_file() {
   sed 's/^{"kubeletconfig": *{/{"apiVersion":"kubelet.config.k8s.io\/v1beta1","kind":"KubeletConfiguration",/
     s/}}$/}/' | redact
@@ -108,7 +127,7 @@ collect_cluster() {
 
   for kind in $kinds; do
     ! is_unused "$kind" || continue
-    clean=redact
+    clean=without_secrets
     [ "${kind%%.*}" != customresourcedefinitions ] || clean=without_keys
     fetch "objects/$kind.json" "$clean" get "$kind" --all-namespaces -o json ||
       { missing "$kind"; set -- "$@" "$kind"; }

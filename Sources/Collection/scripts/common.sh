@@ -35,9 +35,9 @@ store() {
 redact() {
   awk "$value_functions"'
     BEGIN {
-      word = "(passw(or)?d|passphrase|requirepass|masterauth|[ \"_-]pass|pgpass|pwd|vpn-auth|token|secret|" \
+      word = "(passw(or)?d|passphrase|requirepass|masterauth|[ \"._-]pass|pgpass|pwd|vpn-auth|token|secret|" \
         "credentials?|(api|access|secret|private|encryption|signing|master|auth|certificate|routing|" \
-        "service|account|app|license|shared|storage|join)[_-]?key|key-data|secret_key_base|" \
+        "service|account|app|license|shared|storage|join|fernet|jwt)[_-]?key|key-data|secret_key_base|" \
         "(db|peer)pass|(bind|_)pw|salt|erlang_?cookie|(redis|neo4j|basic)_auth)"
       quote = "\\\\*[\"\047]"
       assignment = "(initial[_-]cluster[_-]|s3-|client.?|cookie.?|no)?(" word "|\"auth)(" quote ")?" \
@@ -62,6 +62,9 @@ redact() {
         "u003cpassword\\\\u003e)(" quote ")?"
       # The installer of k3s writes each word of a unit in quotes, on a line of its own.
       ending = "[\"\047]?,?[ \t\r]*\\\\?$"
+      # With those in withoutTokens, the prefixes that the audit knows.
+      issued = "(gl[dr]t-|dckr_pat_|[rs]k_live_|sk-(ant|proj|or-v1)-|SG[.]|dop_v1_|hvs[.]|tskey-|GOCSPX-|" \
+        "glc_|px-dep-|eyJhIjoi|ops_eyJ)"
       argument = "(--|\"-)[a-z0-9_.-]*" word ending
     }
 
@@ -175,6 +178,19 @@ redact() {
       return out text
     }
 
+    function withoutIssued(text,  out, found) {
+      while (match(text, issued "[A-Za-z0-9_.+/-]+=*")) {
+        out = out substr(text, 1, RSTART - 1)
+        found = substr(text, RSTART, RLENGTH)
+        text = substr(text, RSTART + RLENGTH)
+        # Names and paths may hold a prefix too, as task-proj-a does.
+        if (length(found) > 23 && found ~ /[A-Z]|^(dop|px|sk-or)/ &&
+          (out !~ /[A-Za-z0-9_-]$/ || out ~ /\\[nt]$/)) found = "REMOVED_BY_KREADY"
+        out = out found
+      }
+      return out text
+    }
+
     function withoutTokens(text, lower,  out, found, at, password) {
       # Base64 of gzip, key stores, keys in DER and kubeconfigs. k3s, Rancher and Helm keep copies of objects so.
       if (lower ~ /h4si|u3\+7q|"m[chi]|yxbpvm/ &&
@@ -260,6 +276,8 @@ redact() {
       print substr($0, 1, RLENGTH) "REMOVEDBYKREADY"
       isInKey = 0
     }
+
+    $0 ~ issued { $0 = withoutIssued($0) }
 
     {
       lower = tolower($0)
