@@ -222,6 +222,13 @@ extension Value {
   fileprivate var withoutSecrets: Value {
     guard self["kind"]?.text == "Secret" else { return self }
     var object = self
+    // An exported Secret has its values here once more.
+    object.change("metadata") { (metadata: inout Value?) -> Void in
+      metadata?.change("annotations") { (annotations: inout Value?) -> Void in
+        annotations?.remove("kubectl.kubernetes.io/last-applied-configuration")
+        annotations?.remove("kapp.k14s.io/original")
+      }
+    }
     for part in ["data", "stringData"] {
       object.change(part) { data in
         guard case .mapping(var fields) = data?.content else { return }

@@ -22,6 +22,9 @@ extension Command {
     do {
       let (build, refusal) = try built(tree.path(of: folder), in: tree)
       try Output.print(String(decoding: build.text, as: UTF8.self))
+      if build.objects.contains(where: { $0.kind == "Secret" }) {
+        Output.complain("do not apply this output: the values of Secrets are replaced")
+      }
       for gap in build.gaps {
         let name = visible(gap.name.withoutCredentials)
         Output.complain(
