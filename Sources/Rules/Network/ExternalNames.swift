@@ -73,6 +73,17 @@ extension Network {
       kind: ServiceMonitor
       metadata: {name: web, namespace: shop}
       spec: {selector: {matchLabels: {app: web}}, endpoints: [{port: metrics}]}
+      # not assessed: kready collect leaves out Endpoints
+      -- dump.yaml --
+      apiVersion: v1
+      kind: Service
+      metadata: {name: web, namespace: shop, labels: {app: web}, uid: a, resourceVersion: "1"}
+      spec: {type: ExternalName, externalName: 10.0.0.7, ports: [{name: metrics, port: 80}]}
+      -- monitor.yaml --
+      apiVersion: monitoring.coreos.com/v1
+      kind: ServiceMonitor
+      metadata: {name: web, namespace: shop}
+      spec: {selector: {matchLabels: {app: web}}, endpoints: [{port: metrics}]}
       # not applicable: Traefik connects to the address without DNS
       -- Service --
       spec: {type: ExternalName, externalName: 10.0.0.7, ports: [{port: 80}]}
@@ -102,11 +113,15 @@ extension Network {
     if IPAddress(text) != nil {
       // Prometheus takes its targets from the Endpoints, without DNS (prometheus-operator #218).
       if !cluster.traffic.hasClients(service),
-        service.ports.contains(where: { cluster.traffic.isScraped($0, of: service) }),
-        cluster.objects("Endpoints", named: service.object.name)
-          .contains(where: { cluster.sharesNamespace($0, service.object) })
+        service.ports.contains(where: { cluster.traffic.isScraped($0, of: service) })
       {
-        return .notApplicable
+        let endpoints = cluster.objects("Endpoints", named: service.object.name)
+        if endpoints.contains(where: { cluster.sharesNamespace($0, service.object) }) {
+          return .notApplicable
+        }
+        if service.object.wasStored, !cluster.shows("Endpoints") {
+          return .notAssessed(missing: .objects("Endpoints"))
+        }
       }
       if !routes.isEmpty, !text.hasPrefix("127."),
         routes.allSatisfy({ $0.ingressClass.holds("nginx") })
