@@ -24,14 +24,25 @@ extension Objects {
       # fails
       -- Secret --
       data: {password: ↓czNjcjN0Cg==}
+      # not assessed: kready collect removed the value
+      -- secrets.yaml --
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: db, namespace: shop, uid: a, resourceVersion: "1"}
+      data: {password: REMOVED+}
       """,
     judging: \.secrets
   ) { secret, cluster in
-    let broken = secret.node["data"].entries.first { entry in
-      cluster.inputs.secrets.endsInLineBreak(entry.value) && !entry.key.holds(".")
-        && !entry.key.holds("htpasswd")
+    let credentials = secret.node["data"].entries.filter { entry in
+      !entry.key.holds(".") && !entry.key.holds("htpasswd")
         && ["pass", "token", "user", "url", "api"].contains(where: entry.key.lowercased().holds)
         && !["users", "userdata", "user-data", "pgpass"].contains(entry.key.lowercased())
+    }
+    let broken = credentials.first { cluster.inputs.secrets.endsInLineBreak($0.value) }
+    if broken == nil, secret.wasStored,
+      credentials.contains(where: { LiteralCredential.wasReference($0.value.text ?? "") })
+    {
+      return .notAssessed(missing: .other("the values of the Secrets"))
     }
     return broken.map { .fails("has a newline at the end of \($0.key)", at: $0.value.location) }
       ?? .passes
