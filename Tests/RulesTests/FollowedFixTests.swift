@@ -88,4 +88,14 @@ import Text
     let pod = "hostNetwork: true, hostPID: true, hostIPC: true, containers: [{name: a}]"
     #expect(try fix("pods/no-host-namespaces", pod: pod).contains("remove hostPID and hostIPC"))
   }
+
+  @Test(arguments: [false, true], [false, true])
+  func aSecondReplicaSharesWhatItWrites(_ mountReads: Bool, _ volumeReads: Bool) throws {
+    let pod = """
+      containers: [{name: a, volumeMounts: [{name: a, mountPath: /data, readOnly: \(mountReads)}]}], \
+      volumes: [{name: a, nfs: {server: nas, path: /a, readOnly: \(volumeReads)}}]
+      """
+    let text = try fix("workloads/replicas", pod: pod)
+    #expect(text.contains("the same volume") == !(mountReads || volumeReads))
+  }
 }

@@ -47,17 +47,23 @@ extension Workloads {
     let running = workload.template.running
     if !running.isEmpty, running.allSatisfy(\.rests) { return "it only sleeps" }
     if workload.keepsData { return doubtAboutStore(workload, cluster) }
-    let written = running.flatMap(\.volumeMounts).filter { mount in
-      mount["readOnly"]?.bool != true
-        && !(mount["mountPath"]?.text ?? "").pieces("/").contains { $0 == "log" || $0 == "logs" }
-    }.compactMap { $0["name"]?.text }
-    let writesToNode = workload.template.volumes.contains {
-      isBound($0, of: workload) && written.contains($0["name"]?.text ?? "")
-    }
+    let writesToNode = writtenVolumes(of: workload).contains { isBound($0, of: workload) }
     let hasOwnData =
       !workload.spec["volumeClaimTemplates"].items.isEmpty || cluster.usesSQLite(workload)
     if hasOwnData || writesToNode { return "a stateful application may not support a second pod" }
     return workload.neverOverlaps ? "Recreate suggests that two pods must not run at once" : nil
+  }
+
+  /// The volumes to which a running container may write more than logs.
+  static func writtenVolumes(of workload: Workload) -> [Node] {
+    let names: [String] = workload.template.running.flatMap(\.volumeMounts).filter { mount in
+      mount["readOnly"]?.bool != true
+        && !(mount["mountPath"]?.text ?? "").pieces("/").contains { $0 == "log" || $0 == "logs" }
+    }.compactMap { $0["name"]?.text }
+    return workload.template.volumes.filter { volume in
+      names.contains(volume["name"]?.text ?? "")
+        && !volume.entries.contains { $0.key != "hostPath" && $0.value["readOnly"]?.bool == true }
+    }
   }
 
   /// Whether a Redis makes room by dropping any key, and keeps no log of its writes.

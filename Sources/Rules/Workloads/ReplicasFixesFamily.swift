@@ -160,6 +160,15 @@ extension Workloads {
       return
         "The pod uses files on its node. First check that every node has them, or move them to the image or a shared volume. If it is stateless, then set replicas: 2."
     }
+    if writtenVolumes(of: workload).contains(where: Workload.persists),
+      mustBeReplicated(workload, cluster)
+    {
+      return """
+        Both pods could write to the same volume. If the application cannot share its files (an \
+        embedded database cannot) or runs scheduled tasks, waive the finding. Otherwise, set \
+        replicas: 2.
+        """
+    }
     let isTimed = workload.name.pieces("-").contains {
       ["cron", "scheduler", "beat", "bot", "master"].contains($0)
     }
