@@ -98,4 +98,10 @@ import Text
     let text = try fix("workloads/replicas", pod: pod)
     #expect(text.contains("the same volume") == !(mountReads || volumeReads))
   }
+
+  @Test(arguments: ["web:1", "varnish:7"], ["", ", readinessProbe: {tcpSocket: {port: 80}}"])
+  func aSecondReplicaGetsAProbe(_ image: String, _ probe: String) throws {
+    let pod = "containers: [{name: a, image: '\(image)'\(probe)}]"
+    #expect(try fix("workloads/replicas", pod: pod).contains("readinessProbe") == probe.isEmpty)
+  }
 }

@@ -33,12 +33,16 @@ extension Workloads {
 
   private static func fixForSecondPod(of workload: Workload, in cluster: Cluster) -> Fix? {
     let hasBudget = !cluster.budgets(of: workload).isEmpty
-    let pause = pauseForSecondPod(of: workload, in: cluster)
+    let steps: [String?] = [
+      probeForSecondPod(of: workload, in: cluster), pauseForSecondPod(of: workload, in: cluster),
+    ]
+    let needed: [String] = steps.compactMap { $0 }
+    let more: String? = needed.isEmpty ? nil : needed.joined(separator: " ")
     guard let fix = fixForProgram(of: workload, in: cluster) else {
-      if hasBudget { return fixForStateless(hasBudget: true, pause) }
+      if hasBudget { return fixForStateless(hasBudget: true, more) }
       // The other rules about one replica have general fixes of their own.
-      guard pause != nil, mustBeReplicated(workload, cluster) else { return nil }
-      return fixForStateless(hasBudget: false, pause)
+      guard more != nil, mustBeReplicated(workload, cluster) else { return nil }
+      return fixForStateless(hasBudget: false, more)
     }
     guard fix.text.holds("replicas: 2") else { return fix }
     return fix.adding(
@@ -48,18 +52,27 @@ extension Workloads {
         Spread the pods over nodes, and add a PodDisruptionBudget with maxUnavailable: 1 and \
         unhealthyPodEvictionPolicy: AlwaysAllow.
         """
-    ).adding(pause)
+    ).adding(more)
+  }
+
+  /// Without a probe, a pod that is starting takes requests that the other one could serve.
+  private static func probeForSecondPod(of workload: Workload, in cluster: Cluster) -> String? {
+    guard !workload.template.isPartial,
+      workload.template.running.allSatisfy({ $0.readinessProbe == nil && $0.startupProbe == nil }),
+      mustBeReplicated(workload, cluster)
+    else { return nil }
+    return "Add a readinessProbe, so that requests go only to a pod that can serve them."
   }
 
   static let budgetForSecondPod =
     "Add a PodDisruptionBudget with maxUnavailable: 1 and unhealthyPodEvictionPolicy: AlwaysAllow."
 
   /// The API server evicts no pod that two PodDisruptionBudgets select, so `hasBudget` asks for no other.
-  static func fixForStateless(hasBudget: Bool, _ pause: String? = nil) -> Fix {
+  static func fixForStateless(hasBudget: Bool, _ more: String? = nil) -> Fix {
     let budget = hasBudget ? "It already has a PodDisruptionBudget." : budgetForSecondPod
     return Fix(
       "If it is stateless and runs no scheduled tasks, set replicas (or minReplicas) to 2 or more, and spread the pods over nodes."
-    ).adding(budget).adding(pause).adding(
+    ).adding(budget).adding(more).adding(
       """
       If it has state or scheduled tasks, first move these out of the pod, or waive the finding.
       """)
