@@ -159,10 +159,14 @@ extension Paper {
         unproven.insert(outcome.rule.area)
       }
     }
-    // An area is not clean if most of its checks or a main one could not run, nor is any if most of the
-    // input is missing.
+    // Rules of other areas judge volumes too.
+    for finding in audit.findings where finding.severity >= .medium {
+      if finding.object?.kind.hasPrefix("PersistentVolume") == true { unproven.insert("storage") }
+    }
+    // An area is not clean if only one check applied, or if most of its checks or a main one could not
+    // run. None is if most of the input is missing.
     let clean = audit.areas.filter {
-      audit.context.gap == nil && $0.failed == 0 && $0.passed > 0 && $0.coverage >= 50
+      audit.context.gap == nil && $0.failed == 0 && $0.passed > 1 && $0.coverage >= 50
         && !unproven.contains($0.id)
     }
     if !clean.isEmpty {
