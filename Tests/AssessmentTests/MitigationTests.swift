@@ -78,7 +78,7 @@ import Text
     #expect(worker.findings.map(\.severity) == [.medium])
     #expect(
       worker.findings.first?.message.hasSuffix(
-        "(lowered to medium, because it seems to be a background worker)") == true)
+        "not set; lowered to medium, because it seems to be a background worker)") == true)
     #expect(worker.gateFailures == [] && web.gateFailures == ["--fail-on high"])
     #expect(worker.score.value == 98 && web.score.value == 89)
     #expect(worker.nextSteps.map(\.rule.severity) == [.medium])

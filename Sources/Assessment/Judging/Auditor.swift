@@ -168,7 +168,7 @@ public enum Auditor {
       let more = count > 1 ? " (and \(counted(count - 1, "copy", plural: "copies")))" : ""
       let change = lower.severity < rule.severity ? "lowered to " : ""
       let note =
-        reasons[shown].map { " (\(change)\(lower.severity.rawValue), because \($0))" } ?? ""
+        reasons[shown].map { "\(change)\(lower.severity.rawValue), because \($0)" }
       let waiver = waivers[shown]
       var details: Set<String> = []
       for copy in same {
@@ -184,7 +184,7 @@ public enum Auditor {
         host: judgement.host, owner: owners.owner(of: judgement), location: judgement.location,
         related: failure.related + ChangePlaces.of(judgement, rule, in: cluster)
           + ChangePlaces.ofCopies(same.prefix(10).map { failed[$0] }, of: judgement),
-        message: failure.message + note,
+        message: note.map { failure.message.noting($0) } ?? failure.message,
         advice: Advice(
           (failure.fix ?? rule.fix).explainingWaiver(of: rule.id).adding(
             Advice.caution(aboutChangesTo: judgement, rule, in: cluster)

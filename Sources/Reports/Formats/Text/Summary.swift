@@ -84,7 +84,7 @@ extension Paper {
   private mutating func heading(_ problem: Problem, number: Int) {
     // Without colours, nothing else tells these problems from the high ones.
     let (sentence, name) = (problem.sentence(below: style.root), problem.severity.rawValue)
-    let isSaid = problem.severity == .high || sentence.contains("(lowered to \(name),")
+    let isSaid = problem.severity == .high || sentence.contains("lowered to \(name),")
     paragraph(
       visible(isSaid ? sentence : "\(name): \(sentence)"), indent: 4,
       lead: ink(fitted("\(number)", 2, .right), problem.severity.ink) + "  ")
