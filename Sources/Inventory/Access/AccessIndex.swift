@@ -12,6 +12,10 @@ struct AccessIndex: Sendable {
   let bindingsByAccountName: [String: [Int]]
   /// Indexes of bindings by the name of a group among their subjects.
   let bindingsByGroup: [String: [Int]]
+  /// The subjects that have cluster-admin in all namespaces.
+  let administrators: [Binding.Subject]
+  /// The same by their `words`.
+  let namesOfAdministrators: Set<String>
   /// The rules of each role, including aggregated ones.
   let rules: [[PolicyRule]]
   /// The risky permissions that each role grants, including aggregated rules.
@@ -53,6 +57,11 @@ struct AccessIndex: Sendable {
     bindingsByAccount = byAccount
     bindingsByAccountName = byAccountName
     bindingsByGroup = byGroup
+    let subjects: [Binding.Subject] = bindings.filter {
+      $0.isClusterWide && $0.roleName == "cluster-admin"
+    }.flatMap(\.subjects)
+    administrators = subjects
+    namesOfAdministrators = Set(subjects.map { $0.words })
     let aggregation = Aggregation(roles)
     aggregators = aggregation.aggregators
     rules = roles.map { aggregation.rules(of: $0) }

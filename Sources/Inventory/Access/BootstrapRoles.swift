@@ -48,7 +48,7 @@ extension BootstrapPolicy {
 }
 
 extension Binding.Subject {
-  fileprivate var words: String {
+  var words: String {
     "\(kind) \(isServiceAccount ? (namespace ?? "") + "/" : "")\(name)"
   }
 }

@@ -32,6 +32,11 @@ extension AccessFacts {
     return bindings(ofAccountOf: workload) + Set(byGroup).sorted().map { cluster.bindings[$0] }
   }
 
+  /// Whether a binding gives this subject cluster-admin in all namespaces.
+  public func isAdministrator(_ subject: Binding.Subject) -> Bool {
+    cluster.index.access.namesOfAdministrators.contains(subject.words)
+  }
+
   /// The risky permissions that the role of a binding grants.
   public func powers(of binding: Binding) -> [Power: RoleGrant?] {
     if let index = roleIndex(of: binding) {
@@ -94,10 +99,7 @@ extension AccessFacts {
   private func tokenOfAdministrator(in role: Role, for workload: Workload) -> RoleGrant? {
     for rule in role.rules
     where rule.isNarrowed && rule.allows("create") && rule.covers("serviceaccounts/token") {
-      let administrator = cluster.bindings.lazy.filter {
-        $0.isClusterWide && $0.roleName == "cluster-admin"
-      }
-      .flatMap(\.subjects).first {
+      let administrator = cluster.index.access.administrators.first {
         $0.isServiceAccount && $0.name != workload.template.serviceAccountName
           && rule.resourceNames.contains($0.name)
       }

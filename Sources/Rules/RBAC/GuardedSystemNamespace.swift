@@ -54,6 +54,13 @@ extension RBAC {
       -- ClusterRoleBinding team --
       roleRef: {kind: ClusterRole, name: edit}
       subjects: [{kind: Group, name: sre}, {kind: Group, name: ↓developers}]
+      # fails: the administrator only has the same name
+      -- ClusterRoleBinding all --
+      roleRef: {kind: ClusterRole, name: cluster-admin}
+      subjects: [{kind: ServiceAccount, name: developers, namespace: ci}]
+      -- ClusterRoleBinding team --
+      roleRef: {kind: ClusterRole, name: edit}
+      subjects: [{kind: Group, name: ↓developers}]
       # fails, mitigated: the account of a pipeline
       -- ClusterRoleBinding team --
       roleRef: {kind: ClusterRole, name: edit}
@@ -92,16 +99,13 @@ extension RBAC {
         groups.contains(where: { !$0.name.hasPrefix("system:") })
       else { return .notApplicable }
     }
-    let administrators = Set(
-      cluster.bindings.filter { $0.isClusterWide && $0.roleName == "cluster-admin" }
-        .flatMap(\.subjects).map(\.name))
     let details: [String] = binding.details(of: groups + singles, for: binding.object)
-    let places: [Location] = (groups + singles).filter { !administrators.contains($0.name) }.map {
+    let places: [Location] = (groups + singles).filter { !cluster.access.isAdministrator($0) }.map {
       $0.location
     }
-    let others = groups.filter { !administrators.contains($0.name) }
+    let others = groups.filter { !cluster.access.isAdministrator($0) }
     guard let people = others.first(where: { !isOfStaff($0.name, binding) }) ?? others.first else {
-      guard let single = singles.first(where: { !administrators.contains($0.name) }) else {
+      guard let single = singles.first(where: { !cluster.access.isAdministrator($0) }) else {
         return .passes
       }
       let scope = binding.isClusterWide ? "all namespaces, including kube-system" : "kube-system"
