@@ -1,7 +1,11 @@
 import Testing
 
 extension CommandTests {
-  @Test func kialiSignsNothingWithoutALogin() throws {
+  @Test(arguments: [
+    "auth:\n      strategy: ⟨anonymous¦openid⟩", "auth:\n        strategy: '⟨anonymous¦openid⟩'",
+    "⟨auth¦other⟩:\n      strategy: anonymous",
+  ])
+  func kialiSignsNothingWithoutALogin(_ login: String) throws {
     try anExcuseCoversOnlyTheFirstVariant(
       """
       sets signing_key to a well-known default
@@ -11,8 +15,7 @@ extension CommandTests {
       metadata: {name: kiali, namespace: mesh}
       data:
         config.yaml: |
-          auth:
-            strategy: ⟨anonymous¦openid⟩
+          \(login)
           login_token:
             signing_key: changeme
       """)

@@ -70,14 +70,11 @@ extension LiteralCredential {
     if isKnownDefault(name: name, value: text) {
       return [TakenCredential(name: name, location: value.location)]
     }
+    // Without a login, Kiali has no sessions to sign (kiali/kiali, `ValidateSigningKey`).
+    let signsNothing = text.holds("login_token") && Kiali.isAnonymous(text)
     let bytes = value.location.file.bytes
     return NamedValues.found(in: bytes, Redaction.content(of: value.location)).filter { found in
-      // Without a login, Kiali has no sessions to sign (kiali/kiali, `ValidateSigningKey`).
-      if found.name == "signing_key", text.holds("login_token:"),
-        text.holds("\n  strategy: anonymous\n")
-      {
-        return false
-      }
+      if signsNothing, found.name == "signing_key" { return false }
       let written = String(decoding: bytes[found.value], as: UTF8.self)
       // `"password": "Password"` is a translation.
       return isKnownDefault(name: found.name, value: written)

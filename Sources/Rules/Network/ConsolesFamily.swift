@@ -81,10 +81,8 @@ extension WebConsole {
     if mayAsk { return nil }
     // kiali.io, "Authentication Strategies": by default, it asks for a token.
     if known.image == "kiali" {
-      let lines = (workload.map(cluster.mountedTexts) ?? []).flatMap { $0.pieces("\n") }
-      guard lines.contains(where: { $0.drop { $0 == " " } == "strategy: anonymous" }) else {
-        return nil
-      }
+      let texts: [String] = workload.map(cluster.mountedTexts) ?? []
+      guard texts.contains(where: Kiali.isAnonymous) else { return nil }
     }
     self = known
   }
