@@ -170,7 +170,7 @@ public enum NodeAgent: Sendable {
     let template = workload.template
     let running = template.running
     let changesNetwork = running.contains {
-      $0.securityContext["capabilities"]["add"].items.contains { $0.text == "NET_ADMIN" }
+      $0.securityContext["capabilities"]["add"].items.contains { $0.capability == "NET_ADMIN" }
     }
     let isOnNode = template.spec["hostNetwork"]?.bool == true
     if changesNetwork, isOnNode, !template.onlyWaits { return .network }

@@ -34,6 +34,15 @@ import Text
     metadata: {name: shop, namespace: shop}
     spec:
       chart: {spec: {chart: shop}}
+      values: {securityContext: {capabilities: {add: [⟨chown¦sys_admin⟩]}}}
+
+    pods/no-dangerous-capabilities partial
+    -- release.yaml --
+    apiVersion: helm.toolkit.fluxcd.io/v2
+    kind: HelmRelease
+    metadata: {name: shop, namespace: shop}
+    spec:
+      chart: {spec: {chart: shop}}
       values: {securityContext: {capabilities: {⟨drop¦add⟩: [SYS_ADMIN]}}}
 
     pods/no-sensitive-host-paths partial

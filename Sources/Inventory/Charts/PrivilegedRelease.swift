@@ -31,7 +31,7 @@ public struct PrivilegedRelease: Sendable {
         return node?.bool == true ? node?.location : nil
       case .sysAdmin:
         let added: [Node] = values["capabilities"]["add"].node.items
-        return added.first { $0.text == "SYS_ADMIN" || $0.text == "CAP_SYS_ADMIN" }?.location
+        return added.first { $0.capability == "SYS_ADMIN" }?.location
       case .rootDirectory:
         let host = PrivilegedRelease.hostVolume(in: values)
         return host?.path == "/" ? host?.node.location : nil
