@@ -52,6 +52,24 @@ import Text
     metadata: {name: shop, namespace: shop}
     spec:
       chart: {spec: {chart: shop}}
+      values: {⟨ingress: {hostPath: /}¦persistence: {a: {type: hostPath, hostPath: /}}⟩}
+
+    pods/no-sensitive-host-paths partial
+    -- release.yaml --
+    apiVersion: helm.toolkit.fluxcd.io/v2
+    kind: HelmRelease
+    metadata: {name: shop, namespace: shop}
+    spec:
+      chart: {spec: {chart: shop}}
+      values: {⟨ingress: {hostPath: /}¦mounts: [{hostPath: /, mountPath: /host}]⟩}
+
+    pods/no-sensitive-host-paths partial
+    -- release.yaml --
+    apiVersion: helm.toolkit.fluxcd.io/v2
+    kind: HelmRelease
+    metadata: {name: shop, namespace: shop}
+    spec:
+      chart: {spec: {chart: shop}}
       values: {extraVolumes: [{name: a, hostPath: {path: ⟨/srv¦/⟩}}]}
     """
 }

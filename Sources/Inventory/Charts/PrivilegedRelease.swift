@@ -33,6 +33,11 @@ public struct PrivilegedRelease: Sendable {
         let added: [Node] = values["capabilities"]["add"].node.items
         return added.first { $0.capability == "SYS_ADMIN" }?.location
       case .rootDirectory:
+        // By itself, `hostPath: /` can be the path of a URL.
+        guard
+          values["hostPath"].text == nil || values["type"].text == "hostPath"
+            || values["mountPath"].node != nil
+        else { return nil }
         let host = PrivilegedRelease.hostVolume(in: values)
         return host?.path == "/" ? host?.node.location : nil
       }
