@@ -19,11 +19,16 @@ public enum URLHost {
 
   /// Whether the host is the machine itself, or every address of it.
   public static func isLocal(_ host: String) -> Bool {
-    isLoopback(host) || host == "0.0.0.0" || IPAddress.shortened(host) == "::" || host.isEmpty
+    isLoopback(host) || isWildcard(host) || host.isEmpty
   }
 
   /// Whether the host is the machine's loopback, which no other machine reaches.
   public static func isLoopback(_ host: String) -> Bool {
     host == "localhost" || host.hasPrefix("127.") || IPAddress.shortened(host) == "::1"
+  }
+
+  /// Whether the host means every address of the machine.
+  public static func isWildcard(_ host: String) -> Bool {
+    host == "0.0.0.0" || IPAddress.shortened(host) == "::"
   }
 }

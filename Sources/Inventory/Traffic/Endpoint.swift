@@ -44,5 +44,5 @@ public struct Endpoint: Sendable, Hashable {
   }
 
   /// Whether it means every address of the machine.
-  public var isWildcard: Bool { IPAddress(host)?.bytes.allSatisfy { $0 == 0 } == true }
+  public var isWildcard: Bool { URLHost.isWildcard(host) }
 }

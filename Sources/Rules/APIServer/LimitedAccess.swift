@@ -70,9 +70,8 @@ extension APIServer {
     let isInternal = balancer["type"]?.text == "Internal"
     // In v1alpha3, the list is spec.api.access.
     let access = spec["kubernetesApiAccess"].items + spec["api"]["access"].items
-    let everywhere = ["0.0.0.0/0", "::/0"]
-    let open = access.first { !isInternal && everywhere.contains($0.text ?? "") }
-    let ssh = spec["sshAccess"].items.first { everywhere.contains($0.text ?? "") }
+    let open = access.first { !isInternal && $0.text?.hasSuffix("/0") == true }
+    let ssh = spec["sshAccess"].items.first { $0.text?.hasSuffix("/0") == true }
     switch (open, ssh) {
     case (let open?, let ssh?):
       return .fails(

@@ -164,11 +164,11 @@ extension HA {
     guard let server = cluster.apiServers.first(where: { $0.host == balancer.host }),
       let port = server["secure-port"].value
     else { return nil }
-    let everywhere: [String?] = ["", "*", "0.0.0.0", "::", "[::]"]
-    let own = server["bind-address"].value
+    let everywhere: [String?] = ["", "*", "0.0.0.0", "::"]
+    let own: String? = server["bind-address"].value.map { URLHost.of($0) ?? "" }
     guard
       let bind = balancer.binds.first(where: { bind in
-        let address = String(bind.words[1].dropLast(port.count + 1))
+        let address = URLHost.of(String(bind.words[1].dropLast(port.count + 1))) ?? ""
         return bind.words[1].hasSuffix(":" + port)
           && (everywhere.contains(address) || everywhere.contains(own) || address == own)
       })

@@ -127,7 +127,9 @@ extension Network {
       || values(of: "--requirepass").first.map { $0 != "''" && $0 != "\"\"" } == true
       || values(of: "--protected-mode").first.map { $0 != "no" && $0 != "false" } == true
       || !addresses.isEmpty
-        && addresses.allSatisfy { ["127.0.0.1", "localhost", "::1", "-::1"].contains($0) }
+        && addresses.allSatisfy {
+          URLHost.isLoopback(String($0.dropFirst($0.hasPrefix("-") ? 1 : 0)))
+        }
   }
 
   private static func mayBeConfiguredElsewhere(redis container: Container) -> Bool {

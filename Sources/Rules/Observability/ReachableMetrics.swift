@@ -57,12 +57,7 @@ extension Observability {
     // kubeadm writes an empty address, which means the default.
     if value.isEmpty, component.program == .kubeProxy { value = "127.0.0.1:10249" }
     if value.isEmpty { return .notApplicable }
-    let places = value.pieces(",").map { url in
-      url.pieces("/").last.map(String.init) ?? String(url)
-    }
-    let isLocal = places.allSatisfy { place in
-      ["127.", "localhost", "[::1]", "::1"].contains { place.hasPrefix($0) }
-    }
+    let isLocal = value.pieces(",").allSatisfy { URLHost.isLoopback(URLHost.of(String($0)) ?? "") }
     if !isLocal { return .passes }
     // etcd also serves its metrics on the port for clients.
     if component.program == .etcd, value.hasPrefix("http://"),
