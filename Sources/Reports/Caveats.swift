@@ -50,10 +50,7 @@ extension Audit {
   var omissions: [String] {
     let notes = choice.notes(most: 5)
     var sentences: [String] = notes.isEmpty ? [] : ["Rules: \(notes.joined(separator: "; "))."]
-    let excluded = context.inputs.excluded
-    if excluded > 0 {
-      sentences.append("\(counted(excluded, "file")) excluded by .kreadyignore or --exclude-path.")
-    }
+    if let excluded = context.inputs.exclusion() { sentences.append(excluded + ".") }
     return sentences.map { visible($0) }
   }
 
@@ -65,5 +62,14 @@ extension Audit {
       : caveat
     let notes: [String] = [lack, noteOnExitCode].compactMap { $0.map { visible($0) } }
     return notes + omissions
+  }
+}
+
+extension Inputs {
+  /// How many files were excluded, with `quote` around the names of the causes; nil if none were.
+  func exclusion(quote: String = "") -> String? {
+    if excluded == 0 { return nil }
+    let causes = "\(quote).kreadyignore\(quote) or \(quote)--exclude-path\(quote)"
+    return "\(counted(excluded, "file")) excluded by \(causes)"
   }
 }

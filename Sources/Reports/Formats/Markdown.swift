@@ -54,10 +54,7 @@ extension MarkdownWriter {
     }
     let rest = problems.count - shown.count
     notJudged(audit)
-    let excluded = audit.context.inputs.excluded
-    if excluded > 0 {
-      paragraph("\(counted(excluded, "file")) excluded by `.kreadyignore` or `--exclude-path`.")
-    }
+    if let excluded = audit.context.inputs.exclusion(quote: "`") { paragraph(excluded + ".") }
     let (known, waived) = (audit.count(.baseline), audit.count(.waived))
     if known + waived > 0 {
       paragraph("Not counted: \(known) known since the baseline, \(waived) waived.")

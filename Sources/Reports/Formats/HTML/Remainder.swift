@@ -70,10 +70,7 @@ extension HTMLWriter {
       }
       html.files(reasons(inputs.encrypted), "encrypted; only names and keys are read")
       html.files(reasons(inputs.unrecognised), "not for Kubernetes or unknown")
-      if inputs.excluded > 0 {
-        html.element(
-          .p, "\(counted(inputs.excluded, "file")) excluded by .kreadyignore or --exclude-path")
-      }
+      if let excluded = inputs.exclusion() { html.element(.p, excluded) }
     }
   }
 

@@ -39,9 +39,8 @@ extension MarkdownWriter {
         ["Result", "**\(audit.readiness.rawValue)**\(score)"],
         ["Checked with", "\(Product.name) \(Product.version)"],
       ])
-    if context.inputs.excluded > 0 {
-      let files = counted(context.inputs.excluded, "file")
-      paragraph("Not checked: \(files) excluded by `.kreadyignore` or `--exclude-path`.")
+    if let excluded = context.inputs.exclusion(quote: "`") {
+      paragraph("Not checked: \(excluded).")
     }
     for notice in context.inputs.notices { paragraph("Note: \(plain(notice)).") }
     if let gap = audit.caveat ?? context.gap { paragraph(plain(gap)) }

@@ -91,7 +91,10 @@ extension Paper {
     }
     add(inputs.encrypted, "encrypted file", ", of which only names and keys are read", &self)
     add(inputs.unrecognised, "file", " not for Kubernetes or unknown", &self)
-    add(inputs.excluded, "file", " excluded by .kreadyignore or --exclude-path", &self)
+    if let excluded = inputs.exclusion() {
+      hasLines = true
+      paragraph(excluded, indent: 3, lead: " ")
+    }
     if lists { add(inputs.ignoredByGit, "path", " left out by .gitignore", &self) }
     for notice in inputs.notices {
       hasLines = true
