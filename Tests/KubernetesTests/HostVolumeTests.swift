@@ -14,12 +14,18 @@ struct HostVolumeTests {
     ("/var/run/secrets/k3s", false, false), ("/run/log/containerd", false, false),
     ("/var/lib/rancher/k3s/storage", false, false), ("/etc/kubernetes-notes", false, false),
     ("/home/shop/data", false, false), ("/home/shop/.ssh/known_hosts", false, false),
-    ("./etc", false, false), ("", false, false),
+    ("./etc", false, false),
   ])
   func whatAPodGets(_ path: String, _ isSensitive: Bool, _ opensNode: Bool) throws {
     let file = SourceFile(path: "a.yaml", text: "hostPath: {path: '\(path)'}")
     let host = Stream(reading: file).documents.first.flatMap { HostVolume($0) }
-    #expect(host?.isSensitive ?? false == isSensitive)
-    #expect(host?.opensNode ?? false == opensNode)
+    #expect(host?.isSensitive == isSensitive)
+    #expect(host?.opensNode == opensNode)
+  }
+
+  @Test func anEmptyPathNamesNothing() throws {
+    let file = SourceFile(path: "a.yaml", text: "hostPath: {path: ''}")
+    let volume = try #require(Stream(reading: file).documents.first)
+    #expect(HostVolume(volume)?.path == nil)
   }
 }

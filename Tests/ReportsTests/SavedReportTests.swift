@@ -103,13 +103,18 @@ import YAML
     func audit(_ name: String, _ result: RuleResult) -> Audit {
       var context = MadeAudit.audit().context
       context.environment = name
+      if name == "us" { context.certificates.removeFirst() }
       return Audit(
         context: context, gate: Gate(), areas: [], outcomes: [result], findings: [], checklists: [])
     }
     var both = audit("eu", RuleResult(rule: MadeAudit.spread, passed: 1))
     both.others = [audit("us", RuleResult(rule: MadeAudit.spread, missing: [.nodes]))]
-    let other = try #require(try saved(both).others.first)
+    let again = try saved(both)
+    let other = try #require(again.others.first)
+    #expect(again.outcomes.map(\.status) == [.passed])
+    #expect(other.outcomes.map(\.status) == [.notAssessed])
     #expect(other.outcomes.first?.missing == [Need.nodes])
-    #expect(other.context.certificates.count == both.context.certificates.count)
+    #expect(again.context.certificates.count == MadeAudit.certificates.count)
+    #expect(other.context.certificates.count == MadeAudit.certificates.count - 1)
   }
 }
