@@ -57,7 +57,15 @@ extension PolicyRule {
   /// Whether `everything` covers it, or `secrets` because it only reads, so that the other powers do not
   /// report it again. Neither covers writing to `*` of one group, such as `apps`.
   private var isJudgedAsAWhole: Bool {
-    namesEverything && (grantsEverything || granted(["create", "update", "patch"]).isEmpty)
+    namesEverything && covers("secrets")
+      && (grantsEverything || granted(["create", "update", "patch"]).isEmpty)
+  }
+
+  /// Whether it is judged as a whole, and the power is a part of that.
+  public func includesInWildcard(_ power: Power) -> Bool {
+    guard isJudgedAsAWhole, !isNarrowed else { return false }
+    if power == .exec || power == .nodeProxy { return grantsEverything || allows("get") }
+    return plainGrant(of: power) != nil || grant(of: power) != nil
   }
 
   /// Which of the verbs are granted, in the order given; all of them for `*`.
@@ -99,12 +107,16 @@ extension PolicyRule {
     case .secrets: return grant(["get", "list", "watch"], on: ["secrets"])
     default:
       let isCovered = power == .deletion ? grantsEverything : isJudgedAsAWhole
-      guard let (verbs, places) = Self.plainPowers[power], !isCovered else { return nil }
-      for (group, resources) in places {
-        if let found = grant(verbs, on: resources, in: group) { return found }
-      }
-      return nil
+      return isCovered ? nil : plainGrant(of: power)
     }
+  }
+
+  private func plainGrant(of power: Power) -> String? {
+    guard let (verbs, places) = Self.plainPowers[power] else { return nil }
+    for (group, resources) in places {
+      if let found = grant(verbs, on: resources, in: group) { return found }
+    }
+    return nil
   }
 
   /// Whether it allows to create or change any workload of a kind, and so to run programs with its account.

@@ -32,5 +32,9 @@ extension RBAC {
       -- RoleBinding --
       # fails
       -- ClusterRoleBinding --
+      # not assessed: rbac/no-cluster-wide-secrets reports this role
+      -- ClusterRole --
+      rules: [{apiGroups: [""], resources: ["*"], verbs: [get]}]
+      -- ClusterRoleBinding --
       """)
 }

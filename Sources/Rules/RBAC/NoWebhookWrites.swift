@@ -84,6 +84,14 @@ extension RBAC {
         resources: [mutatingwebhookconfigurations]
         verbs: [get, update]
       -- ClusterRoleBinding --
+      # not assessed: rbac/no-wildcard-roles reports this role
+      -- ClusterRole --
+      rules: [{apiGroups: ["*"], resources: ["*"], verbs: ["*"]}]
+      -- ClusterRoleBinding --
+      # fails
+      -- ClusterRole --
+      rules: [↓{apiGroups: [admissionregistration.k8s.io], resources: ["*"], verbs: [delete]}]
+      -- ClusterRoleBinding --
       """, exempting: isOfAutoscaler,
     exemptingRoles: { $0.object.name.hasSuffix("cert-manager-cainjector") || isOfInstaller($0) },
     mitigating: { registersItself($1) ?? updatesItself($0, $1, $2) ?? endsWithHook($0) })

@@ -26,11 +26,12 @@ extension RBAC {
       aliases: aliases, needs: [.roles], traits: traits, examples: examples,
       judging: subjects
     ) { role, cluster in
-      if role.rules.contains(where: \.grantsEverything) { return .notApplicable }
+      if role.rules.contains(where: \.grantsEverything) {
+        return grantsByWildcard(powers, role, in: cluster) ? .reportedElsewhere : .notApplicable
+      }
       let granted = Role.powers(of: role.rules, among: powers)
       guard let found = powers.lazy.compactMap({ granted[$0] }).first, !isRoleExempt(role) else {
-        return powers.contains(.exec) && entersPodsByWildcard(role, in: cluster)
-          ? .reportedElsewhere : .passes
+        return grantsByWildcard(powers, role, in: cluster) ? .reportedElsewhere : .passes
       }
       let note: String? = found.rule.resources.contains("*") ? noteOnWildcard : nil
       let held: [Power] = powers.filter { granted[$0] != nil }
@@ -71,10 +72,10 @@ extension RBAC {
     }
   }
 
-  /// Reading `*` includes get on pods/exec. rbac/no-cluster-wide-secrets reports such a role.
-  private static func entersPodsByWildcard(_ role: Role, in cluster: Cluster) -> Bool {
-    guard
-      role.rules.contains(where: { !$0.isNarrowed && $0.allows("get") && $0.covers("pods/exec") }),
+  /// rbac/no-wildcard-roles or rbac/no-cluster-wide-secrets reports such a role.
+  private static func grantsByWildcard(_ powers: [Power], _ role: Role, in cluster: Cluster) -> Bool
+  {
+    guard role.rules.contains(where: { powers.contains(where: $0.includesInWildcard) }),
       case .clusterWide = cluster.access.reach(of: role)
     else { return false }
     return true
