@@ -53,7 +53,7 @@ extension Input {
       # fails
       -- ConfigMap a --
       ↓stringData: {a: b}
-      # passes: storage/claim-sizes reports it
+      # not assessed: storage/claim-sizes reports it
       -- PersistentVolumeClaim a --
       spec: {accessModes: [ReadWriteOnce], resources: {storage: 8Gi}}
       # fails: field names are case-sensitive
@@ -191,6 +191,9 @@ extension Input {
     let isLost =
       fields.problems?.contains { isOwn($0) && $0.losesSetting(of: fields.object) } == true
     let found = verdict(on: fields, isOwn)
+    if case .passes = found, fields.problems?.contains(where: \.isUnknown) == true {
+      return .reportedElsewhere
+    }
     if fields.object.apiVersion == "apiextensions.k8s.io/v1",
       fields.problems?.first(where: isOwn)?.path == "spec", fields.object.spec["version"] != nil,
       fields.object.spec["versions"] == nil

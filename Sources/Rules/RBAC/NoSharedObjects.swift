@@ -44,7 +44,7 @@ extension RBAC {
         resources: [configmaps]
         resourceNames: [settings]
         verbs: [get]
-      # passes: rbac/no-broad-groups covers it
+      # not assessed: rbac/no-broad-groups covers it
       -- Role --
       rules:
       - apiGroups: [""]
@@ -53,11 +53,20 @@ extension RBAC {
       """,
     judging: \.bindings
   ) { binding, cluster in
-    guard let broad = broadGroup(of: binding), let role = cluster.access.role(of: binding),
-      let rule = role.rules.first(where: {
-        isOfOneObject($0, binding) && !isHarmless($0, within: binding)
-      })
-    else { return .passes }
+    guard let broad = broadGroup(of: binding) else { return .passes }
+    guard let role = cluster.access.role(of: binding) else {
+      if isDiscovery(binding, in: cluster) { return .passes }
+      if ["cluster-admin", "admin", "edit"].contains(binding.roleName) {
+        return .reportedElsewhere
+      }
+      return Role.isBuiltInName(binding.roleName) ? .passes : .notAssessed(missing: .roles)
+    }
+    let harmful = role.rules.filter { !isHarmless($0, within: binding) }
+    guard let rule = harmful.first(where: { isOfOneObject($0, binding) }) else {
+      return isDiscovery(binding, in: cluster)
+        || harmful.allSatisfy { $0.granted(["update", "patch", "delete"]).isEmpty }
+        ? .passes : .reportedElsewhere
+    }
     let words = rule.resources.first == "configmaps" ? "change" : "send requests to"
     let group = broad.name == "system:authenticated" ? "every user and pod" : "every pod"
     return .fails(
