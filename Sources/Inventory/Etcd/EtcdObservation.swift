@@ -34,7 +34,9 @@ public struct EtcdSeenMember: Sendable {
   public let folder: String?
   public let location: Location
 
-  public var isLearner: Bool { listed?.isLearner ?? status?.isLearner ?? false }
+  public var isLearner: Bool {
+    listed?.isLearner ?? status?.isLearner ?? healths.contains(where: \.isLearnersAnswer)
+  }
   /// A member without a name has never started.
   public var hasStarted: Bool { listed?.hasStarted ?? true }
 

@@ -20,14 +20,16 @@ extension Etcd {
       -- etcdctl/member-list.txt --
       a1, started, etcd-1, https://etcd-1:2380, https://10.0.1.11:2379, false
       ↓a2, started, etcd-2, https://etcd-2:2380, https://10.0.2.11:2379, true
-      # passes: etcd/started-members reports a member that never started
+      # not assessed: etcd/started-members reports a member that never started
       -- etcdctl/member-list.txt --
-      a1, started, etcd-1, https://etcd-1:2380, https://10.0.1.11:2379, false
       a2, unstarted, , https://etcd-2:2380, , true
+      # fails
+      -- etcdctl/endpoint-health.json --
+      [↓{"endpoint":"https://10.0.2.11:2379","health":false,"took":"3ms","error":"etcdserver: rpc not supported for learner"}]
       """,
     judging: \.etcd.seenMembers
   ) { member, _ in
-    if !member.hasStarted { return .notApplicable }
+    if !member.hasStarted { return member.isLearner ? .reportedElsewhere : .notApplicable }
     if !member.isLearner { return .passes }
     return .fails("is still a learner and cannot vote")
   }
