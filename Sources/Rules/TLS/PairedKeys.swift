@@ -30,6 +30,10 @@ extension TLS {
       cp-1$ kube-apiserver --tls-cert-file=/etc/kubernetes/pki/ca.crt --tls-private-key-file=/etc/kubernetes/pki/old.key
       -- hosts/cp-1/etc/kubernetes/pki/old.crt --
       <server.crt>
+      # fails
+      cp-1$ kube-controller-manager --cluster-signing-cert-file=/etc/kubernetes/pki/ca.crt ↓--cluster-signing-key-file=/etc/kubernetes/pki/sa.key
+      -- hosts/cp-1/etc/kubernetes/pki/sa.key --
+      <other.pub>
       """,
     judging: \.everyComponent
   ) { component, cluster in
@@ -42,9 +46,17 @@ extension TLS {
     for (flag, keyFlag) in keyFlags where component.has(flag) && component.has(keyFlag) {
       // A key belongs to the certificate of the same name; tls/matching-keys checks that.
       guard let key = component[keyFlag].value, key.hasSuffix(".key"),
-        let own = component[flag].value.flatMap(certificate),
-        let other = certificate(at: key.dropLast(4) + ".crt")
+        let own = component[flag].value.flatMap(certificate)
       else { continue }
+      let fix = Fix("Set --\(keyFlag) to the key of \(own.fileName).")
+      guard let other = certificate(at: key.dropLast(4) + ".crt") else {
+        guard let found = cluster.trust.keys(at: key, near: component.location.file).first,
+          found.location.path.hasSuffix(key), found.key != own.certificate.publicKey
+        else { continue }
+        return .fails(
+          "uses \(own.fileName) with \(found.title), which is not its key",
+          at: component[keyFlag].location, fix: fix)
+      }
       if own.certificate.publicKey == other.certificate.publicKey {
         verdict = .passes
         continue
@@ -56,7 +68,7 @@ extension TLS {
       if isInUse || other.certificate.isCA {
         return .fails(
           "uses \(own.fileName) with the key of \(other.fileName)", at: component[keyFlag].location,
-          fix: Fix("Set --\(keyFlag) to the key of \(own.fileName)."))
+          fix: fix)
       }
     }
     return verdict

@@ -48,6 +48,11 @@ extension TLS {
       <private.key>
       # not applicable
       cp-1$ kube-apiserver --profiling=false
+      # not assessed: the controller manager signs with another file
+      cp-1$ kube-apiserver --service-account-key-file=/pki/sa.key --service-account-signing-key-file=/pki/sa.key
+      cp-1$ kube-controller-manager --service-account-private-key-file=/pki/ca.key
+      -- hosts/cp-1/pki/sa.key --
+      <private.key>
       """,
     judging: \.tokenVerifiers
   ) { subject, cluster in
@@ -67,6 +72,13 @@ extension TLS {
           Related("public key of this API server", at: own.location),
           Related("key that signs the tokens", at: key.location),
         ])
+    }
+    // Hosts share their signing key, so one file of each name is enough.
+    let names: [String] = signers.map { $0.key.title } + subject.known.map(\.title)
+    for (component, option) in cluster.signingOptions {
+      guard let name = component[option].value?.pieces("/").last, !names.contains(String(name))
+      else { continue }
+      return .notAssessed(missing: .other("the public half of every key that signs tokens"))
     }
     return .passes
   }
@@ -100,16 +112,15 @@ extension Cluster {
 
   /// The components that sign tokens, each with the public part of its key.
   fileprivate var tokenSigners: [(signer: String, key: KeyUse)] {
-    let options = [
-      (apiServers, "service-account-signing-key-file"),
-      (controllerManagers, "service-account-private-key-file"),
-    ]
-    return options.flatMap { components, option in
-      components.flatMap { component in
-        trust.keys(at: component[option].value, near: component.location.file).prefix(1).map {
-          (component.title, $0)
-        }
+    signingOptions.flatMap { component, option in
+      trust.keys(at: component[option].value, near: component.location.file).prefix(1).map {
+        (component.title, $0)
       }
     }
+  }
+
+  fileprivate var signingOptions: [(Component, String)] {
+    apiServers.map { ($0, "service-account-signing-key-file") }
+      + controllerManagers.map { ($0, "service-account-private-key-file") }
   }
 }
