@@ -105,6 +105,16 @@ extension APIServer {
       resources:
       - resources: [secrets]
         providers: [{kms: {apiVersion: v2, name: vault, endpoint: ↓"unix:///var/run/kms/a.sock"}}]
+      # fails
+      cp-2$ kube-apiserver --v=2
+      -- hosts/cp-1/etc/kubernetes/manifests/etcd.yaml --
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: etcd}
+      spec:
+        containers:
+        - command: [etcd, --data-dir=/data]
+          volumeMounts: [{name: data, mountPath: /data, readOnly: ↓true}]
       """,
     judging: \.mountingComponents
   ) { server, cluster in
@@ -123,15 +133,17 @@ extension APIServer {
           at: setting.location, fix: "Remove the quotes, or put them around the whole argument.")
       }
       if !path.hasPrefix("/"), isFile(setting.name) { unplaced.append(setting.name) }
-      guard path.hasPrefix("/"), isFile(setting.name) else { continue }
-      if setting.name == "audit-log-path", let mount = server.container?.mount(of: path),
+      let isData = server.program == .etcd && ["data-dir", "wal-dir"].contains(setting.name)
+      if isData || setting.name == "audit-log-path", path.hasPrefix("/"),
+        let mount = server.container?.mount(of: path),
         mount["readOnly"]?.bool == true
       {
         return .fails(
-          "cannot start, because its audit log volume is read-only",
+          "cannot start, because its \(isData ? "data" : "audit log") volume is read-only",
           at: mount["readOnly"]?.location,
           fix: "Set readOnly: false for this volumeMount.")
       }
+      guard path.hasPrefix("/"), isFile(setting.name) else { continue }
       if (mounts + inImage).contains(where: { path.isInside($0) }) { continue }
       let message =
         setting.name == "audit-log-path"

@@ -41,6 +41,8 @@ extension Controllers {
       # passes
       cp-1$ kube-controller-manager --controllers=* --root-ca-file=/pki/ca.crt \
       --service-account-private-key-file=/pki/sa.key
+      # fails
+      cp-1$ kube-controller-manager ↓--enable-garbage-collector=false
       """,
     judging: \.controllerManagers
   ) { manager, cluster in
@@ -48,6 +50,17 @@ extension Controllers {
     // The API server of Karmada only stores workloads for other clusters.
     let isOfKarmada = manager.source == .workload && manager.host.holds("karmada")
     if isOfKarmada { return .notApplicable }
+    // cmd/kube-controller-manager/app, `newGarbageCollectorController`.
+    let collector = manager["enable-garbage-collector"]
+    if collector.bool == false {
+      return .fails(
+        "does not run garbage-collector-controller", at: collector.location,
+        fix: Fix(
+          """
+          Check that no object you need has a deleted owner, because it will be deleted too. Then \
+          remove --enable-garbage-collector from the controller managers and API servers.
+          """, .remove("enable-garbage-collector")))
+    }
     guard option.isSet else { return withoutKey(manager, in: cluster) ?? .notApplicable }
     let names = option.list
     let all = names.contains("*")
