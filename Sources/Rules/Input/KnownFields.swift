@@ -191,6 +191,7 @@ extension Input {
     let isLost =
       fields.problems?.contains { isOwn($0) && $0.losesSetting(of: fields.object) } == true
     let found = verdict(on: fields, isOwn)
+      .leading(indentingCompletes(fields, isOwn) ? ["input/required-fields"] : [])
     if case .passes = found, fields.problems?.contains(where: \.isUnknown) == true {
       return .reportedElsewhere
     }
@@ -205,6 +206,21 @@ extension Input {
     }
     return isLost
       ? found.advising(fixForLostSetting) : found.mitigated(by: leftover)
+  }
+
+  /// Whether required fields are missing, and each is among the reported ones that lack indentation.
+  private static func indentingCompletes(
+    _ fields: ObjectFields, _ isReported: (FieldProblem) -> Bool
+  ) -> Bool {
+    let problems = fields.problems ?? []
+    var missing = Set(problems.filter { $0.kind == .missing }.map { "\($0.path).\($0.name)" })
+    if missing.isEmpty { return false }
+    for problem in problems where isReported(problem) {
+      guard case .unknown(.outdented(let key)) = problem.kind else { continue }
+      let parent = problem.path.isEmpty ? key : "\(problem.path).\(key)"
+      missing.remove("\(parent).\(problem.name)")
+    }
+    return missing.isEmpty
   }
 
   private static let leftover = "the field may just be a leftover"
