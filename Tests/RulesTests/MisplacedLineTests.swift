@@ -31,6 +31,16 @@ import Testing
 
   @Test(arguments: [
     ("v1", "Service", "spec:\n  selector:\n  app: web", "indent it under selector"),
+    (
+      "rbac.authorization.k8s.io/v1", "RoleBinding",
+      "roleRef: {kind: Role, name: a}\nsubjects:\n- kind: User\nname: ann",
+      "indent it under subjects[0]"
+    ),
+    (
+      "rbac.authorization.k8s.io/v1", "RoleBinding",
+      "roleRef: {kind: Role, name: a}\nsubjects:\n- {kind: User, name: ann}\nnamespace: shop",
+      "it belongs in metadata"
+    ),
     ("v1", "ConfigMap", "data:\n  a: b\nLEVEL: info", "indent it under data"),
     ("v1", "Service", "  annotations:\n    a/b: c\n  a/d: e", "indent it under annotations"),
     (

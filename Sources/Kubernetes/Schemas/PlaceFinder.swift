@@ -70,6 +70,18 @@ struct PlaceFinder {
       return (isEmpty || ["spec", "network"].contains(name) && before.value[name] == nil)
         && has(name, field)
         ? (before.key, true) : nil
+    case .list(let inner):
+      let items = before.value.items
+      guard case .object(let itemType) = FieldCode(number: inner), let last = items.last,
+        !last.entries.isEmpty, last[name] == nil, has(name, field)
+      else { return nil }
+      // The last item lacks a required field, which stands here without belonging here.
+      let isCutOff = table.fields[table.types[itemType].fields].contains { candidate in
+        let key = table.name(candidate)
+        return candidate.isNeeded && last[key] == nil && node[key] != nil
+          && table.field(type, named: key) == nil
+      }
+      return isCutOff ? ("\(before.key)[\(items.count - 1)]", true) : nil
     case .anything:
       return isEmpty && ["metadata", "values", "valuesObject"].contains(before.key)
         ? (before.key, before.key == "metadata") : nil
