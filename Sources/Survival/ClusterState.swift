@@ -37,6 +37,9 @@ public struct NodeState: Sendable {
   /// What pods may request in all, `pods` among them; nil if the node does not tell.
   public var allocatable: [String: Quantity]?
 
+  /// Whether the node controller does not hear of it any more.
+  public var isUnreachable: Bool { taints.contains { $0.key == "node.kubernetes.io/unreachable" } }
+
   public init(
     name: String, labels: [String: String] = [:], taints: [Taint] = [], isCordoned: Bool = false,
     allocatable: [String: Quantity]? = nil

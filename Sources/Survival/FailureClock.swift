@@ -27,7 +27,19 @@ extension ClusterState {
   /// takes the loss for its own fault.
   public func nodesWithoutEvictions(losing lost: [Int]) -> Int {
     // Without any node, nothing can be replaced anyway.
-    lost.count >= nodes.count ? 0 : lost.count - evicted(of: lost).count
+    lost.count >= nodes.count ? 0 : lost.count - evicted(of: lost, in: zoneCounts).count
+  }
+
+  /// How many nodes each zone has, and how many of them are not ready.
+  typealias ZoneCounts = [String: (all: Int, unready: Int)]
+
+  var zoneCounts: ZoneCounts {
+    var counts: ZoneCounts = [:]
+    for node in nodes where node.isCounted {
+      counts[node.zone, default: (0, 0)].all += 1
+      if node.isUnready { counts[node.zone, default: (0, 0)].unready += 1 }
+    }
+    return counts
   }
 
   /// Of some lost nodes, those whose pods are evicted at all.
@@ -35,17 +47,16 @@ extension ClusterState {
   /// `node_lifecycle_controller.go`, `ComputeZoneState`: where three nodes or more and at least 55 % of a
   /// zone are gone, but not all, the controller takes it for its own fault. In a zone of up to 50 nodes
   /// it then evicts nothing; nor does it where no node at all is left.
-  func evicted(of lost: [Int]) -> [Int] {
+  func evicted(of lost: [Int], in zones: ZoneCounts) -> [Int] {
     if lost.count >= nodes.count { return [] }
-    if lost.count < 3 { return lost }
     var gone: [String: Int] = [:]
-    for node in lost where nodes[node].isCounted { gone[nodes[node].zone, default: 0] += 1 }
-    var all: [String: Int] = [:]
-    for node in nodes where node.isCounted && gone[node.zone] != nil {
-      all[node.zone, default: 0] += 1
+    for node in lost where nodes[node].isCounted && !nodes[node].isUnready {
+      gone[nodes[node].zone, default: 0] += 1
     }
     return lost.filter { node in
-      let (away, whole) = (gone[nodes[node].zone] ?? 0, all[nodes[node].zone] ?? 0)
+      let zone = nodes[node].zone
+      let away: Int = gone[zone, default: 0] + (zones[zone]?.unready ?? 0)
+      let whole: Int = zones[zone]?.all ?? 0
       return away < 3 || away == whole || whole > 50 || away * 100 < whole * 55
     }
   }
@@ -60,6 +71,10 @@ extension NodeState {
         ?? ""
     }
     return "\(label("region"))\u{0}\(label("zone"))"
+  }
+
+  fileprivate var isUnready: Bool {
+    isUnreachable || taints.contains { $0.key == "node.kubernetes.io/not-ready" }
   }
 
   fileprivate var isCounted: Bool { labels["node.kubernetes.io/exclude-disruption"] == nil }

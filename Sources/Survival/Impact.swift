@@ -69,7 +69,7 @@ extension Simulation {
   /// What becomes of the workloads when some nodes fail together and stay dark.
   public mutating func impact(of nodes: [Int], clock: FailureClock) -> Impact {
     var found: [String: Impact.Workload] = [:]
-    let evicted = Set(state.evicted(of: nodes))
+    let evicted = Set(state.evicted(of: nodes, in: zoneCounts))
     func change(_ demand: Int, _ body: (inout Impact.Workload) -> Void) {
       let title = state.demands[demand].workload
       var workload =

@@ -7,6 +7,7 @@ public struct Simulation: Sendable {
   /// The pods on each node, as indexes of `ClusterState.pods`.
   public internal(set) var podsByNode: [[Int]]
   let table: BudgetTable
+  let zoneCounts: ClusterState.ZoneCounts
   /// Whether small cases are searched; otherwise only what is proven is answered.
   let searches: Bool
   /// How many pods of each workload are ready.
@@ -22,6 +23,7 @@ public struct Simulation: Sendable {
     }
     podsByNode = pods
     table = BudgetTable(state)
+    zoneCounts = state.zoneCounts
     var ready: [String: Int] = [:]
     for pod in state.pods where pod.isReady && !pod.isLeaving && pod.node != nil {
       ready[state.demands[pod.demand].workload, default: 0] += 1

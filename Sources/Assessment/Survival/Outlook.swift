@@ -58,7 +58,7 @@ public struct Outlook: Sendable {
   public let rows: [Row]
   /// `You may lose any node, and zone b, not zone a.`
   public let summary: String
-  /// Where the control plane stands; nil if not all of it is known.
+  /// Where the control plane stands; nil if not all of it is known and running.
   public let ladder: HostLadder?
   /// What the answers rest on.
   public let assumptions: [String]

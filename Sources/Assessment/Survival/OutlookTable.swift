@@ -30,7 +30,8 @@ extension Outlook {
     }
     self.init(
       columns: table.columns.map(\.column), rows: Self.folded(shown), summary: summary,
-      ladder: prospects.plane.flatMap { plane in
+      ladder: prospects.plane.flatMap { plane -> HostLadder? in
+        guard prospects.dark.isEmpty else { return nil }
         let shared = cluster.placement.failureDomains.filter { $0.kind == "host" }
         return HostLadder(plane, on: shared.map { ($0.name, $0.members) })
       }, assumptions: prospects.assumptions)
@@ -56,7 +57,8 @@ final class OutlookTable {
     var columns: [Source] = []
     if let plane = prospects.plane, let all = plane.apiServers ?? plane.members {
       let name = plane.apiServers == nil ? "etcd" : "API"
-      columns.append(Source(column: .init(name: name, now: "\(all)/\(all)"), workloads: []))
+      let now: Int = prospects.planeNow?.apiServers ?? prospects.planeNow?.members ?? all
+      columns.append(Source(column: .init(name: name, now: "\(now)/\(all)"), workloads: []))
     }
     var roles: [Purpose: Set<String>] = [:]
     for demand in prospects.state.demands {
@@ -119,6 +121,8 @@ final class OutlookTable {
 
   private func cell(_ loss: ControlPlane.Loss?) -> Outlook.Cell {
     guard let loss, let plane = prospects.plane else { return .same }
+    let now = prospects.planeNow
+    if loss.apiServers == now?.apiServers, loss.members == now?.members { return .same }
     for (left, all) in [(loss.apiServers, plane.apiServers), (loss.members, plane.members)] {
       if let left, let all, left < all { return .less("\(left)/\(all)") }
     }

@@ -35,6 +35,10 @@ struct Prospects {
   /// The one machine through which each node reaches the API, by its number.
   let servers: [Int: String]
   private let guards: [PodGuard]
+  /// The machines of the control plane that count as lost already.
+  let dark: Set<String>
+  /// What runs without them.
+  let planeNow: ControlPlane.Loss?
 
   /// nil if nothing is known that could fail.
   init?(_ cluster: Cluster) {
@@ -64,13 +68,29 @@ struct Prospects {
     if state.nodes.contains(where: { $0.allocatable == nil }) {
       assumptions.append("Nodes of unknown size are assumed to have room for every pod.")
     }
+    let domains = cluster.domains(state, plane)
+    var unreachable: Set<String> = []
+    for domain in domains where domain.kind == "node" && state.nodes[domain.nodes[0]].isUnreachable
+    {
+      unreachable.formUnion(domain.machines)
+    }
+    // The API gave the dump: if it needs these machines, only their kubelets have stopped.
+    let areNeeded = plane?.loss("", "", { unreachable.contains($0.name) }).isOutage == true
+    for name in unreachable.sorted() {
+      assumptions.append(
+        "Node \(name) is unreachable: its control plane is assumed to \(areNeeded ? "run" : "be down")."
+      )
+    }
+    let dark: Set<String> = areNeeded ? [] : unreachable
+    self.dark = dark
+    planeNow = plane?.loss("", "") { dark.contains($0.name) }
     self.state = state
     self.plane = plane
     self.assumptions = assumptions
     clock = cluster.placement.failureClock
     addsNodes = cluster.placement.addsNodes
     simulation = Simulation(state)
-    domains = cluster.domains(state, plane)
+    self.domains = domains
     let soleServers = plane == nil ? [:] : cluster.trust.soleServers
     servers = Dictionary(
       state.nodes.indices.compactMap { index in
@@ -127,7 +147,8 @@ struct Prospects {
     if !locks.isEmpty {
       impact.refuse { workload in locks.contains { $0.covers(workload.title) } }
     }
-    let loss = plane?.loss(domain.kind, domain.name) { domain.machines.contains($0.name) }
+    let machines = domain.machines.union(dark)
+    let loss = plane?.loss(domain.kind, domain.name) { machines.contains($0.name) }
     let isOutOfReach =
       !cutOff.isEmpty
       && state.nodes.indices.allSatisfy {
