@@ -27,6 +27,10 @@ public struct Demand: Sendable, Hashable {
   public var priority = 0
   /// Whether a ResourceQuota that came or shrank after the pod refuses its successor.
   public var breaksQuota = false
+  /// Whether the template of its workload names the node.
+  var isPinned = false
+  /// What may keep its successor away even if the board has a node for it.
+  var doubt: Impact.Stay?
 
   public init(namespace: String, labels: [String: String] = [:]) {
     self.namespace = namespace

@@ -18,6 +18,10 @@ public struct Impact: Sendable {
     /// Something that is down itself has to admit new pods.
     case admission
     case spread, antiAffinity, selection, volume, room
+    /// Its template has a `nodeName`.
+    case pinned
+    /// These may keep a successor away; the input does not decide it.
+    case quota, unseenVolume, device, operated
 
     public static func < (a: Stay, b: Stay) -> Bool { a.rawValue < b.rawValue }
   }
@@ -105,8 +109,15 @@ extension Simulation {
       let preempts =
         group.reason == .room && mayPreempt(state.demands[group.demand], lost: Set(nodes))
       let staying = preempts ? 0 : group.pending.lowerBound
+      let placed = group.count - group.pending.upperBound
+      let doubt = state.demands[group.demand].doubt
       change(group.demand) { workload in
-        workload.returning += group.count - group.pending.upperBound
+        if let doubt, placed > 0 {
+          workload.uncertain += placed
+          workload.stays.insert(doubt)
+        } else {
+          workload.returning += placed
+        }
         workload.uncertain += group.pending.upperBound - staying
         if let reason = group.reason { workload.stays.insert(reason) }
       }
@@ -149,6 +160,7 @@ extension Demand {
   /// Why nothing replaces the pod on a lost node, whatever room there is.
   fileprivate func stay(isEvicted: Bool, _ patience: Int?) -> Impact.Stay? {
     if successor == .none { return .isSingle }
+    if isPinned { return .pinned }
     if !isEvicted { return .evictionsStop }
     if patience == nil { return .tolerates }
     if successor == .ofSameName { return .ofSameName }

@@ -8,11 +8,16 @@ struct OwnerIndex {
   private(set) var replicas: [String: Int] = [:]
   /// The Deployment, or what else made it, of each ReplicaSet.
   private var makers: [String: String] = [:]
+  /// The titles of the workloads whose templates name a node.
+  private(set) var pinned: Set<String> = []
 
   init(_ objects: [Object]) {
     for object in objects {
       guard let workload = Workload(object) else { continue }
       if let count = workload.declaredReplicas { replicas[title(object)] = count }
+      if object.kind != "Pod", workload.template.spec["nodeName"].given?.text?.isEmpty == false {
+        pinned.insert(title(object))
+      }
       guard object.kind == "ReplicaSet", let maker = object.controller else { continue }
       makers[title(object)] = title(maker, in: object)
     }
@@ -27,7 +32,8 @@ struct OwnerIndex {
     let title = title(controller, in: pod)
     switch controller["kind"]?.text {
     case "DaemonSet", "Node": return (title, .withNode)
-    case "StatefulSet": return (title, .ofSameName)
+    // Strimzi waits for the old pod too: strimzi-kafka-operator#13101.
+    case "StatefulSet", "StrimziPodSet": return (title, .ofSameName)
     case "ReplicaSet": return (makers[title] ?? deployment(of: title, pod) ?? title, .anywhere)
     default: return (title, .anywhere)
     }

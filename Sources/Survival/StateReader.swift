@@ -101,6 +101,15 @@ private struct StateReader {
     volumes.add(template, to: &demand)
     demand.breaksQuota = breaksQuota(template, in: demand.namespace)
     (demand.workload, demand.successor) = owners.owner(of: pod)
+    demand.isPinned = owners.pinned.contains(demand.workload)
+    if demand.successor == .anywhere,
+      !["ReplicaSet", "ReplicationController", "Job"].contains(maker["kind"]?.text),
+      template.volumes.contains(where: { $0["persistentVolumeClaim"] != nil })
+    {
+      demand.doubt = .operated
+    }
+    if !template.spec["resourceClaims"].items.isEmpty { demand.doubt = .device }
+    if demand.breaksQuota { demand.doubt = .quota }
     // Longhorn deletes its budget in a drain, unless the node has the last replica of a volume.
     if maker["kind"]?.text == "InstanceManager", volumes.isLonghornReplicated == true {
       demand.successor = .withNode

@@ -32,18 +32,22 @@ struct VolumeIndex {
     }
   }
 
-  /// Adds what the claims of the pod ask for. Missing ones ask for nothing: only a dump of the whole
+  /// Adds what the claims of the pod ask for. Missing ones leave a doubt: only a dump of the whole
   /// cluster has them all.
   func add(_ template: PodTemplate, to demand: inout Demand) {
     for volume in template.volumes {
       guard let name = volume["persistentVolumeClaim"]["claimName"]?.text else { continue }
       let key = "\(demand.namespace)/\(name)"
-      guard let claim = claims[key] else { continue }
+      guard let claim = claims[key] else {
+        demand.doubt = .unseenVolume
+        continue
+      }
       if claim.spec["accessModes"].items.contains(where: { $0.text == "ReadWriteOncePod" }) {
         demand.exclusiveClaims.append(key)
       }
       if let bound = claim.spec["volumeName"]?.text, !bound.isEmpty {
         add(volumes[bound], to: &demand.place)
+        if volumes[bound] == nil { demand.doubt = .unseenVolume }
         // Local disks and shared file systems are not attached.
         let source = volumes[bound]?.spec
         let driver = source["csi"]["driver"]?.text ?? ""

@@ -172,7 +172,7 @@ extension Impact.Stay {
     case .isSingle: ("no controller recreates the pod", "run it in a Deployment")
     case .ofSameName:
       (
-        "a StatefulSet waits until its lost pod is confirmed gone",
+        "its controller waits until the lost pod is confirmed gone",
         "once the machine is confirmed off, kubectl delete node NODE"
       )
     case .disk:
@@ -202,6 +202,12 @@ extension Impact.Stay {
     case .volume:
       ("its volume can only be used where it was", "replicate the data to another place")
     case .room: ("no other node has room for it", "add a node, or lower the requests")
+    case .pinned: ("its new pods go to the same node", "remove nodeName from its template")
+    case .quota: ("a ResourceQuota may refuse its new pod", nil)
+    case .unseenVolume:
+      ("its volume is not in the input", "add the PersistentVolumes and their claims to the input")
+    case .device: ("whether another node has the devices that it claims is not known", nil)
+    case .operated: ("its operator decides whether the pod and its data move", nil)
     }
   }
 }
