@@ -44,7 +44,7 @@ extension Scenario {
     for (node, drain) in prospects.roll() {
       let name = state.nodes[node].name
       for event in Self.obstacles(to: drain, prospects) { notes.add(event, name) }
-      if drain.answer == .always { continue }
+      if drain.answer == .always, !prospects.lacksBudgets { continue }
       // Where the pods of earlier nodes went was a choice.
       if drain.answer == .never, prospects.drain(node).answer == .never {
         stuck.append(name)
@@ -67,6 +67,7 @@ extension Scenario {
 
   private static func chance(_ drain: Drain, _ prospects: Prospects) -> String {
     let state = prospects.state
+    if prospects.lacksBudgets { return "PodDisruptionBudgets, which could not be read" }
     if state.waitsForOperator(drain) { return "an operator" }
     let hasQuota = drain.recovery.groups.contains { state.demands[$0.demand].breaksQuota }
     return hasQuota ? "a ResourceQuota" : "where the scheduler puts the pods"

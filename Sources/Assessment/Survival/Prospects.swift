@@ -24,6 +24,8 @@ struct Prospects {
   let clock: FailureClock
   /// Whether new nodes come for pods without one.
   let addsNodes: Bool
+  /// Whether `kready collect` could not list the disruption budgets.
+  let lacksBudgets: Bool
   /// What the answers rest on.
   let assumptions: [String]
   /// Whether the control plane is only taken to be where kubeadm sets it up.
@@ -64,6 +66,11 @@ struct Prospects {
       guard let plane else { return nil }
       let judged = plane.apiServers == nil ? "etcd" : "the API"
       assumptions.append("The input has no running pods, so only \(judged) is judged.")
+    }
+    let unlisted = cluster.inputs.unlistedKinds
+    lacksBudgets = unlisted.contains("poddisruptionbudgets.policy")
+    if !unlisted.isEmpty {
+      assumptions.append("What could not be read (objects/not-read.txt) may change these answers.")
     }
     if state.nodes.contains(where: { $0.allocatable == nil }) {
       assumptions.append("Nodes of unknown size are assumed to have room for every pod.")
@@ -175,6 +182,7 @@ struct Prospects {
 
   mutating func drain(_ node: Int) -> Drain {
     var drain = simulation.drain(node)
+    if lacksBudgets, drain.answer == .always { drain.answer = .depends }
     if state.waitsForOperator(drain) { drain.answer = .depends }
     // New nodes may take the pods that use up a budget.
     if addsNodes, drain.answer == .never, drain.held.isEmpty,
