@@ -214,4 +214,11 @@ import Testing
       [.drain(["a"])], nodes, MadeCluster.pods("vm", on: "a"), budget, full, ofWeb)
     #expect(stuck.scenarios.map(\.survives) == [false])
   }
+
+  @Test func aCordonIsNamed() throws {
+    let closed = nodes.replacing("taints: []", with: "unschedulable: true")
+    let found = try report(
+      [.lose(kind: "node", names: ["a"])], closed, MadeCluster.pods("web", on: "a"))
+    #expect(found.scenarios.first?.events.last?.text.contains("cordoned") == true)
+  }
 }

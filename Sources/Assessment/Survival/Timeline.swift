@@ -196,9 +196,12 @@ extension Impact.Stay {
     case .spread:
       ("its spread still counts the lost nodes", "set nodeTaintsPolicy: Honor in the constraint")
     case .antiAffinity:
-      ("its anti-affinity leaves no other node", "prefer it instead of requiring it, or add a node")
+      ("pod affinity, anti-affinity or a host port leaves no other node", "relax it, or add a node")
     case .selection:
-      ("no other node has the labels and taints it asks for", "give them to a second node")
+      (
+        "every other node is cordoned, has a taint, or lacks a label it asks for",
+        "make a second node available to it"
+      )
     case .volume:
       ("its volume can only be used where it was", "replicate the data to another place")
     case .room: ("no other node has room for it", "add a node, or lower the requests")
