@@ -14,6 +14,7 @@ public struct Script: Sendable {
   /// What several scripts share; they include it by a line of their own.
   private static let parts = [
     (line: ". ./values.sh", bytes: PackageResources.values_sh),
+    (line: ". ./tokens.sh", bytes: PackageResources.tokens_sh),
     (line: ". ./common.sh", bytes: PackageResources.common_sh),
     (line: ". ./host.sh", bytes: PackageResources.host_sh),
   ]

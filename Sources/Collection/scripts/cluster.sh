@@ -8,6 +8,7 @@
 # keeps the names, types, keys and TLS certificates, but no other values.
 
 . ./values.sh
+. ./tokens.sh
 . ./common.sh
 
 # Whether no rule uses a kind: events, reports of scanners, and what programs keep for themselves.

@@ -33,7 +33,7 @@ store() {
 # Replaces passwords, tokens and private keys in JSON, YAML, units and command lines. What is left
 # shows that there was one: REMOVED_BY_KREADY, or <removed> if the value may be something else.
 redact() {
-  awk "$value_functions"'
+  awk "$value_functions$token_functions"'
     BEGIN {
       word = "(passw(or)?d|passphrase|requirepass|masterauth|[ \"._-]pass|pgpass|pwd|vpn-auth|token|secret|" \
         "credentials?|(api|access|secret|private|encryption|signing|master|auth|certificate|routing|" \
@@ -144,100 +144,6 @@ redact() {
         }
         if (end) { printf "%s", substr(piece, end); isOpen = 0 }
       }
-    }
-
-    function withoutKeys(text,  out, rest, end) {
-      while (match(text, /-----BEGIN [A-Z ]*PRIVATE KEY( BLOCK)?-----/)) {
-        out = out substr(text, 1, RSTART + RLENGTH - 1)
-        rest = substr(text, RSTART + RLENGTH)
-        end = index(rest, "-----END ")
-        if (!end && !isJSON) { isInKey = 1; return out }
-        if (!end) end = match(rest, /",?$/)
-        out = out "\\nREMOVEDBYKREADY\\n"
-        text = end ? substr(rest, end) : ""
-      }
-      return withoutEncodedKeys(out text)
-    }
-
-    # Keeps what one pattern matches, and replaces what the other matches right after it.
-    function withoutNext(text, start, secret,  out, lower, at, count) {
-      for (lower = tolower(text); ; lower = substr(lower, at)) {
-        # mawk is slow to find a match in a long text, even a near one.
-        if (!(match(substr(lower, 1, 1000), start) && RSTART + RLENGTH < 900) && !match(lower, start)) break
-        at = RSTART + RLENGTH
-        out = out substr(text, 1, at - 1)
-        text = substr(text, at)
-        count = lengthOfReferences(text)
-        if (match(substr(text, count + 1), secret)) count += RLENGTH
-        # In user:<password>@host, a host follows.
-        if (!count || (text ~ /^@/ && substr(out, length(out) - 4) == "u003e")) continue
-        out = out hiddenPassword(substr(text, 1, count))
-        at += count
-        text = substr(text, count + 1)
-      }
-      return out text
-    }
-
-    function withoutIssued(text,  out, found) {
-      while (match(text, issued "[A-Za-z0-9_.+/-]+=*")) {
-        out = out substr(text, 1, RSTART - 1)
-        found = substr(text, RSTART, RLENGTH)
-        text = substr(text, RSTART + RLENGTH)
-        # Names and paths may hold a prefix too, as task-proj-a does.
-        if (length(found) > 23 && found ~ /[A-Z]|^(dop|px|sk-or)/ &&
-          (out !~ /[A-Za-z0-9_-]$/ || out ~ /\\[nt]$/)) found = "REMOVED_BY_KREADY"
-        out = out found
-      }
-      return out text
-    }
-
-    function withoutTokens(text, lower,  out, found, at, password) {
-      # Base64 of gzip, key stores, keys in DER and kubeconfigs. k3s, Rancher and Helm keep copies of objects so.
-      if (lower ~ /h4si|u3\+7q|"m[chi]|yxbpvm/ &&
-        match(text, /"(H4sI|\/u3\+7Q|MII...IBA(zCC|AK[BC]|DANBgkq)|MHcCAQEEI|MIG.AgE(AMB|BBD)|MC4CAQAwBQ|YXBpVmVyc2lvbj)[A-Za-z0-9+\/]+=*",?$/)) {
-        found = substr(text, RSTART + 1)
-        sub(/",?$/, "", found)
-        out = substr(text, 1, RSTART)
-        text = out ofSameLength(found) substr(text, length(out found) + 1)
-        out = ""
-      }
-      if (lower ~ /user|-u|-t[ =]|-a |pass|identified|\/webhook|hc-ping|\/import\/|sig=/) {
-        text = withoutNext(text, nameless, "^([^ \t\"\047\\\\,]|\\\\u0026)+")
-      }
-      while (index(text, "@tcp(") && match(text, /:[^ "\047\\\/][^ "\047\\]*@tcp\(/)) {
-        out = out substr(text, 1, RSTART)
-        found = substr(text, RSTART + 1, RLENGTH - 6)
-        text = substr(text, RSTART + RLENGTH)
-        out = out hiddenPassword(found) "@tcp("
-      }
-      text = out text
-      out = ""
-      gsub(/https:\/\/[A-Za-z0-9_-]*[0-9][A-Za-z0-9_-]*@/, "https://REMOVED@", text)
-      gsub(/AGE-SECRET-KEY-1[A-Z0-9]+/, "REMOVED_BY_KREADY", text)
-      gsub(/eyJ[A-Za-z0-9_=-]+\.[A-Za-z0-9_=-]+\.[A-Za-z0-9_=-]*/,
-        "eyJSRU1PVkVEIjoiYnkga3JlYWR5In0.REMOVEDBYKREADY.REMOVEDBYKREADY", text)
-      gsub(/AKIA[A-Z0-9][A-Z0-9][A-Z0-9][A-Z0-9][A-Z0-9][A-Z0-9][A-Z0-9][A-Z0-9]+/,
-        "AKIAREMOVEDBYKREADY0", text)
-      gsub(/xprv9[A-Za-z0-9]+/, "xprvREMOVEDBYKREADY", text)
-      # GitHub, GitLab and Slack.
-      if (index(text, "gh") || index(text, "pat") || index(text, "xox")) {
-        gsub(/(gh[opsur]_|github_pat_|glpat-|xox[abeprs]-)[A-Za-z0-9_-]+/, "REMOVED_BY_KREADY", text)
-      }
-      if (index(text, "Basic ") || index(text, "Bearer ")) {
-        # For BusyBox, \/ in brackets stands for the backslash too, so such patterns are strings.
-        gsub("(Basic|Bearer) [A-Za-z0-9+/._-]*[0-9=][A-Za-z0-9+/=._-]*", "Bearer REMOVED_BY_KREADY", text)
-      }
-      if (index(text, "hooks.slack")) gsub("hooks[.]slack[.]com/services/[A-Za-z0-9/]+", "hooks.slack.com/services/REMOVED", text)
-      while (index(text, "@") && match(text, "://[^/?#\"\047, \t@:]*:[^/?#\"\047 \t@<{*][^/?#\"\047 \t@]*@([^/?#\"\047 \t\\\\]*@)?")) {
-        found = substr(text, RSTART, RLENGTH)
-        out = out substr(text, 1, RSTART - 1)
-        text = substr(text, RSTART + RLENGTH)
-        at = index(substr(found, 2), ":") + 1
-        password = substr(found, at + 1, length(found) - at - 1)
-        if (isReference(password)) out = out found
-        else out = out "://user:" (isDoubtful(password) ? "<removed>" : "REMOVED_BY_KREADY") "@"
-      }
-      return withoutLogins(out text, before lower)
     }
 
     # Hides the value of a line by the name that stands in it or in the line before.

@@ -10,6 +10,7 @@
 # than the host, add that name: sudo sh node.sh cluster/ NODE
 
 . ./values.sh
+. ./tokens.sh
 . ./common.sh
 . ./host.sh
 
