@@ -15,6 +15,7 @@ public struct Script: Sendable {
   private static let parts = [
     (line: ". ./values.sh", bytes: PackageResources.values_sh),
     (line: ". ./tokens.sh", bytes: PackageResources.tokens_sh),
+    (line: ". ./hints.sh", bytes: PackageResources.hints_sh),
     (line: ". ./common.sh", bytes: PackageResources.common_sh),
     (line: ". ./host.sh", bytes: PackageResources.host_sh),
   ]

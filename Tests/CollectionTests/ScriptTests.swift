@@ -68,7 +68,7 @@ import Testing
   }
 
   /// What is stored of a file of a host.
-  private func copied(_ file: String) throws -> String {
+  func copied(_ file: String) throws -> String {
     let sandbox = try Sandbox()
     try sandbox.write(file + "\n", "answers/file")
     let text = try #require(Script.all.last?.text.components(separatedBy: "\ncollect_host\n").first)

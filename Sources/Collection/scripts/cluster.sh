@@ -9,6 +9,7 @@
 
 . ./values.sh
 . ./tokens.sh
+. ./hints.sh
 . ./common.sh
 
 # Whether no rule uses a kind: events, reports of scanners, and what programs keep for themselves.
@@ -63,8 +64,8 @@ without_secrets() {
       }
       count = 0
     }
-    count && /^ *("[^"]*": "|"immutable"|[}])/ && match($0, /[^ ]/) >= column &&
-      (RSTART > column || $1 ~ /^([}]|"immutable")/) { held[++count] = $0; next }
+    count && /^ *("[^"]*": [^[{]|[}])/ && match($0, /[^ ]/) >= column &&
+      (RSTART > column || $2 !~ /^"/) { held[++count] = $0; next }
     count { flush(held[1] ~ /stringData/ || $0 ~ /^ *"kind": "(Cluster)?Secret"/) }
     /^ *"(data|stringData)": [{]$/ { column = index($0, "\""); held[++count] = $0; next }
     { print }

@@ -33,7 +33,7 @@ store() {
 # Replaces passwords, tokens and private keys in JSON, YAML, units and command lines. What is left
 # shows that there was one: REMOVED_BY_KREADY, or <removed> if the value may be something else.
 redact() {
-  awk "$value_functions$token_functions"'
+  awk "$value_functions$hint_functions$token_functions"'
     BEGIN {
       word = "(passw(or)?d|passphrase|requirepass|masterauth|[ \"._-]pass|pgpass|pwd|vpn-auth|token|secret|" \
         "credentials?|(api|access|secret|private|encryption|signing|master|auth|certificate|routing|" \
@@ -58,6 +58,7 @@ redact() {
       nameless = "((--user| -u|etcdctl_user)[ =]+(" quote ")?[a-z][a-z0-9_.@-]*:|" \
         "(k3s|rke2) (server|agent)( [^|;&]*)? -t[ =]|^[ \t]*\047?-t=|redis-cli( [^|;&\\\\]*)? -a |" \
         "(mysql|mariadb)[a-z]* ([^|;&\\\\]* )?-u ?[a-z]+ -p|auth-pass [a-z0-9_-]+ |(with password|identified by) |" \
+        "authorization(" quote ")?: *(" quote ")?(bearer|basic|token) |" \
         "api/webhooks/|/webhookb2/|hc-ping[.]com/|/v3/import/|([?&]|u0026)sig=|" \
         "u003cpassword\\\\u003e)(" quote ")?"
       # The installer of k3s writes each word of a unit in quotes, on a line of its own.
@@ -184,6 +185,7 @@ redact() {
     }
 
     $0 ~ issued { $0 = withoutIssued($0) }
+    { $0 = withoutHints($0) }
 
     {
       lower = tolower($0)

@@ -11,6 +11,7 @@
 
 . ./values.sh
 . ./tokens.sh
+. ./hints.sh
 . ./common.sh
 . ./host.sh
 

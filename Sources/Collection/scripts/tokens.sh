@@ -39,7 +39,7 @@ token_functions='
       found = substr(text, RSTART, RLENGTH)
       text = substr(text, RSTART + RLENGTH)
       # Names and paths may hold a prefix too, as task-proj-a does.
-      if (length(found) > 23 && found ~ /[A-Z]|^(dop|px|sk-or)/ &&
+      if (length(found) > 23 && (found ~ /[A-Z]|^(dop|px|sk-or)/ || hasLongWord(found)) &&
         (out !~ /[A-Za-z0-9_-]$/ || out ~ /\\[nt]$/)) found = "REMOVED_BY_KREADY"
       out = out found
     }
@@ -56,7 +56,7 @@ token_functions='
       text = out ofSameLength(found) substr(text, length(out found) + 1)
       out = ""
     }
-    if (lower ~ /user|-u|-t[ =]|-a |pass|identified|\/webhook|hc-ping|\/import\/|sig=/) {
+    if (lower ~ /authorization|user|-u|-t[ =]|-a |pass|identified|\/webhook|hc-ping|\/import\/|sig=/) {
       text = withoutNext(text, nameless, "^([^ \t\"\047\\\\,]|\\\\u0026)+")
     }
     while (index(text, "@tcp(") && match(text, /:[^ "\047\\\/][^ "\047\\]*@tcp\(/)) {

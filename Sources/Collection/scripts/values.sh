@@ -65,6 +65,12 @@ value_functions='
     return value ~ /^[a-z0-9._-]+$/ && digits * 4 < length(value)
   }
 
+  # Names are made of shorter words than tokens are.
+  function hasLongWord(value) {
+    gsub(/[A-Za-z0-9+]/, "a", value)
+    return index(value, "aaaaaaaaaaaaaaaaaaaa") && value !~ / /
+  }
+
   # The length of an encryption key shows its strength.
   function ofSameLength(value,  padding, text) {
     padding = match(value, /=+$/) ? substr(value, RSTART) : ""
@@ -87,8 +93,8 @@ value_functions='
     # A variable holds the secret itself, a field often the name of a Secret.
     if (name ~ /_(key|secret|token|credentials?)["\\]*,?[ \t]*[:=]?[ \t]*["\\]*$/) name = "token"
     if (name ~ /stats[ \t]+auth/) return "user:REMOVED_BY_KREADY"
-    if (name !~ /token|s3-(secret|access)-key|(client|cookie).?secret[^a-z]*$|key_base|_auth[^a-z_]*$|salt[^a-z_]*$|pw[^a-z]*$/ &&
-      (length(value) < 8 || isName(value))) return value
+    if (name !~ /token|(api|access|encryption|signing|master|license|jwt|[_-]secret)-?key[^a-z]*$|s3-(secret|access)-key|(client|cookie).?secret[^a-z]*$|key_base|_auth[^a-z_]*$|salt[^a-z_]*$|pw[^a-z]*$/ &&
+      (length(value) < 8 || (isName(value) && (value ~ /[-._]/ || !hasLongWord(value))))) return value
     # Program code, references and the names of files must not look like keys afterwards.
     if (value ~ /[ ($]|\\[^u]|^[^0-9]*\.[^0-9]*$|^[A-Z]+_[A-Z0-9_]+$/ || length(value) < 8 || isName(value)) return "<removed>"
     return ofSameLength(value)

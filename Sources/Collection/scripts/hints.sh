@@ -1,0 +1,96 @@
+# The functions of awk for values whose names only hint at a secret: DB_PASSWORD_PROD, the items of
+# passwords, the value below password. They become <removed>, which the audit does not report.
+# shellcheck disable=SC2016
+hint_functions='
+  # Whether the end of a name says that the value tells about a secret.
+  function describes(name) {
+    return name ~ /(file|path|dir|name|namespace|ref|key|secret|env|var|url|uri|type|kind|mode|method|policy|class|store|provider|source|format|encryption|algorithm|version|length|ttl|time|timeout|enabled|required|header|field|property|address|id)s?$/
+  }
+
+  function isHinted(name, value,  lower, suffix) {
+    lower = tolower(name)
+    if (lower ~ /existing|public|initial.cluster/) return 0
+    if (!match(lower, /^.*(passw(or)?d|passphrase|_pass_|_pwd|token|secret|(api|access|secret|private|encryption|_)-?key)/)) return 0
+    suffix = substr(name, RLENGTH + 1)
+    # redact itself decides on the names that it knows, but takes small letters for the name of a Secret.
+    if (lower ~ (word "$")) return name ~ /_SECRET$/ && isName(value)
+    if (suffix == "") return hasLongWord(value)
+    if (describes(tolower(suffix)) || suffix ~ /^([a-rt-z]|s[a-z])/ || (lower ~ /_key[a-z][a-z]/)) return 0
+    if (lower ~ /pass|pwd/) return value !~ /^[0-9][0-9]?[0-9]?[smhd]?$/
+    return hasLongWord(value) || (name !~ /[a-z]/ && length(value) > 7 && value !~ /^[0-9]+$/)
+  }
+
+  # Whether a member or an item below a name holds the secret itself.
+  function isHeld(parent, name) {
+    if (parent ~ /data$/ || name ~ /^(value|plain|plaintext|literal)$/) return 1
+    return name == "" ? parent !~ /(secrets?|token)$/ : parent ~ /passwords$/ && !describes(name)
+  }
+
+  # The same for [a, b] and {value: a}.
+  function withoutHeld(parent, text,  out, found, name) {
+    while (match(text, /([^][{},:"\047\\ ]|\\u)([^][{},:"\047\\]|\\u)*/)) {
+      out = out substr(text, 1, RSTART - 1)
+      found = substr(text, RSTART, RLENGTH)
+      text = substr(text, RSTART + RLENGTH)
+      if (out ~ /\\$/) out = out substr(found, 1, 1) "<removed>"
+      else if (text ~ /^(\\?"|\047):|^: /) { name = tolower(found); out = out found }
+      else out = out (isHeld(parent, name) && !isPlaceholder(found) ? "<removed>" : found)
+    }
+    return out text
+  }
+
+  # The depth is 0 for a line of the file, and 1 for a line of a text in JSON.
+  function withoutHint(text, depth, hasSecret,  column, start, name, value, tail, isStrict, isParent) {
+    if (!(column = match(text, /[^- \t]/))) return text
+    if (column <= columns[depth]) columns[depth] = 0
+    if (!columns[depth] && !hasSecret && tolower(text) !~ /pass|pwd|token|secret|key/) return text
+    isStrict = isJSON && !depth
+    start = column
+    if (match(substr(text, column), /^(export )?(\\?")?[A-Za-z0-9_.-]+((\\?")?:( +|$)| ?= ?)/)) {
+      name = substr(text, column, RLENGTH)
+      start += RLENGTH
+      gsub(/^export |[\\":= ]/, "", name)
+      # Base64 may end like the name of a variable.
+      if (substr(text, start - 1) ~ /^=+(\\?")?,?$/) { name = ""; start = column }
+    }
+    value = substr(text, start)
+    isParent = tolower(name) ~ /(passw(or)?d|passphrase|token|secret|(api|access|secret|private)[_-]?key)s?$/ ||
+      (hasSecret && name ~ /^(data|stringData)$/)
+    if (value ~ /^[[{]?$/) {
+      if (isParent) { columns[depth] = column; parents[depth] = tolower(name); children[depth] = 0 }
+      else if (name != "" && !children[depth]) children[depth] = column
+      return text
+    }
+    if (isParent && !isStrict && value ~ /^[[{].*[]}],?$/ && value !~ /[${][{(]/) {
+      return substr(text, 1, start - 1) withoutHeld(tolower(name), value)
+    }
+    if (!children[depth]) children[depth] = column
+    if (match(value, /^(\\?"|\047)/)) start += RLENGTH
+    else if (isStrict ? text !~ /^ *"[^"]*=/ : name == "" && text !~ /^ *- /) return text
+    value = substr(text, start)
+    # Rules read the commands of scripts.
+    if (value ~ /^(\$[(][a-z]+ |\$?[{]|[[])/) return text
+    if (match(value, isStrict ? "\",?$" : "(\\\\?\"|\047)?[]}, \r]*( \\\\+| #[^\"\047]*)?$")) tail = substr(value, RSTART)
+    value = substr(value, 1, length(value) - length(tail))
+    # Keys and signed tokens get replacements of their own. A quote means that more than a value follows.
+    if (isPlaceholder(value) || value ~ /-----|^(LS0t|AKIA|eyJ.*[.]|[&*]|\\u0026)|(^|[^\\])"|\047,|\\n./) return text
+    if (!isHinted(name, value) && !(columns[depth] && column == children[depth] && isHeld(parents[depth], tolower(name)))) return text
+    return substr(text, 1, start - 1) "<removed>" tail
+  }
+
+  function withoutHints(text,  lines, count, i, out, part, tail, hasSecret) {
+    text = withoutHint(text, 0)
+    if (!isJSON || !index(text, "\\n") || text !~ /",?$/ || !match(text, /^ *("[^"\\]*": )?"/)) return text
+    out = substr(text, 1, RLENGTH)
+    tail = text ~ /,$/ ? "\"," : "\""
+    count = split(substr(text, length(out) + 1, length(text) - length(out tail)), lines, /\\n/)
+    hasSecret = index(text, "kind: Secret\\n")
+    columns[1] = 0
+    for (i = 1; i <= count; i++) {
+      part = part (i > 1 ? "\\n" : "") withoutHint(lines[i], 1, hasSecret)
+      # Joining copies the whole text.
+      if (i % 200 == 0) { out = out part; part = "" }
+    }
+    return out part tail
+  }
+'

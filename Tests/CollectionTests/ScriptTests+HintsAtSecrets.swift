@@ -1,0 +1,26 @@
+import Foundation
+import Testing
+
+extension ScriptTests {
+  @Test(arguments: [
+    #""DB_PASSWORD_PROD": "a\"canary""#, #""a": "b=c\nexport API_TOKEN_2=\"canary12\"\n""#,
+    "\"passwords\": [\n  \"canary==\",\n  12,\n  \"canary\"\n]", #""apiKey": "canary""#,
+    "\"password\": {\n  \"value\": \"canary\"\n}", #""a": "passwords:\n- canary\n""#,
+    #""a": "passwords: [\"canary\", canary]\ntoken: {value: canary}""#,
+    #""a": "glrt-canarycanarycanarycanary""#, #""secret": "canarycanarycanarycanary""#,
+    #""Authorization": "Bearer canary""#, #""a": "JWT_SECRET=canary\n""#,
+    #""a": "data:\n  b: canary\nkind: Secret\n""#, "\"a\": [\n\"--password-2=canary\"\n]",
+  ]) func aValueWhoseNameHintsAtASecretIsRemoved(_ members: String) throws {
+    let text = try copied("{\n\(members)\n}")
+    #expect(!text.contains("canary"))
+    _ = try JSONSerialization.jsonObject(with: Data(text.utf8))
+  }
+
+  @Test(arguments: [
+    "passwordKey: admin", "password_encryption: md5", "imagePullSecrets:\n- registry",
+    "password:\n  name: db\n  key: admin", "passwords:\nhosts:\n- db", "- --token-auth-file=a.csv",
+    "- --service-account-max-token-expiration=24h", "DB_PASSWORD_PROD=${A}",
+  ]) func whatTellsAboutASecretStays(_ file: String) throws {
+    #expect(try copied(file) == file + "\n")
+  }
+}
