@@ -10,7 +10,11 @@ value_functions='
   function isReference(value) { return value != "" && lengthOfReferences(value) == length(value) }
 
   # What starts like a reference and is not wholly one may be a password.
-  function isDoubtful(value) { return value ~ /^(\$+[({]|\{\{|%\{|<|\\u003c)/ }
+  # So may what looks like a hash, a call in a program, or a gap to fill.
+  function isDoubtful(value) {
+    return value ~ /^(\$+[({]|\{\{|%\{|<|\\u003c|\$(__|2[aby]\$|[56]\$|argon2)|PLACEHOLDER)/ ||
+      value ~ /^(\047|@[A-Z_]+@|__.*__|[A-Za-z_.]+[[(](\047.*)?|\$[a-z_]+|%s)$/
+  }
 
   function hiddenPassword(value) {
     if (isReference(value) || value ~ /^REMOVED/) return value
@@ -85,7 +89,7 @@ value_functions='
     if (isNextOption(name, value)) return value
     if (isDoubtful(value) || (name ~ /^"?-[^:=]*$/ && value ~ /^-/)) return "<removed>"
     # An ExternalSecret names the keys of its Secret so.
-    if (isRemote && name ~ /(^|")secretkey"?:?[ \t]*$/ && value ~ /^[A-Z][A-Z0-9_]*$/) return value
+    if (isRemote && name ~ /(^|")secretkey"?:?[ \t]*$/ && value ~ /^[A-Za-z0-9_.-]+$/) return value
     if (name ~ /bgp_peers/) return value ~ /:[0-9]+:[^:,]/ ? "<removed>" : value
     if (name ~ /pass|pwd|bearer|basic|masterauth|vpn-auth|credentials?["\\]*[:=]/) {
       return value ~ / |\\[^u]/ ? "<removed>" : "REMOVED_BY_KREADY"
