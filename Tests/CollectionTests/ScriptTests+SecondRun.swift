@@ -21,4 +21,19 @@ extension ScriptTests {
     #expect(fetched.hasSuffix(":50}\n"))
     #expect(copied == "maxPods: 70\n")
   }
+
+  @Test func aSecondRunRemovesTheObjectsOfADeletedDefinition() throws {
+    let sandbox = try Sandbox()
+    let script = try #require(Script.all.first)
+    let definitions = "customresourcedefinitions.apiextensions.k8s.io"
+    try sandbox.write("\(definitions)\ncats.a.io\n", "answers/api-resources---verbs=list")
+    try sandbox.write("{\n  \"name\": \"cats.a.io\"\n}\n", "answers/get-\(definitions)")
+    try sandbox.write("{}\n", "answers/get-cats.a.io")
+    _ = try sandbox.run(script, "out")
+    try sandbox.write("{}\n", "out/objects/my.own.json")
+    try sandbox.write("\(definitions)\n", "answers/api-resources---verbs=list")
+    _ = try sandbox.run(script, "out")
+    let names = try sandbox.files(in: "out/objects").keys.sorted()
+    #expect(names == ["\(definitions).json", "my.own.json", "not-read.txt"])
+  }
 }

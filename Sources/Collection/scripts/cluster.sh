@@ -127,6 +127,12 @@ collect_cluster() {
   note_unread "all kinds, because it did not finish"
   [ "$failures" -eq 0 ] || set -- "the kinds of an API that is down"
 
+  # A CRD that an earlier run found may be gone. Other files in the folder may be yours.
+  definitions=$folder/objects/customresourcedefinitions.apiextensions.k8s.io.json
+  if [ -f "$definitions" ]; then
+    sed -n 's/^ *"name": "\([a-z0-9-]*[.][a-z0-9.-]*\)",*$/\1/p' "$definitions" |
+      while read -r kind; do rm -f "$folder/objects/$kind.json"; done
+  fi
   for kind in $kinds; do
     ! is_unused "$kind" || continue
     clean=without_secrets
