@@ -262,6 +262,7 @@ import Testing
 
     let ended = try sandbox.run(try #require(Script.all.first), "out/")
     #expect(ended.code == 0)
+    #expect(ended.error.contains("Keep the folder confidential"))
     #expect(ended.error.contains("not read: deployments.apps\n"))
     #expect(
       ended.error.hasSuffix("Not all of the cluster could be read. Then: kready audit out/\n"))

@@ -5,7 +5,8 @@
 #   kready collect cluster | sh -s -- cluster/
 #
 # It uses the current context of kubectl, which must be allowed to list all objects. Of Secrets, it
-# keeps the names, types, keys and TLS certificates, but no other values.
+# keeps the names, types, keys and TLS certificates, but no other values. In other objects, it
+# recognizes a secret by its name or form, and can miss one.
 
 . ./values.sh
 . ./tokens.sh
@@ -163,7 +164,7 @@ collect_cluster() {
   fetch kubeconfig.json redact config view --raw --minify --flatten -o json ||
     missing "the kubeconfig of kubectl"
 
-  say ""
+  warn_of_secrets
   say "Next: on each control-plane host, kready collect control-plane; on each node, kready collect node."
   if [ $# -eq 0 ]; then
     say "Then: kready audit --complete $folder/"

@@ -12,6 +12,11 @@ failures=0
 
 say() { printf '%s\n' "$*" >&2; }
 
+warn_of_secrets() {
+  say ""
+  say "Keep the folder confidential: a secret with an unusual name or form may still be in it."
+}
+
 missing() {
   failures=$((failures + 1))
   say "not read: $*"

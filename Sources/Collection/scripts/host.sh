@@ -187,7 +187,7 @@ collect_host() {
 }
 
 finish() {
-  say ""
+  warn_of_secrets
   say "Next: copy $folder_of_host/ into the folder with the other hosts, below hosts/."
   say "Then: kready audit --complete FOLDER"
 }

@@ -6,7 +6,8 @@
 #   kready collect node > node.sh
 #   sudo sh node.sh cluster/
 #
-# It never copies private keys, but only their public halves. If the Node object has another name
+# Of files with private keys, it copies only the public halves. In other files, it recognizes a
+# secret by its name or form, and can miss one. If the Node object has another name
 # than the host, add that name: sudo sh node.sh cluster/ NODE
 
 . ./values.sh
