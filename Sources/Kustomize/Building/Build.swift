@@ -99,10 +99,11 @@ extension Builder {
   ) throws(BuildError) -> Build {
     let kustomization = try kustomization(in: folder, at: nil)
     let metadata = BuildMetadata(kustomization.fields, folder)
-    if metadata.needsChanges != notesChanges {
+    if metadata.needsChanges != notesChanges || isForPeople != hidesSecrets {
       // What is known remembers too little, or too much.
       let builder = Builder(like: self)
       builder.notesChanges = metadata.needsChanges
+      builder.hidesSecrets = isForPeople
       return try builder.build(folder, isForPeople: isForPeople, finish: finish)
     }
     var yield = try rootYield(of: folder, kustomization, finish)
@@ -124,7 +125,8 @@ extension Builder {
     var rules = FieldRules.builtIn
     _ = rules.merge(yield.rules)
     var resources = try References(yield.resources, rules).resolved()
-    let substitution = try Substitution(yield.variables, resources, hasGaps: !yield.gaps.isEmpty)
+    let substitution = try Substitution(
+      yield.variables, resources, hasGaps: !yield.gaps.isEmpty, hidesSecrets: hidesSecrets)
     if let mistake = substitution.mistakes.first, !passesOverMistakes { throw mistake }
     yield.mistakes += substitution.mistakes
     if !substitution.isEmpty {
@@ -218,8 +220,10 @@ private struct ObjectOrder {
 }
 
 extension Value {
+  static let hiddenSecret = "REDACTED"
+
   /// The object with other texts in the place of a Secret's values.
-  fileprivate var withoutSecrets: Value {
+  var withoutSecrets: Value {
     guard self["kind"]?.text == "Secret" else { return self }
     var object = self
     // An exported Secret has its values here once more.
@@ -233,7 +237,7 @@ extension Value {
       object.change(part) { data in
         guard case .mapping(var fields) = data?.content else { return }
         for index in fields.indices {
-          fields[index].value.overwrite(text: "REDACTED", at: fields[index].keyPlace)
+          fields[index].value.overwrite(text: Self.hiddenSecret, at: fields[index].keyPlace)
         }
         data?.content = .mapping(fields)
       }

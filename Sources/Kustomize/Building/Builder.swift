@@ -8,6 +8,8 @@ public final class Builder {
   let tree: any FileTree
   /// Whether each object remembers what may have changed it.
   var notesChanges = false
+  /// Whether the values of Secrets are hidden from replacements.
+  var hidesSecrets = false
   /// Whether kustomizations may name files outside their folders, as Flux lets them.
   public var allowsOutsideFiles = false
   /// Whether a build goes on without what kustomize refuses, and notes it.

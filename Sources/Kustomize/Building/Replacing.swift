@@ -53,7 +53,9 @@ extension Layer {
       throw BuildError("has a replacement whose source matches several objects", at: source.place)
     }
     let path = source.text("fieldPath")?.text ?? "metadata.name"
-    guard var value = resource.object.look(up: FieldPath.split(path)[...]), !value.isEmpty else {
+    let steps = FieldPath.split(path)[...]
+    let object: Value = builder.hidesSecrets ? resource.object.withoutSecrets : resource.object
+    guard var value = object.look(up: steps), !value.isEmpty else {
       throw BuildError(
         "has a replacement from \(path) of \(resource.identity.title), which has no such field",
         at: source["fieldPath"]?.location ?? source.place)
@@ -64,6 +66,8 @@ extension Layer {
     guard let text = value.text else {
       throw BuildError("has a delimiter for a value that is not a string", at: options.place)
     }
+    // What stands for a secret stands for each of its parts.
+    if builder.hidesSecrets, text == Value.hiddenSecret { return value }
     let parts = TextParts.split(text, delimiter.text)
     let index = options["index"]?.int ?? 0
     guard parts.indices.contains(index) else {

@@ -43,7 +43,9 @@ struct Substitution {
   private(set) var mistakes: [BuildError] = []
 
   /// The values in the finished objects.
-  init(_ variables: [Variable], _ resources: [Resource], hasGaps: Bool) throws(BuildError) {
+  init(_ variables: [Variable], _ resources: [Resource], hasGaps: Bool, hidesSecrets: Bool)
+    throws(BuildError)
+  {
     for variable in variables {
       guard let resource = resources.first(where: { $0.variables.contains(variable.name) }) else {
         if hasGaps { continue }
@@ -52,7 +54,8 @@ struct Substitution {
       // `ports[0]` is `ports.0` here.
       let path = TextParts.split(variable.path, "[").joined(separator: ".")
       let parts = FieldPath.split(TextParts.split(path, "]").joined())
-      guard let value = resource.object.look(up: parts[...]) else {
+      let object: Value = hidesSecrets ? resource.object.withoutSecrets : resource.object
+      guard let value = object.look(up: parts[...]) else {
         mistakes.append(
           BuildError(
             "has the variable \(variable.name) of \(variable.path), which is not in \(resource.identity.title)",
