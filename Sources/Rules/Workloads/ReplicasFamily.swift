@@ -6,11 +6,14 @@ import YAML
 extension Workloads {
   /// Fails a workload with one replica; workloads/autoscaler-floor covers autoscaled workloads.
   static func twoReplicas(_ workload: Workload, _ cluster: Cluster) -> Verdict {
+    let lacksAutoscalers: Bool = cluster.inputs.unlistedKinds.contains(
+      "horizontalpodautoscalers.autoscaling")
     if let rollout = cluster.rollout(of: workload) {
       guard let least = cluster.leastReplicas(of: workload) else {
         return .notAssessed(missing: .finalValues)
       }
       if least != 1 { return least == 0 ? .notApplicable : .passes }
+      if lacksAutoscalers { return .notAssessed(missing: .objects("HorizontalPodAutoscaler")) }
       return .fails(
         "has only one replica, managed by Rollout/\(rollout.name)",
         at: rollout.spec["replicas"]?.location ?? rollout.location,
@@ -28,6 +31,7 @@ extension Workloads {
     if declared > 1 || cluster.hasTwin(workload) { return .passes }
     if workload.isMeantToBeAlone || cluster.isArbiter(workload) { return .notApplicable }
     if hasOtherAutoscaler(workload, in: cluster) { return .notApplicable }
+    if lacksAutoscalers { return .notAssessed(missing: .objects("HorizontalPodAutoscaler")) }
     let written = workload.spec["replicas"]
     let count =
       written == nil ? "has only one replica (replicas is not set)" : "has only one replica"
