@@ -239,6 +239,8 @@ public enum LiteralCredential {
     if bytes.allSatisfy({ $0 >= 48 && $0 <= 57 }) { return true }
     // `1.5e-07` is a price. Keys in hexadecimal digits can be read as numbers, too.
     if bytes.count < 16, !value.hasPrefix("0x"), Double(value) != nil { return true }
+    // The collection scripts replace a key by as many letters of `REMOVEDBYKREADY`.
+    if value.hasPrefix("REMOVEDB") { return false }
     // `CRITICAL` is a word to look for in logs.
     if bytes.count < 16, bytes.allSatisfy({ $0 >= 65 && $0 <= 90 }) { return true }
     if value.pieces("-").map(\.utf8.count) == [8, 4, 4, 4, 12] { return false }
