@@ -33,11 +33,18 @@ extension Storage {
       # not assessed: volumes that are created by hand have their own policy
       -- StorageClass local --
       provisioner: kubernetes.io/no-provisioner
+      # not assessed: the same class in a dump
+      -- StorageClass local --
+      metadata.uid: "7"
+      provisioner: kubernetes.io/no-provisioner
+      reclaimPolicy: Delete
       """,
     judging: \.storageClasses
   ) { item, _ in
     let policy = item.node["reclaimPolicy"]
-    if policy?.text == nil, item.node["provisioner"]?.text == "kubernetes.io/no-provisioner" {
+    // The API server fills in Delete (pkg/apis/storage/v1/defaults.go).
+    let mayBeDefault: Bool = policy?.text == nil || (item.isFromCluster && policy?.text == "Delete")
+    if mayBeDefault, item.node["provisioner"]?.text == "kubernetes.io/no-provisioner" {
       return .notAssessed(missing: .other("the reclaim policy of its PersistentVolumes"))
     }
     return policy?.text ?? "Delete" == "Delete"
