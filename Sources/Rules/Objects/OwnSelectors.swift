@@ -43,6 +43,19 @@ extension Objects {
       -- Deployment b --
       spec.selector: {matchLabels: {app: web, tier: back}}
       spec.template.metadata.labels: {app: web, tier: back}
+      # fails: a dump has one file for each kind
+      -- Deployment --
+      metadata.uid: "7"
+      metadata.resourceVersion: "1"
+      -- statefulsets.yaml --
+      apiVersion: apps/v1
+      kind: StatefulSet
+      metadata: {name: ↓b, namespace: shop, uid: "8", resourceVersion: "2"}
+      spec:
+        selector: {matchLabels: {app: web}}
+        template:
+          metadata: {labels: {app: web}}
+          spec: {containers: [{name: a, image: a}]}
       # passes: variants of an application can be in several files
       -- Deployment a --
       spec.selector: {matchLabels: {app: web}}
@@ -68,6 +81,7 @@ extension Objects {
         && (other.name != workload.name || other.kind != workload.kind)
         // Variants of one application are in separate folders.
         && (other.object.file === workload.object.file
+          || areOfOneDump(other.object, workload.object)
           || (cluster.isWhole && other.object.namespace != nil))
         && LabelSelector(other.spec["selector"])?.matches(workload.template.labels) == true
     }
@@ -86,6 +100,10 @@ extension Objects {
         ? "Selectors cannot be changed, and a StatefulSet must keep its name to retain its volumes: roll out the label to its pods, and then recreate it with kubectl delete --cascade=orphan."
         : "Selectors cannot be changed, so create a new workload with the new selector before you delete the old one."
     )
+  }
+
+  private static func areOfOneDump(_ a: Object, _ b: Object) -> Bool {
+    a.wasStored && b.wasStored && a.folder == b.folder
   }
 
   private static func isEarlier(_ a: Location, _ b: Location) -> Bool {
