@@ -10,4 +10,14 @@ extension ScriptTests {
     let file = "{\n  \"remoteRef\": {\n    \"key\": \"a\"\n  },\n  \"secretKey\": \"rootUser\"\n}"
     #expect(try copied(file) == file + "\n")
   }
+
+  @Test(arguments: ["CRITICAL", "1234567890123456789", "1.25e-07"])
+  func wordsAndNumbersDoNotBecomeKeys(_ value: String) throws {
+    #expect(try copied("TOKEN=\(value)") == "TOKEN=<removed>\n")
+    #expect(try copied("Set `TOKEN=\(value)`.") == "Set `TOKEN=<removed>`.\n")
+  }
+
+  @Test func aBacktickMayBeAPartOfAPassword() throws {
+    #expect(try copied("a --password=b`c`") == "a --password=REMOVED_BY_KREADY\n")
+  }
 }

@@ -137,6 +137,11 @@ redact() {
         }
         end = endOfValue(name, piece)
         value = end ? substr(piece, 1, end - 1) : piece
+        # A backtick that closes one before the name is no part of the value.
+        if (match(value, /`[).,;]*$/) && index(text, "`") < at - length(piece)) {
+          end = RSTART
+          value = substr(value, 1, end - 1)
+        }
         # In YAML, the value may stand below its name.
         isBelow = name ~ /:[ \t]+$/ && value ~ /^([|>]|\\u003e)[-+]?$/
         if (isBelow) below = columnOfName(text)

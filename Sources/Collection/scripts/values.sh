@@ -101,6 +101,8 @@ value_functions='
       (length(value) < 8 || (isName(value) && (value ~ /[-._]/ || !hasLongWord(value))))) return value
     # Program code, references and the names of files must not look like keys afterwards.
     if (value ~ /[ ($]|\\[^u]|^[^0-9]*\.[^0-9]*$|^[A-Z]+_[A-Z0-9_]+$/ || length(value) < 8 || isName(value)) return "<removed>"
+    # Nor must numbers, and words such as CRITICAL.
+    if (value ~ /^[0-9]+$/ || (length(value) < 16 && value ~ /^([A-Z]+|[-0-9.]+(e[-+]?[0-9]+)?)$/)) return "<removed>"
     return ofSameLength(value)
   }
 
