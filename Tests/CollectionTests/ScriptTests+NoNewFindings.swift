@@ -20,4 +20,16 @@ extension ScriptTests {
   @Test func aBacktickMayBeAPartOfAPassword() throws {
     #expect(try copied("a --password=b`c`") == "a --password=REMOVED_BY_KREADY\n")
   }
+
+  @Test(arguments: ["replace-default-auth", "process.env.S3_LOGIN", "vault:kv/data/db#Login1"])
+  func whatStandsForASecretDoesNotBecomeOne(_ value: String) throws {
+    for start in ["requirepass ", "password: ", "token: ", "redis-cli -a "] {
+      #expect(try copied(start + value) == start + "<removed>\n")
+    }
+  }
+
+  @Test func aNameOrAnExampleDoesNotBecomeASecret() throws {
+    #expect(try copied("secret: dummy-tls") == "secret: dummy-tls\n")
+    #expect(try copied("a: b://user:pass@c") == "a: b://user:<removed>@c\n")
+  }
 }

@@ -16,9 +16,17 @@ value_functions='
       value ~ /^(\047|@[A-Z_]+@|__.*__|[A-Za-z_.]+[[(](\047.*)?|\$[a-z_]+|%s)$/
   }
 
+  # What the audit takes for a gap to fill, or for the place of a secret. Names of objects may start so too.
+  function isStandIn(value) {
+    value = tolower(value)
+    return value ~ /^(replace|placeholder|(your|unused)[-_]|insert|dummy|bogus|change_me_|example_)|password-placeholder|_placeholder$/ ||
+      value ~ /^(os[.](environ|getenv)|process[.]env|env([.:]|\/)|projects\/|ref[+]|%%env_|enc[[(]|[{]cipher[}])./ ||
+      value ~ /^(~?vault|bao|urn:k8s:secret|encrypted|gcp:secretmanager|file|secret|k8s|arn|ssm|base64[+]age):./
+  }
+
   function hiddenPassword(value) {
     if (isReference(value) || value ~ /^REMOVED/) return value
-    return isDoubtful(value) || value ~ /^(\$[A-Z]|@)/ ? "<removed>" : "REMOVED_BY_KREADY"
+    return isDoubtful(value) || isStandIn(value) || value ~ /^(\$[A-Z]|@)/ ? "<removed>" : "REMOVED_BY_KREADY"
   }
 
   # A switch has no value, so an option may follow it.
@@ -92,7 +100,7 @@ value_functions='
     if (isRemote && name ~ /(^|")secretkey"?:?[ \t]*$/ && value ~ /^[A-Za-z0-9_.-]+$/) return value
     if (name ~ /bgp_peers/) return value ~ /:[0-9]+:[^:,]/ ? "<removed>" : value
     if (name ~ /pass|pwd|bearer|basic|masterauth|vpn-auth|credentials?["\\]*[:=]/) {
-      return value ~ / |\\[^u]/ ? "<removed>" : "REMOVED_BY_KREADY"
+      return value ~ / |\\[^u]/ || isStandIn(value) ? "<removed>" : "REMOVED_BY_KREADY"
     }
     # A variable holds the secret itself, a field often the name of a Secret.
     if (name ~ /_(key|secret|token|credentials?)["\\]*,?[ \t]*[:=]?[ \t]*["\\]*$/) name = "token"
@@ -103,7 +111,7 @@ value_functions='
     if (value ~ /[ ($]|\\[^u]|^[^0-9]*\.[^0-9]*$|^[A-Z]+_[A-Z0-9_]+$/ || length(value) < 8 || isName(value)) return "<removed>"
     # Nor must numbers, and words such as CRITICAL.
     if (value ~ /^[0-9]+$/ || (length(value) < 16 && value ~ /^([A-Z]+|[-0-9.]+(e[-+]?[0-9]+)?)$/)) return "<removed>"
-    return ofSameLength(value)
+    return isStandIn(value) ? "<removed>" : ofSameLength(value)
   }
 
   # Where the value ends that follows a name; 0 if nothing in the text ends it.
