@@ -36,7 +36,8 @@ store() {
 }
 
 # Replaces passwords, tokens and private keys in JSON, YAML, units and command lines. What is left
-# shows that there was one: REMOVED_BY_KREADY, or <removed> if the value may be something else.
+# shows that there was one: REMOVED_BY_KREADY, REMOVED_DEFAULT for a well-known default, or
+# <removed> if the value may be something else.
 redact() {
   awk "$value_functions$hint_functions$token_functions"'
     BEGIN {
@@ -150,6 +151,7 @@ redact() {
           if (value ~ /^[][{}, ]*$/ || (name ~ /,[ \t]*\\*"$/ &&
             substr(text, at - length(piece), 256) ~ /^[^"\\]*\\*":/)) kept = value
           else kept = hidden(name, value)
+          if (kept == "REMOVED_DEFAULT" && repeatsName(pieces[i - 2] pieces[i - 1], value)) kept = "<removed>"
           isOpen = kept != value
           printf "%s", kept
         }
@@ -175,7 +177,10 @@ redact() {
     # The clients of MySQL and Redis take a password after a letter, as in probes.
     /mysql|mariadb|redis-cli/ && /^ *"(mysql|mariadb|redis-cli)[a-z-]*",$/ { client = $0 }
     client != "" && /^ *\]/ { client = "" }
-    client != "" && client ~ /"m/ && /^ *"-p[^$"]/ { sub(/-p.*"/, "-pREMOVED_BY_KREADY\"") }
+    client != "" && client ~ /"m/ && /^ *"-p[^$"]/ && match($0, /-p.*"/) {
+      clean = isDefault("password", substr($0, RSTART + 2, RLENGTH - 3)) ? "REMOVED_DEFAULT" : "REMOVED_BY_KREADY"
+      sub(/-p.*"/, "-p" clean "\"")
+    }
 
     # Base64 in lines of its own.
     !isJSON && !isInKey {
@@ -200,7 +205,7 @@ redact() {
     {
       lower = tolower($0)
       if (index($0, "-t") && $0 ~ /^[ \t]*\047?-t\047?( \\)?$/) lower = "--token"
-      if (client != "" && client ~ /redis/ && $0 ~ /"-a",$/) lower = "--token"
+      if (client != "" && client ~ /redis/ && $0 ~ /"-a",$/) lower = "--password"
       isRemote = wasRemote
       wasRemote = remoteEnd != "" && $0 == remoteEnd
       if (wasRemote) remoteEnd = ""

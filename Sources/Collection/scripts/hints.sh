@@ -75,7 +75,7 @@ hint_functions='
     # Keys and signed tokens get replacements of their own. A quote means that more than a value follows.
     if (isPlaceholder(value) || value ~ /-----|^(LS0t|AKIA|eyJ.*[.]|[&*]|\\u0026)|(^|[^\\])"|\047,|\\n./) return text
     if (!isHinted(name, value) && !(columns[depth] && column == children[depth] && isHeld(parents[depth], tolower(name)))) return text
-    return substr(text, 1, start - 1) "<removed>" tail
+    return substr(text, 1, start - 1) (isDefault(name, value) ? "REMOVED_DEFAULT" : "<removed>") tail
   }
 
   function withoutHints(text,  lines, count, i, out, part, tail, hasSecret) {

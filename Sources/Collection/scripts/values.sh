@@ -24,8 +24,33 @@ value_functions='
       value ~ /^(~?vault|bao|urn:k8s:secret|encrypted|gcp:secretmanager|file|secret|k8s|arn|ssm|base64[+]age):./
   }
 
+  # Whether everybody knows the value. A test compares the lists with those of the audit.
+  function isDefault(name, value,  plain, letters, requests) {
+    if (length(value) > 64 || isDoubtful(value) || value ~ /^[$]/) return 0
+    if (value == "SW2YcwTIb9zpOOhoPsMm") return 1
+    name = tolower(name)
+    sub(/[^a-z]*(value[^a-z]*)?$/, "", name)
+    plain = letters = value = tolower(value)
+    gsub(/[-_]/, "", plain)
+    if (plain == "secret" && name ~ /cookie.?secret$/) return 1
+    if (match(name, /(pass(w(or)?d|phrase)?|pwd|masterauth)$/) && (plain == substr(name, RSTART) ||
+      plain ~ /^(default|password|admin|postgres|root|guest|promoperator|harbor12345|harborregistrypassword)$/)) return 1
+    gsub(/4/, "a", value); gsub(/3/, "e", value); gsub(/0/, "o", value); gsub(/1/, "i", value)
+    gsub(/[^a-z]/, "", value)
+    gsub(/[^a-z]/, "", letters)
+    requests = "^(changeme|changeit|changethis|pleasechangeme|pleasechangethis|somesecretkey)$"
+    return letters ~ requests || value ~ requests || letters ~ /(change|changeme|changethis|changeit)inproduction$/
+  }
+
+  # In a text, "password": "Password" is a translation, unlike --password=password.
+  function repeatsName(start, value) {
+    sub(/[^a-z]*$/, "", start)
+    return substr(start, length(start) - length(value) + 1) == tolower(value) && start !~ /(^|[ "\047])-[a-z0-9_.-]*$/
+  }
+
   function hiddenPassword(value) {
     if (isReference(value) || value ~ /^REMOVED/) return value
+    if (isDefault("password", value)) return "REMOVED_DEFAULT"
     return isDoubtful(value) || isStandIn(value) || value ~ /^(\$[A-Z]|@)/ ? "<removed>" : "REMOVED_BY_KREADY"
   }
 
@@ -91,7 +116,14 @@ value_functions='
     return substr(text, 1, length(value) - length(padding)) padding
   }
 
-  function hidden(name, value) {
+  function hidden(name, value,  left) {
+    left = replacement(name, value)
+    if (left == value || !isDefault(name, value)) return left
+    # In the values of a chart, this may be the name of a key.
+    return value == "password" && name ~ /^ *"password"$/ ? "<removed>" : "REMOVED_DEFAULT"
+  }
+
+  function replacement(name, value) {
     name = tolower(name)
     if (isPlaceholder(value) || name ~ /initial[_-]cluster[_-]token|^nopasswd:/) return value
     if (isNextOption(name, value)) return value

@@ -5,6 +5,16 @@ extension LiteralCredential {
   /// What stands for each byte of such a password in a Secret, whose values are never kept.
   static let knownFiller = UInt8(ascii: "w")
 
+  // The collection scripts have these three lists too.
+  static let defaultPasswords: [String] = [
+    "default", "password", "admin", "postgres", "root", "guest", "promoperator", "harbor12345",
+    "harborregistrypassword",
+  ]
+  static let requestsForChange: [String] = [
+    "changeme", "changeit", "changethis", "pleasechangeme", "pleasechangethis", "somesecretkey",
+  ]
+  static let requestsForProduction: [String] = ["change", "changeme", "changethis", "changeit"]
+
   /// Whether the value of a Secret was a password that everybody knows, which the reader took out.
   public static func wasKnownDefault(_ value: String) -> Bool {
     !value.isEmpty && value.utf8.allSatisfy { $0 == knownFiller }
@@ -23,18 +33,15 @@ extension LiteralCredential {
     else { return false }
     // None of them is longer.
     guard value.utf8.count <= 64 else { return false }
-    if asksForChange(value) { return true }
+    // The collection scripts leave `REMOVED_DEFAULT` of each.
+    if value.hasPrefix("REMOVED_DEFAULT") || asksForChange(value) { return true }
     // grafana/grafana, `conf/defaults.ini`: `secret_key`.
     if value == "SW2YcwTIb9zpOOhoPsMm" { return true }
     let plain = value.lowercased().filter { $0 != "-" && $0 != "_" }
     // openshift/oauth-proxy, `contrib/sidecar.yaml`: it signs the sessions.
     if plain == "secret", words.suffix(2) == ["cookie", "secret"] { return true }
     guard kind == .password else { return false }
-    let defaults = [
-      "default", "password", "admin", "postgres", "root", "guest", "promoperator", "harbor12345",
-      "harborregistrypassword",
-    ]
-    return defaults.contains(plain) || plain == words.last
+    return defaultPasswords.contains(plain) || plain == words.last
   }
 
   /// `changeme`, `CHANGE_ME` and `Ple4seCh4ngeMe!`.
@@ -42,14 +49,11 @@ extension LiteralCredential {
     let lower = value.lowercased()
     let letters: [Character: Character] = ["4": "a", "3": "e", "0": "o", "1": "i"]
     let read = lower.map { letters[$0] ?? $0 }
-    let phrases: Set<String> = [
-      "changeme", "changeit", "changethis", "pleasechangeme", "pleasechangethis", "somesecretkey",
-    ]
     // `your-secret-key-change-in-production`
-    let ends = ["change", "changeme", "changethis", "changeit"].map { $0 + "inproduction" }
+    let ends = requestsForProduction.map { $0 + "inproduction" }
     if ends.contains(where: lower.filter(\.isLetter).hasSuffix) { return true }
     return [lower.filter(\.isLetter), String(read.filter(\.isLetter))].contains(
-      where: phrases.contains)
+      where: { (text: String) in requestsForChange.contains(text) })
   }
 
   /// Whether the untouched password is a usual login with `123` after it. Unlike `changeme`, it does not

@@ -73,7 +73,7 @@ extension LiteralCredential {
     }
     for gap in [
       "replace", "placeholder", "your-", "your_", "insert", "dummy", "bogus", "change_me_",
-      "unused-", "unused_", "example_",
+      "unused-", "unused_", "example_", "removed_default",
     ]
     where lower.hasPrefix(gap) { return true }
     let requests = ["toreplace", "tobereplaced", "tobefilled", "tobeadded"]
