@@ -33,7 +33,9 @@ extension LiteralCredential {
     {
       return true
     }
-    for mark in ["$(", "${", "$__", "{env:", "{file:", "{{", "<", "%(", "%env(", "[%key:"]
+    for mark in [
+      "$(", "${", "$__", "{env:", "{file:", "{{", "<", "\\u003c", "%(", "%env(", "[%key:",
+    ]
     where value.contains(mark) {
       return true
     }

@@ -198,6 +198,8 @@ private func secretFlagValue(_ bytes: [UInt8], from start: Int) -> Range<Int>? {
 /// `<name>` or `***`, which stand for a secret and are none.
 private func isReference(_ text: ArraySlice<UInt8>) -> Bool {
   guard let first = text.first, let last = text.last else { return true }
+  // In JSON, kubectl escapes the brackets of `<name>` (Go, `encoding/json.Marshal`).
+  if text.starts(with: "\\u003c".utf8), text.suffix(6).elementsEqual("\\u003e".utf8) { return true }
   // `https://user:token@host` in instructions.
   if isPath(text) || SecretReference.begins(text) || text.elementsEqual("token".utf8)
     || text.elementsEqual("TOKEN".utf8)
