@@ -1,6 +1,7 @@
-import Collection
 import Foundation
 import Testing
+
+@testable import Collection
 
 extension ScriptTests {
   @Test func aSecondRunReplacesOnlyTheKubeletFilesThatItFetched() throws {
@@ -35,5 +36,19 @@ extension ScriptTests {
     _ = try sandbox.run(script, "out")
     let names = try sandbox.files(in: "out/objects").keys.sorted()
     #expect(names == ["\(definitions).json", "my.own.json", "not-read.txt"])
+  }
+
+  @Test func aRestartedProgramReplacesItsCommandLine() throws {
+    let sandbox = try Sandbox()
+    let whole = try #require(Script.all.last?.text)
+    let start = try #require(whole.components(separatedBy: "\ncollect_host\n").first)
+    let text: String = start.replacingOccurrences(of: "/proc/$pid/", with: "answers/$pid-")
+    for pid in [70, 80] {
+      try sandbox.write("kubelet\0--max-pods=\(pid)\0", "answers/\(pid)-cmdline")
+      let end = "\nprocesses() { echo \(pid) kubelet; }\ncopy_processes\n"
+      _ = try sandbox.run(Script(name: "node", text: text + end), "out", "a")
+    }
+    let files = try sandbox.files(in: "out/hosts/a/processes")
+    #expect(files == ["kubelet-1": "kubelet\0--max-pods=80\0"])
   }
 }

@@ -101,14 +101,15 @@ processes() {
 }
 
 copy_processes() {
-  processes | while read -r pid name; do
+  # A restart changes the PID, and a copy of this folder has to overwrite the files of an earlier one.
+  processes | awk '{ print $0, ++count[$2] }' | while read -r pid name number; do
     tr '\n\0' ' \n' < "/proc/$pid/cmdline" | redact | tr '\n' '\0' |
-      store "$root/processes/$name-$pid" || true
+      store "$root/processes/$name-$number" || true
     if [ "$name" = etcd ]; then
       # Other variables are not of interest.
       if [ -r "/proc/$pid/environ" ]; then
         tr '\n\0' ' \n' < "/proc/$pid/environ" | grep '^ETCD_' | redact | tr '\n' '\0' |
-          store "$root/processes/$name-$pid.environment" || true
+          store "$root/processes/$name-$number.environment" || true
       else
         missing "the environment of etcd"
       fi
