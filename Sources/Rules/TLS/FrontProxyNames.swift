@@ -7,12 +7,13 @@ extension TLS {
   static let frontProxyNames = Rule(
     "tls/front-proxy-names",
     title: "Only the front proxy may set request headers for other users",
-    problem: "The front proxy's allowed names are missing or wrong",
+    problem: "The front proxy's names or headers are missing or wrong",
     severity: .medium,
     why: """
       Without --requestheader-allowed-names, every client with a certificate from the front proxy \
       CA can act as any user. If the API server's own proxy certificate is not in the list, \
-      aggregated API servers reject its requests.
+      aggregated API servers reject its requests. They also need the standard headers to identify \
+      the user.
       """,
     fix: Fix(
       """
@@ -24,12 +25,21 @@ extension TLS {
     examples: """
       # passes
       cp-1$ kube-apiserver --requestheader-client-ca-file=/pki/front-proxy-ca.crt \
+      --requestheader-allowed-names=front-proxy-client \
+      --requestheader-username-headers=X-Remote-User --requestheader-group-headers=x-remote-group
+      # fails
+      cp-1$ kube-apiserver ↓--requestheader-client-ca-file=/pki/front-proxy-ca.crt \
       --requestheader-allowed-names=front-proxy-client
+      # fails
+      cp-1$ kube-apiserver --requestheader-client-ca-file=/pki/front-proxy-ca.crt \
+      --requestheader-allowed-names=front-proxy-client \
+      --requestheader-username-headers=X-Remote-User ↓--requestheader-group-headers=X-Remote-Groups
       # fails
       cp-1$ kube-apiserver ↓--requestheader-client-ca-file=/pki/front-proxy-ca.crt
       # fails
       cp-1$ kube-apiserver --requestheader-client-ca-file=/pki/front-proxy-ca.crt \
       ↓--requestheader-allowed-names=aggregator \
+      --requestheader-username-headers=X-Remote-User --requestheader-group-headers=x-remote-group \
       --proxy-client-cert-file=/etc/kubernetes/pki/proxy.crt
       -- hosts/cp-1/etc/kubernetes/pki/proxy.crt --
       <client-only.crt>
@@ -47,6 +57,7 @@ extension TLS {
         "allows all clients with a front proxy certificate to act as any user", at: place.location)
       return option.isSet ? verdict : server.verdictOnAbsence(verdict)
     }
+    if let verdict = missingHeader(of: server) { return verdict }
     let path = server["proxy-client-cert-file"].value
     guard let proxy = cluster.trust.certificateFile(at: path, on: server.host) else {
       // Installers issue the certificate for the name that they allow.
@@ -60,5 +71,26 @@ extension TLS {
       at: option.location, related: [Related("proxy certificate", at: proxy.location)],
       fix: Fix(
         "Add \(name) to --requestheader-allowed-names.", .set("requestheader-allowed-names")))
+  }
+
+  /// The API server always sends these headers, but tells aggregated API servers to read those in its
+  /// flags, which have no default (apiserver `pkg/server/options/authentication.go`, Validate).
+  private static func missingHeader(of server: Component) -> Verdict? {
+    let headers: [(String, String)] = [
+      ("requestheader-username-headers", "X-Remote-User"),
+      ("requestheader-group-headers", "X-Remote-Group"),
+    ]
+    for (flag, header) in headers {
+      let option = server[flag]
+      if option.list.contains(where: { $0.lowercased() == header.lowercased() }) { continue }
+      // Installers set them.
+      if !option.isSet, server.source == .installer { continue }
+      let place = option.isSet ? option : server["requestheader-client-ca-file"]
+      let verdict = Verdict.fails(
+        "has no \(header) in --\(flag), which aggregated APIs such as metrics-server need",
+        at: place.location, fix: Fix("Add \(header) to --\(flag).", .set(flag)))
+      return option.isSet ? verdict : server.verdictOnAbsence(verdict)
+    }
+    return nil
   }
 }
