@@ -1,5 +1,7 @@
+import Certificates
 import Flags
 import Inventory
+import Text
 
 extension TLS {
   static let verifiedKubelets = Rule(
@@ -29,15 +31,66 @@ extension TLS {
       cp-1$ kube-apiserver --kubelet-certificate-authority=/pki/ca.crt
       # fails
       cp-1$ ↓kube-apiserver --secure-port=6443
+      # fails: another CA signs their certificates
+      cp-1$ kube-apiserver ↓--kubelet-certificate-authority=/pki/kubelets.crt
+      cp-1$ kube-controller-manager --cluster-signing-cert-file=/pki/ca.crt
+      w-1$ kubelet --rotate-server-certificates=true
+      -- hosts/cp-1/pki/ca.crt --
+      <authority.crt>
+      -- hosts/cp-1/pki/kubelets.crt --
+      <narrow-root.crt>
+      # passes
+      cp-1$ kube-apiserver --kubelet-certificate-authority=/pki/kubelets.crt
+      cp-1$ kube-controller-manager --cluster-signing-cert-file=/pki/ca.crt
+      w-1$ kubelet --rotate-server-certificates=true
+      -- hosts/cp-1/pki/ca.crt --
+      <authority.crt>
+      -- hosts/cp-1/pki/kubelets.crt --
+      <authority.crt>
       """,
     judging: \.apiServers
   ) { server, cluster in
-    if server.has("kubelet-certificate-authority") { return .passes }
+    if server.has("kubelet-certificate-authority") {
+      return untrustedSigner(of: server, in: cluster) ?? .passes
+    }
     let fix: Fix? =
       cluster.kopsSigns(forKubeletsOf: server)
       ? fixWithKops : cluster.installer == .talos ? fixWithTalos(cluster) : nil
     return server.verdictOnAbsence(
       .fails("has no --kubelet-certificate-authority", fix: fix))
+  }
+
+  /// With serverTLSBootstrap, the controller manager signs the certificates of kubelets.
+  private static func untrustedSigner(of server: Component, in cluster: Cluster) -> Verdict? {
+    guard let manager = cluster.host(named: server.host)?.component(.kubeControllerManager),
+      !manager["controllers"].list.contains(where: { $0.hasPrefix("-") && $0.holds("signing") }),
+      cluster.kubelets.contains(where: {
+        $0["rotate-server-certificates"].bool == true && !$0.has("tls-cert-file")
+      })
+    else { return nil }
+    let own = manager["cluster-signing-kubelet-serving-cert-file"]
+    let flag = own.isSet ? own : manager["cluster-signing-cert-file"]
+    let trusted: [CertificateRole] = cluster.certificateRoles.filter {
+      $0.flag == "kube-apiserver kubelet-certificate-authority" && $0.component?.host == server.host
+    }
+    guard !trusted.isEmpty,
+      let signer = cluster.trust.certificateFile(at: flag.value, on: server.host),
+      signer.certificate.isSelfIssued,
+      !trusted.contains(where: { $0.use.certificate.subject == signer.certificate.subject })
+    else { return nil }
+    // Then the signer is what has to change: tls/trusted-signer.
+    if !own.isSet, flag.value == server["requestheader-client-ca-file"].value,
+      flag.value != server["client-ca-file"].value
+    {
+      return .reportedElsewhere
+    }
+    return .fails(
+      "does not trust the CA that signs kubelet certificates, so kubectl logs and exec fail",
+      at: server["kubelet-certificate-authority"].location,
+      related: [Related("signing CA", at: signer.location)],
+      fix: Fix(
+        "Set --kubelet-certificate-authority to a file that contains the CA in the controller manager's --\(flag.name).",
+        .set("kubelet-certificate-authority")))
   }
 
   /// nodeup/pkg/model/kubelet.go, buildKubeletServingCertificate.
