@@ -392,6 +392,7 @@ items:
       - nodes/unique-addresses
       - nodes/own-addresses
       - nodes/own-identity
+      - rbac/component-identities
       - nodes/unique-pod-ranges
       - nodes/unique-names
       - nodes/reachable-kubelet

@@ -14,7 +14,7 @@ enum RBAC: Area {
     existingRoles,
     existingServiceAccounts, ownServiceAccount, noNeedlessTokens, noLongLivedTokens,
     shortLivedProjections, quietDefaultAccounts,
-    controllerCredentials,
+    controllerCredentials, componentIdentities,
     mappedNodeRoles, noSharedObjects,
     limitedDeployers, workingControllers, guardedSystemNamespace, effectiveRules, leaderLocks,
     noAdminsOnWorkers, argocdLogin, argocdDefaultRole,

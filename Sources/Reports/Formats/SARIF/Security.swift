@@ -13,7 +13,7 @@ extension Rule {
     "controllers/pod-garbage-collection", "nodes/event-rate", "nodes/node-name",
     "nodes/streaming-timeout", "pods/existing-runtime-classes", "pods/node-parameters",
     "rbac/effective-rules", "rbac/leader-locks", "rbac/working-controllers", "rbac/existing-roles",
-    "rbac/existing-service-accounts", "rbac/mapped-node-roles",
+    "rbac/existing-service-accounts", "rbac/mapped-node-roles", "rbac/component-identities",
     "tls/root-ca-file", "tls/token-keys-match",
   ]
 
