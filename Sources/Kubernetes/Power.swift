@@ -4,7 +4,7 @@ import Text
 public enum Power: String, Sendable, CaseIterable, Hashable {
   case everything, escalation, impersonation, tokens, exec, nodeProxy, approval
   case podCreation, secrets, bindings, portForward, webhooks, volumes, endpoints, statuses
-  case deletion, settings
+  case deletion, settings, namedNodeProxy
 
   /// Whether it gives control of any pod, identity or role in the cluster.
   public var takesOver: Bool {
@@ -76,7 +76,8 @@ extension PolicyRule {
 
   /// The power in words, such as `create on pods/exec`; nil when the rule does not give it.
   ///
-  /// A rule that is limited to named objects gives none, unless it names a role, group or user that may do anything.
+  /// A rule that is limited to named objects gives none, unless it names a role, group or user that may do anything,
+  /// or a node.
   /// Approval also needs a rule for signers.
   public func grant(of power: Power) -> String? {
     if isNarrowed {
@@ -84,6 +85,12 @@ extension PolicyRule {
         covers("clusterroles", in: Self.rbacGroup)
       {
         return "bind on the ClusterRole cluster-admin"
+      }
+      // A kubelet authorizes requests with its node's name (`pkg/kubelet/server/auth.go`).
+      if power == .namedNodeProxy, resources.contains("nodes/proxy"), covers("nodes/proxy"),
+        !verbs.isEmpty
+      {
+        return "access to \(resourceNames.joined(separator: ", ")) through nodes/proxy"
       }
       guard power == .impersonation, allows("impersonate") else { return nil }
       // Kubernetes, kubeadm and OpenShift bind cluster-admin to these.

@@ -4,7 +4,7 @@ import Kubernetes
 
 extension RBAC {
   static let noNodeProxy = clusterWideGrant(
-    "rbac/no-node-proxy", of: .nodeProxy,
+    "rbac/no-node-proxy", of: .nodeProxy, .namedNodeProxy,
     title: "Only the API server can use the kubelet API",
     problem: "Role grants access to the kubelet API",
     severity: .medium,
@@ -33,6 +33,10 @@ extension RBAC {
       - apiGroups: [""]
         resources: [nodes/metrics, nodes/stats]
         verbs: [get]
+      -- ClusterRoleBinding --
+      # fails: it reaches every pod on that node
+      -- ClusterRole --
+      rules: [↓{apiGroups: [""], resources: [nodes/proxy], resourceNames: [w-1], verbs: [get]}]
       -- ClusterRoleBinding --
       # passes: the API server itself needs the kubelet API
       -- ClusterRole --
