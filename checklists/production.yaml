@@ -427,6 +427,7 @@ items:
       - pods/within-warned-level
       - pods/narrow-exemptions
       - pods/bound-policies
+      - apiserver/matching-rules
       - pods/enforcing-engines
       - images/repository-prefixes
       - network/webhook-backends

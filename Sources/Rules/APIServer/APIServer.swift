@@ -13,6 +13,6 @@ enum APIServer: Area {
     priorityAndFairness,
     noExemptFlows,
     requestTimeout, eventTtl, failoverTime, profiling,
-    nodeLocalWatches, enabledApis, enoughConcurrency, privilegedAgents,
+    nodeLocalWatches, enabledApis, enoughConcurrency, privilegedAgents, matchingRules,
   ]
 }

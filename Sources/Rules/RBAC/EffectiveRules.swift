@@ -37,8 +37,11 @@ extension RBAC {
       rules: [↓{apiGroups: [""], resources: [pods, secret], verbs: [get]}]
       """,
     judging: \.access.ownRoles
-  ) { role, _ in
-    for rule in role.rules where !rule.apiGroups.isEmpty {
+  ) { role, _ in misnamedResource(in: role.rules) ?? .passes }
+
+  /// A failure for the first rule that misnames a built-in resource which no other rule covers.
+  static func misnamedResource(in rules: [PolicyRule]) -> Verdict? {
+    for rule in rules where !rule.apiGroups.isEmpty {
       // Custom resources may have any name, and many roles still list `extensions` for old clusters.
       if rule.apiGroups.contains(where: {
         $0.holds(".") && !$0.holds("/") || $0 == "extensions" || $0 == "*"
@@ -52,7 +55,7 @@ extension RBAC {
         let plural = usualGroups[kind] == nil ? kind + (kind.hasSuffix("s") ? "es" : "s") : kind
         guard let group = usualGroups[plural] else { return nil }
         let name = plural + (part == "/logs" ? "/log" : part)
-        return role.rules.contains { $0.covers(name, in: group) } ? nil : (name, group)
+        return rules.contains { $0.covers(name, in: group) } ? nil : (name, group)
       }
       // Many rules list all groups and all resources that they need, and grant only some pairs.
       let isVoid = meant.allSatisfy { $0 != nil }
@@ -68,7 +71,7 @@ extension RBAC {
           : "has a rule for \(written) in API group \"\(rule.apiGroups[0])\", but the resource is \(first.name) in \"\(first.group)\"",
         at: rule.location)
     }
-    return .passes
+    return nil
   }
 
   private static let usualGroups = [
