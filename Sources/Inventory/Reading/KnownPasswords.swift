@@ -90,8 +90,8 @@ extension LiteralCredential {
     }
   }
 
-  /// The same for mysql and redis-cli, whose options do not say that they take a password. Not for curl,
-  /// with which scripts replace the initial password of a server.
+  /// The same for long options in scripts, and for mysql and redis-cli, whose options do not say that they
+  /// take a password. Not for curl, with which scripts replace the initial password of a server.
   public static func knownPasswords(inArguments arguments: [Node]) -> [TakenCredential] {
     let inList = ClientPassword.found(in: arguments).compactMap { argument, password in
       let text = String(decoding: argument.location.file.bytes[password.value], as: UTF8.self)
@@ -101,8 +101,12 @@ extension LiteralCredential {
     let scripts = arguments.filter { $0.text?.holds(" -") == true }
     let names =
       [ClientPassword.mysql, .redis].map(\.nameOfPassword) + ["requirepass", "masterauth"]
-    return (inList + scripts.flatMap { knownPasswords(in: $0, named: "") }).filter {
-      names.contains($0.name ?? "")
-    }
+    let options: [TakenCredential] = scripts.filter { $0.text?.hasPrefix("-") == false }
+      .flatMap { knownPasswords(in: $0, named: "") }.filter { $0.name?.hasPrefix("--") == true }
+    let all: [TakenCredential] = inList + scripts.flatMap { knownPasswords(in: $0, named: "") }
+    return options
+      + all.filter {
+        names.contains($0.name ?? "")
+      }
   }
 }

@@ -14,7 +14,9 @@ func textualSecrets(_ bytes: [UInt8]) -> [Range<Int>] {
         ranges += withoutCommentSigns(body, in: bytes)
         at = body.upperBound
       } else if let value = secretFlagValue(bytes, from: at) {
-        ranges.append(value)
+        if !setsKnownDefault(bytes[at..<value.lowerBound], to: bytes[value]) {
+          ranges.append(value)
+        }
         at = value.upperBound
       }
     case UInt8(ascii: ":") where matches(bytes, at, "://"):
@@ -176,6 +178,14 @@ private func webhookPath(_ bytes: [UInt8], from start: Int) -> Range<Int>? {
       || "-_".utf8.contains(byte)
   }
   return key.count >= 20 && isWritten && Set(key).count > 8 ? path : nil
+}
+
+/// Whether it is a flag such as `--password=changeme`, whose value stays so that it can be reported.
+private func setsKnownDefault(_ flag: ArraySlice<UInt8>, to value: ArraySlice<UInt8>) -> Bool {
+  guard let sign = flag.firstIndex(of: UInt8(ascii: "=")) else { return false }
+  return LiteralCredential.isKnownDefault(
+    name: String(decoding: flag[..<sign], as: UTF8.self),
+    value: String(decoding: value, as: UTF8.self))
 }
 
 /// The value of a flag such as `--token=…`, when one stands at `start`.
