@@ -161,7 +161,11 @@ extension Demand {
     antiAffinity = PodTerm.terms(affinity["podAntiAffinity"], of: self)
     priority = spec["priority"]?.int ?? 0
     // It gives way to every other pod: such pods hold room for others.
-    if priority < 0 { requests = [:] }
+    if priority < 0, !requests.isEmpty {
+      requests = [:]
+      // Nobody misses a placeholder.
+      if !template.running.allSatisfy(\.rests) { doubt = .lowPriority }
+    }
   }
 }
 

@@ -36,6 +36,9 @@ struct VolumeIndex {
   /// cluster has them all.
   func add(_ template: PodTemplate, to demand: inout Demand) {
     for volume in template.volumes {
+      for key in Self.cloudDisks {
+        if let disk = volume[key], disk["readOnly"]?.bool != true { demand.hasDisk = true }
+      }
       guard let name = volume["persistentVolumeClaim"]["claimName"]?.text else { continue }
       let key = "\(demand.namespace)/\(name)"
       guard let claim = claims[key] else {
@@ -50,6 +53,7 @@ struct VolumeIndex {
         if volumes[bound] == nil { demand.doubt = .unseenVolume }
         // Local disks and shared file systems are not attached.
         let source = volumes[bound]?.spec
+        if source["hostPath"] != nil, source["nodeAffinity"] == nil { demand.doubt = .hostPath }
         let driver = source["csi"]["driver"]?.text ?? ""
         let isAttached = !unattached.contains(driver) && Self.disks.contains { source[$0] != nil }
         let modes = claim.spec["accessModes"].items.compactMap(\.text)
@@ -89,9 +93,10 @@ struct VolumeIndex {
   }
 
   /// The sources of volumes that one node attaches.
-  private static let disks = [
-    "csi", "awsElasticBlockStore", "gcePersistentDisk", "azureDisk", "cinder", "vsphereVolume",
-    "rbd", "iscsi", "fc",
+  private static let disks: [String] = cloudDisks + ["csi", "rbd", "iscsi", "fc"]
+  /// Their provider refuses a second node, even without a claim.
+  private static let cloudDisks: [String] = [
+    "awsElasticBlockStore", "gcePersistentDisk", "azureDisk", "cinder", "vsphereVolume",
   ]
 
   private static let zoneKeys: Set<String> = [

@@ -42,4 +42,17 @@ import Testing
     #expect(try survives(with: pinned) == false)
     #expect(try survives(by: "StrimziPodSet") == false)
   }
+
+  @Test func aNegativePriorityIsPromisedNoRoom() throws {
+    #expect(try survives("priority: -1") == nil)
+  }
+
+  @Test func someVolumesStayBehind() throws {
+    let claim = object("PersistentVolumeClaim", "spec: {volumeName: d}")
+    let both = claim + object("PersistentVolume", "spec: {hostPath: {path: /data}}")
+    #expect(try survives(volume, with: both) == nil)
+    #expect(try survives("volumes: [{name: d, awsElasticBlockStore: {volumeID: d}}]") == false)
+    #expect(try survives("volumes: [{name: d, gcePersistentDisk: {readOnly: true}}]") == true)
+    #expect(try survives("volumes: [{name: d, csi: {driver: secrets}}]") == true)
+  }
 }

@@ -210,6 +210,8 @@ extension Impact.Stay {
     case .unseenVolume:
       ("its volume is not in the input", "add the PersistentVolumes and their claims to the input")
     case .device: ("whether another node has the devices that it claims is not known", nil)
+    case .lowPriority: ("with a negative priority, it gets only the room that others leave", nil)
+    case .hostPath: ("its volume is a hostPath, whose data other nodes may not have", nil)
     case .operated: ("its operator decides whether the pod and its data move", nil)
     }
   }
