@@ -168,7 +168,7 @@ extension Workload {
 
   /// Whether its pods are members of a quorum, judging by the image.
   public var votes: Bool {
-    kind == "StatefulSet" && template.hasQuorumMember
+    kind == "StatefulSet" && template.hasQuorumMember == true
   }
 
   /// Whether its pods answer for the names of Services, by the label that the Service of the cluster
@@ -261,11 +261,25 @@ extension PodTemplate {
   }
 
   /// Whether a container runs a program that needs more than half of its members.
-  public var hasQuorumMember: Bool {
-    running.contains { container in
-      guard let name = container.image?.baseName else { return false }
-      return ["etcd", "zookeeper", "consul", "rabbitmq", "vault-raft"].contains(name)
+  ///
+  /// nil if other workloads often have votes too: the arbiters of MongoDB and Galera, and other
+  /// pools of Kafka controllers.
+  public var hasQuorumMember: Bool? {
+    var mayVote = labels["strimzi.io/controller-role"] == "true"
+    for container in running {
+      let name = container.image?.baseName ?? ""
+      if ["etcd", "zookeeper", "consul", "rabbitmq", "vault-raft"].contains(name) { return true }
+      if name.hasSuffix("galera") || name == "percona-xtradb-cluster" { mayVote = true }
+      for setting in container.settings {
+        switch setting.name {
+        case "replSet", "MONGODB_REPLICA_SET_NAME": mayVote = true
+        case "KAFKA_PROCESS_ROLES", "KAFKA_CFG_PROCESS_ROLES":
+          if String(setting.value).holds("controller") { mayVote = true }
+        default: break
+        }
+      }
     }
+    return mayVote ? nil : false
   }
 }
 

@@ -9,8 +9,8 @@ public struct Demand: Sendable, Hashable {
   public var workload = ""
   public var successor = Successor.anywhere
   public var purpose = Purpose.other
-  /// Whether the workload needs more than half of its pods.
-  public var votes = false
+  /// Whether the workload needs more than half of its pods; nil if it may.
+  public var votes: Bool? = false
   /// Whether it has a disk that only one node can attach.
   public var hasDisk = false
   /// What it requests of each resource; none is zero.

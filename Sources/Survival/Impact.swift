@@ -45,11 +45,14 @@ public struct Impact: Sendable {
     public fileprivate(set) var patience = 0
     /// How many ready pods it needs to work.
     public let needed: Int
+    /// Whether it has no majority, unless members in other workloads vote too.
+    public fileprivate(set) var mayLackQuorum = false
 
     public var left: Int { ready - lost }
     public var isDown: Bool { ready >= needed && left < needed }
     /// Whether it is down until somebody acts; nil if that depends on what the scheduler chooses.
     public var isDownForGood: Bool? {
+      if mayLackQuorum { return nil }
       if !isDown || left + returning >= needed { return false }
       return left + returning + uncertain >= needed ? nil : true
     }
@@ -89,8 +92,10 @@ extension Simulation {
         if pod.isLeaving || !pod.isReady { continue }
         let demand = state.demands[pod.demand]
         let patience = demand.place.patience(usually: clock.patience)
+        let half = demand.votes == nil ? wanted(demand.workload) / 2 : 0
         change(pod.demand) { workload in
           workload.lost += 1
+          workload.mayLackQuorum = workload.left > 0 && workload.left <= half
           workload.patience = max(workload.patience, patience ?? 0)
           if demand.successor == .withNode {
             workload.isDaemon = true
@@ -150,7 +155,7 @@ extension Simulation {
 
   /// How many ready pods the workload needs to work.
   private func needed(_ demand: Demand) -> Int {
-    if demand.votes { return wanted(demand.workload) / 2 + 1 }
+    if demand.votes == true { return wanted(demand.workload) / 2 + 1 }
     // What belongs to a node, a static pod too, is missed only with the node.
     return demand.successor == .withNode && demand.purpose == .other ? 0 : 1
   }

@@ -114,7 +114,7 @@ private struct StateReader {
     if maker["kind"]?.text == "InstanceManager", volumes.isLonghornReplicated == true {
       demand.successor = .withNode
     }
-    demand.votes = demand.successor == .ofSameName && template.hasQuorumMember
+    if demand.successor == .ofSameName { demand.votes = template.hasQuorumMember }
     if let workload = Workload(pod) {
       demand.purpose =
         workload.runsClusterDNS

@@ -92,7 +92,11 @@ final class Timeline {
     if !silent.isEmpty {
       add(0...0, "\(names(silent)) \(silent.count == 1 ? "answers" : "answer") nobody")
     }
-    let partly = workloads.filter { !$0.isDown && $0.lost > 0 }
+    let few = workloads.filter(\.mayLackQuorum)
+    if !few.isEmpty {
+      add(0...0, "no majority of \(names(few)) is left, unless an arbiter or another pool votes")
+    }
+    let partly = workloads.filter { !$0.isDown && $0.lost > 0 && !$0.mayLackQuorum }
     if !partly.isEmpty {
       add(0...0, "some requests to \(names(partly)) hang: some of the pods are gone")
     }
