@@ -24,4 +24,14 @@ import Testing
     let lost = try ScenarioReport([.lose(kind: "node", names: ["a"])], cluster)
     #expect(lost.survives != isDark)
   }
+
+  @Test(arguments: ["True", "False"]) func aCrashedMemberDoesNotVote(ready: String) throws {
+    let nodes = ["a", "b", "c"].map { node($0, isDark: false, isControlPlane: true) }
+    let pod = MadeCluster.pods("store", by: "Node", on: "c")
+      .replacing("store-0", with: "etcd-c").replacing("shop", with: "kube-system")
+      .replacing("True", with: ready)
+    let cluster = try MadeCluster.read(nodes + [pod])
+    let lost = try ScenarioReport([.lose(kind: "node", names: ["a"])], cluster)
+    #expect(lost.survives == (ready == "True"))
+  }
 }

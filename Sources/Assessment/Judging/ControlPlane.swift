@@ -1,5 +1,7 @@
 import Flags
 import Inventory
+import Kubernetes
+import Survival
 import Text
 import YAML
 
@@ -12,6 +14,8 @@ public struct ControlPlane: Sendable {
     public let hasAPIServer: Bool
     /// The names of the etcd members on it that vote.
     public let members: [String]
+    /// What of it is down before anything else fails.
+    fileprivate(set) var isDown = (apiServer: false, etcd: false)
 
     public init(name: String, zone: String?, hasAPIServer: Bool, members: [String]) {
       self.name = name
@@ -40,6 +44,8 @@ public struct ControlPlane: Sendable {
   public let machines: [Machine]
   /// The losses of each host, zone and declared failure domain.
   public private(set) var losses: [Loss] = []
+  /// Whether losses leave out what seems to be down already.
+  private(set) var countsDown = true
   /// The number of API servers; nil if not all are known.
   public let apiServers: Int?
   /// The number of etcd members that vote; nil if not all are known.
@@ -60,6 +66,8 @@ public struct ControlPlane: Sendable {
     self.members = members
     self.apiServers = apiServers
 
+    // The API gave the dump: if it needs what seems down, only kubelets or probes have stopped.
+    countsDown = !loss("", "", { _ in false }).isOutage
     losses = machines.map { machine in loss("host", machine.name) { $0.name == machine.name } }
     for zone in Set(machines.compactMap(\.zone)).sorted() {
       losses.append(loss("zone", zone) { $0.zone == zone })
@@ -77,8 +85,10 @@ public struct ControlPlane: Sendable {
   /// What is left when some machines fail together.
   func loss(_ kind: String, _ name: String, _ isLost: (Machine) -> Bool) -> Loss {
     let left = machines.filter { !isLost($0) }
-    let membersLeft = left.reduce(0) { $0 + $1.members.count }
-    let serversLeft = left.count(where: \.hasAPIServer)
+    let membersLeft: Int = left.reduce(0) {
+      $0 + (countsDown && $1.isDown.etcd ? 0 : $1.members.count)
+    }
+    let serversLeft = left.count { $0.hasAPIServer && !(countsDown && $0.isDown.apiServer) }
     return Loss(
       kind: kind, name: name, apiServers: apiServers.map { _ in serversLeft },
       members: members.map { _ in membersLeft },
@@ -110,7 +120,8 @@ public struct ControlPlane: Sendable {
         return Machine(
           name: name,
           zone: own.lazy.compactMap(\.zone).first ?? cluster.placement.zone(ofHost: name),
-          hasAPIServer: servers.contains(name), members: own.map(\.name).sorted())
+          hasAPIServer: servers.contains(name), members: own.map(\.name).sorted()
+        ).observed(in: cluster)
       },
       knowsAPIServers: knowsAPIServers, knowsMembers: knowsMembers,
       domains: cluster.placement.failureDomains.map { ($0.kind, $0.name, $0.members) })
@@ -131,5 +142,25 @@ public struct ControlPlane: Sendable {
         apiServers: $0["apiServers"]?.int, members: $0["members"]?.int,
         isOutage: $0["outage"]?.bool ?? false)
     }
+  }
+}
+
+extension ControlPlane.Machine {
+  /// With what its node and the mirrors of its static pods say of it.
+  func observed(in cluster: Cluster) -> Self {
+    guard let node = cluster.placement.node(ofHost: name) else { return self }
+    func hasStopped(_ program: String) -> Bool {
+      if NodeState(node).isUnreachable { return true }
+      let mirror = "\(program)-\(node.name)"
+      for pod in cluster.objects("Pod", named: mirror) where pod.namespace == "kube-system" {
+        return pod.node["status"]["conditions"].items.contains {
+          $0["type"]?.text == "Ready" && $0["status"]?.text == "False"
+        }
+      }
+      return false
+    }
+    var machine = self
+    machine.isDown = (hasStopped("kube-apiserver"), hasStopped("etcd"))
+    return machine
   }
 }

@@ -31,7 +31,7 @@ extension Outlook {
     self.init(
       columns: table.columns.map(\.column), rows: Self.folded(shown), summary: summary,
       ladder: prospects.plane.flatMap { plane -> HostLadder? in
-        guard prospects.dark.isEmpty else { return nil }
+        if prospects.isDegraded { return nil }
         let shared = cluster.placement.failureDomains.filter { $0.kind == "host" }
         return HostLadder(plane, on: shared.map { ($0.name, $0.members) })
       }, assumptions: prospects.assumptions)

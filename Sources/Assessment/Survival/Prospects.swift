@@ -37,9 +37,9 @@ struct Prospects {
   /// The one machine through which each node reaches the API, by its number.
   let servers: [Int: String]
   private let guards: [PodGuard]
-  /// The machines of the control plane that count as lost already.
-  let dark: Set<String>
-  /// What runs without them.
+  /// Whether a part of the control plane counts as lost already.
+  let isDegraded: Bool
+  /// What runs without it.
   let planeNow: ControlPlane.Loss?
 
   /// nil if nothing is known that could fail.
@@ -49,7 +49,7 @@ struct Prospects {
     var plane = ControlPlane(cluster)
     isPlaneAssumed = plane == nil && !cluster.controlPlaneNodes.isEmpty
     if isPlaneAssumed {
-      plane = ControlPlane(assumedOn: cluster.controlPlaneNodes)
+      plane = ControlPlane(assumedIn: cluster)
       assumptions.append(
         "Each control-plane node is assumed to have an API server and an etcd member: the input"
           + " does not show them."
@@ -76,21 +76,18 @@ struct Prospects {
       assumptions.append("Nodes of unknown size are assumed to have room for every pod.")
     }
     let domains = cluster.domains(state, plane)
-    var unreachable: Set<String> = []
-    for domain in domains where domain.kind == "node" && state.nodes[domain.nodes[0]].isUnreachable
-    {
-      unreachable.formUnion(domain.machines)
-    }
-    // The API gave the dump: if it needs these machines, only their kubelets have stopped.
-    let areNeeded = plane?.loss("", "", { unreachable.contains($0.name) }).isOutage == true
-    for name in unreachable.sorted() {
+    let stopped = (plane?.machines ?? []).filter { $0.isDown.apiServer || $0.isDown.etcd }
+    let counts = plane?.countsDown == true
+    for machine in stopped {
+      let part =
+        !machine.isDown.etcd
+        ? "API server" : machine.isDown.apiServer ? "control plane" : "etcd member"
       assumptions.append(
-        "Node \(name) is unreachable: its control plane is assumed to \(areNeeded ? "run" : "be down")."
+        "The \(part) on \(machine.name) is not ready, and is assumed to \(counts ? "be down" : "run")."
       )
     }
-    let dark: Set<String> = areNeeded ? [] : unreachable
-    self.dark = dark
-    planeNow = plane?.loss("", "") { dark.contains($0.name) }
+    isDegraded = counts && !stopped.isEmpty
+    planeNow = plane?.loss("", "") { _ in false }
     self.state = state
     self.plane = plane
     self.assumptions = assumptions
@@ -154,8 +151,7 @@ struct Prospects {
     if !locks.isEmpty {
       impact.refuse { workload in locks.contains { $0.covers(workload.title) } }
     }
-    let machines = domain.machines.union(dark)
-    let loss = plane?.loss(domain.kind, domain.name) { machines.contains($0.name) }
+    let loss = plane?.loss(domain.kind, domain.name) { domain.machines.contains($0.name) }
     let isOutOfReach =
       !cutOff.isEmpty
       && state.nodes.indices.allSatisfy {
@@ -209,10 +205,11 @@ struct Prospects {
 
 extension ControlPlane {
   /// As kubeadm sets it up, if nothing else is known: everything on each node.
-  init(assumedOn nodes: [ClusterNode]) {
+  init(assumedIn cluster: Cluster) {
     self.init(
-      machines: nodes.map {
-        Machine(name: $0.name, zone: $0.zone, hasAPIServer: true, members: [$0.name])
+      machines: cluster.controlPlaneNodes.map {
+        Machine(name: $0.name, zone: $0.zone, hasAPIServer: true, members: [$0.name]).observed(
+          in: cluster)
       }, knowsAPIServers: true, knowsMembers: true)
   }
 }
