@@ -30,7 +30,7 @@ public struct Demand: Sendable, Hashable {
   /// Whether the template of its workload names the node.
   var isPinned = false
   /// What may keep its successor away even if the board has a node for it.
-  var doubt: Impact.Stay?
+  public var doubt: Impact.Stay?
 
   public init(namespace: String, labels: [String: String] = [:]) {
     self.namespace = namespace

@@ -24,10 +24,23 @@ extension Simulation {
     return second.answer == .never ? second : first
   }
 
-  /// Whether quotas or preemption, which the board does not know, may turn the answer.
+  /// Whether doubts or preemption, which the board does not know, may turn the answer.
   private func isInDoubt(_ drain: Drain, _ node: Int) -> Bool {
     let guarded = drain.recovery.groups.filter { hasBudget($0.demand) }
-    if drain.answer == .always { return guarded.contains { state.demands[$0.demand].breaksQuota } }
+    if drain.answer == .always {
+      var evictions: [Int: Int] = [:]
+      var doubted: [Int] = []
+      for group in guarded {
+        let demand = state.demands[group.demand]
+        if demand.breaksQuota { return true }
+        for budget in table.budgets[group.demand] {
+          evictions[budget, default: 0] += group.count
+          if demand.doubt != nil { doubted.append(budget) }
+        }
+      }
+      // Evictions beyond those that a budget allows at once wait for successors.
+      return doubted.contains { evictions[$0, default: 0] > max(1, table.allowed[$0]) }
+    }
     let waiting = guarded.filter { $0.pending.upperBound > 0 }
     return drain.held.isEmpty && !waiting.isEmpty
       && waiting.allSatisfy {

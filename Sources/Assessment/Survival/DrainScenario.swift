@@ -19,7 +19,8 @@ extension Scenario {
         Event(nil, "whether the drain ends depends on \(Self.chance(drain, prospects))"))
     }
     self.events = events
-    survives = drain.answer == .always ? true : drain.answer == .never ? false : nil
+    let isSafe = drain.answer == .always && prospects.lock(in: drain) == nil
+    survives = isSafe ? true : drain.answer == .never ? false : nil
   }
 
   /// Whether an upgrade that drains all nodes, one after the other, goes through.
@@ -44,7 +45,9 @@ extension Scenario {
     for (node, drain) in prospects.roll() {
       let name = state.nodes[node].name
       for event in Self.obstacles(to: drain, prospects) { notes.add(event, name) }
-      if drain.answer == .always, !prospects.lacksBudgets { continue }
+      if drain.answer == .always, !prospects.lacksBudgets, prospects.lock(in: drain) == nil {
+        continue
+      }
       // Where the pods of earlier nodes went was a choice.
       if drain.answer == .never, prospects.drain(node).answer == .never {
         stuck.append(name)
@@ -69,6 +72,7 @@ extension Scenario {
     let state = prospects.state
     if prospects.lacksBudgets { return "PodDisruptionBudgets, which could not be read" }
     if state.waitsForOperator(drain) { return "an operator" }
+    if let lock = prospects.lock(in: drain) { return "the webhook \(lock.name)" }
     let hasQuota = drain.recovery.groups.contains { state.demands[$0.demand].breaksQuota }
     return hasQuota ? "a ResourceQuota" : "where the scheduler puts the pods"
   }
@@ -100,6 +104,19 @@ extension Scenario {
             nil,
             "\(name) stays: its budget \(budgets.first.map { state.budgets[$0].name } ?? "") lets no pod go",
             fix: fix))
+    }
+    if let lock = prospects.lock(in: drain) {
+      events.append(
+        Event(
+          nil, "the webhook \(lock.name) may not come back: it has to admit its own new pods",
+          fix: "exclude its own namespace in its namespaceSelector"))
+    }
+    for group in drain.recovery.groups where drain.answer == .depends {
+      let demand = state.demands[group.demand]
+      guard !demand.breaksQuota, let why = demand.doubt?.reason else { continue }
+      let event = Event(
+        nil, "\(Timeline.name(demand.workload)) may not move: \(why.text)", fix: why.fix)
+      if events.last != event { events.append(event) }
     }
     for group in drain.recovery.groups where state.demands[group.demand].breaksQuota {
       let name = Timeline.name(state.demands[group.demand].workload)

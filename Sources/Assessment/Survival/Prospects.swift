@@ -189,6 +189,19 @@ struct Prospects {
     return drain
   }
 
+  /// A webhook whose pods are all evicted at once. Their successors race with their shutdown.
+  func lock(in drain: Drain) -> PodGuard? {
+    if guards.isEmpty || drain.answer == .never { return nil }
+    var evicted: [String: Int] = [:]
+    for group in drain.recovery.groups {
+      let count = simulation.hasBudget(group.demand) ? 1 : group.count
+      evicted[state.demands[group.demand].workload, default: 0] += count
+    }
+    var down: Set<String> = []
+    for (title, count) in evicted where count >= ready[title, default: 0] { down.insert(title) }
+    return guards.first { $0.isLocked(without: down) }
+  }
+
   /// Drains all nodes one after the other, those of the control plane first, as upgrades do.
   func roll() -> [(node: Int, drain: Drain)] {
     var simulation = simulation

@@ -171,7 +171,7 @@ final class Timeline {
 
 extension Impact.Stay {
   /// Why a pod has no successor, and what gives it one.
-  fileprivate var reason: (text: String, fix: String?) {
+  var reason: (text: String, fix: String?) {
     switch self {
     case .isSingle: ("no controller recreates the pod", "run it in a Deployment")
     case .ofSameName:
