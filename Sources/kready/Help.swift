@@ -2,6 +2,11 @@ import Reports
 
 /// The pages of `--help`, generated from the declarations of commands and flags.
 enum Help {
+  static let surviveExit = """
+    With --lose and --drain, the exit code is 1 if the API, DNS, ingress or a workload stays down, \
+    if a drain never ends, or if the input does not show the outcome.
+    """
+
   static let purpose =
     "kready audits the files of a Kubernetes cluster and reports whether it is ready for production."
 
@@ -39,14 +44,7 @@ enum Help {
     if let formats = command.pageFormats {
       page += "\nFormats: \(formats.joined(separator: ", "))\n"
     }
-    if command.name == .survive {
-      page += """
-
-        With --lose and --drain, the exit code is 1 if the API, DNS, ingress or a workload stays down, \
-        if a drain never ends, or if the input does not show the outcome.
-
-        """
-    }
+    if command.name == .survive { page += "\n\(surviveExit)\n" }
     if command.name == .audit {
       page += "\nFormats:\n" + table(Format.all.map { ($0.name, $0.summary) })
     }

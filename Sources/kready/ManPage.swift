@@ -24,6 +24,7 @@ enum ManPage {
     for format in Format.all { page.item(format.name, format.summary) }
     page.section("Exit status")
     for code in ExitCode.allCases { page.item("\(code.rawValue)", code.summary) }
+    page.item("survive", Help.surviveExit)
     page.section("Environment")
     for (name, does) in variables { page.item(name, does) }
     return page.text
