@@ -16,10 +16,13 @@ struct FolderCopies {
   mutating func original(of file: SourceFile) -> SourceFile? {
     // The kubelet runs the copy of a static pod too.
     if file.path.holds("etc/kubernetes/manifests/") { return nil }
+    // After `cp admin.conf kubelet.conf`, another program uses the copy.
+    let isOfHost = file.path.holds("etc/") || file.path.holds("var/lib/")
+    let isUsed = isOfHost && (file.path.hasSuffix(".conf") || file.path.hasSuffix("kubeconfig"))
     // Generated manifests often have the same size. Large files do not, and take long to hash.
     let content = file.bytes.count < 4096 ? file.contentHash : file.bytes.count
     let key = Key(folder: file.path.folder, content: content, namespace: file.namespace)
-    if let same = seen[key]?.first(where: { $0.bytes == file.bytes }) { return same }
+    if !isUsed, let same = seen[key]?.first(where: { $0.bytes == file.bytes }) { return same }
     seen[key, default: []].append(file)
     return nil
   }
