@@ -51,4 +51,16 @@ extension ScriptTests {
     let files = try sandbox.files(in: "out/hosts/a/processes")
     #expect(files == ["kubelet-1": "kubelet\0--max-pods=80\0"])
   }
+
+  @Test func aPathInPlaceOfTheHostDeletesNothing() throws {
+    let sandbox = try Sandbox()
+    let script = try #require(Script.all.last)
+    for name in ["out/hosts", "out/objects"] {
+      try FileManager.default.createDirectory(
+        at: sandbox.folder.appending(path: name), withIntermediateDirectories: true)
+    }
+    try sandbox.write("{}\n", "out/objects/pods.json")
+    #expect(try sandbox.run(script, "out", "../objects").code == 2)
+    #expect(try sandbox.files(in: "out/objects") == ["pods.json": "{}\n"])
+  }
 }

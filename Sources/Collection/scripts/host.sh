@@ -1,4 +1,6 @@
 host=${2:-$(uname -n | tr '[:upper:]' '[:lower:]')}
+# The folder of the host is emptied, so the name must not lead out of it.
+case $host in "" | .* | */*) say "not a host name: $host"; exit 2 ;; esac
 root=hosts/$host
 folder_of_host=$folder/$root
 
