@@ -23,4 +23,8 @@ extension ScriptTests {
   ]) func whatTellsAboutASecretStays(_ file: String) throws {
     #expect(try copied(file) == file + "\n")
   }
+
+  @Test func whatFollowsATokenInASecretIsRemoved() throws {
+    #expect(try !copied("TOKEN=glrt-canarycanarycanarycanary,canary").contains("canary"))
+  }
 }

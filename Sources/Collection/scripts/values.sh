@@ -92,7 +92,7 @@ value_functions='
     return tolower(value) ~ /^(true|false|yes|no|on|off|none|null|nil|[0-9]|enabled|disabled)?$/ ||
       value ~ /^(([|>]|\\u003e)[-+]?|-|\*+)$/ ||
       value ~ /^\.?\/[a-z0-9_.-]+(\/[A-Za-z0-9_.\/-]*)?$/ || value ~ /^[[{] *([A-Za-z]+:.*)?$/ ||
-      value ~ /^[a-z]+:\/\// || value ~ /^(simple|jwt,.*|REMOVED.*)$/ || isReference(value)
+      value ~ /^[a-z]+:\/\// || value ~ /^(simple|jwt,.*|REMOVED[A-Z_]*[+=]*)$/ || isReference(value)
   }
 
   # Names of objects and of their keys stand under such names too.
