@@ -27,4 +27,10 @@ extension ScriptTests {
   @Test func whatFollowsATokenInASecretIsRemoved() throws {
     #expect(try !copied("TOKEN=glrt-canarycanarycanarycanary,canary").contains("canary"))
   }
+
+  @Test(arguments: ["passwords: # a\n  - ", "apiKey: | # a\n  ", "password: |2\n  "])
+  func aSecretBelowACommentOrAHeaderIsRemoved(_ start: String) throws {
+    let text = try copied(start + "canary")
+    #expect(text.hasPrefix(start) && !text.contains("canary"))
+  }
 }

@@ -144,7 +144,7 @@ redact() {
           value = substr(value, 1, end - 1)
         }
         # In YAML, the value may stand below its name.
-        isBelow = name ~ /:[ \t]+$/ && value ~ /^([|>]|\\u003e)[-+]?$/
+        isBelow = name ~ /:[ \t]+$/ && startsBlock(value)
         if (isBelow) below = columnOfName(text)
         if (!isOpen) {
           # What follows an option at the end of a text in JSON is the name of the next member.
@@ -164,7 +164,7 @@ redact() {
       if (!isJSON && substr(text, 1, start - 1) ~ /: +$/) start += lengthOfAnchor(name, substr(text, start))
       end = match(substr(text, start), ending) ? start + RSTART - 1 : length(text) + 1
       if (!isJSON && match(substr(text, start), /["\047][ \t]+#[^"\047]*$/)) end = start + RSTART - 1
-      isBelow = !isJSON && substr(text, start) ~ /^[|>][-+]?$/
+      isBelow = !isJSON && startsBlock(substr(text, start))
       if (isBelow) below = columnOfName(text)
       value = substr(text, start, end - start)
       if (!isJSON || substr(text, start - 1, 1) == "\"") value = hidden(name, value)

@@ -56,7 +56,7 @@ hint_functions='
     value = substr(text, start)
     isParent = tolower(name) ~ /(passw(or)?d|passphrase|token|secret|(api|access|secret|private)[_-]?key)s?$/ ||
       (hasSecret && name ~ /^(data|stringData)$/)
-    if (value ~ /^[[{]?$/) {
+    if (value ~ /^[[{]?$/ || (name != "" && value ~ /^# /)) {
       if (isParent) { columns[depth] = column; parents[depth] = tolower(name); children[depth] = 0 }
       else if (name != "" && !children[depth]) children[depth] = column
       return text

@@ -7,6 +7,8 @@ value_functions='
     return match(text, /^((\$+\([A-Za-z_][A-Za-z0-9_.-]*\)|[$%]+\{[A-Za-z_][A-Za-z0-9_.-]*\}|\$[A-Z_][A-Z0-9_]*|\$[0-9]|\{\{[^{}"\047\\]*\}\}|<[^<>"\047\\]*>|\\u003c[^"\047\\]*\\u003e)[:;)]?)+/) ? RLENGTH : 0
   }
 
+  function startsBlock(value) { return value ~ /^([|>]|\\u003e)[-+]?[1-9]?[-+]?( +#[^\\]*)?$/ }
+
   function isReference(value) { return value != "" && lengthOfReferences(value) == length(value) }
 
   # What starts like a reference and is not wholly one may be a password.
@@ -90,7 +92,7 @@ value_functions='
 
   function isPlaceholder(value) {
     return tolower(value) ~ /^(true|false|yes|no|on|off|none|null|nil|[0-9]|enabled|disabled)?$/ ||
-      value ~ /^(([|>]|\\u003e)[-+]?|-|\*+)$/ ||
+      startsBlock(value) || value ~ /^(-|\*+)$/ ||
       value ~ /^\.?\/[a-z0-9_.-]+(\/[A-Za-z0-9_.\/-]*)?$/ || value ~ /^[[{] *([A-Za-z]+:.*)?$/ ||
       value ~ /^[a-z]+:\/\// || value ~ /^(simple|jwt,.*|REMOVED[A-Z_]*[+=]*)$/ || isReference(value)
   }
