@@ -22,6 +22,11 @@ import Testing
     #expect(try survives(together, budget) == true)
     #expect(try survives(together.replacing("containers:", with: volume), budget) == nil)
     #expect(try survives(apart.replacing("containers:", with: volume), budget) == true)
+
+    let nodes: [String] = ["a", "b"].map { MadeCluster.node($0, zone: $0) }
+    let objects: [String] = [together.replacing("containers:", with: volume), budget]
+    let report = try ScenarioReport([.drain(["a"])], MadeCluster.read(nodes + objects))
+    #expect(report.scenarios.first?.events.last?.text.hasSuffix("on other nodes") == true)
   }
 
   @Test func aWebhookMayLockItselfOut() throws {

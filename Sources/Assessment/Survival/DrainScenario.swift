@@ -74,7 +74,9 @@ extension Scenario {
     if state.waitsForOperator(drain) { return "an operator" }
     if let lock = prospects.lock(in: drain) { return "the webhook \(lock.name)" }
     let hasQuota = drain.recovery.groups.contains { state.demands[$0.demand].breaksQuota }
-    return hasQuota ? "a ResourceQuota" : "where the scheduler puts the pods"
+    if hasQuota { return "a ResourceQuota" }
+    let hasDoubt = drain.recovery.groups.contains { state.demands[$0.demand].doubt != nil }
+    return hasDoubt ? "the pods starting on other nodes" : "where the scheduler puts the pods"
   }
 
   private static let unknown = Event(
