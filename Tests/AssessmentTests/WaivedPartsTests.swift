@@ -74,4 +74,22 @@ import Text
       "{apiGroups: [''], resources: ['*'], verbs: ['*']}",
       "{apiGroups: ['*'], resources: ['*'], verbs: ['*']}")
   }
+
+  @Test(arguments: [
+    ("pods.secrets-as-files", "envFrom: [{secretRef: {name: db}}]"),
+    ("pods.no-shared-mounts", "volumeMounts: [{name: v, mountPropagation: Bidirectional}]"),
+    ("pods.proc-mount", "securityContext: {procMount: Unmasked}"),
+    ("pods.no-login-servers", "command: [sshd]"),
+    ("pods.unconfined-seccomp", "securityContext: {seccompProfile: {type: Unconfined}}"),
+    ("quotas.memory-limits", "resources: {limits: {memory: 0}}"),
+  ])
+  func anAnnotationWaivesOnlyItsContainer(_ key: String, _ field: String) {
+    let rule: String = key.replacing(".", with: "/")
+    var text: String = Self.pod.replacing(
+      "{}", with: "{kready.dev/waive.\(key).a: until=2027-03-31 needed}")
+    text += "  - {name: a, image: a, \(field)}\n"
+    #expect(audit(text, rule).findings.map(\.state) == [.waived])
+    text += "  - {name: b, image: b, \(field)}\n"
+    #expect(audit(text, rule).findings.map(\.state) == [.open])
+  }
 }

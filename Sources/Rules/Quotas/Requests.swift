@@ -103,15 +103,16 @@ extension Quotas {
   /// The failure of a request or limit of 0, which the scheduler and the kubelet treat as none.
   static func zero(_ list: String, _ resource: String, in workload: Workload) -> Verdict? {
     if workload.hasPodLevel(list, resource) { return nil }
+    var faults = ContainerFaults()
     for container in workload.template.running {
       guard let node = container.resources[list][resource], Quantity(node) == .zero else {
         continue
       }
-      return .fails(
+      faults.add(
         "sets the \(written(resource)) \(list.dropLast()) of \(container.mention) to 0, which means none",
-        at: node.location)
+        in: container.name, at: node.location)
     }
-    return nil
+    return faults.verdict
   }
 
   /// Pods get no requests while its admission controller is down, or has no recommendation yet.

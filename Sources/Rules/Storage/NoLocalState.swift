@@ -178,7 +178,7 @@ extension Storage {
           ? fixBesideClient
           : fixesForLocalState[image.baseName] ?? fixForVolume(of: workload, running: image),
         leading: second
-      ).mitigated(
+      ).covering(running.filter { $0.image?.isDatabase == true }.parts).mitigated(
         by: isScratch(workload, in: cluster)
           ? "each replica has its own database, apparently for temporary data" : nil)
     }
