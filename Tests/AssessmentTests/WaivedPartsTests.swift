@@ -92,4 +92,16 @@ import Text
     text += "  - {name: b, image: b, \(field)}\n"
     #expect(audit(text, rule).findings.map(\.state) == [.open])
   }
+
+  @Test(arguments: [
+    ("pods/root-user", "securityContext: {runAsUser: 0, runAsNonRoot: true}"),
+    ("pods/node-parameters", "command: [sysctl, -w, vm.a=1], securityContext: {privileged: true}"),
+  ])
+  func theFirstContainerHidesNoOther(_ rule: String, _ field: String) {
+    let key: String = rule.replacing("/", with: ".")
+    var text: String = Self.pod.replacing(
+      "{}", with: "{kready.dev/waive.\(key).a: until=2027-03-31 needed}")
+    for name in ["a", "b"] { text += "  - {name: \(name), image: a, \(field)}\n" }
+    #expect(audit(text, rule).findings.map(\.state) == [.open])
+  }
 }

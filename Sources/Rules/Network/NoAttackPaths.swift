@@ -176,16 +176,14 @@ extension Network {
     }
     if cluster.isParked(workload) { return .notApplicable }
     let entry = [Related("the \(exposed.entry.kind) that exposes it", at: exposed.entry.location)]
-    if let container = workload.template.running.first(where: {
-      $0.securityContext["privileged"]?.bool == true
-    }) {
+    if let container = workload.template.running.first(where: { $0.isPrivileged }) {
       return .fails(
         "\(exposed.exposure) and runs the privileged \(container.phrase)",
         related: entry,
         fix: Pods.propagatesMounts(container)
           ? fixForPropagation
           : fixForPath(remedy(removing: "privileged: true"), to: workload, in: cluster)
-      ).covering([container].parts)
+      ).covering(workload.template.running.filter { $0.isPrivileged }.parts)
     }
     let paths: [String] = workload.template.volumes.compactMap { volume -> String? in
       guard let host = HostVolume(volume), host.opensNode, workload.template.mounts(volume) else {
