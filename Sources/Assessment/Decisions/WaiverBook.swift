@@ -8,15 +8,15 @@ import YAML
 struct WaiverBook {
   private let waivers: [(waiver: Waiver, problem: String?)]
   /// Those that hold, by the id of the rule.
-  private let valid: [String: [Waiver]]
-  private let lapsed: [String: [Waiver]]
+  private let valid: [String: Candidates]
+  private let lapsed: [String: Candidates]
   private let now: Timestamp
 
   init(_ waivers: [Waiver], rules: [Rule], chosen: [Rule], now: Timestamp) {
     let ran: Set<String> = waivers.isEmpty ? [] : Set(chosen.map(\.id))
     self.now = now
-    var valid: [String: [Waiver]] = [:]
-    var lapsed: [String: [Waiver]] = [:]
+    var valid: [String: Candidates] = [:]
+    var lapsed: [String: Candidates] = [:]
     var byName: [String: [Rule]] = [:]
     self.waivers = waivers.map { waiver in
       // Another tool's id can stand for several rules, each with its own severity.
@@ -25,8 +25,8 @@ struct WaiverBook {
       var first: String? = named.isEmpty ? "unknown rule" : nil
       for rule in named {
         let problem = Self.problem(waiver, rule, now)
-        if problem == nil { valid[rule.id, default: []].append(waiver) }
-        if problem != nil { lapsed[rule.id, default: []].append(waiver) }
+        if problem == nil { valid[rule.id, default: Candidates()].append(waiver) }
+        if problem != nil { lapsed[rule.id, default: Candidates()].append(waiver) }
         first = first ?? problem
       }
       if first == nil, !named.contains(where: { ran.contains($0.id) }) {
@@ -62,7 +62,7 @@ struct WaiverBook {
   /// The waiver that would accept a failed judgement if it held, such as an expired one.
   func lapsed(for rule: Rule, _ judgement: Judgement) -> Waiver? {
     lapsed[rule.id].flatMap {
-      Acceptance(of: judgement, by: $0 + valid[rule.id, default: []]).waiver
+      Acceptance(of: judgement, by: $0, or: valid[rule.id]).waiver
     }
   }
 
@@ -100,17 +100,52 @@ struct WaiverBook {
   }
 }
 
+/// The waivers of one rule.
+private struct Candidates {
+  private var all: [Waiver] = []
+  /// Indexes of comments by `path:line`.
+  private var comments: [String: Int] = [:]
+  private var others: [Int] = []
+
+  init() {}
+
+  mutating func append(_ waiver: Waiver) {
+    if case .line(let path, let number) = waiver.scope {
+      let line = "\(path):\(number)"
+      if comments[line] == nil { comments[line] = all.count }
+    } else {
+      others.append(all.count)
+    }
+    all.append(waiver)
+  }
+
+  /// The first that matches the part, or is a comment at one of the places.
+  func first(for part: Failure.Part, of judgement: Judgement, at places: [Location?]) -> Waiver? {
+    var index: Int = others.first(where: { all[$0].matches(part, of: judgement) }) ?? all.count
+    for case let place? in places where !comments.isEmpty {
+      for line in place.commentLines { index = min(index, comments[line] ?? index) }
+    }
+    return index < all.count ? all[index] : nil
+  }
+}
+
 /// Which parts of a failed judgement have a waiver.
 private struct Acceptance {
   private(set) var used: [Waiver] = []
   /// The place of the first part without one.
   private(set) var firstOpen: Location?
 
-  init(of judgement: Judgement, by waivers: [Waiver]) {
+  init(of judgement: Judgement, by waivers: Candidates, or others: Candidates? = nil) {
     let parts: [Failure.Part] = judgement.parts
     let isAtPart: Bool = parts.contains { $0.location == judgement.location }
     for part in parts {
-      if let found = waivers.first(where: { $0.accepts(part, of: judgement, isAtPart: isAtPart) }) {
+      // A comment on the reported line is for all parts, unless that is the place of one of them.
+      let places: [Location?] = [
+        part.location, isAtPart ? nil : judgement.location, judgement.object?.node.location,
+      ]
+      if let found = waivers.first(for: part, of: judgement, at: places)
+        ?? others?.first(for: part, of: judgement, at: places)
+      {
         used.append(found)
       } else if firstOpen == nil {
         firstOpen = part.location
@@ -135,17 +170,13 @@ extension Waiver {
       }
   }
 
-  /// A comment on the reported line is for all parts, unless that is the place of one of them.
-  fileprivate func accepts(_ part: Failure.Part, of judgement: Judgement, isAtPart: Bool) -> Bool {
+  fileprivate func matches(_ part: Failure.Part, of judgement: Judgement) -> Bool {
     switch scope {
     case .matching(let match): return match.covers(part, of: judgement)
     case .object(let place, let container):
       guard judgement.object?.location == place else { return false }
       return container == nil || container == part.container
-    case .line(let path, let number):
-      if part.location.isOn(number, of: path) { return true }
-      if !isAtPart, judgement.location.isOn(number, of: path) { return true }
-      return judgement.object?.node.location.isOn(number, of: path) ?? false
+    case .line: return false
     }
   }
 }
@@ -156,11 +187,11 @@ extension Timestamp {
 }
 
 extension Location {
-  fileprivate func isOn(_ line: Int, of path: String) -> Bool {
+  /// The lines whose comments apply to this place, as `path:line`.
+  fileprivate var commentLines: [String] {
     let place = outermost
-    guard place.file.path == path else { return false }
-    return place.file.position(at: place.offset).line == line
-      || place.file.position(at: place.startOfCommand).line == line
+    let offsets: [Int] = [place.offset, place.startOfCommand]
+    return offsets.map { "\(place.file.path):\(place.file.position(at: $0).line)" }
   }
 
   /// Where the first of the lines begins that backslashes join with this one. No comment can stand between.
