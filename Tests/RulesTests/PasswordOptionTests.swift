@@ -12,6 +12,21 @@ import Text
     pods/no-default-passwords
     -- Deployment --
     spec.template.spec.containers:
+    - {name: a, readinessProbe: {exec: {command: [check, --⟨no¦db⟩-password, postgres]}}}
+
+    pods/no-default-passwords
+    -- Deployment --
+    spec.template.spec.containers: [{name: a, args: ["change --⟨old¦new⟩-password=admin"]}]
+
+    pods/no-default-passwords
+    apiVersion: helm.toolkit.fluxcd.io/v2
+    kind: HelmRelease
+    metadata: {name: shop}
+    spec: {values: {args: ["⟨curl --fail -u admin:admin http://a¦serve --password=admin⟩"]}}
+
+    pods/no-default-passwords
+    -- Deployment --
+    spec.template.spec.containers:
     - {name: a, lifecycle: {preStop: {exec: {command: [leave, --password=⟨Zu7kkq9Lm2¦admin⟩]}}}}
 
     pods/no-default-passwords

@@ -103,6 +103,7 @@ extension LiteralCredential {
       [ClientPassword.mysql, .redis].map(\.nameOfPassword) + ["requirepass", "masterauth"]
     let options: [TakenCredential] = scripts.filter { $0.text?.hasPrefix("-") == false }
       .flatMap { knownPasswords(in: $0, named: "") }.filter { $0.name?.hasPrefix("--") == true }
+      .filter { $0.name?.hasPrefix("--old") == false }
     let all: [TakenCredential] = inList + scripts.flatMap { knownPasswords(in: $0, named: "") }
     return options
       + all.filter {
