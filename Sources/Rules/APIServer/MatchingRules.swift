@@ -15,7 +15,9 @@ extension APIServer {
       """,
     fix: """
       Use the plural name and the API group that kubectl api-resources shows. Test the change \
-      first, because a webhook or admission policy may then reject requests that it did not see before.
+      first, because a webhook or admission policy may then reject requests that it did not see before. \
+      In an audit policy, check the level first: None drops the events, and levels above Metadata \
+      write the values of Secrets to the log.
       """,
     examples: """
       # passes
