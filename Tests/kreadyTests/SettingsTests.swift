@@ -93,7 +93,7 @@ import Text
     #expect(try WaiversReader.read(file(DocumentTemplate.waivers), rules: Catalog.rules).isEmpty)
     let waivers = try WaiversReader.read(
       file(uncommented(DocumentTemplate.waivers)), rules: Catalog.rules)
-    #expect(waivers.map(\.rule) == ["pods/no-host-paths", "etcd/odd-members"])
+    #expect(waivers.map(\.rule) == ["pods/no-privileged", "etcd/odd-members"])
     #expect(try ChecklistReader.read(file(DocumentTemplate.checklist)).items.count == 1)
     let list = try ChecklistReader.read(file(uncommented(DocumentTemplate.checklist)))
     #expect(list.items.map(\.id) == ["O-1", "O-2", "O-3", "O-4"])

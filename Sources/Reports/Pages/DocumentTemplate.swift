@@ -13,13 +13,13 @@ public enum DocumentTemplate {
     kind: Waivers
     waivers:
 
-    # - rule: pods/no-host-paths
+    # - rule: pods/no-privileged
     #   match:
     #     kind: DaemonSet
     #     namespace: gpu
     #     name: "driver-*"
     #     container: driver
-    #   reason: The driver writes its device list there (SRE-812)
+    #   reason: The driver loads a kernel module (SRE-812)
     #   until: 2027-03-31
     #   owner: platform
 
