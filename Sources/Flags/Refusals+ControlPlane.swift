@@ -119,7 +119,7 @@ extension Options {
         problem("--\(other) cannot be used together with --initial-cluster", self[other]))
     }
     for name in ["listen-client-urls", "listen-peer-urls", "listen-metrics-urls"] where has(name) {
-      let urls = self[name].list.filter { $0.hasPrefix("http") }
+      let urls = self[name].list.filter { $0.hasPrefix("http") && !$0.hasSuffix(":0") }
       // etcd serves both schemes on one address, but opens each address by itself.
       let wide = urls.filter { $0.holds("//0.0.0.0:") }.map { $0.lastPiece(":") }
       guard !isSet("socket-reuse-port"),

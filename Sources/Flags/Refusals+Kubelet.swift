@@ -75,7 +75,9 @@ extension Options {
     let (soft, periods) = (self["evictionSoft"], self["evictionSoftGracePeriod"])
     guard soft.isSet, !soft.isUnknown, !periods.isUnknown else { return problems }
     let known = periods.map
-    if let signal = soft.map.keys.filter({ known[$0] == nil }).min() {
+    // 0% and 100% turn a threshold off (parseThresholdStatement).
+    let active = soft.map.filter { !["0%", "100%"].contains($0.value) }
+    if let signal = active.keys.filter({ known[$0] == nil }).min() {
       problems.append(
         problem("evictionSoft has no grace period for \(signal) in evictionSoftGracePeriod", soft))
     }

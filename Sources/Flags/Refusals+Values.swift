@@ -63,7 +63,7 @@ extension Options {
     case (.etcd, _): nil
     case (.kubeAPIServer, "storage-media-type"):
       .choice(["application/json", "application/yaml", "application/vnd.kubernetes.protobuf"])
-    case (.kubeAPIServer, "watch-cache-sizes"): .cacheSize
+    case (.kubeAPIServer, "watch-cache-sizes") where self["watch-cache"].bool != false: .cacheSize
     case (.kubelet, "reserved-cpus"): .processors
     case (.kubeProxy, "ipvs-exclude-cidrs") where self["mode"].value == "ipvs",
       (.kubeProxy, "ipvs.excludeCIDRs") where self["mode"].value == "ipvs":

@@ -93,6 +93,9 @@ import Text
     (.kubelet, "cgroups-per-qos=false;enforce-node-allocatable="),
     (.kubelet, "reserved-cpus=0-1,4;node-ip=10.0.0.1,fd00::1"),
     (.etcd, "listen-peer-urls=http://0.0.0.0:2380,http://127.0.0.1:7001"),
+    (.kubelet, "eviction-soft=memory.available<0%,nodefs.available<100%"),
+    (.kubeAPIServer, "watch-cache=false;watch-cache-sizes=secrets=1"),
+    (.etcd, "listen-metrics-urls=http://0.0.0.0:0,http://127.0.0.1:0"),
   ]) func starts(_ program: Program, _ line: String) { #expect(messages(program, line) == []) }
 
   @Test func theKubeletOfOpenShiftQueriesLogsWithoutTheGate() {
