@@ -26,9 +26,11 @@ extension Options {
       problems.append(
         problem("service-cluster-ip-range is larger than /12, or /108 for IPv6", range))
     }
-    let modes = self["authorization-mode"]
-    if modes.origin == .flag, let text = modes.value, text.hasSuffix(",") || text.holds(",,") {
-      problems.append(problem("authorization-mode has an empty item", modes))
+    for name in ["authorization-mode", "enable-admission-plugins", "tls-cipher-suites"] {
+      let option = self[name]
+      if option.origin == .flag, option.list.contains("") {
+        problems.append(problem("\(name) has an empty item", option))
+      }
     }
     let origins = self["cors-allowed-origins"]
     if origins.isSet, origins.list.contains(where: { $0.hasPrefix("*") }) {

@@ -58,6 +58,7 @@ extension Options {
       .url
     case (.etcd, "initial-cluster-state"): .choice(["new", "existing"])
     case (.etcd, "auto-compaction-mode"): .choice(["periodic", "revision"])
+    case (.etcd, "auto-compaction-retention"): .retention
     case (.etcd, "cipher-suites"): .cipher(trims: true)
     case (_, "tls-cipher-suites"): .cipher(trims: false)
     case (.etcd, _): nil
@@ -97,6 +98,15 @@ extension Options {
       .choice(["json", "legacy"])
     case (_, "audit-log-mode") where self["audit-log-path"].value?.isEmpty == false:
       .choice(["batch", "blocking", "blocking-strict"])
+    case (_, "audit-webhook-mode") where self["audit-webhook-config-file"].value?.isEmpty == false:
+      .choice(["batch", "blocking", "blocking-strict"])
+    case (_, "audit-log-version")
+    where version?.minor ?? 0 >= 25 && self["audit-log-path"].value?.isEmpty == false:
+      .choice(["audit.k8s.io/v1"])
+    case (.kubeAPIServer, "authentication-token-webhook-version")
+    where self["authentication-token-webhook-config-file"].value?.isEmpty == false:
+      .choice(["v1", "v1beta1"])
+    case (.kubeAPIServer, "etcd-servers-overrides"): .resourceServers
     case (_, "endpoint-reconciler-type"): .choice(["lease", "master-count", "none"])
     case (_, "oidc-issuer-url"), (_, "service-account-jwks-uri"): .https
     case (.kubeAPIServer, "authorization-mode") where !isSet("openshift-config"):
@@ -118,6 +128,7 @@ extension Options {
 private enum ValueForm {
   case address, network, ports, url, listener, https, quantity, ownLabel
   case addressWithPort, plugin, taint, gate, cacheSize, processors, nodeAddresses
+  case retention, resourceServers
   /// Only etcd may ignore a space after a comma.
   case cipher(trims: Bool)
   case choice([String])
@@ -133,6 +144,8 @@ private enum ValueForm {
     case .cipher: "names that Go supports, such as TLS_AES_128_GCM_SHA256, without spaces"
     case .addressWithPort: "an IP address and a port, such as 0.0.0.0:10249"
     case .plugin: "names such as NodeRestriction, case-sensitive and without spaces"
+    case .retention: "a number or a duration in s, m or h, such as 24h"
+    case .resourceServers: "group/resource#URL;URL, such as /events#https://10.0.0.1:2379"
     case .cacheSize: "pairs such as secrets#100"
     case .processors: "CPU numbers, such as 0-1,4"
     case .gate: "pairs such as Name=true"
@@ -161,6 +174,8 @@ private enum ValueForm {
       return !AdmissionPlugins.names.contains {
         $0 != item && $0.utf8.count == text.utf8.count && $0.lowercased() == text.lowercased()
       }
+    case .retention: return Int(text) != nil || GoValue.seconds(item) != nil
+    case .resourceServers: return text.holds("#") && text.prefix(while: { $0 != "#" }).holds("/")
     case .cacheSize: return text.holds("#")
     case .processors:
       let ends = text.pieces("-", keepingEmpty: true).map { UInt16($0) }
@@ -182,7 +197,9 @@ private enum ValueForm {
     case .https: return text.lowercased().hasPrefix("https://")
     case .cipher(let trims):
       // Lists for OpenSSL often have these, which Go lacks.
-      if item.holds("_DHE_") || item.holds("_256_CBC_SHA256") || item.holds("_CBC_SHA384") {
+      if item.holds("_DHE_") || item.holds("_256_CBC_SHA256") || item.holds("_CBC_SHA384")
+        || item.holds("_256_GCM_SHA256")
+      {
         return false
       }
       return (trims ? text : item[...]).hasPrefix("TLS_") && !item.holds(",")

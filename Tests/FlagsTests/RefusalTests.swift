@@ -74,6 +74,11 @@ import Text
       .kubeAPIServer, "service-account-signing-key-file=/etc/kubernetes/pki/sa.pub",
       "needs a private key"
     ),
+    (.kubeAPIServer, "enable-admission-plugins=NodeRestriction,", "an empty item"),
+    (.kubeAPIServer, "etcd-servers-overrides=/events#https://a:2379,https://b:2379", "URL;URL"),
+    (.kubeAPIServer, "etcd-servers-overrides=events#https://a:2379", "group/resource"),
+    (.kubeAPIServer, "audit-webhook-config-file=a;audit-webhook-mode=async", "one of batch"),
+    (.etcd, "auto-compaction-retention=1d", "such as 24h"),
   ]) func exits(_ program: Program, _ line: String, _ expected: String) {
     let found = messages(program, line)
     #expect(found.count == 1 && found[0].contains(expected), "\(found)")
@@ -96,6 +101,8 @@ import Text
     (.kubelet, "eviction-soft=memory.available<0%,nodefs.available<100%"),
     (.kubeAPIServer, "watch-cache=false;watch-cache-sizes=secrets=1"),
     (.etcd, "listen-metrics-urls=http://0.0.0.0:0,http://127.0.0.1:0"),
+    (.kubeAPIServer, "etcd-servers-overrides=/events#https://a:2379;enable-admission-plugins="),
+    (.etcd, "auto-compaction-retention=8"),
   ]) func starts(_ program: Program, _ line: String) { #expect(messages(program, line) == []) }
 
   @Test func theKubeletOfOpenShiftQueriesLogsWithoutTheGate() {
@@ -113,6 +120,7 @@ import Text
     (.kubeProxy, "proxy-mode=nftables", 29, 31),
     (.kubeProxy, "proxy-mode=nftables;feature-gates=NFTablesProxyMode=true", 28, 29),
     (.kubeProxy, "proxy-mode=nftables;featureGates.NFTablesProxyMode=true", 28, 29),
+    (.kubeAPIServer, "audit-log-path=-;audit-log-version=audit.k8s.io/v1beta1", 25, 23),
   ]) func dependsOnVersion(_ program: Program, _ line: String, _ exits: Int, _ starts: Int) {
     #expect(messages(program, line, in: Version(major: 1, minor: exits)).count == 1)
     #expect(messages(program, line, in: Version(major: 1, minor: starts)) == [])
