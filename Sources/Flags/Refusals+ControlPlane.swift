@@ -10,6 +10,13 @@ extension Options {
     }
     var problems =
       counts.map { outside(0...Int.max, $0) } + [outside(1...Int.max, "apiserver-count")]
+    let (reads, fairness) = (self["max-requests-inflight"], self["enable-priority-and-fairness"])
+    if reads.int == 0, self["max-mutating-requests-inflight"].int == 0, version?.minor ?? 20 >= 20,
+      !fairness.isUnknown, fairness.bool != false, gate("APIPriorityAndFairness") != false
+    {
+      problems.append(
+        problem("max-requests-inflight and max-mutating-requests-inflight are both 0", reads))
+    }
     let timeout = self["request-timeout"]
     if timeout.value?.hasPrefix("-") == true, timeout.seconds ?? 0 < 0 {
       problems.append(problem("request-timeout is negative", timeout))

@@ -24,8 +24,8 @@ extension APIServer {
       cp-1$ kube-apiserver --max-requests-inflight=1600
       # passes
       cp-1$ kube-apiserver --secure-port=6443
-      # fails
-      cp-1$ kube-apiserver ↓--max-requests-inflight=0 --max-mutating-requests-inflight=0
+      # not applicable
+      cp-1$ kube-apiserver --max-requests-inflight=0 --max-mutating-requests-inflight=0
       # fails
       cp-1$ kube-apiserver ↓--max-requests-inflight=0 --enable-priority-and-fairness=false
       """,
@@ -37,9 +37,8 @@ extension APIServer {
     // With API priority and fairness, only the sum of both limits applies.
     let isShared = server["enable-priority-and-fairness"].bool != false
     if isShared, unlimited.count < limits.count { return .passes }
-    if isShared, !server.isBefore(20) {
-      return .fails("sets both request limits to 0, so it does not start", at: first.location)
-    }
+    // With a sum of 0 it does not start, which versions/valid-options reports.
+    if isShared, !server.isBefore(20) { return .notApplicable }
     return .fails("does not limit concurrent requests (--\(first.name)=0)", at: first.location)
   }
 }
