@@ -52,14 +52,18 @@ extension Options {
       }
     }
     for name in ["evictionHard", "evictionSoft"] {
-      problems += wrongEntry(in: name, "a quantity or a percentage, such as 500Mi or 10%") {
+      problems += wrongEntry(in: name, "a quantity above 0 or a percentage, such as 500Mi or 10%") {
         _, value in
         guard value.hasSuffix("%") else {
-          return "0123456789.+".contains(value.first ?? " ")
+          return "0123456789.+".contains(value.first ?? " ") && value.pieces(" ").count == 1
+            && Double(value.prefix(while: { !$0.isLetter })) != 0
         }
         // In a unit of systemd it is `10%%`.
         return Double(value.filter { $0 != "%" }).map((0...100).contains) ?? false
       }
+    }
+    problems += wrongEntry(in: "evictionMinimumReclaim", "a quantity, or a percentage above 0") {
+      _, value in value != "0%"
     }
     // These two flags have `<` where the others have `=`.
     for use in settings

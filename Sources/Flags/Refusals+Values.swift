@@ -113,7 +113,7 @@ extension Options {
       .choice(["Node", "RBAC", "Webhook", "ABAC", "AlwaysAllow", "AlwaysDeny"])
     case (.kubelet, "authorization-mode"): .choice(["Webhook", "AlwaysAllow"])
     case (.kubelet, "kube-reserved"), (.kubelet, "system-reserved"), (.kubelet, "eviction-hard"),
-      (.kubelet, "eviction-soft"),
+      (.kubelet, "eviction-soft"), (.kubelet, "eviction-minimum-reclaim"),
       (.kubelet, "container-log-max-size"):
       .quantity
     // The kubelet of OpenShift accepts roles.

@@ -79,6 +79,10 @@ import Text
     (.kubeAPIServer, "etcd-servers-overrides=events#https://a:2379", "group/resource"),
     (.kubeAPIServer, "audit-webhook-config-file=a;audit-webhook-mode=async", "one of batch"),
     (.etcd, "auto-compaction-retention=1d", "such as 24h"),
+    (.kubelet, "eviction-hard=memory.available<0Mi", "above 0"),
+    (.kubelet, "eviction-hard=memory.available<500 Mi", "such as 500Mi"),
+    (.kubelet, "eviction-minimum-reclaim=nodefs.available=0%", "above 0"),
+    (.kubelet, "eviction-minimum-reclaim=nodefs.available=1GB", "such as 500Mi"),
   ]) func exits(_ program: Program, _ line: String, _ expected: String) {
     let found = messages(program, line)
     #expect(found.count == 1 && found[0].contains(expected), "\(found)")
@@ -103,6 +107,9 @@ import Text
     (.etcd, "listen-metrics-urls=http://0.0.0.0:0,http://127.0.0.1:0"),
     (.kubeAPIServer, "etcd-servers-overrides=/events#https://a:2379;enable-admission-plugins="),
     (.etcd, "auto-compaction-retention=8"),
+    (
+      .kubelet, "eviction-hard=memory.available<0.5Gi;eviction-minimum-reclaim=memory.available=0Mi"
+    ),
   ]) func starts(_ program: Program, _ line: String) { #expect(messages(program, line) == []) }
 
   @Test func theKubeletOfOpenShiftQueriesLogsWithoutTheGate() {
