@@ -73,6 +73,15 @@ import YAML
     ),
     ("cluster", "apiServer: {certSANs: ['api:6443']}", "must consist of"),
     ("join", "discovery: {bootstrapToken: {apiServerEndpoint: api}}", "with a port"),
+    ("authn", "jwt: [{issuer: {certificateAuthority: /etc/ca.crt}}]", "not a path"),
+    (
+      "admission", "plugins: [{name: PodSecurity, configuration: {exemptions: {namespaces: a}}}]",
+      "must be a list"
+    ),
+    ("scheduler", "extenders: [{prioritizeVerb: a}]", "required with prioritizeVerb"),
+    ("scheduler", "extenders: [{bindVerb: a}, {bindVerb: b}]", "only one extender"),
+    ("scheduler", "podInitialBackoffSeconds: 20", "podMaxBackoffSeconds"),
+    ("kubelet", "crashLoopBackOff: {maxContainerRestartPeriod: 10m}", "at most 5m"),
   ]) func refuses(_ kind: String, _ fields: String, _ expected: String) throws {
     let found = try messages(kind, fields)
     #expect(found.contains { $0.contains(expected) }, "\(found)")
@@ -92,6 +101,8 @@ import YAML
     ("cluster", "controlPlaneEndpoint: '[fd00::1]:6443', kubernetesVersion: stable-1.34"),
     ("cluster", "apiServer: {certSANs: ['*.example.com', 'fd00::1', 10.0.0.1, API_HOST]}"),
     ("join", "nodeRegistration: {name: '{{ ds.meta_data.hostname }}'}"),
+    ("audit", "rules: [{level: None, resources: [{group: '*'}]}]"),
+    ("scheduler", "extenders: [{prioritizeVerb: a, weight: 1, bindVerb: ''}, {bindVerb: b}]"),
   ]) func accepts(_ kind: String, _ fields: String) throws {
     #expect(try messages(kind, fields) == [])
   }

@@ -13,7 +13,12 @@ extension Review {
       choose(require("level", in: rule), ["None", "Metadata", "Request", "RequestResponse"])
       stages(rule)
       for resource in rule["resources"].items {
-        if resource["group"]?.text != "*" { form(.subdomain, resource["group"]) }
+        // The wildcard came after 1.34 (kubernetes/kubernetes#135262).
+        if resource["group"]?.text != "*"
+          || isStrict && server.isBefore(35) && server.newestMinor < 35
+        {
+          form(.subdomain, resource["group"])
+        }
         if !resource["resourceNames"].items.isEmpty {
           require("resources", in: resource, "is required with resourceNames")
         }
@@ -65,6 +70,10 @@ extension Review {
       onlyKeys(["apiVersion", "kind", "defaults", "exemptions"], in: node)
       onlyKeys(modes + modes.map { $0 + "-version" }, in: defaults)
       onlyKeys(["usernames", "namespaces", "runtimeClasses"], in: exemptions)
+      for list in exemptions.entries {
+        guard let text = list.value.string, !hasCapitalPlaceholder(text) else { continue }
+        refuse(list.value, "must be a list")
+      }
     }
     for mode in modes {
       if let level = defaults[mode], !level.isBlank,

@@ -18,7 +18,9 @@ extension Review {
       if let issuer = require("issuer", in: authenticator) { self.issuer(issuer, among: &urls) }
       if let mappings = require("claimMappings", in: authenticator) { claimMappings(mappings) }
       if !server.isBefore(30) { verifiedEmail(authenticator) }
+      var claims: Set<String> = []
       for rule in authenticator["claimValidationRules"].items {
+        beUnique(rule["claim"], among: &claims)
         claimOrExpression(rule, isNeeded: true)
         let (stray, with) =
           rule["claim"]?.isBlank == false ? ("message", "claim") : ("requiredValue", "expression")
@@ -61,6 +63,9 @@ extension Review {
     }
     if let other = node["discoveryURL"], !other.isBlank, other.text == url?.text {
       refuse(other, "must differ from url")
+    }
+    if let authority = node["certificateAuthority"], authority.string?.hasPrefix("/") == true {
+      refuse(authority, "must be the certificate itself in PEM, not a path")
     }
     let audiences = require("audiences", in: node).items
     notEmpty("audiences", in: node)

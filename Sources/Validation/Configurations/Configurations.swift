@@ -105,6 +105,11 @@ extension Review {
     }
     if !server.isBefore(32) {
       durations(["maxContainerRestartPeriod"], in: node["crashLoopBackOff"])
+      if let period = node["crashLoopBackOff"]["maxContainerRestartPeriod"],
+        let text = period.string, GoDuration.seconds(text) ?? 0 > 300
+      {
+        refuse(period, "must be at most 5m")
+      }
     }
     choose(node["configMapAndSecretChangeDetectionStrategy"], ["Get", "Cache", "Watch"])
     if !server.isBefore(27) { atLeast(1, node["maxParallelImagePulls"]) }

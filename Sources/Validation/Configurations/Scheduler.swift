@@ -22,6 +22,16 @@ extension Review {
       atLeast(node["podInitialBackoffSeconds"]?.int ?? 1, node["podMaxBackoffSeconds"])
     }
     within(0...100, node["percentageOfNodesToScore"])
+    if node["podInitialBackoffSeconds"]?.int ?? 0 > 10 {
+      require("podMaxBackoffSeconds", in: node, "is required when the initial backoff is above 10")
+    }
+    // `validateExtenders`.
+    let extenders = node["extenders"].items
+    for extender in extenders where extender["prioritizeVerb"]?.isBlank == false {
+      atLeast(1, require("weight", in: extender, "is required with prioritizeVerb"))
+    }
+    let binders: [Node] = extenders.compactMap { $0["bindVerb"] }.filter { !$0.isBlank }
+    for verb in binders.dropFirst() { refuse(verb, "may be set in only one extender") }
     let profiles = node["profiles"].items
     var names: Set<String> = []
     for profile in profiles where profile.isMapping {
@@ -91,6 +101,8 @@ extension Review {
     case "PodTopologySpread":
       onlyKeys(head + ["defaultConstraints", "defaultingType"], in: node)
       defaultConstraints(node)
+    case "NodeResourcesBalancedAllocation":
+      for resource in node["resources"].items { within(0...1, resource["weight"]) }
     case "InterPodAffinity": within(0...100, node["hardPodAffinityWeight"])
     case "VolumeBinding": atLeast(0, node["bindTimeoutSeconds"])
     case "DefaultPreemption":
