@@ -233,7 +233,8 @@ extension GitOps {
     // Of two subfolders with the same object, the build has only one; alone, both are judged.
     let clashes = manifests.isEmpty ? build.mistakes.filter { $0.place.path == list } : []
     let mistakes = clashes.isEmpty ? build.mistakes : clashes
-    step.mistakes += unexcused(mistakes, in: folder, isByHand: false).map { note in
+    let all = unexcused(mistakes, in: folder, isByHand: false)
+    step.mistakes += joiningHelmFiles(in: all, listed: resources).map { note in
       guard note.place.path == list else { return note }
       let owner = object.object
       return .init(
