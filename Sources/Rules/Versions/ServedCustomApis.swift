@@ -29,6 +29,16 @@ extension Versions {
       # fails, complete
       -- a.yaml --
       {apiVersion: ↓example.org/v1, kind: Thing, metadata: {name: a}}
+      # fails, complete: one upgrade helps both objects
+      -- a.yaml --
+      apiVersion: apiextensions.k8s.io/v1
+      kind: CustomResourceDefinition
+      metadata: {name: shops.example.org}
+      spec: {group: example.org, names: {kind: ↓Shop}, versions: [{name: v1beta1}]}
+      ---
+      {apiVersion: example.org/v1, kind: Shop, metadata: {name: a}}
+      ---
+      {apiVersion: example.org/v1, kind: Shop, metadata: {name: b}}
       # not assessed: the cluster may have another definition
       -- a.yaml --
       {apiVersion: example.org/v1, kind: Thing, metadata: {name: a}}
@@ -47,12 +57,21 @@ extension Versions {
       """,
     judging: \.definedObjects
   ) { subject, cluster in
-    let object = subject.object
+    let object = subject.newer.first ?? subject.object
     if subject.served.contains(String(object.apiVersion.lastPiece("/"))) { return .passes }
     // versions/current-custom-apis names the replacement.
     if CustomEnds.end(of: object) != nil { return .notApplicable }
     guard cluster.isWhole || cluster.inputs.deployment.isGitOps else {
       return .notAssessed(missing: .wholeCluster)
+    }
+    if !subject.newer.isEmpty {
+      return Verdict.fails(
+        "serves only \(subject.served.sorted().firstNames), but \(subject.newer.count) objects use a newer version, such as \(object.apiVersion)",
+        at: subject.object.spec["names"]["kind"]?.location,
+        related: subject.newer.prefix(9).map { Related($0.title, at: $0.location) },
+        fix:
+          "Upgrade the add-on and its definitions. If the cluster already has a newer release, update this outdated copy."
+      ).listing(subject.newer.map { $0.title })
     }
     return .fails(
       "uses \(object.apiVersion), but its definition serves only \(subject.served.sorted().firstNames)",
@@ -64,19 +83,23 @@ extension Versions {
 private struct DefinedObject: ObjectSubject {
   let object: Object
   let served: Set<String>
+  /// If `object` is the definition itself, the custom resources for which it is too old.
+  var newer: [Object] = []
 }
 
 extension Cluster {
   fileprivate var definedObjects: [DefinedObject] {
     var served: [String: Set<String>] = [:]
+    var definitions: [String: Object] = [:]
     for definition in objects("CustomResourceDefinition", group: "apiextensions.k8s.io") {
       let spec = definition.spec
       let names =
         spec["versions"].items.filter { $0["served"]?.bool != false }.map { $0["name"] } + [
           spec["version"]
         ]
-      served["\(spec["group"]?.text ?? "") \(spec["names"]["kind"]?.text ?? "")", default: []]
-        .formUnion(names.compactMap { $0?.text })
+      let key = "\(spec["group"]?.text ?? "") \(spec["names"]["kind"]?.text ?? "")"
+      definitions[key] = definition
+      served[key, default: []].formUnion(names.compactMap { $0?.text })
     }
     // Its chart stopped serving v1beta1 in 0.17.0, unless a value asks for it.
     if let release = onlyRelease(of: "external-secrets"), let version = release.exactVersion,
@@ -88,10 +111,29 @@ extension Cluster {
       }
     }
     if served.isEmpty { return [] }
-    return objects.filter { $0.group.holds(".") }.compactMap { object in
-      served["\(object.group) \(object.kind)"].flatMap {
-        $0.isEmpty ? nil : DefinedObject(object: object, served: $0)
+    var subjects: [DefinedObject] = []
+    var newer: [String: [Object]] = [:]
+    for object in objects where object.group.holds(".") {
+      let key = "\(object.group) \(object.kind)"
+      guard let versions = served[key], !versions.isEmpty else { continue }
+      // With the suffix, v1 sorts after v1alpha1 and v1beta1.
+      let own = "\(object.apiVersion.lastPiece("/"))z"
+      if definitions[key] != nil, versions.allSatisfy({ "\($0)z" < own }),
+        CustomEnds.end(of: object) == nil
+      {
+        newer[key, default: []].append(object)
+      } else {
+        subjects.append(DefinedObject(object: object, served: versions))
       }
     }
+    for key in newer.keys.sorted() {
+      guard let users = newer[key], let definition = definitions[key], let versions = served[key]
+      else { continue }
+      subjects.append(
+        users.count > 1
+          ? DefinedObject(object: definition, served: versions, newer: users)
+          : DefinedObject(object: users[0], served: versions))
+    }
+    return subjects
   }
 }
