@@ -7,6 +7,12 @@ extension ObjectFields: Subject {
   public var title: String { object.title }
   public var location: Location { object.location }
   public var apiObject: Object? { object }
+
+  /// Whether it is a CustomResourceDefinition of v1 that names its version as v1beta1 did.
+  var isOldDefinition: Bool {
+    object.apiVersion == "apiextensions.k8s.io/v1" && object.spec["version"] != nil
+      && object.spec["versions"] == nil
+  }
 }
 
 extension Input {

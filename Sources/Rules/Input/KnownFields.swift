@@ -195,11 +195,10 @@ extension Input {
     if case .passes = found, fields.problems?.contains(where: \.isUnknown) == true {
       return .reportedElsewhere
     }
-    if fields.object.apiVersion == "apiextensions.k8s.io/v1",
-      fields.problems?.first(where: isOwn)?.path == "spec", fields.object.spec["version"] != nil,
-      fields.object.spec["versions"] == nil
-    {
+    if fields.isOldDefinition, fields.problems?.first(where: isOwn)?.path == "spec" {
+      let lacksMore = fields.problems?.contains { $0.kind == .missing && $0.name != "versions" }
       return found.advising(fixForOldDefinitions)
+        .leading(lacksMore == true ? [] : ["input/required-fields"])
     }
     if fields.problems?.first(where: isOwn)?.kind == .unknown(place: nil) {
       return found.advising(fixWithoutSuggestion).mitigated(by: isLost ? nil : leftover)

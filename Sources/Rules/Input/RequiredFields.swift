@@ -184,7 +184,7 @@ extension Input {
           "Remove the dash, so that name and value are one item. Put a number or a boolean in quotes.",
         leading: ["input/quoted-texts"])
     }
-    let typo = misspelling(in: fields)
+    let typo = fields.isOldDefinition ? "" : misspelling(in: fields)
     let isOnlyTypo = !typo.isEmpty && fields.problems?.count(where: \.isUnknown) == 1
     let refusal = verdict(on: fields, adding: typo) {
       if $0.kind != .missing { return false }
