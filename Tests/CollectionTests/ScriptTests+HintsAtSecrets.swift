@@ -33,4 +33,10 @@ extension ScriptTests {
     let text = try copied(start + "canary")
     #expect(text.hasPrefix(start) && !text.contains("canary"))
   }
+
+  @Test(arguments: ["task-proj-a ", " ", "b, "])
+  func aSecretAtTheEndOfALongLineIsRemoved(_ piece: String) throws {
+    let start: String = "key: a " + String(repeating: piece, count: 3000)
+    #expect(try copied(start + "glrt-canarycanarycanarycanary") == start + "REMOVED_BY_KREADY\n")
+  }
 }

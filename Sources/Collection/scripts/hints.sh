@@ -27,16 +27,23 @@ hint_functions='
   }
 
   # The same for [a, b] and {value: a}.
-  function withoutHeld(parent, text,  out, found, name) {
-    while (match(text, /([^][{},:"\047\\ ]|\\u)([^][{},:"\047\\]|\\u)*/)) {
-      out = out substr(text, 1, RSTART - 1)
-      found = substr(text, RSTART, RLENGTH)
-      text = substr(text, RSTART + RLENGTH)
-      if (out ~ /\\$/) out = out substr(found, 1, 1) "<removed>"
-      else if (text ~ /^(\\?"|\047):|^: /) { name = tolower(found); out = out found }
-      else out = out (isHeld(parent, name) && !isPlaceholder(found) ? "<removed>" : found)
+  function withoutHeld(parent, text,  pieces, count, i, name) {
+    count = splitAround(text, pieces, "([^][{},:\"\047\\\\ ]|\\\\u)([^][{},:\"\047\\\\]|\\\\u)*")
+    for (i = 2; i < count; i += 2) {
+      if (pieces[i - 1] ~ /\\$/) pieces[i] = substr(pieces[i], 1, 1) "<removed>"
+      else if (pieces[i + 1] ~ /^(\\?"|\047):|^: /) name = tolower(pieces[i])
+      else if (isHeld(parent, name) && !isPlaceholder(pieces[i])) pieces[i] = "<removed>"
     }
-    return out text
+    return joined(pieces, 1, count)
+  }
+
+  # The quote, brackets and comment after a value. A single pattern would be slow on many blanks.
+  function tailOf(text,  value) {
+    value = text
+    sub(/ (\\+|#[^"\047]*)$/, "", value)
+    value = match(value, /^.*[^]}, \r]/) ? substr(value, 1, RLENGTH) : ""
+    sub(/(\\?"|\047)$/, "", value)
+    return substr(text, length(value) + 1)
   }
 
   # The depth is 0 for a line of the file, and 1 for a line of a text in JSON.
@@ -70,7 +77,8 @@ hint_functions='
     value = substr(text, start)
     # Rules read the commands of scripts.
     if (value ~ /^(\$[(][a-z]+ |\$?[{]|[[])/) return text
-    if (match(value, isStrict ? "\",?$" : "(\\\\?\"|\047)?[]}, \r]*( \\\\+| #[^\"\047]*)?$")) tail = substr(value, RSTART)
+    if (!isStrict) tail = tailOf(value)
+    else if (match(value, /",?$/)) tail = substr(value, RSTART)
     value = substr(value, 1, length(value) - length(tail))
     # Keys and signed tokens get replacements of their own. A quote means that more than a value follows.
     if (isPlaceholder(value) || value ~ /-----|^(LS0t|AKIA|eyJ.*[.]|[&*]|\\u0026)|(^|[^\\])"|\047,|\\n./) return text
@@ -78,7 +86,7 @@ hint_functions='
     return substr(text, 1, start - 1) (isDefault(name, value) ? "REMOVED_DEFAULT" : "<removed>") tail
   }
 
-  function withoutHints(text,  lines, count, i, out, part, tail, hasSecret) {
+  function withoutHints(text,  lines, count, i, out, tail, hasSecret) {
     text = withoutHint(text, 0)
     if (!isJSON || !index(text, "\\n") || text !~ /",?$/ || !match(text, /^ *("[^"\\]*": )?"/)) return text
     out = substr(text, 1, RLENGTH)
@@ -86,11 +94,7 @@ hint_functions='
     count = split(substr(text, length(out) + 1, length(text) - length(out tail)), lines, /\\n/)
     hasSecret = index(text, "kind: Secret\\n")
     columns[1] = 0
-    for (i = 1; i <= count; i++) {
-      part = part (i > 1 ? "\\n" : "") withoutHint(lines[i], 1, hasSecret)
-      # Joining copies the whole text.
-      if (i % 200 == 0) { out = out part; part = "" }
-    }
-    return out part tail
+    for (i = 1; i <= count; i++) lines[i] = (i > 1 ? "\\n" : "") withoutHint(lines[i], 1, hasSecret)
+    return out joined(lines, 1, count) tail
   }
 '

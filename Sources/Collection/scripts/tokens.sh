@@ -33,17 +33,18 @@ token_functions='
     return out text
   }
 
-  function withoutIssued(text,  out, found) {
-    while (match(text, issued "[A-Za-z0-9_.+/-]+=*")) {
-      out = out substr(text, 1, RSTART - 1)
-      found = substr(text, RSTART, RLENGTH)
-      text = substr(text, RSTART + RLENGTH)
+  function withoutIssued(text,  pieces, count, i, found, start) {
+    # Word by word, since mawk searches the whole rest of a text for each prefix.
+    count = splitAround(text, pieces, "[A-Za-z0-9_.+/-]+=*")
+    for (i = 2; i < count; i += 2) {
+      if (length(pieces[i]) < 24 || !match(pieces[i], issued "[^=]")) continue
+      start = substr(pieces[i], 1, RSTART - 1)
+      found = substr(pieces[i], RSTART)
       # Names and paths may hold a prefix too, as task-proj-a does.
       if (length(found) > 23 && (found ~ /[A-Z]|^(dop|px|sk-or)/ || hasLongWord(found)) &&
-        (out !~ /[A-Za-z0-9_-]$/ || out ~ /\\[nt]$/)) found = "REMOVED_BY_KREADY"
-      out = out found
+        (start !~ /[A-Za-z0-9_-]$/ || (pieces[i - 1] start) ~ /\\[nt]$/)) pieces[i] = start "REMOVED_BY_KREADY"
     }
-    return out text
+    return joined(pieces, 1, count)
   }
 
   function withoutTokens(text, lower,  out, found, at, password) {

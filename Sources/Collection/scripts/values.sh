@@ -1,6 +1,19 @@
 # The functions of awk with which redact decides what is left of a value.
 # shellcheck disable=SC2016
 value_functions='
+  # Splits a line so that the matches are the pieces at even places.
+  function splitAround(text, pieces, pattern) {
+    gsub(pattern, "\n&\n", text)
+    return split(text, pieces, "\n")
+  }
+
+  # Joins by halves, since each join copies the text.
+  function joined(pieces, first, last,  middle) {
+    if (first >= last) return pieces[first]
+    middle = int((first + last) / 2)
+    return joined(pieces, first, middle) joined(pieces, middle + 1, last)
+  }
+
   # How long the references are with which a text starts, such as $(USER):${PASSWORD}.
   function lengthOfReferences(text) {
     if (text !~ /^([$%{<]|\\u003c)/) return 0
