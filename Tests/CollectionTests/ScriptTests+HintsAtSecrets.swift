@@ -39,4 +39,15 @@ extension ScriptTests {
     let start: String = "key: a " + String(repeating: piece, count: 3000)
     #expect(try copied(start + "glrt-canarycanarycanarycanary") == start + "REMOVED_BY_KREADY\n")
   }
+
+  @Test(arguments: [
+    ("passwordAuth: !!map\n  a: b", "passwordAuth: !!map\n  a: b"),
+    ("passwordAuth: #canary\n  a: b", "passwordAuth: # <removed>\n  a: b"),
+    ("passwords: !!seq\n- canary", "passwords: !!seq\n- <removed>"),
+    ("passwords: #a\n- canary", "passwords: # <removed>\n- <removed>"),
+    ("passwords:\n  token: #a\n  b: c", "passwords:\n  token: # <removed>\n  b: <removed>"),
+    ("DB_PASSWORD_2=#canary", "DB_PASSWORD_2=<removed>"),
+  ]) func aTagOrACommentDoesNotBecomeAValue(_ file: String, _ stored: String) throws {
+    #expect(try copied(file) == stored + "\n")
+  }
 }

@@ -47,7 +47,7 @@ hint_functions='
   }
 
   # The depth is 0 for a line of the file, and 1 for a line of a text in JSON.
-  function withoutHint(text, depth, hasSecret,  column, start, name, value, tail, isStrict, isParent) {
+  function withoutHint(text, depth, hasSecret,  column, start, name, value, tail, isStrict, isParent, mark) {
     if (!(column = match(text, /[^- \t]/))) return text
     if (column <= columns[depth]) columns[depth] = 0
     if (!columns[depth] && !hasSecret && tolower(text) !~ /pass|pwd|token|secret|key/) return text
@@ -63,15 +63,17 @@ hint_functions='
     value = substr(text, start)
     isParent = tolower(name) ~ /(passw(or)?d|passphrase|token|secret|(api|access|secret|private)[_-]?key)s?$/ ||
       (hasSecret && name ~ /^(data|stringData)$/)
-    if (value ~ /^[[{]?$/ || (name != "" && value ~ /^# /)) {
-      if (isParent) { columns[depth] = column; parents[depth] = tolower(name); children[depth] = 0 }
+    # What YAML reads as a comment may be meant as a password. It is removed, and stays a comment.
+    if (substr(text, 1, start) ~ /: +#$/ && value !~ /^# /) mark = "# "
+    if (mark || value ~ /^([[{]?|!!(map|seq)( +&[^ ]+)?( +#.*)?)$/ || (name != "" && value ~ /^# /)) {
+      if (isParent && !(mark && columns[depth])) { columns[depth] = column; parents[depth] = tolower(name); children[depth] = 0 }
       else if (name != "" && !children[depth]) children[depth] = column
-      return text
+      if (!mark) return text
     }
     if (isParent && !isStrict && value ~ /^[[{].*[]}],?$/ && value !~ /[${][{(]/) {
       return substr(text, 1, start - 1) withoutHeld(tolower(name), value)
     }
-    if (!children[depth]) children[depth] = column
+    if (!mark && !children[depth]) children[depth] = column
     if (match(value, /^(\\?"|\047)/)) start += RLENGTH
     else if (isStrict ? text !~ /^ *"[^"]*=/ : name == "" && text !~ /^ *- /) return text
     value = substr(text, start)
@@ -83,7 +85,7 @@ hint_functions='
     # Keys and signed tokens get replacements of their own. A quote means that more than a value follows.
     if (isPlaceholder(value) || value ~ /-----|^(LS0t|AKIA|eyJ.*[.]|[&*]|\\u0026)|(^|[^\\])"|\047,|\\n./) return text
     if (!isHinted(name, value) && !(columns[depth] && column == children[depth] && isHeld(parents[depth], tolower(name)))) return text
-    return substr(text, 1, start - 1) (isDefault(name, value) ? "REMOVED_DEFAULT" : "<removed>") tail
+    return substr(text, 1, start - 1) mark (isDefault(name, value) ? "REMOVED_DEFAULT" : "<removed>") tail
   }
 
   function withoutHints(text,  lines, count, i, out, tail, hasSecret) {

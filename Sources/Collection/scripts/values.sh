@@ -105,7 +105,7 @@ value_functions='
 
   function isPlaceholder(value) {
     return tolower(value) ~ /^(true|false|yes|no|on|off|none|null|nil|[0-9]|enabled|disabled)?$/ ||
-      startsBlock(value) || value ~ /^(-|\*+)$/ ||
+      startsBlock(value) || value ~ /^(-|\*+|!!(map|seq))$/ ||
       value ~ /^\.?\/[a-z0-9_.-]+(\/[A-Za-z0-9_.\/-]*)?$/ || value ~ /^[[{] *([A-Za-z]+:.*)?$/ ||
       value ~ /^[a-z]+:\/\// || value ~ /^(simple|jwt,.*|REMOVED[A-Z_]*[+=]*)$/ || isReference(value)
   }
