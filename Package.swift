@@ -60,7 +60,8 @@ let package = Package(
     .testTarget(name: "LoopsTests", dependencies: ["Loops"]),
     .testTarget(name: "ArchivesTests", dependencies: ["Archives", "Text"]),
     .testTarget(name: "ChecklistsTests", dependencies: ["Checklists"]),
-    .testTarget(name: "CollectionTests", dependencies: ["Collection", "Inventory"]),
+    .testTarget(
+      name: "CollectionTests", dependencies: ["Collection", "Inventory", "Text", "YAML"]),
     .testTarget(name: "YAMLTests", dependencies: ["YAML", "Text"]),
     .testTarget(name: "CertificatesTests", dependencies: ["Certificates", "Text"]),
     .testTarget(name: "KustomizeTests", dependencies: ["Kustomize", "YAML", "Text"]),

@@ -35,6 +35,7 @@ value_functions='
   function isStandIn(value) {
     value = tolower(value)
     return value ~ /^(replace|placeholder|(your|unused)[-_]|insert|dummy|bogus|change_me_|example_)|password-placeholder|_placeholder$/ ||
+      value ~ /^(foo|bar|foobar|barfoo|redacted|optional|required|todo|fixme|unused|not[-_]?used|ignored|n\/a|no-?auth)$|[$][({]|[{][{]/ ||
       value ~ /^(os[.](environ|getenv)|process[.]env|env([.:]|\/)|projects\/|ref[+]|%%env_|enc[[(]|[{]cipher[}])./ ||
       value ~ /^(~?vault|bao|urn:k8s:secret|encrypted|gcp:secretmanager|file|secret|k8s|arn|ssm|base64[+]age):./
   }
@@ -147,6 +148,8 @@ value_functions='
     if (isRemote && name ~ /(^|")secretkey"?:?[ \t]*$/ && value ~ /^[A-Za-z0-9_.-]+$/) return value
     if (name ~ /bgp_peers/) return value ~ /:[0-9]+:[^:,]/ ? "<removed>" : value
     if (name ~ /pass|pwd|bearer|basic|masterauth|vpn-auth|credentials?["\\]*[:=]/) {
+      # DB_PASSWORD may name a variable or a key of a Secret.
+      if (index(value, "_") && value !~ /[a-z]/) return "<removed>"
       return value ~ / |\\[^u]/ || isStandIn(value) ? "<removed>" : "REMOVED_BY_KREADY"
     }
     # A variable holds the secret itself, a field often the name of a Secret.

@@ -43,9 +43,9 @@ extension Redaction {
     var found: [Range<Int>] = []
     written(value, named: name, &found)
     if found.isEmpty { return }
-    // `secretKey: DB_PASSWORD` names a key of a Secret.
+    // `secretKey: DB_PASSWORD` names a key of a Secret. The collect scripts write `<removed>` for it.
     let isVariable =
-      text.utf8.contains(UInt8(ascii: "_"))
+      text != "REMOVED_BY_KREADY" && text.utf8.contains(UInt8(ascii: "_"))
       && text.utf8.allSatisfy { !(UInt8(ascii: "a")...UInt8(ascii: "z")).contains($0) }
     if !isVariable, !LiteralCredential.isReference(text) { ranges += found }
   }
