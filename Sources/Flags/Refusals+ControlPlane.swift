@@ -11,8 +11,12 @@ extension Options {
     var problems =
       counts.map { outside(0...Int.max, $0) } + [outside(1...Int.max, "apiserver-count")]
     let (reads, fairness) = (self["max-requests-inflight"], self["enable-priority-and-fairness"])
+    let gates = self["feature-gates"]
     if reads.int == 0, self["max-mutating-requests-inflight"].int == 0, version?.minor ?? 20 >= 20,
-      !fairness.isUnknown, fairness.bool != false, gate("APIPriorityAndFairness") != false
+      !fairness.isUnknown, fairness.bool != false, gate("APIPriorityAndFairness") != false,
+      // The gate is locked since 1.29.
+      version?.minor ?? 29 >= 29
+        || Self.isFinal(gates.value ?? "") && !(gates.isSet && gates.isUnknown)
     {
       problems.append(
         problem("max-requests-inflight and max-mutating-requests-inflight are both 0", reads))

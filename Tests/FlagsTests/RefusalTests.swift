@@ -129,6 +129,10 @@ import Text
     (.kubeProxy, "proxy-mode=nftables;featureGates.NFTablesProxyMode=true", 28, 29),
     (.kubeAPIServer, "audit-log-path=-;audit-log-version=audit.k8s.io/v1beta1", 25, 23),
     (.kubeAPIServer, "max-requests-inflight=0;max-mutating-requests-inflight=0", 25, 19),
+    (
+      .kubeAPIServer, "max-requests-inflight=0;max-mutating-requests-inflight=0;feature-gates=${A}",
+      29, 28
+    ),
   ]) func dependsOnVersion(_ program: Program, _ line: String, _ exits: Int, _ starts: Int) {
     #expect(messages(program, line, in: Version(major: 1, minor: exits)).count == 1)
     #expect(messages(program, line, in: Version(major: 1, minor: starts)) == [])

@@ -28,6 +28,8 @@ extension APIServer {
       cp-1$ kube-apiserver --max-requests-inflight=0 --max-mutating-requests-inflight=0
       # fails
       cp-1$ kube-apiserver ↓--max-requests-inflight=0 --enable-priority-and-fairness=false
+      # fails
+      cp-1$ kube-apiserver ↓--max-requests-inflight=0 --feature-gates=APIPriorityAndFairness=false
       """,
     judging: \.apiServers
   ) { server, _ in
@@ -35,7 +37,9 @@ extension APIServer {
     let unlimited = limits.filter { $0.isSet && $0.int == 0 }
     guard let first = unlimited.first else { return .passes }
     // With API priority and fairness, only the sum of both limits applies.
-    let isShared = server["enable-priority-and-fairness"].bool != false
+    let isShared =
+      server["enable-priority-and-fairness"].bool != false
+      && server.options.gate("APIPriorityAndFairness") != false
     if isShared, unlimited.count < limits.count { return .passes }
     // With a sum of 0 it does not start, which versions/valid-options reports.
     if isShared, !server.isBefore(20) { return .notApplicable }
