@@ -50,7 +50,9 @@ public enum GoValue {
   }
 
   /// The values of a pflag string slice: a line of CSV in which spaces count and quotes group.
-  public static func list(_ text: String) -> [String] {
+  public static func list(_ line: String) -> [String] {
+    // A block of YAML ends with a line break, which ends the record.
+    let text = line.utf8.last == UInt8(ascii: "\n") ? String(line.dropLast()) : line
     if text.isEmpty { return [] }
     if !text.holds("\"") { return text.pieces(",", keepingEmpty: true).map(String.init) }
     let quote = UInt8(ascii: "\"")

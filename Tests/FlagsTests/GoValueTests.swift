@@ -41,6 +41,8 @@ import Testing
   ])
   func list(text: String, expected: [String]) { #expect(GoValue.list(text) == expected) }
 
+  @Test func aLineBreakEndsAList() { #expect(GoValue.list("a,b\n") == ["a", "b"]) }
+
   @Test func pairs() {
     let read = GoValue.pairs("A=true, B = false,memory.available<100Mi,C,=x,D=e=f")
     #expect(read.map(\.key) == ["A", "B", "memory.available", "C", "D"])
