@@ -20,6 +20,10 @@ extension Etcd {
       -- etcdctl/member-list.txt --
       a1, started, etcd-1, https://etcd-1:2380, https://10.0.1.11:2379, false
       ↓a2, started, etcd-2, https://etcd-2:2380, https://10.0.2.11:2379, true
+      # passes: the member that has started
+      -- etcdctl/member-list.txt --
+      a1, started, etcd-1, https://etcd-1:2380, https://10.0.1.11:2379, false
+      a2, unstarted, , https://etcd-2:2380, , true
       # not assessed: etcd/started-members reports a member that never started
       -- etcdctl/member-list.txt --
       a2, unstarted, , https://etcd-2:2380, , true
