@@ -24,7 +24,7 @@ extension APIServer {
       cp-1$ kube-apiserver --max-requests-inflight=1600
       # passes
       cp-1$ kube-apiserver --secure-port=6443
-      # not applicable
+      # not assessed
       cp-1$ kube-apiserver --max-requests-inflight=0 --max-mutating-requests-inflight=0
       # fails
       cp-1$ kube-apiserver ↓--max-requests-inflight=0 --enable-priority-and-fairness=false
@@ -42,7 +42,7 @@ extension APIServer {
       && server.options.gate("APIPriorityAndFairness") != false
     if isShared, unlimited.count < limits.count { return .passes }
     // With a sum of 0 it does not start, which versions/valid-options reports.
-    if isShared, !server.isBefore(20) { return .notApplicable }
+    if isShared, !server.isBefore(20) { return .reportedElsewhere }
     return .fails("does not limit concurrent requests (--\(first.name)=0)", at: first.location)
   }
 }
