@@ -101,13 +101,16 @@ extension LiteralCredential {
     let scripts = arguments.filter { $0.text?.holds(" -") == true }
     let names =
       [ClientPassword.mysql, .redis].map(\.nameOfPassword) + ["requirepass", "masterauth"]
-    let options: [TakenCredential] = scripts.filter { $0.text?.hasPrefix("-") == false }
-      .flatMap { knownPasswords(in: $0, named: "") }.filter { $0.name?.hasPrefix("--") == true }
-      .filter { $0.name?.hasPrefix("--old") == false }
-    let all: [TakenCredential] = inList + scripts.flatMap { knownPasswords(in: $0, named: "") }
-    return options
-      + all.filter {
-        names.contains($0.name ?? "")
+    var found: [TakenCredential] = inList.filter { names.contains($0.name ?? "") }
+    for script in scripts {
+      let isCommand: Bool = script.text?.hasPrefix("-") == false
+      for password in knownPasswords(in: script, named: "") {
+        let name: String = password.name ?? ""
+        let isOption: Bool = isCommand && name.hasPrefix("--") && !name.hasPrefix("--old")
+        if isOption || names.contains(name) { found.append(password) }
       }
+    }
+    return found
+
   }
 }
