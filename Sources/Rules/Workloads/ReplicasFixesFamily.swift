@@ -37,12 +37,12 @@ extension Workloads {
       probeForSecondPod(of: workload, in: cluster), pauseForSecondPod(of: workload, in: cluster),
     ]
     let needed: [String] = steps.compactMap { $0 }
-    let more: String? = needed.isEmpty ? nil : needed.joined(separator: " ")
+    let podChanges: String? = needed.isEmpty ? nil : needed.joined(separator: " ")
     guard let fix = fixForProgram(of: workload, in: cluster) else {
-      if hasBudget { return fixForStateless(hasBudget: true, more) }
+      if hasBudget { return fixForStateless(hasBudget: true, podChanges) }
       // The other rules about one replica have general fixes of their own.
-      guard more != nil, mustBeReplicated(workload, cluster) else { return nil }
-      return fixForStateless(hasBudget: false, more)
+      guard podChanges != nil, mustBeReplicated(workload, cluster) else { return nil }
+      return fixForStateless(hasBudget: false, podChanges)
     }
     guard fix.text.holds("replicas: 2") else { return fix }
     return fix.adding(
@@ -52,7 +52,7 @@ extension Workloads {
         Spread the pods over nodes, and add a PodDisruptionBudget with maxUnavailable: 1 and \
         unhealthyPodEvictionPolicy: AlwaysAllow.
         """
-    ).adding(more)
+    ).adding(podChanges)
   }
 
   /// Without a probe, a pod that is starting takes requests that the other one could serve.
@@ -68,11 +68,11 @@ extension Workloads {
     "Add a PodDisruptionBudget with maxUnavailable: 1 and unhealthyPodEvictionPolicy: AlwaysAllow."
 
   /// The API server evicts no pod that two PodDisruptionBudgets select, so `hasBudget` asks for no other.
-  static func fixForStateless(hasBudget: Bool, _ more: String? = nil) -> Fix {
+  static func fixForStateless(hasBudget: Bool, _ podChanges: String? = nil) -> Fix {
     let budget = hasBudget ? "It already has a PodDisruptionBudget." : budgetForSecondPod
     return Fix(
       "If it is stateless and runs no scheduled tasks, set replicas (or minReplicas) to 2 or more, and spread the pods over nodes."
-    ).adding(budget).adding(more).adding(
+    ).adding(budget).adding(podChanges).adding(
       """
       If it has state or scheduled tasks, first move these out of the pod, or waive the finding.
       """)
