@@ -119,6 +119,15 @@ var staticExecutable: LinkerSetting {
     {
       options += ["--wrap=\(getter)", "--defsym=__wrap_\(getter)=abort"]
     }
+    // Nothing needs these 140 KB of libm. Their wrappers stay undefined, so a call fails the link.
+    let mathematics = """
+      sin cos tan asin acos atan atan2 sinh cosh tanh asinh acosh atanh exp exp2 expm1 log log2 \
+      log10 log1p pow cbrt hypot erf erfc tgamma jn yn
+      """
+    for precision in ["", "f", "l"] {
+      options += mathematics.split(separator: " ").map { "--wrap=\($0)\(precision)" }
+      options.append("--wrap=lgamma\(precision)_r")
+    }
     options += [
       "--no-eh-frame-hdr", "--script=\(Context.packageDirectory)/.ci/no-unwind-tables.ld",
     ]

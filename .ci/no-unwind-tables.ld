@@ -35,3 +35,8 @@ SECTIONS { /DISCARD/ : { *libswiftCore.a:Swift.o(
   .text.$ss18DiscontiguousSliceV5IndexV11descriptionSSvg
   .text.$ss7UnicodeO20_CharacterRecognizerV11descriptionSSvg
 ) } } INSERT AFTER .text;
+/* The only callers of the functions of libm that Package.swift leaves undefined. */
+SECTIONS { /DISCARD/ : {
+  *libswiftGlibc.a:Glibc.o(.text.$s5Glibc*S2f* .text.$s5Glibc*yS[df]*F .text.$s5Glibc*Float80*)
+  *libswiftCore.a:Swift.o(.text.$ss[456]_exp* .text.$ss[456]_log* .text.$ss4_sin* .text.$ss4_cos*)
+} } INSERT AFTER .text;
