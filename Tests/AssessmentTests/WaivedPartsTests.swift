@@ -104,4 +104,23 @@ import Text
     for name in ["a", "b"] { text += "  - {name: \(name), image: a, \(field)}\n" }
     #expect(audit(text, rule).findings.map(\.state) == [.open])
   }
+
+  @Test func eachBroadGroupNeedsAComment() {
+    let binding = """
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: ClusterRoleBinding
+      metadata: {name: a}
+      roleRef: {kind: ClusterRole, name: edit}
+      subjects:
+
+      """
+    expectNeedsBoth(
+      "rbac/no-broad-groups", binding, "{kind: Group, name: 'system:serviceaccounts:a'}",
+      "{kind: Group, name: 'system:serviceaccounts:b'}")
+  }
+
+  @Test func eachHostProcessNeedsAComment() {
+    eachContainerNeedsAComment(
+      "pods/no-host-process", "securityContext: {windowsOptions: {hostProcess: true}}")
+  }
 }

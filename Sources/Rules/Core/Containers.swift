@@ -9,24 +9,6 @@ extension Container {
   }
 }
 
-/// The faults of several containers. The first is reported, and each needs a waiver.
-struct ContainerFaults {
-  private var first: Verdict?
-  private var parts: [Failure.Part] = []
-
-  init() {}
-
-  var verdict: Verdict? { first?.covering(parts) }
-
-  mutating func add(
-    _ message: String, in container: String, at place: Location, fix: Fix? = nil,
-    mitigatedBy reason: String? = nil
-  ) {
-    parts.append(Failure.Part(at: place, container: container))
-    if first == nil { first = Verdict.fails(message, at: place, fix: fix).mitigated(by: reason) }
-  }
-}
-
 extension [Container] {
   var parts: [Failure.Part] { map { $0.part(at: nil) } }
 

@@ -54,7 +54,7 @@ extension Images {
     judging: \.allowedRepositories
   ) { constraint, _ in
     let repos = constraint.spec["parameters"]["repos"].items
-    let open = repos.first { repo in
+    let open: [Node] = repos.filter { repo in
       guard let text = repo.text, !text.isEmpty else { return false }
       let parts = text.pieces("/", keepingEmpty: true)
       if parts.count == 1 { return !text.hasSuffix(":") && !text.holds("@") }
@@ -62,8 +62,13 @@ extension Images {
       return parts.count == 2 && !parts[1].isEmpty && !parts[1].holds(":") && !parts[1].holds("@")
         && ["docker.io", "ghcr.io", "quay.io", "gcr.io"].contains(String(parts[0]))
     }
-    guard let open else { return .passes }
-    return .fails("allows every image that starts with \(open.text ?? "")", at: open.location)
+    var faults = Faults()
+    for repo in open {
+      let start: String = repo.text ?? ""
+      faults.add(
+        Verdict.fails("allows every image that starts with \(start)", at: repo.location), as: start)
+    }
+    return faults.verdict ?? .passes
   }
 }
 

@@ -119,7 +119,7 @@ extension Network {
   ) { ingress, cluster in
     if ingress.onlyRedirects { return .notApplicable }
     var unknown = false
-    var lesser: Verdict?
+    var faults = Faults()
     for backend in backends(of: ingress) {
       let services = cluster.candidates("Service", backend.name, from: ingress).compactMap(
         Service.init)
@@ -129,15 +129,20 @@ extension Network {
           continue
         }
         if cluster.isWhole {
-          return .fails(
+          let failure = Verdict.fails(
             "routes to Service \(backend.name), which does not exist",
             at: backend.nameNode.location)
+          faults.add(failure, as: "Service \(backend.name)")
+          continue
         }
         unknown = true
         continue
       }
       if services.contains(where: { $0.type == "ExternalName" }) { continue }
-      if let failure = withoutNodePort(services, for: ingress) { return failure }
+      if let failure = withoutNodePort(services, for: ingress) {
+        faults.add(failure, as: "node port of \(backend.name)")
+        continue
+      }
       if let port = backend.port, let shown = port.text,
         !services.contains(where: { has($0, shown, for: ingress) })
       {
@@ -151,20 +156,16 @@ extension Network {
             ? nil
             : "The Service has no TCP port. Add the HTTP port to it or to a second Service."
         ).relying(on: services.flatMap(\.ports).map { $0[port.int == nil ? "name" : "port"] })
-        if isSpare(backend, of: ingress) {
-          lesser =
-            lesser
-            ?? verdict.mitigated(
-              by: "it is the default backend, and the rules cover all paths of their hosts")
-          continue
-        }
-        guard hasClassOfNginx(ingress, in: cluster),
-          meant != nil
-        else { return verdict }
-        lesser = lesser ?? verdict.mitigated(by: "ingress-nginx also accepts the target port")
+        let rated: Verdict = verdict.mitigated(
+          by: isSpare(backend, of: ingress)
+            ? "it is the default backend, and the rules cover all paths of their hosts" : nil
+        ).mitigated(
+          by: meant != nil && hasClassOfNginx(ingress, in: cluster)
+            ? "ingress-nginx also accepts the target port" : nil)
+        faults.add(rated, as: "port \(shown) of \(backend.name)")
       }
     }
-    if let lesser = lesser ?? strayDash(in: ingress) { return lesser }
+    if let found = faults.verdict ?? strayDash(in: ingress) { return found }
     return unknown ? .notAssessed(missing: .wholeCluster) : .passes
   }
 

@@ -63,19 +63,23 @@ extension Network {
       ["route", "ingress", "loadbalancer", "nodeport"].contains($0["type"]?.text)
     }
     if external.isEmpty { return .notApplicable }
-    let open = external.filter { $0["authentication"].given == nil }
-    guard let worst = open.first(where: { limit(ofListener: $0, of: kafka) == nil }) ?? open.first
-    else {
+    var faults = Faults()
+    for listener in external where listener["authentication"].given == nil {
+      let name: String = listener["name"]?.text ?? ""
+      let found = Verdict.fails(
+        "accepts unauthenticated external clients on listener \(name)",
+        at: listener["type"]?.location)
+      faults.add(
+        found.mitigated(by: limit(ofListener: listener, of: kafka)), as: "listener \(name)")
+    }
+    guard let failure = faults.verdict else {
       return external.contains { $0["authentication"]["type"]?.text == "custom" }
         ? .notAssessed(missing: .other("a manual review of the Kafka login")) : .passes
     }
     if kafka.spec["kafka"]["authorization"].given != nil {
       return .notAssessed(missing: .other("the Kafka ACLs"))
     }
-    return .fails(
-      "accepts unauthenticated external clients on listener \(worst["name"]?.text ?? "")",
-      at: worst["type"]?.location
-    ).mitigated(by: limit(ofListener: worst, of: kafka))
+    return failure
   }
 
   private static func kafkas(_ cluster: Cluster) -> [Object] {

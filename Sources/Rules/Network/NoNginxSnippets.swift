@@ -123,11 +123,14 @@ extension Network {
     let snippets = object.annotations.node.entries.filter {
       $0.key.hasPrefix(prefix) && $0.key.hasSuffix("-snippet") && $0.key != firewall
     }
+    let places: [Location] = snippets.map { $0.value.location }
+    let keys: [String] = snippets.map { $0.key }
     if let entry = snippets.first, let release = rejecting(object, in: cluster) {
       return .fails(
         "has a \(entry.key.dropFirst(prefix.count)), which ingress-nginx rejects with its current Helm values",
         at: entry.value.location, related: [Related("the release", at: release.location)],
-        fix: fix(of: entry.value), whateverValue: true)
+        fix: fix(of: entry.value), whateverValue: true
+      ).covering(places: places).listing(keys)
     }
     let worst = snippets.first { reachesController($0.value) }
     if let entry = worst ?? snippets.first {
@@ -135,7 +138,8 @@ extension Network {
         "changes the NGINX configuration with \(entry.key.dropFirst(prefix.count))",
         at: entry.value.location, fix: fix(of: entry.value),
         whateverValue: true
-      ).mitigated(by: worst == nil ? "it runs no code and reads no files" : nil)
+      ).covering(places: places).listing(keys)
+        .mitigated(by: worst == nil ? "it runs no code and reads no files" : nil)
     }
     return object.annotations[firewall] == nil ? .passes : .notApplicable
   }

@@ -101,7 +101,7 @@ extension Network {
     judging: \.gatewayRoutes
   ) { route, cluster in
     var isUnknown = false
-    var doubt: Verdict?
+    var faults = Faults()
     for backend in route.spec["rules"].items.flatMap({ $0["backendRefs"].items }) {
       guard backend["kind"]?.text ?? "Service" == "Service", backend["group"]?.text ?? "" == "",
         let name = backend["name"], let text = name.text
@@ -117,19 +117,27 @@ extension Network {
         let failure = Verdict.fails(
           "routes to Service \(text) in \(namespace), which has no ReferenceGrant for it",
           at: name.location, leading: ["objects/resolved-references"])
-        if cluster.isWhole || cluster.traffic.grants.areMisplaced(for: route) { return failure }
+        if cluster.isWhole || cluster.traffic.grants.areMisplaced(for: route) {
+          faults.add(failure, as: "grant for \(text)")
+          continue
+        }
         // The grants for one Service are usually kept together.
         if cluster.traffic.grants.areKnown(for: "Service", text, in: namespace),
           !route.metadata["namespace"].isUnknown, !cluster.mayBeKustomizedLater(route)
         {
-          doubt = doubt ?? failure.mitigated(by: "another ReferenceGrant may be created elsewhere")
+          faults.add(
+            failure.mitigated(by: "another ReferenceGrant may be created elsewhere"),
+            as: "grant for \(text)")
         }
       }
       let services = cluster.services(named: text, in: namespace ?? route.namespace, for: route)
       guard let service = services.first else {
         if cluster.isWhole {
           if cluster.makes("Service", text, for: route, in: namespace) { continue }
-          return .fails("routes to Service \(text), which does not exist", at: name.location)
+          faults.add(
+            Verdict.fails("routes to Service \(text), which does not exist", at: name.location),
+            as: "Service \(text)")
+          continue
         }
         isUnknown = true
         continue
@@ -141,13 +149,14 @@ extension Network {
           isUnknown = true
           continue
         }
-        return .fails(
+        let verdict = Verdict.fails(
           "routes to port \(port.text ?? ""), which Service \(text) does not expose",
           at: port.location, related: [Related("the Service", at: service.object.location)]
         ).relying(on: services.flatMap(\.ports).map { $0["port"] })
+        faults.add(verdict, as: "port \(port.text ?? "") of \(text)")
       }
     }
-    if let doubt { return doubt }
+    if let found = faults.verdict { return found }
     return isUnknown ? .notAssessed(missing: .wholeCluster) : .passes
   }
 }

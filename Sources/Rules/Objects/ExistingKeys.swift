@@ -80,6 +80,7 @@ extension Objects {
     judging: \.keyReaders
   ) { reader, cluster in
     var (isUnknown, isFound) = (false, false)
+    var faults = Faults()
     for (kind, reference) in reader.references {
       guard let named = reference["name"], let name = named.text, !named.isUnknown else { continue }
       let field = reference["key"] ?? reference["valuesKey"]
@@ -95,12 +96,14 @@ extension Objects {
       }
       isFound = true
       if keys.contains(key) { continue }
-      return .fails(
+      let failure = Verdict.fails(
         "needs key \(key), but \(kind) \(name) has only \(keys.firstNames)",
         at: (field ?? named).location
       ).mitigated(
         by: written?.isCertain == false ? "the Secret in the cluster may have other keys" : nil)
+      faults.add(failure, as: "key \(key.ifValidName)")
     }
+    if let failure = faults.verdict { return failure }
     if isUnknown {
       return .notAssessed(missing: cluster.isWhole ? .objects("Secret") : .wholeCluster)
     }

@@ -103,7 +103,7 @@ extension Quotas {
   /// The failure of a request or limit of 0, which the scheduler and the kubelet treat as none.
   static func zero(_ list: String, _ resource: String, in workload: Workload) -> Verdict? {
     if workload.hasPodLevel(list, resource) { return nil }
-    var faults = ContainerFaults()
+    var faults = Faults()
     for container in workload.template.running {
       guard let node = container.resources[list][resource], Quantity(node) == .zero else {
         continue

@@ -111,10 +111,10 @@ extension RBAC {
       """,
     judging: \.bindings
   ) { binding, cluster in
-    let anonymous = binding.subjects.first {
+    let all: [Binding.Subject] = binding.subjects.filter {
       ($0.kind == "User" && $0.name == "system:anonymous") || $0.group == "system:unauthenticated"
     }
-    guard let anonymous else { return .passes }
+    guard let anonymous = all.first else { return .passes }
     if isDiscovery(binding, in: cluster) {
       let isOpen = cluster.access.role(of: binding).map { mayLackParts($0, in: cluster) } ?? false
       return isOpen ? .notAssessed(missing: .roles) : .passes
@@ -122,8 +122,9 @@ extension RBAC {
     return .fails(
       "grants \(binding.roleKind) \(binding.roleName) to anyone who can reach the API server (\(anonymous.name))",
       at: anonymous.location
-    ).listing(binding.details(ofRules: cluster.access.role(of: binding)?.rules)).mitigated(
-      by: cluster.access.role(of: binding).flatMap(limit))
+    ).covering(places: all.map { $0.location })
+      .listing(binding.details(ofRules: cluster.access.role(of: binding)?.rules)).mitigated(
+        by: cluster.access.role(of: binding).flatMap(limit))
   }
 
   /// Why the role gives little away, as it reads after "because".

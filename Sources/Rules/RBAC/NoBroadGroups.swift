@@ -124,6 +124,13 @@ extension RBAC {
       -- ClusterRoleBinding labels --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: labels}
       subjects: [{kind: Group, name: ↓"system:serviceaccounts:crossplane-system"}]
+      # fails: the second namespace is not that of a controller
+      -- ClusterRole --
+      rules: [{apiGroups: [""], resources: [nodes], verbs: [patch]}]
+      -- ClusterRoleBinding --
+      subjects:
+      - {kind: Group, name: ↓"system:serviceaccounts:crossplane-system"}
+      - {kind: Group, name: "system:serviceaccounts:shop"}
       # fails, mitigated
       -- RoleBinding shop/pods --
       roleRef: {kind: ClusterRole, name: admin}
@@ -175,8 +182,10 @@ extension RBAC {
     let viewsOneNamespace =
       !binding.isClusterWide && binding.roleKind == "ClusterRole" && binding.roleName == "view"
       && role == nil && binding.object.namespace != "kube-system"
+    let groups: [Binding.Subject] = broadGroups(of: binding)
     let isOfController =
-      namespace.hasSuffix("-system") && namespace != "kube-system" && isOfOneNamespace
+      groups.allSatisfy { $0.name.hasSuffix("-system") && !$0.name.hasSuffix(":kube-system") }
+      && isOfOneNamespace
       && role?.rules.contains { $0.covers("secrets") } == false
     var details: [String] = binding.details(
       ofRules: role?.rules.filter { !isHarmless($0, within: binding) })
@@ -189,17 +198,16 @@ extension RBAC {
       details.append(subject.name)
     }
     let scope = binding.isClusterWide ? " in all namespaces" : ""
-    return .fails("grants \(binding.roleName)\(scope) to \(all)", at: broad.location).listing(
-      details
-    )
-    .mitigated(by: isOfOneNamespace && readsNodes ? "it only lets one namespace read nodes" : nil)
-    .mitigated(
-      by: isOfOneNamespace && !binding.isClusterWide && binding.object.namespace != "kube-system"
-        ? "it applies to only one namespace" : nil
-    )
-    .mitigated(by: isOfController ? "that namespace seems to run only one controller" : nil)
-    .mitigated(
-      by: viewsOneNamespace ? "it only allows reading one namespace, excluding Secrets" : nil)
+    return .fails("grants \(binding.roleName)\(scope) to \(all)", at: broad.location)
+      .covering(places: groups.map { $0.location }).listing(details)
+      .mitigated(by: isOfOneNamespace && readsNodes ? "it only lets one namespace read nodes" : nil)
+      .mitigated(
+        by: isOfOneNamespace && !binding.isClusterWide && binding.object.namespace != "kube-system"
+          ? "it applies to only one namespace" : nil
+      )
+      .mitigated(by: isOfController ? "that namespace seems to run only one controller" : nil)
+      .mitigated(
+        by: viewsOneNamespace ? "it only allows reading one namespace, excluding Secrets" : nil)
   }
 
   /// Whether the role is aggregated from others that may be outside the input.
@@ -211,18 +219,22 @@ extension RBAC {
   private static let usersOfOpenShift = "system:authenticated:oauth"
 
   /// The group of all users or all service accounts to which the role is bound.
-  static func broadGroup(of binding: Binding) -> Binding.Subject? {
-    binding.subjects.first {
+  static func broadGroup(of binding: Binding) -> Binding.Subject? { broadGroups(of: binding).first }
+
+  /// All such groups, with those of one namespace last.
+  private static func broadGroups(of binding: Binding) -> [Binding.Subject] {
+    let global: [Binding.Subject] = binding.subjects.filter {
       $0.group == "system:authenticated" || $0.group == "system:serviceaccounts"
         // OpenShift itself lets them create projects.
         || $0.group == usersOfOpenShift && binding.roleName != "self-provisioner"
     }
-      ?? binding.subjects.first {
-        (binding.isClusterWide || ["cluster-admin", "admin", "edit"].contains(binding.roleName)
-          || binding.object.namespace == "kube-system" && !$0.name.hasSuffix(":kube-system")
-            && !binding.namesBootstrapRole)
-          && $0.group?.hasPrefix("system:serviceaccounts:") == true
-      }
+    let local: [Binding.Subject] = binding.subjects.filter {
+      (binding.isClusterWide || ["cluster-admin", "admin", "edit"].contains(binding.roleName)
+        || binding.object.namespace == "kube-system" && !$0.name.hasSuffix(":kube-system")
+          && !binding.namesBootstrapRole)
+        && $0.group?.hasPrefix("system:serviceaccounts:") == true
+    }
+    return global + local
   }
 
   /// Whether it only allows changes of named ConfigMaps or requests to named Services, in one

@@ -42,11 +42,15 @@ extension TLS {
       """,
     judging: \.kubeconfigs
   ) { kubeconfig, _ in
+    var faults = Faults()
     for cluster in kubeconfig.clusters where cluster.server.hasPrefix("http://") {
       // A proxy on the same machine, such as kubectl proxy, uses TLS from there on.
       if URLHost.isLoopback(URLHost.of(cluster.server) ?? "") { continue }
-      return .fails("connects to \(cluster.server) without TLS", at: cluster.serverLocation)
+      faults.add(
+        Verdict.fails("connects to \(cluster.server) without TLS", at: cluster.serverLocation),
+        as: "cluster \(cluster.name)")
     }
+    if let failure = faults.verdict { return failure }
     let isOpen = kubeconfig.clusters.contains {
       hasPlaceholder($0.server) && !$0.server.holds("://")
     }

@@ -69,6 +69,7 @@ extension TLS {
     guard kubeconfig.host == nil, !kubeconfig.clusters.allSatisfy(isOfLaptop) else {
       return .notApplicable
     }
+    var faults = Faults()
     for user in kubeconfig.users where kubeconfig.isCommitted {
       guard let key = user.key, user.certificates.first?.notAfter ?? cluster.now > cluster.now
       else { continue }
@@ -76,13 +77,16 @@ extension TLS {
       // Its built-in role reads all Secrets and creates tokens for all ServiceAccounts.
       let readsSecrets =
         user.certificates.first?.subject.commonName == "system:kube-controller-manager"
-      return .fails("contains the private key of user \(user.name)", at: key, whateverValue: true)
-        .mitigated(
-          by: user.administratorGroup == nil && !readsSecrets
-            ? "it may have few permissions"
-            : isLocal ? "it does not contain the cluster's address" : nil)
+      let failure = Verdict.fails(
+        "contains the private key of user \(user.name)", at: key, whateverValue: true
+      )
+      .mitigated(
+        by: user.administratorGroup == nil && !readsSecrets
+          ? "it may have few permissions"
+          : isLocal ? "it does not contain the cluster's address" : nil)
+      faults.add(failure, as: "key of \(user.name)")
     }
-    return .passes
+    return faults.verdict ?? .passes
   }
 
   /// k3s and RKE2 write 127.0.0.1 too, so the address does not tell.

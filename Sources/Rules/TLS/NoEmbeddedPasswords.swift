@@ -64,14 +64,21 @@ extension TLS {
       """,
     judging: \.kubeconfigs
   ) { kubeconfig, _ in
-    let password = kubeconfig.users.first { $0.password != nil }
-    if let password, let place = password.password {
-      return .fails("contains the password of user \(password.name)", at: place)
+    var faults = Faults()
+    for user in kubeconfig.users {
+      guard let place = user.password else { continue }
+      faults.add(
+        Verdict.fails("contains the password of user \(user.name)", at: place),
+        as: "password of \(user.name)")
     }
-    if isOfProgram(kubeconfig) { return .notApplicable }
-    let token = kubeconfig.users.first { $0.token != nil }
-    guard let token, let place = token.token else { return .passes }
-    return .fails("contains a token for user \(token.name)", at: place)
+    if isOfProgram(kubeconfig) { return faults.verdict ?? .notApplicable }
+    for user in kubeconfig.users {
+      guard let place = user.token else { continue }
+      faults.add(
+        Verdict.fails("contains a token for user \(user.name)", at: place),
+        as: "token of \(user.name)")
+    }
+    return faults.verdict ?? .passes
   }
 
   /// Whether a program uses the file: bootstrapping, network plugins, webhooks, agents.

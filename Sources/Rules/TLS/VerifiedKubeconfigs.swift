@@ -35,10 +35,13 @@ extension TLS {
       """,
     judging: \.kubeconfigs
   ) { kubeconfig, _ in
+    var faults = Faults()
     for cluster in kubeconfig.clusters {
       guard let place = cluster.skipsVerification else { continue }
-      return .fails("does not verify the certificate of \(cluster.server)", at: place)
+      faults.add(
+        Verdict.fails("does not verify the certificate of \(cluster.server)", at: place),
+        as: "cluster \(cluster.name)")
     }
-    return .passes
+    return faults.verdict ?? .passes
   }
 }

@@ -1,0 +1,39 @@
+import Text
+
+/// The faults of one subject. The first of the most severe ones is reported. Each needs a waiver, and is a
+/// detail for baselines.
+struct Faults {
+  private var shown: Verdict?
+  private var rankOfShown = 0
+  private var parts: [Failure.Part] = []
+  private var details: [String] = []
+
+  init() {}
+
+  var verdict: Verdict? { shown?.covering(parts).listing(details.asDetails) }
+
+  /// A failure needs a place of its own, or `fallback`. Other verdicts count only if nothing fails.
+  mutating func add(
+    _ verdict: Verdict, as detail: String, in container: String? = nil,
+    orAt fallback: Location? = nil
+  ) {
+    var rank = 1
+    if case .fails(let failure) = verdict {
+      rank = failure.mitigation == nil ? 3 : 2
+      details.append(detail)
+      if let place = failure.location ?? fallback {
+        parts.append(Failure.Part(at: place, container: container))
+      }
+    }
+    if rank > rankOfShown { (shown, rankOfShown) = (verdict, rank) }
+  }
+
+  /// Baselines only count these faults, so a container can be renamed.
+  mutating func add(
+    _ message: String, in container: String, at place: Location, fix: Fix? = nil,
+    mitigatedBy reason: String? = nil
+  ) {
+    let failure = Verdict.fails(message, at: place, fix: fix)
+    add(failure.mitigated(by: reason), as: "container", in: container)
+  }
+}
