@@ -78,6 +78,8 @@ import Text
   @Test(arguments: [
     ("pods.secrets-as-files", "envFrom: [{secretRef: {name: db}}]"),
     ("pods.no-shared-mounts", "volumeMounts: [{name: v, mountPropagation: Bidirectional}]"),
+    ("objects.accepted-workloads", "imagePullPolicy: Often"),
+    ("workloads.restart-policy", "restartPolicy: Always"),
     ("pods.proc-mount", "securityContext: {procMount: Unmasked}"),
     ("pods.no-login-servers", "command: [sshd]"),
     ("pods.unconfined-seccomp", "securityContext: {seccompProfile: {type: Unconfined}}"),
@@ -87,10 +89,14 @@ import Text
     let rule: String = key.replacing(".", with: "/")
     var text: String = Self.pod.replacing(
       "{}", with: "{kready.dev/waive.\(key).a: until=2027-03-31 needed}")
+    let node = """
+      ---
+      {apiVersion: v1, kind: Node, metadata: {name: a}, status: {nodeInfo: {kubeletVersion: v1.33.0}}}
+      """
     text += "  - {name: a, image: a, \(field)}\n"
-    #expect(audit(text, rule).findings.map(\.state) == [.waived])
+    #expect(audit(text + node, rule).findings.map(\.state) == [.waived])
     text += "  - {name: b, image: b, \(field)}\n"
-    #expect(audit(text, rule).findings.map(\.state) == [.open])
+    #expect(audit(text + node, rule).findings.map(\.state).contains(.open))
   }
 
   @Test(arguments: [

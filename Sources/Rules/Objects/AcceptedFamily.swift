@@ -118,6 +118,24 @@ struct ReviewedObject: ObjectSubject {
   /// Whether input/required-fields reports the object.
   var lacksRequiredField = false
 
+  /// nil if the finding also stands for other fields, which may be those of other containers.
+  var containerName: String? {
+    guard let refusal, all.isEmpty, hiddenFields.isEmpty else { return nil }
+    return container(of: refusal)
+  }
+
+  private func container(of refusal: Refusal) -> String? {
+    guard let template = object.template else { return nil }
+    for key in ["containers", "initContainers"] {
+      let halves: [Substring] = refusal.field.pieces(around: "spec.\(key)[")
+      guard halves.count > 1, let index = Int(halves[1].prefix(while: { $0.isNumber })) else {
+        continue
+      }
+      return template.spec[key].items.dropFirst(index).first?["name"]?.text
+    }
+    return nil
+  }
+
   var faultDetails: [String] { ([refusal?.field ?? ""] + hiddenFields).asDetails }
 
   var verdict: Verdict {
@@ -125,7 +143,8 @@ struct ReviewedObject: ObjectSubject {
     if !all.isEmpty {
       let joined: Verdict = Objects.verdict(on: all)
       guard refusal.isMissingImage else { return joined }
-      return joined.advising("Set the image of each container.")
+      let parts = all.map { Failure.Part(at: $0.location, container: container(of: $0)) }
+      return joined.covering(parts).advising("Set the image of each container.")
         .mitigated(by: isOfBase ? "an overlay may add it" : nil)
     }
     if refusal.isOfPlaceholder {

@@ -45,7 +45,12 @@ extension Workloads {
       """,
     judging: \.workloads, where: concerns
   ) { workload, cluster in
-    if let failure = ownPolicy(of: workload, in: cluster) { return failure }
+    var faults = containerPolicies(of: workload, in: cluster)
+    faults.add(podPolicy(of: workload), as: "pod", orAt: workload.location)
+    return faults.verdict ?? .passes
+  }
+
+  private static func podPolicy(of workload: Workload) -> Verdict {
     // A Pod may have any policy.
     if workload.kind == "Pod" { return .passes }
     let written = workload.template.spec["restartPolicy"].given
@@ -73,19 +78,20 @@ extension Workloads {
   ///
   /// kubernetes 1.33 `pkg/apis/core/validation/validation.go`, `validateContainers`: "may not be set
   /// for non-init containers".
-  private static func ownPolicy(of workload: Workload, in cluster: Cluster) -> Verdict? {
-    guard let minor = cluster.version?.minor, minor < 34 else { return nil }
+  private static func containerPolicies(of workload: Workload, in cluster: Cluster) -> Faults {
+    var faults = Faults()
+    guard let minor = cluster.version?.minor, minor < 34 else { return faults }
     for container in workload.template.containers where container.role == .main {
       guard let policy = container.node["restartPolicy"], !policy.isNull else { continue }
-      return .fails(
+      faults.add(
         "sets restartPolicy in \(container.mention), but Kubernetes 1.\(minor) allows it only in init "
-          + "containers", at: policy.location,
+          + "containers", in: container.name, at: policy.location,
         fix: """
           Remove it. To run the container alongside the others only until they finish, move it to \
           initContainers with restartPolicy: Always.
           """)
     }
-    return nil
+    return faults
   }
 
   private static func concerns(_ workload: Workload, in _: Cluster) -> Bool {
