@@ -25,5 +25,7 @@ extension CommandTests {
     let phrase = try writeFiles(files, to: "in")
     let report = try run("audit", "in", "--now", "2027-01-01", "-o", "json").out
     #expect(report.contains(phrase))
+    let sarif = try run("audit", "in", "--include", "input/deployable-paths", "-o", "sarif").out
+    #expect(sarif.contains("web/Chart.yaml") && sarif.contains("web/values.yaml"))
   }
 }

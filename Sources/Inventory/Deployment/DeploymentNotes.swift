@@ -19,6 +19,8 @@ public struct DeploymentNotes: Sendable {
     public internal(set) var doubt: String?
     /// Whether the overlay was built all the same, as older versions of kustomize build it.
     public internal(set) var isBuilt = false
+    /// The other mistakes with the same cause, for which it stands too.
+    public internal(set) var others: [Note] = []
     /// The path of the kustomization that cannot be built for it.
     var overlay: String?
     var kind = BuildError.Kind.other

@@ -22,13 +22,14 @@ extension GitOps {
     let own = all.filter(isForHelm)
     guard let first = own.first else { return all }
     let more = own.count > 1 ? " (and \(counted(own.count - 1, "more mistake")) in Helm files)" : ""
-    let joined = DeploymentNotes.Note(
+    var joined = DeploymentNotes.Note(
       first.subject, first.message + more, at: first.place,
       fix: """
         Without a kustomization, Flux reads Helm's files as manifests. Move charts and values files \
         out of its path, or add a kustomization.yaml that lists only the manifests. The whole path \
         is applied as soon as it builds, so preview the changes first (flux diff kustomization).
         """)
+    joined.others = Array(own.dropFirst())
     return [joined] + all.filter { !isForHelm($0) }
   }
 }

@@ -103,6 +103,7 @@ struct DeploymentRemark: Subject {
   var fix: String?
   /// Why it may be no mistake.
   var doubt: String?
+  var others: [DeploymentNotes.Note] = []
 
   init(_ note: DeploymentNotes.Note) {
     title = note.subject
@@ -110,6 +111,7 @@ struct DeploymentRemark: Subject {
     message = note.message
     fix = note.fix
     doubt = note.doubt
+    others = note.others
   }
 
   init(title: String, location: Location) {
@@ -119,7 +121,11 @@ struct DeploymentRemark: Subject {
 
   /// Fails with the message, if there is one.
   var verdict: Verdict {
-    message.map { .fails($0, fix: fix.map { Fix($0) }).mitigated(by: doubt) } ?? .passes
+    guard let message else { return .passes }
+    let related: [Related] = others.prefix(9).map { Related($0.message, at: $0.place) }
+    let places: [Location] = others.map { $0.place }
+    return Verdict.fails(message, related: related, fix: fix.map { Fix($0) })
+      .covering(places: [location] + places).mitigated(by: doubt)
   }
 }
 
