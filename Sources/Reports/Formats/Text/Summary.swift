@@ -163,6 +163,11 @@ extension Paper {
     for finding in audit.findings where finding.severity >= .medium {
       if finding.object?.kind.hasPrefix("PersistentVolume") == true { unproven.insert("storage") }
     }
+    // They also judge the flags, certificates and kubeconfigs on which the programs of a host depend.
+    let ofHosts: [String] = ["apiserver", "controllers", "etcd", "nodes"]
+    for finding in audit.findings where finding.severity >= .high && finding.host != nil {
+      if finding.object == nil, !ofHosts.contains(finding.rule.area) { unproven.formUnion(ofHosts) }
+    }
     // An area is not clean if only one check applied, or if most of its checks or a main one could not
     // run. None is if most of the input is missing.
     let clean = audit.areas.filter {
