@@ -111,6 +111,5 @@ extension LiteralCredential {
       }
     }
     return found
-
   }
 }
