@@ -122,6 +122,12 @@ extension RBAC {
       subjects: [{kind: ServiceAccount, name: ↓system-upgrade, namespace: system-upgrade}]
       -- plan.yaml --
       {apiVersion: upgrade.cattle.io/v1, kind: Plan, metadata: {name: k3s}}
+      # fails, mitigated: a Plan names the account
+      -- ClusterRoleBinding --
+      roleRef: {kind: ClusterRole, name: cluster-admin}
+      subjects: [{kind: ServiceAccount, name: ↓upgrades, namespace: nodes}]
+      -- plan.yaml --
+      {apiVersion: upgrade.cattle.io/v1, kind: Plan, metadata: {name: k3s, namespace: nodes}, spec: {serviceAccountName: upgrades}}
       """,
     judging: \.adminGrants
   ) { grant, cluster in
@@ -159,8 +165,7 @@ extension RBAC {
         ? "only one group has it, apparently the one that runs the cluster" : nil
     )
     .mitigated(
-      by: subjects.allSatisfy { $0.isServiceAccount && $0.name == "system-upgrade" }
-        && !cluster.objects("Plan", group: "upgrade.cattle.io").isEmpty
+      by: subjects.allSatisfy { upgradesNodes($0, in: cluster) }
         ? "the upgrade Plans run as root on the nodes anyway" : nil
     )
     .mitigated(
@@ -276,5 +281,15 @@ extension Binding.Subject {
     case "User": "user \(name)"
     default: name
     }
+  }
+}
+
+/// Whether it is the account of the system-upgrade-controller, or of the jobs of one of its Plans.
+private func upgradesNodes(_ subject: Binding.Subject, in cluster: Cluster) -> Bool {
+  guard subject.isServiceAccount, subject.name != "default" else { return false }
+  return cluster.objects("Plan", group: "upgrade.cattle.io").contains { plan in
+    if subject.name == "system-upgrade" { return true }
+    return plan.spec["serviceAccountName"]?.text == subject.name
+      && plan.namespace == subject.namespace
   }
 }
