@@ -294,9 +294,9 @@ public enum NodeAgent: Sendable {
     (
       .devices,
       [
-        "k8s-device-plugin", "nvidia-gpu-device-plugin", "node-feature-discovery",
-        "dcgm-exporter", "gpu-feature-discovery", "kured", "flatcar-linux-update-operator",
-        "self-node-remediation-operator", "smartctl-exporter", "intel-gpu-exporter",
+        "k8s-device-plugin", "nvidia-gpu-device-plugin", "node-feature-discovery", "dcgm-exporter",
+        "gpu-feature-discovery", "autopilot/autopilot", "kured", "flatcar-linux-update-operator",
+        "self-node-remediation-operator", "smartctl-exporter", "intel-gpu-exporter", "xpumd",
         "analogj/scrutiny", "generic-device-plugin", "irqbalance", "virt-handler", "nvidia/driver",
         "k8s-driver-manager", "k8s/container-toolkit", "k8s-mig-manager", "cos-gpu-installer",
       ]
