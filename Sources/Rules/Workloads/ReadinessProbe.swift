@@ -153,6 +153,13 @@ extension Workloads {
       spec.template.spec.containers:
       - {name: web, readinessProbe: {httpGet: {path: /ready, port: 8080}}}
       - ↓{name: proxy, image: "nginx:1.29.1", ports: [{containerPort: 80}]}
+      # fails, mitigated: the image is a custom build of a proxy
+      -- Service --
+      spec.ports: [{port: 80}]
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, readinessProbe: {httpGet: {path: /ready, port: 8080}}}
+      - ↓{name: proxy, image: "shop-caddy:1", ports: [{containerPort: 80}]}
       # fails: the proxy of the mesh does not stand for the application
       -- Deployment --
       spec.template.spec.containers:
@@ -244,7 +251,8 @@ extension Workloads {
         && !isAuxiliary($0, in: workload)
         && !($0.name + ($0.image?.baseName ?? "")).holds("exporter")
     }
-    if waitsForOthers, proxies.contains(subject.container.image?.baseName ?? "") {
+    let image: String = "-" + (subject.container.image?.baseName ?? "")
+    if waitsForOthers, proxies.contains(where: { image.hasSuffix("-" + $0) }) {
       return "it is a proxy, and the pod waits for the probe of another container"
     }
     guard workload.isReplicated, workload.declaredReplicas == 1,
