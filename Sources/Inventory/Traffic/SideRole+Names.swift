@@ -68,6 +68,8 @@ extension Workload {
     } ?? ""
   }
 
+  var isNamedAsSample: Bool { ["test", "example", "demo"].contains(noun) }
+
   var isNamedAsWorker: Bool { Self.workers.contains(noun) }
 
   var isNamedForAdministrators: Bool { object.isNamedForAdministrators }
@@ -142,7 +144,8 @@ extension Workload {
 
   /// Whether it is the official image of nginx without files or settings.
   var servesWelcomePage: Bool {
-    guard name.holds("nginx"), let only = template.containers.first, template.containers.count == 1
+    guard name.holds("nginx") || isNamedAsSample, let only = template.containers.first,
+      template.containers.count == 1
     else { return false }
     return ["nginx", "library/nginx"].contains(only.image?.repository)
       && only.image?.registry == "docker.io" && only.volumeMounts.isEmpty

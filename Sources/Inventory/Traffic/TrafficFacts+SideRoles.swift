@@ -49,7 +49,8 @@ extension TrafficFacts {
     }
     if workload.keepsData, let role = sideRole(ofDatabase: workload.object) { return role }
     if let role = sideRole(ofLogin: workload) { return role }
-    if workload.servesWelcomePage, entrances.allSatisfy({ $0.kind == "Service" }),
+    if workload.servesWelcomePage,
+      workload.isNamedAsSample || entrances.allSatisfy({ $0.kind == "Service" }),
       cluster.longRunningWorkloads.count > 5,
       !workload.template.containers.contains(where: { cluster.isSetByPipeline($0, of: workload) })
     {
