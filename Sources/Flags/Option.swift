@@ -16,6 +16,9 @@ public struct Option: Sendable {
   /// Every use that counts, in order.
   public let values: [Setting]
 
+  /// The keys of `--runtime-config` that stand for many APIs.
+  static let setsOfAPIs = ["api/all", "api/ga", "api/beta", "api/alpha"]
+
   public var isSet: Bool { origin != .default }
 
   /// The truth value, by Go's `strconv.ParseBool`.
@@ -48,7 +51,7 @@ public struct Option: Sendable {
     for (key, value) in pairs {
       // apiserver's pkg/server/resourceconfig: api/all and its kin accept only true and false, and
       // an API without a value is enabled.
-      if ["api/all", "api/ga", "api/beta", "api/alpha"].contains(key) { continue }
+      if Self.setsOfAPIs.contains(key) { continue }
       let isOn: Bool? = name == "runtime-config" && value.isEmpty ? true : GoValue.bool(value)
       if let isOn { pairs[key] = isOn.description }
     }

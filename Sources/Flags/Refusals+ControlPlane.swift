@@ -48,7 +48,32 @@ extension Options {
       problems.append(
         problem("cors-allowed-origins needs regular expressions, and none begins with *", origins))
     }
-    return (problems + [deletedAPI]).compactMap(\.self)
+    return (problems + [deletedAPI, otherFamily, repeatedIssuer]).compactMap(\.self)
+  }
+
+  /// cmd/kube-apiserver/app/options/validation.go, validatePublicIPServiceClusterIPRangeIPFamilies.
+  private var otherFamily: CommandLine.Problem? {
+    let (address, range) = (self["advertise-address"], self["service-cluster-ip-range"])
+    // An installer may choose its default range by the addresses of the host.
+    guard version?.minor ?? 0 >= 29, range.isSet, range.location != location,
+      !isSet("endpoint-reconciler-type") || self["endpoint-reconciler-type"].value == "lease",
+      let own = IPAddress(address.value ?? "")?.unmapped, own.bytes.contains(where: { $0 != 0 }),
+      let first = CIDR(GoValue.list(range.value ?? "").first ?? ""), first.isIPv4 != own.isIPv4
+    else { return nil }
+    return problem(
+      "advertise-address and the first range of service-cluster-ip-range are of different address families",
+      address)
+  }
+
+  /// pkg/kubeapiserver/options/authentication.go, Validate. Before 1.22, only the last use counts.
+  private var repeatedIssuer: CommandLine.Problem? {
+    let option = self["service-account-issuer"]
+    // An installer may merge its default, or the values of several files.
+    let uses = option.values.filter {
+      $0.location != location && $0.location.file === option.location.file && Self.isFinal($0.value)
+    }
+    guard version?.minor ?? 0 >= 22, Set(uses.map(\.value)).count < uses.count else { return nil }
+    return problem("--service-account-issuer names an issuer twice", option)
   }
 
   /// Most removed versions stay known to the API server, but the code of these is gone.

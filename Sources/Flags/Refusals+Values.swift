@@ -107,6 +107,8 @@ extension Options {
     where self["authentication-token-webhook-config-file"].value?.isEmpty == false:
       .choice(["v1", "v1beta1"])
     case (.kubeAPIServer, "etcd-servers-overrides"): .resourceServers
+    case (.kubeAPIServer, "runtime-config") where version?.minor ?? 0 >= 20: .apiSwitch
+    case (.kubeAPIServer, "cors-allowed-origins") where version?.minor ?? 0 >= 31: .origin
     case (_, "endpoint-reconciler-type"): .choice(["lease", "master-count", "none"])
     case (_, "oidc-issuer-url"), (_, "service-account-jwks-uri"): .https
     case (.kubeAPIServer, "authorization-mode") where !isSet("openshift-config"):
@@ -128,7 +130,7 @@ extension Options {
 private enum ValueForm {
   case address, network, ports, url, listener, https, quantity, ownLabel
   case addressWithPort, plugin, taint, gate, cacheSize, processors, nodeAddresses
-  case retention, resourceServers
+  case retention, resourceServers, apiSwitch, origin
   /// Only etcd may ignore a space after a comma.
   case cipher(trims: Bool)
   case choice([String])
@@ -146,6 +148,8 @@ private enum ValueForm {
     case .plugin: "names such as NodeRestriction, case-sensitive and without spaces"
     case .retention: "a number or a duration in s, m or h, such as 24h"
     case .resourceServers: "group/resource#URL;URL, such as /events#https://10.0.0.1:2379"
+    case .apiSwitch: "pairs such as batch/v1=true or api/alpha=false"
+    case .origin: "expressions that mark both ends of the host, such as //localhost(:|$)"
     case .cacheSize: "pairs such as secrets#100"
     case .processors: "CPU numbers, such as 0-1,4"
     case .gate: "pairs such as Name=true"
@@ -176,6 +180,16 @@ private enum ValueForm {
       }
     case .retention: return Int(text) != nil || GoValue.seconds(item) != nil
     case .resourceServers: return text.holds("#") && text.prefix(while: { $0 != "#" }).holds("/")
+    case .apiSwitch:
+      // apiserver's pkg/server/resourceconfig, MergeAPIResourceConfigs.
+      guard Options.isFinal(item), let (api, value) = GoValue.pairs(item).first else { return true }
+      if Option.setsOfAPIs.contains(api) { return value == "true" || value == "false" }
+      return api == "api/legacy"
+        || (api == "v1" || api.holds("/")) && (value.isEmpty || GoValue.bool(value) != nil)
+    case .origin:
+      // apiserver's pkg/server/options, validateCorsAllowedOriginList. A leading * has its own message.
+      return !Options.isFinal(item) || item.hasPrefix("*")
+        || (item.holds("^") || item.holds("//")) && (item.holds(":") || item.holds("$"))
     case .cacheSize: return text.holds("#")
     case .processors:
       let ends = text.pieces("-", keepingEmpty: true).map { UInt16($0) }

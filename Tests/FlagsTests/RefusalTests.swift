@@ -13,7 +13,8 @@ import Text
         name: String(parts[0]), value: String(parts[1]), location: place, origin: .flag)
     }
     return Options(
-      program: program, version: version, settings: settings, hasConfigFile: false, location: place
+      program: program, version: version, settings: settings, hasConfigFile: false,
+      location: Location(file: place.file, offset: 1, length: 0)
     )
     .refusals(isComplete: true).filter { $0.kind != .missingFlag && $0.kind != .missingCompanion }
     .map(\.message)
@@ -133,8 +134,26 @@ import Text
       .kubeAPIServer, "max-requests-inflight=0;max-mutating-requests-inflight=0;feature-gates=${A}",
       29, 28
     ),
+    (
+      .kubeAPIServer, "advertise-address=10.0.0.1;service-cluster-ip-range=fd00::/112,10.96.0.0/16",
+      29, 20
+    ),
+    (.kubeAPIServer, "service-account-issuer=https://a;service-account-issuer=https://a", 22, 21),
+    (.kubeAPIServer, "cors-allowed-origins=.*", 31, 30),
+    (.kubeAPIServer, "runtime-config=api/all", 20, 15),
+    (.kubeAPIServer, "runtime-config=batch=false", 20, 15),
   ]) func dependsOnVersion(_ program: Program, _ line: String, _ exits: Int, _ starts: Int) {
     #expect(messages(program, line, in: Version(major: 1, minor: exits)).count == 1)
     #expect(messages(program, line, in: Version(major: 1, minor: starts)) == [])
+  }
+
+  @Test(arguments: [
+    "advertise-address=fd00::1;service-cluster-ip-range=10.96.0.0/16;endpoint-reconciler-type=none",
+    "advertise-address=::ffff:10.0.0.1;service-cluster-ip-range=10.96.0.0/16",
+    "service-account-issuer=https://a;service-account-issuer=https://b",
+    "cors-allowed-origins=http://.*", "cors-allowed-origins=//localhost$",
+    "runtime-config=v1=true,api/legacy=true,batch/v1,",
+  ]) func aRecentAPIServerStarts(_ line: String) {
+    #expect(messages(.kubeAPIServer, line, in: Version(major: 1, minor: 34)) == [])
   }
 }
