@@ -15,18 +15,22 @@ extension Options {
     }
   }
 
-  /// Gates and plugins that are one letter away from a known one. Other unknown names may be those
+  /// Gates, plugins and controllers that are one letter away from a known one. Other unknown names may be those
   /// of a distribution or of a newer release.
   var misspelledNames: [CommandLine.Problem] {
     guard program != .etcd, program != .cloudControllerManager, !isSet("openshift-config"),
       version?.minor ?? 0 <= 36
     else { return [] }
     var problems: [CommandLine.Problem] = []
-    for flag in ["feature-gates", "enable-admission-plugins", "disable-admission-plugins"]
-    where isSet(flag) {
+    for flag in [
+      "feature-gates", "enable-admission-plugins", "disable-admission-plugins", "controllers",
+    ] where isSet(flag) {
       let (option, isGate) = (self[flag], flag == "feature-gates")
-      let known = isGate ? FeatureGates.names : AdmissionPlugins.names
-      let names = isGate ? option.map.keys.sorted() : option.list
+      let known =
+        isGate
+        ? FeatureGates.names : flag == "controllers" ? Self.controllers : AdmissionPlugins.names
+      let names =
+        isGate ? option.map.keys.sorted() : option.list.map { String($0.drop { $0 == "-" }) }
       for name in names.prefix(200) where !known.contains(name) {
         let near = known.filter {
           $0.utf8.first == name.utf8.first && areOneEditApart(name[...], $0[...])
@@ -37,6 +41,13 @@ extension Options {
     }
     return problems
   }
+
+  /// Those that people turn on or off (cmd/kube-controller-manager/names, and their older aliases).
+  private static let controllers = [
+    "bootstrapsigner", "bootstrap-signer-controller", "tokencleaner", "token-cleaner-controller",
+    "nodeipam", "node-ipam-controller", "nodelifecycle", "node-lifecycle-controller",
+    "csrapproving", "csrsigning",
+  ]
 
   /// Of an option that holds one value, only the last use counts.
   private func items(of option: Option) -> [String] {

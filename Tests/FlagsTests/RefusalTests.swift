@@ -84,6 +84,8 @@ import Text
     (.kubelet, "eviction-hard=memory.available<500 Mi", "such as 500Mi"),
     (.kubelet, "eviction-minimum-reclaim=nodefs.available=0%", "above 0"),
     (.kubelet, "eviction-minimum-reclaim=nodefs.available=1GB", "such as 500Mi"),
+    (.kubeControllerManager, "controllers=*,token-cleaner", "instead of tokencleaner"),
+    (.kubeControllerManager, "controllers=*,-node-ipam", "instead of nodeipam"),
   ]) func exits(_ program: Program, _ line: String, _ expected: String) {
     let found = messages(program, line)
     #expect(found.count == 1 && found[0].contains(expected), "\(found)")
@@ -111,6 +113,7 @@ import Text
     (
       .kubelet, "eviction-hard=memory.available<0.5Gi;eviction-minimum-reclaim=memory.available=0Mi"
     ),
+    (.kubeControllerManager, "controllers=*,tokencleaner,-node-ipam-controller,-route"),
   ]) func starts(_ program: Program, _ line: String) { #expect(messages(program, line) == []) }
 
   @Test func theKubeletOfOpenShiftQueriesLogsWithoutTheGate() {

@@ -82,6 +82,10 @@ import YAML
     ("scheduler", "extenders: [{bindVerb: a}, {bindVerb: b}]", "only one extender"),
     ("scheduler", "podInitialBackoffSeconds: 20", "podMaxBackoffSeconds"),
     ("kubelet", "crashLoopBackOff: {maxContainerRestartPeriod: 10m}", "at most 5m"),
+    (
+      "scheduler", "profiles: [{plugins: {score: {enabled: [{name: NodeResourceFit}]}}}]",
+      "must be NodeResourcesFit"
+    ),
   ]) func refuses(_ kind: String, _ fields: String, _ expected: String) throws {
     let found = try messages(kind, fields)
     #expect(found.contains { $0.contains(expected) }, "\(found)")
@@ -103,6 +107,10 @@ import YAML
     ("join", "nodeRegistration: {name: '{{ ds.meta_data.hostname }}'}"),
     ("audit", "rules: [{level: None, resources: [{group: '*'}]}]"),
     ("scheduler", "extenders: [{prioritizeVerb: a, weight: 1, bindVerb: ''}, {bindVerb: b}]"),
+    (
+      "scheduler",
+      "profiles: [{plugins: {score: {enabled: [{name: NodeAffinity}, {name: NodeAffinity2}]}}}]"
+    ),
   ]) func accepts(_ kind: String, _ fields: String) throws {
     #expect(try messages(kind, fields) == [])
   }

@@ -55,6 +55,13 @@ extension Review {
     }
   }
 
+  /// `pkg/scheduler/framework/plugins/names`, without short names, which other plugins may resemble.
+  private static let schedulerPlugins = [
+    "DefaultBinder", "DefaultPreemption", "ImageLocality", "InterPodAffinity", "NodeAffinity",
+    "NodeResourcesBalancedAllocation", "NodeResourcesFit", "NodeUnschedulable", "NodeVolumeLimits",
+    "PodTopologySpread", "PrioritySort", "TaintToleration", "VolumeBinding", "VolumeRestrictions",
+  ]
+
   /// `pkg/scheduler/framework/runtime`, `NewFramework`.
   private mutating func plugins(_ points: Node?) {
     for point in points.entries {
@@ -63,6 +70,12 @@ extension Review {
         beUnique(plugin["name"], among: &names)
         if let name = plugin["name"], name.string == "SelectorSpread" {
           refuse(name, "must be PodTopologySpread, which has replaced SelectorSpread")
+        }
+        // A scheduler with plugins of its own may have a NodeAffinity2.
+        if let name = plugin["name"], let text = name.string, text.last?.isLowercase == true,
+          let meant = Self.schedulerPlugins.first(where: { areOneEditApart(text[...], $0[...]) })
+        {
+          refuse(name, "must be \(meant)")
         }
         guard let name = plugin["name"], let text = name.string,
           ["NodeResourcesLeastAllocated", "NodeResourcesMostAllocated"].contains(text)
