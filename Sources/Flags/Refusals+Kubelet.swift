@@ -7,7 +7,7 @@ extension Options {
     let ranges = Self.kubeletRanges.compactMap { names, range in outside(range, names) }
     let choices = kubeletChoices.compactMap { name, allowed in notOne(of: allowed, name) }
     return ranges + choices + evictions + collection + enforcement + shutdown
-      + [swap, pulls, sysctls].compactMap { $0 } + reservations + companions
+      + [swap, pulls, sysctls].compactMap { $0 } + reservations + companions + labels
   }
 
   /// `names` are the field and, where there is one, the flag.
@@ -90,11 +90,25 @@ extension Options {
 
   /// cmd/kubelet/app/server.go, parseResourceList.
   private var reservations: [CommandLine.Problem] {
-    ["kubeReserved", "systemReserved"].flatMap { name in
+    // KEP-6252 plans to allow huge pages in 1.38.
+    let allowsPages = version?.minor ?? 38 >= 38
+    return ["kubeReserved", "systemReserved"].flatMap { name in
       wrongEntry(in: name, "a quantity of cpu, memory, ephemeral-storage or pid") { key, value in
-        (["cpu", "memory", "ephemeral-storage", "pid"].contains(key) || key.hasPrefix("hugepages-"))
+        (["cpu", "memory", "ephemeral-storage", "pid"].contains(key)
+          || allowsPages && key.hasPrefix("hugepages-"))
           && !value.hasSuffix("%") && !value.hasPrefix("-")
       }
+    }
+  }
+
+  /// cmd/kubelet/app/options/options.go, ValidateKubeletFlags. Other signs may mark a placeholder.
+  private var labels: [CommandLine.Problem] {
+    guard version?.minor ?? 0 >= 25,
+      self["node-labels"].values.allSatisfy({ Self.isFinal($0.value) })
+    else { return [] }
+    return wrongEntry(in: "node-labels", "values of letters, digits, '-', '_' and '.'") {
+      _, value in
+      !value.utf8.contains(where: " /:;=".utf8.contains)
     }
   }
 

@@ -145,6 +145,8 @@ import Text
     (.kubeAPIServer, "cors-allowed-origins=.*", 31, 30),
     (.kubeAPIServer, "runtime-config=api/all", 20, 15),
     (.kubeAPIServer, "runtime-config=batch=false", 20, 15),
+    (.kubelet, "system-reserved=hugepages-2Mi=1Gi", 34, 38),
+    (.kubelet, "node-labels=example.com/a=b,team=a/b", 25, 20),
   ]) func dependsOnVersion(_ program: Program, _ line: String, _ exits: Int, _ starts: Int) {
     #expect(messages(program, line, in: Version(major: 1, minor: exits)).count == 1)
     #expect(messages(program, line, in: Version(major: 1, minor: starts)) == [])

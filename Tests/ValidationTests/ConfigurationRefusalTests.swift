@@ -86,6 +86,7 @@ import YAML
       "scheduler", "profiles: [{plugins: {score: {enabled: [{name: NodeResourceFit}]}}}]",
       "must be NodeResourcesFit"
     ),
+    ("kubelet", "tracing: {endpoint: 'http://otel:4317'}", "without a scheme"),
   ]) func refuses(_ kind: String, _ fields: String, _ expected: String) throws {
     let found = try messages(kind, fields)
     #expect(found.contains { $0.contains(expected) }, "\(found)")
@@ -111,6 +112,7 @@ import YAML
       "scheduler",
       "profiles: [{plugins: {score: {enabled: [{name: NodeAffinity}, {name: NodeAffinity2}]}}}]"
     ),
+    ("kubelet", "tracing: {endpoint: 'otel:4317', samplingRatePerMillion: 1000000}"),
   ]) func accepts(_ kind: String, _ fields: String) throws {
     #expect(try messages(kind, fields) == [])
   }

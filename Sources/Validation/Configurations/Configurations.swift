@@ -112,7 +112,16 @@ extension Review {
       }
     }
     choose(node["configMapAndSecretChangeDetectionStrategy"], ["Get", "Cache", "Watch"])
-    if !server.isBefore(27) { atLeast(1, node["maxParallelImagePulls"]) }
+    if !server.isBefore(27) {
+      atLeast(1, node["maxParallelImagePulls"])
+      // component-base `tracing/api/v1`, `ValidateTracingConfiguration`.
+      within(0...1_000_000, node["tracing"]["samplingRatePerMillion"])
+      if let endpoint = node["tracing"]["endpoint"], let text = endpoint.string,
+        text.hasPrefix("http://") || text.hasPrefix("https://")
+      {
+        refuse(endpoint, "must be a host and port without a scheme, such as localhost:4317")
+      }
+    }
     if server.isBefore(24) { return }
     for taint in node["registerWithTaints"].items {
       choose(taint["effect"], ["NoSchedule", "PreferNoSchedule", "NoExecute"])
