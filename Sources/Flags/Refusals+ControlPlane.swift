@@ -173,15 +173,17 @@ extension Options {
   /// What only a whole command line of etcd shows, since variables can set the same.
   var missingForEtcd: [CommandLine.Problem] {
     func lacks(_ name: String) -> Bool { !isSet(name) && !self[name].isUnknown }
-    let clients = self["listen-client-urls"]
-    guard clients.origin == .flag, clients.isSet, lacks("proxy"), clients.value?.isEmpty == false
-    else { return [] }
-    if lacks("advertise-client-urls") {
-      return [problem("--listen-client-urls requires --advertise-client-urls", clients)]
+    return [("client", ""), ("peer", "peer-")].compactMap { side, prefix -> CommandLine.Problem? in
+      let urls = self["listen-\(side)-urls"]
+      guard urls.origin == .flag, lacks("proxy"), urls.value?.isEmpty == false else { return nil }
+      if side == "client", lacks("advertise-client-urls") {
+        return problem("--listen-client-urls requires --advertise-client-urls", urls)
+      }
+      guard urls.value?.holds("https://") == true,
+        ["cert-file", "key-file", "auto-tls"].allSatisfy({ lacks(prefix + $0) })
+      else { return nil }
+      return problem(
+        "a \(side) URL with https requires --\(prefix)cert-file and --\(prefix)key-file", urls)
     }
-    guard clients.value?.holds("https://") == true,
-      ["cert-file", "key-file", "auto-tls"].allSatisfy(lacks)
-    else { return [] }
-    return [problem("a client URL with https requires --cert-file and --key-file", clients)]
   }
 }

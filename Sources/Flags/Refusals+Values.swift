@@ -70,6 +70,9 @@ extension Options {
     case (.etcd, "initial-cluster-state"): .choice(["new", "existing"])
     case (.etcd, "auto-compaction-mode"): .choice(["periodic", "revision"])
     case (.etcd, "auto-compaction-retention"): .retention
+    // Later releases may be built with a zap that accepts "warning" (uber-go/zap#1429).
+    case (.etcd, "log-level")
+    where version?.minor == 4 || version?.minor == 5 && version?.patch ?? 22 < 22: .logLevel
     case (.etcd, "cipher-suites"): .cipher(trims: true)
     case (_, "tls-cipher-suites"): .cipher(trims: false)
     case (.etcd, _): nil
@@ -142,6 +145,7 @@ private enum ValueForm {
   case address, network, ports, url, listener, https, quantity, ownLabel
   case addressWithPort, plugin, taint, gate, cacheSize, processors, nodeAddresses
   case retention, resourceServers, apiSwitch, origin
+  case logLevel
   /// Only etcd may ignore a space after a comma.
   case cipher(trims: Bool)
   case choice([String])
@@ -151,8 +155,8 @@ private enum ValueForm {
     case .address: "an IP address"
     case .network, .nodeAddresses: "a range such as 10.96.0.0/12"
     case .ports: "a range such as 30000-32767"
-    case .url: "a URL with scheme and port"
-    case .listener: "a URL with scheme, IP address and port"
+    case .url: "an http or https URL with a port"
+    case .listener: "an http or https URL with an IP address and a port"
     case .https: "a URL with https"
     case .cipher: "names that Go supports, such as TLS_AES_128_GCM_SHA256, without spaces"
     case .addressWithPort: "an IP address and a port, such as 0.0.0.0:10249"
@@ -161,6 +165,7 @@ private enum ValueForm {
     case .resourceServers: "group/resource#URL;URL, such as /events#https://10.0.0.1:2379"
     case .apiSwitch: "pairs such as batch/v1=true or api/alpha=false"
     case .origin: "expressions that mark both ends of the host, such as //localhost(:|$)"
+    case .logLevel: "one of debug, info, warn, error, panic, fatal"
     case .cacheSize: "pairs such as secrets#100"
     case .processors: "CPU numbers, such as 0-1,4"
     case .gate: "pairs such as Name=true"
@@ -201,6 +206,9 @@ private enum ValueForm {
       // apiserver's pkg/server/options, validateCorsAllowedOriginList. A leading * has its own message.
       return !Options.isFinal(item) || item.hasPrefix("*")
         || (item.holds("^") || item.holds("//")) && (item.holds(":") || item.holds("$"))
+    case .logLevel:
+      return ["debug", "info", "warn", "error", "dpanic", "panic", "fatal"].contains(
+        item.lowercased())
     case .cacheSize: return text.holds("#")
     case .processors:
       let ends = text.pieces("-", keepingEmpty: true).map { UInt16($0) }
@@ -213,7 +221,11 @@ private enum ValueForm {
       let ends = text.pieces(atAnyOf: "-+").map { UInt16($0) }
       return !ends.contains(nil)
         && (text.holds("+") || ends.count != 2 || ends[0] ?? 0 <= ends[1] ?? 0)
-    case .url: return text.hasPrefix("unix") || text.holds("://") && Int(text.lastPiece(":")) != nil
+    case .url:
+      let scheme = text.prefix { $0 != ":" }.lowercased().filter { !$0.isWhitespace }
+      return text.hasPrefix("unix")
+        || ["http", "https"].contains(scheme) && text.holds("://")
+          && Int(text.lastPiece(":")) != nil
     case .listener:
       let host = text.lastPiece("/").prefix { $0 != ":" }
       return ValueForm.url.accepts(item)

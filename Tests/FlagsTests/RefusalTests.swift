@@ -86,6 +86,8 @@ import Text
     (.kubelet, "eviction-minimum-reclaim=nodefs.available=1GB", "such as 500Mi"),
     (.kubeControllerManager, "controllers=*,token-cleaner", "instead of tokencleaner"),
     (.kubeControllerManager, "controllers=*,-node-ipam", "instead of nodeipam"),
+    (.etcd, "listen-peer-urls=tcp://10.0.0.1:2380", "http or https"),
+    (.etcd, "listen-peer-urls=https://10.0.0.1:2380", "requires --peer-cert-file"),
   ]) func exits(_ program: Program, _ line: String, _ expected: String) {
     let found = messages(program, line)
     #expect(found.count == 1 && found[0].contains(expected), "\(found)")
@@ -114,6 +116,7 @@ import Text
       .kubelet, "eviction-hard=memory.available<0.5Gi;eviction-minimum-reclaim=memory.available=0Mi"
     ),
     (.kubeControllerManager, "controllers=*,tokencleaner,-node-ipam-controller,-route"),
+    (.etcd, "listen-peer-urls=https://10.0.0.1:2380;peer-auto-tls=true"),
   ]) func starts(_ program: Program, _ line: String) { #expect(messages(program, line) == []) }
 
   @Test func theKubeletOfOpenShiftQueriesLogsWithoutTheGate() {
@@ -160,5 +163,10 @@ import Text
     "runtime-config=v1=true,api/legacy=true,batch/v1,",
   ]) func aRecentAPIServerStarts(_ line: String) {
     #expect(messages(.kubeAPIServer, line, in: Version(major: 1, minor: 34)) == [])
+  }
+
+  @Test(arguments: [("warning", "3.5.9", 1), ("WARN", "3.5.9", 0), ("warning", "3.7.0", 0)])
+  func logLevelsOfEtcd(_ level: String, _ version: String, _ count: Int) {
+    #expect(messages(.etcd, "log-level=" + level, in: Version(version)).count == count)
   }
 }
