@@ -170,6 +170,21 @@ extension Options {
     return problems
   }
 
+  /// The limits of etcd's election timeout (server/embed/config.go, Validate).
+  public func refusedTiming(trustingDefaults: Bool) -> [CommandLine.Problem] {
+    let (heartbeat, election) = (self["heartbeat-interval"], self["election-timeout"])
+    guard let timeout = election.int else { return [] }
+    let start = "the election timeout of \(timeout) ms is"
+    if timeout > 50_000 { return [problem("\(start) above the maximum of 50000 ms", election)] }
+    guard trustingDefaults || heartbeat.isSet && election.isSet, let beat = heartbeat.int,
+      timeout / 5 < beat
+    else { return [] }
+    return [
+      problem(
+        "\(start) less than 5 heartbeats of \(beat) ms", election.isSet ? election : heartbeat)
+    ]
+  }
+
   /// What only a whole command line of etcd shows, since variables can set the same.
   var missingForEtcd: [CommandLine.Problem] {
     func lacks(_ name: String) -> Bool { !isSet(name) && !self[name].isUnknown }

@@ -19,7 +19,7 @@ extension Options {
 
   private func conflicts(isComplete: Bool) -> [CommandLine.Problem] {
     switch program {
-    case .etcd: shadowed + refusedByEtcd
+    case .etcd: shadowed + refusedByEtcd + refusedTiming(trustingDefaults: isComplete)
     case .kubeAPIServer: excluded + impossible + refusedByAPIServer + (isComplete ? missing : [])
     case .kubelet: refusedByKubelet
     case .kubeControllerManager: nodeMasks + refusedByControllerManager(isComplete: isComplete)

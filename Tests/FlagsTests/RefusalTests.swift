@@ -88,6 +88,8 @@ import Text
     (.kubeControllerManager, "controllers=*,-node-ipam", "instead of nodeipam"),
     (.etcd, "listen-peer-urls=tcp://10.0.0.1:2380", "http or https"),
     (.etcd, "listen-peer-urls=https://10.0.0.1:2380", "requires --peer-cert-file"),
+    (.etcd, "heartbeat-interval=250", "less than 5 heartbeats"),
+    (.etcd, "election-timeout=50001", "above the maximum"),
   ]) func exits(_ program: Program, _ line: String, _ expected: String) {
     let found = messages(program, line)
     #expect(found.count == 1 && found[0].contains(expected), "\(found)")
@@ -117,6 +119,7 @@ import Text
     ),
     (.kubeControllerManager, "controllers=*,tokencleaner,-node-ipam-controller,-route"),
     (.etcd, "listen-peer-urls=https://10.0.0.1:2380;peer-auto-tls=true"),
+    (.etcd, "heartbeat-interval=200"),
   ]) func starts(_ program: Program, _ line: String) { #expect(messages(program, line) == []) }
 
   @Test func theKubeletOfOpenShiftQueriesLogsWithoutTheGate() {

@@ -28,10 +28,10 @@ extension Etcd {
       etcd-1$ etcd --name=etcd-1 --heartbeat-interval=500 ↓--election-timeout=4000
       # passes
       etcd-1$ etcd --name=etcd-1
-      # fails: etcd does not start
-      etcd-1$ etcd --name=etcd-1 --heartbeat-interval=500 ↓--election-timeout=1500
-      # fails: etcd does not start
-      etcd-1$ etcd --name=etcd-1 ↓--election-timeout=60000
+      # fails: etcd does not start with the default heartbeat
+      etcd-1$ etcd --name=etcd-1 ↓--election-timeout=300
+      # not assessed: versions/valid-options reports it
+      etcd-1$ etcd --name=etcd-1 --heartbeat-interval=500 --election-timeout=1500
       """,
     judging: \.etcd.members
   ) { member, _ in
@@ -40,16 +40,12 @@ extension Etcd {
       let election = process["election-timeout"]
       guard let beat = heartbeat.int, let timeout = election.int, beat > 0 else { return .passes }
       let place = election.isSet ? election.location : heartbeat.location
-      // server/embed/config.go: etcd exits at startup beyond these two limits.
-      if timeout / 5 < beat {
-        return .fails(
-          "cannot start with an election timeout of \(timeout) ms, less than 5 heartbeats of "
-            + "\(beat) ms", at: place)
-      }
-      if timeout > 50_000 {
-        return .fails(
-          "cannot start with an election timeout of \(timeout) ms: the maximum is 50000 ms",
-          at: place)
+      if let refusal = process.options.refusedTiming(trustingDefaults: true).first {
+        // versions/valid-options reports it, unless it rests on a default that may be overridden.
+        if process.problems.contains(where: { $0.message == refusal.message }) {
+          return .reportedElsewhere
+        }
+        return .fails("cannot start: \(refusal.message)", at: place)
       }
       if timeout / 10 < beat {
         return .fails(
