@@ -75,6 +75,7 @@ extension APIServer {
     if providers.isEmpty { return .notApplicable }
     let minor = Versions.servedMinor(cluster)
     if let old = providers.first(where: \.isFirstVersionOfKMS), minor >= 28 {
+      if refusesFirstKMS(in: configuration, cluster) { return .reportedElsewhere }
       let hasGate = cluster.apiServers.contains { server in
         server.gateSettings.contains { $0.name == "KMSv1" && $0.isOn == true }
       }

@@ -208,6 +208,14 @@ extension APIServer {
         "has two KMS plugins named \(text), so the API server does not start", at: name.location,
         fix: "Rename the plugin that has not encrypted any data yet.")
     }
+    if let old = configuration.encryptionProviders.first(where: \.isFirstVersionOfKMS),
+      refusesFirstKMS(in: configuration, cluster)
+    {
+      return .fails(
+        "uses KMS v1, which is disabled as of 1.29, so the API server does not start",
+        at: old.location,
+        fix: "Set the feature gate KMSv1=true on all API servers, then migrate to KMS v2.")
+    }
     // People remove the keys from a copy, but the API server would not start without them.
     let keys = configuration.encryptionProviders.flatMap { $0.settings["keys"].items }
     return keys.contains { $0["secret"].given == nil }
@@ -282,30 +290,6 @@ extension APIServer {
 
   /// The character that replaces each character of a key when the file is read.
   private static let keyFiller = UInt8(ascii: "x")
-
-  private static func problem(inKMS provider: EncryptionProvider) -> Verdict? {
-    let settings = provider.settings
-    let version = settings["apiVersion"]
-    if let version, !["v1", "v2", ""].contains(version.text) {
-      return .fails("uses KMS \(version.text ?? ""), which does not exist", at: version.location)
-    }
-    // staging/src/k8s.io/apiserver/pkg/apis/apiserver/validation/validation_encryption.go,
-    // validateKMSCacheSize.
-    if version?.text == "v2", let size = settings["cachesize"].given {
-      return .fails(
-        "has cachesize, which KMS v2 does not allow, so the API server does not start",
-        at: size.location, fix: "Remove cachesize.")
-    }
-    if let endpoint = settings["endpoint"], endpoint.text?.hasPrefix("unix:") != true {
-      return .fails("has a KMS endpoint that is not a unix:// socket", at: endpoint.location)
-    }
-    if version?.text == "v2", settings["name"].given?.text?.holds(":") ?? true {
-      return .fails(
-        "has a KMS v2 plugin whose name is missing or contains a colon",
-        at: settings["name"]?.location ?? provider.location)
-    }
-    return nil
-  }
 
   /// The number of bytes that a Base64 text encodes. Only its length and padding are used, because
   /// the key itself is overwritten before any rule sees it.
