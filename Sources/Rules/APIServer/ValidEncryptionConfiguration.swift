@@ -173,6 +173,11 @@ extension APIServer {
       resources:
       - resources: [secrets]
         providers: [{kms: {apiVersion: v2, name: ↓"a:b", endpoint: "unix:///run/kms.sock"}}]
+      # fails: unknown fields are refused since Kubernetes 1.31
+      -- Node --
+      status.nodeInfo.kubeletVersion: v1.31.4
+      -- EncryptionConfiguration --
+      resources: [{resources: [secrets], providers: [{identity: {}}], ↓pandas: best}]
       """,
     judging: \.encryptionConfigurations
   ) { configuration, cluster in
@@ -216,6 +221,8 @@ extension APIServer {
         at: old.location,
         fix: "Set the feature gate KMSv1=true on all API servers, then migrate to KMS v2.")
     }
+    let minor = cluster.version?.minor
+    if let verdict = Versions.unknownFields(in: configuration, minor: minor) { return verdict }
     // People remove the keys from a copy, but the API server would not start without them.
     let keys = configuration.encryptionProviders.flatMap { $0.settings["keys"].items }
     return keys.contains { $0["secret"].given == nil }

@@ -82,9 +82,42 @@ extension Versions {
       # passes: a tool replaces the placeholder
       -- Policy --
       rules: [{level: "${AUDIT_LEVEL}"}]
+      # fails: the scheduler refuses unknown fields
+      -- KubeSchedulerConfiguration --
+      ↓profile: []
+      # passes: the audit policy ignores them
+      -- Policy --
+      rules: [{level: Metadata, verb: [get]}]
       """,
     judging: subjects
-  ) { reviewed, _ in reviewed.verdict }
+  ) { reviewed, cluster in
+    guard reviewed.refusal == nil else { return reviewed.verdict }
+    return unknownFields(in: reviewed.object, minor: cluster.version?.minor) ?? reviewed.verdict
+  }
+
+  /// The failure of a file that is decoded strictly. Fields of other releases do not count, because the
+  /// reader may have another version than the cluster.
+  static func unknownFields(in file: Object, minor: Int?) -> Verdict? {
+    let isStrict: Bool =
+      switch file.kind {
+      case "KubeSchedulerConfiguration": file.apiVersion.hasSuffix("/v1")
+      case "AuthenticationConfiguration", "AuthorizationConfiguration": true
+      case "EncryptionConfiguration": minor ?? 0 >= 31
+      case "AdmissionConfiguration": minor ?? 0 >= 32
+      default: false
+      }
+    guard isStrict, minor ?? 0 <= 36,
+      let all = FieldWalk.problems(inConfiguration: file, minor: minor)
+    else { return nil }
+    let unknown = all.filter { $0.isUnknown }
+    guard let first = unknown.first else { return nil }
+    return .fails(
+      first.message, at: first.location,
+      related: unknown.dropFirst().prefix(9).map { Related($0.message, at: $0.location) },
+      fix: "Rename, move or remove the field. The component does not start with it.",
+      leading: ["input/known-configuration-fields"]
+    ).covering(places: unknown.map { $0.location })
+  }
 
   private static func subjects(_ cluster: Cluster) -> [ReviewedObject] {
     reviewed(cluster.configurations.filter { $0.group != "kubeadm.k8s.io" }, in: cluster)
