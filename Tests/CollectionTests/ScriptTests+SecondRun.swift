@@ -45,7 +45,7 @@ extension ScriptTests {
     let text: String = start.replacingOccurrences(of: "/proc/$pid/", with: "answers/$pid-")
     for pid in [70, 80] {
       try sandbox.write("kubelet\0--max-pods=\(pid)\0", "answers/\(pid)-cmdline")
-      let end = "\nprocesses() { echo \(pid) kubelet; }\ncopy_processes\n"
+      let end = "\nprocesses() { echo \(pid) kubelet; }\nstart_list\ncopy_processes\n"
       _ = try sandbox.run(Script(name: "node", text: text + end), "out", "a")
     }
     let files = try sandbox.files(in: "out/hosts/a/processes")
@@ -62,5 +62,22 @@ extension ScriptTests {
     try sandbox.write("{}\n", "out/objects/pods.json")
     #expect(try sandbox.run(script, "out", "../objects").code == 2)
     #expect(try sandbox.files(in: "out/objects") == ["pods.json": "{}\n"])
+  }
+
+  @Test func aSecondRunKeepsWhatOthersWrote() throws {
+    let sandbox = try Sandbox()
+    let text = try #require(Script.all.last?.text.components(separatedBy: "\ncollect_host\n").first)
+    func collect(_ word: String, _ names: String) throws -> String {
+      let loop = "for name in \(names); do echo \(word) | store $root/etc/$name; done"
+      let script = Script(name: "node", text: "\(text)\nstart_list\n\(loop)\nfinish\n")
+      return try sandbox.run(script, "out", "a").error
+    }
+    _ = try collect("old", "gone changed same")
+    for name in ["changed", "added"] { try sandbox.write("mine", "out/hosts/a/etc/\(name)") }
+    for _ in 1...2 {
+      #expect(try collect("new", "changed same").contains("etc/added\n"))
+      let files = try sandbox.files(in: "out/hosts/a/etc")
+      #expect(files == ["changed": "mine", "added": "mine", "same": "new\n"])
+    }
   }
 }

@@ -146,12 +146,7 @@ collect_cluster() {
   if [ $# -eq 0 ]; then rm "$folder/objects/not-read.txt"; else note_unread "$@"; fi
 
   # What an earlier run fetched may be out of date, or of a node that is gone.
-  for host in "$folder"/hosts/*; do
-    file=$host/var/lib/kubelet/config.yaml
-    if grep -qs '^{"apiVersion":"kubelet' "$file" && [ "$(find "$host" -type f)" = "$file" ]; then
-      rm "$file"
-    fi
-  done
+  for host in "$folder"/hosts/*; do forget_fetched "$host"; done
   # The configuration that each kubelet runs with, unless its host was collected.
   nodes=$(kubectl get nodes -o name) || missing "the kubelet configurations"
   for node in $nodes; do

@@ -22,16 +22,11 @@ missing() {
   say "not read: $*"
 }
 
-# Writes standard input to a file in the folder, or nothing if the input is empty.
-store() {
-  mkdir -p "$folder/$(dirname "$1")"
-  cat > "$folder/$1.part"
-  if [ -s "$folder/$1.part" ]; then
-    mv -f "$folder/$1.part" "$folder/$1"
-    say "$folder/$1"
-  else
-    rm -f "$folder/$1.part"
-    return 1
+# Removes the kubelet configuration that the script for the cluster fetched into the folder of a host.
+forget_fetched() {
+  file=$1/var/lib/kubelet/config.yaml
+  if grep -qs '^{"apiVersion":"kubelet' "$file" && [ "$(find "$1" -type f)" = "$file" ]; then
+    rm "$file"
   fi
 }
 
@@ -254,5 +249,3 @@ redact() {
     }
   '
 }
-
-save() { redact | store "$1"; }

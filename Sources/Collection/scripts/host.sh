@@ -1,8 +1,47 @@
 host=${2:-$(uname -n | tr '[:upper:]' '[:lower:]')}
-# The folder of the host is emptied, so the name must not lead out of it.
+# Files in the folder of the host are replaced, so the name must not lead out of it.
 case $host in "" | .* | */*) say "not a host name: $host"; exit 2 ;; esac
 root=hosts/$host
 folder_of_host=$folder/$root
+# Where store notes the checksum, size and path of each file: as comments, which the audit skips.
+list=/dev/null
+
+# Writes standard input to a new file in the folder. Fails if the input is empty.
+store() {
+  target=$folder/$1
+  if [ -e "$target" ] || [ -L "$target" ]; then cat > /dev/null; return 0; fi
+  mkdir -p "$(dirname "$target")"
+  cat > "$target.$$.part"
+  [ -s "$target.$$.part" ] || { rm -f "$target.$$.part"; return 1; }
+  printf '# %s %s\n' "$(cksum < "$target.$$.part")" "${1#"$root"/}" >> "$list"
+  mv "$target.$$.part" "$target"
+  say "$target"
+}
+
+save() { redact | store "$1"; }
+
+# Removes what an earlier run wrote, unless it was changed since.
+start_list() {
+  list=$folder_of_host/.collected.yaml
+  mkdir -p "$folder_of_host"
+  [ ! -f "$list" ] || while read -r _ sum size path; do
+    case /$path in */../*) continue ;; esac
+    file=$folder_of_host/$path
+    if [ -f "$file" ] && [ ! -L "$file" ] && [ "$(cksum < "$file")" = "$sum $size" ]; then
+      rm -f "$file"
+      (cd "$folder_of_host" && rmdir -p "./${path%/*}") 2> /dev/null || true
+    fi
+  done < "$list"
+  rm -f "$list"
+  forget_fetched "$folder_of_host"
+  kept=$(find "$folder_of_host/" ! -type d)
+  : > "$list"
+}
+
+# Runs grep on the files of this run. Other files must not decide what is copied.
+search_collected() {
+  while read -r _ _ _ path; do grep "$@" "$folder_of_host/$path" || true; done < "$list"
+}
 
 # Certificates and public keys of a PEM file, and the public half of a private key.
 public_part() {
@@ -147,21 +186,19 @@ copy_units() {
       find "$folder_of_host" -path "*/systemd/system/$name" | grep -q . || copy "$unit"
     done
   done
-  grep -rhs '^EnvironmentFile=' "$folder_of_host" | sed 's/^EnvironmentFile=-*//' | sort -u |
+  search_collected -s '^EnvironmentFile=' | sed 's/^EnvironmentFile=-*//' | sort -u |
     while read -r file; do copy "$file"; done
 }
 
 # Copies the files that the files in the folder name, such as the CA of a kubelet.
 copy_mentioned() {
-  grep -rhoE '/(etc|var|opt|srv|run)/[A-Za-z0-9_@%+./-]+' "$folder_of_host" 2> /dev/null | sort -u |
+  search_collected -oE '/(etc|var|opt|srv|run)/[A-Za-z0-9_@%+./-]+' 2> /dev/null | sort -u |
     while read -r path; do copy_named "$path"; done
 }
 
 collect_host() {
   [ "$(id -u)" -eq 0 ] || say "not root: some files cannot be read"
-  # What was collected of this host before may be out of date.
-  rm -rf "${folder_of_host:?}"
-  mkdir -p "$folder_of_host"
+  start_list
   copy_processes
   for file in /etc/kubernetes/*.conf /etc/kubernetes/manifests/* /var/lib/kubelet/config.yaml \
     /var/lib/kubelet/kubeadm-flags.env /etc/default/kubelet /etc/sysconfig/kubelet \
@@ -190,6 +227,11 @@ collect_host() {
 }
 
 finish() {
+  if [ -n "$kept" ]; then
+    say ""
+    say "Not updated, since they may be yours. Remove those that are out of date, and collect again:"
+    say "$kept"
+  fi
   warn_of_secrets
   say "Next: copy $folder_of_host/ into the folder with the other hosts, below hosts/."
   say "Then: kready audit --complete FOLDER"
