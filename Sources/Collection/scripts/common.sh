@@ -45,6 +45,7 @@ redact() {
         "([ \t]|\\\\t)*([:=]|=\\\\u003e)([ \t]|\\\\t)*(" quote ")?"
       option = "--[a-z0-9_.-]*" word "((" quote ")?[ \t]+(" quote ")?|" quote ",[ \t]*" quote ")"
       pair = word quote ",[ \t]*" quote "value" quote ":[ \t]*" quote
+      hint = "(pass|pwd|token|secret|key)[a-z0-9_.-]*(=|(" quote "(, *" quote "value" quote ")?)?:)$"
       # redis.conf and haproxy.cfg have a blank between the two.
       blank = "(requirepass|masterauth|auth_pass|insecure-password|stats[ \t]+auth|" \
         "user[ \t]+[a-z0-9_-]+[ \t]+password|(bearer|basic)\\\\)[ \t]+(" quote ")?"

@@ -88,15 +88,67 @@ hint_functions='
     return substr(text, 1, start - 1) mark (isDefault(name, value) ? "REMOVED_DEFAULT" : "<removed>") tail
   }
 
+  # Splits a line so that the pieces at even places reach from a word for a secret to a value.
+  # Sign by sign, since mawk is slow to find such a pattern in a long text.
+  function splitAtHints(text, pieces,  count, i, at) {
+    count = splitAround(text, pieces, "[:=]")
+    for (i = 1; i < count; i += 2) {
+      at = length(pieces[i]) > 80 ? length(pieces[i]) - 80 : 0
+      if (!match(tolower(substr(pieces[i], at + 1)) pieces[i + 1], hint)) continue
+      pieces[i] = substr(pieces[i], 1, at + RSTART - 1) "\n" substr(pieces[i], at + RSTART)
+      at = match(pieces[i + 2], pieces[i + 1] == "=" ? "^" quote : "^( *" quote "| +)") ? RLENGTH : 0
+      pieces[i + 2] = substr(pieces[i + 2], 1, at) "\n" substr(pieces[i + 2], at + 1)
+    }
+    return split(joined(pieces, 1, count), pieces, "\n")
+  }
+
+  # As withoutHint, for names within a line, as in commands and compact JSON.
+  function withoutInnerHints(text,  pieces, count, i, at, lead, sign, name, end, value, head, isOpen, hasBrace) {
+    if (tolower(text) !~ /pass|pwd|token|secret|key/) return text
+    count = splitAtHints(text, pieces)
+    hasBrace = index(text, "{")
+    for (i = 3; i <= count; i += 2) {
+      # Within a value, a name is a part of it.
+      if (isOpen) pieces[i - 1] = ""
+      else sign = pieces[i - 1]
+      end = endOfValue(sign, pieces[i])
+      value = end ? substr(pieces[i], 1, end - 1) : pieces[i]
+      if (isJSON) sub(/".*/, "", value)
+      if (sign ~ /=$/ && end) sub(/[;)`]+$/, "", value)
+      if (sign ~ /: +$/) sub(/[]},].*/, "", value)
+      if (!isOpen) {
+        at = length(pieces[i - 2])
+        lead = substr(pieces[i - 2], at > 80 ? at - 80 : 1)
+        name = sign
+        sub(/[^A-Za-z0-9_.-].*/, "", name)
+        if (match(lead, /[A-Za-z0-9_.-]+$/)) name = substr(lead, RSTART) name
+        # Without quotes, only a value in braces of YAML follows a colon.
+        if (sign ~ /: *$/ && (sign ~ /["\047]|:$/ || lead !~ /[{,] *[A-Za-z0-9_.-]*$/ || !hasBrace)) continue
+        head = value == pieces[i] ? value pieces[i + 1] : value
+        # The quote may close a text, and == compares.
+        if (sign !~ /([^\\]": *|\\": *\\)"$/ && head ~ /^ *([]},:=]|$)/) continue
+        # A list may go on, as that of feature gates does.
+        if (sign ~ /=$/) sub(/,[A-Za-z0-9_.-]+(=.*)?$/, "", head)
+        if (isPlaceholder(head) || head ~ /-----|^(LS0t|AKIA|eyJ.*[.]|\$[(][a-z]+( |$))/) continue
+        if (sign ~ /["\047]$/ ? head ~ /^\$?[{]/ : head ~ /^(\$?[{]|[[&*]|\\u0026)/) continue
+        if (tolower(name) ~ (word "$") || !isHinted(name, head)) continue
+        pieces[i - 1] = sign (isDefault(name, value) ? "REMOVED_DEFAULT" : "<removed>")
+      }
+      pieces[i] = substr(pieces[i], length(value) + 1)
+      isOpen = pieces[i] == "" && pieces[i + 1] !~ /["\047]/
+    }
+    return joined(pieces, 1, count)
+  }
+
   function withoutHints(text,  lines, count, i, out, tail, hasSecret) {
     text = withoutHint(text, 0)
-    if (!isJSON || !index(text, "\\n") || text !~ /",?$/ || !match(text, /^ *("[^"\\]*": )?"/)) return text
+    if (!isJSON || !index(text, "\\n") || text !~ /",?$/ || !match(text, /^ *("[^"\\]*": )?"/)) return withoutInnerHints(text)
     out = substr(text, 1, RLENGTH)
     tail = text ~ /,$/ ? "\"," : "\""
     count = split(substr(text, length(out) + 1, length(text) - length(out tail)), lines, /\\n/)
     hasSecret = index(text, "kind: Secret\\n")
     columns[1] = 0
-    for (i = 1; i <= count; i++) lines[i] = (i > 1 ? "\\n" : "") withoutHint(lines[i], 1, hasSecret)
+    for (i = 1; i <= count; i++) lines[i] = (i > 1 ? "\\n" : "") withoutInnerHints(withoutHint(lines[i], 1, hasSecret))
     return out joined(lines, 1, count) tail
   }
 '

@@ -1,0 +1,19 @@
+import Testing
+
+extension ScriptTests {
+  @Test(arguments: [
+    "env A=b DB_PASSWORD_PROD=canary run", "a --password-2='canary' --b", "a API_TOKEN_2=canary; b",
+    #"{"a":1,"dbPasswordProd":"canary","b":"c"}"#, #"{"a":"{\"PASSWORD_2\":\"canary\"}"}"#,
+    #"[{"name":"DB_PASSWORD_PROD","value":"canary"}]"#, "a: {b: c, password_old: canary, d: e}",
+  ]) func aSuffixedNameCountsWithinALine(_ line: String) throws {
+    let stored = try copied(line.replacing("canary", with: "canary-key=canary"))
+    #expect(stored == line.replacing("canary", with: "<removed>") + "\n")
+  }
+
+  @Test(arguments: [
+    "a --feature-gates=ServiceAccountTokenJTI=true,RotateKubeletServerCertificate=true",
+    #"{"a":"PASSWORD_2=","passwordKey":"admin","password_2":null}"#, "a PASSWORD_2=$(cat b) c",
+  ]) func otherValuesWithinALineStay(_ line: String) throws {
+    #expect(try copied(line) == line + "\n")
+  }
+}
