@@ -46,6 +46,8 @@ extension ScriptTests {
     ("passwords: !!seq\n- canary", "passwords: !!seq\n- <removed>"),
     ("passwords: #a\n- canary", "passwords: # <removed>\n- <removed>"),
     ("passwords:\n  token: #a\n  b: c", "passwords:\n  token: # <removed>\n  b: <removed>"),
+    ("password: #canary\n  a: b", "password: # <removed>\n  a: b"),
+    ("- name: A_PASSWORD\n  value: #canary", "- name: A_PASSWORD\n  value: # <removed>"),
     ("DB_PASSWORD_2=#canary", "DB_PASSWORD_2=<removed>"),
   ]) func aTagOrACommentDoesNotBecomeAValue(_ file: String, _ stored: String) throws {
     #expect(try copied(file) == stored + "\n")

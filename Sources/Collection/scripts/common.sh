@@ -148,6 +148,7 @@ redact() {
             substr(text, at - length(piece), 256) ~ /^[^"\\]*\\*":/)) kept = value
           else kept = hidden(name, value)
           if (kept == "REMOVED_DEFAULT" && repeatsName(pieces[i - 2] pieces[i - 1], value)) kept = "<removed>"
+          if (kept != value && name ~ /:[ \t]+$/ && value ~ /^#/) kept = "# <removed>"
           isOpen = kept != value
           printf "%s", kept
         }
@@ -163,7 +164,8 @@ redact() {
       isBelow = !isJSON && startsBlock(substr(text, start))
       if (isBelow) below = columnOfName(text)
       value = substr(text, start, end - start)
-      if (!isJSON || substr(text, start - 1, 1) == "\"") value = hidden(name, value)
+      if (!isJSON && substr(text, 1, start) ~ /: +#$/) value = "# <removed>"
+      else if (!isJSON || substr(text, start - 1, 1) == "\"") value = hidden(name, value)
       else if (value ~ /^[0-9][0-9]+$/) value = "\"<removed>\""
       return substr(text, 1, start - 1) value substr(text, end)
     }
