@@ -176,8 +176,9 @@ redact() {
     /mysql|mariadb|redis-cli/ && /^ *"(mysql|mariadb|redis-cli)[a-z-]*",$/ { client = $0 }
     client != "" && /^ *\]/ { client = "" }
     client != "" && client ~ /"m/ && /^ *"-p[^$"]/ && match($0, /-p.*"/) {
-      clean = isDefault("password", substr($0, RSTART + 2, RLENGTH - 3)) ? "REMOVED_DEFAULT" : "REMOVED_BY_KREADY"
-      sub(/-p.*"/, "-p" clean "\"")
+      clean = substr($0, 1, RSTART + 1)
+      line = substr($0, RSTART + RLENGTH - 1)
+      $0 = clean hiddenPassword(substr($0, RSTART + 2, RLENGTH - 3)) line
     }
 
     # Base64 in lines of its own.

@@ -91,7 +91,7 @@ token_functions='
       at = index(substr(found, 2), ":") + 1
       password = substr(found, at + 1, length(found) - at - 1)
       if (isReference(password)) out = out found
-      else out = out "://user:" (isDoubtful(password) || found == "://user:pass@" ? "<removed>" : "REMOVED_BY_KREADY") "@"
+      else out = out "://user:" (isDoubtful(password) || isStandIn(password) || found == "://user:pass@" ? "<removed>" : "REMOVED_BY_KREADY") "@"
     }
     return withoutLogins(out text, before lower)
   }

@@ -32,10 +32,16 @@ value_functions='
   }
 
   # What the audit takes for a gap to fill, or for the place of a secret. Names of objects may start so too.
+  # A test tries the lists of the audit.
   function isStandIn(value) {
+    if (value ~ /^(xx[A-Z]*xx|x+|X+|SECRET_[a-z_]*|[^a-z]*_REPLACE_[^a-z]*|#[A-Z0-9#]+_[A-Z0-9_#]+#|[{][A-Za-z0-9_]+[}]?|[0-9][0-9]?[0-9]?[smhd])$/ ||
+      value ~ /^([$]([$][^a-z]+$|[A-Za-z0-9_]+$|pbkdf2|scrypt[$]|_(ENV|SERVER)[[])|[{]SSHA|[.]?\/.*[.])|<|\\u003c|[$]__|[{](env|file):|%(env)?[(]|[[]%key:/ ||
+      value ~ /(\/.*[.](pem|key|json|p12|jks|txt)|[.]svc[.]cluster[.]local:[0-9]+|@azurekeyvault)$/) return 1
     value = tolower(value)
     return value ~ /^(replace|placeholder|(your|unused)[-_]|insert|dummy|bogus|change_me_|example_)|password-placeholder|_placeholder$/ ||
       value ~ /^(foo|bar|foobar|barfoo|redacted|optional|required|todo|fixme|unused|not[-_]?used|ignored|n\/a|no-?auth)$|[$][({]|[{][{]/ ||
+      value ~ /^(to[-_. ]?(replace|be[-_. ]?(replaced|filled|added))|(smtp|[eg]?mail)[-_]pass(word)?)$|^xxxxxxxx-xxxx-|csrftoken$/ ||
+      value ~ /^([[]redacted[]]?|otherpass|radiusclientsecret|%p|removed_default.*)$/ ||
       value ~ /^(os[.](environ|getenv)|process[.]env|env([.:]|\/)|projects\/|ref[+]|%%env_|enc[[(]|[{]cipher[}])./ ||
       value ~ /^(~?vault|bao|urn:k8s:secret|encrypted|gcp:secretmanager|file|secret|k8s|arn|ssm|base64[+]age):./
   }
@@ -67,7 +73,7 @@ value_functions='
   function hiddenPassword(value) {
     if (isReference(value) || value ~ /^REMOVED/) return value
     if (isDefault("password", value)) return "REMOVED_DEFAULT"
-    return isDoubtful(value) || isStandIn(value) || value ~ /^(\$[A-Z]|@)/ ? "<removed>" : "REMOVED_BY_KREADY"
+    return isDoubtful(value) || isStandIn(value) || isPlaceholder(value) || value ~ /^(\$[A-Z]|@)/ ? "<removed>" : "REMOVED_BY_KREADY"
   }
 
   # A switch has no value, so an option may follow it.

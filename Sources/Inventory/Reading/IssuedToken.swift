@@ -66,7 +66,7 @@ enum IssuedToken {
   }
 
   /// The formats are those of gitleaks, `config/gitleaks.toml`, and of the services' documentation.
-  private static let prefixes: [(prefix: StaticString, issuer: String)] = [
+  static let prefixes: [(prefix: StaticString, issuer: String)] = [
     ("ghp_", "GitHub"), ("gho_", "GitHub"), ("github_pat_", "GitHub"), ("glpat-", "GitLab"),
     ("gldt-", "GitLab"), ("glrt-", "GitLab"), ("dckr_pat_", "Docker Hub"), ("xoxb-", "Slack"),
     ("xoxp-", "Slack"), ("sk_live_", "Stripe"), ("rk_live_", "Stripe"), ("sk-ant-", "Anthropic"),

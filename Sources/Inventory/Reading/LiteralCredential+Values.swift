@@ -1,21 +1,33 @@
 import Text
 
 extension LiteralCredential {
+  static let switches: [String] = [
+    "", "true", "false", "yes", "no", "on", "off", "none", "null", "nil", "0", "1", "enabled",
+    "disabled", "foo", "bar", "foobar", "barfoo", "redacted", "[redacted]", "optional",
+    "required", "todo", "fixme", "unused", "not-used", "not_used", "notused", "ignored", "n/a",
+    "noauth", "no-auth",
+    // The example of snmp_exporter's generator, which its output keeps where nothing uses it.
+    "otherpass",
+    // The attribute of LDAP that FreeRADIUS names in its module ldap.
+    "radiusclientsecret",
+    // Roundcube fills in the password of the user.
+    "%p",
+  ]
+  static let marksOfReferences: [String] = [
+    "$(", "${", "$__", "{env:", "{file:", "{{", "<", "\\u003c", "%(", "%env(", "[%key:",
+  ]
+  static let startsOfHashes: [String] = [
+    "$2a$", "$2b$", "$2y$", "$argon2", "$5$", "$6$", "$pbkdf2", "$scrypt$", "{SSHA",
+  ]
+  static let startsOfGaps: [String] = [
+    "replace", "placeholder", "your-", "your_", "insert", "dummy", "bogus", "change_me_",
+    "unused-", "unused_", "example_", "removed_default",
+  ]
+  static let requestsToFill: [String] = ["toreplace", "tobereplaced", "tobefilled", "tobeadded"]
+
   /// Whether the value is a switch, a reference, a path, an address or a gap left to fill.
   static func isPlainlyNone(_ value: String) -> Bool {
     let lower = value.lowercased()
-    let switches = [
-      "", "true", "false", "yes", "no", "on", "off", "none", "null", "nil", "0", "1", "enabled",
-      "disabled", "foo", "bar", "foobar", "barfoo", "redacted", "[redacted]", "optional",
-      "required", "todo", "fixme", "unused", "not-used", "not_used", "notused", "ignored", "n/a",
-      "noauth", "no-auth",
-      // The example of snmp_exporter's generator, which its output keeps where nothing uses it.
-      "otherpass",
-      // The attribute of LDAP that FreeRADIUS names in its module ldap.
-      "radiusclientsecret",
-      // Roundcube fills in the password of the user.
-      "%p",
-    ]
     if switches.contains(lower) || lower.hasPrefix("xxxxxxxx-xxxx-") { return true }
     // `login_password: 12h` says how long something is kept.
     if value.utf8.count <= 4, Int(value.dropLast()) != nil, "smhd".contains(value.last ?? " ") {
@@ -33,15 +45,11 @@ extension LiteralCredential {
     {
       return true
     }
-    for mark in [
-      "$(", "${", "$__", "{env:", "{file:", "{{", "<", "\\u003c", "%(", "%env(", "[%key:",
-    ]
-    where value.contains(mark) {
+    for mark in marksOfReferences where value.contains(mark) {
       return true
     }
     // Hashes of bcrypt, Argon2, crypt(3) and LDAP are no plain text.
-    let hashes = ["$2a$", "$2b$", "$2y$", "$argon2", "$5$", "$6$", "$pbkdf2", "$scrypt$", "{SSHA"]
-    if value.utf8.count > 30, hashes.contains(where: value.hasPrefix) { return true }
+    if value.utf8.count > 30, startsOfHashes.contains(where: value.hasPrefix) { return true }
     if value.hasPrefix("__") && value.hasSuffix("__") { return true }
     if value.hasPrefix("xx"), value.hasSuffix("xx"),
       value.dropFirst(2).dropLast(2).allSatisfy(\.isUppercase)
@@ -73,13 +81,8 @@ extension LiteralCredential {
     if SecretReference.begins(Array(value.utf8)[...]) || value.hasSuffix("@azurekeyvault") {
       return true
     }
-    for gap in [
-      "replace", "placeholder", "your-", "your_", "insert", "dummy", "bogus", "change_me_",
-      "unused-", "unused_", "example_", "removed_default",
-    ]
-    where lower.hasPrefix(gap) { return true }
-    let requests = ["toreplace", "tobereplaced", "tobefilled", "tobeadded"]
-    if lower.hasPrefix("to"), requests.contains(words(of: value).joined()) { return true }
+    for gap in startsOfGaps where lower.hasPrefix(gap) { return true }
+    if lower.hasPrefix("to"), requestsToFill.contains(words(of: value).joined()) { return true }
     // An init container of Bitnami's chart for Kafka replaces `controller-password-placeholder`.
     if lower.holds("password-placeholder") || value.hasSuffix("_PLACEHOLDER") { return true }
     // A mail provider issues the password. `db_password` may be the real one of a database.

@@ -7,7 +7,7 @@ enum SecretReference {
   ]
 
   /// Without regard to case. Those of variables are from LiteLLM, Python, Node.js and Vector.
-  private static let beginnings: [StaticString] =
+  static let beginnings: [StaticString] =
     stores + [
       "os.environ", "os.getenv", "process.env", "env.", "env:", "env/", "file:", "secret:", "k8s:",
       "arn:", "ssm:", "projects/", "enc[", "enc(", "{cipher}", "base64+age:",
