@@ -29,14 +29,17 @@ import Testing
     #expect(report.scenarios.first?.events.last?.text.hasSuffix("on other nodes") == true)
   }
 
-  @Test func aWebhookMayLockItselfOut() throws {
-    let webhook = """
+  @Test(arguments: [true, false]) func aWebhookMayLockItselfOut(_ hasOwner: Bool) throws {
+    let owner = """
       ---
       apiVersion: apps/v1
       kind: ReplicaSet
       metadata: {name: web, namespace: shop}
       spec: {template: {metadata: {labels: {app: web}}, spec: {containers: [{name: c, image: c}]}}}
-      ---
+
+      """
+    let webhook = """
+      \(hasOwner ? owner : "")---
       apiVersion: v1
       kind: Service
       metadata: {name: web, namespace: shop}
