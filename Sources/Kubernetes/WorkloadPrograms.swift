@@ -232,6 +232,24 @@ extension Container {
       && words.allSatisfy { word in Self.idleWords.contains(word) || word.first?.isNumber == true }
   }
 
+  /// Whether it votes in Elasticsearch or OpenSearch (elastic.co/docs, "Voting configurations").
+  fileprivate var isSearchMaster: Bool {
+    var formsCluster = false
+    for setting in settings {
+      switch setting.name {
+      case "node.roles", "ELASTICSEARCH_NODE_ROLES":
+        let roles = String(setting.value)
+        return roles.holds("master") || roles.holds("cluster_manager")
+      case "node.master": return setting.value == "true"
+      case "cluster.initial_master_nodes", "cluster.initial_cluster_manager_nodes":
+        formsCluster = true
+      default: break
+      }
+    }
+    // By default, a node has every role.
+    return formsCluster
+  }
+
   /// Whether it sets up the kernel with a script, and then only keeps its pod alive.
   var restsAfterWork: Bool {
     let script = arguments.last?.text ?? ""
@@ -263,13 +281,15 @@ extension PodTemplate {
   /// Whether a container runs a program that needs more than half of its members.
   ///
   /// nil if other workloads often have votes too: the arbiters of MongoDB and Galera, and other
-  /// pools of Kafka controllers.
+  /// pools of Kafka controllers or Elasticsearch masters.
   public var hasQuorumMember: Bool? {
     var mayVote = labels["strimzi.io/controller-role"] == "true"
+    if labels["elasticsearch.k8s.elastic.co/node-master"] == "true" { mayVote = true }
     for container in running {
       let name = container.image?.baseName ?? ""
       if ["etcd", "zookeeper", "consul", "rabbitmq", "vault-raft"].contains(name) { return true }
       if name.hasSuffix("galera") || name == "percona-xtradb-cluster" { mayVote = true }
+      if container.isSearchMaster { mayVote = true }
       for setting in container.settings {
         switch setting.name {
         case "replSet", "MONGODB_REPLICA_SET_NAME": mayVote = true
