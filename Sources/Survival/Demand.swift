@@ -15,6 +15,8 @@ public struct Demand: Sendable, Hashable {
   public var hasDisk = false
   /// What it requests of each resource; none is zero.
   public var requests: [String: Quantity] = [:]
+  /// What it requests instead if its priority is negative, and gives up for any other pod.
+  var yielded: [String: Quantity] = [:]
   public var place = PlaceDemand()
   public var ports: [HostPort] = []
   /// The spread constraints that refuse (`DoNotSchedule`).

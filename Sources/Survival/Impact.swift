@@ -105,10 +105,22 @@ extension Simulation {
         }
       }
     }
-    let recovery = lose(nodes) { pod, demand, node in
+    func isReplaced(_ pod: PodState, _ demand: Demand, _ node: Int) -> Bool {
       let patience = demand.place.patience(usually: clock.patience)
       return demand.successor != .withNode && pod.isReady
         && demand.stay(isEvicted: evicted.contains(node), patience) == nil
+    }
+    let recovery = lose(nodes, replacing: isReplaced)
+    var hasRoomForAll = false
+    if recovery.groups.contains(where: { state.demands[$0.demand].doubt == .lowPriority }),
+      let full = fullBoard
+    {
+      var crowded = self
+      crowded.board = full
+      let groups = crowded.lose(nodes, replacing: isReplaced).groups
+      hasRoomForAll = groups.indices.allSatisfy {
+        groups[$0].reason != .room && groups[$0].pending == recovery.groups[$0].pending
+      }
     }
     for group in recovery.groups {
       let preempts =
@@ -117,7 +129,7 @@ extension Simulation {
       let placed = group.count - group.pending.upperBound
       let doubt = state.demands[group.demand].doubt
       change(group.demand) { workload in
-        if let doubt, placed > 0 {
+        if let doubt, placed > 0, doubt != .lowPriority || !hasRoomForAll {
           workload.uncertain += placed
           workload.stays.insert(doubt)
         } else {

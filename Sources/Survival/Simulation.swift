@@ -4,6 +4,8 @@ import Text
 public struct Simulation: Sendable {
   public let state: ClusterState
   var board: Board
+  /// The board on which pods of a negative priority take room too; nil if none of them matters.
+  var fullBoard: Board?
   /// The pods on each node, as indexes of `ClusterState.pods`.
   public internal(set) var podsByNode: [[Int]]
   let table: BudgetTable
@@ -17,6 +19,13 @@ public struct Simulation: Sendable {
     self.state = state
     searches = searching
     board = Board(state)
+    if state.demands.contains(where: { $0.doubt == .lowPriority }) {
+      var full = state
+      for (index, demand) in state.demands.enumerated() where demand.priority < 0 {
+        full.demands[index].requests = demand.yielded
+      }
+      fullBoard = Board(full)
+    }
     var pods: [[Int]] = Array(repeating: [], count: state.nodes.count)
     for (index, pod) in state.pods.enumerated() {
       if let node = pod.node { pods[node].append(index) }

@@ -162,6 +162,7 @@ extension Demand {
     priority = spec["priority"]?.int ?? 0
     // It gives way to every other pod: such pods hold room for others.
     if priority < 0, !requests.isEmpty {
+      yielded = requests
       requests = [:]
       // Nobody misses a placeholder.
       if !template.running.allSatisfy(\.rests) { doubt = .lowPriority }

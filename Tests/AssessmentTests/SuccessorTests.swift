@@ -43,8 +43,12 @@ import Testing
     #expect(try survives(by: "StrimziPodSet") == false)
   }
 
-  @Test func aNegativePriorityIsPromisedNoRoom() throws {
-    #expect(try survives("priority: -1") == nil)
+  @Test func aNegativePriorityGetsTheRoomThatIsLeft() throws {
+    #expect(try survives("priority: -1") == true)
+    let rivals = MadeCluster.pods("e", on: "a", "b", "b", "b")
+    let equals = rivals.replacing("  containers:", with: "  priority: -1\n  containers:")
+    #expect(try survives("priority: -1", with: rivals) == nil)
+    #expect(try survives("priority: -1", with: equals) == nil)
   }
 
   @Test func someVolumesStayBehind() throws {
