@@ -29,8 +29,9 @@ public struct Demand: Sendable, Hashable {
   public var priority = 0
   /// Whether a ResourceQuota that came or shrank after the pod refuses its successor.
   public var breaksQuota = false
-  /// Whether the template of its workload names the node.
-  var isPinned = false
+  /// Whether the template of its workload names the node. Its successor then starts there without
+  /// the scheduler, in spite of a cordon (kubernetes.io, "Safely Drain a Node").
+  public var isPinned = false
   /// What may keep its successor away even if the board has a node for it.
   public var doubt: Impact.Stay?
 

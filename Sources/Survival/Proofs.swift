@@ -27,6 +27,7 @@ struct Proofs {
   /// Lost pods are all gone at once, evicted ones go one by one.
   func pending(_ pod: PodCount, oneByOne: Bool = false) -> ClosedRange<Int> {
     if board.demands[pod.demand].successor == .none { return pod.count...pod.count }
+    if oneByOne, board.demands[pod.demand].isPinned { return 0...0 }
     let link = board.links.demands[pod.demand]
     func isJoined(_ tallies: [Int], _ own: [Int], _ seen: [Int: Int]) -> Bool {
       tallies.contains { seen[$0] ?? 0 > (own.contains($0) ? 1 : 0) }

@@ -16,7 +16,8 @@ extension Simulation {
   /// Moves the pods of a node to others; those that fit nowhere come back when it does.
   private mutating func empty(_ node: Int) {
     let moving = podsByNode[node].filter { index in
-      !state.pods[index].isLeaving && state.demands[state.pods[index].demand].successor != .withNode
+      let demand = state.demands[state.pods[index].demand]
+      return !state.pods[index].isLeaving && demand.successor != .withNode && !demand.isPinned
     }.sorted { a, b in
       let (first, second) = (state.pods[a].demand, state.pods[b].demand)
       let (high, low) = (state.demands[first].priority, state.demands[second].priority)

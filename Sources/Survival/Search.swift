@@ -83,11 +83,16 @@ struct Search {
       guard gates.letGo(index, pending: now.pending) else { continue }
       isStuck = false
       now.staying[index] -= 1
-      now.pending[index] += 1
-      board.take(demand, from: drained)
+      let moves = !board.demands[demand].isPinned
+      if moves {
+        now.pending[index] += 1
+        board.take(demand, from: drained)
+      }
       let isDone = exploreOnce()
-      board.put(demand, on: drained)
-      now.pending[index] -= 1
+      if moves {
+        board.put(demand, on: drained)
+        now.pending[index] -= 1
+      }
       now.staying[index] += 1
       if !isDone { return false }
     }

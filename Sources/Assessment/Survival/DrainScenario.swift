@@ -124,6 +124,12 @@ extension Scenario {
       let name = Timeline.name(state.demands[group.demand].workload)
       events.append(Event(nil, "\(name) gets no new pod: a ResourceQuota refuses it"))
     }
+    for group in drain.recovery.groups where state.demands[group.demand].isPinned {
+      let name = Timeline.name(state.demands[group.demand].workload)
+      let why = Impact.Stay.pinned.reason
+      let event = Event(nil, "\(name) does not move: \(why.text)", fix: why.fix)
+      if events.last != event { events.append(event) }
+    }
     for group in drain.recovery.groups where group.pending.upperBound > 0 && drain.held.isEmpty {
       let demand = state.demands[group.demand]
       let name = Timeline.name(demand.workload)

@@ -100,10 +100,12 @@ private final class DrainObstacles {
     var found: [Int: Homeless] = [:]
     var lost: [String: Int] = [:]
     for group in drain.recovery.groups where state.demands[group.demand].successor != .none {
-      if group.pending.lowerBound == 0 { continue }
-      found[group.demand] = Homeless(count: group.pending.lowerBound, reason: group.reason)
+      let isPinned = state.demands[group.demand].isPinned
+      let count = isPinned ? group.count : group.pending.lowerBound
+      if count == 0 { continue }
+      found[group.demand] = Homeless(count: count, reason: isPinned ? .pinned : group.reason)
       lost[state.demands[group.demand].workload, default: 0] += max(
-        0, group.pending.lowerBound - (unready[group.demand] ?? 0))
+        0, count - (unready[group.demand] ?? 0))
     }
     for demand in found.keys {
       found[demand]?.ready = lost[state.demands[demand].workload] ?? 0

@@ -26,6 +26,9 @@ extension NodeDrain.Obstacle {
     case .selection:
       message = "\(object.title) may run on no other node (by its labels or taints)"
       place = spec["nodeSelector"]?.location ?? required("nodeAffinity")
+    case .pinned:
+      message = "\(object.title) may run on no other node (by the nodeName of its template)"
+      place = spec["nodeName"]?.location
     case .volume:
       message = "\(object.title) has a volume that no other node can use"
       place = cluster.placement.placeOfVolume(of: object)
