@@ -16,6 +16,8 @@ public struct ControlPlane: Sendable {
     public let members: [String]
     /// What of it is down before anything else fails.
     fileprivate(set) var isDown = (apiServer: false, etcd: false)
+    /// The same, unless the API could not have answered without it.
+    public fileprivate(set) var countsAsDown = (apiServer: false, etcd: false)
 
     public init(name: String, zone: String?, hasAPIServer: Bool, members: [String]) {
       self.name = name
@@ -41,7 +43,7 @@ public struct ControlPlane: Sendable {
   }
 
   /// Sorted by zone, then by name.
-  public let machines: [Machine]
+  public private(set) var machines: [Machine]
   /// The losses of each host, zone and declared failure domain.
   public private(set) var losses: [Loss] = []
   /// Whether losses leave out what seems to be down already.
@@ -68,6 +70,12 @@ public struct ControlPlane: Sendable {
 
     // The API gave the dump: if it needs what seems down, only kubelets or probes have stopped.
     countsDown = !loss("", "", { _ in false }).isOutage
+    for (index, machine) in machines.enumerated() where countsDown {
+      self.machines[index].countsAsDown = (
+        machine.isDown.apiServer && machine.hasAPIServer,
+        machine.isDown.etcd && !machine.members.isEmpty
+      )
+    }
     losses = machines.map { machine in loss("host", machine.name) { $0.name == machine.name } }
     for zone in Set(machines.compactMap(\.zone)).sorted() {
       losses.append(loss("zone", zone) { $0.zone == zone })
@@ -131,10 +139,12 @@ public struct ControlPlane: Sendable {
   init(saved node: Node) {
     apiServers = node["apiServers"]?.int
     members = node["members"]?.int
-    machines = node["machines"].items.map {
-      Machine(
-        name: $0["name"]?.text ?? "", zone: $0["zone"]?.text,
-        hasAPIServer: $0["apiServer"]?.bool ?? false, members: $0["members"].texts)
+    machines = node["machines"].items.map { item -> Machine in
+      var machine = Machine(
+        name: item["name"]?.text ?? "", zone: item["zone"]?.text,
+        hasAPIServer: item["apiServer"]?.bool ?? false, members: item["members"].texts)
+      machine.countsAsDown = (item["apiServerDown"]?.bool == true, item["etcdDown"]?.bool == true)
+      return machine
     }
     losses = node["losses"].items.map {
       Loss(

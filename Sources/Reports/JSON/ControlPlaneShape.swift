@@ -21,6 +21,8 @@ extension Shape<ControlPlane.Machine> {
       .optionalText("zone") { $0.zone },
       .flag("apiServer") { $0.hasAPIServer },
       .texts("members", "the names of the etcd members on it that vote") { $0.members },
+      .flagIfSet("apiServerDown", "its API server is down already") { $0.countsAsDown.apiServer },
+      .flagIfSet("etcdDown", "its etcd is down already") { $0.countsAsDown.etcd },
     ])
 }
 

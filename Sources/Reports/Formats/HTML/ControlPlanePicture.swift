@@ -80,7 +80,7 @@ extension HTMLWriter {
     for part in machine.parts {
       // About the width of the words at this size, with a margin.
       let width = part.name.count * 6 + 16
-      let kind = part.isStored ? "etcd" : "server"
+      let kind = part.kind == "server" ? "server" : "etcd"
       element(
         .rect,
         [
@@ -90,7 +90,7 @@ extension HTMLWriter {
       element(
         .text,
         [
-          "class": "part \(kind)", "x": "\(x + width / 2)", "y": "\(y + 44)",
+          "class": "part \(part.kind)", "x": "\(x + width / 2)", "y": "\(y + 44)",
           "text-anchor": "middle",
         ], part.name)
       x += width + 6
@@ -118,12 +118,18 @@ extension ControlPlane {
 }
 
 extension ControlPlane.Machine {
-  /// What of the control plane runs on it, and whether that is etcd.
-  fileprivate var parts: [(name: String, isStored: Bool)] {
-    var parts: [(String, Bool)] = hasAPIServer ? [("API server", false)] : []
-    if members.count == 1 { parts.append(("etcd", true)) }
-    if members.count > 1 { parts.append(("\(members.count) × etcd", true)) }
-    return parts.isEmpty ? [("no process in the input", true)] : parts
+  /// What of the control plane is on it, with the class of its text.
+  fileprivate var parts: [(name: String, kind: String)] {
+    var parts: [(name: String, kind: String)] = []
+    if hasAPIServer {
+      parts.append(
+        countsAsDown.apiServer ? ("API server down", "critical") : ("API server", "server"))
+    }
+    if !members.isEmpty {
+      let etcd = members.count > 1 ? "\(members.count) × etcd" : "etcd"
+      parts.append(countsAsDown.etcd ? ("\(etcd) down", "critical") : (etcd, "etcd"))
+    }
+    return parts.isEmpty ? [("no process in the input", "etcd")] : parts
   }
 }
 
