@@ -130,14 +130,18 @@ extension Failure {
   /// several lines, since scripts and the files of programs have variables of their own. Nor do the
   /// arguments and variables of containers, in which Kubernetes and shells replace `$(NAME)`.
   fileprivate func restsOnUnknown(of subject: some Subject) -> Bool {
-    guard !isOfAnyValue, let location, location.length > 0, location != subject.location,
-      !location.hasSeveralLines, location.holdsUnknown
-    else { return false }
+    guard pointsToUnknown, let location, location != subject.location else { return false }
     let containers = subject.apiObject?.template?.containers ?? []
     return !containers.contains { container in
       container.arguments.contains { $0.location == location }
         || container.environment.contains { $0["value"]?.location == location }
     }
+  }
+
+  /// Whether the value at its place matters and looks like a placeholder.
+  public var pointsToUnknown: Bool {
+    guard !isOfAnyValue, let location else { return false }
+    return location.length > 0 && !location.hasSeveralLines && location.holdsUnknown
   }
 }
 

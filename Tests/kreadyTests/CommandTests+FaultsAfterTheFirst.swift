@@ -93,4 +93,15 @@ extension CommandTests {
   ) throws {
     try onlyAnotherFaultIsNew(rule, one, other, text)
   }
+
+  @Test func aPlaceholderDoesNotHideTheNextFault() throws {
+    try write(
+      """
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: HTTPRoute
+      metadata: {name: a}
+      spec: {rules: [{backendRefs: [{name: '${NAME}'}, {name: b}]}]}
+      """, "app/a.yaml")
+    #expect(try run("audit", "app", "--complete", "--include", "network/route-backends").code == 1)
+  }
 }

@@ -18,9 +18,10 @@ struct Faults {
     orAt fallback: Location? = nil
   ) {
     var rank = 1
-    if case .fails(let failure) = verdict {
+    // In the arguments and variables of a container, `$(NAME)` is no placeholder.
+    if case .fails(let failure) = verdict, container != nil || !failure.pointsToUnknown {
       rank = failure.mitigation == nil ? 3 : 2
-      details.append(detail)
+      details.append(detail.withoutCredentialsInURLs)
       if let place = failure.location ?? fallback {
         parts.append(Failure.Part(at: place, container: container))
       }
