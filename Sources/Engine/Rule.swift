@@ -97,7 +97,7 @@ public final class Rule: Sendable {
     if unmet == [.manifests],
       !cluster.chartPods.isEmpty
         || cluster.privilegedReleases.contains(where: {
-          $0.hasContainers || $0.runtimeSocket != nil || !$0.access.isEmpty
+          $0.hasContainers || !$0.runtimeSockets.isEmpty || !$0.access.isEmpty
         })
     {
       let told = subjects(cluster)

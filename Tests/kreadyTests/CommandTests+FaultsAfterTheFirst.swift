@@ -1,3 +1,4 @@
+import Foundation
 import Testing
 
 extension CommandTests {
@@ -103,5 +104,207 @@ extension CommandTests {
       spec: {rules: [{backendRefs: [{name: '${NAME}'}, {name: b}]}]}
       """, "app/a.yaml")
     #expect(try run("audit", "app", "--complete", "--include", "network/route-backends").code == 1)
+  }
+
+  @Test(arguments: [
+    (
+      "network/ingress-secrets", "{secretName: b}", "{secretName: c}",
+      """
+      apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata: {name: a}
+      spec: {tls: [@]}
+      ---
+      {apiVersion: v1, kind: Secret, metadata: {name: a}, type: Opaque}
+      """
+    ),
+    (
+      "network/gateway-certificates", "{name: b}", "{name: c}",
+      """
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: Gateway
+      metadata: {name: a}
+      spec: {listeners: [{tls: {certificateRefs: [@]}}]}
+      ---
+      {apiVersion: v1, kind: Secret, metadata: {name: a}, type: Opaque}
+      """
+    ),
+    (
+      "network/route-parents", "{name: b}", "{name: c}",
+      """
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: HTTPRoute
+      metadata: {name: a}
+      spec: {parentRefs: [@]}
+      """
+    ),
+    (
+      "network/named-ports", "{port: 80, targetPort: b}", "{port: 81, targetPort: c}",
+      """
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: a, labels: {app: a}}
+      spec:
+        containers: [{name: a, image: shop.io/a}]
+      ---
+      {apiVersion: v1, kind: Service, metadata: {name: a}, spec: {selector: {app: a}, ports: [@]}}
+      """
+    ),
+    (
+      "objects/mounted-keys", "{name: a, mountPath: /b, subPath: b}",
+      "{name: a, mountPath: /c, subPath: c}",
+      """
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: a}
+      spec:
+        containers: [{name: a, image: shop.io/a, volumeMounts: [@]}]
+        volumes: [{name: a, configMap: {name: a}}]
+      ---
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {a: b}}
+      """
+    ),
+    (
+      "storage/usable-claims", "{metadata: {name: b}}", "{metadata: {name: c}}",
+      """
+      apiVersion: apps/v1
+      kind: StatefulSet
+      metadata: {name: a}
+      spec:
+        volumeClaimTemplates: [@]
+        template: {spec: {containers: [{name: a, volumeDevices: [{name: b}, {name: c}]}]}}
+      """
+    ),
+    (
+      "pods/no-debuggers", "{name: NODE_OPTIONS, value: --inspect=0.0.0.0}",
+      "{name: WORKER_OPTIONS, value: --inspect=0.0.0.0}",
+      """
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: a}
+      spec:
+        containers: [{name: a, image: shop.io/a, env: [@]}]
+      """
+    ),
+    (
+      "rbac/no-static-tokens", "--token-auth-file=/a.csv", "--basic-auth-file=/a.csv",
+      """
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: kube-apiserver, namespace: kube-system}
+      spec: {containers: [{name: kube-apiserver, command: [kube-apiserver, @]}]}
+      """
+    ),
+    (
+      "pods/no-runtime-socket", "{hostPath: {path: /run/docker.sock}}",
+      "{hostPath: {path: /run/crio/crio.sock}}",
+      """
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: a}
+      spec: {chart: {spec: {chart: shop}}, values: {volumes: [@]}}
+      """
+    ),
+    (
+      "pods/no-git-repo", "{name: a, gitRepo: {repository: a}}",
+      "{name: b, gitRepo: {repository: a}}",
+      """
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: a}
+      spec:
+        containers: [{name: a, image: shop.io/a}]
+        volumes: [@]
+      """
+    ),
+    (
+      "network/no-nginx-snippets", "nginx.ingress.kubernetes.io/server-snippet: a",
+      "nginx.ingress.kubernetes.io/auth-snippet: a",
+      """
+      apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata: {name: a, annotations: {@}}
+      spec: {}
+      """
+    ),
+    (
+      "objects/existing-keys", "{kind: ConfigMap, name: a, valuesKey: b}",
+      "{kind: ConfigMap, name: a, valuesKey: c}",
+      """
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: a}
+      spec: {valuesFrom: [@]}
+      ---
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {a: b}}
+      """
+    ),
+  ])
+  func aSecondFaultIsNew(_ rule: String, _ one: String, _ other: String, _ text: String) throws {
+    try expectSecondIsNew(rule, one, other, text)
+  }
+
+  @Test func anotherRefusedKindIsNew() throws {
+    try write(
+      """
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: a}
+      spec: {project: a, source: {repoURL: 'https://git.example/shop', path: web}}
+      ---
+      apiVersion: argoproj.io/v1alpha1
+      kind: AppProject
+      metadata: {name: a}
+      spec: {}
+      """, "app/apps/a.yaml")
+    try expectSecondIsNew(
+      "objects/permitted-kinds", "{apiVersion: v1, kind: Namespace, metadata: {name: a}}",
+      "{apiVersion: v1, kind: PersistentVolume, metadata: {name: a}}",
+      "{apiVersion: v1, kind: List, items: [@]}", in: "app/web/a.yaml")
+  }
+
+  @Test func anotherAdministratorOnAWorkerIsNew() throws {
+    let file = URL(filePath: #filePath).deletingLastPathComponent().appending(
+      path: "../../fixtures/certificates/examples/administrator.crt")
+    let data: String = try Data(contentsOf: file).base64EncodedString()
+    try write(
+      """
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: kube-apiserver, namespace: kube-system}
+      spec: {containers: [{name: kube-apiserver, command: [kube-apiserver, --secure-port=6443]}]}
+      """, "app/hosts/cp-1/etc/kubernetes/manifests/kube-apiserver.yaml")
+    try write(
+      """
+      apiVersion: kubelet.config.k8s.io/v1beta1
+      kind: KubeletConfiguration
+      """, "app/hosts/w-1/var/lib/kubelet/config.yaml")
+    try expectSecondIsNew(
+      "rbac/no-admins-on-workers", "{name: a, user: {client-certificate-data: \(data)}}",
+      "{name: b, user: {client-certificate-data: \(data)}}",
+      """
+      apiVersion: v1
+      kind: Config
+      users: [@]
+      """, in: "app/hosts/w-1/etc/kubernetes/admin.conf")
+  }
+
+  /// For a whole cluster, and also for faults that a baseline only counts.
+  func expectSecondIsNew(
+    _ rule: String, _ one: String, _ other: String, _ text: String, in file: String = "app/a.yaml"
+  ) throws {
+    func code(_ faults: String, _ flag: String = "--baseline") throws -> Int {
+      try write(text.replacing("@", with: faults), file)
+      return Int(
+        try run(
+          "audit", "app", "--complete", "--fail-on", "medium", "--include", rule, flag, "known.yaml"
+        ).code)
+    }
+    let both = one + ", " + other
+    #expect(try code(one, "--write-baseline") == 0)
+    #expect(try code(both) == 1)
+    #expect(try code(both, "--write-baseline") == 0)
+    #expect(try code(other + ", " + one) == 0)
+    #expect(try code(other) == 0)
   }
 }

@@ -50,8 +50,8 @@ public struct PrivilegedRelease: Sendable {
   public let contexts: [Context]
   /// The value for which the chart of GitHub's runners adds a privileged Docker daemon.
   public let dockerMode: Location?
-  /// A volume with the socket of the container runtime, unless the chart is that of a node agent.
-  public let runtimeSocket: HostVolume?
+  /// The volumes with a socket of the container runtime, unless the chart is that of a node agent.
+  public let runtimeSockets: [HostVolume]
   /// Without that of node agents. Empty if the values ask for privileged mode, which gives more.
   public let access: [(kind: Access, location: Location)]
 
@@ -64,22 +64,24 @@ public struct PrivilegedRelease: Sendable {
     let mode = release.values[path: "containerMode.type"].node
     dockerMode =
       release.isOfRunners && mode?.text == "dind" ? mode?.location : nil
-    runtimeSocket = Self.socket(of: release)
+    runtimeSockets = Self.sockets(of: release)
     access = parts.isEmpty ? Self.nodeAccess(of: release) : []
-    if parts.isEmpty, dockerMode == nil, runtimeSocket == nil, access.isEmpty { return nil }
+    if parts.isEmpty, dockerMode == nil, runtimeSockets.isEmpty, access.isEmpty { return nil }
     self.release = release
     contexts = parts.compactMap { Self.context($0, of: release) }
   }
 
-  private static func socket(of release: ChartRelease) -> HostVolume? {
+  private static func sockets(of release: ChartRelease) -> [HostVolume] {
+    var found: [HostVolume] = []
     for part in release.activeParts {
       guard let host = hostVolume(in: part), host.isRuntimeSocket || host.isRuntimeDirectory
       else { continue }
-      let names: [String] = [release.chart ?? "", release.object.name]
-      let images = ValueImage.find(in: release.values).map { ImageReference($0.text) }
-      return NodeAgent.needsPrivilege(names: names, images: images) ? nil : host
+      found.append(host)
     }
-    return nil
+    if found.isEmpty { return [] }
+    let names: [String] = [release.chart ?? "", release.object.name]
+    let images = ValueImage.find(in: release.values).map { ImageReference($0.text) }
+    return NodeAgent.needsPrivilege(names: names, images: images) ? [] : found
   }
 
   private static func hostVolume(in values: ChartValues) -> HostVolume? {

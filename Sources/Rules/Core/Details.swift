@@ -22,6 +22,10 @@ extension String {
   var ifValidName: String {
     allSatisfy { $0.isLetter || $0.isNumber || $0 == "-" || $0 == "_" || $0 == "." } ? self : "?"
   }
+
+  /// The name of a Secret, which stays the same when kustomize generates it from other data.
+  /// Names have no capital letters, unlike most Base64 and passwords.
+  var asSecretName: String { self == lowercased() ? withoutGeneratedHash.ifValidName : "?" }
 }
 
 extension [TakenCredential] {

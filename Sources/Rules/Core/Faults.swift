@@ -29,6 +29,9 @@ struct Faults {
     if rank > rankOfShown { (shown, rankOfShown) = (verdict, rank) }
   }
 
+  /// For a part that cannot be assessed.
+  mutating func add(doubt: Verdict) { add(doubt, as: "") }
+
   /// Baselines only count these faults, so a container can be renamed.
   mutating func add(
     _ message: String, in container: String, at place: Location, fix: Fix? = nil,

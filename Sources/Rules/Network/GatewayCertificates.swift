@@ -56,6 +56,7 @@ extension Network {
     if cluster.objects("Secret", group: "").isEmpty {
       return .notAssessed(missing: .objects("Secret"))
     }
+    var faults = Faults()
     for reference in references where reference["kind"]?.text ?? "Secret" == "Secret" {
       guard let name = reference["name"], let text = name.text else { continue }
       let namespace = reference["namespace"]?.text ?? gateway.namespace
@@ -66,16 +67,19 @@ extension Network {
         $0.namespace == nil && $0.spec["secretName"]?.text == text
       }
       if !exists, !mayBeIssued, !cluster.makes("Secret", text, for: gateway, in: namespace) {
-        return .fails("uses Secret \(text), which does not exist", at: name.location)
+        faults.add(
+          Verdict.fails("uses Secret \(text), which does not exist", at: name.location),
+          as: "Secret \(text.asSecretName)")
       }
       if let namespace, let own = gateway.namespace, namespace != own,
         !cluster.traffic.grants.allow("Secret", text, in: namespace, to: gateway)
       {
-        return .fails(
-          "uses Secret \(text) in \(namespace), which has no ReferenceGrant for it",
-          at: name.location)
+        faults.add(
+          Verdict.fails(
+            "uses Secret \(text) in \(namespace), which has no ReferenceGrant for it",
+            at: name.location), as: "grant for \(text.asSecretName)")
       }
     }
-    return .passes
+    return faults.verdict ?? .passes
   }
 }

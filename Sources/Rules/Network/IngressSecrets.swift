@@ -44,23 +44,27 @@ extension Network {
     let names = ingress.spec["tls"].items.compactMap { $0["secretName"] }
     if names.isEmpty { return .notApplicable }
     if ingress.asksForCertificates { return .passes }
-    let missing = names.first { name in
-      let text = name.text ?? ""
-      return !text.isEmpty && cluster.referenced("Secret", text, from: ingress) == nil
-        && !cluster.makes("Secret", text, for: ingress)
+    var verdict = Verdict.passes
+    var faults = Faults()
+    for missing in names {
+      guard let name = missing.text, !name.isEmpty,
+        cluster.referenced("Secret", name, from: ingress) == nil,
+        !cluster.makes("Secret", name, for: ingress)
+      else { continue }
+      // Istio reads the Secret in the namespace of its gateway, and Contour in the one that is named.
+      if ingress.ingressClass == "istio"
+        || ingress.annotations["projectcontour.io/tls-cert-namespace"] != nil,
+        !(cluster.objects("Secret", named: name) + cluster.writers(ofSecret: name)).isEmpty
+      {
+        verdict = .notApplicable
+        continue
+      }
+      if !cluster.shows("Secret") { return .notAssessed(missing: .objects("Secret")) }
+      faults.add(
+        Verdict.fails(
+          "uses TLS Secret \(name), which does not exist",
+          at: missing.location), as: "Secret \(name.asSecretName)")
     }
-    guard let missing else { return .passes }
-    // Istio reads the Secret in the namespace of its gateway, and Contour in the one that is named.
-    if ingress.ingressClass == "istio"
-      || ingress.annotations["projectcontour.io/tls-cert-namespace"] != nil,
-      let name = missing.text,
-      !(cluster.objects("Secret", named: name) + cluster.writers(ofSecret: name)).isEmpty
-    {
-      return .notApplicable
-    }
-    if !cluster.shows("Secret") { return .notAssessed(missing: .objects("Secret")) }
-    return .fails(
-      "uses TLS Secret \(missing.text ?? ""), which does not exist",
-      at: missing.location)
+    return faults.verdict ?? verdict
   }
 }

@@ -108,6 +108,10 @@ extension Network {
       && (cluster.isWhole || selected.allSatisfy { $0.object.folder == folder })
     // kubernetes `pkg/api/v1/pod/util.go`, `FindPort`: name and protocol, of running containers.
     let declared = selected.flatMap { $0.template.running }.flatMap(\.ports)
+    var faults = Faults()
+    if isSure, let wrong = wrongNumber(of: service, selected, in: cluster) {
+      faults.add(wrong, as: "number")
+    }
     for port in service.ports.filter({ !isForMetrics($0) }) + service.ports.filter(isForMetrics) {
       guard let target = port["targetPort"], let name = target.string, !name.isEmpty,
         Int(name) == nil,
@@ -119,26 +123,24 @@ extension Network {
       if named.contains(where: { $0["protocol"].given?.text ?? "TCP" == transport }) { continue }
       // An overlay or an operator may add a container with this port.
       guard isSure else { return .notAssessed(missing: .wholeCluster) }
-      if isForMetrics(port), let worse = wrongNumber(of: service, selected, in: cluster) {
-        return worse
-      }
       let related = selected.prefix(1).map { Related("the selected pods", at: $0.location) }
       let missing = named.isEmpty ? "with this name" : "with this name for \(transport)"
-      return .fails(
-        "has targetPort \(name), but its pods have no port \(missing)", at: target.location,
-        related: related
-      ).relying(on: declared.map { $0["name"] } + (named + [port]).map { $0["protocol"] })
-        .mitigated(
-          by: isForMetrics(port) || TrafficFacts.isForMetrics(service)
-            ? "only metrics are lost"
-            : selected.allSatisfy(cluster.isParked) ? "its pods are scaled to zero" : nil
-        )
-        .mitigated(
-          by: named.isEmpty && isSpare(port, of: service, declared, in: cluster)
-            ? "nothing in the input uses this port" : nil)
+      faults.add(
+        Verdict.fails(
+          "has targetPort \(name), but its pods have no port \(missing)", at: target.location,
+          related: related
+        ).relying(on: declared.map { $0["name"] } + (named + [port]).map { $0["protocol"] })
+          .mitigated(
+            by: isForMetrics(port) || TrafficFacts.isForMetrics(service)
+              ? "only metrics are lost"
+              : selected.allSatisfy(cluster.isParked) ? "its pods are scaled to zero" : nil
+          )
+          .mitigated(
+            by: named.isEmpty && isSpare(port, of: service, declared, in: cluster)
+              ? "nothing in the input uses this port" : nil), as: "targetPort \(name)")
     }
     guard isSure else { return .passes }
-    return wrongNumber(of: service, selected, in: cluster)
+    return faults.verdict
       ?? .passing(on: [service.ports.count == 1 ? service.ports[0].targetPort : nil])
   }
 

@@ -88,6 +88,7 @@ extension Network {
     judging: \.gatewayRoutes
   ) { route, cluster in
     var compared: [Node?] = []
+    var faults = Faults()
     for parent in route.spec["parentRefs"].items {
       guard parent["kind"]?.text ?? "Gateway" == "Gateway", let name = parent["name"] else {
         continue
@@ -101,45 +102,57 @@ extension Network {
         cluster.isWhole
           || found != nil && cluster.objects("Gateway", named: name.text ?? "").count == 1
       else {
-        return .notAssessed(missing: .wholeCluster)
+        faults.add(doubt: .notAssessed(missing: .wholeCluster))
+        continue
       }
       if found?.spec["listeners"].items.contains(where: { $0["name"].isUnknown }) == true {
         continue
       }
       guard let found else {
-        return cluster.unrenderedChart { name.text == "traefik-gateway" && $0.holds("traefik") }
+        let verdict: Verdict =
+          cluster.unrenderedChart { name.text == "traefik-gateway" && $0.holds("traefik") }
           ?? .fails(
             "refers to Gateway \(name.text ?? ""), which does not exist", at: name.location)
+        faults.add(verdict, as: "Gateway \(name.text ?? "")")
+        continue
       }
       let section = parent["sectionName"]
       var listeners = found.spec["listeners"].items.filter {
         section == nil || $0["name"]?.text == section?.text
       }
       if listeners.isEmpty, let section {
-        return .fails(
-          "refers to listener \(section.text ?? ""), which \(found.title) does not have",
-          at: section.location,
-          fix:
-            "Add the listener to the Gateway, with allowedRoutes for this namespace, if its controller supports the protocol. Or set sectionName to an existing listener with that protocol."
-        )
+        faults.add(
+          Verdict.fails(
+            "refers to listener \(section.text ?? ""), which \(found.title) does not have",
+            at: section.location,
+            fix:
+              "Add the listener to the Gateway, with allowedRoutes for this namespace, if its controller supports the protocol. Or set sectionName to an existing listener with that protocol."
+          ), as: "listener \(section.text ?? "") of \(found.name)")
+        continue
       }
       if let port = parent["port"], let number = port.int {
         listeners.removeAll { $0["port"]?.int ?? number != number }
         if listeners.isEmpty {
-          return .fails(
-            "refers to port \(number), but no matching listener of \(found.title) has it",
-            at: port.location, related: [Related("the Gateway", at: found.location)])
+          faults.add(
+            Verdict.fails(
+              "refers to port \(number), but no matching listener of \(found.title) has it",
+              at: port.location, related: [Related("the Gateway", at: found.location)]),
+            as: "port \(number) of \(found.name)")
+          continue
         }
       }
       if let refusing = listeners.first?["protocol"],
         listeners.allSatisfy({ refuses($0, route.kind) })
       {
-        return .fails(
-          "refers to a listener for \(refusing.text ?? ""), which accepts no \(route.kind)",
-          at: (section ?? name).location, related: [Related("the listener", at: refusing.location)],
-          fix:
-            "Attach the route to a listener for its own protocol. If there is none, add one to the Gateway."
-        )
+        faults.add(
+          Verdict.fails(
+            "refers to a listener for \(refusing.text ?? ""), which accepts no \(route.kind)",
+            at: (section ?? name).location,
+            related: [Related("the listener", at: refusing.location)],
+            fix:
+              "Attach the route to a listener for its own protocol. If there is none, add one to the Gateway."
+          ), as: "protocol of \(found.name)")
+        continue
       }
       let accepting = listeners.filter { listener in
         switch listener["allowedRoutes"]["namespaces"]["from"]?.text ?? "Same" {
@@ -159,10 +172,12 @@ extension Network {
           }
         ? nil : "something else may label the namespace"
       if accepting.isEmpty {
-        return .fails(
-          "refers to \(found.title), which accepts no routes from this namespace",
-          at: name.location, related: [Related("the Gateway", at: found.location)]
-        ).mitigated(by: doubt)
+        faults.add(
+          Verdict.fails(
+            "refers to \(found.title), which accepts no routes from this namespace",
+            at: name.location, related: [Related("the Gateway", at: found.location)]
+          ).mitigated(by: doubt), as: "namespaces of \(found.name)")
+        continue
       }
       let names = route.spec["hostnames"].items
       if accepting.allSatisfy({ $0["hostname"] != nil }) { compared = [route.spec["hostnames"]] }
@@ -171,16 +186,17 @@ extension Network {
         !names.contains(where: { name in accepting.contains { overlap(name, $0["hostname"].given) }
         })
       {
-        return .fails(
-          "has hostname \(first.text ?? ""), but its listener is for \(own.text ?? "")",
-          at: first.location,
-          related: [Related("the listener", at: own.location)],
-          fix:
-            "Attach the route to a listener that matches its hostname and accepts routes from its namespace."
-        ).mitigated(by: accepting.count < listeners.count ? doubt : nil)
+        faults.add(
+          Verdict.fails(
+            "has hostname \(first.text ?? ""), but its listener is for \(own.text ?? "")",
+            at: first.location,
+            related: [Related("the listener", at: own.location)],
+            fix:
+              "Attach the route to a listener that matches its hostname and accepts routes from its namespace."
+          ).mitigated(by: accepting.count < listeners.count ? doubt : nil), as: "hostnames")
       }
     }
-    return .passing(on: compared)
+    return faults.verdict ?? .passing(on: compared)
   }
 
   /// Whether the protocol of a listener rules out a kind of route (Gateway API, GEP-2907). Some

@@ -101,7 +101,8 @@ extension Objects {
         at: (field ?? named).location
       ).mitigated(
         by: written?.isCertain == false ? "the Secret in the cluster may have other keys" : nil)
-      faults.add(failure, as: "key \(key.ifValidName)")
+      // Without the key: people write the password there by mistake.
+      faults.add(failure, as: "key of \(name.asSecretName)")
     }
     if let failure = faults.verdict { return failure }
     if isUnknown {

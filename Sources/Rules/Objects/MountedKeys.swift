@@ -90,7 +90,7 @@ extension Objects {
   ) { subject, cluster in
     let container = subject.container
     var verdict = Verdict.notApplicable
-    var lesser: Verdict?
+    var faults = Faults()
     for mount in container.volumeMounts where mount["subPathExpr"].given == nil {
       guard let volume = cluster.settingsVolume(of: mount, in: subject.workload),
         let files = volume.files,
@@ -110,20 +110,23 @@ extension Objects {
       let content =
         "\(holder) only \(files.prefix(3).joined(separator: ", "))\(files.count > 3 ? " and others" : "")"
       verdict = .passes
+      let detail = "mount \(folder)"
       if let node = mount["subPath"].given, let path = node.text, !path.isEmpty {
         if files.contains(path),
           let below = container.settings.first(where: { $0.value == "\(folder)/\(path)" })
         {
-          return .fails(
-            "uses \(below.value), but with its subPath, \(folder) is the file itself",
-            at: below.node.location,
-            fix: "Remove subPath, or add the file name to mountPath.")
+          faults.add(
+            Verdict.fails(
+              "uses \(below.value), but with its subPath, \(folder) is the file itself",
+              at: below.node.location,
+              fix: "Remove subPath, or add the file name to mountPath."), as: detail,
+            in: container.name)
+          continue
         }
         guard lacks(path[...]) else { continue }
         let isPage = path.hasPrefix("README") || path.hasSuffix(".html") && path != "index.html"
         let failure = Verdict.fails("mounts \(path), but \(content)", at: node.location, fix: fix)
-        if !isPage { return failure }
-        lesser = lesser ?? failure.mitigated(by: "only one document is missing")
+        faults.add(failure.mitigated(by: isPage ? "only one document is missing" : nil), as: detail)
         continue
       }
       let last = String(folder.lastPiece("/"))
@@ -132,8 +135,11 @@ extension Objects {
         let failure = Verdict.fails(
           "mounts \(volume.title) at \(folder) as a directory, not as the file of that name",
           at: mount["mountPath"]?.location, fix: Fix("Set subPath: \(last) in the mount."))
-        if container.settings.contains(where: { $0.value == folder }) { return failure }
-        lesser = lesser ?? failure.mitigated(by: "the application may look inside the directory")
+        let isRead: Bool = container.settings.contains { $0.value == folder }
+        faults.add(
+          failure.mitigated(by: isRead ? nil : "the application may look inside the directory"),
+          as: detail)
+        if isRead { continue }
       }
       // Only the slashes differ, or one letter.
       let near = container.settings.first { setting in
@@ -149,8 +155,11 @@ extension Objects {
           && (own == mounted || own.count > 7 && areOneEditApart(own[...], mounted[...]))
       }
       if let near {
-        return .fails(
-          "uses \(near.value), but \(volume.title) is mounted at \(folder)", at: near.node.location)
+        faults.add(
+          Verdict.fails(
+            "uses \(near.value), but \(volume.title) is mounted at \(folder)",
+            at: near.node.location), as: detail, in: container.name)
+        continue
       }
       // Images have nothing in this directory.
       let stray = container.settings.first { setting in
@@ -160,9 +169,11 @@ extension Objects {
           && container.mount(of: String(setting.value)) == nil
       }
       if let stray {
-        return .fails(
-          "uses \(stray.value), but \(volume.title) is mounted at \(folder)",
-          at: stray.node.location)
+        faults.add(
+          Verdict.fails(
+            "uses \(stray.value), but \(volume.title) is mounted at \(folder)",
+            at: stray.node.location), as: detail, in: container.name)
+        continue
       }
       for setting in container.settings where setting.value.hasPrefix(folder) {
         // Prometheus starts without its console templates.
@@ -176,9 +187,12 @@ extension Objects {
             $0["mountPath"]?.text?.isInside(String(setting.value)) == true
           })
         else { continue }
-        return .fails("uses \(setting.value), but \(content)", at: setting.node.location, fix: fix)
+        faults.add(
+          Verdict.fails(
+            "uses \(setting.value), but \(content)", at: setting.node.location, fix: fix),
+          as: detail, in: container.name)
       }
     }
-    return lesser ?? verdict
+    return faults.verdict ?? verdict
   }
 }

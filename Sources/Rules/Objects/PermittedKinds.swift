@@ -59,6 +59,8 @@ extension Objects {
     guard let project = member.project?.object, !member.deployed.isEmpty,
       member.application.spec["project"] != nil
     else { return .notApplicable }
+    var kinds: Set<String> = []
+    var faults = Faults()
     for object in member.deployed {
       guard let list = list(of: project, refusing: object),
         member.project?.copies.allSatisfy({ Self.list(of: $0, refusing: object) != nil }) == true
@@ -66,13 +68,17 @@ extension Objects {
       if member.widened.contains("kind") {
         return .notAssessed(missing: .other("what else Argo CD adds to its projects"))
       }
-      return .fails(
-        "deploys \(object.kind) \(object.name), which AppProject \(project.name) does not permit (\(list))",
-        at: object.node["kind"]?.location,
-        related: [Related("the project", at: project.spec[list]?.location ?? project.location)]
-      ).relying(on: project.spec[list].items.flatMap { [$0["group"], $0["kind"]] })
+      // One entry in the project permits all objects of a kind.
+      let kind = "\(object.group)/\(object.kind)"
+      guard kinds.insert(kind).inserted else { continue }
+      faults.add(
+        Verdict.fails(
+          "deploys \(object.kind) \(object.name), which AppProject \(project.name) does not permit (\(list))",
+          at: object.node["kind"]?.location,
+          related: [Related("the project", at: project.spec[list]?.location ?? project.location)]
+        ).relying(on: project.spec[list].items.flatMap { [$0["group"], $0["kind"]] }), as: kind)
     }
-    return .passes
+    return faults.verdict ?? .passes
   }
 
   /// `IsGroupKindPermitted` in Argo CD's `app_project_types.go`. Only its definition tells whether a custom

@@ -43,15 +43,17 @@ extension RBAC {
       host.component(.kubelet) != nil, host.component(.etcd) == nil,
       !cluster.controlPlaneHosts.isEmpty
     else { return .notApplicable }
+    var faults = Faults()
     for user in kubeconfig.users {
       guard let group = user.administratorGroup else { continue }
-      return .fails(
-        "on worker \(host.name) has a client certificate for the group \(group)",
-        at: user.certificateLocation,
-        fix: kubeconfig.fileName.hasSuffix("kubelet.conf")
-          ? "Drain the node and rejoin it, so that the kubelet is issued its own certificate. If the file may have been read, replace the cluster CA."
-          : nil)
+      faults.add(
+        Verdict.fails(
+          "on worker \(host.name) has a client certificate for the group \(group)",
+          at: user.certificateLocation,
+          fix: kubeconfig.fileName.hasSuffix("kubelet.conf")
+            ? "Drain the node and rejoin it, so that the kubelet is issued its own certificate. If the file may have been read, replace the cluster CA."
+            : nil), as: "certificate of \(user.name)")
     }
-    return .passes
+    return faults.verdict ?? .passes
   }
 }

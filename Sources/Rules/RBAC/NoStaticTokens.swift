@@ -40,10 +40,11 @@ extension RBAC {
       """,
     judging: \.apiServers
   ) { server, _ in
+    var faults = Faults()
     for (flag, what) in [("token-auth-file", "static tokens"), ("basic-auth-file", "passwords")]
     where server.has(flag) {
-      return .fails("accepts \(what) from a file", at: server[flag].location)
+      faults.add(Verdict.fails("accepts \(what) from a file", at: server[flag].location), as: flag)
     }
-    return .passes
+    return faults.verdict ?? .passes
   }
 }

@@ -51,6 +51,7 @@ extension Storage {
       claims.append((volume["name"]?.text, claim.spec, false))
     }
     let containers = workload.template.containers
+    var faults = Faults()
     for (name, spec, isTemplate) in claims where !spec["volumeMode"].isUnknown {
       let mount = containers.flatMap(\.volumeMounts).first { $0["name"]?.text == name }
       let device = containers.flatMap { $0.node["volumeDevices"].items }.first {
@@ -58,15 +59,17 @@ extension Storage {
       }
       let isBlock = spec["volumeMode"]?.text == "Block"
       if isBlock, let mount {
-        return .fails(
-          "mounts \(name ?? "") as a directory, but its claim is for a block device",
-          at: spec["volumeMode"]?.location,
-          related: [Related("the mount", at: mount.location)])
+        faults.add(
+          Verdict.fails(
+            "mounts \(name ?? "") as a directory, but its claim is for a block device",
+            at: spec["volumeMode"]?.location,
+            related: [Related("the mount", at: mount.location)]), as: "mode of \(name ?? "")")
       }
       if !isBlock, let device {
-        return .fails(
-          "uses \(name ?? "") as a device, but its claim is for a file system",
-          at: device["name"]?.location)
+        faults.add(
+          Verdict.fails(
+            "uses \(name ?? "") as a device, but its claim is for a file system",
+            at: device["name"]?.location), as: "mode of \(name ?? "")")
       }
       let modes = spec["accessModes"].items
       if isTemplate, let mount, mount["readOnly"]?.bool != true,
@@ -78,13 +81,15 @@ extension Storage {
           spec[$0].given == nil
         })
       {
-        return .fails(
-          "creates \(name ?? "") as an empty read-only volume", at: modes[0].location,
-          fix:
-            "Set accessModes: [ReadWriteOnce]. Recreate the StatefulSet, and delete its claims if they are Pending. Bound claims can hold data."
-        )
+        faults.add(
+          Verdict.fails(
+            "creates \(name ?? "") as an empty read-only volume", at: modes[0].location,
+            fix:
+              "Set accessModes: [ReadWriteOnce]. Recreate the StatefulSet, and delete its claims if they are Pending. Bound claims can hold data."
+          ), as: "access to \(name ?? "")")
       }
     }
+    if let found = faults.verdict { return found }
     return claims.isEmpty ? .notAssessed(missing: .objects("PersistentVolumeClaim")) : .passes
   }
 }
