@@ -125,12 +125,16 @@ extension APIServer {
     }
     let inImage = ["/etc/ssl", "/etc/pki", "/usr", "/tmp", "/dev", "/var/run/secrets"]
     var unplaced: [String] = []
+    var faults = Faults()
     for setting in server.options.settings where setting.origin == .flag {
       let path = setting.value
       if isFile(setting.name), path.hasPrefix("\"/") || path.hasPrefix("'/") {
-        return .fails(
-          "cannot open \(path): without a shell, the quotes are part of the path",
-          at: setting.location, fix: "Remove the quotes, or put them around the whole argument.")
+        faults.add(
+          Verdict.fails(
+            "cannot open \(path): without a shell, the quotes are part of the path",
+            at: setting.location, fix: "Remove the quotes, or put them around the whole argument."),
+          as: setting.name)
+        continue
       }
       if !path.hasPrefix("/"), isFile(setting.name) { unplaced.append(setting.name) }
       let isData = server.program == .etcd && ["data-dir", "wal-dir"].contains(setting.name)
@@ -138,10 +142,12 @@ extension APIServer {
         let mount = server.container?.mount(of: path),
         mount["readOnly"]?.bool == true
       {
-        return .fails(
-          "cannot start, because its \(isData ? "data" : "audit log") volume is read-only",
-          at: mount["readOnly"]?.location,
-          fix: "Set readOnly: false for this volumeMount.")
+        faults.add(
+          Verdict.fails(
+            "cannot start, because its \(isData ? "data" : "audit log") volume is read-only",
+            at: mount["readOnly"]?.location,
+            fix: "Set readOnly: false for this volumeMount."), as: setting.name)
+        continue
       }
       guard path.hasPrefix("/"), isFile(setting.name) else { continue }
       if (mounts + inImage).contains(where: { path.isInside($0) }) { continue }
@@ -149,8 +155,9 @@ extension APIServer {
         setting.name == "audit-log-path"
         ? "writes the audit log to \(path), which is not on a volume"
         : "needs \(path), which is not mounted into its pod"
-      return .fails(message, at: setting.location)
+      faults.add(Verdict.fails(message, at: setting.location), as: setting.name)
     }
+    if let found = faults.verdict { return found }
     return unmountedSocket(of: server, mounts, in: cluster)
       ?? .passing(reading: unplaced, of: [server])
   }

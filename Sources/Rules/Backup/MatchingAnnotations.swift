@@ -33,6 +33,7 @@ extension Backup {
   ) { workload, _ in
     let template = workload.template
     var verdict = Verdict.notApplicable
+    var faults = Faults()
     for entry in template.annotations.node.entries where entry.key.holds("backup.velero.io/") {
       let isHook = entry.key.hasSuffix("/container")
       guard isHook || entry.key.hasSuffix("/backup-volumes") else { continue }
@@ -50,9 +51,11 @@ extension Backup {
         }),
         !names.contains(where: hasPlaceholder)
       else { continue }
-      return .fails(
-        "has no \(isHook ? "container" : "volume") named \"\(unknown)\"", at: entry.value.location)
+      faults.add(
+        Verdict.fails(
+          "has no \(isHook ? "container" : "volume") named \"\(unknown)\"", at: entry.value.location
+        ), as: entry.key)
     }
-    return verdict
+    return faults.verdict ?? verdict
   }
 }

@@ -107,6 +107,7 @@ extension Images {
       doubt = doubt ?? "only its service account lists it, so its images may not need it"
     }
     var isOpen = false
+    var faults = Faults()
     for reference in references {
       guard let name = reference.text, !name.isEmpty else { continue }
       if let secret = cluster.referenced("Secret", name, from: workload.object) {
@@ -117,20 +118,25 @@ extension Images {
           continue
         }
         if types.contains(type) || isOfProgram(name, workload) { continue }
-        return .fails(
-          "uses the image pull Secret \(name), whose type is \(type)", at: reference.location,
-          related: [Related("Secret \(name)", at: secret.location)]
-        ).relying(on: [secret.node["type"]]).mitigated(by: doubt)
+        faults.add(
+          Verdict.fails(
+            "uses the image pull Secret \(name), whose type is \(type)", at: reference.location,
+            related: [Related("Secret \(name)", at: secret.location)]
+          ).relying(on: [secret.node["type"]]).mitigated(by: doubt),
+          as: "Secret \(name.asSecretName)")
+        continue
       }
       if cluster.makes("Secret", name, for: workload.object) { continue }
       guard cluster.isWhole, !cluster.objects("Secret", group: "").isEmpty else {
         isOpen = true
         continue
       }
-      return .fails(
-        "uses the image pull Secret \(name), which does not exist", at: reference.location
-      ).mitigated(by: doubt)
+      faults.add(
+        Verdict.fails(
+          "uses the image pull Secret \(name), which does not exist", at: reference.location
+        ).mitigated(by: doubt), as: "Secret \(name.asSecretName)")
     }
+    if let found = faults.verdict { return found }
     return isOpen ? .notAssessed(missing: .objects("Secret")) : .passes
   }
 

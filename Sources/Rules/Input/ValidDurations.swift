@@ -56,15 +56,17 @@ extension Input {
       ? ["refreshInterval"] : ["interval", "retryInterval", "timeout"]
     let fields = keys.compactMap { key in object.spec[key].map { (key, $0) } }
     if fields.isEmpty { return .notApplicable }
+    var faults = Faults()
     for (key, node) in fields {
       // input/quoted-texts reports numbers.
       guard let text = node.string, GoDuration.nanoseconds(text) == nil else { continue }
       let hours = text.hasSuffix("d") ? GoDuration.seconds(text).map { $0 / 3600 } : nil
-      return .fails(
-        "sets \(key) to \"\(text)\", which is not a valid duration", at: node.location,
-        fix: hours.map { Fix("Set \(key): \($0)h.") })
+      faults.add(
+        Verdict.fails(
+          "sets \(key) to \"\(text)\", which is not a valid duration", at: node.location,
+          fix: hours.map { Fix("Set \(key): \($0)h.") }), as: key)
     }
-    return .passes
+    return faults.verdict ?? .passes
   }
 
   private static func objectsWithDurations(_ cluster: Cluster) -> [Object] {

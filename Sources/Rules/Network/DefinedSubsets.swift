@@ -66,6 +66,7 @@ extension Network {
     let used = routes.filter { $0["destination"]["subset"].given != nil && $0["weight"]?.int != 0 }
     if used.isEmpty { return .notApplicable }
     var isUnknown = false
+    var faults = Faults()
     for destination in used.map({ $0["destination"] }) {
       let host = meshHost(destination["host"], from: service)
       let subset = destination["subset"]
@@ -76,11 +77,14 @@ extension Network {
         isUnknown = true
         continue
       }
-      return .fails(
-        "routes to the subset \(subset?.text ?? ""), which \(rule.title) does not define",
-        at: subset?.location, related: [Related("the DestinationRule", at: rule.location)]
-      ).relying(on: rule.spec["subsets"].items.map { $0["name"] })
+      faults.add(
+        Verdict.fails(
+          "routes to the subset \(subset?.text ?? ""), which \(rule.title) does not define",
+          at: subset?.location, related: [Related("the DestinationRule", at: rule.location)]
+        ).relying(on: rule.spec["subsets"].items.map { $0["name"] }),
+        as: "subset \(subset?.text ?? "")")
     }
+    if let found = faults.verdict { return found }
     return isUnknown ? .notAssessed(missing: .objects("DestinationRule")) : .passes
   }
 

@@ -50,7 +50,7 @@ extension Network {
     return .fails(
       "sets externalIPs: \(listed)", at: first.location,
       fix: service.type == "LoadBalancer" ? ofBalancer : nil
-    ).mitigated(
+    ).listing(addresses.compactMap { $0.text }).mitigated(
       by: addresses.allSatisfy { isOfLAN($0.text ?? "") }
         ? "the address is in a private network" : nil)
   }

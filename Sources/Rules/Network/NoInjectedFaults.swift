@@ -50,6 +50,7 @@ extension Network {
     judging: \.virtualServices
   ) { service, cluster in
     if cluster.isForDevelopment(service) { return .notApplicable }
+    var faults = Faults()
     for route in service.spec["http"].items {
       let matches = route["match"].items.filter {
         $0.entries.allSatisfy { ["uri", "name"].contains($0.key) }
@@ -61,15 +62,17 @@ extension Network {
         share(of: fault.value) > 0
       {
         let written = (fault.value["percentage"]["value"] ?? fault.value["percent"])?.text ?? ""
-        return Verdict.fails(
-          "\(fault.key == "delay" ? "delays" : "fails") \(written) % of a route's requests on purpose",
-          at: fault.keyLocation
-        ).mitigated(
-          by: isForAll && share(of: fault.value) >= 10 ? nil : "it affects only some requests")
+        faults.add(
+          Verdict.fails(
+            "\(fault.key == "delay" ? "delays" : "fails") \(written) % of a route's requests on purpose",
+            at: fault.keyLocation
+          ).mitigated(
+            by: isForAll && share(of: fault.value) >= 10 ? nil : "it affects only some requests"),
+          as: fault.key)
       }
       if isForAll { break }
     }
-    return .passes
+    return faults.verdict ?? .passes
   }
 
   /// In percent; without one, no request gets the fault. A refusal, such as 403, counts as none.

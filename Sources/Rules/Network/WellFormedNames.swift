@@ -50,6 +50,7 @@ extension Network {
     if settings.isEmpty || subject.workload.template.spec["hostAliases"].given != nil {
       return .notApplicable
     }
+    var faults = Faults()
     for setting in settings where TrafficFacts.namesServer(setting.name) {
       guard !setting.value.holds(" "), let host = Endpoint(String(setting.value))?.host,
         host.hasSuffix(".cluster.local")
@@ -60,11 +61,12 @@ extension Network {
         isMeant(
           labels, isURL: setting.value.holds(":") || setting.name.hasSuffix("HOST"), in: cluster)
       else { continue }
-      return .fails(
-        "connects to \(host), which lacks \(labels[1] == "svc" ? "the namespace" : "svc after the namespace")",
-        at: setting.node.location)
+      faults.add(
+        Verdict.fails(
+          "connects to \(host), which lacks \(labels[1] == "svc" ? "the namespace" : "svc after the namespace")",
+          at: setting.node.location), as: "host", in: subject.container.name)
     }
-    return .passes
+    return faults.verdict ?? .passes
   }
 
   /// Only the name of a known Service tells its address from a domain or from the host of an Ingress.

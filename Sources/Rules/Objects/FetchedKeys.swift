@@ -78,17 +78,19 @@ extension Objects {
     let fetched = Set(keys.compactMap { $0?.text })
     // A chart has its own values in such braces.
     let ofHelm: [StaticString] = [".Values", ".Release", ".Chart"]
+    var faults = Faults()
     for node in texts where !ofHelm.contains(where: (node.string ?? "").holds) {
       guard let key = usedKeys(in: node.string ?? "").first(where: { !fetched.contains($0) }) else {
         continue
       }
       let guess = nearest(to: key, among: fetched.sorted()).map { "; did you mean \($0)?" } ?? ""
-      return .fails(
-        "has a template that uses \(key), which it does not fetch\(guess)", at: node.location,
-        whateverValue: true
-      ).relying(on: keys)
+      faults.add(
+        Verdict.fails(
+          "has a template that uses \(key), which it does not fetch\(guess)", at: node.location,
+          whateverValue: true
+        ).relying(on: keys), as: "template")
     }
-    return .passes
+    return faults.verdict ?? .passes
   }
 
   /// The names in actions that begin with a field, as `{{ .name | quote }}` does, up to the first action

@@ -59,6 +59,7 @@ extension Objects {
   ) { subject, cluster in
     let (container, template) = (subject.container, subject.workload.template)
     var verdict = Verdict.notApplicable
+    var faults = Faults()
     for mount in container.volumeMounts {
       guard let volume = cluster.settingsVolume(of: mount, in: subject.workload),
         !subject.workload.isForWindows,
@@ -75,9 +76,10 @@ extension Objects {
         guard let path = command.text?.pieces(atAnyOf: " ;\n").first.map(String.init),
           path.hasPrefix("/"), container.mount(of: path)?.location == mount.location
         else { continue }
-        return .fails(
-          "cannot run \(path), which has mode \(shown)", at: command.location,
-          fix: "Set defaultMode: 0555 for the volume.")
+        faults.add(
+          Verdict.fails(
+            "cannot run \(path), which has mode \(shown)", at: command.location,
+            fix: "Set defaultMode: 0555 for the volume."), as: "command", in: container.name)
       }
       // Without runAsGroup, the group may be root. OpenShift sets an fsGroup itself.
       let isOtherGroup =
@@ -88,11 +90,12 @@ extension Objects {
         cluster.installer != .openShift,
         template.securityContext["fsGroup"].given == nil, mode & (isOtherGroup ? 0o004 : 0o044) == 0
       {
-        return .fails(
-          "runs as user \(user), but only root can read \(volume.title) (mode \(shown))",
-          at: written?.location)
+        faults.add(
+          Verdict.fails(
+            "runs as user \(user), but only root can read \(volume.title) (mode \(shown))",
+            at: written?.location), as: "owner", in: container.name)
       }
     }
-    return verdict
+    return faults.verdict ?? verdict
   }
 }

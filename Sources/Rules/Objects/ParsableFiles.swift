@@ -57,20 +57,26 @@ extension Objects {
     judging: \.mapsWithFiles
   ) { map, _ in
     var verdict = Verdict.notApplicable
+    var faults = Faults()
+    var reported: Set<String> = []
     for entry in documents(in: map) {
       verdict = .passes
       guard let (line, words) = JSONPunctuation.mistake(in: entry.value.text ?? "") else {
         continue
       }
-      return .fails("has \(words) on line \(line) of \(entry.key)", at: entry.value.location)
-        .mitigated(
-          by: map.kind == "ConfigMap" && words.hasSuffix("many") ? "some parsers accept it" : nil)
+      reported.insert(entry.key)
+      faults.add(
+        Verdict.fails("has \(words) on line \(line) of \(entry.key)", at: entry.value.location)
+          .mitigated(
+            by: map.kind == "ConfigMap" && words.hasSuffix("many") ? "some parsers accept it" : nil),
+        as: entry.key)
     }
     let files = map.node["data"].entries.filter {
       [".json", ".yaml", ".yml"].contains(where: $0.key.hasSuffix)
     }
     // The providers of the Secrets Store CSI driver read this as YAML.
     for entry in files + map.spec["parameters"].entries.filter({ $0.key == "objects" }) {
+      if reported.contains(entry.key) { continue }
       // Templates, comments in JSON, escapes and tags of other parsers, and text whose credentials
       // were taken out.
       guard let text = entry.value.string, text.utf8.count < 1 << 15, !text.hasPrefix("//"),
@@ -83,11 +89,12 @@ extension Objects {
       guard let error = Stream(reading: SourceFile(path: entry.key, text: text)).errors.first else {
         continue
       }
-      return .fails(
-        "has a syntax error on line \(error.location.position.line) of \(entry.key)",
-        at: entry.value.location)
+      faults.add(
+        Verdict.fails(
+          "has a syntax error on line \(error.location.position.line) of \(entry.key)",
+          at: entry.value.location), as: entry.key)
     }
-    return verdict
+    return faults.verdict ?? verdict
   }
 
   /// The files in JSON of a ConfigMap, or the IAM policies of an object for AWS.

@@ -47,6 +47,7 @@ extension Objects {
     // kubernetes `pkg/apis/core/validation/validation.go`: ValidateVolumes, validateContainers,
     // validateInitContainers.
     let containers = ["containers", "initContainers"].flatMap { workload.template.spec[$0].items }
+    var faults = Faults()
     for (kind, parts) in [("volumes", workload.template.volumes), ("containers", containers)] {
       var known: [String: Node] = [:]
       for part in parts {
@@ -54,11 +55,12 @@ extension Objects {
           continue
         }
         guard let first = known.updateValue(name, forKey: text) else { continue }
-        return .fails(
-          "has two \(kind) named \(text)", at: name.location,
-          related: [Related("first use of the name", at: first.location)])
+        faults.add(
+          Verdict.fails(
+            "has two \(kind) named \(text)", at: name.location,
+            related: [Related("first use of the name", at: first.location)]), as: "\(kind) \(text)")
       }
     }
-    return .passes
+    return faults.verdict ?? .passes
   }
 }

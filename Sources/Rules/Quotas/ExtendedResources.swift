@@ -59,13 +59,15 @@ extension Quotas {
     judging: \.allContainers, where: concerns
   ) { subject, _ in
     let resources = subject.container.resources
+    var faults = Faults()
     for entry in resources["requests"].entries where isExact(entry.key) {
       let limit = Quantity(resources["limits"][entry.key])
       guard let amount = Quantity(entry.value), limit != amount else { continue }
-      return .fails(
-        "requests \(amount) \(entry.key), but \(limit.map { "has a limit of \($0)" } ?? "has no limit")",
-        at: entry.value.location
-      ).relying(on: [resources["limits"][entry.key]])
+      faults.add(
+        Verdict.fails(
+          "requests \(amount) \(entry.key), but \(limit.map { "has a limit of \($0)" } ?? "has no limit")",
+          at: entry.value.location
+        ).relying(on: [resources["limits"][entry.key]]), as: "\(entry.key) request")
     }
     // kubernetes `pkg/apis/core/validation`, `ValidateContainerResourceRequirements`: "HugePages
     // require cpu or memory".
@@ -75,18 +77,21 @@ extension Quotas {
     }
     for entry in resources["limits"].entries where isExact(entry.key) {
       if entry.key.hasPrefix("hugepages-") && !others {
-        return .fails(
-          "uses \(entry.key), but requests neither CPU nor memory", at: entry.value.location)
+        faults.add(
+          Verdict.fails(
+            "uses \(entry.key), but requests neither CPU nor memory", at: entry.value.location),
+          as: "\(entry.key) limit")
       }
       if let amount = Quantity(entry.value), amount.thousandths % 1000 != 0,
         !entry.key.hasPrefix("hugepages-")
       {
-        return .fails(
-          "has a limit of \(amount) \(entry.key), which is not a whole number",
-          at: entry.value.location)
+        faults.add(
+          Verdict.fails(
+            "has a limit of \(amount) \(entry.key), which is not a whole number",
+            at: entry.value.location), as: "\(entry.key) limit")
       }
     }
-    return .passes
+    return faults.verdict ?? .passes
   }
 
   private static func concerns(_ subject: WorkloadContainer, in _: Cluster) -> Bool {

@@ -42,6 +42,7 @@ extension Quotas {
   ) { subject, cluster in
     let container = subject.container
     var unread: [Node?] = []
+    var faults = Faults()
     for entry in container.resources["requests"].entries {
       let own = container.resources["limits"][entry.key]
       // A LimitRange is searched only for defaults of CPU and memory.
@@ -52,17 +53,18 @@ extension Quotas {
         continue
       }
       guard request > most else { continue }
-      return .fails(
-        """
-        requests \(entry.value.text ?? "") \(written(entry.key)), above \
-        \(own == nil ? "the default" : "its") limit of \(limit.text ?? "")
-        """, at: entry.value.location, related: [Related("limit", at: limit.location)]
-      ).mitigated(
-        // cloud.google.com/kubernetes-engine/docs/concepts/autopilot-resource-requests#resource-limits
-        by: own != nil && cluster.inputs.isAutopilot
-          ? "GKE Autopilot reduces the request to the limit" : nil)
+      faults.add(
+        Verdict.fails(
+          """
+          requests \(entry.value.text ?? "") \(written(entry.key)), above \
+          \(own == nil ? "the default" : "its") limit of \(limit.text ?? "")
+          """, at: entry.value.location, related: [Related("limit", at: limit.location)]
+        ).mitigated(
+          // cloud.google.com/kubernetes-engine/docs/concepts/autopilot-resource-requests#resource-limits
+          by: own != nil && cluster.inputs.isAutopilot
+            ? "GKE Autopilot reduces the request to the limit" : nil), as: entry.key)
     }
-    return .passing(on: unread)
+    return faults.verdict ?? .passing(on: unread)
   }
 
   private static func concerns(_ subject: WorkloadContainer, in _: Cluster) -> Bool {

@@ -62,31 +62,39 @@ extension Quotas {
     judging: \.allContainers, where: concerns
   ) { subject, _ in
     let resources = subject.container.resources
+    var faults = Faults()
     for (list, word) in [("requests", "request"), ("limits", "limit")] {
       for entry in resources[list].entries {
         guard let text = entry.value.text, !hasPlaceholder(text), !hasCapitalPlaceholder(text)
         else {
           continue
         }
+        let detail = "\(entry.key) \(word)"
         guard let amount = Quantity(text) else {
           // `ParseQuantity` takes a unit alone.
           if text.first?.isLetter == true, Quantity("0" + text) != nil {
-            return .fails(
-              "sets its \(written(entry.key)) \(word) to \"\(text)\", which has no number",
-              at: entry.value.location
-            ).mitigated(by: "the API server reads it as 0")
+            faults.add(
+              Verdict.fails(
+                "sets its \(written(entry.key)) \(word) to \"\(text)\", which has no number",
+                at: entry.value.location
+              ).mitigated(by: "the API server reads it as 0"), as: detail)
+            continue
           }
-          return .fails(
-            "sets its \(written(entry.key)) \(word) to \"\(text)\", which is not a quantity",
-            at: entry.value.location)
+          faults.add(
+            Verdict.fails(
+              "sets its \(written(entry.key)) \(word) to \"\(text)\", which is not a quantity",
+              at: entry.value.location), as: detail)
+          continue
         }
         if list == "limits", entry.key == "memory", isTinyMemory(amount) {
-          return .fails(
-            "has a memory limit of \(text), which is \(bytes(amount))", at: entry.value.location)
+          faults.add(
+            Verdict.fails(
+              "has a memory limit of \(text), which is \(bytes(amount))", at: entry.value.location),
+            as: detail)
         }
       }
     }
-    return .passes
+    return faults.verdict ?? .passes
   }
 
   private static func concerns(_ subject: WorkloadContainer, in _: Cluster) -> Bool {

@@ -64,15 +64,18 @@ extension Quotas {
   ) { subject, cluster in
     let resources = subject.container.resources
     let bounds = cluster.placement.limitRanges(of: subject.workload)
+    var faults = Faults()
     for range in bounds.ranges {
       for item in range.spec["limits"].items where item["type"]?.text == "Container" {
         for entry in item["max"].entries {
           guard let most = Quantity(entry.value), let own = resources["limits"][entry.key],
             let amount = Quantity(own), amount > most
           else { continue }
-          return .fails(
-            "sets its \(written(entry.key)) limit to \(own.text ?? ""), above the maximum of \(most)",
-            at: own.location, related: [Related("maximum", at: entry.value.location)])
+          faults.add(
+            Verdict.fails(
+              "sets its \(written(entry.key)) limit to \(own.text ?? ""), above the maximum of \(most)",
+              at: own.location, related: [Related("maximum", at: entry.value.location)]),
+            as: "max \(entry.key)", orAt: subject.container.location)
         }
         for entry in item["maxLimitRequestRatio"].entries {
           let (workload, container) = (subject.workload, subject.container)
@@ -88,22 +91,26 @@ extension Quotas {
               request: workload.effectiveRequest(entry.key, of: container, bounds),
               limit: workload.effectiveLimit(entry.key, of: container, bounds))
           else { continue }
-          return .fails(
-            problem, at: own.first??.location,
-            related: [Related("maxLimitRequestRatio", at: entry.value.location)])
+          faults.add(
+            Verdict.fails(
+              problem, at: own.first??.location,
+              related: [Related("maxLimitRequestRatio", at: entry.value.location)]),
+            as: "ratio \(entry.key)", orAt: subject.container.location)
         }
         for entry in item["min"].entries {
           guard let least = Quantity(entry.value),
             let own = resources["requests"][entry.key] ?? resources["limits"][entry.key],
             let amount = Quantity(own), amount < least
           else { continue }
-          return .fails(
-            "sets its \(written(entry.key)) request to \(own.text ?? ""), below the minimum of \(least)",
-            at: own.location, related: [Related("minimum", at: entry.value.location)])
+          faults.add(
+            Verdict.fails(
+              "sets its \(written(entry.key)) request to \(own.text ?? ""), below the minimum of \(least)",
+              at: own.location, related: [Related("minimum", at: entry.value.location)]),
+            as: "min \(entry.key)", orAt: subject.container.location)
         }
       }
     }
-    return .passing(on: [resources])
+    return faults.verdict ?? .passing(on: [resources])
   }
 
   /// kubernetes `plugin/pkg/admission/limitranger/admission.go`, `limitRequestRatioConstraint`.

@@ -61,17 +61,20 @@ extension Versions {
     } else {
       sources = object.template?.volumes ?? []
     }
+    var faults = Faults()
     for source in sources {
       for entry in source.entries where !entry.value.isNull {
         guard let end = ends[entry.key], end <= minor else { continue }
-        return .fails(
-          "uses a volume of type \(entry.key), which was removed in Kubernetes 1.\(end)",
-          at: entry.keyLocation,
-          fix: entry.key == "gitRepo"
-            ? Fix("Clone the repository into an emptyDir volume with an init container.") : nil)
+        faults.add(
+          Verdict.fails(
+            "uses a volume of type \(entry.key), which was removed in Kubernetes 1.\(end)",
+            at: entry.keyLocation,
+            fix: entry.key == "gitRepo"
+              ? Fix("Clone the repository into an emptyDir volume with an init container.") : nil),
+          as: entry.key)
       }
     }
-    return .passes
+    return faults.verdict ?? .passes
   }
 
   /// Whether the Kubernetes version of the cluster no longer has the volume type.

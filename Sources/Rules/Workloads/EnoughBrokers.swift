@@ -66,12 +66,14 @@ extension Workloads {
       object.kind == "Kafka"
       ? keys.map { ($0, object.spec["kafka"]["config"][$0]) }
       : [("replicas", object.spec["replicas"])]
+    var faults = Faults()
     for (key, node) in factors {
       guard let factor = node?.text.flatMap({ Int($0) }), factor > brokers else { continue }
-      return .fails(
-        "sets \(key) to \(factor), but there \(brokers == 1 ? "is" : "are") only \(counted(brokers, "broker"))",
-        at: node?.location, related: [Related("the brokers", at: known.location)])
+      faults.add(
+        Verdict.fails(
+          "sets \(key) to \(factor), but there \(brokers == 1 ? "is" : "are") only \(counted(brokers, "broker"))",
+          at: node?.location, related: [Related("the brokers", at: known.location)]), as: key)
     }
-    return .passes
+    return faults.verdict ?? .passes
   }
 }

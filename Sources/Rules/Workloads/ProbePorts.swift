@@ -68,27 +68,34 @@ extension Workloads {
       """,
     judging: \.runningContainers, where: concerns
   ) { subject, cluster in
+    var faults = Faults()
     for probe in subject.container.probes {
-      if let failure = portOfService(probe, of: subject, in: cluster) { return failure }
+      if let failure = portOfService(probe, of: subject, in: cluster) {
+        faults.add(failure, as: "port of Service")
+        continue
+      }
       guard let port = probe.port, let name = port.string, Int(name) == nil else { continue }
       if !subject.container.ports.contains(where: { $0["name"]?.text == name }) {
         if ["Job", "CronJob"].contains(subject.workload.kind), subject.container.ports.isEmpty {
-          return .fails(
-            "declares no port named \(name), so its probes do nothing", at: port.location,
-            fix:
-              "Remove the probes. With a port number, they would stop a job that serves no requests."
-          ).mitigated(by: "the job still runs")
+          faults.add(
+            Verdict.fails(
+              "declares no port named \(name), so its probes do nothing", at: port.location,
+              fix:
+                "Remove the probes. With a port number, they would stop a job that serves no requests."
+            ).mitigated(by: "the job still runs"), as: "port \(name)")
+          continue
         }
         // kubernetes `pkg/kubelet/prober/worker.go` discards the result of such a probe.
         let isOfLiveness =
           subject.container.livenessProbe.map(Probe.init)?.port?.location == port.location
         let effect = isOfLiveness ? "its livenessProbe does nothing" : "it never becomes ready"
-        return .fails("declares no port named \(name), so \(effect)", at: port.location).relying(
-          on: subject.container.ports.map { $0["name"] }
-        ).mitigated(by: isOfLiveness ? "the pod still works" : nil)
+        faults.add(
+          Verdict.fails("declares no port named \(name), so \(effect)", at: port.location).relying(
+            on: subject.container.ports.map { $0["name"] }
+          ).mitigated(by: isOfLiveness ? "the pod still works" : nil), as: "port \(name)")
       }
     }
-    return .passes
+    return faults.verdict ?? .passes
   }
 
   /// Programs listen on ports that they do not declare, but hardly on one that their Service maps
