@@ -137,8 +137,8 @@ public struct ControlPlane: Sendable {
 
   /// What a saved report says.
   init(saved node: Node) {
-    apiServers = node["apiServers"]?.int
-    members = node["members"]?.int
+    apiServers = node["apiServers"].amount()
+    members = node["members"].amount()
     machines = node["machines"].items.map { item -> Machine in
       var machine = Machine(
         name: item["name"]?.text ?? "", zone: item["zone"]?.text,
@@ -149,7 +149,7 @@ public struct ControlPlane: Sendable {
     losses = node["losses"].items.map {
       Loss(
         kind: $0["kind"]?.text ?? "", name: $0["name"]?.text ?? "",
-        apiServers: $0["apiServers"]?.int, members: $0["members"]?.int,
+        apiServers: $0["apiServers"].amount(), members: $0["members"].amount(),
         isOutage: $0["outage"]?.bool ?? false)
     }
   }

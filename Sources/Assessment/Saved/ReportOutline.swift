@@ -68,8 +68,8 @@ public struct ReportOutline: Sendable {
     kubernetesVersion = node["cluster"]["kubernetesVersion"]?.text
     self.time = time
     self.verdict = verdict
-    score = node["score"]?.int
-    coverage = node["coverage"]?.int ?? 0
+    score = node["score"].amount(upTo: 100)
+    coverage = node["coverage"].amount(upTo: 100) ?? 0
     counts = [Severity: Int](saved: node["counts"])
     hasPassed = node["gate"]["passed"]?.bool ?? false
     problems = node["problems"].items.compactMap { problem in
@@ -78,7 +78,7 @@ public struct ReportOutline: Sendable {
       else { return nil }
       return Problem(
         rule: rule, problem: problem["problem"]?.text ?? rule, severity: severity,
-        findings: max(0, problem["findings"]?.int ?? 0))
+        findings: problem["findings"].amount() ?? 0)
     }
     checked = verdict == .notAudited ? [] : Set(node["checked"].texts)
   }

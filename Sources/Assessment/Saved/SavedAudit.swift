@@ -108,10 +108,10 @@ public struct SavedReport {
     guard let rule = rules[saved["id"]?.text ?? ""] else { return nil }
     let subjects = saved["subjects"]
     return RuleResult(
-      rule: rule, passed: max(0, subjects["passed"]?.int ?? 0),
-      failed: max(0, subjects["failed"]?.int ?? 0),
-      mitigated: max(0, subjects["mitigated"]?.int ?? 0),
-      unassessed: max(0, subjects["notAssessed"]?.int ?? 0),
+      rule: rule, passed: subjects["passed"].amount() ?? 0,
+      failed: subjects["failed"].amount() ?? 0,
+      mitigated: subjects["mitigated"].amount() ?? 0,
+      unassessed: subjects["notAssessed"].amount() ?? 0,
       missing: saved["missing"].texts.map(Need.init(input:)),
       reason: saved["reason"]?.text, items: saved["items"].texts)
   }

@@ -22,7 +22,7 @@ extension Outlook {
 
 extension HostLadder {
   fileprivate init?(saved node: Node?) {
-    guard let node, let step = node["step"]?.int else { return nil }
+    guard let node, let step = node["step"].amount() else { return nil }
     self.init(
       step: step, state: node["state"]?.text ?? "", next: node["next"]?.text,
       reason: node["reason"]?.text)

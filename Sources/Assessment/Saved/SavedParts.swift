@@ -10,9 +10,9 @@ extension Audit {
     readiness = saved.word("verdict") ?? readiness
     let scoring = saved["scoring"]
     score = Score(
-      uncapped: scoring["average"]?.int ?? saved["score"]?.int,
-      cappedBy: scoring.word("cappedBy"), weight: scoring["weight"]?.int ?? 0,
-      coverage: saved["coverage"]?.int ?? 0)
+      uncapped: scoring["average"].amount(upTo: 100) ?? saved["score"].amount(upTo: 100),
+      cappedBy: scoring.word("cappedBy"), weight: scoring["weight"].amount() ?? 0,
+      coverage: saved["coverage"].amount(upTo: 100) ?? 0)
     if let counts = saved["counts"] { self.counts = [Severity: Int](saved: counts) }
     if let gate = saved["gate"] { gateFailures = gate["failed"].texts }
     areas = areas.map { area in
@@ -24,8 +24,9 @@ extension Audit {
       savedSteps = steps.items.compactMap { step in
         rules[step["rule"]?.text ?? ""].map {
           NextStep(
-            rule: $0, findings: step["findings"]?.int ?? 0, gain: step["gain"]?.int ?? 0,
-            scoreAfter: step["scoreAfter"]?.int ?? 0)
+            rule: $0, findings: step["findings"].amount() ?? 0,
+            gain: step["gain"].amount(upTo: 100) ?? 0,
+            scoreAfter: step["scoreAfter"].amount(upTo: 100) ?? 0)
         }
       }
     }
@@ -35,7 +36,7 @@ extension Audit {
 extension [Severity: Int] {
   init(saved node: Node?) {
     self = [:]
-    for severity in Severity.allCases { self[severity] = node[severity.rawValue]?.int }
+    for severity in Severity.allCases { self[severity] = node[severity.rawValue].amount() }
   }
 }
 
@@ -54,8 +55,8 @@ extension Rule {
 extension RuleChoice {
   init(saved node: Node?) {
     self.init()
-    run = max(0, node["run"]?.int ?? 0)
-    all = max(run, node["all"]?.int ?? 0)
+    run = node["run"].amount() ?? 0
+    all = max(run, node["all"].amount() ?? 0)
     changes = node["changes"].items.compactMap { saved in
       guard let rule = saved["rule"]?.text else { return nil }
       return RuleChange(
@@ -78,7 +79,7 @@ extension WaiverUse {
   init?(saved node: Node) {
     guard let waiver = Waiver(saved: node, of: node["rule"]?.text ?? "") else { return nil }
     self.init(
-      waiver: waiver, problem: node["problem"]?.text, findings: max(0, node["findings"]?.int ?? 0),
+      waiver: waiver, problem: node["problem"]?.text, findings: node["findings"].amount() ?? 0,
       daysLeft: node["daysLeft"]?.int)
   }
 }

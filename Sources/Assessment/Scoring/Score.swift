@@ -1,4 +1,5 @@
 public import Engine
+import Inventory
 import Text
 import YAML
 
@@ -127,11 +128,11 @@ public struct AreaScore: Sendable {
 
   /// The score as a report has it; `worst` is not there.
   init(saved node: Node, worst: Rule?) {
-    func count(_ key: String) -> Int { max(0, node[key]?.int ?? 0) }
+    func count(_ key: String) -> Int { node[key].amount() ?? 0 }
     id = node["id"]?.text ?? ""
     title = node["title"]?.text ?? ""
-    score = node["score"]?.int
-    coverage = count("coverage")
+    score = node["score"].amount(upTo: 100)
+    coverage = node["coverage"].amount(upTo: 100) ?? 0
     passed = count("passed")
     failed = count("failed")
     notAssessed = count("notAssessed")

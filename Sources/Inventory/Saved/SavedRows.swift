@@ -27,6 +27,12 @@ extension Node? {
     self[key]?.text.flatMap(Word.init(rawValue:))
   }
 
+  /// A saved number from 0 to `most`, so that sums and products of such numbers cannot overflow.
+  public func amount(upTo most: Int = 1_000_000_000) -> Int? {
+    guard let number = self?.int else { return nil }
+    return Swift.min(Swift.max(0, number), most)
+  }
+
   public func time(_ key: String) -> Timestamp? { self[key]?.text.flatMap { Timestamp($0) } }
 }
 
@@ -97,7 +103,7 @@ extension EvidenceRecord {
 extension Inputs {
   public init(saved node: Node?) {
     self.init()
-    func count(_ key: String) -> Int { max(0, node[key]?.int ?? 0) }
+    func count(_ key: String) -> Int { node[key].amount() ?? 0 }
     files = count("files")
     documents = count("documents")
     objects = count("objects")
