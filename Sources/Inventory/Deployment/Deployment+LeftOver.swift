@@ -269,12 +269,13 @@ extension Deployment {
     // Secrets are kept out of GitOps on purpose, unless they are encrypted for it.
     let wanted = objects.filter { $0.kind != "Secret" || $0.node["sops"] != nil }
     let names = wanted.map { "\($0.kind)/\($0.name)" }
+    let ofBuild = namespaces(ofUnlisted: object.file, below: folder)
     let areBuilt: Bool =
       names.allSatisfy(known.contains)
-      && !objects.contains { isForOtherNamespace($0, below: folder) }
+      && !objects.contains { isForOtherNamespace($0, builtInto: ofBuild) }
     if hasGitOps, areBuilt { return }
     for one in wanted {
-      let possible = namespaces(ofUnlisted: one, below: folder)
+      let possible = PossibleNamespaces(ofBuild: ofBuild, own: one.namespace)
       let made: [String] = MadeSettings.secrets(of: one).map { "Secret/\($0)" }
       for name in ["\(one.kind)/\(one.name)"] + made {
         notes.unlistedObjects.add(name, in: possible, path: file.path.shownPath)

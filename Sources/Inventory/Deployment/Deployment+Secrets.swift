@@ -35,24 +35,23 @@ extension Deployment {
   }
 
   /// Whether all built Secrets with the name of an unlisted one are in other namespaces.
-  func isForOtherNamespace(_ secret: Object, below folder: String) -> Bool {
+  func isForOtherNamespace(_ secret: Object, builtInto namespaces: Set<String>) -> Bool {
     guard secret.kind == "Secret", secret.node["sops"] != nil,
       let taken = builtNamespaces.ofSecrets[secret.name], !taken.contains("")
     else { return false }
-    let possible = namespaces(ofUnlisted: secret, below: folder)
-    return !possible.isEmpty && possible.isDisjoint(with: taken)
+    let possible = PossibleNamespaces(ofBuild: namespaces, own: secret.namespace)
+    return !possible.areUnknown && !taken.contains(secret.namespace ?? "")
+      && namespaces.isDisjoint(with: taken)
   }
 
-  /// The namespaces that an object may get once it is listed; none if they are unknown.
-  func namespaces(ofUnlisted object: Object, below folder: String) -> Set<String> {
-    // A build may replace its namespace, as it does for the objects beside it.
-    var possible: Set<String> = builtNamespaces.ofFolders[String(object.file.path.folder)] ?? []
+  /// The namespaces that a build may give to the objects of a file, as it does to those beside it.
+  func namespaces(ofUnlisted file: SourceFile, below folder: String) -> Set<String> {
+    var possible: Set<String> = builtNamespaces.ofFolders[String(file.path.folder)] ?? []
     if possible.isEmpty, let list = tree.kustomization(in: folder),
       let given = Stream(reading: list).documents.first["namespace"]?.text
     {
       possible.insert(given)
     }
-    if let own = object.namespace { possible.insert(own) }
-    return possible.contains(where: { hasPlaceholder($0) }) ? [] : possible
+    return possible
   }
 }
