@@ -12,6 +12,8 @@ public final class PodTemplate: Sendable {
   public let labels: Labels
   public let securityContext: Node?
   public let volumes: [Node]
+  private let volumesByName: [String: [Node]]
+  private let mountsByName: [String: [Node]]
   /// The containers that run as long as the pod does.
   public let running: [Container]
   /// Whether an operator adds to what is written, so that missing fields tell nothing.
@@ -68,8 +70,22 @@ public final class PodTemplate: Sendable {
     running = containers.filter(\.runsAlong)
     labels = Labels(node["metadata"]["labels"])
     securityContext = spec["securityContext"]
-    volumes = spec["volumes"].items + outerVolumes
+    let all: [Node] = spec["volumes"].items + outerVolumes
+    volumes = all
+    volumesByName = Self.byName(all)
+    mountsByName = Self.byName(containers.flatMap(\.volumeMounts))
   }
+
+  private static func byName(_ nodes: [Node]) -> [String: [Node]] {
+    var found: [String: [Node]] = [:]
+    for node in nodes { found[node["name"]?.text ?? "", default: []].append(node) }
+    return found
+  }
+
+  public func volume(named name: String?) -> Node? { volumesByName[name ?? ""]?.first }
+
+  /// The mounts of a volume in all containers.
+  public func volumeMounts(named name: String?) -> [Node] { mountsByName[name ?? ""] ?? [] }
 
   /// The containers of a pod spec, in the order in which they start.
   static func containers(of spec: Node) -> [Container] {
@@ -109,9 +125,7 @@ public final class PodTemplate: Sendable {
   /// Whether a container mounts the volume, as far as the containers are known.
   public func mounts(_ volume: Node) -> Bool {
     guard !isPartial, let name = volume["name"]?.text else { return true }
-    return containers.contains { container in
-      container.volumeMounts.contains { $0["name"]?.text == name }
-    }
+    return mountsByName[name] != nil
   }
 
   public var hostNetwork: Bool { spec["hostNetwork"]?.bool ?? false }

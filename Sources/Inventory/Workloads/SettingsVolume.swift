@@ -52,7 +52,7 @@ extension Cluster {
   /// What a volumeMount mounts; nil for volumes of other kinds.
   public func settingsVolume(of mount: Node, in workload: Workload) -> SettingsVolume? {
     let wanted = mount["name"]?.text
-    let volume = workload.template.volumes.first { $0["name"]?.text == wanted }
+    let volume = workload.template.volume(named: wanted)
     guard let volume else { return nil }
     let projected = volume["projected"].given
     let all = projected == nil ? [volume] : projected["sources"].items

@@ -44,7 +44,7 @@ extension Backup {
         .first,
       let name = template.containers.lazy.compactMap({ $0.mount(of: String(path))["name"]?.text })
         .first,
-      let node = template.volumes.first(where: { $0["name"]?.text == name })["emptyDir"][
+      let node = template.volume(named: name)["emptyDir"][
         "sizeLimit"], let limit = Quantity(node), limit > .zero
     else { return .notApplicable }
     guard let size = cluster.etcdSnapshots.compactMap(\.size).max() else {

@@ -133,7 +133,7 @@ extension Component {
   fileprivate func hostPath(of path: String) -> String {
     guard let pod, let mount = container?.mount(of: path),
       let inside = mount["mountPath"]?.text, let name = mount["name"]?.text,
-      let volume = pod.volumes.first(where: { $0["name"]?.text == name }),
+      let volume = pod.volume(named: name),
       let outside = volume["hostPath"]["path"]?.text
     else { return path }
     return "\(outside)/\(path.plainPath.dropFirst(inside.plainPath.count))".plainPath

@@ -116,7 +116,7 @@ extension Etcd {
     guard let mount = process.container?.mount(of: path)["name"]?.text else {
       return .fails("stores its data in \(path), which is not on a volume", at: option.location)
     }
-    guard let volume = pod.volumes.first(where: { $0["name"]?.text == mount })
+    guard let volume = pod.volume(named: mount)
     else { return .passes }
     if volume.isEmptyDir {
       return .fails(

@@ -64,8 +64,9 @@ extension Workloads {
       mount["readOnly"]?.bool != true
         && !(mount["mountPath"]?.text ?? "").pieces("/").contains { $0 == "log" || $0 == "logs" }
     }.compactMap { $0["name"]?.text }
+    let written = Set(names)
     return workload.template.volumes.filter { volume in
-      names.contains(volume["name"]?.text ?? "")
+      written.contains(volume["name"]?.text ?? "")
         && !volume.entries.contains { $0.key != "hostPath" && $0.value["readOnly"]?.bool == true }
     }
   }
@@ -136,9 +137,7 @@ extension Workloads {
   /// Unlike a folder of the node that the pod only reads, or uses as /tmp.
   static func holdsOwnData(_ volume: Node, of workload: Workload) -> Bool {
     guard volume["hostPath"].given != nil else { return holdsData(volume) }
-    let mounts = workload.template.containers.flatMap(\.volumeMounts).filter {
-      $0["name"]?.text == volume["name"]?.text
-    }
+    let mounts = workload.template.volumeMounts(named: volume["name"]?.text)
     return holdsData(volume) && !mounts.contains { $0["mountPath"]?.text?.plainPath == "/tmp" }
       && (mounts.isEmpty || mounts.contains { $0["readOnly"]?.bool != true })
   }

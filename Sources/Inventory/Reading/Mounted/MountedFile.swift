@@ -14,7 +14,7 @@ extension PodTemplate {
     for container in containers {
       for mount in container.node["volumeMounts"].items {
         guard let at = mount["mountPath"]?.text, let name = mount["name"]?.text,
-          let volume = volumes.first(where: { $0["name"]?.text == name })
+          let volume = self.volume(named: name)
         else { continue }
         let inside: String
         if path == at, let part = mount["subPath"]?.text {
