@@ -35,12 +35,18 @@ extension RBAC {
       # fails
       -- Role --
       rules: [↓{apiGroups: [""], resources: [pods, secret], verbs: [get]}]
+      # passes: a later rule covers the resource
+      -- Role --
+      rules:
+      - {apiGroups: [""], resources: [jobs], verbs: [get]}
+      - {apiGroups: [batch], resources: [jobs], verbs: [get]}
       """,
     judging: \.access.ownRoles
   ) { role, _ in misnamedResource(in: role.rules) ?? .passes }
 
   /// A failure for the first rule that misnames a built-in resource which no other rule covers.
   static func misnamedResource(in rules: [PolicyRule]) -> Verdict? {
+    var covered: [String: Bool] = [:]
     for rule in rules where !rule.apiGroups.isEmpty {
       // Custom resources may have any name, and many roles still list `extensions` for old clusters.
       if rule.apiGroups.contains(where: {
@@ -55,7 +61,9 @@ extension RBAC {
         let plural = usualGroups[kind] == nil ? kind + (kind.hasSuffix("s") ? "es" : "s") : kind
         guard let group = usualGroups[plural] else { return nil }
         let name = plural + (part == "/logs" ? "/log" : part)
-        return rules.contains { $0.covers(name, in: group) } ? nil : (name, group)
+        let isCovered: Bool = covered[name] ?? rules.contains(where: { $0.covers(name, in: group) })
+        covered[name] = isCovered
+        return isCovered ? nil : (name, group)
       }
       // Many rules list all groups and all resources that they need, and grant only some pairs.
       let isVoid = meant.allSatisfy { $0 != nil }
