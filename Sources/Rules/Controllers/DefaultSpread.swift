@@ -16,7 +16,7 @@ extension Controllers {
       """,
     fix: """
       Remove defaultingType: List, or add defaultConstraints for kubernetes.io/hostname and \
-      topology.kubernetes.io/zone with whenUnsatisfiable: ScheduleAnyway.
+      topology.kubernetes.io/zone with maxSkew: 1 and whenUnsatisfiable: ScheduleAnyway.
       """,
     needs: [.scheduler],
     examples: """

@@ -15,9 +15,10 @@ extension Network {
       """,
     fix: """
       If clients outside the cluster use the Service, first expose it through an Ingress or \
-      Gateway, and then set type: ClusterIP; for protocols other than HTTP, set type: LoadBalancer \
-      instead. GKE Ingress works with ClusterIP only if the Service has the annotation \
-      cloud.google.com/neg: {"ingress": true}. For tools without a login, use kubectl port-forward.
+      Gateway, and then set type: ClusterIP, without nodePort and externalTrafficPolicy; for \
+      protocols other than HTTP, set type: LoadBalancer instead. GKE Ingress works with ClusterIP \
+      only if the Service has the annotation cloud.google.com/neg: {"ingress": true}. For tools \
+      without a login, use kubectl port-forward.
       """,
     aliases: [
       "service-type", "exposed-services", "POP-1104", "restrict-node-port", "NET002",

@@ -14,8 +14,8 @@ extension Workloads {
       on one node. If that node fails, the workload goes down.
       """,
     fix: """
-      Add topologySpreadConstraints or a podAntiAffinity for kubernetes.io/hostname, with a \
-      labelSelector that matches the pod's own labels. If all nodes have the label \
+      Add topologySpreadConstraints (maxSkew: 1) or a podAntiAffinity for kubernetes.io/hostname, \
+      with a labelSelector that matches the pod's own labels. If all nodes have the label \
       topology.kubernetes.io/zone, add a rule for that label too. Use ScheduleAnyway or preferred \
       rules, so that pods still start when a node or zone is down.
       """,

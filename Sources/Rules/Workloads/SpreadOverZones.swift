@@ -13,7 +13,7 @@ extension Workloads {
       this zone fails, the workload is down.
       """,
     fix: """
-      Add topologySpreadConstraints with topologyKey topology.kubernetes.io/zone, \
+      Add topologySpreadConstraints with maxSkew 1, topologyKey topology.kubernetes.io/zone, \
       whenUnsatisfiable ScheduleAnyway and a labelSelector that matches the pods.
       """,
     aliases: ["lifecycle-topology-spread-constraint", "topologyspreadconstraints-policy"],
