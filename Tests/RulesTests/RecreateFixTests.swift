@@ -38,4 +38,10 @@ import Testing
     let fix = try #require(Judged.failure("pods/no-host-paths", text).fix)
     #expect(fix.text.contains("workloads/shared-data"))
   }
+
+  @Test(arguments: ["storage/no-local-state", "storage/persistent-registry"])
+  func aNewVolumeNamesThePatchForServerSideApply(_ id: String) throws {
+    let rule = try #require(Catalog.rules(named: id).first)
+    #expect(rule.fix.text.contains("rollingUpdate: null with kubectl patch"))
+  }
 }

@@ -85,7 +85,8 @@ extension Observability {
       fix: """
         Mount a PersistentVolumeClaim where the application stores its data (--storage.tsdb.path \
         for Prometheus), or write to a remote store. With a volume, set fsGroup to the \
-        application's group (65534 for Prometheus), and a Deployment's strategy to Recreate.
+        application's group (65534 for Prometheus), and a Deployment's strategy to Recreate. \
+        \(Workloads.patchForRecreate)
         """)
   }
 }

@@ -13,11 +13,12 @@ extension Storage {
 
   /// nil where the rule's own fix says more: about PostgreSQL, and about other kinds of workloads.
   static func fixForVolume(of workload: Workload, running image: ImageReference) -> Fix? {
+    let patch = Workloads.patchForRecreate
     let steps = [
       "StatefulSet": "Recreate the StatefulSet with volumeClaimTemplates.",
       "Deployment": UpdateStrategy(workload.object)?.isRecreate == true
         ? "Add a PersistentVolumeClaim."
-        : "Add a PersistentVolumeClaim, and set strategy: {type: Recreate}.",
+        : "Add a PersistentVolumeClaim, and set strategy: {type: Recreate}. \(patch)",
     ]
     guard let step = steps[workload.kind],
       !["postgres", "timescale"].contains(where: image.baseName.holds)
@@ -39,8 +40,8 @@ extension Storage {
 
   static let fixForRedis: Fix = """
     If the data has to outlive the pod, mount a PersistentVolumeClaim at /data; in a Deployment, \
-    also set strategy: {type: Recreate}. The change replaces the pod, so let its queues drain or \
-    copy the data first. If it is only a cache, remove the option.
+    also set strategy: {type: Recreate}. \(Workloads.patchForRecreate) The change replaces the \
+    pod, so let its queues drain or copy the data first. If it is only a cache, remove the option.
     """
 
   static let fixBesideClient: Fix = """

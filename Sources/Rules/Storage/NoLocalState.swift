@@ -16,9 +16,9 @@ extension Storage {
     fix: """
       Stop all writes and back up the data. Then mount a PersistentVolumeClaim where the image \
       keeps its data (for PostgreSQL, above the directory in PGDATA), and restore the data. Its \
-      StorageClass must not be node-local. In a StatefulSet, add \
-      volumeClaimTemplates; this requires recreating the StatefulSet. In a Deployment, also set \
-      strategy: {type: Recreate}. Set fsGroup if the pod does not start as root.
+      StorageClass must not be node-local. In a StatefulSet, add volumeClaimTemplates; this \
+      requires recreating the StatefulSet. In a Deployment, also set strategy: {type: Recreate}. \
+      \(Workloads.patchForRecreate) Set fsGroup if the pod does not start as root.
       """,
     aliases: ["SEC013"],
     needs: [.manifests],
