@@ -12,10 +12,7 @@ extension Storage {
     why: """
       A claim whose StorageClass does not exist stays Pending, and so do the pods that mount it.
       """,
-    fix: """
-      Create the missing StorageClass or, if the claim is Pending, recreate it with an existing \
-      class. Deleting a bound claim can delete its data.
-      """,
+    fix: fixForMissingClass,
     aliases: ["PVC002", "storageClass"],
     examples: """
       # passes
@@ -56,8 +53,14 @@ extension Storage {
     if let unknown = cluster.unrenderedChart(where: mayCreateClasses) { return unknown }
     return .fails(
       "uses StorageClass \(name), which does not exist",
-      at: claim.node["spec"]["storageClassName"]?.location)
+      at: claim.node["spec"]["storageClassName"]?.location,
+      fix: fixForMissingClass.adding(claim.cautionAboutTemplate))
   }
+
+  private static let fixForMissingClass: Fix = """
+    Create the missing StorageClass or, if the claim is Pending, recreate it with an existing \
+    class. Deleting a bound claim can delete its data.
+    """
 
   /// Whether a chart can create StorageClasses. CSI drivers for secrets create none.
   static func mayCreateClasses(_ chart: String) -> Bool {
@@ -69,6 +72,17 @@ extension Storage {
 
 extension StorageClaim: Subject {
   public var apiObject: Object? { object }
+
+  /// The controller creates a deleted claim again from the template, which is immutable
+  /// (`ValidateStatefulSetUpdate` in kubernetes `pkg/apis/apps`).
+  var cautionAboutTemplate: String? {
+    guard object.kind == "StatefulSet" else { return nil }
+    return """
+      Before you recreate a claim, correct volumeClaimTemplates: the field is immutable, so delete \
+      the StatefulSet with --cascade=orphan, and create it again. If you then delete a claim, \
+      delete its pod too.
+      """
+  }
 }
 
 extension Cluster {

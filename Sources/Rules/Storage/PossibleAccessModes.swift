@@ -13,11 +13,7 @@ extension Storage {
       The driver rejects a ReadWriteMany claim for a disk that only one node can attach, so the \
       claim's pods stay Pending.
       """,
-    fix: """
-      Recreate the claim with a StorageClass for shared file systems (NFS, CephFS, EFS, Azure \
-      Files), or with accessModes: [ReadWriteOnce]. If the claim is bound, save its data first: \
-      deleting it can delete the volume.
-      """,
+    fix: fixForAccessMode,
     aliases: ["PVC003"],
     examples: """
       -- PersistentVolumeClaim files --
@@ -89,8 +85,15 @@ extension Storage {
     return .fails(
       "requests ReadWriteMany, which \(provisioner) does not support for file systems",
       at: shared.location,
-      related: [Related("the StorageClass", at: item.location)])
+      related: [Related("the StorageClass", at: item.location)],
+      fix: fixForAccessMode.adding(claim.cautionAboutTemplate))
   }
+
+  private static let fixForAccessMode: Fix = """
+    Recreate the claim with a StorageClass for shared file systems (NFS, CephFS, EFS, Azure \
+    Files), or with accessModes: [ReadWriteOnce]. If the claim is bound, save its data first: \
+    deleting it can delete the volume.
+    """
 
   /// Whether local-path-provisioner keeps its volumes on a file system that all nodes mount.
   private static func sharesPath(_ cluster: Cluster) -> Bool {
