@@ -10,11 +10,21 @@ extension Component {
     return .notAssessed(missing: .flags(of: program))
   }
 
-  /// How to enable an admission plugin if the old flag --admission-control is set, which cannot be
-  /// combined with --enable-admission-plugins; nil otherwise.
+  /// The flag that enables admission plugins. The old one cannot be combined with the new one.
+  var enabledPlugins: Option {
+    self[self["admission-control"].isSet ? "admission-control" : "enable-admission-plugins"]
+  }
+
+  /// How to enable an admission plugin if the API server would not start with it in
+  /// --enable-admission-plugins; nil otherwise.
   func fix(adding plugin: String) -> Fix? {
-    self["admission-control"].isSet
-      ? Fix("Add \(plugin) to --admission-control.", .set("admission-control")) : nil
+    if self["admission-control"].isSet {
+      return Fix("Add \(plugin) to --admission-control.", .set("admission-control"))
+    }
+    guard self["disable-admission-plugins"].list.contains(plugin) else { return nil }
+    return Fix(
+      "Find out why \(plugin) is in --disable-admission-plugins. Then move it to --enable-admission-plugins: the API server does not start with it in both.",
+      .set("enable-admission-plugins"), .set("disable-admission-plugins"))
   }
 }
 

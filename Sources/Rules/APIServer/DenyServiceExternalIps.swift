@@ -33,6 +33,8 @@ extension APIServer {
       -- ValidatingAdmissionPolicy external-ips --
       spec.validations:
       - expression: "!has(object.spec.externalIPs) || object.spec.externalIPs.size() == 0"
+      # passes
+      cp-1$ kube-apiserver --admission-control=DenyServiceExternalIPs
       # passes: OpenShift has its own plugin
       cp-1$ kube-apiserver --enable-admission-plugins=network.openshift.io/ExternalIPRanger
       # fails: Kubernetes 1.18 does not have the plugin
@@ -44,7 +46,7 @@ extension APIServer {
       """,
     judging: \.apiServers
   ) { server, cluster in
-    let enabled = server["enable-admission-plugins"]
+    let enabled = server.enabledPlugins
     // OpenShift's plugin allows only the ranges in externalIP.policy of the Network object.
     let plugins = ["DenyServiceExternalIPs", "network.openshift.io/ExternalIPRanger"]
     if enabled.isSet, enabled.list.contains(where: plugins.contains) { return .passes }

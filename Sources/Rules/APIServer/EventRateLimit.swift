@@ -33,13 +33,17 @@ extension APIServer {
       """,
     judging: \.apiServers
   ) { server, _ in
-    let enabled = server["enable-admission-plugins"]
+    let enabled = server.enabledPlugins
     if enabled.isSet, enabled.list.contains("EventRateLimit") {
       if server.has("admission-control-config-file") { return .passes }
       return .fails(
         "enables EventRateLimit without limits, so it does not start", at: enabled.location)
     }
     return server.verdictOnAbsence(
-      .fails("does not limit the rate of events", fix: server.fix(adding: "EventRateLimit")))
+      .fails(
+        "does not limit the rate of events",
+        fix: server.fix(adding: "EventRateLimit")?.adding(
+          "It also needs limits in the --admission-control-config-file, or the API server does not start."
+        )))
   }
 }

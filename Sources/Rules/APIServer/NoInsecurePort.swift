@@ -23,9 +23,9 @@ extension APIServer {
     needs: [.apiServer],
     examples: """
       # passes
-      cp-1$ kube-apiserver --secure-port=6443 --insecure-port=0
-      # passes
       cp-1$ kube-apiserver --secure-port=6443
+      # passes: up to Kubernetes 1.23
+      cp-1$ kube-apiserver --secure-port=6443 --insecure-port=0
       # fails
       cp-1$ kube-apiserver ↓--insecure-port=8080
       # fails

@@ -21,7 +21,7 @@ extension APIServer {
     needs: [.apiServer],
     examples: """
       # passes
-      cp-1$ kube-apiserver --enable-admission-plugins=NodeRestriction,EventRateLimit
+      cp-1$ kube-apiserver --enable-admission-plugins=NodeRestriction
       # fails
       cp-1$ ↓kube-apiserver --authorization-mode=Node,RBAC
       # fails
@@ -36,7 +36,8 @@ extension APIServer {
     }
     if enabled.isSet {
       return .fails(
-        "does not include NodeRestriction in --enable-admission-plugins", at: enabled.location)
+        "does not include NodeRestriction in --enable-admission-plugins", at: enabled.location,
+        fix: server.fix(adding: "NodeRestriction"))
     }
     return server.verdictOnAbsence(
       .fails("does not enable NodeRestriction", fix: server.fix(adding: "NodeRestriction")))

@@ -14,8 +14,9 @@ extension Nodes {
       """,
     fix: Fix(
       """
-      Set memorySwap.swapBehavior: LimitedSwap, and restart the kubelet. Pods that rely on swap can \
-      then run out of memory, so change one node at a time.
+      Set memorySwap.swapBehavior: LimitedSwap, and restart the kubelet. With cgroup v1, the \
+      kubelet does not start with this value: remove the field and turn off swap instead. Pods \
+      that rely on swap can then run out of memory, so change one node at a time.
       """,
       .set("memorySwap.swapBehavior", to: "LimitedSwap")),
     aliases: ["Swap"],

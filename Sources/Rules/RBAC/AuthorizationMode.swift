@@ -12,10 +12,7 @@ extension RBAC {
       """,
     fix: Fix(
       """
-      Create roles and bindings for all users and applications that use the API, because RBAC \
-      denies everything else. Kubelets must authenticate as system:node:NAME in the group \
-      system:nodes. kube-controller-manager needs --use-service-account-credentials=true. Then set \
-      --authorization-mode=Node,RBAC.
+      \(beforeRBAC) Then set --authorization-mode=Node,RBAC.
       """,
       .set("authorization-mode", to: "Node,RBAC")),
     aliases: ["CIS 1.2.6", "C-0118", "KCV-0007", "CKV_K8S_74", "api_server_auth_mode_no_aa"],
@@ -45,8 +42,11 @@ extension RBAC {
   ) { server, cluster in
     switch Authorizers(of: server, in: cluster) {
     case .listed(let types, let place):
+      let hasFile = types.contains("Webhook") || types.contains("ABAC")
       return types.contains("AlwaysAllow")
-        ? .fails("allows every request (AlwaysAllow)", at: place, fix: server.authorizersFix)
+        ? .fails(
+          "allows every request (AlwaysAllow)", at: place,
+          fix: server.authorizersFix ?? (hasFile ? fixBesideOtherModes : nil))
         : .passes
     case .none:
       return .fails("allows every request, because --authorization-mode is not set")
@@ -54,4 +54,17 @@ extension RBAC {
       return .notAssessed(missing: missing.need)
     }
   }
+
+  static let beforeRBAC: String = """
+    Create roles and bindings for all users and applications that use the API, because RBAC denies \
+    everything else. Kubelets must authenticate as system:node:NAME in the group system:nodes. \
+    kube-controller-manager needs --use-service-account-credentials=true.
+    """
+
+  /// The API server does not start with the file of a mode that is not in the list.
+  private static let fixBesideOtherModes: Fix = Fix(
+    """
+    \(beforeRBAC) Then remove AlwaysAllow from --authorization-mode, keep the other modes, and add \
+    Node and RBAC if they are missing.
+    """, .set("authorization-mode"))
 }

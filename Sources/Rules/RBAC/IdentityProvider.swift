@@ -30,7 +30,7 @@ extension RBAC {
       subjects: [{kind: User, name: alice@example.com}]
       cp-1$ ↓kube-apiserver --client-ca-file=/pki/ca.crt
       # passes
-      cp-1$ kube-apiserver --oidc-issuer-url=https://id.example.com
+      cp-1$ kube-apiserver --oidc-issuer-url=https://id.example.com --oidc-client-id=kubernetes
       # fails
       # not applicable: this user is a component, not a person
       -- ClusterRoleBinding --

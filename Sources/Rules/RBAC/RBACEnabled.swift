@@ -12,10 +12,8 @@ extension RBAC {
       """,
     fix: Fix(
       """
-      Create roles and bindings for all users and applications that use the API, because RBAC \
-      denies everything else. Kubelets must authenticate as system:node:NAME in the group \
-      system:nodes. kube-controller-manager needs --use-service-account-credentials=true. Then set \
-      --authorization-mode=Node,RBAC and remove --authorization-policy-file.
+      \(beforeRBAC) Then set --authorization-mode=Node,RBAC and remove \
+      --authorization-policy-file.
       """,
       .set("authorization-mode", to: "Node,RBAC"), .remove("authorization-policy-file")),
     aliases: ["CIS 1.2.8", "C-0088", "C-0120", "KCV-0009", "CKV_K8S_77"],
