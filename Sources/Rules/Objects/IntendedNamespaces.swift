@@ -63,6 +63,8 @@ extension Objects {
       object.namespace.map { "is in namespace \($0)" }
       ?? (object.kind == "Namespace" ? "is empty" : "has no namespace")
     return .fails("\(found), but \(neighbours.others) in \(usual)", at: place?.location)
+      .mitigated(
+        by: neighbours.isOutsideArgo ? "Argo CD may be configured to watch that namespace" : nil)
   }
 }
 
@@ -71,6 +73,7 @@ private struct Neighbourhood: ObjectSubject {
   let object: Object
   let stray: (object: Object, usual: String)?
   var others = "other objects in its folder are"
+  var isOutsideArgo = false
 }
 
 extension Cluster {
@@ -80,6 +83,7 @@ extension Cluster {
     for name in written.compactMap(\.namespace) { uses[name, default: 0] += 1 }
     let isOfFlux =
       showsStartOfFlux && objects("Application").isEmpty && objects("ApplicationSet").isEmpty
+    let loneOfArgo = loneArgoObjects
     let folders = Dictionary(grouping: written) {
       "\($0.file.origins == nil ? "" : $0.file.path) \($0.sourceFolder)"
     }
@@ -101,10 +105,34 @@ extension Cluster {
         return Self.isSlip(name, for: usual)
           || object.name == usual && own.contains { $0.name == name && $0.namespace == usual }
       }
+      if stray == nil, usual == "argocd",
+        let lone = own.first(where: { loneOfArgo[$0.namespace ?? ""] === $0 })
+      {
+        return Neighbourhood(object: lone, stray: (lone, usual), isOutsideArgo: true)
+      }
       return (stray ?? own.first).map {
         Neighbourhood(object: $0, stray: stray.map { ($0, usual) })
       }
     }
+  }
+
+  /// The only object of Argo CD in a namespace, by that namespace. Argo CD ignores other namespaces
+  /// than its own unless a project lists them, and a second instance would have more objects.
+  ///
+  /// https://argo-cd.readthedocs.io/en/stable/operator-manual/app-any-namespace/
+  private var loneArgoObjects: [String: Object] {
+    var lone: [String: Object] = [:]
+    var seen: Set<String> = []
+    for kind in ["Application", "ApplicationSet", "AppProject", "ArgoCD"] {
+      for object in objects(kind, group: "argoproj.io") {
+        if kind == "ArgoCD" || object.spec["sourceNamespaces"].given != nil { return [:] }
+        guard let name = object.namespace, !name.holds("argocd"), !hasPlaceholder(name) else {
+          continue
+        }
+        lone[name] = seen.insert(name).inserted ? object : nil
+      }
+    }
+    return lone
   }
 
   /// An overlay often has only a route, and the Service in its base shows the namespace.
