@@ -196,6 +196,7 @@ items:
       - input/valid-applications
       - input/valid-durations
       - input/nested-values
+      - input/valid-chart-values
       - input/known-sync-options
       - input/known-finalizers
       - input/known-metadata-keys

@@ -13,6 +13,7 @@ enum Input: Area {
     separatedDocuments, knownAddOnFields, buildableProduction, decryptedSecrets,
     substitutedVariables, validApplications, acyclicDependencies, knownSyncOptions, knownFinalizers,
     validCharts, knownTalosFields, knownInstallerFields,
-    earlierDefinitions, installedFluxControllers, nestedValues, knownMetadataKeys, validDurations,
+    earlierDefinitions, installedFluxControllers, nestedValues, validChartValues, knownMetadataKeys,
+    validDurations,
   ]
 }

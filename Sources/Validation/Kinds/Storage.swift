@@ -105,9 +105,8 @@ extension Review {
   private mutating func accessModes(_ spec: Node, isNeeded: Bool = true) {
     let modes = spec["accessModes"].items
     if modes.isEmpty, isNeeded { miss("accessModes", in: spec) }
-    let known = ["ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany", "ReadWriteOncePod"]
-    for mode in modes where !known.contains(mode.text ?? "") {
-      refuse(mode, "must be \(Self.list(known))")
+    for mode in modes where !knownAccessModes.contains(mode.text ?? "") {
+      refuse(mode, "must be \(Self.list(knownAccessModes))")
     }
     if modes.count > 1, let own = modes.first(where: { $0.text == "ReadWriteOncePod" }),
       modes.contains(where: { $0.text != "ReadWriteOncePod" })

@@ -1,0 +1,73 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension Input {
+  static let validChartValues = Rule(
+    "input/valid-chart-values",
+    title: "Quantities and access modes in chart values are valid",
+    problem: "Invalid quantity or access mode in chart values",
+    severity: .medium,
+    why: """
+      Charts copy resources and access modes into their objects. The API server rejects an object \
+      with an invalid value, so the installation or upgrade fails.
+      """,
+    fix: """
+      Write sizes as 512Mi or 1Gi, and CPU as 250m or 1. The access modes are ReadWriteOnce, \
+      ReadWriteOncePod, ReadWriteMany and ReadOnlyMany.
+      """,
+    examples: """
+      # passes
+      -- web.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: web, namespace: shop}
+      spec:
+        values: {resources: {limits: {cpu: 0.5, memory: "1${UNIT}"}}, accessModes: [ReadWriteOnce]}
+      # fails
+      -- web.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: web, namespace: shop}
+      spec:
+        values: {resources: {limits: {memory: ↓512MB}}}
+      # fails
+      -- web.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: web, namespace: shop}
+      spec:
+        values: {persistence: {accessModes: [↓ReadWrite]}}
+      """,
+    judging: \.chartsWithValues
+  ) { release, _ in
+    var verdict = Verdict.notApplicable
+    var faults = Faults()
+    for part in release.activeParts {
+      let resources = part["resources"]
+      for (name, value) in resources["requests"].entries + resources["limits"].entries {
+        // A chart may give words a meaning of its own.
+        guard let text = value.text, text.first?.isNumber == true, !hasPlaceholder(text),
+          ["cpu", "memory", "storage", "ephemeral-storage"].contains(name)
+        else { continue }
+        if Quantity(text) == nil {
+          let failure = Verdict.fails(
+            "has an invalid quantity for \(name) in its values", at: value.node?.location)
+          faults.add(failure, as: name)
+        }
+        verdict = .passes
+      }
+      for mode in part["accessModes"].items {
+        guard let text = mode.text, text.hasPrefix("Read"), !hasPlaceholder(text) else { continue }
+        if !knownAccessModes.contains(text) {
+          let failure = Verdict.fails(
+            "has the unknown access mode \(text) in its values", at: mode.node?.location)
+          faults.add(failure, as: text)
+        }
+        verdict = .passes
+      }
+    }
+    return faults.verdict ?? verdict
+  }
+}
