@@ -17,12 +17,21 @@ extension Workload {
   }
 
   private func resources(of image: ImageReference) -> [(name: String, group: String)]? {
+    let minor = image.tag?.pieces(".").dropFirst().first.flatMap { Int($0) } ?? 0
     switch image.baseName {
     case "coredns" where template.labels["k8s-app"] == "kube-dns":
       // CoreDNS 1.8.1 began to read EndpointSlices.
-      let minor = image.tag?.pieces(".").dropFirst().first.flatMap { Int($0) } ?? 0
       return [("services", ""), ("namespaces", "")]
         + (minor > 8 ? [("endpointslices", "discovery.k8s.io")] : [])
+    case "kube-proxy" where template.hostNetwork && template.serviceAccountName == "kube-proxy":
+      // Its configuration can name a kubeconfig with other credentials.
+      let mayHaveLogin = template.volumes.contains { (volume: Node) -> Bool in
+        let path: String = volume["hostPath"]["path"]?.text ?? ""
+        return volume["secret"] != nil || volume["projected"] != nil || path.holds("kube")
+      }
+      // Old releases of system:node-proxier do not allow watching nodes.
+      if mayHaveLogin || minor < 22 { return nil }
+      return [("services", ""), ("nodes", "")]
     case "metrics-server", "cluster-autoscaler": return [("nodes", ""), ("pods", "")]
     case "controller" where image.upstream.holds("ingress-nginx"):
       return [("services", ""), ("ingresses", "networking.k8s.io")]

@@ -61,6 +61,11 @@ public struct Role: Sendable {
 
   public var isClusterRole: Bool { object.kind == "ClusterRole" }
 
+  /// Whether its label adds its rules to this default role.
+  public func aggregates(to role: String) -> Bool {
+    object.labels["rbac.authorization.k8s.io/aggregate-to-\(role)"] == "true"
+  }
+
   /// Whether the API server creates a ClusterRole of this name when it starts.
   ///
   /// kubernetes `plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go`.

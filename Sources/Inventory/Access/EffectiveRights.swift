@@ -37,6 +37,20 @@ extension AccessFacts {
     cluster.index.access.namesOfAdministrators.contains(subject.words)
   }
 
+  /// The rules of a binding's role; nil unless it is in the input or is a default ClusterRole.
+  public func rules(grantedBy binding: Binding) -> [PolicyRule]? {
+    if let found = role(of: binding) { return found.rules }
+    let place = BootstrapPolicy.Place(kind: binding.roleKind, namespace: "", name: binding.roleName)
+    guard BootstrapPolicy.mayHave(role: place.name), let own = BootstrapPolicy.known.roles[place]
+    else { return nil }
+    var all: [PolicyRule] = BootstrapPolicy.known.rules(of: own)
+    // Each of these includes the next.
+    for name in ["admin", "edit", "view"].drop(while: { $0 != place.name }) {
+      for part in cluster.roles where part.aggregates(to: name) { all += part.rules }
+    }
+    return all
+  }
+
   /// The risky permissions that the role of a binding grants.
   public func powers(of binding: Binding) -> [Power: RoleGrant?] {
     if let index = roleIndex(of: binding) {

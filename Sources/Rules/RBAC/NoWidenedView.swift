@@ -126,12 +126,6 @@ extension RBAC {
   private static let writing = ["create", "update", "patch", "delete", "deletecollection"]
 }
 
-extension Role {
-  fileprivate func aggregates(to role: String) -> Bool {
-    object.labels["rbac.authorization.k8s.io/aggregate-to-\(role)"] == "true"
-  }
-}
-
 extension Cluster {
   fileprivate var aggregatedRoles: [Role] {
     ownClusterRoles.filter {

@@ -86,9 +86,9 @@ extension RBAC {
       ($0.isClusterWide || !isEverywhere)
         && (!$0.isLabelledBootstrap || $0.subjects.contains(where: \.isServiceAccount))
     }
-    let roles = bindings.compactMap(cluster.access.role)
+    let roles: [[PolicyRule]] = bindings.compactMap { cluster.access.rules(grantedBy: $0) }
     let missing = resources.first { name, group in
-      let rules = roles.flatMap(\.rules).filter { $0.covers(name, in: group) }
+      let rules: [PolicyRule] = roles.joined().filter { $0.covers(name, in: group) }
       return !["list", "watch"].allSatisfy { verb in rules.contains { $0.allows(verb) } }
     }
     if missing == nil, !bindings.isEmpty { return .passes }
