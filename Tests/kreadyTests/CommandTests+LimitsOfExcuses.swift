@@ -35,6 +35,20 @@ extension CommandTests {
     -- web/settings.yaml
     {apiVersion: v1, kind: ConfigMap, metadata: {name: web, namespace: shop}}
 
+    but no pod in the input matches
+    -- kustomization.yaml
+    resources: ["https://github.com/example/store/deploy?ref=v1.0.0", own.yaml]
+    patches: [{path: patch.yaml}]
+    -- patch.yaml
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: store}
+    spec: {template: {metadata: {labels: {app: ⟨store¦other⟩}}, spec: {enableServiceLinks: false}}}
+    -- own.yaml
+    {apiVersion: v1, kind: Service, metadata: {name: store}, spec: {selector: {app: store}, ports: [{port: 80}]}}
+    ---
+    {apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: a, image: "web:1"}]}}
+
     but no kustomization lists
     -- kustomization.yaml
     resources: [web, more]

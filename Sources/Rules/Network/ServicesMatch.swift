@@ -192,6 +192,12 @@ extension Network {
     {
       return .notAssessed(missing: .wholeCluster)
     }
+    // A patch can label the pods of a remote base.
+    for patch in cluster.patchesOfRemoteObjects.prefix(200) {
+      if let template = patch.template, service.selects(template.labels) {
+        return .notAssessed(missing: .wholeCluster)
+      }
+    }
     // A dump without Pods may lack any kind of controller too.
     let lacksPods: Bool =
       service.object.wasStored && !cluster.isWhole && !cluster.placement.hasRunningPods
