@@ -37,6 +37,10 @@ extension Auditor {
     if !cluster.inputs.unlistedKinds.isEmpty {
       return "Some kinds of objects could not be read from the cluster (objects/not-read.txt)."
     }
+    if let unread = cluster.inputs.deployment.missing.first(where: { $0.kind == .unread }) {
+      return
+        "Some paths were not read, because too many objects deploy the same folder. The first is \(visible(unread.name))."
+    }
     let unreached =
       cluster.inputs.deployment.forgotten.count + cluster.inputs.deployment.undeployed.count
     if unreached > max(10, cluster.objects.count) {

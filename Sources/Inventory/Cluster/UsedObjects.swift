@@ -71,7 +71,9 @@ extension Cluster {
       {
         return "the chart \(one.name)"
       }
-      if [.remote, .repository, .unbuilt].contains(one.kind), one.place.path.folder == folder {
+      if [.remote, .repository, .unbuilt, .unread].contains(one.kind),
+        one.place.path.folder == folder
+      {
         return one.place.path.shownPath
       }
     }

@@ -48,6 +48,8 @@ public struct DeploymentNotes: Sendable {
       case unbuilt = "incomplete kustomization"
       case plugin = "kustomize plugin"
       case repository = "path outside the input"
+      /// Its folder was built too often for other objects.
+      case unread = "unread GitOps path"
 
       /// `remote bases` and so on.
       public var plural: String {
@@ -62,7 +64,7 @@ public struct DeploymentNotes: Sendable {
       var command: String? {
         switch self {
         // The values of a release are in its object, where Helm does not find them.
-        case .chart, .generator, .resourceSet, .gitOpsSet, .tasks:
+        case .chart, .generator, .resourceSet, .gitOpsSet, .tasks, .unread:
           "kubectl get all -A -o yaml | kready audit -"
         case .localChart: "helm template NAME CHART -f values.yaml | kready audit -"
         case .helmfile: "helmfile template | kready audit -"

@@ -62,6 +62,8 @@ final class GitOps {
     [:]
   /// By the `subject` of steps, the `changes` of each.
   private var variants: [String: [[UInt8]]] = [:]
+  /// By folder, how many Flux Kustomizations all its builds have yielded.
+  private var yielded: [String: Int] = [:]
   private var needed: [(step: String, path: NeededPath)] = []
   /// The places of the objects that have led to a folder.
   private var followed: Set<Location> = []
@@ -166,7 +168,9 @@ final class GitOps {
       follow(key)
     }
     // Alone, an object lacks the variables that the one which deploys it fills into its path.
-    notes.missing.removeAll { $0.name.holds("${") && followed.contains($0.place.outermost) }
+    notes.missing.removeAll {
+      $0.kind != .unread && $0.name.holds("${") && followed.contains($0.place.outermost)
+    }
     let own = Set(starts.map(\.key))
     let deployed = steps.filter { !own.contains($0.key) }.reduce(into: Set<String>()) {
       $0.formUnion($1.value.folders.map(tree.origin))
@@ -221,14 +225,24 @@ final class GitOps {
     let isNew = number == known.count
     if isNew {
       variants[subject, default: []].append(changes)
-      var step = deployed(folder, by: object)
+      let isRead = yielded[folder, default: 0] < Self.mostYielded
+      var step = isRead ? deployed(folder, by: object) : Step()
       (step.subject, step.destination) = (subject, object.destination(of: folder, at: path))
       if object.hasFolderPerCluster { clustersOfFolders.insert(TreePath.lastPart(folder)) }
       step.mistakes += object.refusedVariables
       step.namespace = namespace
       step.labelsOfNamespace = object.labelsOfCreatedNamespace
       step.lineage = lineage.suffix(16) + [subject]
-      if object.object.kind == "Kustomization" { step.content = FluxContent(of: step.files) }
+      if !isRead {
+        notes.missing.append(
+          .init(
+            kind: .unread, name: "\(path) for \(object.object.name)", place: object.object.location)
+        )
+      } else if object.object.kind == "Kustomization" {
+        let content = FluxContent(of: step.files)
+        step.content = content
+        yielded[folder, default: 0] += content.kustomizations.count
+      }
       step.restoresObjects = object.restoresObjects
       // The templates of a chart have conditions.
       for file in step.files where file.origins == nil && !file.path.holds("templates/") {
@@ -248,6 +262,8 @@ final class GitOps {
 
   /// Further clusters share the build of the first.
   private static let mostVariants = 64
+  /// Bounds the work where many Kustomizations deploy one folder of many more.
+  private static let mostYielded = 20_000
 
   /// Finds what the objects of a step deploy, and goes on from there.
   private func follow(_ key: String) {

@@ -71,7 +71,8 @@ extension Cluster {
     // A tenant's repository deploys itself too.
     let isFirst =
       !objects("FluxInstance").isEmpty || !objects("Kustomization", named: "flux-system").isEmpty
-    let isAll = isFirst && !notes.missing.contains { [.repository, .plugin].contains($0.kind) }
+    let isAll =
+      isFirst && !notes.missing.contains { [.repository, .plugin, .unread].contains($0.kind) }
     return .fails("\(wanted), which is not in the repository")
       .mitigated(
         by: reference.kind == "HelmRelease"
@@ -86,7 +87,7 @@ extension Cluster {
       !notes.hasOtherClusters || !objects("Kustomization", named: "flux-system").isEmpty
     return showsStartOfFlux && isOnlyStart && notes.undeployable.isEmpty
       && objects("ResourceSet").isEmpty
-      && notes.missing.allSatisfy { ![.repository, .unbuilt, .plugin].contains($0.kind) }
+      && notes.missing.allSatisfy { ![.repository, .unbuilt, .plugin, .unread].contains($0.kind) }
   }
 }
 
