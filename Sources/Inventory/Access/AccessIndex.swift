@@ -20,6 +20,8 @@ struct AccessIndex: Sendable {
   let rules: [[PolicyRule]]
   /// The risky permissions that each role grants, including aggregated rules.
   let powers: [[Power: RoleGrant]]
+  /// For each role, found when the first of its bindings asks.
+  let systemRights: [Once<SystemRights>]
   /// Names of the roles into which one with the label, as `key=value`, is aggregated.
   let aggregators: [String: [String]]
   /// Indexes of roles by `ClusterRole/name` or `Role/name`.
@@ -70,6 +72,7 @@ struct AccessIndex: Sendable {
         RoleGrant(rule: $0.rule, words: $0.grant)
       }
     }
+    systemRights = roles.map { _ in Once<SystemRights>() }
     rolesByName = byName
     rolesByPlace = byPlace
   }

@@ -37,6 +37,17 @@ extension RBAC {
       -- RoleBinding kube-system/team --
       roleRef: {kind: Role, name: jobs}
       subjects: [{kind: Group, name: developers}]
+      # fails: only one of two roles writes
+      -- Role kube-system/reader --
+      rules: [{apiGroups: [""], resources: [pods], verbs: [get]}]
+      -- Role kube-system/writer --
+      rules: [{apiGroups: [""], resources: [pods], verbs: [create]}]
+      -- RoleBinding kube-system/support --
+      roleRef: {kind: Role, name: reader}
+      subjects: [{kind: Group, name: support}]
+      -- RoleBinding kube-system/team --
+      roleRef: {kind: Role, name: writer}
+      subjects: [{kind: Group, name: ↓developers}]
       # fails: a CronJob creates pods
       -- Role kube-system/jobs --
       rules: [{apiGroups: [batch], resources: [cronjobs], verbs: [create]}]
@@ -91,11 +102,10 @@ extension RBAC {
             && cluster.workloads(runningAs: $0).isEmpty)
     }
     if groups.isEmpty, singles.isEmpty { return .notApplicable }
-    let rules: [PolicyRule] = cluster.access.role(of: binding)?.rules ?? []
-    let writesWorkloads = rules.contains(where: \.writesWorkloads)
+    let rights = cluster.access.systemRights(of: binding)
     // Other rules report the other rights in all namespaces, and the groups of all users or accounts.
     if binding.isClusterWide, !isBuiltIn {
-      guard writesWorkloads, !rules.contains(where: \.grantsEverything),
+      guard rights.writesWorkloads, !rights.grantsEverything,
         groups.contains(where: { !$0.name.hasPrefix("system:") })
       else { return .notApplicable }
     }
@@ -133,11 +143,8 @@ extension RBAC {
         by: isOfStaff(people.name, binding)
           ? "the name suggests a group of cluster administrators" : nil)
     }
-    let writes =
-      writesWorkloads || rules.contains(where: changesClusterSettings)
-      || !Role.powers(of: rules, among: [.exec, .tokens]).isEmpty
-    guard writes || isBuiltIn else {
-      if rules.contains(where: { $0.grant(of: .secrets) != nil }) {
+    guard rights.writes || isBuiltIn else {
+      if rights.readsSecrets {
         return Verdict.fails(
           "lets the group \(people.name) read all Secrets in kube-system", at: people.location
         ).covering(places: places).listing(details).mitigated(
@@ -150,18 +157,6 @@ extension RBAC {
     }
     return .fails("lets the group \(people.name) write to kube-system", at: people.location)
       .covering(places: places).listing(details)
-  }
-
-  /// On EKS, aws-auth can put anyone in the group system:masters. A new Secret can be a
-  /// bootstrap token (kubernetes.io/docs/reference/access-authn-authz/bootstrap-tokens).
-  private static func changesClusterSettings(_ rule: PolicyRule) -> Bool {
-    if rule.covers("secrets"), !rule.isNarrowed,
-      !rule.granted(["create", "update", "patch"]).isEmpty
-    {
-      return true
-    }
-    return rule.covers("configmaps") && !rule.granted(["update", "patch"]).isEmpty
-      && (!rule.isNarrowed || rule.resourceNames.contains("aws-auth"))
   }
 
   /// `cluster-admins`, but neither `non-admins` nor `sales-administration`.
