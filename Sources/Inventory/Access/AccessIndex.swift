@@ -66,15 +66,29 @@ struct AccessIndex: Sendable {
     namesOfAdministrators = Set(subjects.map { $0.words })
     let aggregation = Aggregation(roles)
     aggregators = aggregation.aggregators
-    rules = roles.map { aggregation.rules(of: $0) }
-    powers = rules.map { own in
-      Role.powers(of: own).mapValues {
-        RoleGrant(rule: $0.rule, words: $0.grant)
+    var rules: [[PolicyRule]] = roles.map { $0.rules }
+    let own: [[Power: RoleGrant]] = rules.map { Self.grants(of: $0, among: Power.allCases) }
+    var powers = own
+    for index in roles.indices {
+      guard let sources = aggregation.sources(of: roles[index]) else { continue }
+      for source in sources { rules[index] += roles[source].rules }
+      // Only this one takes two rules, which may come from different roles.
+      powers[index] = Self.grants(of: rules[index], among: [.approval])
+      for source in sources {
+        for (power, grant) in own[source] where powers[index][power] == nil {
+          powers[index][power] = grant
+        }
       }
     }
+    self.rules = rules
+    self.powers = powers
     systemRights = roles.map { _ in Once<SystemRights>() }
     rolesByName = byName
     rolesByPlace = byPlace
+  }
+
+  private static func grants(of rules: [PolicyRule], among wanted: [Power]) -> [Power: RoleGrant] {
+    Role.powers(of: rules, among: wanted).mapValues { RoleGrant(rule: $0.rule, words: $0.grant) }
   }
 
   /// The roles that a binding may mean; those of other namespaces, of which each may have one of

@@ -14,6 +14,8 @@ struct Aggregation {
   private(set) var aggregators: [String: [String]] = [:]
   private var rolesByKey: [String: [Int]] = [:]
   private let clusterRoles: [Role]
+  /// Their indexes among all roles.
+  private let positions: [Int]
   /// The indexes of the ClusterRoles that each role without rules selects.
   private var parts: [ObjectIdentifier: [Int]] = [:]
   /// Bounds the work for roles that all select each other.
@@ -21,6 +23,7 @@ struct Aggregation {
 
   init(_ roles: [Role]) {
     clusterRoles = roles.filter(\.isClusterRole)
+    positions = roles.indices.filter { roles[$0].isClusterRole }
     for (index, role) in clusterRoles.enumerated() {
       for pair in role.object.labels.pairs { rolesByKey[pair.key, default: []].append(index) }
     }
@@ -51,18 +54,18 @@ struct Aggregation {
     role.object.node["aggregationRule"]["clusterRoleSelectors"].items
   }
 
-  /// The role's rules; those of the roles it selects while the control plane has not filled it.
-  func rules(of role: Role) -> [PolicyRule] {
-    guard let own = parts[ObjectIdentifier(role.object)] else { return role.rules }
+  /// The indexes of the roles whose rules it gets, while the control plane has not filled it.
+  func sources(of role: Role) -> [Int]? {
+    guard let own = parts[ObjectIdentifier(role.object)] else { return nil }
     var lists: [[Int]] = [own]
     var isSeen = [Bool](repeating: false, count: clusterRoles.count)
-    var found: [PolicyRule] = []
+    var found: [Int] = []
     var next = 0
     while next < lists.count {
       for index in lists[next] where !isSeen[index] {
         isSeen[index] = true
         let part = clusterRoles[index]
-        found += part.rules
+        found.append(positions[index])
         // A part may be aggregated itself, as edit is in admin.
         if lists.count < Self.mostNested, let nested = parts[ObjectIdentifier(part.object)] {
           lists.append(nested)
