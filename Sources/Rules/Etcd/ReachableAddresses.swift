@@ -46,8 +46,10 @@ extension Etcd {
     guard let etcd = cluster.etcd.etcdCluster(of: member), etcd.members.count > 1 else {
       return .notApplicable
     }
-    let peers = etcd.members.flatMap(\.peerURLs).compactMap { Endpoint($0) }
-    if peers.allSatisfy(\.isLoopback) { return .notApplicable }
+    let isOnOneHost = etcd.members.allSatisfy { peer in
+      peer.peerURLs.allSatisfy { Endpoint($0)?.isLoopback ?? true }
+    }
+    if isOnOneHost { return .notApplicable }
     return judge(member) { process in
       for flag in ["initial-advertise-peer-urls", "advertise-client-urls"] {
         let option = process[flag]

@@ -70,7 +70,8 @@ extension Cluster {
     guard let path = server["client-ca-file"].value, !path.isEmpty else { return [] }
     let authority = trust.certificateFile(at: path, on: server.host)
     return etcd.members.compactMap(\.component).filter { process in
-      guard !process.lacksConfigFile, process["client-cert-auth"].bool == true,
+      guard authority != nil || process.host == server.host, !process.lacksConfigFile,
+        process["client-cert-auth"].bool == true,
         let trusted = process["trusted-ca-file"].value
       else { return false }
       if process.host == server.host, trusted == path, process.seesHostFile(at: path),

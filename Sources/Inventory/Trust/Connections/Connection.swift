@@ -125,9 +125,12 @@ extension TrustFacts {
 
   /// The connection of one kind that a component opens or accepts.
   public func connection(_ hop: Connection.Hop, of component: Component) -> Connection? {
-    cluster.connections.first { row in
-      row.hop == hop && row.location.file === component.location.file
-        && row.location.offset == component.location.offset
+    let (rows, place) = (cluster.connections, component.location)
+    // By index, because a row is expensive to copy.
+    for index in rows.indices where rows[index].hop == hop {
+      let own = rows[index].location
+      if own.file === place.file, own.offset == place.offset { return rows[index] }
     }
+    return nil
   }
 }
