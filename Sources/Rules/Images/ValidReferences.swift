@@ -10,7 +10,8 @@ extension Images {
     severity: .high,
     why: """
       The kubelet cannot pull an invalid image reference, so the pod stays in InvalidImageName. \
-      With whitespace around the reference, the pod is not even created.
+      With whitespace around the reference, the pod is not even created. Anyone can own a \
+      misspelled registry.
       """,
     fix: """
       Use the form registry/repository:tag, with a lowercase repository, no spaces and no scheme \
@@ -91,6 +92,15 @@ extension Images {
       # not applicable: a script fills in the tag
       -- Deployment --
       spec.template.spec.containers: [{name: a, image: "registry.example/web:{IMAGEID:web}"}]
+      # fails
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, image: ↓"dokcer.io/shop/web:1.4"}]
+      # fails
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, image: ↓"gchr.io/shop/web:1.4"}]
+      # passes: other registries
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: "gcr.io/a/b:1"}, {name: b, image: "rocker.io/a/b:1"}]
       """,
     judging: \.imageUses
   ) { use, cluster in
@@ -120,12 +130,28 @@ extension Images {
         "has whitespace around its image, so the pod cannot be created",
         at: use.container.imageLocation, fix: "Remove the spaces or the line break.")
     }
-    guard let flaw = flaw(of: image) else { return .passes }
+    guard let flaw = flaw(of: image) else {
+      guard let meant = intendedRegistry(image.registry) else { return .passes }
+      return .fails(
+        "uses the registry \(image.registry); did you mean \(meant)?",
+        at: use.container.imageLocation,
+        fix:
+          "Correct the name of the registry. If you run this registry yourself, waive the finding.")
+    }
     let isOfList =
       use.container.imageLocation.path.lastPiece("/").hasPrefix("kustomization")
     return .fails(
       "uses \(text), which has an invalid \(flaw)", at: use.container.imageLocation,
       fix: isOfList && flaw.hasPrefix("name") ? fixForKustomizations : nil)
+  }
+
+  /// Real registries can be one letter apart, as gcr.io and ghcr.io are. So only swapped or
+  /// doubled letters count.
+  private static func intendedRegistry(_ host: String) -> String? {
+    ["docker.io", "registry.k8s.io", "ghcr.io", "quay.io"].first { (known: String) in
+      areOneEditApart(known[...], host[...]) && host.hasSuffix(".io")
+        && Set(known.utf8) == Set(host.utf8)
+    }
   }
 
   /// With the old name, the entry of `images` would no longer match, and its tag would be lost.
