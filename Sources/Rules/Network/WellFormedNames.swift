@@ -41,6 +41,14 @@ extension Network {
       data: {ORDERS_URL: "http://orders.shop.cluster.local"}
       -- Deployment web-{1..2} --
       spec.template.spec.containers: [{name: web, envFrom: [{configMapRef: {name: common}}]}]
+      # fails
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, env: [{name: ORDERS_URL, value: ↓"http://orders.shop.shop.svc.cluster.local"}]}
+      # passes: a pod of the Service shop
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, env: [{name: ORDERS_URL, value: "http://db-0.shop.shop.svc.cluster.local"}]}
       """,
     judging: \.runningContainers
   ) { subject, cluster in
@@ -56,6 +64,12 @@ extension Network {
         host.hasSuffix(".cluster.local")
       else { continue }
       let labels = host.pieces(".").dropLast(2).map(String.init)
+      if repeatsNamespace(labels, in: cluster) {
+        faults.add(
+          Verdict.fails(
+            "connects to \(host), which has the namespace twice", at: setting.node.location),
+          as: "host", in: subject.container.name)
+      }
       guard labels.count == 2 else { continue }
       guard !host.hasPrefix("."),
         isMeant(
@@ -78,5 +92,13 @@ extension Network {
         && cluster.traffic.service($0.name, in: $0.namespace).map(cluster.traffic.entrances)?
           .isEmpty != false
     }
+  }
+
+  /// `db-0.shop.shop.svc` is valid: it is a pod of a Service that has the name of its namespace.
+  private static func repeatsNamespace(_ labels: [String], in cluster: Cluster) -> Bool {
+    guard labels.count == 4, labels[3] == "svc", labels[1] == labels[2],
+      labels[0].last?.isLetter == true, cluster.objects("Service", named: labels[1]).isEmpty
+    else { return false }
+    return !cluster.objects("Service", named: labels[0]).isEmpty
   }
 }
