@@ -69,13 +69,17 @@ public struct FieldWalk {
   }
 
   /// Those in the pod template of a Rollout or DeploymentConfig, which is that of a Deployment.
+  /// That of a beta CronJob did not change in batch/v1.
   public static func problems(inTemplateOf object: Object) -> [FieldProblem] {
-    guard object.template != nil, ["Rollout", "DeploymentConfig"].contains(object.kind),
+    let isCronJob = object.apiVersion == "batch/v1beta1"
+    guard object.template != nil,
+      isCronJob || ["Rollout", "DeploymentConfig"].contains(object.kind),
       !object.isFromCluster,
-      let kind = FieldTable.objects.kinds["apps/v1 Deployment"]
+      let kind = FieldTable.objects.kinds[isCronJob ? "batch/v1 CronJob" : "apps/v1 Deployment"]
     else { return [] }
     var walk = FieldWalk(.objects, object.node, type: kind.type, minor: nil)
-    return walk.run().filter { $0.path.hasPrefix("spec.template.spec") && $0.kind != .missing }
+    let path = isCronJob ? "spec.jobTemplate" : "spec.template.spec"
+    return walk.run().filter { $0.path.hasPrefix(path) && $0.kind != .missing }
   }
 
   private static func problems(

@@ -181,6 +181,14 @@ extension Input {
       # fails
       -- Deployment --
       spec.template.spec.volumes: [{name: tls, secret: {↓name: tls}}]
+      # fails: an old version has the same fields
+      -- input.yaml --
+      apiVersion: batch/v1beta1
+      kind: CronJob
+      metadata: {name: dump}
+      spec:
+        schedule: "0 3 * * *"
+        jobTemplate: {spec: {template: {spec: {containers: [{name: a, image: a, ↓comand: [dump]}]}}}}
       """,
     judging: \.fieldsOfObjectsAndPatches
   ) { fields, cluster in
