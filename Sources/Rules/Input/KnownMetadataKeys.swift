@@ -40,6 +40,9 @@ extension Input {
       # not applicable: it was turned off on purpose
       -- Deployment --
       spec.template.metadata.annotations: {xprometheus.io/scrape: "true", prometheus.io/scrape2: "true"}
+      # fails
+      -- Deployment --
+      spec.template.spec.nodeSelector: {↓node-role.kuberentes.io/worker: ""}
       """,
     judging: \.objects
   ) { object, cluster in
@@ -80,7 +83,28 @@ extension Input {
         }
       }
     }
-    return verdict
+    return misspelledNodeLabels(in: object, cluster) ?? verdict
+  }
+
+  /// Only the domain is compared, because people make up roles. MetalLB has a list of selectors.
+  private static func misspelledNodeLabels(in object: Object, _ cluster: Cluster) -> Verdict? {
+    var entries: [Node.Entry] = object.spec["nodeSelectors"].items.flatMap {
+      $0["matchLabels"].entries
+    }
+    if let template = object.template { entries += template.spec["nodeSelector"].entries }
+    var faults = Faults()
+    for entry in entries {
+      let prefix: Substring = entry.key.prefix { $0 != "/" }
+      guard prefix.hasSuffix(".io"),
+        areOneEditApart(prefix.dropLast(3).lastPiece("."), "kubernetes"),
+        !cluster.objects("Node").contains(where: { $0.labels[entry.key] != nil })
+      else { continue }
+      let failure = Verdict.fails(
+        "selects nodes by \(entry.key), in which kubernetes.io is misspelled", at: entry.keyLocation
+      )
+      faults.add(failure, as: entry.key)
+    }
+    return faults.verdict
   }
 
   /// nil unless the key is in a place where nothing reads it, and is missing from the right place.
