@@ -80,4 +80,15 @@ extension ScriptTests {
       #expect(files == ["changed": "mine", "added": "mine", "same": "new\n"])
     }
   }
+
+  @Test(arguments: ["old", "new"]) func aStaleFileWithoutAListFailsTheRun(_ word: String) throws {
+    let sandbox = try Sandbox()
+    let text = try #require(Script.all.last?.text.components(separatedBy: "\ncollect_host\n").first)
+    try sandbox.write("new\n", "answers/file")
+    let before = "mkdir -p out/hosts/a; echo \(word) > out/hosts/a/file"
+    let steps = "\n\(before)\nstart_list\ncopy /file answers/file\nfinish\n"
+    let result = try sandbox.run(Script(name: "node", text: text + steps), "out", "a")
+    #expect((result.code == 0) == (word == "new"))
+    #expect(!result.error.contains("Not updated"))
+  }
 }

@@ -4,17 +4,23 @@ case $host in "" | .* | */*) say "not a host name: $host"; exit 2 ;; esac
 root=hosts/$host
 folder_of_host=$folder/$root
 # Where store notes the checksum, size and path of each file: as comments, which the audit skips.
+# "kept -" in place of the first two says that another file was in its way.
 list=/dev/null
+
+is_collected() { cut -d ' ' -f 4- "$list" | tr -s / | grep -xF -e "$1" > /dev/null; }
 
 # Writes standard input to a new file in the folder. Fails if the input is empty.
 store() {
   target=$folder/$1
-  if [ -e "$target" ] || [ -L "$target" ]; then cat > /dev/null; return 0; fi
+  if is_collected "${1#"$root"/}"; then cat > /dev/null; return 0; fi
   mkdir -p "$(dirname "$target")"
   cat > "$target.$$.part"
   [ -s "$target.$$.part" ] || { rm -f "$target.$$.part"; return 1; }
-  printf '# %s %s\n' "$(cksum < "$target.$$.part")" "${1#"$root"/}" >> "$list"
-  mv "$target.$$.part" "$target"
+  sum=$(cksum < "$target.$$.part")
+  if [ -L "$target" ] || { [ -e "$target" ] && [ "$(cksum < "$target")" != "$sum" ]; }; then sum='kept -'; fi
+  printf '# %s %s\n' "$sum" "${1#"$root"/}" >> "$list"
+  [ "$sum" != 'kept -' ] || { rm -f "$target.$$.part"; return 0; }
+  mv -f "$target.$$.part" "$target"
   say "$target"
 }
 
@@ -34,13 +40,14 @@ start_list() {
   done < "$list"
   rm -f "$list"
   forget_fetched "$folder_of_host"
-  kept=$(find "$folder_of_host/" ! -type d)
   : > "$list"
 }
 
 # Runs grep on the files of this run. Other files must not decide what is copied.
 search_collected() {
-  while read -r _ _ _ path; do grep "$@" "$folder_of_host/$path" || true; done < "$list"
+  while read -r _ sum _ path; do
+    [ "$sum" = kept ] || grep "$@" "$folder_of_host/$path" || true
+  done < "$list"
 }
 
 # Certificates and public keys of a PEM file, and the public half of a private key.
@@ -56,7 +63,7 @@ public_part() {
 # copy PATH [SOURCE] stores a text file of the host at the same path below the host's folder.
 copy() {
   source=${2:-$1}
-  [ -f "$source" ] && [ ! -e "$folder_of_host$1" ] || return 0
+  [ -f "$source" ] && ! is_collected "${1#/}" || return 0
   if [ ! -r "$source" ]; then
     missing "$1"
   elif [ "$(wc -c < "$source")" -gt 1048576 ] || grep -qE '^kind: *"?Secret"?$' "$source"; then
@@ -183,7 +190,7 @@ copy_units() {
       name=${unit#"$directory"/}
       ! is_off "${name%.d/*}" || continue
       # The unit in the first of these directories counts.
-      find "$folder_of_host" -path "*/systemd/system/$name" | grep -q . || copy "$unit"
+      sed -n 's|.*/systemd/system/||p' "$list" | grep -xF -e "$name" > /dev/null || copy "$unit"
     done
   done
   search_collected -s '^EnvironmentFile=' | sed 's/^EnvironmentFile=-*//' | sort -u |
@@ -227,12 +234,21 @@ collect_host() {
 }
 
 finish() {
+  kept=$(cd "$folder_of_host" && find . ! -type d ! -name .collected.yaml)
+  kept=$(printf '%s\n' "$kept" | while read -r path; do
+    [ -z "$path" ] || is_collected "${path#./}" || printf '%s\n' "$folder_of_host/${path#./}"
+  done)
   if [ -n "$kept" ]; then
     say ""
     say "Not updated, since they may be yours. Remove those that are out of date, and collect again:"
     say "$kept"
   fi
   warn_of_secrets
+  if grep -q '^# kept ' "$list"; then
+    say "Failed: these files in $folder_of_host/ differ from the host. Move them away, and collect again:"
+    sed -n 's/^# kept - //p' "$list" >&2
+    exit 1
+  fi
   say "Next: copy $folder_of_host/ into the folder with the other hosts, below hosts/."
   say "Then: kready audit --complete FOLDER"
 }
