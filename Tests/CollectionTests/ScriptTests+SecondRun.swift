@@ -91,4 +91,19 @@ extension ScriptTests {
     #expect((result.code == 0) == (word == "new"))
     #expect(!result.error.contains("Not updated"))
   }
+
+  @Test(arguments: ["etc/fstab", "var/lib/kubelet/config.yaml"])
+  func theListOfAHostTellsWhatWasFetched(_ listed: String) throws {
+    let sandbox = try Sandbox()
+    let script = try #require(Script.all.first)
+    try sandbox.write("secrets\n", "answers/api-resources---verbs=list")
+    try sandbox.write("node/a\n", "answers/get-nodes")
+    for pods in [110, 50] {
+      try sandbox.write(#"{"kubeletconfig":{"maxPods":\#(pods)}}"#, "answers/raw")
+      _ = try sandbox.run(script, "out")
+      try sandbox.write("# 1 1 \(listed)\n", "out/hosts/a/.collected.yaml")
+    }
+    let stored: String = try sandbox.files(in: "out/hosts/a/var").values.joined()
+    #expect(stored.hasSuffix(":50}\n") == (listed == "etc/fstab"))
+  }
 }

@@ -25,7 +25,10 @@ missing() {
 # Removes the kubelet configuration that the script for the cluster fetched into the folder of a host.
 forget_fetched() {
   file=$1/var/lib/kubelet/config.yaml
-  if grep -qs '^{"apiVersion":"kubelet' "$file" && [ "$(find "$1" -type f)" = "$file" ]; then
+  grep -qs '^{"apiVersion":"kubelet' "$file" || return 0
+  if [ -f "$1/.collected.yaml" ]; then
+    grep -q '[0-9] var/lib/kubelet/config.yaml$' "$1/.collected.yaml" || rm "$file"
+  elif [ "$(find "$1" -type f)" = "$file" ]; then
     rm "$file"
   fi
 }

@@ -38,8 +38,8 @@ start_list() {
       (cd "$folder_of_host" && rmdir -p "./${path%/*}") 2> /dev/null || true
     fi
   done < "$list"
-  rm -f "$list"
   forget_fetched "$folder_of_host"
+  rm -f "$list"
   : > "$list"
 }
 
