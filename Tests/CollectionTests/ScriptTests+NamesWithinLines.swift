@@ -16,4 +16,11 @@ extension ScriptTests {
   ]) func otherValuesWithinALineStay(_ line: String) throws {
     #expect(try copied(line) == line + "\n")
   }
+
+  @Test(arguments: [
+    "a TOKEN_COUNT=$(redis-cli -a canary get b)", "a TOKEN_COUNT=`redis-cli -a canary get b`",
+    "a --set=password_2=Bearer canary7Qx2Lm9Zr4", "a PASSWORD_ARG=--password canary",
+  ]) func aSuffixedNameDoesNotUncoverTheNextWord(_ line: String) throws {
+    #expect(try !copied(line).contains("canary"))
+  }
 }

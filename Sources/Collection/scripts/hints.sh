@@ -129,7 +129,10 @@ hint_functions='
         if (sign !~ /([^\\]": *|\\": *\\)"$/ && head ~ /^ *([]},:=]|$)/) continue
         # A list may go on, as that of feature gates does.
         if (sign ~ /=$/) sub(/,[A-Za-z0-9_.-]+(=.*)?$/, "", head)
-        if (isPlaceholder(head) || head ~ /-----|^(LS0t|AKIA|eyJ.*[.]|\$[(][a-z]+( |$))/) continue
+        if (isPlaceholder(head) || head ~ /-----|^(LS0t|AKIA|eyJ.*[.]|(\$[(]|`)[a-z.\/_-]+( |$))/) continue
+        # The secret is the next word, which is recognized by this one.
+        if (substr(pieces[i], length(value) + 1, 1) == " " &&
+          tolower(value) ~ ("^(bearer|basic|--[a-z0-9_.-]*" word ")$")) continue
         if (sign ~ /["\047]$/ ? head ~ /^\$?[{]/ : head ~ /^(\$?[{]|[[&*]|\\u0026)/) continue
         if (tolower(name) ~ (word "$") || !isHinted(name, head)) continue
         pieces[i - 1] = sign (isDefault(name, value) ? "REMOVED_DEFAULT" : "<removed>")
