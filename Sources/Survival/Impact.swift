@@ -117,9 +117,14 @@ extension Simulation {
     {
       var crowded = self
       crowded.board = full
-      let groups = crowded.lose(nodes, replacing: isReplaced).groups
-      hasRoomForAll = groups.indices.allSatisfy {
-        groups[$0].reason != .room && groups[$0].pending == recovery.groups[$0].pending
+      // Pods that are not ready get successors too, which are scheduled first.
+      let groups = crowded.lose(nodes) { pod, demand, node in
+        pod.isReady ? isReplaced(pod, demand, node) : demand.successor == .anywhere
+      }.groups
+      var most: [Int: Int] = [:]
+      for group in recovery.groups { most[group.demand] = group.pending.upperBound }
+      hasRoomForAll = groups.allSatisfy {
+        $0.reason != .room && $0.pending.upperBound <= most[$0.demand, default: $0.count]
       }
     }
     for group in recovery.groups {

@@ -49,6 +49,7 @@ import Testing
     let equals = rivals.replacing("  containers:", with: "  priority: -1\n  containers:")
     #expect(try survives("priority: -1", with: rivals) == nil)
     #expect(try survives("priority: -1", with: equals) == nil)
+    #expect(try survives("priority: -1", with: rivals.replacing("True", with: "False")) == nil)
   }
 
   @Test func someVolumesStayBehind() throws {
