@@ -1,4 +1,5 @@
 import Assessment
+import Inventory
 import Testing
 
 @Suite struct PinnedDrainTests {
@@ -23,5 +24,43 @@ import Testing
     let texts: [String] = report.scenarios.flatMap(\.events).map(\.text)
     #expect(
       texts == ["web does not move: its new pods go to the same node", "the drain completes"])
+  }
+
+  private func obstacles(of kind: String, _ version: String, with others: String = "") throws
+    -> [String]
+  {
+    var objects: [String] = ["a", "b"].map { MadeCluster.node($0, zone: $0) }
+    objects += [MadeCluster.pods("app", by: kind, on: "a"), others]
+    objects.append(
+      """
+      ---
+      apiVersion: \(version)
+      kind: \(kind)
+      metadata: {name: app, namespace: shop}
+      spec: {template: {spec: {nodeName: a, containers: [{name: c, image: c}]}}}
+      """)
+    let cluster = try MadeCluster.read(objects)
+    return cluster.placement.drains.flatMap(\.obstacles).map(\.message)
+  }
+
+  @Test func aPinnedServiceStopsWithItsNode() throws {
+    let message = "shop/Pod/app-0 may run on no other node (by the nodeName of its template)"
+    #expect(try obstacles(of: "ReplicaSet", "apps/v1") == [message])
+    #expect(try obstacles(of: "Job", "batch/v1").isEmpty)
+    #expect(try obstacles(of: "DaemonSet", "apps/v1").isEmpty)
+  }
+
+  @Test func aPinnedPodIsNotWhyADrainIsStuck() throws {
+    let budget = """
+      ---
+      apiVersion: policy/v1
+      kind: PodDisruptionBudget
+      metadata: {name: web, namespace: shop}
+      spec: {minAvailable: 1, selector: {matchLabels: {app: web}}}
+
+      """
+    let found = try obstacles(
+      of: "ReplicaSet", "apps/v1", with: MadeCluster.pods("web", on: "a") + budget)
+    #expect(found == ["the disruption budget web blocks the eviction of shop/Pod/web-0"])
   }
 }

@@ -1,5 +1,6 @@
 import Kubernetes
 import Survival
+import YAML
 
 /// The drain of a node, and what would block it or stop with it.
 public struct NodeDrain: Sendable {
@@ -63,6 +64,9 @@ private final class DrainObstacles {
         // Each pod that waits for a node uses up its budget.
         || isStuck && budgets.isEmpty && simulation.hasBudget(demand)
     }
+    // The successor of a pinned pod starts on the cordoned node: no budget waits, and a Job goes on.
+    let isStuckByOthers =
+      isStuck && (!budgets.isEmpty || homeless.values.contains { $0.reason != .pinned })
     var found: [NodeDrain.Obstacle] = []
     for index in simulation.podsByNode[node] {
       let pod = state.pods[index]
@@ -77,6 +81,8 @@ private final class DrainObstacles {
           : "the disruption budget \(budget.name) blocks the eviction of \(object.title)"
         found.append(NodeDrain.Obstacle(message: message, location: budget.location))
       } else if let pods = homeless[pod.demand], pods.count > 0 {
+        let isJob = object.controller["kind"]?.text == "Job"
+        if pods.reason == .pinned, isStuckByOthers || isJob { continue }
         homeless[pod.demand]?.count -= 1
         found.append(NodeDrain.Obstacle(object, keptBy: pods.reason, in: cluster))
       }
