@@ -106,4 +106,13 @@ public enum GoValue {
     while let last = bytes.last, last == 0x20 || last == 0x09 { bytes = bytes.dropLast() }
     return String(decoding: bytes, as: UTF8.self)
   }
+
+  /// The pairs of `--feature-gates`, where `kube:Name` is the same as `Name` (KEP-4330).
+  public static func gates(_ text: String) -> [(key: String, value: String)] {
+    var gates = pairs(text)
+    for index in gates.indices where gates[index].key.hasPrefix("kube:") {
+      gates[index].key = String(gates[index].key.dropFirst("kube:".count))
+    }
+    return gates
+  }
 }

@@ -45,7 +45,8 @@ public struct Option: Sendable {
     var pairs: [String: String] = [:]
     if isSet && isUnknown { return [:] }
     for text in values.isEmpty ? [value ?? ""] : values.map(\.value) {
-      for (key, value) in GoValue.pairs(text) { pairs[key] = value }
+      let given = name == "feature-gates" ? GoValue.gates(text) : GoValue.pairs(text)
+      for (key, value) in given { pairs[key] = value }
     }
     guard name == "feature-gates" || name == "runtime-config" else { return pairs }
     for (key, value) in pairs {

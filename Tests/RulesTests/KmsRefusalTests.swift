@@ -48,5 +48,18 @@ import Text
       image: registry.k8s.io/kube-apiserver:v1.29.4
       command: [kube-apiserver, --etcd-servers=https://a:2379,
         --encryption-provider-config=/a.yaml⟨, --feature-gates=KMSv1=true¦⟩]
+
+    apiserver/valid-encryption-configuration
+    -- EncryptionConfiguration --
+    resources:
+    - resources: [secrets]
+      providers:
+      - kms: {name: a, endpoint: "unix:///a"}
+    -- Pod kube-system/kube-apiserver --
+    spec.containers:
+    - name: kube-apiserver
+      image: registry.k8s.io/kube-apiserver:v1.34.3
+      command: [kube-apiserver, --etcd-servers=https://a:2379,
+        --encryption-provider-config=/a.yaml, "--feature-gates=kube:KMSv1=⟨true¦false⟩"]
     """
 }

@@ -13,7 +13,7 @@ extension Component {
   public var gateSettings: [GateSetting] {
     var settings: [String: GateSetting] = [:]
     for use in self["feature-gates"].values {
-      for (name, value) in GoValue.pairs(use.value) {
+      for (name, value) in GoValue.gates(use.value) {
         settings[name] = GateSetting(
           name: name, isOn: GoValue.bool(value), location: use.location)
       }
