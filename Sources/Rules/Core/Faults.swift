@@ -8,7 +8,13 @@ struct Faults {
   private var parts: [Failure.Part] = []
   private var details: [String] = []
 
-  init() {}
+  /// By detail and message, the rank of each failure so far; nil if repeated ones count.
+  private var ranks: [String: Int]?
+
+  /// `joiningRepeats` is for references, where one missing target is one fault.
+  init(joiningRepeats: Bool = false) {
+    if joiningRepeats { ranks = [:] }
+  }
 
   var verdict: Verdict? { shown?.covering(parts).listing(details.asDetails) }
 
@@ -21,6 +27,9 @@ struct Faults {
     // In the arguments and variables of a container, `$(NAME)` is no placeholder.
     if case .fails(let failure) = verdict, container != nil || !failure.pointsToUnknown {
       rank = failure.mitigation == nil ? 3 : 2
+      let key: String = detail + failure.message
+      if let known = ranks?[key], known >= rank { return }
+      ranks?[key] = rank
       details.append(detail.withoutCredentialsInURLs)
       if let place = failure.location ?? fallback {
         parts.append(Failure.Part(at: place, container: container))

@@ -66,7 +66,7 @@ extension Network {
     let used = routes.filter { $0["destination"]["subset"].given != nil && $0["weight"]?.int != 0 }
     if used.isEmpty { return .notApplicable }
     var isUnknown = false
-    var faults = Faults()
+    var faults = Faults(joiningRepeats: true)
     for destination in used.map({ $0["destination"] }) {
       let host = meshHost(destination["host"], from: service)
       let subset = destination["subset"]

@@ -56,7 +56,7 @@ extension Network {
     if cluster.objects("Secret", group: "").isEmpty {
       return .notAssessed(missing: .objects("Secret"))
     }
-    var faults = Faults()
+    var faults = Faults(joiningRepeats: true)
     for reference in references where reference["kind"]?.text ?? "Secret" == "Secret" {
       guard let name = reference["name"], let text = name.text else { continue }
       let namespace = reference["namespace"]?.text ?? gateway.namespace

@@ -119,7 +119,7 @@ extension Network {
   ) { ingress, cluster in
     if ingress.onlyRedirects { return .notApplicable }
     var unknown = false
-    var faults = Faults()
+    var faults = Faults(joiningRepeats: true)
     for backend in backends(of: ingress) {
       let services = cluster.candidates("Service", backend.name, from: ingress).compactMap(
         Service.init)

@@ -45,7 +45,7 @@ extension Network {
     if names.isEmpty { return .notApplicable }
     if ingress.asksForCertificates { return .passes }
     var verdict = Verdict.passes
-    var faults = Faults()
+    var faults = Faults(joiningRepeats: true)
     for missing in names {
       guard let name = missing.text, !name.isEmpty,
         cluster.referenced("Secret", name, from: ingress) == nil,

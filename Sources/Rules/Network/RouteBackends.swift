@@ -101,7 +101,7 @@ extension Network {
     judging: \.gatewayRoutes
   ) { route, cluster in
     var isUnknown = false
-    var faults = Faults()
+    var faults = Faults(joiningRepeats: true)
     for backend in route.spec["rules"].items.flatMap({ $0["backendRefs"].items }) {
       guard backend["kind"]?.text ?? "Service" == "Service", backend["group"]?.text ?? "" == "",
         let name = backend["name"], let text = name.text
