@@ -24,8 +24,11 @@ extension String {
   }
 
   /// The name of a Secret, which stays the same when kustomize generates it from other data.
-  /// Names have no capital letters, unlike most Base64 and passwords.
-  var asSecretName: String { self == lowercased() ? withoutGeneratedHash.ifValidName : "?" }
+  /// Names have no capital letters or underscores, and a long hexadecimal number may be a token.
+  var asSecretName: String {
+    let isNumber: Bool = utf8.count >= 16 && allSatisfy { $0.isHexDigit || $0 == "-" }
+    return self != lowercased() || holds("_") || isNumber ? "?" : withoutGeneratedHash.ifValidName
+  }
 }
 
 extension [TakenCredential] {
