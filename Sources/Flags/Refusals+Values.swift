@@ -222,9 +222,12 @@ private enum ValueForm {
       return !ends.contains(nil)
         && (text.holds("+") || ends.count != 2 || ends[0] ?? 0 <= ends[1] ?? 0)
     case .url:
-      let scheme = text.prefix { $0 != ":" }.lowercased().filter { !$0.isWhitespace }
+      let scheme = String(text.prefix { $0 != ":" })
+      // `SCHEME` and `%s` are filled in later.
+      let mayBeHTTP: Bool =
+        ["http", "https"].contains(scheme) || !scheme.allSatisfy { $0.isLowercase }
       return text.hasPrefix("unix")
-        || ["http", "https"].contains(scheme) && text.holds("://")
+        || mayBeHTTP && text.holds("://")
           && Int(text.lastPiece(":")) != nil
     case .listener:
       let host = text.lastPiece("/").prefix { $0 != ":" }

@@ -119,6 +119,7 @@ import Text
     ),
     (.kubeControllerManager, "controllers=*,tokencleaner,-node-ipam-controller,-route"),
     (.etcd, "listen-peer-urls=https://10.0.0.1:2380;peer-auto-tls=true"),
+    (.etcd, "listen-peer-urls=SCHEME://10.0.0.1:2380"),
     (.etcd, "heartbeat-interval=200"),
   ]) func starts(_ program: Program, _ line: String) { #expect(messages(program, line) == []) }
 
