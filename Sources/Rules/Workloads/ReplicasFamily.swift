@@ -28,7 +28,13 @@ extension Workloads {
     if let kind = workload.canary?.spec["autoscalerRef"]["kind"]?.text {
       return .notAssessed(missing: .objects(kind))
     }
-    if declared > 1 || cluster.hasTwin(workload) { return .passes }
+    if declared > 1 { return .passes }
+    let twins: [Workload] = cluster.twins(of: workload)
+    if twins.contains(where: { cluster.isWhole || $0.object.file === workload.object.file }) {
+      return .passes
+    }
+    // Nothing proves that the other file is applied too.
+    let neighbor: Workload? = twins.first { $0.object.folder == workload.object.folder }
     if workload.isMeantToBeAlone || cluster.isArbiter(workload) { return .notApplicable }
     if hasOtherAutoscaler(workload, in: cluster) { return .notApplicable }
     if lacksAutoscalers { return .notAssessed(missing: .objects("HorizontalPodAutoscaler")) }
@@ -43,7 +49,8 @@ extension Workloads {
         ?? count,
       at: written?.location,
       related: webhook.map { [Related("the webhook", at: $0.location)] } ?? [],
-      fix: fixForOneReplica(of: workload, in: cluster))
+      fix: fixForOneReplica(of: workload, in: cluster)
+    ).mitigated(by: neighbor.map { "Deployment \($0.name) can serve the same requests" })
   }
 
   /// Why the program may be made for one pod, as those are that workloads/shared-data reports.
@@ -262,20 +269,19 @@ extension Cluster {
 }
 
 extension Cluster {
-  /// Whether another Deployment of the same program serves all its Services: it is a canary, or one
+  /// The other Deployments of the same program that serve all its Services: it is a canary, or one
   /// of several zones.
-  fileprivate func hasTwin(_ workload: Workload) -> Bool {
+  fileprivate func twins(of workload: Workload) -> [Workload] {
     let own = services(of: workload)
     guard workload.kind == "Deployment", !workload.keepsData, let first = own.first else {
-      return false
+      return []
     }
     func command(_ one: Workload) -> [String?] {
       one.template.running.flatMap { $0.arguments + $0.ports.compactMap { $0["containerPort"] } }
         .map(\.text)
     }
-    return workloads(of: first).prefix(16).contains { other in
+    return workloads(of: first).prefix(16).filter { other in
       other.name != workload.name && other.kind == workload.kind && other.declaredReplicas ?? 0 > 0
-        && (isWhole || other.object.file === workload.object.file)
         && other.program?.repository == workload.program?.repository
         && (command(other) == command(workload) || workload.name == other.name + "-canary")
         && own.allSatisfy { $0.selects(other.template.labels) }
