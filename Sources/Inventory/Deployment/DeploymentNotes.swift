@@ -22,7 +22,7 @@ public struct DeploymentNotes: Sendable {
     /// The other mistakes with the same cause, for which it stands too.
     public internal(set) var others: [Note] = []
     /// The path of the kustomization that cannot be built for it.
-    var overlay: String?
+    public internal(set) var overlay: String?
     var kind = BuildError.Kind.other
 
     init(_ subject: String, _ message: String, at place: Location, fix: String? = nil) {

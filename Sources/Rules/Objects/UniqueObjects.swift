@@ -166,6 +166,14 @@ extension Objects {
         related: [Related("first definition", at: first.location)]
       ).mitigated(by: "only one of the files may be applied")
     }
+    if first.file === object.file, first.location.path != object.location.path,
+      cluster.inputs.deployment.refused.contains(where: { $0.overlay == object.file.path })
+    {
+      return .fails(
+        "is also defined in \(first.location.path.shownPath), and one kustomization includes both",
+        related: [Related("first definition", at: first.location)], fix: fixForOneDeployer
+      ).mitigated(by: "the kustomization cannot be built, so neither replaces the other")
+    }
     let deployers = [first, object].map { cluster.inputs.deployment.sourcesOfFiles[$0.file.path] }
     let hasOneDeployer =
       !cluster.inputs.deployment.isGitOps
@@ -175,10 +183,11 @@ extension Objects {
         ? "is defined more than once in this file"
         : "is also defined in \(first.location.path.shownPath), and both files are deployed",
       related: [Related("first definition", at: first.location)],
-      fix: hasOneDeployer
-        ? "If the definitions are meant to be separate objects, rename one. Otherwise, merge them."
-        : nil)
+      fix: hasOneDeployer ? fixForOneDeployer : nil)
   }
+
+  private static let fixForOneDeployer: Fix =
+    "If the definitions are meant to be separate objects, rename one. Otherwise, merge them."
 
   private static let fixForDefinitions: Fix = """
     Keep the definition that matches the running release, and remove the other from the files. Do \

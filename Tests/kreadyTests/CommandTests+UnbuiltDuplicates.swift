@@ -1,0 +1,25 @@
+import Foundation
+import Testing
+
+extension CommandTests {
+  /// The namespace of the overlay gives both objects the same identity.
+  @Test func aRejectedOverlayDeploysNoDuplicate() throws {
+    let text = """
+      one kustomization includes both
+      -- kustomization.yaml
+      namespace: shop
+      resources: [mail, wiki]
+      -- mail/kustomization.yaml
+      resources: [a.yaml]
+      -- mail/a.yaml
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: mail}, data: {app: mail}}
+      -- wiki/kustomization.yaml
+      resources: [a.yaml]
+      -- wiki/a.yaml
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: wiki}, data: {app: wiki}}
+      """
+    let phrase = try writeFiles(text, to: "in")
+    let report = try run("audit", "in", "--now", "2027-01-01", "--all").out
+    #expect(report.split(whereSeparator: \.isWhitespace).joined(separator: " ").contains(phrase))
+  }
+}
