@@ -87,6 +87,16 @@ extension Objects {
       {apiVersion: v1, kind: ConfigMap, metadata: {name: mail, namespace: shop}, data: {size: small}}
       -- apps/wiki/a.yaml --
       {apiVersion: v1, kind: ConfigMap, metadata: {name: ↓mail, namespace: shop}, data: {size: large}}
+      # fails, mitigated: only the labels of the copy differ
+      -- argo/apps.yaml --
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: apps}
+      spec: {source: {path: apps}}
+      -- apps/a.yaml --
+      {apiVersion: v1, kind: Service, metadata: {name: a, namespace: shop, labels: {app: a}}, spec: {ports: [{port: 80}]}}
+      -- apps/b.yaml --
+      {apiVersion: v1, kind: Service, metadata: {name: ↓a, namespace: shop}, spec: {ports: [{port: 80}]}}
       # fails: Flux deploys both to one namespace
       -- clusters/berlin/sync.yaml --
       apiVersion: kustomize.toolkit.fluxcd.io/v1
@@ -174,6 +184,10 @@ extension Objects {
         related: [Related("first definition", at: first.location)], fix: fixForOneDeployer
       ).mitigated(by: "the kustomization cannot be built, so neither replaces the other")
     }
+    // Each Kustomization may add labels of its own. Pruning either copy can still delete the object.
+    let isCopy: Bool =
+      first.file !== object.file && object.namespace != nil && object.spec != nil
+      && settings(of: first) == settings(of: object)
     let deployers = [first, object].map { cluster.inputs.deployment.sourcesOfFiles[$0.file.path] }
     let hasOneDeployer =
       !cluster.inputs.deployment.isGitOps
@@ -183,7 +197,8 @@ extension Objects {
         ? "is defined more than once in this file"
         : "is also defined in \(first.location.path.shownPath), and both files are deployed",
       related: [Related("first definition", at: first.location)],
-      fix: hasOneDeployer ? fixForOneDeployer : nil)
+      fix: hasOneDeployer ? fixForOneDeployer : nil
+    ).mitigated(by: isCopy ? "both definitions have the same spec" : nil)
   }
 
   private static let fixForOneDeployer: Fix =
@@ -231,6 +246,10 @@ extension Objects {
       cluster.objects("Application").isEmpty, cluster.objects("ApplicationSet").isEmpty
     else { return nil }
     return first
+  }
+
+  private static func settings(of object: Object) -> [[UInt8]?] {
+    [object.spec.map(Canonical.text), object.metadata["annotations"].map(Canonical.text)]
   }
 
   /// Whether two roles differ only in the order of their lists, or in what these repeat.
