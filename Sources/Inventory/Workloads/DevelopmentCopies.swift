@@ -186,7 +186,8 @@ struct DevelopmentCopies: Sendable {
   /// `test` counts only in a namespace that ends in `-test`.
   private static func isLabelled(_ object: Object) -> Bool {
     object.labels.pairs.contains {
-      ["env", "environment"].contains($0.key.lastPiece("/"))
+      if $0.key.lastPiece("/") == "instance" { return $0.value == "staging" }
+      return ["env", "environment"].contains($0.key.lastPiece("/"))
         && (["staging", "uat", "preprod", "lab", "sandbox"].contains($0.value)
           || $0.value == "test" && object.namespace?.hasSuffix("-test") == true)
     }
