@@ -122,9 +122,7 @@ public final class Object: Sendable {
   public var title: String {
     if name.isEmpty { return kind }
     let title = namespace.map { "\($0)/\(kind)/\(name)" } ?? "\(kind)/\(name)"
-    // To be read as YAML, `{{ name }}` of a template was changed into `${ name }}`.
-    return title.holds("}}")
-      ? title.replacing("${ ", with: "{{ ").replacing("${.", with: "{{.") : title
+    return title.withPlaceholdersAsWritten
   }
 }
 

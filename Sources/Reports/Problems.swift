@@ -130,7 +130,8 @@ extension Problem {
       && ["versions", "objects"].contains(rule.area)
     return findings.map { finding in
       let isQualified = hasSeveral && finding.object?.namespace != nil
-      let name = isQualified ? finding.nameInNamespace : finding.shortName(below: root)
+      let read = isQualified ? finding.nameInNamespace : finding.shortName(below: root)
+      let name = read.withPlaceholdersAsWritten
       guard hasKinds, let kind = finding.object?.kind else { return name }
       return "\(kind) \(name)"
     }
