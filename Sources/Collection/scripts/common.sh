@@ -62,10 +62,11 @@ redact() {
       # What stands before a secret without a name in a command or an address.
       nameless = "((--user| -u|etcdctl_user)[ =]+(" quote ")?[a-z][a-z0-9_.@-]*:|" \
         "(k3s|rke2) (server|agent)( [^|;&]*)? -t[ =]|^[ \t]*\047?-t=|redis-cli( [^|;&\\\\]*)? -a |" \
-        "(mysql|mariadb)[a-z]* ([^|;&\\\\]* )?-u ?[a-z]+ -p|auth-pass [a-z0-9_-]+ |(with password|identified by) |" \
+        "auth-pass [a-z0-9_-]+ |(with password|identified by) |" \
         "authorization(" quote ")?: *(" quote ")?(bearer|basic|token) |" \
         "api/webhooks/|/webhookb2/|hc-ping[.]com/|/v3/import/|([?&]|u0026)sig=|" \
         "u003cpassword\\\\u003e)(" quote ")?"
+      unquoted = "^([^ \t\"\047\\\\,]|\\\\u0026)+"
       # The installer of k3s writes each word of a unit in quotes, on a line of its own.
       ending = "[\"\047]?,?[ \t\r]*\\\\?$"
       # With those in withoutTokens, the prefixes that the audit knows.

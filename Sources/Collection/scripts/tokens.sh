@@ -47,6 +47,20 @@ token_functions='
     return joined(pieces, 1, count)
   }
 
+  # mysql -pPASSWORD, wherever it stands in the command. -P is the port.
+  function withoutMySQL(text,  pieces, count, i, isClient, command) {
+    count = splitAround(text, pieces, " -p")
+    for (i = 3; i <= count; i += 2) {
+      command = pieces[i - 2] " "
+      gsub(/\\\\\\n/, " ", command)
+      if (sub(/^.*([|;&]|\\n|\\u0026)/, "", command)) isClient = 0
+      # After a slash it may be a folder, as in find /backup/mysql -print.
+      if ((" " command) ~ /([^A-Za-z0-9\/-]|\\t|bin\/|[.]\/)(mysql|mariadb)[a-z-]* /) isClient = 1
+      if (isClient) pieces[i] = substr(withoutNext("\n" pieces[i], "^\n(" quote ")?", unquoted), 2)
+    }
+    return joined(pieces, 1, count)
+  }
+
   function withoutTokens(text, lower,  out, found, at, password) {
     # Base64 of gzip, key stores, keys in DER and kubeconfigs. k3s, Rancher and Helm keep copies of objects so.
     if (lower ~ /h4si|u3\+7q|"m[chi]|yxbpvm/ &&
@@ -58,8 +72,9 @@ token_functions='
       out = ""
     }
     if (lower ~ /authorization|user|-u|-t[ =]|-a |pass|identified|\/webhook|hc-ping|\/import\/|sig=/) {
-      text = withoutNext(text, nameless, "^([^ \t\"\047\\\\,]|\\\\u0026)+")
+      text = withoutNext(text, nameless, unquoted)
     }
+    if (lower ~ /mysql|mariadb/) text = withoutMySQL(text)
     while (index(text, "@tcp(") && match(text, /:[^ "\047\\\/][^ "\047\\]*@tcp\(/)) {
       out = out substr(text, 1, RSTART)
       found = substr(text, RSTART + 1, RLENGTH - 6)
