@@ -11,4 +11,13 @@ import Testing
     if case .fails(let failure)? = faults.verdict { details = failure.details }
     #expect(details == ["a", "b"])
   }
+
+  @Test func aWorseEffectOfOneCauseCountsOnce() {
+    var faults = Faults(joiningRepeats: true)
+    faults.add(Verdict.fails("is slow").mitigated(by: "it works"), as: "port", cause: "a")
+    faults.add(Verdict.fails("is down"), as: "port", cause: "a")
+    var words: [String] = []
+    if case .fails(let failure)? = faults.verdict { words = failure.details + [failure.message] }
+    #expect(words == ["port", "is down"])
+  }
 }

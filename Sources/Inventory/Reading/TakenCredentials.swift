@@ -149,8 +149,8 @@ extension Object {
       && !file.path.hasPrefix("/etc/") && !file.path.holds("etc/rancher/")
   }
 
-  /// The first plain-text key in an EncryptionConfiguration that Cluster API, kops or RKE writes.
-  public var embeddedEncryptionKey: Node? {
+  /// The plain-text keys in an EncryptionConfiguration that Cluster API, kops or RKE writes.
+  public var embeddedEncryptionKeys: [Node] {
     let kubeadm: Node? =
       spec["kubeadmConfigSpec"] ?? node.at("spec.template.spec.kubeadmConfigSpec")
     let ofRKE: Node? = node.at("services.kube-api.secrets_encryption_config.custom_config")
@@ -160,13 +160,12 @@ extension Object {
       else { continue }
       for document in content.embeddedDocuments { keys += document.encryptionKeys }
     }
-    for key in keys {
+    return keys.compactMap { (key: Node) -> Node? in
       let text: String = key["secret"]?.text ?? ""
       // Keys have 16, 24 or 32 bytes.
-      guard [24, 32, 44].contains(text.utf8.count) else { continue }
-      if LiteralCredential.wasTaken(text) { return key["secret"] }
+      guard [24, 32, 44].contains(text.utf8.count) else { return nil }
+      return LiteralCredential.wasTaken(text) ? key["secret"] : nil
     }
-    return nil
   }
 
   /// The secrets that the reader took out of the document, by their paths.

@@ -43,27 +43,31 @@ extension Backup {
     judging: \.veleroSchedules
   ) { schedule, cluster in
     let template = schedule.spec["template"]
+    var faults = Faults(joiningRepeats: true)
     if let ttl = template["ttl"], let text = ttl.string, GoDuration.nanoseconds(text) == nil,
       let seconds = GoDuration.seconds(text)
     {
-      return .fails(
-        "has the ttl \(text), but Velero's largest unit is hours", at: ttl.location,
-        fix: Fix("Set ttl: \(seconds / 3600)h."))
+      faults.add(
+        Verdict.fails(
+          "has the ttl \(text), but Velero's largest unit is hours", at: ttl.location,
+          fix: Fix("Set ttl: \(seconds / 3600)h.")), as: "ttl")
     }
     if let all = template["excludedNamespaces"].items.first(where: { $0.text == "*" }) {
-      return .fails("excludes every namespace", at: all.location)
+      faults.add(
+        Verdict.fails("excludes every namespace", at: all.location), as: "excludedNamespaces")
     }
-    guard cluster.isWhole else { return .passes }
+    guard cluster.isWhole else { return faults.verdict ?? .passes }
     let known = cluster.objects("Namespace", group: "").map(\.name)
     for node in template["includedNamespaces"].items {
       guard let name = node.text, !name.holds("*"), !known.contains(name),
         !name.contains(where: \.isNumber), let meant = nearest(to: name, among: known),
         !template["includedNamespaces"].items.contains(where: { $0.text == meant })
       else { continue }
-      return .fails(
-        "includes the namespace \(name), which does not exist; did you mean \(meant)?",
-        at: node.location)
+      faults.add(
+        Verdict.fails(
+          "includes the namespace \(name), which does not exist; did you mean \(meant)?",
+          at: node.location), as: "namespace \(name)")
     }
-    return .passes
+    return faults.verdict ?? .passes
   }
 }

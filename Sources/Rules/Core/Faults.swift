@@ -8,7 +8,7 @@ struct Faults {
   private var parts: [Failure.Part] = []
   private var details: [String] = []
 
-  /// By detail and message, the rank of each failure so far; nil if repeated ones count.
+  /// By cause, the rank of each failure so far; nil if repeated ones count.
   private var ranks: [String: Int]?
 
   /// `joiningRepeats` is for references, where one missing target is one fault.
@@ -19,18 +19,20 @@ struct Faults {
   var verdict: Verdict? { shown?.covering(parts).listing(details.asDetails) }
 
   /// A failure needs a place of its own, or `fallback`. Other verdicts count only if nothing fails.
+  /// `cause` identifies repeats where the detail and the message do not. It is never shown.
   mutating func add(
     _ verdict: Verdict, as detail: String, in container: String? = nil,
-    orAt fallback: Location? = nil
+    orAt fallback: Location? = nil, cause: String? = nil
   ) {
     var rank = 1
     // In the arguments and variables of a container, `$(NAME)` is no placeholder.
     if case .fails(let failure) = verdict, container != nil || !failure.pointsToUnknown {
       rank = failure.mitigation == nil ? 3 : 2
-      let key: String = detail + failure.message
-      if let known = ranks?[key], known >= rank { return }
+      let key: String = cause ?? (detail + failure.message)
+      let known: Int = ranks?[key] ?? 0
+      if known >= rank { return }
       ranks?[key] = rank
-      details.append(detail.withoutCredentialsInURLs)
+      if known == 0 { details.append(detail.withoutCredentialsInURLs) }
       if let place = failure.location ?? fallback {
         parts.append(Failure.Part(at: place, container: container))
       }

@@ -60,6 +60,7 @@ extension Network {
       return .notApplicable
     }
     let settings = cluster.settings(of: container, in: workload)
+    var faults = Faults(joiningRepeats: true)
     for setting in settings
     where setting.value.holds("127.0.0.1") || setting.value.holds("localhost") {
       let name = setting.name.lowercased()
@@ -85,11 +86,14 @@ extension Network {
         service.ports.contains { cluster.traffic.target(of: $0, in: workload).number == port }
       }
       guard let service else { continue }
-      return .fails(
-        "listens on \(address.host):\(port), where Service \(service.name) cannot reach it",
-        at: setting.node.location,
-        related: [Related("the Service", at: service.location)])
+      faults.add(
+        Verdict.fails(
+          "listens on \(address.host):\(port), where Service \(service.name) cannot reach it",
+          at: setting.node.location,
+          related: [Related("the Service", at: service.location)]), as: "port \(port)",
+        cause: String(port))
     }
+    if let found = faults.verdict { return found }
     // `$(NAME)` and `${POD_IP}` usually stand for the address of the pod.
     for setting in settings where setting.value.hasPrefix("${") && !setting.value.holds("_IP") {
       let name = setting.name.lowercased()

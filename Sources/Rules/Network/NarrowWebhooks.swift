@@ -118,6 +118,7 @@ extension Network {
   ) { webhook, cluster in
     guard webhook.refusesWhenDown, webhook.selects(Labels(nil)) else { return .passes }
     var isUnknown = false
+    var faults = Faults()
     for resource in vital where resource.isSeen(by: webhook) {
       // network/webhook-failure-policy reports these where one pod serves the webhook.
       if resource.name == "pods/binding", webhook.seesPods || !isReplicated(webhook, in: cluster) {
@@ -128,10 +129,13 @@ extension Network {
         guard webhook.node["matchConditions"].items.allSatisfy(exemptsOnePerson) else {
           return .notAssessed(missing: .other("a manual review of the webhook's matchConditions"))
         }
-        return .fails("blocks all writes to \(resource.name) while it is down")
+        faults.add(
+          Verdict.fails("blocks all writes to \(resource.name) while it is down"), as: resource.name
+        )
       }
       isUnknown = isUnknown || reached.contains(nil)
     }
+    if let found = faults.verdict { return found }
     return isUnknown ? .notAssessed(missing: .objects("Namespace")) : .passes
   }
 

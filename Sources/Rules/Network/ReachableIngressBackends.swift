@@ -95,10 +95,13 @@ extension Network {
   ) { routed, cluster in
     let controllers = routed.controllers
     var (dependsOnPlugin, isUnsure) = (false, false)
+    var faults = Faults(joiningRepeats: true)
     for (service, port) in routed.backends {
       for workload in cluster.workloads(of: service) {
         let target = cluster.traffic.target(of: port, in: workload)
-        if let failure = closedEgress(of: controllers, to: target, in: cluster) { return failure }
+        if let failure = closedEgress(of: controllers, to: target, in: cluster) {
+          faults.add(failure, as: "egress to port \(target.shown)")
+        }
         let reach = cluster.traffic.networkReach(of: workload)
         let isolating = reach.limits(.ingress)
         if cluster.traffic.mayBeIsolated(workload, .ingress) { isUnsure = true }
@@ -120,22 +123,30 @@ extension Network {
           dependsOnPlugin = true
           continue
         }
-        if cluster.traffic.mayObeyPlugin(workload, .ingress) { return otherPolicies }
+        if cluster.traffic.mayObeyPlugin(workload, .ingress) {
+          faults.add(doubt: otherPolicies)
+          continue
+        }
         guard cluster.isWhole || workload.object.folder == routed.object.folder else {
-          return .notAssessed(missing: .wholeCluster)
+          faults.add(doubt: .notAssessed(missing: .wholeCluster))
+          continue
         }
         guard let controller = controllers.first else {
-          return .notAssessed(missing: .other("the ingress controller's workload"))
+          faults.add(doubt: .notAssessed(missing: .other("the ingress controller's workload")))
+          continue
         }
         let rule = "port \(target.shown) from \(controller.title)"
-        return .fails(
-          "cannot reach \(workload.title): no NetworkPolicy allows \(rule)",
-          related: isolating.prefix(2).map {
-            Related("a NetworkPolicy that isolates the pods", at: $0.location)
-          }
-        ).mitigated(by: doubtAboutPolicies(in: cluster))
+        faults.add(
+          Verdict.fails(
+            "cannot reach \(workload.title): no NetworkPolicy allows \(rule)",
+            related: isolating.prefix(2).map {
+              Related("a NetworkPolicy that isolates the pods", at: $0.location)
+            }
+          ).mitigated(by: doubtAboutPolicies(in: cluster)),
+          as: "port \(target.shown) of \(workload.name)")
       }
     }
+    if let found = faults.verdict { return found }
     if dependsOnPlugin {
       return .notAssessed(missing: .other("a connection test from the ingress controller"))
     }

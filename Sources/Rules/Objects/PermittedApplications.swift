@@ -115,11 +115,12 @@ extension Objects {
     let unknown = Verdict.notAssessed(missing: .other("what else Argo CD adds to its projects"))
     let (destinations, patterns) = (project.destinations, project.patterns)
     let showsAll = cluster.isWhole && cluster.shows("Secret")
+    var faults = Faults(joiningRepeats: true)
     if !project.plainDestinations.contains(ArgoProject.key(of: spec["destination"])),
       let (part, node) = refusedPart(of: spec["destination"], by: destinations)
     {
-      if member.widened.contains("cluster") || destinations.isEmpty { return unknown }
-      return Verdict.fails(
+      if destinations.isEmpty { return unknown }
+      let failure = Verdict.fails(
         "deploys to \(part) \(node.text ?? ""), which AppProject \(name) does not permit",
         at: node.location,
         related: [Related("the permitted destinations", at: project.place(of: "destinations"))],
@@ -127,6 +128,7 @@ extension Objects {
       ).relying(on: destinations)
         .mitigated(
           by: showsAll || part == "namespace" ? nil : "a Secret may add the cluster to the project")
+      faults.add(member.widened.contains("cluster") ? unknown : failure, as: part)
     }
     for source in member.application.argoSources {
       guard let node = source["repoURL"].given, let text = node.text else { continue }
@@ -136,16 +138,21 @@ extension Objects {
       {
         continue
       }
-      if member.widened.contains("repository") || patterns.isEmpty { return unknown }
+      if member.widened.contains("repository") || patterns.isEmpty {
+        return faults.verdict ?? unknown
+      }
       let place: Location = project.place(of: "sourceRepos")
-      return Verdict.fails(
-        "uses a source repository that AppProject \(name) does not permit",
-        at: node.location, related: [Related("the permitted repositories", at: place)],
-        fix: "Add the repoURL to the AppProject's sourceRepos, with the same protocol."
-      ).relying(on: project.repositories)
-        .mitigated(by: showsAll ? nil : "a Secret may add the repository to the project")
+      // The detail omits the URL, which can contain a token.
+      faults.add(
+        Verdict.fails(
+          "uses a source repository that AppProject \(name) does not permit",
+          at: node.location, related: [Related("the permitted repositories", at: place)],
+          fix: "Add the repoURL to the AppProject's sourceRepos, with the same protocol."
+        ).relying(on: project.repositories)
+          .mitigated(by: showsAll ? nil : "a Secret may add the repository to the project"),
+        as: "repository", cause: url)
     }
-    return .passes
+    return faults.verdict ?? .passes
   }
 
   private static func fixForNamespace(besides destinations: [Node]) -> Fix? {

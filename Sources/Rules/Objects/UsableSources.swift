@@ -79,19 +79,22 @@ extension Objects {
       ).relying(on: [spec["type"]])
     }
     let sources = spec["sources"].items
+    var faults = Faults(joiningRepeats: true)
     for file in sources.flatMap({ $0["helm"]["valueFiles"].items }) {
       guard let first = file.text?.pieces("/").first, first.hasPrefix("$"),
         first.dropFirst().first?.isLowercase == true,
         !sources.contains(where: { $0["ref"]?.text?[...] == first.dropFirst() })
       else { continue }
-      return .fails(
-        "takes values from \(first), but no source has ref: \(first.dropFirst())",
-        at: file.location,
-        fix: "Add a source with this ref, and point its repoURL at the values repository.",
-        whateverValue: true
-      ).relying(on: sources.map { $0["ref"] })
+      faults.add(
+        Verdict.fails(
+          "takes values from \(first), but no source has ref: \(first.dropFirst())",
+          at: file.location,
+          fix: "Add a source with this ref, and point its repoURL at the values repository.",
+          whateverValue: true
+        ).relying(on: sources.map { $0["ref"] }), as: "ref \(String(first.dropFirst()).ifValidName)"
+      )
     }
-    return .passing(onStartOf: spec["url"])
+    return faults.verdict ?? .passing(onStartOf: spec["url"])
   }
 
   /// The patterns for `spec.url` in fluxcd/source-controller `api/v1`.

@@ -77,7 +77,11 @@ extension Observability {
     judging: \.prometheusInputs
   ) { input, _ in
     let object = input.object
-    guard object.kind == "ConfigMap" else { return verdict(onGroups: object.spec["groups"].items) }
+    var faults = Faults()
+    guard object.kind == "ConfigMap" else {
+      addMistakes(inGroups: object.spec["groups"].items, to: &faults)
+      return faults.verdict ?? .passes
+    }
     var result = Verdict.notApplicable
     for entry in object.node["data"].entries
     where entry.key.isYAMLFile || entry.key.hasSuffix("rules") {
@@ -87,37 +91,45 @@ extension Observability {
       guard let text = entry.value.string, text.holds("expr:"), !text.holds("xxx"),
         let groups = entry.value.embeddedDocuments.first?["groups"]
       else { continue }
-      result = verdict(onGroups: groups.items)
-      if case .fails = result { break }
+      addMistakes(inGroups: groups.items, to: &faults)
+      result = .passes
     }
-    return result
+    return faults.verdict ?? result
   }
 
-  private static func verdict(onGroups all: [Node]) -> Verdict {
+  private static func addMistakes(inGroups all: [Node], to faults: inout Faults) {
     var groups: Set<String> = []
     for name in all.compactMap({ $0["name"] })
     where !groups.insert(name.text ?? "").inserted {
-      return .fails("cannot be loaded: two groups are named \(name.text ?? "")", at: name.location)
+      faults.add(
+        Verdict.fails(
+          "cannot be loaded: two groups are named \(name.text ?? "")", at: name.location),
+        as: "group \(name.text ?? "")")
     }
     for rule in all.flatMap({ $0["rules"].items }) {
       let name = (rule["alert"] ?? rule["record"])?.text ?? "a rule"
       if let node = rule["expr"], !node.isUnknown, let mistake = Query(node.text ?? "").mistake {
-        return .fails("cannot be loaded: in \(name), \(mistake)", at: node.location)
+        faults.add(
+          Verdict.fails("cannot be loaded: in \(name), \(mistake)", at: node.location),
+          as: "expr of \(name)")
       }
       for entry in rule["annotations"].entries + rule["labels"].entries where rule["alert"] != nil {
         guard let mistake = mistake(inTemplate: entry.value.text ?? "") else { continue }
         // At the template itself, the finding would count as one about a placeholder.
-        return .fails("cannot be loaded: in \(name), \(mistake)", at: rule["alert"]?.location)
+        faults.add(
+          Verdict.fails("cannot be loaded: in \(name), \(mistake)", at: rule["alert"]?.location),
+          as: "template of \(name)")
       }
       guard let node = rule["for"].given, let text = node.text, text != "0", !text.isEmpty,
         !node.isUnknown
       else { continue }
       if !isPrometheusDuration(text) {
-        return .fails(
-          "cannot be loaded: in \(name), \(text) is not a duration such as 5m", at: node.location)
+        faults.add(
+          Verdict.fails(
+            "cannot be loaded: in \(name), \(text) is not a duration such as 5m", at: node.location),
+          as: "duration of \(name)")
       }
     }
-    return .passes
   }
 
   static func isPrometheusDuration(_ text: String) -> Bool {

@@ -5,7 +5,11 @@ import YAML
 
 extension Storage {
   /// The failure of a workload that mounts the ReadWriteOnce claim of another one.
-  static func rivalry(_ workload: Workload, _ cluster: Cluster) -> Verdict? {
+  /// The verdict includes the `earlier` faults.
+  static func rivalry(
+    _ workload: Workload, _ cluster: Cluster, after earlier: Faults = Faults(joiningRepeats: true)
+  ) -> Verdict? {
+    var faults = earlier
     for volume in workload.unreplacedVolumes {
       guard let reference = volume["persistentVolumeClaim"]["claimName"], let name = reference.text,
         let claim = cluster.referenced("PersistentVolumeClaim", name, from: workload.object),
@@ -16,19 +20,19 @@ extension Storage {
       let runTogether = cluster.isWhole || own.file === other.file || areDeployed
       let hasClass =
         cluster.storageClass(named: claim.spec["storageClassName"]?.text, for: claim) != nil
-      return Verdict.fails(
+      let failure = Verdict.fails(
         "shares claim \(name) with \(rival.title), but only one node can attach it",
         at: reference.location, related: [Related("the other workload", at: rival.location)],
         fix: sharedClaimFix
       ).mitigated(by: hasClass ? nil : "its storage class may keep both on one node")
         .mitigated(by: runTogether ? nil : "only one of the two may be deployed")
+      faults.add(failure, as: "shared claim \(name)")
     }
-    return nil
+    return faults.verdict
   }
 
   /// The failure of a Deployment whose pods would need a disk twice that the pod itself names.
-  static func contestedDisk(_ workload: Workload, _ cluster: Cluster) -> Verdict? {
-    guard let disk = workload.template.volumes.first(where: Workloads.isDisk) else { return nil }
+  static func contestedDisk(_ disk: Node, _ workload: Workload, _ cluster: Cluster) -> Verdict? {
     let name = disk["name"]?.text ?? ""
     if let replicas = cluster.mostReplicas(of: workload), replicas > 1 {
       return .fails(
@@ -40,6 +44,20 @@ extension Storage {
       "can get stuck during a rolling update, because the old pod is still using disk \(name)",
       at: disk["name"]?.location, fix: fixOfStrategy(workload, cluster)
     ).relying(on: [workload.spec["strategy"]])
+  }
+
+  /// Redis does not lock its files: the new server loads them before the old one has saved.
+  static func ownsFiles(_ container: Container) -> Bool {
+    container.image?.isDatabase == true || container.keepsDatabaseFiles
+      || ["redis", "redis-stack", "redis-stack-server", "valkey"].contains(
+        container.image?.baseName)
+        && container.mount(of: "/data") != nil && !savesNothing(container)
+  }
+
+  private static func savesNothing(_ redis: Container) -> Bool {
+    let line = redis.arguments.map { $0.text?.isEmpty == false ? $0.text ?? "" : "''" }.joined(
+      separator: " ")
+    return (line.holds("--save ''") || line.holds("--save \"\"")) && !line.holds("appendonly yes")
   }
 
   /// Why a stuck update of the workload holds up no application.

@@ -198,7 +198,10 @@ extension Storage {
     }
     let isPinned = workload.template.onlyNode != nil || requires("podAffinity", workload)
     if isPinned, !overlapsOnData(workload, cluster) { return .passes }
-    if !isPinned, let failure = contestedDisk(workload, cluster) { return failure }
+    var faults = Faults(joiningRepeats: true)
+    for disk in workload.template.volumes where !isPinned && Workloads.isDisk(disk) {
+      if let failure = contestedDisk(disk, workload, cluster) { faults.add(failure, as: "disk") }
+    }
     var unknown = false
     for volume in workload.template.volumes {
       guard let reference = volume["persistentVolumeClaim"]["claimName"],
@@ -206,7 +209,10 @@ extension Storage {
       else { continue }
       let claim = cluster.referenced("PersistentVolumeClaim", name, from: workload.object)
       let modes = claim?.spec["accessModes"].items.compactMap(\.text) ?? []
-      if modes.contains(where: hasPlaceholder) { return .notAssessed(missing: .finalValues) }
+      if modes.contains(where: hasPlaceholder) {
+        faults.add(doubt: .notAssessed(missing: .finalValues))
+        continue
+      }
       let isShared =
         modes.isEmpty || modes.contains { $0.hasSuffix("Many") }
         || claim.map(cluster.isOnFileShare) == true
@@ -216,10 +222,12 @@ extension Storage {
         else {
           continue
         }
-        return .fails(
-          "starts a second server on PVC \(name) during each rolling update, which can get stuck or corrupt the data",
-          at: reference.location, fix: fixOfStrategy(workload, cluster)
-        ).relying(on: [strategy.node])
+        faults.add(
+          Verdict.fails(
+            "starts a second server on PVC \(name) during each rolling update, which can get stuck or corrupt the data",
+            at: reference.location, fix: fixOfStrategy(workload, cluster)
+          ).relying(on: [strategy.node]), as: "claim \(name)", cause: name)
+        continue
       }
       let related = [Related("the PersistentVolumeClaim", at: claim.location)]
       let harm = overlapsOnData(workload, cluster) ? "get stuck or corrupt its data" : "get stuck"
@@ -230,25 +238,28 @@ extension Storage {
       if let replicas = cluster.mostReplicas(of: workload), replicas > 1 {
         let written = cluster.controller(of: workload).spec["replicas"]?.int
         let scaled = replicas == written ? "" : " at its autoscaler's maximum"
-        return .fails(
-          "mounts claim \(name) in \(replicas) replicas\(scaled), but only one node can attach it",
-          at: reference.location, related: related,
-          fix: strategy.kind == "Rollout" ? fixOfStrategy(workload, cluster) : nil
-        ).mitigated(by: doubt)
+        faults.add(
+          Verdict.fails(
+            "mounts claim \(name) in \(replicas) replicas\(scaled), but only one node can attach it",
+            at: reference.location, related: related,
+            fix: strategy.kind == "Rollout" ? fixOfStrategy(workload, cluster) : nil
+          ).mitigated(by: doubt), as: "claim \(name)", cause: name)
+        continue
       }
       if surges(workload, cluster) {
-        return .fails(
-          doubt == nil
-            ? "can \(harm) during a rolling update, because the old pod is still using PVC \(name)"
-            : "shares claim \(name) between two pods during a rolling update, which works only on one node",
-          at: reference.location, related: related, fix: fixOfStrategy(workload, cluster),
-          leading: doubt == nil ? ["workloads/readiness-probe"] : []
-        ).relying(on: [strategy.node])
-          .mitigated(by: doubt)
-          .mitigated(by: roleAsTool(workload, cluster)?.reason)
+        faults.add(
+          Verdict.fails(
+            doubt == nil
+              ? "can \(harm) during a rolling update, because the old pod is still using PVC \(name)"
+              : "shares claim \(name) between two pods during a rolling update, which works only on one node",
+            at: reference.location, related: related, fix: fixOfStrategy(workload, cluster),
+            leading: doubt == nil ? ["workloads/readiness-probe"] : []
+          ).relying(on: [strategy.node])
+            .mitigated(by: doubt)
+            .mitigated(by: roleAsTool(workload, cluster)?.reason), as: "claim \(name)", cause: name)
       }
     }
-    if let failure = rivalry(workload, cluster) { return failure }
+    if let found = rivalry(workload, cluster, after: faults) { return found }
     return unknown ? .notAssessed(missing: .objects("PersistentVolumeClaim")) : .passes
   }
 
@@ -269,20 +280,6 @@ extension Storage {
     // Only Recreate waits until the old pod has ended.
     return replicas == 1 && cluster.strategy(of: workload)?.isRecreate == false
       && workload.template.running.contains { ownsFiles($0) && !$0.rests }
-  }
-
-  /// Redis does not lock its files: the new server loads them before the old one has saved.
-  static func ownsFiles(_ container: Container) -> Bool {
-    container.image?.isDatabase == true || container.keepsDatabaseFiles
-      || ["redis", "redis-stack", "redis-stack-server", "valkey"].contains(
-        container.image?.baseName)
-        && container.mount(of: "/data") != nil && !savesNothing(container)
-  }
-
-  private static func savesNothing(_ redis: Container) -> Bool {
-    let line = redis.arguments.map { $0.text?.isEmpty == false ? $0.text ?? "" : "''" }.joined(
-      separator: " ")
-    return (line.holds("--save ''") || line.holds("--save \"\"")) && !line.holds("appendonly yes")
   }
 
   /// Whether the database has its files there, and not only its dumps or scripts.

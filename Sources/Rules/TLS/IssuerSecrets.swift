@@ -101,6 +101,7 @@ extension TLS {
       let home = [release.values["clusterResourceNamespace"].text, release.targetNamespace]
         .compactMap(\.self).first(where: { !$0.isEmpty })
     else { return .notAssessed(missing: .other("cert-manager's settings")) }
+    var faults = Faults(joiningRepeats: true)
     for reference in references {
       let node: Node = reference["name"] ?? reference
       let name = node.text ?? ""
@@ -110,12 +111,14 @@ extension TLS {
           let text = key.text,
           let written = cluster.writtenSecret(name, lacking: text, for: own), written.isCertain
         else { continue }
-        return .fails(
-          "needs key \(text.unlessSecret), but Secret \(name) has only \(written.keys.firstNames)",
-          at: key.location, related: [Related("the Secret", at: own.location)],
-          fix:
-            "Correct the key in the issuer, or add it to the Secret. Keep the existing keys, which others may read."
-        )
+        faults.add(
+          Verdict.fails(
+            "needs key \(text.unlessSecret), but Secret \(name) has only \(written.keys.firstNames)",
+            at: key.location, related: [Related("the Secret", at: own.location)],
+            fix:
+              "Correct the key in the issuer, or add it to the Secret. Keep the existing keys, which others may read."
+          ), as: "key of \(name.asSecretName)")
+        continue
       }
       // Other programs have Secrets of such names too, and controllers copy them.
       let signs: [StaticString] = ["reflect", "replicat", "kubed"]
@@ -126,13 +129,17 @@ extension TLS {
         !found.contains(where: {
           $0.kind.hasPrefix("Cluster") || signs.contains(where: $0.file.bytes.holds)
         })
-      else { return .notAssessed(missing: .objects("Secret")) }
-      return .fails(
-        "reads Secret \(name) from \(home), but the Secret exists only in \(other.namespace ?? "")",
-        at: node.location,
-        related: [Related("the Secret", at: other.location)])
+      else {
+        faults.add(doubt: .notAssessed(missing: .objects("Secret")))
+        continue
+      }
+      faults.add(
+        Verdict.fails(
+          "reads Secret \(name) from \(home), but the Secret exists only in \(other.namespace ?? "")",
+          at: node.location,
+          related: [Related("the Secret", at: other.location)]), as: "Secret \(name.asSecretName)")
     }
-    return .passes
+    return faults.verdict ?? .passes
   }
 
   private static func clusterIssuers(_ cluster: Cluster) -> [Object] {

@@ -88,18 +88,29 @@ extension TLS {
     judging: \.installerFiles
   ) { subject, _ in
     let (file, secrets) = (subject.object, subject.secrets)
-    if secrets.isEmpty, let key = file.embeddedEncryptionKey {
+    let keys: [Node] = file.embeddedEncryptionKeys
+    var places: [Location] = secrets.map { $0.location }
+    var details: [String] = secrets.map { $0.name?.ifValidName ?? "?" }
+    var seen: Set<Location> = Set(places)
+    for key in keys where seen.insert(key.location).inserted {
+      places.append(key.location)
+      details.append("encryption key")
+    }
+    if secrets.isEmpty, let key = keys.first {
       return .fails(
         "contains an encryption key in plain text", at: key.location,
         fix: """
           If others could read the key, rotate it and rewrite all encrypted resources. Keep the old \
           key to restore earlier snapshots. Encrypt the file with SOPS, or keep it outside the \
           repository. With Cluster API, use contentFrom.secret.
-          """)
+          """
+      ).covering(places: places).listing(details.asDetails)
     }
     guard let first = secrets.first else { return .passes }
     let names = secrets.compactMap(\.name).shortList(3)
-    let verdict = Verdict.fails("contains \(names) in plain text", at: first.location)
+    let verdict = Verdict.fails("contains \(names) in plain text", at: first.location).covering(
+      places: places
+    ).listing(details.asDetails)
     // docs.k3s.io/cli/token and docs.rke2.io/security/token
     if file.kind == "RancherConfiguration", names == "token" {
       return verdict.advising(
@@ -152,7 +163,7 @@ extension Cluster {
           found.append(InstallerFile(object: object))
         }
         found[found.count - 1].add(object)
-      } else if object.embeddedEncryptionKey != nil, isInRepository(object) {
+      } else if !object.embeddedEncryptionKeys.isEmpty, isInRepository(object) {
         found.append(InstallerFile(object: object))
       }
     }

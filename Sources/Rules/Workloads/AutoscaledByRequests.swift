@@ -79,6 +79,7 @@ extension Workloads {
     let resources = utilizationMetrics(of: autoscaler)
     if resources.isEmpty { return .notApplicable }
     let bounds = cluster.placement.limitRanges(of: workload)
+    var faults = Faults(joiningRepeats: true)
     for (resource, only) in resources where !workload.hasPodLevel("requests", resource) {
       let bare = workload.template.running.filter { container in
         (only == nil || only == container.name) && !workload.template.isInjected(container)
@@ -89,11 +90,12 @@ extension Workloads {
       if cluster.mayMutate(["requests", "limits"], of: workload),
         cluster.mayMutate([resource[...]], of: workload)
       {
-        return .notAssessed(missing: .finalValues)
+        faults.add(doubt: .notAssessed(missing: .finalValues))
+        continue
       }
       let name = Quotas.written(resource)
       let have = bare.count == 1 ? "has" : "have"
-      return .fails(
+      let failure = Verdict.fails(
         "scales on \(name) utilization, but \(bare.named) \(have) no \(name) request",
         related: bare.map { Related("container \($0.name)", at: $0.location) },
         fix: Set(resources.map(\.resource)) == ["cpu", "memory"]
@@ -102,8 +104,11 @@ extension Workloads {
         by: cluster.inputs.isAutopilot
           ? "GKE Autopilot sets a default request"
           : Quotas.setByAutoscaler(workload, cluster, resource: resource))
+      for container in bare {
+        faults.add(failure, as: resource, cause: "\(resource) \(container.name)")
+      }
     }
-    return .passes
+    return faults.verdict ?? .passes
   }
 
   /// The resources on whose utilization the autoscaler scales, with the container of a

@@ -68,10 +68,10 @@ extension Workloads {
       """,
     judging: \.runningContainers, where: concerns
   ) { subject, cluster in
-    var faults = Faults()
+    var faults = Faults(joiningRepeats: true)
     for probe in subject.container.probes {
       if let failure = portOfService(probe, of: subject, in: cluster) {
-        faults.add(failure, as: "port of Service")
+        faults.add(failure, as: "port of Service", cause: probe.port?.text)
         continue
       }
       guard let port = probe.port, let name = port.string, Int(name) == nil else { continue }
@@ -82,7 +82,7 @@ extension Workloads {
               "declares no port named \(name), so its probes do nothing", at: port.location,
               fix:
                 "Remove the probes. With a port number, they would stop a job that serves no requests."
-            ).mitigated(by: "the job still runs"), as: "port \(name)")
+            ).mitigated(by: "the job still runs"), as: "port \(name)", cause: name)
           continue
         }
         // kubernetes `pkg/kubelet/prober/worker.go` discards the result of such a probe.
@@ -92,7 +92,8 @@ extension Workloads {
         faults.add(
           Verdict.fails("declares no port named \(name), so \(effect)", at: port.location).relying(
             on: subject.container.ports.map { $0["name"] }
-          ).mitigated(by: isOfLiveness ? "the pod still works" : nil), as: "port \(name)")
+          ).mitigated(by: isOfLiveness ? "the pod still works" : nil), as: "port \(name)",
+          cause: name)
       }
     }
     return faults.verdict ?? .passes

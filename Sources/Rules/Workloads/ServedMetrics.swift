@@ -49,6 +49,7 @@ extension Workloads {
       """,
     judging: subjects
   ) { autoscaler, cluster in
+    var faults = Faults(joiningRepeats: true)
     for metric in autoscaler.adapterMetrics {
       let api = metric["type"]?.text == "External" ? "external" : "custom"
       let servers = cluster.objects("APIService").filter {
@@ -64,9 +65,11 @@ extension Workloads {
       guard cluster.isWhole else { return .notAssessed(missing: .wholeCluster) }
       if let unknown = cluster.unrenderedChart(where: { $0.holds("-adapter") }) { return unknown }
       let reason = servers.isEmpty ? "no APIService serves it" : "KEDA serves only ScaledObjects"
-      return .fails("needs metrics from \(api).metrics.k8s.io, but \(reason)", at: metric.location)
+      faults.add(
+        Verdict.fails(
+          "needs metrics from \(api).metrics.k8s.io, but \(reason)", at: metric.location), as: api)
     }
-    return .passes
+    return faults.verdict ?? .passes
   }
 
   private static func subjects(_ cluster: Cluster) -> [Object] {
