@@ -41,7 +41,7 @@ import Testing
   @Test(arguments: [
     ("POSTGRES_PASSWORD", "ALTER USER", "Grafana"),
     ("GF_SECURITY_ADMIN_PASSWORD", "Grafana", "brokers"),
-    ("MYSQL_ROOT_PASSWORD", "'root'@'%'", "Grafana"),
+    ("MYSQL_ROOT_PASSWORD", " Also make sure that both 'root'@'%'", "Grafana"),
     ("MYSQL_PASSWORD", "ALTER USER", "root"),
     ("ADMIN_PASSWORD", "brokers", "ALTER"),
   ])
