@@ -79,8 +79,11 @@ extension Finding {
     let path = shownSubject.path(below: root)
     // A long path would fill the line, and the place of the finding has all of it.
     if path.utf8.count <= 60 { return sentence(naming: path, below: root) }
-    // Only its folders tell one kustomization from another.
-    let kept = path.lastPiece("/").hasPrefix("kustomization.") ? 3 : 1
+    // Only their folders tell such files apart, and the application is the one above `overlays`.
+    let name = path.lastPiece("/")
+    let isCommon = name.hasPrefix("kustomization.") || name.hasPrefix("values")
+    let isOfOverlay = path.pieces("/").dropLast(2).last == "overlays"
+    let kept = isCommon ? (isOfOverlay ? 4 : 3) : 1
     return sentence(naming: path.pieces("/").suffix(kept).joined(separator: "/"), below: root)
   }
 

@@ -5,10 +5,15 @@ import Testing
 extension CommandTests {
   @Test(arguments: excuseCases.components(separatedBy: "\n\n"))
   func anExcuseCoversOnlyTheFirstVariant(_ text: String) throws {
+    try expectPhraseInSecondVariant(text, "--all")
+  }
+
+  /// `text` is a phrase, and files with two variants.
+  func expectPhraseInSecondVariant(_ text: String, _ flag: String = "--fail-on=high") throws {
     let parts = text.split(omittingEmptySubsequences: false) { "⟨¦⟩".contains($0) }
     for variant in 1...2 {
       let phrase = try writeFiles("\(parts[0])\(parts[variant])\(parts[3])", to: "in\(variant)")
-      let report = try run("audit", "in\(variant)", "--now", "2027-01-01", "--all").out
+      let report = try run("audit", "in\(variant)", "--now", "2027-01-01", flag).out
       let words = report.split(whereSeparator: \.isWhitespace).joined(separator: " ")
       #expect(words.contains(phrase) == (variant == 2))
     }
