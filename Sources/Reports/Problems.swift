@@ -144,12 +144,17 @@ extension Problem {
   func fixes(below root: String?) -> [Advice] {
     var groups: [(advice: Advice, exact: Names, alike: Names)] = []
     var indices: [String: Int] = [:]
+    // By a fix, the message that it needs and that the heading does not show.
+    var messages: [String: String] = [:]
     for (finding, name) in zip(findings, self.names(below: root)) {
       let index = indices[finding.advice.text] ?? indices[finding.patternOfFix] ?? groups.count
       if index == groups.count {
         groups.append((finding.advice, Names(), Names()))
         indices[finding.advice.text] = index
         indices[finding.patternOfFix] = index
+        if rule.fix.needsMessage, finding.message != findings.first?.message {
+          messages[finding.advice.text] = finding.sentence(below: root)
+        }
       }
       if groups[index].advice.text == finding.advice.text {
         groups[index].exact.add(name)
@@ -179,7 +184,10 @@ extension Problem {
     return groups.map { advice, exact, alike in
       let isFirst = advice.text == groups[0].advice.text
       let isForAll = alike.list.isEmpty && (groups.count == 1 || exact.list.count == all && isFirst)
-      let scope = isForAll ? "" : "\(exact.list.shortList(3)): "
+      var scope = isForAll ? "" : "\(exact.list.shortList(3)): "
+      if !isFirst, let message = messages[advice.text] {
+        scope = exact.list.count == 1 ? "\(message). " : "\(scope)For example, \(message). "
+      }
       // A fix that is only a command has to stay one.
       let lead = advice.text.hasSuffix(".") ? " Do" : " # Do"
       let others = alike.list.isEmpty ? "" : "\(lead) the same for \(alike.list.shortList(3))."
