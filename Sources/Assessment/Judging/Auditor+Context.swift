@@ -52,6 +52,11 @@ extension Auditor {
     if !cluster.showsOnlyApplications, !hasOnlyCharts {
       let isManaged = cluster.installer?.isManaged == true
       if cluster.apiServers.isEmpty, !isManaged {
+        // Talos has no shell in which the script could run.
+        if cluster.installer == .talos {
+          return
+            "The machine configuration of the control plane is not in the input (talosctl gen config with your patches, or talosctl get machineconfig -o yaml)."
+        }
         return "The cluster's API servers are not in the input (kready collect control-plane)."
       }
       if absent.isEmpty { return nil }
