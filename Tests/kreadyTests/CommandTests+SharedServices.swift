@@ -1,4 +1,3 @@
-import Foundation
 import Testing
 
 extension CommandTests {
@@ -28,10 +27,8 @@ extension CommandTests {
       apiVersion: v1
       kind: Service
       metadata: {name: web, namespace: shop}
-      spec: {selector: {app: web}, ports: [{port: 80}]}
+      spec: {selector: {app: web⟨, side: left¦⟩}, ports: [{port: 80}]}
       """
-    let phrase = try writeFiles(text, to: "in")
-    let report = try run("audit", "in", "--now", "2027-01-01", "--all").out
-    #expect(report.split(whereSeparator: \.isWhitespace).joined(separator: " ").contains(phrase))
+    try expectPhraseInSecondVariant(text, "--all")
   }
 }

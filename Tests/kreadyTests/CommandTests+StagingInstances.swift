@@ -1,4 +1,3 @@
-import Foundation
 import Testing
 
 extension CommandTests {
@@ -9,7 +8,7 @@ extension CommandTests {
       -- web.yaml
       apiVersion: apps/v1
       kind: Deployment
-      metadata: {name: web, namespace: shop, labels: {instance: staging}}
+      metadata: {name: web, namespace: shop, labels: {instance: ⟨main¦staging⟩}}
       spec:
         selector: {matchLabels: {app: web}}
         template:
@@ -34,8 +33,6 @@ extension CommandTests {
           metadata: {labels: {app: search}}
           spec: {containers: [{name: a, image: "registry.example/search:1.4"}]}
       """
-    let phrase = try writeFiles(text, to: "in")
-    let report = try run("audit", "in", "--now", "2027-01-01", "--all").out
-    #expect(report.split(whereSeparator: \.isWhitespace).joined(separator: " ").contains(phrase))
+    try expectPhraseInSecondVariant(text, "--all")
   }
 }

@@ -1,4 +1,3 @@
-import Foundation
 import Testing
 
 extension CommandTests {
@@ -16,10 +15,8 @@ extension CommandTests {
       -- wiki/kustomization.yaml
       resources: [a.yaml]
       -- wiki/a.yaml
-      {apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: wiki}, data: {app: wiki}}
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: ⟨b¦a⟩, namespace: wiki}, data: {app: wiki}}
       """
-    let phrase = try writeFiles(text, to: "in")
-    let report = try run("audit", "in", "--now", "2027-01-01", "--all").out
-    #expect(report.split(whereSeparator: \.isWhitespace).joined(separator: " ").contains(phrase))
+    try expectPhraseInSecondVariant(text, "--all")
   }
 }
