@@ -5,13 +5,12 @@ import Text
 
 /// What a fix has to say so that it does no harm when it is followed to the letter.
 @Suite struct FollowedFixTests {
-  private func fix(_ id: String, pod: String, spec: String = "", more: String = "") throws -> String
-  {
+  private func fix(_ id: String, pod: String, more: String = "") throws -> String {
     let text = """
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: web, namespace: shop}
-      spec: {replicas: 1, \(spec)template: {metadata: {labels: {app: web}}, spec: {\(pod)}}}
+      spec: {replicas: 1, template: {metadata: {labels: {app: web}}, spec: {\(pod)}}}
       ---
       apiVersion: v1
       kind: Service
@@ -103,14 +102,6 @@ import Text
   @Test(arguments: ["web:1", "varnish:7"], ["", ", readinessProbe: {tcpSocket: {port: 80}}"])
   func aSecondReplicaGetsAProbe(_ image: String, _ probe: String) throws {
     let pod = "containers: [{name: a, image: '\(image)'\(probe)}]"
-    let stopsFirst = "strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}, "
-    let text = try fix("workloads/replicas", pod: pod, spec: stopsFirst)
-    #expect(text.contains("readinessProbe") == probe.isEmpty)
-  }
-
-  @Test func onlyOneFixAsksForTheProbe() throws {
-    let pod = "containers: [{name: a, image: 'web:1'}]"
-    #expect(try !fix("workloads/replicas", pod: pod).contains("readinessProbe"))
-    #expect(try fix("workloads/readiness-probe", pod: pod).contains("readinessProbe"))
+    #expect(try fix("workloads/replicas", pod: pod).contains("readinessProbe") == probe.isEmpty)
   }
 }

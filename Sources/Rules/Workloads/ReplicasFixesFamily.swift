@@ -56,11 +56,8 @@ extension Workloads {
   }
 
   /// Without a probe, a pod that is starting takes requests that the other one could serve.
-  /// nil where workloads/readiness-probe already asks for one.
   private static func probeForSecondPod(of workload: Workload, in cluster: Cluster) -> String? {
     guard !workload.template.isPartial,
-      workload.isCache || workload.isConsole
-        || workload.ownContainers.contains(where: { startsHarmlessly($0, in: cluster) }),
       workload.template.running.allSatisfy({ $0.readinessProbe == nil && $0.startupProbe == nil }),
       mustBeReplicated(workload, cluster)
     else { return nil }
@@ -74,9 +71,11 @@ extension Workloads {
   static func fixForStateless(hasBudget: Bool, _ podChanges: String? = nil) -> Fix {
     let budget = hasBudget ? "It already has a PodDisruptionBudget." : budgetForSecondPod
     return Fix(
-      "If it is stateless and runs no scheduled tasks, set replicas (or minReplicas) to 2, spread over nodes."
+      "If it is stateless and runs no scheduled tasks, set replicas (or minReplicas) to 2 or more, and spread the pods over nodes."
     ).adding(budget).adding(podChanges).adding(
-      "Otherwise, move the state or tasks out first, or waive the finding.")
+      """
+      If it has state or scheduled tasks, first move these out of the pod, or waive the finding.
+      """)
   }
 
   /// What to do where raising the number is not enough, or does harm.
