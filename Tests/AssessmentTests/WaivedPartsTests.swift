@@ -96,7 +96,11 @@ import Text
     text += "  - {name: a, image: a, \(field)}\n"
     #expect(audit(text + node, rule).findings.map(\.state) == [.waived])
     text += "  - {name: b, image: b, \(field)}\n"
-    #expect(audit(text + node, rule).findings.map(\.state).contains(.open))
+    let states = audit(text + node, rule).findings.map(\.state)
+    // Each rejected field is a finding of its own.
+    let waived: Int = rule == "objects/accepted-workloads" ? 1 : 0
+    #expect(states.filter { $0 != .waived } == [.open])
+    #expect(states.count == waived + 1)
   }
 
   @Test(arguments: [
