@@ -43,7 +43,7 @@ extension Backup {
     judging: \.veleroSchedules
   ) { schedule, cluster in
     let template = schedule.spec["template"]
-    var faults = Faults(joiningRepeats: true)
+    var faults = Faults()
     if let ttl = template["ttl"], let text = ttl.string, GoDuration.nanoseconds(text) == nil,
       let seconds = GoDuration.seconds(text)
     {
@@ -66,7 +66,7 @@ extension Backup {
       faults.add(
         Verdict.fails(
           "includes the namespace \(name), which does not exist; did you mean \(meant)?",
-          at: node.location), as: "namespace \(name)")
+          at: node.location), as: "namespace \(name)", cause: name)
     }
     return faults.verdict ?? .passes
   }

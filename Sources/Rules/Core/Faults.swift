@@ -8,18 +8,14 @@ struct Faults {
   private var parts: [Failure.Part] = []
   private var details: [String] = []
 
-  /// By cause, the rank of each failure so far; nil if repeated ones count.
-  private var ranks: [String: Int]?
-
-  /// `joiningRepeats` is for references, where one missing target is one fault.
-  init(joiningRepeats: Bool = false) {
-    if joiningRepeats { ranks = [:] }
-  }
+  /// By detail and cause, the rank of each failure so far.
+  private var ranks: [String: Int] = [:]
 
   var verdict: Verdict? { shown?.covering(parts).listing(details.asDetails) }
 
   /// A failure needs a place of its own, or `fallback`. Other verdicts count only if nothing fails.
-  /// `cause` identifies repeats where the detail and the message do not. It is never shown.
+  /// Failures with the same detail and `cause`, such as one missing target, count once. The cause is
+  /// never shown.
   mutating func add(
     _ verdict: Verdict, as detail: String, in container: String? = nil,
     orAt fallback: Location? = nil, cause: String? = nil
@@ -28,10 +24,13 @@ struct Faults {
     // In the arguments and variables of a container, `$(NAME)` is no placeholder.
     if case .fails(let failure) = verdict, container != nil || !failure.pointsToUnknown {
       rank = failure.mitigation == nil ? 3 : 2
-      let key: String = cause ?? (detail + failure.message)
-      let known: Int = ranks?[key] ?? 0
-      if known >= rank { return }
-      ranks?[key] = rank
+      var known = 0
+      if let cause {
+        let key: String = "\(detail) \(cause)"
+        known = ranks[key] ?? 0
+        if known >= rank { return }
+        ranks[key] = rank
+      }
       if known == 0 { details.append(detail.withoutCredentialsInURLs) }
       if let place = failure.location ?? fallback {
         parts.append(Failure.Part(at: place, container: container))

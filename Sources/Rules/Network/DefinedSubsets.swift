@@ -66,7 +66,7 @@ extension Network {
     let used = routes.filter { $0["destination"]["subset"].given != nil && $0["weight"]?.int != 0 }
     if used.isEmpty { return .notApplicable }
     var isUnknown = false
-    var faults = Faults(joiningRepeats: true)
+    var faults = Faults()
     for destination in used.map({ $0["destination"] }) {
       let host = meshHost(destination["host"], from: service)
       let subset = destination["subset"]
@@ -82,7 +82,7 @@ extension Network {
           "routes to the subset \(subset?.text ?? ""), which \(rule.title) does not define",
           at: subset?.location, related: [Related("the DestinationRule", at: rule.location)]
         ).relying(on: rule.spec["subsets"].items.map { $0["name"] }),
-        as: "subset \(subset?.text ?? "")")
+        as: "subset \(subset?.text ?? "")", cause: rule.title)
     }
     if let found = faults.verdict { return found }
     return isUnknown ? .notAssessed(missing: .objects("DestinationRule")) : .passes

@@ -56,7 +56,7 @@ extension Network {
     if cluster.objects("Secret", group: "").isEmpty {
       return .notAssessed(missing: .objects("Secret"))
     }
-    var faults = Faults(joiningRepeats: true)
+    var faults = Faults()
     for reference in references where reference["kind"]?.text ?? "Secret" == "Secret" {
       guard let name = reference["name"], let text = name.text else { continue }
       let namespace = reference["namespace"]?.text ?? gateway.namespace
@@ -69,7 +69,7 @@ extension Network {
       if !exists, !mayBeIssued, !cluster.makes("Secret", text, for: gateway, in: namespace) {
         faults.add(
           Verdict.fails("uses Secret \(text), which does not exist", at: name.location),
-          as: "Secret \(text.asSecretName)")
+          as: "Secret \(text.asSecretName)", cause: text)
       }
       if let namespace, let own = gateway.namespace, namespace != own,
         !cluster.traffic.grants.allow("Secret", text, in: namespace, to: gateway)
@@ -77,7 +77,7 @@ extension Network {
         faults.add(
           Verdict.fails(
             "uses Secret \(text) in \(namespace), which has no ReferenceGrant for it",
-            at: name.location), as: "grant for \(text.asSecretName)")
+            at: name.location), as: "grant for \(text.asSecretName)", cause: "\(namespace)/\(text)")
       }
     }
     return faults.verdict ?? .passes

@@ -119,7 +119,7 @@ extension Network {
   ) { ingress, cluster in
     if ingress.onlyRedirects { return .notApplicable }
     var unknown = false
-    var faults = Faults(joiningRepeats: true)
+    var faults = Faults()
     for backend in backends(of: ingress) {
       let services = cluster.candidates("Service", backend.name, from: ingress).compactMap(
         Service.init)
@@ -132,7 +132,7 @@ extension Network {
           let failure = Verdict.fails(
             "routes to Service \(backend.name), which does not exist",
             at: backend.nameNode.location)
-          faults.add(failure, as: "Service \(backend.name)")
+          faults.add(failure, as: "Service \(backend.name)", cause: backend.name)
           continue
         }
         unknown = true
@@ -140,7 +140,7 @@ extension Network {
       }
       if services.contains(where: { $0.type == "ExternalName" }) { continue }
       if let failure = withoutNodePort(services, for: ingress) {
-        faults.add(failure, as: "node port of \(backend.name)")
+        faults.add(failure, as: "node port of \(backend.name)", cause: backend.name)
         continue
       }
       if let port = backend.port, let shown = port.text,
@@ -162,7 +162,7 @@ extension Network {
         ).mitigated(
           by: meant != nil && hasClassOfNginx(ingress, in: cluster)
             ? "ingress-nginx also accepts the target port" : nil)
-        faults.add(rated, as: "port \(shown) of \(backend.name)")
+        faults.add(rated, as: "port \(shown) of \(backend.name)", cause: backend.name)
       }
     }
     if let found = faults.verdict ?? strayDash(in: ingress) { return found }

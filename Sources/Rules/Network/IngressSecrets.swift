@@ -45,7 +45,7 @@ extension Network {
     if names.isEmpty { return .notApplicable }
     if ingress.asksForCertificates { return .passes }
     var verdict = Verdict.passes
-    var faults = Faults(joiningRepeats: true)
+    var faults = Faults()
     for missing in names {
       guard let name = missing.text, !name.isEmpty,
         cluster.referenced("Secret", name, from: ingress) == nil,
@@ -63,7 +63,7 @@ extension Network {
       faults.add(
         Verdict.fails(
           "uses TLS Secret \(name), which does not exist",
-          at: missing.location), as: "Secret \(name.asSecretName)")
+          at: missing.location), as: "Secret \(name.asSecretName)", cause: name)
     }
     return faults.verdict ?? verdict
   }

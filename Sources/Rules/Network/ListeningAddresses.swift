@@ -60,7 +60,7 @@ extension Network {
       return .notApplicable
     }
     let settings = cluster.settings(of: container, in: workload)
-    var faults = Faults(joiningRepeats: true)
+    var faults = Faults()
     for setting in settings
     where setting.value.holds("127.0.0.1") || setting.value.holds("localhost") {
       let name = setting.name.lowercased()

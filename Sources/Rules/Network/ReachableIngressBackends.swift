@@ -95,12 +95,12 @@ extension Network {
   ) { routed, cluster in
     let controllers = routed.controllers
     var (dependsOnPlugin, isUnsure) = (false, false)
-    var faults = Faults(joiningRepeats: true)
+    var faults = Faults()
     for (service, port) in routed.backends {
       for workload in cluster.workloads(of: service) {
         let target = cluster.traffic.target(of: port, in: workload)
         if let failure = closedEgress(of: controllers, to: target, in: cluster) {
-          faults.add(failure, as: "egress to port \(target.shown)")
+          faults.add(failure, as: "egress to port \(target.shown)", cause: target.shown)
         }
         let reach = cluster.traffic.networkReach(of: workload)
         let isolating = reach.limits(.ingress)
@@ -143,7 +143,7 @@ extension Network {
               Related("a NetworkPolicy that isolates the pods", at: $0.location)
             }
           ).mitigated(by: doubtAboutPolicies(in: cluster)),
-          as: "port \(target.shown) of \(workload.name)")
+          as: "port \(target.shown) of \(workload.name)", cause: workload.title)
       }
     }
     if let found = faults.verdict { return found }

@@ -101,7 +101,7 @@ extension Network {
     judging: \.gatewayRoutes
   ) { route, cluster in
     var isUnknown = false
-    var faults = Faults(joiningRepeats: true)
+    var faults = Faults()
     for backend in route.spec["rules"].items.flatMap({ $0["backendRefs"].items }) {
       guard backend["kind"]?.text ?? "Service" == "Service", backend["group"]?.text ?? "" == "",
         let name = backend["name"], let text = name.text
@@ -118,7 +118,7 @@ extension Network {
           "routes to Service \(text) in \(namespace), which has no ReferenceGrant for it",
           at: name.location, leading: ["objects/resolved-references"])
         if cluster.isWhole || cluster.traffic.grants.areMisplaced(for: route) {
-          faults.add(failure, as: "grant for \(text)")
+          faults.add(failure, as: "grant for \(text)", cause: namespace)
           continue
         }
         // The grants for one Service are usually kept together.
@@ -127,7 +127,7 @@ extension Network {
         {
           faults.add(
             failure.mitigated(by: "another ReferenceGrant may be created elsewhere"),
-            as: "grant for \(text)")
+            as: "grant for \(text)", cause: namespace)
         }
       }
       let services = cluster.services(named: text, in: namespace ?? route.namespace, for: route)
@@ -136,7 +136,7 @@ extension Network {
           if cluster.makes("Service", text, for: route, in: namespace) { continue }
           faults.add(
             Verdict.fails("routes to Service \(text), which does not exist", at: name.location),
-            as: "Service \(text)")
+            as: "Service \(text)", cause: text)
           continue
         }
         isUnknown = true
@@ -153,7 +153,7 @@ extension Network {
           "routes to port \(port.text ?? ""), which Service \(text) does not expose",
           at: port.location, related: [Related("the Service", at: service.object.location)]
         ).relying(on: services.flatMap(\.ports).map { $0["port"] })
-        faults.add(verdict, as: "port \(port.text ?? "") of \(text)")
+        faults.add(verdict, as: "port \(port.text ?? "") of \(text)", cause: text)
       }
     }
     if let found = faults.verdict { return found }

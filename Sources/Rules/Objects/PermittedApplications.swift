@@ -115,7 +115,7 @@ extension Objects {
     let unknown = Verdict.notAssessed(missing: .other("what else Argo CD adds to its projects"))
     let (destinations, patterns) = (project.destinations, project.patterns)
     let showsAll = cluster.isWhole && cluster.shows("Secret")
-    var faults = Faults(joiningRepeats: true)
+    var faults = Faults()
     if !project.plainDestinations.contains(ArgoProject.key(of: spec["destination"])),
       let (part, node) = refusedPart(of: spec["destination"], by: destinations)
     {

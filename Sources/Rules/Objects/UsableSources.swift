@@ -79,7 +79,7 @@ extension Objects {
       ).relying(on: [spec["type"]])
     }
     let sources = spec["sources"].items
-    var faults = Faults(joiningRepeats: true)
+    var faults = Faults()
     for file in sources.flatMap({ $0["helm"]["valueFiles"].items }) {
       guard let first = file.text?.pieces("/").first, first.hasPrefix("$"),
         first.dropFirst().first?.isLowercase == true,
@@ -91,7 +91,8 @@ extension Objects {
           at: file.location,
           fix: "Add a source with this ref, and point its repoURL at the values repository.",
           whateverValue: true
-        ).relying(on: sources.map { $0["ref"] }), as: "ref \(String(first.dropFirst()).ifValidName)"
+        ).relying(on: sources.map { $0["ref"] }),
+        as: "ref \(String(first.dropFirst()).ifValidName)", cause: String(first)
       )
     }
     return faults.verdict ?? .passing(onStartOf: spec["url"])

@@ -7,7 +7,7 @@ extension Storage {
   /// The failure of a workload that mounts the ReadWriteOnce claim of another one.
   /// The verdict includes the `earlier` faults.
   static func rivalry(
-    _ workload: Workload, _ cluster: Cluster, after earlier: Faults = Faults(joiningRepeats: true)
+    _ workload: Workload, _ cluster: Cluster, after earlier: Faults = Faults()
   ) -> Verdict? {
     var faults = earlier
     for volume in workload.unreplacedVolumes {
@@ -26,7 +26,7 @@ extension Storage {
         fix: sharedClaimFix
       ).mitigated(by: hasClass ? nil : "its storage class may keep both on one node")
         .mitigated(by: runTogether ? nil : "only one of the two may be deployed")
-      faults.add(failure, as: "shared claim \(name)")
+      faults.add(failure, as: "shared claim \(name)", cause: name)
     }
     return faults.verdict
   }

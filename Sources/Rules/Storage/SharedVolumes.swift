@@ -198,7 +198,7 @@ extension Storage {
     }
     let isPinned = workload.template.onlyNode != nil || requires("podAffinity", workload)
     if isPinned, !overlapsOnData(workload, cluster) { return .passes }
-    var faults = Faults(joiningRepeats: true)
+    var faults = Faults()
     for disk in workload.template.volumes where !isPinned && Workloads.isDisk(disk) {
       if let failure = contestedDisk(disk, workload, cluster) { faults.add(failure, as: "disk") }
     }

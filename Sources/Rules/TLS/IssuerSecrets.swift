@@ -101,7 +101,7 @@ extension TLS {
       let home = [release.values["clusterResourceNamespace"].text, release.targetNamespace]
         .compactMap(\.self).first(where: { !$0.isEmpty })
     else { return .notAssessed(missing: .other("cert-manager's settings")) }
-    var faults = Faults(joiningRepeats: true)
+    var faults = Faults()
     for reference in references {
       let node: Node = reference["name"] ?? reference
       let name = node.text ?? ""
@@ -117,7 +117,7 @@ extension TLS {
             at: key.location, related: [Related("the Secret", at: own.location)],
             fix:
               "Correct the key in the issuer, or add it to the Secret. Keep the existing keys, which others may read."
-          ), as: "key of \(name.asSecretName)")
+          ), as: "key of \(name.asSecretName)", cause: "\(name)/\(text)")
         continue
       }
       // Other programs have Secrets of such names too, and controllers copy them.
@@ -137,7 +137,8 @@ extension TLS {
         Verdict.fails(
           "reads Secret \(name) from \(home), but the Secret exists only in \(other.namespace ?? "")",
           at: node.location,
-          related: [Related("the Secret", at: other.location)]), as: "Secret \(name.asSecretName)")
+          related: [Related("the Secret", at: other.location)]), as: "Secret \(name.asSecretName)",
+        cause: name)
     }
     return faults.verdict ?? .passes
   }

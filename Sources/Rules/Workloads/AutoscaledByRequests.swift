@@ -79,7 +79,7 @@ extension Workloads {
     let resources = utilizationMetrics(of: autoscaler)
     if resources.isEmpty { return .notApplicable }
     let bounds = cluster.placement.limitRanges(of: workload)
-    var faults = Faults(joiningRepeats: true)
+    var faults = Faults()
     for (resource, only) in resources where !workload.hasPodLevel("requests", resource) {
       let bare = workload.template.running.filter { container in
         (only == nil || only == container.name) && !workload.template.isInjected(container)

@@ -68,7 +68,7 @@ extension Workloads {
       """,
     judging: \.runningContainers, where: concerns
   ) { subject, cluster in
-    var faults = Faults(joiningRepeats: true)
+    var faults = Faults()
     for probe in subject.container.probes {
       if let failure = portOfService(probe, of: subject, in: cluster) {
         faults.add(failure, as: "port of Service", cause: probe.port?.text)

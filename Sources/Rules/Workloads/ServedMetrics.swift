@@ -49,7 +49,7 @@ extension Workloads {
       """,
     judging: subjects
   ) { autoscaler, cluster in
-    var faults = Faults(joiningRepeats: true)
+    var faults = Faults()
     for metric in autoscaler.adapterMetrics {
       let api = metric["type"]?.text == "External" ? "external" : "custom"
       let servers = cluster.objects("APIService").filter {
@@ -67,7 +67,8 @@ extension Workloads {
       let reason = servers.isEmpty ? "no APIService serves it" : "KEDA serves only ScaledObjects"
       faults.add(
         Verdict.fails(
-          "needs metrics from \(api).metrics.k8s.io, but \(reason)", at: metric.location), as: api)
+          "needs metrics from \(api).metrics.k8s.io, but \(reason)", at: metric.location), as: api,
+        cause: api)
     }
     return faults.verdict ?? .passes
   }
