@@ -39,6 +39,7 @@ extension APIServer {
     let disabledPlugins = essential.filter(disabled.list.contains)
     if disabled.isSet, !disabledPlugins.isEmpty {
       return .fails("disables \(disabledPlugins.joined(separator: ", "))", at: disabled.location)
+        .listing(disabledPlugins)
     }
     // The old flag replaces the default list.
     let whole = server["admission-control"]
@@ -51,7 +52,8 @@ extension APIServer {
       let names = missing.joined(separator: ", ")
       return .fails(
         "does not enable \(names)", at: whole.location,
-        fix: Fix("Add \(names) to --admission-control.", .set("admission-control")))
+        fix: Fix("Add \(names) to --admission-control.", .set("admission-control"))
+      ).listing(missing)
     }
     return .passes
   }

@@ -39,12 +39,19 @@ extension APIServer {
       """,
     judging: \.apiServers
   ) { server, _ in
+    var faults = Faults()
     let lookup = server["service-account-lookup"]
     if lookup.isSet, lookup.bool == false {
-      return .fails(
+      let failure = Verdict.fails(
         "accepts tokens of deleted service accounts", at: lookup.location,
         fix: Fix("Remove --service-account-lookup=false.", .remove("service-account-lookup")))
+      faults.add(failure, as: "lookup")
     }
+    faults.add(presenceOfTokenFlags(server), as: "missing flag", orAt: server.location)
+    return faults.verdict ?? .passes
+  }
+
+  private static func presenceOfTokenFlags(_ server: Component) -> Verdict {
     // An external signer has the keys, and the API server refuses key files beside it.
     if server.has("service-account-signing-endpoint") { return .passes }
     if !server.has("service-account-key-file") {

@@ -195,10 +195,16 @@ extension APIServer {
         fix: "Set apiVersion: apiserver.config.k8s.io/v1 and kind: EncryptionConfiguration.")
     }
     if let verdict = problem(inResourcesOf: configuration) { return verdict }
+    var repeated: Node?
     for entry in configuration.node["resources"].items {
       var names: Set<String> = []
       for provider in entry["providers"].items.map(EncryptionProvider.init) {
-        if let verdict = problem(in: provider, names: &names) { return verdict }
+        if let verdict = problem(in: provider) { return verdict }
+        for key in provider.settings["keys"].items where repeated == nil {
+          if !names.insert("\(provider.kind)/\(key["name"]?.text ?? "")").inserted {
+            repeated = key["name"]
+          }
+        }
       }
     }
     // Plugins of KMS v1 may share a name, unless the API server reloads the file.
@@ -223,6 +229,10 @@ extension APIServer {
     }
     let minor = cluster.version?.minor
     if let verdict = Versions.unknownFields(in: configuration, minor: minor) { return verdict }
+    if let repeated {
+      return .fails("has two keys named \(repeated.text ?? "")", at: repeated.location)
+        .mitigated(by: "the API server starts, though it cannot tell the keys apart")
+    }
     // People remove the keys from a copy, but the API server would not start without them.
     let keys = configuration.encryptionProviders.flatMap { $0.settings["keys"].items }
     return keys.contains { $0["secret"].given == nil }
@@ -251,36 +261,30 @@ extension APIServer {
     }
   }
 
-  private static func problem(in provider: EncryptionProvider, names: inout Set<String>)
-    -> Verdict?
-  {
+  private static func problem(in provider: EncryptionProvider) -> Verdict? {
     switch provider.kind {
     case "identity":
       guard provider.settings?.isNull == true else { return nil }
       return .fails(
         "has identity without a value, so the API server does not start", at: provider.location,
         fix: "Write identity: {}.")
-    case "aescbc", "aesgcm": return problem(inKeysOf: provider, [16, 24, 32], &names)
-    case "secretbox": return problem(inKeysOf: provider, [32], &names)
+    case "aescbc", "aesgcm": return problem(inKeysOf: provider, [16, 24, 32])
+    case "secretbox": return problem(inKeysOf: provider, [32])
     case "kms": return problem(inKMS: provider)
     default: return .fails("has an unknown provider", at: provider.location)
     }
   }
 
   private static func problem(
-    inKeysOf provider: EncryptionProvider, _ lengths: [Int], _ names: inout Set<String>
+    inKeysOf provider: EncryptionProvider, _ lengths: [Int]
   ) -> Verdict? {
     guard let settings = provider.settings, settings.isMapping else { return nil }
     if settings["keys"].isUnknown { return .notAssessed(missing: .finalValues) }
     let keys = settings["keys"].items
     if keys.isEmpty { return .fails("has no keys for \(provider.kind)", at: settings.location) }
     for key in keys {
-      guard let name = key["name"], let secret = key["secret"] else {
+      guard key["name"] != nil, let secret = key["secret"] else {
         return .fails("has a key without a name or secret", at: key.location)
-      }
-      if !names.insert("\(provider.kind)/\(name.text ?? "")").inserted {
-        return .fails("has two keys named \(name.text ?? "")", at: name.location)
-          .mitigated(by: "the API server starts, though it cannot tell the keys apart")
       }
       // Templates and copies without the key cannot be checked.
       guard let text = secret.text, text.utf8.first == keyFiller else { continue }

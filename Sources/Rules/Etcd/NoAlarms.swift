@@ -59,6 +59,6 @@ extension Etcd {
     {
       message += " (database \(readable(bytes: size)), quota \(readable(bytes: quota)))"
     }
-    return .fails(message, at: first.location)
+    return .fails(message, at: first.location).listing(etcd.alarms.map(\.kind))
   }
 }

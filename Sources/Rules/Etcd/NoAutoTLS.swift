@@ -41,15 +41,17 @@ extension Etcd {
     judging: \.etcd.members
   ) { member, _ in
     judge(member) { process in
+      var faults = Faults()
       // embed/etcd.go: the flags have no effect when a certificate is set.
       for (flag, certificate) in [("auto-tls", "cert-file"), ("peer-auto-tls", "peer-cert-file")] {
         let option = process[flag]
         guard option.bool == true, !process.names(certificate) else { continue }
-        return .fails(
+        let failure = Verdict.fails(
           "uses a self-signed certificate (--\(flag))", at: option.location,
           fix: flag == "auto-tls" ? nil : peerFix)
+        faults.add(failure, as: flag)
       }
-      return .passes
+      return faults.verdict ?? .passes
     }
   }
 

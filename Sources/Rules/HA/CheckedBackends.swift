@@ -31,13 +31,14 @@ extension HA {
   ) { balancer, _ in
     // nginx leaves out servers that fail by itself.
     if balancer.directives.isEmpty || balancer.backends.count < 2 { return .notApplicable }
-    let blind = balancer.backends.first {
+    let blind = balancer.backends.filter {
       $0.options.last(where: { $0 == "check" || $0 == "no-check" }) != "check"
         && !$0.options.contains("track")
     }
-    guard let blind else { return .passes }
+    guard let first = blind.first else { return .passes }
     return .fails(
-      "does not check whether \(blind.host) is up", at: blind.location,
-      fix: balancer.directive("option", "httpchk") == nil ? nil : httpsCheck)
+      "does not check whether \(first.host) is up", at: first.location,
+      fix: balancer.directive("option", "httpchk") == nil ? nil : httpsCheck
+    ).listing(blind.map(\.host))
   }
 }

@@ -77,6 +77,7 @@ extension HA {
     judging: \.apiBalancers
   ) { balancer, cluster in
     let hosts = cluster.apiServerHosts
+    var faults = Faults()
     var isPartial = false
     var unknownName: String?
     var reached: Set<String> = []
@@ -99,17 +100,21 @@ extension HA {
         isPartial = true
         continue
       }
-      return .fails(
-        "sends requests to \(backend.host), which is not a control-plane host", at: backend.location
-      )
+      let message: String = "sends requests to \(backend.host), which is not a control-plane host"
+      faults.add(Verdict.fails(message, at: backend.location), as: backend.host)
     }
-    if isPartial { return .notAssessed(missing: .apiServer) }
-    if let unknownName { return .notAssessed(missing: .other("the hosts behind \(unknownName)")) }
+    if isPartial { return faults.verdict ?? .notAssessed(missing: .apiServer) }
+    if let unknownName {
+      return faults.verdict ?? .notAssessed(missing: .other("the hosts behind \(unknownName)"))
+    }
     let missing = hosts.filter { !reached.contains($0.name) }
-    guard let first = missing.first else { return .passes }
     let names = missing.map(\.name).joined(separator: ", ")
-    return .fails(
-      "sends no requests to \(names)",
-      related: [Related("the missing API server", at: first.location)])
+    for host in missing {
+      let failure = Verdict.fails(
+        "sends no requests to \(names)",
+        related: [Related("the missing API server", at: host.location)])
+      faults.add(failure, as: "without \(host.name)", orAt: balancer.location)
+    }
+    return faults.verdict ?? .passes
   }
 }

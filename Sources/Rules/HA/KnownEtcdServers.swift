@@ -51,28 +51,32 @@ extension HA {
     }
     let members = etcd.voters.map { (name: $0.name, addresses: cluster.addresses(of: $0)) }
     guard members.allSatisfy({ !$0.addresses.isEmpty }) else { return .notApplicable }
-    if let unknown = endpoints.first(where: { endpoint in
-      !members.contains { $0.addresses.contains(endpoint.host) }
-    }) {
+    let own = cluster.host(named: server.host)
+    let isBeside = endpoints.contains { own?.addresses.contains($0.host) == true }
+    let missing = members.filter { member in
+      !isBeside && !endpoints.contains { member.addresses.contains($0.host) }
+    }
+    let others: [String] = endpoints.map(\.host).filter { host in
+      !members.contains { $0.addresses.contains(host) }
+    }
+    let details: [String] = others + missing.map { "without \($0.name)" }
+    if let unknown = others.first {
       if endpoints.count == 1,
         cluster.apiServers.allSatisfy({ $0["etcd-servers"].list == option.list })
       {
         return .notAssessed(missing: .other("the backends of the load balancer for etcd"))
       }
       return .fails(
-        "connects to \(unknown.host), which is not an etcd member", at: option.location,
-        related: [Related("etcd members", at: etcd.location)])
+        "connects to \(unknown), which is not an etcd member", at: option.location,
+        related: [Related("etcd members", at: etcd.location)]
+      ).listing(details)
     }
-    let own = cluster.host(named: server.host)
-    let isBeside = endpoints.contains { own?.addresses.contains($0.host) == true }
-    let missing = members.filter { member in
-      !endpoints.contains { member.addresses.contains($0.host) }
-    }
-    if missing.isEmpty || isBeside { return .passes }
+    if missing.isEmpty { return .passes }
     let names = missing.map(\.name).sorted().joined(separator: ", ")
     return .fails(
       "does not list all etcd members (\(names) missing)",
-      at: option.location, related: [Related("etcd members", at: etcd.location)])
+      at: option.location, related: [Related("etcd members", at: etcd.location)]
+    ).listing(details)
   }
 }
 

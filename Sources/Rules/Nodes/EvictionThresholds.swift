@@ -116,6 +116,7 @@ extension Nodes {
             ? "Check the free disk space first: a node below these values evicts pods immediately."
             : nil)
       ).mitigated(by: isSoft ? "evictionSoft evicts pods after a grace period" : nil)
+        .listing(missing)
     }
   }
 

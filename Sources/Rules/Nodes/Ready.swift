@@ -62,6 +62,7 @@ extension Nodes {
   ) { node, cluster in
     let conditions = node.object.node["status"]["conditions"].items
     if conditions.isEmpty { return .notApplicable }
+    var faults = Faults()
     for condition in conditions {
       guard let type = condition["type"]?.text, let status = condition["status"] else { continue }
       let isBad =
@@ -77,18 +78,16 @@ extension Nodes {
         }
       guard isBad else { continue }
       let reason = condition["reason"]?.text.map { " (\($0))" } ?? ""
-      return .fails(
-        "has the condition \(type)=\(status.text ?? "Unknown")\(reason)", at: status.location
-      ).mitigated(by: change(of: node, in: cluster))
+      let message: String = "has the condition \(type)=\(status.text ?? "Unknown")\(reason)"
+      faults.add(Verdict.fails(message, at: status.location), as: type)
     }
     // The node controller of cloud-provider removes the taint when it has initialized the node.
     let key = "node.cloudprovider.kubernetes.io/uninitialized"
     if let taint = node.taints.first(where: { $0["key"]?.text == key }) {
-      return .fails(
-        "accepts no pods: no cloud-controller-manager has initialized it", at: taint.location
-      ).mitigated(by: change(of: node, in: cluster))
+      let message = "accepts no pods: no cloud-controller-manager has initialized it"
+      faults.add(Verdict.fails(message, at: taint.location), as: "uninitialized")
     }
-    return .passes
+    return faults.verdict?.mitigated(by: change(of: node, in: cluster)) ?? .passes
   }
 
   /// With an autoscaler, a dump often catches a node that comes or goes.

@@ -123,7 +123,8 @@ extension TLS {
     }
     return .fails(
       "does not contain \(missing.joined(separator: ", "))",
-      related: absent.prefix(3).map { Related("address that clients use", at: $0.location) })
+      related: absent.prefix(3).map { Related("address that clients use", at: $0.location) }
+    ).listing(missing)
   }
 
   static let unknownSNI = Verdict.notAssessed(

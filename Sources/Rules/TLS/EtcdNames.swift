@@ -56,7 +56,8 @@ extension TLS {
     guard !missing.isEmpty else { return .passes }
     return .fails(
       "does not contain \(missing.map(\.host).joined(separator: ", "))",
-      related: missing.prefix(3).map { Related("address of the member", at: $0.location) })
+      related: missing.prefix(3).map { Related("address of the member", at: $0.location) }
+    ).listing(missing.map(\.host))
   }
 }
 

@@ -76,6 +76,7 @@ extension TLS {
   ) { use, _ in
     let missing = use.hosts.filter { !use.names($0.name) }
     guard let first = missing.first else { return .passes }
+    let certain: [ServedHost] = missing.filter { !hasPlaceholder($0.name) }
     let names = missing.map(\.name).firstNames
     let served = use.ingress.spec["rules"].items.compactMap { $0["host"]?.text }
     let isOfEntry =
@@ -91,6 +92,7 @@ extension TLS {
         ? "Copy the hosts from the rules into the tls entry; the certificate already contains them."
         : fix
     ).mitigated(by: isOfEntry ? "the certificate covers the hosts that the Ingress serves" : nil)
+      .listing(certain.map(\.name)).covering(places: certain.map(\.location))
   }
 }
 

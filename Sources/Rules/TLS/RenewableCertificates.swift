@@ -62,26 +62,27 @@ extension TLS {
     judging: \.certificatesToRenew
   ) { certificate, cluster in
     let spec = certificate.spec
+    var faults = Faults()
     let noDate = "there is no sign that it expires soon"
     let duration = spec["duration"]?.text.flatMap(GoDuration.seconds) ?? 2160 * 3600
     if let node = spec["renewBefore"], let before = node.text.flatMap(GoDuration.seconds),
       before >= duration
     {
-      return .fails(
+      let failure = Verdict.fails(
         "has renewBefore \(node.text ?? ""), which is not shorter than its duration",
-        at: node.location
-      ).mitigated(by: noDate)
+        at: node.location)
+      faults.add(failure.mitigated(by: noDate), as: "renewBefore")
     }
     if let node = spec["secretName"], let other = cluster.sharing(node, of: certificate) {
-      return .fails(
+      let failure = Verdict.fails(
         "uses the Secret \(node.text ?? ""), which \(other.title) also uses", at: node.location,
-        related: [Related("other Certificate", at: other.location)]
-      ).mitigated(by: noDate)
+        related: [Related("other Certificate", at: other.location)])
+      faults.add(failure.mitigated(by: noDate), as: "secretName")
     }
     let status = certificate.node["status"]
     guard let due = status["renewalTime"], let moment = status.time("renewalTime"),
       let end = status.time("notAfter")
-    else { return .passes }
+    else { return faults.verdict ?? .passes }
     // A status may be old, so the clock alone does not show that a renewal is late.
     let hasFailed =
       status["lastFailureTime"].given != nil
@@ -91,13 +92,16 @@ extension TLS {
     let seen = cluster.dumpTime ?? (hasFailed ? cluster.now : moment)
     let days = seen.days(since: moment)
     if days < 1 {
+      if let verdict = faults.verdict { return verdict }
       return cluster.dumpTime == nil && cluster.now.days(since: moment) >= 1
         ? .notAssessed(missing: .other("the Certificate's current status")) : .passes
     }
-    return .fails(
+    let failure = Verdict.fails(
       "is \(counted(days, "day")) overdue for renewal, and is valid until \(end.date)",
       at: due.location, fix: lateRenewal
     ).mitigated(by: end.days(since: cluster.now) < 30 ? nil : "at least 30 days are left")
+    faults.add(failure, as: end < cluster.now ? "expired" : "overdue")
+    return faults.verdict ?? failure
   }
 
   static let lateRenewal: Fix = """
