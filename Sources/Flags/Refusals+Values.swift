@@ -11,6 +11,8 @@ extension Options {
       guard option.isSet, !option.isUnknown, let text = option.value, Self.isFinal(text),
         let wrong = items(of: option).first(where: { !$0.isEmpty && !form.accepts($0) })
       else { return nil }
+      // `--log-level=LOGLEVEL` is filled in later.
+      if wrong == option.name.replacing("-", with: "").uppercased() { return nil }
       return problem("\(name) has '\(wrong)', but needs \(form.words)", option)
     }
   }

@@ -169,7 +169,10 @@ import Text
     #expect(messages(.kubeAPIServer, line, in: Version(major: 1, minor: 34)) == [])
   }
 
-  @Test(arguments: [("warning", "3.5.9", 1), ("WARN", "3.5.9", 0), ("warning", "3.7.0", 0)])
+  @Test(arguments: [
+    ("warning", "3.5.9", 1), ("WARN", "3.5.9", 0), ("LOGLEVEL", "3.5.9", 0),
+    ("WARNING", "3.5.9", 1), ("warning", "3.7.0", 0),
+  ])
   func logLevelsOfEtcd(_ level: String, _ version: String, _ count: Int) {
     #expect(messages(.etcd, "log-level=" + level, in: Version(version)).count == count)
   }
