@@ -191,7 +191,10 @@ extension Kubeadm {
     ])
     // kubernetes#109074 and #132838: since 1.22, and by a gate where etcd is 3.6.
     let version = setup.version ?? Version(major: 1, minor: 36)
-    if version >= Version(major: 1, minor: 34) {
+    // kubernetes#133023 and #135701: before 1.36, the image tag decides.
+    let tag = local["imageTag"]?.text.flatMap { Version($0) }
+    let usesOldFlag = (tag?.minor ?? 6) < 6 && (setup.version?.minor ?? 0) < 36
+    if version >= Version(major: 1, minor: 34), !usesOldFlag {
       arguments.set("feature-gates", "InitialCorruptCheck=true")
     } else if version >= Version(major: 1, minor: 22) {
       arguments.set("experimental-initial-corrupt-check", "true")
