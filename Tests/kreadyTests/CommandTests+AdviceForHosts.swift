@@ -14,4 +14,25 @@ extension CommandTests {
       etcd: {local: {imageTag: 3.5.21-0}}
       """, "--all")
   }
+
+  @Test func anExternalEtcdGetsNoLocalSettings() throws {
+    try expectPhraseInSecondVariant(
+      """
+      pre-vote from etcd.local.extraArgs
+      -- kubeadm.yaml
+      apiVersion: kubeadm.k8s.io/v1beta4
+      kind: ClusterConfiguration
+      etcd: ⟨{external: {endpoints: ["https://10.0.0.1:2379"]}}¦{local: {}}⟩
+      -- hosts/cp-1/etc/kubernetes/manifests/etcd.yaml
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: etcd, namespace: kube-system}
+      spec:
+        hostNetwork: true
+        containers:
+        - name: etcd
+          command: [etcd, --name=cp-1, --pre-vote=false, "--initial-cluster=cp-1=https://10.0.0.1:2380"]
+          image: registry.k8s.io/etcd:3.6.5-0
+      """, "--all")
+  }
 }

@@ -58,7 +58,10 @@ public struct Advice: Sendable {
       var documents: [Object] {
         cluster.map { $0.configurations + $0.objects("KubeadmControlPlane") } ?? []
       }
-      let own = program.flatMap { installer?.setting(fix.changes, of: $0, in: documents) }
+      let isExternal = program == .etcd && cluster?.runsEtcdOutsideKubeadm == true
+      let own = (isExternal ? nil : program).flatMap {
+        installer?.setting(fix.changes, of: $0, in: documents)
+      }
       let cautions = Self.cautions(about: fix, with: installer)
       setting =
         own.map { ([$0] + cautions).joined(separator: " ") }
@@ -156,10 +159,21 @@ public struct Advice: Sendable {
   private static func namesNewFile(_ fix: Fix) -> Bool {
     let flags = [
       "authentication-config", "authorization-config", "encryption-provider-config",
-      "audit-policy-file",
+      "audit-policy-file", "etcd-cafile",
       "admission-control-config-file",
     ]
     return !fix.text.holds("extraVolumes") && flags.contains { fix.steps.contains(.set($0)) }
+  }
+}
+
+extension Cluster {
+  /// kubeadm rejects etcd.local beside etcd.external, and runs etcd only as a static pod.
+  fileprivate var runsEtcdOutsideKubeadm: Bool {
+    guard installer == .kubeadm || installer == .clusterAPI else { return false }
+    return etcdProcesses.contains { $0.source == .unit }
+      || configurations("ClusterConfiguration").contains {
+        $0.node["etcd"]["external"]["endpoints"] != nil
+      }
   }
 }
 
