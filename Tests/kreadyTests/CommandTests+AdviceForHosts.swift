@@ -35,4 +35,21 @@ extension CommandTests {
           image: registry.k8s.io/etcd:3.6.5-0
       """, "--all")
   }
+
+  @Test func extraArgumentsFollowTheVersion() throws {
+    try expectPhraseInSecondVariant(
+      """
+      {name: profiling, value:
+      -- hosts/cp-1/etc/kubernetes/manifests/kube-apiserver.yaml
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: kube-apiserver, namespace: kube-system}
+      spec:
+        hostNetwork: true
+        containers:
+        - name: kube-apiserver
+          command: [kube-apiserver, --proxy-client-cert-file=/etc/kubernetes/pki/front-proxy-client.crt]
+          image: registry.k8s.io/kube-apiserver:⟨v1.30.3¦v1.34.3⟩
+      """, "--all")
+  }
 }

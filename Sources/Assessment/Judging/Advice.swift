@@ -60,7 +60,7 @@ public struct Advice: Sendable {
       }
       let isExternal = program == .etcd && cluster?.runsEtcdOutsideKubeadm == true
       let own = (isExternal ? nil : program).flatMap {
-        installer?.setting(fix.changes, of: $0, in: documents)
+        installer?.setting(fix.changes, of: $0, in: documents, on: cluster?.version)
       }
       let cautions = Self.cautions(about: fix, with: installer)
       setting =

@@ -70,9 +70,10 @@ extension Installer {
   ///
   /// Some installers have several forms of it; `configurations` show which is in use.
   public func setting(
-    _ changes: [OptionChange], of program: Program, in configurations: [Object] = []
+    _ changes: [OptionChange], of program: Program, in configurations: [Object] = [],
+    on version: Version? = nil
   ) -> String? {
-    let settings = ownSettings(for: changes, of: program, in: configurations)
+    let settings = ownSettings(for: changes, of: program, in: configurations, on: version)
     guard !settings.isEmpty, let step = facts.options(of: program, in: configurations)?.step else {
       return nil
     }
@@ -108,9 +109,16 @@ extension Installer {
 
   /// The keys that make the changes; none where the installer does not let its user.
   public func ownSettings(
-    for changes: [OptionChange], of program: Program, in configurations: [Object] = []
+    for changes: [OptionChange], of program: Program, in configurations: [Object] = [],
+    on version: Version? = nil
   ) -> [InstallerSetting] {
-    guard let mapping = facts.options(of: program, in: configurations) else { return [] }
+    guard var mapping = facts.options(of: program, in: configurations) else { return [] }
+    // kubeadm stores its configuration as v1beta4 from 1.31 on.
+    if self == .kubeadm, let version, version.minor >= 31, mapping.arguments?.form == .strings,
+      !configurations.contains(where: { $0.kind == "ClusterConfiguration" })
+    {
+      mapping.arguments?.hasPairs = true
+    }
     var settings: [InstallerSetting] = []
     for change in changes {
       guard let setting = mapping.setting(for: change, of: program) else { return [] }

@@ -14,7 +14,7 @@ struct OptionMapping: Sendable {
   /// file. Of several keys for one option the first that is there counts.
   let keys: [(option: String, key: Key)]
   /// The list that takes all other options.
-  let arguments: ArgumentList?
+  var arguments: ArgumentList?
   /// What brings a changed configuration to the hosts.
   let step: String
 
