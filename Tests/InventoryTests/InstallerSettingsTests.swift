@@ -15,7 +15,7 @@ import Testing
       "With kubeadm, set audit-log-maxage: \"30\" in apiServer.extraArgs of the "
         + "kubeadm-config ConfigMap in kube-system. Then run kubeadm init phase control-plane apiserver --config "
         + "FILE on one host at a time, where FILE has that configuration and the host's "
-        + "InitConfiguration."
+        + "InitConfiguration. This discards manual edits to the manifest."
     ),
     (
       .kops,

@@ -27,7 +27,7 @@ enum Kubeadm: InstallerFacts {
   ) -> OptionMapping? {
     let phase = "kubeadm init phase"
     let oneByOne =
-      "on one host at a time, where FILE has that configuration and the host's InitConfiguration"
+      "on one host at a time, where FILE has that configuration and the host's InitConfiguration. This discards manual edits to the manifest"
     let step: String
     switch program {
     case .kubeAPIServer: step = "run \(phase) control-plane apiserver --config FILE \(oneByOne)"

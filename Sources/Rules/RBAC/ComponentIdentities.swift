@@ -16,7 +16,8 @@ extension RBAC {
       """,
     fix: """
       Give the component a kubeconfig with its own client certificate, and restart it. With \
-      kubeadm, create one with kubeadm kubeconfig user. A kubelet also needs the group system:nodes.
+      kubeadm, create one with kubeadm kubeconfig user --client-name USER. \
+      A kubelet also needs the group system:nodes.
       """,
     examples: """
       cp-1$ kube-apiserver --authorization-mode=Node,RBAC

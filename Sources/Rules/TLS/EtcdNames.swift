@@ -16,7 +16,8 @@ extension TLS {
     fix: """
       Issue a new certificate with both the existing and the missing names. With kubeadm, add them \
       to etcd.local.serverCertSANs (or peerCertSANs), move the old files aside, and run kubeadm \
-      init phase certs etcd-server (or etcd-peer) --config FILE.
+      init phase certs etcd-server (or etcd-peer) --config FILE. FILE must contain that host's \
+      advertiseAddress and node name.
       """,
     needs: [.etcd, .certificates],
     examples: """

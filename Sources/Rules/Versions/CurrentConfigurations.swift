@@ -59,8 +59,8 @@ extension Versions {
   private static let fixForKubeadm: Fix = """
     Run kubeadm config migrate --old-config FILE --new-config NEW with a kubeadm release that \
     still reads this version and is no newer than the cluster. Then run it again with the \
-    cluster's own kubeadm release. Do not just change apiVersion: fields differ, and an older \
-    kubeadm cannot read a newer version.
+    cluster's own kubeadm release. NEW lacks the kubelet and kube-proxy documents, so copy them \
+    over. Check the node name and address that it fills in. Do not just change apiVersion.
     """
 }
 

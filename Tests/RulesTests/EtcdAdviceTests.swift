@@ -1,0 +1,12 @@
+import Rules
+import Testing
+
+@Suite struct EtcdAdviceTests {
+  @Test(arguments: [
+    ("tls/etcd-names", "advertiseAddress")
+  ])
+  func noStepIsLeftOut(_ id: String, _ words: String) throws {
+    let rule = try #require(Catalog.rules.first { $0.id == id })
+    #expect(rule.fix.text.contains(words))
+  }
+}
