@@ -15,8 +15,8 @@ extension Etcd {
       to. If they differ, the member is cut off from its peers, or the API server does not start.
       """,
     fix: """
-      Add the URL to --listen-client-urls or --listen-peer-urls, and restart one member at a \
-      time.
+      Add the URL to --listen-client-urls or --listen-peer-urls, with an IP address instead of a \
+      name. Remove addresses that the host no longer has. Restart one member at a time.
       """,
     needs: [.etcd],
     traits: [.reads(["listen-client-urls", "listen-peer-urls"])],

@@ -14,7 +14,7 @@ extension Etcd {
       """
       Remove --force-new-cluster before the member restarts. Then add any members missing from \
       etcdctl member list, one at a time, with member add --learner, an empty data directory and \
-      --initial-cluster-state=existing. Promote each one.
+      the printed settings. Promote each one.
       """,
       .remove("force-new-cluster")),
     needs: [.etcd],

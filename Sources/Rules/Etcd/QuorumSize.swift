@@ -13,9 +13,9 @@ extension Etcd {
       """,
     fix: Fix(
       """
-      Run 3 members on separate hosts. Add one at a time with etcdctl member add --learner, start \
-      it, and run etcdctl member promote. Without --learner, a single-member cluster loses quorum \
-      until the second member is running.
+      Run 3 members on separate hosts. Add one at a time with etcdctl member add NAME --learner \
+      --peer-urls=URL, start it with the printed settings, and run etcdctl member promote ID. \
+      Without --learner, a single-member cluster loses quorum until the second member is running.
       """,
       with: HA.growth),
     needs: [.etcd],

@@ -43,7 +43,7 @@ extension HA {
     with its host's address (--listen-peer-urls, then etcdctl member update ID \
     --peer-urls=URL). Then install two more control-plane hosts with certificates from the same \
     CAs, one at a time: etcdctl member add --learner, start etcd with \
-    --initial-cluster-state=existing, run etcdctl member promote, then start the other components.
+    the printed settings, run etcdctl member promote, then start the other components.
     """,
     .juju: "Run juju add-unit kubernetes-control-plane -n 2 and juju add-unit etcd -n 2.",
     .hyperShift: """

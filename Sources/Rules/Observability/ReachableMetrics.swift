@@ -17,7 +17,7 @@ extension Observability {
     fix: Fix(
       """
       Set --bind-address=0.0.0.0 for the controller manager and the scheduler, whose ports require \
-      authentication. For etcd, add the node's IP address to --listen-metrics-urls. For \
+      authentication. For etcd, use 0.0.0.0 as the address in --listen-metrics-urls. For \
       kube-proxy, use 0.0.0.0:10249. Protect the etcd and kube-proxy ports with a firewall.
       """,
       .set("bind-address", to: "0.0.0.0"),
@@ -75,9 +75,10 @@ extension Observability {
   private static func fix(for program: Program) -> Fix {
     switch program {
     case .etcd:
+      // Installers give all members the same value, and etcd exits on another host's address.
       Fix(
         """
-        Add http://IP:2381 with the node's IP address to --listen-metrics-urls, and protect the \
+        Replace the address in --listen-metrics-urls with 0.0.0.0, and protect the \
         port with a firewall.
         """,
         .set("listen-metrics-urls"))
