@@ -1,3 +1,4 @@
+import Flags
 public import Inventory
 import Text
 
@@ -65,6 +66,14 @@ public struct Fix: Sendable, Equatable, ExpressibleByStringInterpolation {
     guard let end = phrase?.upperBound else { return self }
     return Fix(
       "\(text[..<end]) (see kready explain \(rule))\(text[end...])", steps, with: installers)
+  }
+
+  /// The same fix, which first turns on a feature gate if the component has it turned off.
+  public func requiring(gate: String, on component: Component) -> Fix {
+    guard component.options.gate(gate) == false else { return self }
+    return Fix(
+      "First turn on the feature gate \(gate), or the next start fails. \(text)",
+      [Step.set("feature-gates")] + steps, with: installers)
   }
 
   /// A fix that is one command.

@@ -270,6 +270,9 @@ extension Options {
 
   private var shutdown: [CommandLine.Problem] {
     let (all, critical) = (self["shutdownGracePeriod"], self["shutdownGracePeriodCriticalPods"])
+    if gate("GracefulNodeShutdown") == false, let seconds = all.seconds, seconds > 0 {
+      return [problem("shutdownGracePeriod requires the feature gate GracefulNodeShutdown", all)]
+    }
     guard critical.isSet, !all.isUnknown, let part = critical.seconds,
       part > (all.seconds ?? 0)
     else { return [] }

@@ -52,4 +52,38 @@ extension CommandTests {
           image: registry.k8s.io/kube-apiserver:⟨v1.30.3¦v1.34.3⟩
       """, "--all")
   }
+
+  @Test func shutdownAdviceNamesItsGate() throws {
+    try expectPhraseInSecondVariant(
+      """
+      turn on the feature gate GracefulNodeShutdown
+      -- hosts/w-1/var/lib/kubelet/config.yaml
+      apiVersion: kubelet.config.k8s.io/v1beta1
+      kind: KubeletConfiguration
+      featureGates: {GracefulNodeShutdown: ⟨true¦false⟩}
+      """, "--all")
+  }
+
+  @Test func certificateAdviceNamesItsGate() throws {
+    try expectPhraseInSecondVariant(
+      """
+      turn on the feature gate RotateKubeletServerCertificate
+      -- hosts/w-1/var/lib/kubelet/config.yaml
+      apiVersion: kubelet.config.k8s.io/v1beta1
+      kind: KubeletConfiguration
+      featureGates: {RotateKubeletServerCertificate: ⟨true¦false⟩}
+      """, "--all")
+  }
+
+  @Test func aGracePeriodNeedsItsGate() throws {
+    try expectPhraseInSecondVariant(
+      """
+      requires the feature gate
+      -- hosts/w-1/var/lib/kubelet/config.yaml
+      apiVersion: kubelet.config.k8s.io/v1beta1
+      kind: KubeletConfiguration
+      shutdownGracePeriod: 30s
+      featureGates: {GracefulNodeShutdown: ⟨true¦false⟩}
+      """, "--all")
+  }
 }

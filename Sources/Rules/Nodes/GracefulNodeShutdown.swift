@@ -4,6 +4,16 @@ import Kubernetes
 import YAML
 
 extension Nodes {
+  private static let settingShutdownPeriods = Fix(
+    """
+    Set shutdownGracePeriod: 30s and shutdownGracePeriodCriticalPods: 10s in the \
+    KubeletConfiguration. For a longer period on Ubuntu or Debian, first raise logind's \
+    InhibitDelayMaxSec: unattended-upgrades sets it to 30, which stops the kubelet from enabling \
+    the feature.
+    """,
+    .set("shutdownGracePeriod", to: "30s"),
+    .set("shutdownGracePeriodCriticalPods", to: "10s"))
+
   static let gracefulNodeShutdown = Rule(
     "nodes/graceful-node-shutdown",
     title: "Nodes terminate pods gracefully on shutdown",
@@ -13,15 +23,7 @@ extension Nodes {
       Without graceful node shutdown, a reboot kills all pods on the node immediately: requests \
       are aborted, and volumes stay attached to the node.
       """,
-    fix: Fix(
-      """
-      Set shutdownGracePeriod: 30s and shutdownGracePeriodCriticalPods: 10s in the \
-      KubeletConfiguration. For a longer period on Ubuntu or Debian, first raise logind's \
-      InhibitDelayMaxSec: unattended-upgrades sets it to 30, which stops the kubelet from enabling \
-      the feature.
-      """,
-      .set("shutdownGracePeriod", to: "30s"),
-      .set("shutdownGracePeriodCriticalPods", to: "10s")),
+    fix: settingShutdownPeriods,
     needs: [.kubelet],
     examples: """
       # passes
@@ -75,7 +77,8 @@ extension Nodes {
       guard let total = option.seconds, total > 0 else {
         return .fails(
           "kills its pods immediately when the node shuts down",
-          at: place(of: option, on: kubelet, cluster))
+          at: place(of: option, on: kubelet, cluster),
+          fix: settingShutdownPeriods.requiring(gate: "GracefulNodeShutdown", on: kubelet))
       }
       let critical = kubelet["shutdownGracePeriodCriticalPods"].seconds ?? 0
       if critical < total { return .passes }

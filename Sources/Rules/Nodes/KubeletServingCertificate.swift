@@ -2,6 +2,14 @@ import Flags
 import Inventory
 
 extension Nodes {
+  private static let requestingCertificates = Fix(
+    """
+    Set serverTLSBootstrap: true, and approve the kubelets' certificate requests (kubectl \
+    certificate approve, or an approver); until then, kubectl logs and kubectl exec fail. \
+    Alternatively, set tlsCertFile and tlsPrivateKeyFile.
+    """,
+    .set("rotate-server-certificates", to: "true"))
+
   static let kubeletServingCertificate = Rule(
     "nodes/kubelet-serving-certificate",
     title: "Kubelets have a serving certificate from a CA",
@@ -12,13 +20,7 @@ extension Nodes {
       network can read kubectl logs and exec traffic. Kubelets use self-signed certificates by \
       default, and metrics-server cannot verify them either.
       """,
-    fix: Fix(
-      """
-      Set serverTLSBootstrap: true, and approve the kubelets' certificate requests (kubectl \
-      certificate approve, or an approver); until then, kubectl logs and kubectl exec fail. \
-      Alternatively, set tlsCertFile and tlsPrivateKeyFile.
-      """,
-      .set("rotate-server-certificates", to: "true")),
+    fix: requestingCertificates,
     aliases: [
       "CIS 4.2.9", "C-0181", "KCV-0088", "KCV-0089", "CKV_K8S_148", "kubelet_configure_tls_cert",
     ],
@@ -60,7 +62,8 @@ extension Nodes {
       if bootstrap.bool == true { return .passes }
       return .fails(
         "has a self-signed serving certificate, which clients cannot verify",
-        at: place(of: bootstrap, on: kubelet, cluster))
+        at: place(of: bootstrap, on: kubelet, cluster),
+        fix: requestingCertificates.requiring(gate: "RotateKubeletServerCertificate", on: kubelet))
     }
   }
 }
