@@ -162,23 +162,27 @@ extension RandomAccessCollection<UInt8> where Index == Int {
   }
 }
 
-/// Looks at many places at once for the first and the last byte of the word.
+/// Looks at many places at once for the first and the last byte of the word that is no space.
 private func search(
   _ bytes: UnsafeBufferPointer<UInt8>, _ range: Range<Int>, for word: UnsafeBufferPointer<UInt8>
 ) -> Int? {
-  guard let first = word.first, let last = word.last else { return range.lowerBound }
+  if word.isEmpty { return range.lowerBound }
+  // Spaces match all over indented text.
+  var (head, tail) = (0, word.count - 1)
+  while head < tail, word[head] == UInt8(ascii: " ") { head += 1 }
+  while head < tail, word[tail] == UInt8(ascii: " ") { tail -= 1 }
+  let (first, last, toFirst, toLast) = (word[head], word[tail], head, tail)
   func stands(at start: Int) -> Bool {
     var index = 0
     while index < word.count, bytes[start &+ index] == word[index] { index &+= 1 }
     return index == word.count
   }
-  let distance = word.count - 1
-  let end = range.upperBound - distance
+  let end = range.upperBound - (word.count - 1)
   var start = range.lowerBound
   let step = ByteBlock.scalarCount
   @inline(__always) func candidates(at start: Int) -> SIMDMask<SIMD16<Int8>> {
-    ByteBlock(bytes, at: start).matches(first)
-      .& ByteBlock(bytes, at: start &+ distance).matches(last)
+    ByteBlock(bytes, at: start &+ toFirst).matches(first)
+      .& ByteBlock(bytes, at: start &+ toLast).matches(last)
   }
   while start &+ step <= end {
     if start &+ 4 &* step <= end,
@@ -199,7 +203,7 @@ private func search(
     }
   }
   while start < end {
-    if bytes[start] == first, stands(at: start) { return start }
+    if bytes[start &+ toFirst] == first, stands(at: start) { return start }
     start &+= 1
   }
   return nil

@@ -45,4 +45,18 @@ import Text
     json.string(nil, text + "\"")
     #expect(json.text == "\"\(text)\\\"\"")
   }
+
+  @Test func spacesAroundAWordBelongToIt() {
+    for before in 0..<100 {
+      for after in [0, 1, 15, 70] {
+        let text =
+          String(repeating: "add", count: before) + "  add " + String(repeating: "x", count: after)
+        let (bytes, place) = (Array(text.utf8), 3 * before)
+        #expect(bytes.firstPlace(of: " add ", in: bytes.indices) == place + 1)
+        #expect(bytes.firstPlace(of: "  ", in: bytes.indices) == place)
+        #expect(bytes.firstPlace(of: " add ", in: 0..<place + 5) == nil)
+        #expect(bytes.firstPlace(of: " add ", in: place + 2..<bytes.count) == nil)
+      }
+    }
+  }
 }
