@@ -8,6 +8,8 @@ public enum Need: Sendable, Hashable {
   case manifests, controllers, nodes, apiServer, controllerManager, scheduler, controlPlane, etcd
   case kubelet, etcdState, etcdSnapshots, kubeProxy, certificates, kubeconfigs, roles, wholeCluster
   case kubernetesVersion, etcdVersion
+  /// What stands for the flags of the control plane on Talos, which has no shell.
+  case machineConfiguration
   /// Dates of Kubernetes' releases that are newer than those in this program.
   case releaseData
   /// What placeholders and encrypted values stand for.
@@ -47,6 +49,7 @@ public enum Need: Sendable, Hashable {
     case .scheduler: "the flags of kube-scheduler on each host"
     case .controlPlane: "the control-plane hosts (static pods, systemd units or Node objects)"
     case .etcd: "the flags, environment or configuration file of each etcd member"
+    case .machineConfiguration: "the Talos machine configuration of the control plane"
     case .etcdState: "the state of etcd"
     case .etcdSnapshots: "the status of the latest etcd snapshot"
     case .kubelet: "the kubelet's configuration file and flags on each node"
@@ -77,6 +80,7 @@ public enum Need: Sendable, Hashable {
     case .controllerManager: "ps -ww -C kube-controller-manager -o args="
     case .scheduler: "ps -ww -C kube-scheduler -o args="
     case .etcd: "ps -ww -C etcd -o args="
+    case .machineConfiguration: "talosctl get machineconfig -o yaml"
     case .etcdState: "etcdctl endpoint status --cluster -w json"
     case .etcdSnapshots: "etcdutl snapshot status SNAPSHOT -w json"
     case .kubeProxy: "kubectl get configmap kube-proxy -n kube-system -o yaml"
@@ -90,6 +94,10 @@ public enum Need: Sendable, Hashable {
     }
   }
 
+  var isOfControlPlaneFlags: Bool {
+    [.apiServer, .controllerManager, .scheduler, .etcd].contains(self)
+  }
+
   public var isWholeCluster: Bool {
     if case .wholeCluster = self { true } else { false }
   }
@@ -101,7 +109,7 @@ public enum Need: Sendable, Hashable {
   var isOfControlPlane: Bool {
     switch self {
     case .apiServer, .controllerManager, .scheduler, .controlPlane, .etcd,
-      .etcdState, .etcdSnapshots:
+      .etcdState, .etcdSnapshots, .machineConfiguration:
       true
     default: false
     }
@@ -125,7 +133,7 @@ public enum Need: Sendable, Hashable {
     // Without any pod there are no controllers either.
     case .controllers: cluster.workloads.isEmpty || !cluster.workloads.allSatisfy(\.isReplica)
     case .nodes: !cluster.nodes.isEmpty
-    case .apiServer: !cluster.apiServers.isEmpty
+    case .apiServer, .machineConfiguration: !cluster.apiServers.isEmpty
     case .controllerManager: !cluster.controllerManagers.isEmpty
     case .scheduler: !cluster.schedulers.isEmpty
     case .controlPlane: !cluster.controlPlaneHosts.isEmpty

@@ -103,6 +103,9 @@ public final class Rule: Sendable {
       let told = subjects(cluster)
       if told.count > 0 { return told }
     }
+    if cluster.installer == .talos, unmet.contains(where: \.isOfControlPlaneFlags) {
+      unmet = [.machineConfiguration] + unmet.filter { !$0.isOfControlPlaneFlags }
+    }
     return Docket(missing: unmet)
   }
 }

@@ -1,10 +1,11 @@
 import Testing
 
 extension CommandTests {
-  @Test func aTalosPatchNeedsItsMachineConfiguration() throws {
+  @Test(arguments: ["talosctl gen config with your patches", "and the Talos machine"])
+  func aTalosPatchNeedsItsMachineConfiguration(_ phrase: String) throws {
     try expectPhraseInSecondVariant(
       """
-      talosctl gen config with your patches
+      \(phrase)
       -- patch.yaml
       ⟨{apiVersion: v1, kind: Namespace, metadata: {name: shop}}¦machine:
         time: {servers: [ntp.example.com]}
