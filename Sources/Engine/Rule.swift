@@ -89,6 +89,7 @@ public final class Rule: Sendable {
     var unmet: [Need] = []
     for need in needs where !need.isMet(by: cluster) { unmet.append(need) }
     if unmet.isEmpty { return subjects(cluster) }
+    if traits.contains(.etcdFlags), !cluster.etcd.configured.isEmpty { return subjects(cluster) }
     if unmet.contains(where: \.isOfControlPlane), let provider = cluster.managedControlPlane {
       let reason = "\(provider.displayName) runs the control plane"
       return Docket(reason: reason)

@@ -120,7 +120,6 @@ extension EtcdCluster: Subject {
 }
 
 extension EtcdMember: Subject {
-  public var title: String { "etcd member \(name)" }
   public var hostName: String? { host }
   public var configured: Program? { .etcd }
 }

@@ -1,3 +1,4 @@
+import Flags
 import Text
 
 extension EtcdFacts {
@@ -6,6 +7,11 @@ extension EtcdFacts {
 
   /// The members of every etcd cluster.
   public var members: [EtcdMember] { cluster.etcdClusters.flatMap(\.members) }
+
+  /// The members, and the templates for members on hosts that are not known.
+  public var configured: [EtcdMember] {
+    members + EtcdMember.templates(in: cluster.hostedComponents)
+  }
 
   /// The etcd cluster a member belongs to.
   public func etcdCluster(of member: EtcdMember) -> EtcdCluster? {
@@ -46,6 +52,19 @@ extension EtcdCluster {
 }
 
 extension EtcdMember {
+  /// What installers set for all members without naming their hosts. These belong to no `EtcdCluster`,
+  /// because they do not tell how many members there are.
+  static func templates(in hosted: [Component]) -> [EtcdMember] {
+    hosted.filter { $0.program == .etcd && $0.source == .installer }.map {
+      EtcdMember(
+        name: "", peerURLs: [], host: $0.host, zone: nil, isLearner: false, component: $0,
+        location: $0.location)
+    }
+  }
+
+  /// `etcd member cp-1`; a template has the title of its component.
+  public var title: String { (name.isEmpty ? component?.title : nil) ?? "etcd member \(name)" }
+
   /// Its peer address, if other hosts can reach it.
   fileprivate var address: String? {
     let endpoints = peerURLs.compactMap { Endpoint($0) }

@@ -19,7 +19,7 @@ extension Etcd {
       writes above the limit.
       """,
       .set("quota-backend-bytes", to: "8589934592")),
-    needs: [.etcd],
+    needs: [.etcd], traits: [.etcdFlags],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1 --quota-backend-bytes=8589934592
@@ -32,9 +32,9 @@ extension Etcd {
       # passes: the default is 2 GiB
       etcd-1$ etcd --name=etcd-1 --data-dir=/var/lib/etcd
       """,
-    judging: \.etcd.members
+    judging: \.etcd.configured
   ) { member, _ in
-    judge(member) { process in
+    judge(valuesOf: member) { process in
       let option = process["quota-backend-bytes"]
       guard let bytes = option.int else { return .passes }
       if bytes < 0 {

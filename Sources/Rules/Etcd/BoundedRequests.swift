@@ -19,7 +19,7 @@ extension Etcd {
       """,
       .remove("max-request-bytes"),
       .remove("snapshot-count")),
-    needs: [.etcd],
+    needs: [.etcd], traits: [.etcdFlags],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1 --max-request-bytes=3145728 --snapshot-count=100000
@@ -28,9 +28,9 @@ extension Etcd {
       # fails
       etcd-1$ etcd --name=etcd-1 ↓--snapshot-count=1000000
       """,
-    judging: \.etcd.members
+    judging: \.etcd.configured
   ) { member, _ in
-    judge(member) { process in
+    judge(valuesOf: member) { process in
       // etcdserver/server.go: recommendedMaxRequestBytes; 100000 was the default up to 3.5.
       for (flag, limit) in [("max-request-bytes", 10 << 20), ("snapshot-count", 100_000)] {
         let option = process[flag]

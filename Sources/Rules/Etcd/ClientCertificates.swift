@@ -21,7 +21,7 @@ extension Etcd {
       .set("client-cert-auth", to: "true"),
       .set("trusted-ca-file")),
     aliases: ["CIS 2.2", "C-0154", "KCV-0043", "CKV_K8S_117", "etcd_client_cert_auth"],
-    needs: [.etcd],
+    needs: [.etcd], traits: [.etcdFlags],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1 --listen-client-urls=https://10.0.1.11:2379 \
@@ -35,7 +35,7 @@ extension Etcd {
       # not applicable: etcd/encrypted-clients reports listeners without TLS
       etcd-{1..3}$ etcd --name=etcd-# --listen-client-urls=http://10.0.1.11:2379
       """,
-    judging: \.etcd.members
+    judging: \.etcd.configured
   ) { member, cluster in
     judge(member, .etcdClient, in: cluster) { row in
       guard row.encrypted.value == .yes else { return .notApplicable }

@@ -23,7 +23,7 @@ extension Etcd {
       the snapshot only if etcd has just one member. With kubeadm, do not apply a new \
       etcd.local.dataDir while that directory is empty: etcd would start without data.
       """),
-    needs: [.etcd],
+    needs: [.etcd], traits: [.etcdFlags],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1 --data-dir=/var/lib/etcd
@@ -78,7 +78,7 @@ extension Etcd {
           volumeMounts: [{name: events, mountPath: /events}]
         volumes: [{name: main, hostPath: {path: /srv/main}}, {name: events, hostPath: {path: /srv/events}}]
       """,
-    judging: \.etcd.members
+    judging: \.etcd.configured
   ) { member, _ in
     judge(member) { process in
       if process.isSeed { return .notApplicable }

@@ -20,7 +20,7 @@ extension Etcd {
       .set("heartbeat-interval", to: "100"),
       .set("election-timeout", to: "1000")),
     needs: [.etcd],
-    traits: [.reads(["election-timeout", "heartbeat-interval"])],
+    traits: [.etcdFlags, .reads(["election-timeout", "heartbeat-interval"])],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1 --heartbeat-interval=250 --election-timeout=5000
@@ -33,7 +33,7 @@ extension Etcd {
       # not assessed: versions/valid-options reports it
       etcd-1$ etcd --name=etcd-1 --heartbeat-interval=500 --election-timeout=1500
       """,
-    judging: \.etcd.members
+    judging: \.etcd.configured
   ) { member, _ in
     judge(member) { process in
       let heartbeat = process["heartbeat-interval"]

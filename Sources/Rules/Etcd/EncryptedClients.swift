@@ -23,7 +23,7 @@ extension Etcd {
       .set("trusted-ca-file")),
     aliases: ["CIS 2.1", "C-0153", "KCV-0042", "CKV_K8S_116", "etcd_cert_file", "etcd_key_file"],
     needs: [.etcd],
-    traits: [.reads(["listen-client-urls", "advertise-client-urls"])],
+    traits: [.etcdFlags, .reads(["listen-client-urls", "advertise-client-urls"])],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1 \
@@ -39,7 +39,7 @@ extension Etcd {
       # passes: the default is localhost
       etcd-1$ etcd --name=etcd-1
       """,
-    judging: \.etcd.members
+    judging: \.etcd.configured
   ) { member, cluster in
     judge(member, .etcdClient, in: cluster) { row in
       let verdict: Verdict = row.encrypted.verdict("serves clients \(row.encrypted.words)")

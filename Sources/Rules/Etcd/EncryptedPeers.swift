@@ -24,7 +24,7 @@ extension Etcd {
       .set("peer-trusted-ca-file")),
     aliases: ["CIS 2.4", "C-0156", "KCV-0045", "CKV_K8S_119", "etcd_peer_cert_file"],
     needs: [.etcd],
-    traits: [.reads(["listen-peer-urls", "initial-advertise-peer-urls"])],
+    traits: [.etcdFlags, .reads(["listen-peer-urls", "initial-advertise-peer-urls"])],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1 --listen-peer-urls=https://10.0.1.11:2380 \
@@ -45,7 +45,7 @@ extension Etcd {
       # not applicable: a single member has no peers
       etcd-1$ etcd --name=etcd-1 --listen-peer-urls=http://10.0.1.11:2380
       """,
-    judging: \.etcd.members
+    judging: \.etcd.configured
   ) { member, cluster in
     let etcd = cluster.etcd.etcdCluster(of: member)
     let peers = (etcd?.members ?? []).flatMap(\.peerURLs).compactMap { Endpoint($0) }

@@ -16,7 +16,7 @@ extension Etcd {
       "Remove the flag: both checks have been on by default since etcd 3.5.",
       .remove("strict-reconfig-check"),
       .remove("pre-vote")),
-    needs: [.etcd],
+    needs: [.etcd], traits: [.etcdFlags],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1 --strict-reconfig-check=true --pre-vote
@@ -27,9 +27,9 @@ extension Etcd {
       # passes
       etcd-1$ etcd --name=etcd-1
       """,
-    judging: \.etcd.members
+    judging: \.etcd.configured
   ) { member, _ in
-    judge(member) { process in
+    judge(valuesOf: member) { process in
       for flag in ["strict-reconfig-check", "pre-vote"] {
         let option = process[flag]
         guard option.isSet, option.bool == false else { continue }

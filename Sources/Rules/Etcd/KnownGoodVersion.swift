@@ -25,7 +25,7 @@ extension Etcd {
         .k3s: "etcd is part of k3s, so upgrade k3s, one server at a time.",
         .rke2: "etcd is part of the RKE2 release, so upgrade RKE2, one server at a time.",
       ]),
-    needs: [.etcd],
+    needs: [.etcd], traits: [.etcdFlags],
     examples: """
       # passes
       -- Pod kube-system/etcd --
@@ -53,7 +53,7 @@ extension Etcd {
       # not assessed: the version is not known
       etcd-1$ etcd --name=etcd-1
       """,
-    judging: \.etcd.members
+    judging: \.etcd.configured
   ) { member, _ in
     guard let version = member.version else {
       return .notAssessed(missing: .etcdVersion)

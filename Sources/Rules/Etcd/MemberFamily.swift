@@ -15,6 +15,16 @@ extension Etcd {
     return verdict(process)
   }
 
+  /// For a verdict that fails only by a value that is set, which a patch for an installer is enough to show.
+  static func judge(valuesOf member: EtcdMember, _ verdict: (Component) -> Verdict) -> Verdict {
+    if let process = member.component, process.source == .installer, !process["config-file"].isSet,
+      case .fails(let failure) = verdict(process)
+    {
+      return .fails(failure)
+    }
+    return judge(member, verdict)
+  }
+
   /// Judges one side of a member's connections.
   static func judge(
     _ member: EtcdMember, _ hop: Connection.Hop, in cluster: Cluster,
@@ -29,7 +39,7 @@ extension Etcd {
   static func off(
     _ flag: String, in member: EtcdMember, _ message: String
   ) -> Verdict {
-    judge(member) { process in
+    judge(valuesOf: member) { process in
       let option = process[flag]
       guard option.bool == true else { return .passes }
       return .fails(message, at: option.location)

@@ -17,7 +17,7 @@ extension Etcd {
       the printed settings. Promote each one.
       """,
       .remove("force-new-cluster")),
-    needs: [.etcd],
+    needs: [.etcd], traits: [.etcdFlags],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1
@@ -26,7 +26,7 @@ extension Etcd {
       # fails
       etcd-1$ etcd --name=etcd-1 ↓--force-new-cluster=true
       """,
-    judging: \.etcd.members
+    judging: \.etcd.configured
   ) { member, _ in
     off("force-new-cluster", in: member, "starts a new one-member cluster on every restart")
   }

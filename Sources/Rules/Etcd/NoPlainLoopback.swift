@@ -21,7 +21,7 @@ extension Etcd {
       .set("trusted-ca-file"),
       .set("client-cert-auth", to: "true")),
     needs: [.etcd],
-    traits: [.reads(["listen-client-urls"])],
+    traits: [.etcdFlags, .reads(["listen-client-urls"])],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1 \
@@ -38,7 +38,7 @@ extension Etcd {
       etcd-1$ etcd --name=etcd-1 \
       --listen-client-urls=http://0.0.0.0:2379,http://127.0.0.1:2379
       """,
-    judging: \.etcd.members
+    judging: \.etcd.configured
   ) { member, _ in
     judge(member) { process in
       let isOpen = process.plainURL("listen-client-urls", besidesLoopback: true) != nil

@@ -19,7 +19,7 @@ extension Etcd {
       """,
       .set("trusted-ca-file")),
     aliases: ["CIS 2.7"],
-    needs: [.etcd],
+    needs: [.etcd], traits: [.etcdFlags],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1 --listen-client-urls=https://10.0.1.11:2379 \
@@ -30,7 +30,7 @@ extension Etcd {
       # not applicable: etcd/client-certificates reports it
       etcd-1$ etcd --name=etcd-1 --listen-client-urls=https://10.0.1.11:2379
       """,
-    judging: \.etcd.members
+    judging: \.etcd.configured
   ) { member, _ in
     judge(member) { process in
       let required = process["client-cert-auth"]

@@ -20,7 +20,7 @@ extension Etcd {
       .set("peer-trusted-ca-file"),
       .set("peer-client-cert-auth", to: "true")),
     aliases: ["CIS 2.5", "C-0157", "KCV-0046", "CKV_K8S_121"],
-    needs: [.etcd],
+    needs: [.etcd], traits: [.etcdFlags],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1 --peer-client-cert-auth=true --peer-trusted-ca-file=/ca.crt \
@@ -37,7 +37,7 @@ extension Etcd {
       # not applicable: a single member has no peers
       etcd-1$ etcd --name=etcd-1 --listen-peer-urls=https://etcd-1:2380
       """,
-    judging: \.etcd.members
+    judging: \.etcd.configured
   ) { member, cluster in
     judge(member, .etcdPeer, in: cluster) { row in
       guard row.encrypted.value == .yes else { return .notApplicable }

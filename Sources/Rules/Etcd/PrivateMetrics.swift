@@ -18,7 +18,7 @@ extension Etcd {
       127.0.0.1.
       """,
       .set("listen-metrics-urls", to: "http://127.0.0.1:2381")),
-    needs: [.etcd],
+    needs: [.etcd], traits: [.etcdFlags],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1 --listen-metrics-urls=http://127.0.0.1:2381
@@ -29,7 +29,7 @@ extension Etcd {
       # not applicable: no separate listener for metrics
       etcd-1$ etcd --name=etcd-1
       """,
-    judging: \.etcd.members
+    judging: \.etcd.configured
   ) { member, _ in
     judge(member) { process in
       guard process.names("listen-metrics-urls") else { return .notApplicable }

@@ -13,7 +13,7 @@ extension Etcd {
     fix: Fix(
       "Remove --unsafe-no-fsync. If etcd is too slow without it, use a faster disk.",
       .remove("unsafe-no-fsync")),
-    needs: [.etcd],
+    needs: [.etcd], traits: [.etcdFlags],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1
@@ -24,7 +24,7 @@ extension Etcd {
       # fails
       etcd-1$ etcd --name=etcd-1 ↓--unsafe-no-fsync=true
       """,
-    judging: \.etcd.members
+    judging: \.etcd.configured
   ) { member, _ in
     off("unsafe-no-fsync", in: member, "acknowledges writes before they are on disk")
   }

@@ -24,6 +24,10 @@ private struct EtcdListener {
 
 extension ConnectionTable {
   func addEtcd() {
+    for member in EtcdMember.templates(in: draft.hosted) {
+      add(row(of: member, .peers))
+      add(row(of: member, .clients))
+    }
     for cluster in draft.etcdClusters {
       for member in cluster.members {
         // A single member has no peers.
@@ -75,7 +79,7 @@ extension ConnectionTable {
       answers = secured(process, listener, at: urls[0])
     }
     return Connection(
-      hop: listener.hop, host: process.host, title: "etcd member \(member.name)",
+      hop: listener.hop, host: process.host, title: member.title,
       peers: urls.map(\.text).reduce(into: []) { if !$0.contains($1) { $0.append($1) } },
       isLoopback: isLoopback, encrypted: answers.0, serverVerified: answers.1,
       clientAuthenticated: answers.2, location: process.location)
@@ -123,7 +127,7 @@ extension ConnectionTable {
   /// A member that is known only from others, or whose flags are not in the input.
   private func unseen(_ member: EtcdMember, _ listener: EtcdListener) -> Connection {
     let unknown = Answer.notKnown(
-      "the flags, environment or configuration file of etcd member \(member.name)")
+      "the flags, environment or configuration file of \(member.title)")
     var encrypted = unknown
     if listener.hop == .etcdPeer {
       let schemes = Set(member.peerURLs.map { Endpoint($0)?.scheme })
@@ -132,7 +136,7 @@ extension ConnectionTable {
       }
     }
     return Connection(
-      hop: listener.hop, host: member.host, title: "etcd member \(member.name)",
+      hop: listener.hop, host: member.host, title: member.title,
       peers: listener.hop == .etcdPeer ? member.peerURLs : [], isLoopback: false,
       encrypted: encrypted, serverVerified: unknown, clientAuthenticated: unknown,
       location: member.location)

@@ -1,0 +1,34 @@
+import Testing
+
+/// An installer's configuration that names no host.
+@Suite struct InstalledEtcdTests {
+  @Test(arguments: [
+    ("synced-writes", "extraArgs: {unsafe-no-fsync: '⟨false¦true⟩'}"),
+    ("no-forced-new-cluster", "extraArgs: {force-new-cluster: '⟨false¦true⟩'}"),
+    ("encrypted-clients", "extraArgs: {listen-client-urls: '⟨https¦http⟩://0.0.0.0:2379'}"),
+    ("encrypted-peers", "extraArgs: {listen-peer-urls: '⟨https¦http⟩://0.0.0.0:2380'}"),
+    ("backend-quota", "extraArgs: {quota-backend-bytes: '⟨8589934592¦8192⟩'}"),
+    ("durable-data", "dataDir: ⟨/var/lib¦/dev/shm⟩/etcd"),
+    ("known-good-version", "imageTag: ⟨3.6.99¦3.5.1⟩-0"),
+  ])
+  func kubeadm(_ rule: String, _ setting: String) throws {
+    try Variants.expectOnlySecondToFail(
+      """
+      etcd/\(rule) partial
+      apiVersion: kubeadm.k8s.io/v1beta3
+      kind: ClusterConfiguration
+      etcd: {local: {\(setting)}}
+      """)
+  }
+
+  @Test func aPartOfTheSettingsIsEnoughForAValueThatIsSet() throws {
+    try Variants.expectOnlySecondToFail(
+      """
+      etcd/synced-writes partial
+      apiVersion: k0s.k0sproject.io/v1beta1
+      kind: ClusterConfig
+      metadata: {name: k0s}
+      spec: {storage: {etcd: {extraArgs: {unsafe-no-fsync: '⟨false¦true⟩'}}}}
+      """)
+  }
+}
