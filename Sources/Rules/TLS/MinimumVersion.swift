@@ -44,11 +44,12 @@ extension TLS {
 }
 
 extension Cluster {
-  /// The components that serve TLS, in the order of the hosts.
+  /// The components that serve TLS: those of the hosts, then those that an installer describes.
   var servingComponents: [Component] {
     let programs: [Program] = [
       .kubeAPIServer, .kubeControllerManager, .kubeScheduler, .kubelet, .etcd,
     ]
-    return hosts.flatMap { host in host.components.filter { programs.contains($0.program) } }
+    let described: [Component] = hostedComponents.filter { $0.source == .installer }
+    return (hosts.flatMap(\.components) + described).filter { programs.contains($0.program) }
   }
 }
