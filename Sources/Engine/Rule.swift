@@ -90,6 +90,10 @@ public final class Rule: Sendable {
     for need in needs where !need.isMet(by: cluster) { unmet.append(need) }
     if unmet.isEmpty { return subjects(cluster) }
     if traits.contains(.etcdFlags), !cluster.etcd.configured.isEmpty { return subjects(cluster) }
+    if traits.contains(.electorFlags), cluster.electors.contains(where: { $0.source == .installer })
+    {
+      return subjects(cluster)
+    }
     if unmet.contains(where: \.isOfControlPlane), let provider = cluster.managedControlPlane {
       let reason = "\(provider.displayName) runs the control plane"
       return Docket(reason: reason)

@@ -20,6 +20,9 @@ public enum Trait: Sendable, Equatable {
   case severalInOneFile
   /// It judges the flags of one etcd member, so an installer's settings are enough for `Need.etcd`.
   case etcdFlags
+  /// It judges the flags of one scheduler or controller manager, so an installer's settings are enough for
+  /// `Need.controlPlane`.
+  case electorFlags
   /// It reads these options of its component, beside those that its fix changes. If one of them is a
   /// variable without a known value, the component does not pass.
   case reads([String])

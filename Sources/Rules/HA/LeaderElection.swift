@@ -17,7 +17,7 @@ extension HA {
     fix: Fix(
       "Set --leader-elect=true, which is the default, on every instance.",
       .set("leader-elect", to: "true")),
-    needs: [.controlPlane],
+    needs: [.controlPlane], traits: [.electorFlags],
     examples: """
       # passes
       cp-{1..2}$ kube-scheduler --leader-elect=true
@@ -35,10 +35,11 @@ extension HA {
     judging: \.electors
   ) { component, cluster in
     let option = component["leader-elect"]
-    let hosts = max(cluster.instances(of: component.program), cluster.controlPlaneHosts.count)
-    if hosts < 2 { return .notApplicable }
+    let known = max(cluster.instances(of: component.program), cluster.controlPlaneHosts.count)
+    let hasHosts = !cluster.controlPlaneHosts.isEmpty
+    if hasHosts, known < 2 { return .notApplicable }
     if option.isUnknown {
-      return .notAssessed(missing: .configuration(of: component.program))
+      return .notAssessed(missing: hasHosts ? .configuration(of: component.program) : .controlPlane)
     }
     guard option.bool == false else { return .passes }
     // With the default lease, a second scheduler would compete with the main one.
@@ -50,6 +51,8 @@ extension HA {
     {
       return .notApplicable
     }
+    let hosts = hasHosts ? known : cluster.plannedHosts(of: component)
+    if hosts < 2 { return .notAssessed(missing: .controlPlane) }
     return .fails(
       "has leader election turned off, but the control plane has \(hosts) hosts",
       at: option.location)

@@ -12,7 +12,7 @@ extension HA {
       no pods are scheduled or replaced.
       """,
     fix: fixForTimings,
-    needs: [.controlPlane],
+    needs: [.controlPlane], traits: [.electorFlags],
     examples: """
       # passes
       cp-1$ kube-controller-manager --leader-elect-lease-duration=60s \
@@ -27,12 +27,16 @@ extension HA {
     judging: \.electors
   ) { component, _ in
     let lease = component["leader-elect-lease-duration"]
-    guard component["leader-elect"].bool != false, let leaseSeconds = lease.seconds else {
-      return .notApplicable
-    }
+    if component["leader-elect"].bool == false { return .notApplicable }
+    guard let leaseSeconds = lease.seconds else { return withoutTimings(component) }
     guard leaseSeconds > 60 else { return .passes }
     return .fails(
       "waits \(lease.value ?? "") before it replaces a failed leader", at: lease.location)
+  }
+
+  static func withoutTimings(_ component: Component) -> Verdict {
+    component.options.argumentsAreRead
+      ? .notApplicable : .notAssessed(missing: .flags(of: component.program))
   }
 
   static let fixForTimings = Fix(

@@ -33,9 +33,13 @@ extension HA {
       """,
     judging: \.apiServers
   ) { server, cluster in
-    if cluster.controlPlaneHosts.count < 2 { return .notApplicable }
+    let isPlanned = cluster.controlPlaneHosts.isEmpty && server.source == .installer
+    if !isPlanned, cluster.controlPlaneHosts.count < 2 { return .notApplicable }
     let option = server["endpoint-reconciler-type"]
     guard option.isSet, let type = option.value, type != "lease" else { return .passes }
+    if isPlanned, cluster.plannedHosts(of: server) < 2 {
+      return .notAssessed(missing: .controlPlane)
+    }
     return .fails(
       "uses the endpoint reconciler \(type), which keeps the addresses of failed API servers",
       at: option.location

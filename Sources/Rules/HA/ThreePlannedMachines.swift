@@ -80,4 +80,19 @@ extension Cluster {
       .filter { $0.labels["topology.cluster.x-k8s.io/owned"] == nil }
     return own + objects("Cluster", group: "cluster.x-k8s.io")
   }
+
+  /// The fewest control-plane hosts that the file which describes a component asks for; 0 if unknown.
+  func plannedHosts(of component: Component) -> Int {
+    guard component.source == .installer else { return 0 }
+    let path = component.location.path
+    var counts: [Int] = []
+    for object in plannedControlPlanes
+    where object.kind != "Cluster" && object.location.path == path {
+      counts.append(object.spec["replicas"]?.int ?? 0)
+    }
+    for plan in listedControlPlanes where plan.location.path == path {
+      counts.append(plan.hosts.count)
+    }
+    return counts.min() ?? 0
+  }
 }

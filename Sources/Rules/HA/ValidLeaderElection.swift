@@ -12,7 +12,7 @@ extension HA {
       renew deadline and the renew deadline exceeds 1.2 times the retry period.
       """,
     fix: fixForTimings,
-    needs: [.controlPlane],
+    needs: [.controlPlane], traits: [.electorFlags],
     examples: """
       # passes
       cp-1$ kube-scheduler --leader-elect-lease-duration=60s --leader-elect-renew-deadline=40s
@@ -31,7 +31,7 @@ extension HA {
     let retry = component["leader-elect-retry-period"]
     guard let leaseSeconds = lease.seconds, let deadlineSeconds = deadline.seconds,
       let retrySeconds = retry.seconds
-    else { return .notApplicable }
+    else { return withoutTimings(component) }
     // In a file, 0s stands for the default.
     if [lease, deadline, retry].contains(where: { $0.origin == .configFile && $0.seconds == 0 }) {
       return .notApplicable
