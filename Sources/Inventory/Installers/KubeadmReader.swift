@@ -45,6 +45,7 @@ enum KubeadmReader {
       }
     }
     found += draft.objects.flatMap(workers)
+    found += draft.objects.compactMap(joiningKubelet) + furtherKubelets(draft, beside: files)
     var patched: Set<String> = []
     for object in draft.objects where object.kind == "ClusterClass" {
       for part in object.spec["patches"]?.descendants() ?? [] {
@@ -147,6 +148,54 @@ enum KubeadmReader {
       configFileIsRead: !hasPatches(join),
       patches: KubeadmPatch.inFiles(of: spec, for: ["joinConfiguration"]))
     return [withNamedFile(described, among: spec["files"].items)]
+  }
+
+  /// All machines of a control plane but the first get its `joinConfiguration`.
+  private static func joiningKubelet(_ object: Object) -> DescribedComponent? {
+    guard let setup = ofClusterAPI(object) else { return nil }
+    return furtherKubelet(
+      setup.join, on: "the nodes that join \(object.kind) \(object.name)", beside: setup)
+  }
+
+  /// The kubelets of the InitConfigurations and JoinConfigurations that no setup has used.
+  private static func furtherKubelets(_ draft: Draft, beside setups: [Setup])
+    -> [DescribedComponent]
+  {
+    guard var setup = setups.first else { return [] }
+    // Another file may be for another version.
+    setup.version = nil
+    let used: Set<Location?> = Set(setups.map { $0.registration?.location })
+    let documents = draft.configurations.filter { $0.group == "kubeadm.k8s.io" }
+    var found: [DescribedComponent] = []
+    for object in Draft.nearestToProduction(documents)
+    where !used.contains(object.node["nodeRegistration"]?.location) {
+      let nodes = "the nodes of the \(object.kind) in \(object.file.path.lastPiece("/"))"
+      if let kubelet = furtherKubelet(object.node, on: nodes, beside: setup) {
+        found.append(kubelet)
+      }
+    }
+    return found
+  }
+
+  /// Only the flags of a run of kubeadm, if they override the KubeletConfiguration in a way that those of
+  /// the setup do not. The shared configuration is judged once, with the setup.
+  private static func furtherKubelet(_ run: Node?, on nodes: String, beside setup: Setup)
+    -> DescribedComponent?
+  {
+    guard let registration = run["nodeRegistration"] else { return nil }
+    var arguments = InstallerArguments(at: registration.location)
+    var first = arguments
+    arguments.give(Kubeadm.kubeletArguments) { registration.at($0) }
+    first.give(Kubeadm.kubeletArguments) { setup.registration?.at($0) }
+    let known: Set<String> = Set(first.words.map(\.text))
+    let differs = arguments.words.contains { word in
+      let flag = String(word.text.dropFirst(2).prefix { $0 != "=" })
+      return !known.contains(word.text) && Program.kubelet.field(of: flag) != nil
+    }
+    guard differs else { return nil }
+    return DescribedComponent(
+      program: .kubelet, place: .shared(nodes), installer: setup.installer, version: setup.version,
+      arguments: arguments, hasConfigFile: true, hasAllArguments: false)
   }
 
   /// With `--config`, a kubelet reads that file in place of the one that kubeadm writes and patches.
