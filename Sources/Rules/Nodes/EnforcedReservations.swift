@@ -32,6 +32,8 @@ extension Nodes {
       enforceNodeAllocatable: ↓[pods, system-reserved]
       # fails
       w-1$ kubelet ↓--enforce-node-allocatable=pods,kube-reserved
+      # not assessed: the file may set the cgroup
+      w-1$ kubelet --config=/var/lib/kubelet/config.yaml --enforce-node-allocatable=kube-reserved
       # not assessed
       w-1$ kubelet --config=/var/lib/kubelet/config.yaml
       """,
@@ -43,8 +45,10 @@ extension Nodes {
       for kind in ["system-reserved", "kube-reserved"]
       where option.list.contains(where: { $0.hasPrefix(kind) }) {
         guard (kubelet["\(kind)-cgroup"].value ?? "").isEmpty else { continue }
-        return .fails(
-          "enforces \(kind) without --\(kind)-cgroup, so it does not start", at: option.location)
+        return judge("\(kind)-cgroup", of: kubelet) { _ in
+          .fails(
+            "enforces \(kind) without --\(kind)-cgroup, so it does not start", at: option.location)
+        }
       }
       return .passes
     }
