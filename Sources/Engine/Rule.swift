@@ -89,10 +89,11 @@ public final class Rule: Sendable {
     var unmet: [Need] = []
     for need in needs where !need.isMet(by: cluster) { unmet.append(need) }
     if unmet.isEmpty { return subjects(cluster) }
-    if traits.contains(.etcdFlags), !cluster.etcd.configured.isEmpty { return subjects(cluster) }
-    if traits.contains(.electorFlags), cluster.electors.contains(where: { $0.source == .installer })
+    if traits.contains(.flagsOnly),
+      cluster.hostedComponents.contains(where: { $0.source == .installer })
     {
-      return subjects(cluster)
+      let described = subjects(cluster)
+      if described.count > 0 { return described }
     }
     if unmet.contains(where: \.isOfControlPlane), let provider = cluster.managedControlPlane {
       let reason = "\(provider.displayName) runs the control plane"

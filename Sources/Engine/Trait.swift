@@ -18,11 +18,8 @@ public enum Trait: Sendable, Equatable {
   /// Its findings in one file share their subject, and only their messages tell them apart. These are part
   /// of their ids, so do not reword them.
   case severalInOneFile
-  /// It judges the flags of one etcd member, so an installer's settings are enough for `Need.etcd`.
-  case etcdFlags
-  /// It judges the flags of one scheduler or controller manager, so an installer's settings are enough for
-  /// `Need.controlPlane`.
-  case electorFlags
+  /// It judges the flags of one component, so an installer's settings are enough, even without hosts.
+  case flagsOnly
   /// It reads these options of its component, beside those that its fix changes. If one of them is a
   /// variable without a known value, the component does not pass.
   case reads([String])

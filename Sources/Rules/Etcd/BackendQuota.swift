@@ -19,7 +19,7 @@ extension Etcd {
       writes above the limit.
       """,
       .set("quota-backend-bytes", to: "8589934592")),
-    needs: [.etcd], traits: [.etcdFlags],
+    needs: [.etcd], traits: [.flagsOnly],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1 --quota-backend-bytes=8589934592

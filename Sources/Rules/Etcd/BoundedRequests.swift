@@ -19,7 +19,7 @@ extension Etcd {
       """,
       .remove("max-request-bytes"),
       .remove("snapshot-count")),
-    needs: [.etcd], traits: [.etcdFlags],
+    needs: [.etcd], traits: [.flagsOnly],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1 --max-request-bytes=3145728 --snapshot-count=100000

@@ -21,7 +21,7 @@ extension Etcd {
       .set("client-cert-auth", to: "true"),
       .set("trusted-ca-file")),
     aliases: ["CIS 2.2", "C-0154", "KCV-0043", "CKV_K8S_117", "etcd_client_cert_auth"],
-    needs: [.etcd], traits: [.etcdFlags],
+    needs: [.etcd], traits: [.flagsOnly],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1 --listen-client-urls=https://10.0.1.11:2379 \

@@ -23,7 +23,7 @@ extension Etcd {
       the snapshot only if etcd has just one member. With kubeadm, do not apply a new \
       etcd.local.dataDir while that directory is empty: etcd would start without data.
       """),
-    needs: [.etcd], traits: [.etcdFlags],
+    needs: [.etcd], traits: [.flagsOnly],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1 --data-dir=/var/lib/etcd

@@ -20,7 +20,7 @@ extension Etcd {
       .set("heartbeat-interval", to: "100"),
       .set("election-timeout", to: "1000")),
     needs: [.etcd],
-    traits: [.etcdFlags, .reads(["election-timeout", "heartbeat-interval"])],
+    traits: [.flagsOnly, .reads(["election-timeout", "heartbeat-interval"])],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1 --heartbeat-interval=250 --election-timeout=5000

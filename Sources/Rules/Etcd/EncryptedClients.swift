@@ -23,7 +23,7 @@ extension Etcd {
       .set("trusted-ca-file")),
     aliases: ["CIS 2.1", "C-0153", "KCV-0042", "CKV_K8S_116", "etcd_cert_file", "etcd_key_file"],
     needs: [.etcd],
-    traits: [.etcdFlags, .reads(["listen-client-urls", "advertise-client-urls"])],
+    traits: [.flagsOnly, .reads(["listen-client-urls", "advertise-client-urls"])],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1 \

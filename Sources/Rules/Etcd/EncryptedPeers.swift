@@ -24,7 +24,7 @@ extension Etcd {
       .set("peer-trusted-ca-file")),
     aliases: ["CIS 2.4", "C-0156", "KCV-0045", "CKV_K8S_119", "etcd_peer_cert_file"],
     needs: [.etcd],
-    traits: [.etcdFlags, .reads(["listen-peer-urls", "initial-advertise-peer-urls"])],
+    traits: [.flagsOnly, .reads(["listen-peer-urls", "initial-advertise-peer-urls"])],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1 --listen-peer-urls=https://10.0.1.11:2380 \

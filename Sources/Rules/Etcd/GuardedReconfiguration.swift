@@ -16,7 +16,7 @@ extension Etcd {
       "Remove the flag: both checks have been on by default since etcd 3.5.",
       .remove("strict-reconfig-check"),
       .remove("pre-vote")),
-    needs: [.etcd], traits: [.etcdFlags],
+    needs: [.etcd], traits: [.flagsOnly],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1 --strict-reconfig-check=true --pre-vote

@@ -25,7 +25,7 @@ extension Etcd {
         .k3s: "etcd is part of k3s, so upgrade k3s, one server at a time.",
         .rke2: "etcd is part of the RKE2 release, so upgrade RKE2, one server at a time.",
       ]),
-    needs: [.etcd], traits: [.etcdFlags],
+    needs: [.etcd], traits: [.flagsOnly],
     examples: """
       # passes
       -- Pod kube-system/etcd --

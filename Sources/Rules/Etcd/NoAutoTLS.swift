@@ -25,7 +25,7 @@ extension Etcd {
       "CIS 2.3", "CIS 2.6", "C-0155", "C-0158", "KCV-0044", "KCV-0047", "CKV_K8S_118",
       "etcd_auto_tls", "etcd_peer_auto_tls",
     ],
-    needs: [.etcd], traits: [.etcdFlags],
+    needs: [.etcd], traits: [.flagsOnly],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1 --cert-file=/server.crt --key-file=/server.key

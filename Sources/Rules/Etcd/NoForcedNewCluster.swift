@@ -17,7 +17,7 @@ extension Etcd {
       the printed settings. Promote each one.
       """,
       .remove("force-new-cluster")),
-    needs: [.etcd], traits: [.etcdFlags],
+    needs: [.etcd], traits: [.flagsOnly],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1

@@ -21,7 +21,7 @@ extension Etcd {
       .set("trusted-ca-file"),
       .set("client-cert-auth", to: "true")),
     needs: [.etcd],
-    traits: [.etcdFlags, .reads(["listen-client-urls"])],
+    traits: [.flagsOnly, .reads(["listen-client-urls"])],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1 \

@@ -19,7 +19,7 @@ extension Etcd {
       """,
       .set("trusted-ca-file")),
     aliases: ["CIS 2.7"],
-    needs: [.etcd], traits: [.etcdFlags],
+    needs: [.etcd], traits: [.flagsOnly],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1 --listen-client-urls=https://10.0.1.11:2379 \

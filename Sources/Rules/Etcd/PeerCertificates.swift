@@ -20,7 +20,7 @@ extension Etcd {
       .set("peer-trusted-ca-file"),
       .set("peer-client-cert-auth", to: "true")),
     aliases: ["CIS 2.5", "C-0157", "KCV-0046", "CKV_K8S_121"],
-    needs: [.etcd], traits: [.etcdFlags],
+    needs: [.etcd], traits: [.flagsOnly],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1 --peer-client-cert-auth=true --peer-trusted-ca-file=/ca.crt \

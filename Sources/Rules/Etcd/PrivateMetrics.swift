@@ -18,7 +18,7 @@ extension Etcd {
       127.0.0.1.
       """,
       .set("listen-metrics-urls", to: "http://127.0.0.1:2381")),
-    needs: [.etcd], traits: [.etcdFlags],
+    needs: [.etcd], traits: [.flagsOnly],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1 --listen-metrics-urls=http://127.0.0.1:2381

@@ -13,7 +13,7 @@ extension Etcd {
     fix: Fix(
       "Remove --unsafe-no-fsync. If etcd is too slow without it, use a faster disk.",
       .remove("unsafe-no-fsync")),
-    needs: [.etcd], traits: [.etcdFlags],
+    needs: [.etcd], traits: [.flagsOnly],
     examples: """
       # passes
       etcd-1$ etcd --name=etcd-1

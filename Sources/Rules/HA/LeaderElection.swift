@@ -17,7 +17,7 @@ extension HA {
     fix: Fix(
       "Set --leader-elect=true, which is the default, on every instance.",
       .set("leader-elect", to: "true")),
-    needs: [.controlPlane], traits: [.electorFlags],
+    needs: [.controlPlane], traits: [.flagsOnly],
     examples: """
       # passes
       cp-{1..2}$ kube-scheduler --leader-elect=true

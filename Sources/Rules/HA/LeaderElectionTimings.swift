@@ -12,7 +12,7 @@ extension HA {
       no pods are scheduled or replaced.
       """,
     fix: fixForTimings,
-    needs: [.controlPlane], traits: [.electorFlags],
+    needs: [.controlPlane], traits: [.flagsOnly],
     examples: """
       # passes
       cp-1$ kube-controller-manager --leader-elect-lease-duration=60s \

@@ -12,7 +12,7 @@ extension HA {
       renew deadline and the renew deadline exceeds 1.2 times the retry period.
       """,
     fix: fixForTimings,
-    needs: [.controlPlane], traits: [.electorFlags],
+    needs: [.controlPlane], traits: [.flagsOnly],
     examples: """
       # passes
       cp-1$ kube-scheduler --leader-elect-lease-duration=60s --leader-elect-renew-deadline=40s
