@@ -12,6 +12,7 @@ extension Instructions {
       let runsHereForProduction =
         Self.isForProduction(file, in: tree) && !ScriptedReleases.makesClusterForTests(file)
         && !file.bytes.holds("git clone")
+      var loops = runsHereForProduction ? FolderLoops.parents(in: file) : [:]
       for command in KubectlCommand.all(in: file, of: tree) where command.applies {
         // `kustomize build --enable-helm FOLDER |` and `kubectl kustomize FOLDER |`
         let built = command.source.drop { $0 != "kustomize" }.dropFirst().filter {
@@ -23,6 +24,14 @@ extension Instructions {
           continue
         }
         applied.formUnion(written.compactMap { Self.kustomization(at: $0, of: file, in: tree) })
+        for word in written where word.hasPrefix("$") {
+          let name: String = word.pieces(atAnyOf: "${}/").joined(separator: "/")
+          guard let parent = loops.removeValue(forKey: name) else { continue }
+          // After `cd apps`, the folder of the script is not meant.
+          let folder = command.paths([parent[...]]).last(where: tree.has)
+          let all: [String] = folder.map { tree.folders(in: $0) } ?? []
+          applied.formUnion(all.filter { tree.kustomization(in: $0) != nil })
+        }
       }
     }
     return applied
@@ -45,7 +54,7 @@ extension Instructions {
   /// Whether it is a shell script whose path names neither tests nor another environment.
   private static func isForProduction(_ file: SourceFile, in tree: InputTree) -> Bool {
     let script: String = tree.innerPart(of: file.path)
-    return script.hasSuffix(".sh") && EnvironmentRank(script) <= .unknown
+    return isScript(file) && EnvironmentRank(script) <= .unknown
       && SetAside.folder(in: script.replacing("scripts/", with: "")[...]) == nil
   }
 
@@ -75,7 +84,7 @@ extension Instructions {
   /// The files that scripts give to `kubectl apply -f` and do not delete; none that are for tests or
   /// other environments than production.
   func appliedFiles(in tree: InputTree) -> Set<String> {
-    let scripts = texts.filter { $0.path.hasSuffix(".sh") && $0.bytes.holds("kubectl") }
+    let scripts = texts.filter { Self.isScript($0) && $0.bytes.holds("kubectl") }
     let hasVariables = scripts.contains { $0.bytes.holds("-f $") || $0.bytes.holds("-f \"$") }
     let all = hasVariables ? tree.files(below: "/") : []
     let byName = Dictionary(grouping: all) { $0.path.lastPiece("/") }

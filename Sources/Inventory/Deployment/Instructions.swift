@@ -17,10 +17,18 @@ struct Instructions {
     texts = files.filter { file in
       let path = file.path.lowercased()
       return endings.contains(where: path.hasSuffix) || path.contains(".github/workflows/")
+        || Self.isScript(file)
     }
     readme = texts.filter { $0.path.hasSuffix("README.md") }.min {
       $0.path.utf8.count < $1.path.utf8.count
     }
+  }
+
+  /// Whether it is a shell script. One without an ending counts only if it applies objects.
+  static func isScript(_ file: SourceFile) -> Bool {
+    if file.path.hasSuffix(".sh") { return true }
+    return file.bytes.starts(with: "#!".utf8) && !file.path.lastPiece("/").holds(".")
+      && file.bytes.holds("kubectl apply")
   }
 
   /// Whether users are told to install a file of the documentation: `doc/install.yaml` by the README at
