@@ -38,6 +38,10 @@ final class GitOps {
     var owners: [String] = []
     var content: FluxContent?
 
+    var gitOpsObjects: [GitOpsObject] {
+      files.filter(GitOpsObject.mayStand).flatMap(GitOpsObject.read)
+    }
+
     mutating func take(_ build: Build, as text: SourceFile) {
       files.append(text)
       unfollowed += build.unfollowedNames
@@ -62,7 +66,7 @@ final class GitOps {
     [:]
   /// By the `subject` of steps, the `changes` of each.
   private var variants: [String: [[UInt8]]] = [:]
-  /// By folder, how many Flux Kustomizations all its builds have yielded.
+  /// By folder, how many GitOps objects all its builds have yielded.
   private var yielded: [String: Int] = [:]
   private var needed: [(step: String, path: NeededPath)] = []
   /// The places of the objects that have led to a folder.
@@ -239,10 +243,9 @@ final class GitOps {
             kind: .unread, name: "\(path) for \(object.object.name)", place: object.object.location)
         )
       } else if object.object.kind == "Kustomization" {
-        let content = FluxContent(of: step.files)
-        step.content = content
-        yielded[folder, default: 0] += content.kustomizations.count
+        step.content = FluxContent(of: step.files)
       }
+      yielded[folder, default: 0] += step.gitOpsObjects.count
       step.restoresObjects = object.restoresObjects
       // The templates of a chart have conditions.
       for file in step.files where file.origins == nil && !file.path.holds("templates/") {
@@ -262,7 +265,7 @@ final class GitOps {
 
   /// Further clusters share the build of the first.
   private static let mostVariants = 64
-  /// Bounds the work where many Kustomizations deploy one folder of many more.
+  /// Bounds the work where many objects deploy one folder of many more.
   private static let mostYielded = 20_000
 
   /// Finds what the objects of a step deploy, and goes on from there.
@@ -271,7 +274,7 @@ final class GitOps {
     while let key = pending.popLast() {
       guard var step = steps[key], step.next.isEmpty else { continue }
       let built = VariableSources(step.files)
-      for written in step.files.filter(GitOpsObject.mayStand).flatMap(GitOpsObject.read) {
+      for written in step.gitOpsObjects {
         let object = variables.filled(generated(written), beside: built, after: step.owners)
         needed += object.neededPaths.map { (key, $0) }
         let found = object.paths.map { folders($0, of: object) }
