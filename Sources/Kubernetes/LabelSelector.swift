@@ -32,7 +32,7 @@ public struct LabelSelector: Sendable {
     guard keys.contains(where: Labels.ofSinglePods.contains) else {
       return workload.hasPods(where: matches)
     }
-    if let pod = node["matchLabels"]["statefulset.kubernetes.io/pod-name"]?.text {
+    if let pod = requiredLabel("statefulset.kubernetes.io/pod-name") {
       guard workload.kind == "StatefulSet", pod.hasPrefix(workload.name + "-"),
         Int(pod.dropFirst(workload.name.count + 1)) != nil
       else { return false }
@@ -56,6 +56,23 @@ public struct LabelSelector: Sendable {
   /// The values that decide whether it matches the labels: its own, and those of the labels it looks at.
   public func values(comparedWith labels: Labels) -> [Node?] {
     [node] + keys.map { labels.node[$0] }
+  }
+
+  /// The labels that every match has: `matchLabels`, and `In` expressions with one value.
+  public var requiredLabels: [(key: String, value: String)] {
+    var pairs = Labels(node["matchLabels"]).pairs
+    for expression in node["matchExpressions"].items where expression["operator"]?.text == "In" {
+      let values = expression["values"].items
+      guard values.count == 1, let key = expression["key"]?.text, let value = values[0].text
+      else { continue }
+      pairs.append((key: key, value: value))
+    }
+    return pairs
+  }
+
+  /// The value of one of the `requiredLabels`.
+  public func requiredLabel(_ key: String) -> String? {
+    requiredLabels.first { $0.key == key }?.value
   }
 
   /// The labels it looks at.

@@ -119,7 +119,7 @@ extension Cluster {
   public func mayBeServedByOperator(_ service: Service) -> Bool {
     // What controllers made is in the input then.
     if isWhole, changes.showsMadePods { return false }
-    if mayMakePods(labelled: service.selector) {
+    if mayMakePods(labelled: service.selector.pairs) {
       return true
     }
     guard let namespace = service.namespace, changes.makerNamespaces.contains(namespace) else {
@@ -134,13 +134,13 @@ extension Cluster {
   }
 
   /// Whether an operator may make pods with the labels that the input does not have.
-  public func mayLackPods(labelled labels: Labels) -> Bool {
+  public func mayLackPods(labelled labels: [(key: String, value: String)]) -> Bool {
     !(isWhole && changes.showsMadePods) && mayMakePods(labelled: labels)
   }
 
   /// Whether an operator may make pods with the labels: one has the name of a custom resource as its value.
-  public func mayMakePods(labelled labels: Labels) -> Bool {
-    labels.pairs.contains { changes.makerNames.contains($0.value) }
+  public func mayMakePods(labelled labels: [(key: String, value: String)]) -> Bool {
+    labels.contains { changes.makerNames.contains($0.value) }
   }
 
   /// The objects of a kind and name, in every namespace.

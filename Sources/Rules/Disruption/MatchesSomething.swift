@@ -92,10 +92,10 @@ extension Disruption {
       || selector.keys.contains {
         $0.hasSuffix("/gateway-name") || $0.hasSuffix("/owning-gateway-name")
       }
-      || selector.node["matchLabels"]["app.kubernetes.io/managed-by"]?.text?.holds("operator")
+      || selector.requiredLabel("app.kubernetes.io/managed-by")?.holds("operator")
         == true
     if !cluster.isClosed(around: budget.object) || isOfOthers && !cluster.isWhole
-      || cluster.mayLackPods(labelled: Labels(selector.node["matchLabels"]))
+      || cluster.mayLackPods(labelled: selector.requiredLabels)
     {
       return .notAssessed(missing: .wholeCluster)
     }

@@ -106,7 +106,7 @@ extension Network {
     else { return nil }
     let labels = Labels(pods.node["matchLabels"])
     guard !labels.isEmpty, cluster.workloads(selectedBy: labels, of: policy).isEmpty,
-      !cluster.mayMakePods(labelled: labels), let meant = cluster.misspelt(labels, of: policy)
+      !cluster.mayMakePods(labelled: labels.pairs), let meant = cluster.misspelt(labels, of: policy)
     else { return nil }
     let wrong = labels.pairs.filter { meant.template.labels[$0.key] != $0.value }
     guard wrong.count == 1, let pair = wrong.first, let own = meant.template.labels[pair.key],
@@ -123,7 +123,7 @@ extension Network {
     -> Verdict?
   {
     guard peer["namespaceSelector"].given == nil, let pods = LabelSelector(peer["podSelector"]),
-      let chart = pods.node["matchLabels"]["app.kubernetes.io/name"]?.text,
+      let chart = pods.requiredLabel("app.kubernetes.io/name"),
       ["traefik", "ingress-nginx"].contains(chart),
       let home = cluster.releases(ofChart: chart).first?.targetNamespace,
       let own = policy.namespace, own != "kube-system", !hasPlaceholder(own + home),

@@ -101,7 +101,7 @@ extension Network {
     // What is built together is final, unless a webhook adds a container.
     let isFinal =
       cluster.isBuiltOrDeployed(service.object) && !cluster.hasRemoteComponents
-      && !cluster.mayMakePods(labelled: service.selector)
+      && !cluster.mayMakePods(labelled: service.selector.pairs)
       && !selected.contains { $0.template.annotations.pairs.contains { $0.key.holds("inject") } }
     let isSure =
       (isFinal || cluster.isClosed(around: service.object))

@@ -135,7 +135,7 @@ extension Cluster {
 extension Object {
   /// Whether a monitor selects the Services or pods of a component, by its labels or its own name.
   fileprivate func scrapes(_ names: [String]) -> Bool {
-    let values = Labels(spec["selector"]["matchLabels"]).pairs.map(\.value)
+    let values = (LabelSelector(spec["selector"])?.requiredLabels ?? []).map(\.value)
     return names.contains { component in
       name == component || values.contains { $0 == component || $0.hasSuffix("-" + component) }
     }

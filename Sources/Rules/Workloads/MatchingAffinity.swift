@@ -52,7 +52,7 @@ extension Workloads {
       // Static pods and the pods of operators are in no manifest.
       let isMade =
         workload.namespace == "kube-system"
-        || cluster.mayMakePods(labelled: Labels(selector.node["matchLabels"]))
+        || cluster.mayMakePods(labelled: selector.requiredLabels)
       if isMade { return .notAssessed(missing: .objects("Pod")) }
       guard cluster.isWhole else { return .notAssessed(missing: .wholeCluster) }
       return .fails(

@@ -229,12 +229,11 @@ extension Workloads {
   /// The `topologyKey` of a required term that selects the pods themselves, as the workload does. One that
   /// asks for fewer labels may also select other pods, on other nodes.
   private static func tieToOwnPods(of workload: Workload, in cluster: Cluster) -> Node? {
-    let own = Labels(workload.spec["selector"]["matchLabels"]).pairs
+    let own = LabelSelector(workload.spec["selector"])?.requiredLabels ?? []
     return workload.template.tiesToPods.first { term in
-      let wanted = Labels(term["labelSelector"]["matchLabels"])
       guard term["namespaces"].given == nil, term["namespaceSelector"].given == nil, !own.isEmpty,
-        own.allSatisfy({ wanted[$0.key] == $0.value }),
-        let selector = LabelSelector(term["labelSelector"])
+        let selector = LabelSelector(term["labelSelector"]),
+        own.allSatisfy({ selector.requiredLabel($0.key) == $0.value })
       else { return false }
       return cluster.workloads(selectedBy: selector, of: workload.object).map(\.name) == [
         workload.name
