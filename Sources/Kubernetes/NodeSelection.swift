@@ -147,6 +147,18 @@ extension PodTemplate {
       + keys.compactMap { key in requiredNodeLabel(key)?.text.map { (key, $0) } }
   }
 
+  /// Whether the node affinity allows every Linux node. A preference excludes no node.
+  public var affinityAllowsAllLinuxNodes: Bool {
+    for term in nodeTerms where term["matchFields"].items.isEmpty {
+      let expressions = term["matchExpressions"].items
+      guard expressions.count == 1, let only = expressions.first,
+        only["key"]?.text?.hasSuffix("kubernetes.io/os") == true, only["operator"]?.text == "In"
+      else { continue }
+      if only["values"].items.contains(where: { $0.text == "linux" }) { return true }
+    }
+    return nodeTerms.isEmpty
+  }
+
   /// The name of the only node on which the pods can run.
   public var onlyNode: Node? {
     spec["nodeName"].given ?? requiredNodeLabel("kubernetes.io/hostname")

@@ -176,8 +176,8 @@ extension Cluster {
     guard workload.kind == "StatefulSet" || UpdateStrategy(workload.object) != nil,
       workload.hasClaimedVolumes,
       workload.declaredReplicas != 0, !workload.template.running.allSatisfy(\.rests),
-      spec["nodeName"].given == nil, spec["affinity"]["podAffinity"].given == nil,
-      spec["affinity"]["nodeAffinity"].given == nil
+      spec["nodeName"].given == nil, spec["affinity"]["podAffinity"].entries.isEmpty,
+      spec["affinity"]["nodeAffinity"].entries.isEmpty
     else { return false }
     return spec["nodeSelector"].entries.allSatisfy { $0.key == "kubernetes.io/os" }
   }

@@ -101,7 +101,7 @@ extension Cluster {
         spec["nodeSelector"].entries.allSatisfy({
           $0.key.hasSuffix("kubernetes.io/os") && $0.value.text == "linux"
         }),
-        spec["affinity"]["nodeAffinity"]?.isNull ?? true
+        workload.template.affinityAllowsAllLinuxNodes
       else { return nil }
       var first: String?
       for port in workload.template.running.flatMap(\.ports) {

@@ -63,9 +63,7 @@ extension Network {
   ) { daemon, cluster in
     let selector = Labels(daemon.template.spec["nodeSelector"])
     // Two plugins may divide the nodes between them by node affinity.
-    if !(daemon.template.spec["affinity"]["nodeAffinity"]?.isNull ?? true) {
-      return .notApplicable
-    }
+    guard daemon.template.affinityAllowsAllLinuxNodes else { return .notApplicable }
     if isReplaced(daemon, in: cluster) { return .notApplicable }
     for node in cluster.nodes where node.labels["kubernetes.io/os"] != "windows" {
       let untolerated = node.taints.first { taint in

@@ -42,8 +42,9 @@ extension Observability {
     judging: severalMonitors
   ) { monitor, cluster in
     if cluster.limitOfOneNode != nil { return .notApplicable }
+    let anti: Node? = monitor.spec["affinity"]["podAntiAffinity"].given
     let isSpread =
-      monitor.spec["affinity"]["podAntiAffinity"].given != nil
+      anti?.text != nil || anti.entries.contains { Optional($0.value).given != nil }
       || !monitor.spec["topologySpreadConstraints"].items.isEmpty
     return isSpread ? .passes : .fails("has neither podAntiAffinity nor topologySpreadConstraints")
   }

@@ -132,7 +132,7 @@ extension Workloads {
   private static func inOneZone(_ replicas: RunningReplicas, of cluster: Cluster) -> Verdict? {
     // ha/dns-across-zones reports cluster DNS.
     guard let pod = replicas.pods.last, Workload(pod)?.runsClusterDNS == false,
-      pod.spec["affinity"]["nodeAffinity"].given == nil
+      pod.spec["affinity"]["nodeAffinity"].entries.isEmpty
     else { return nil }
     let names = Set(replicas.pods.compactMap { $0.spec["nodeName"]?.text })
     let zones = names.compactMap { cluster.placement.zone(ofNode: $0) }
