@@ -11,6 +11,13 @@ public enum GoValue {
     }
   }
 
+  /// What an argument sets a boolean flag to, as `--flag` or `--flag=0`; nil for other arguments.
+  public static func bool(of flag: String, in argument: String?) -> Bool? {
+    if argument == flag { return true }
+    guard let argument, argument.hasPrefix(flag + "=") else { return nil }
+    return bool(String(argument.dropFirst(flag.count + 1)))
+  }
+
   /// An integer: decimal, or with Go's prefixes `0x`, `0o`, `0b`.
   public static func int(_ text: String) -> Int? {
     var digits = Array(text.utf8)[...]

@@ -1,3 +1,4 @@
+import Flags
 public import Kubernetes
 import Text
 public import YAML
@@ -299,7 +300,7 @@ extension BackupFacts {
     let flags = ["--default-volumes-to-fs-backup", "--default-volumes-to-restic"]
     for workload in cluster.workloads where workload.isLongRunning && workload.runs(["velero"]) {
       for word in workload.template.containers.flatMap(\.arguments) {
-        if flags.contains(where: { word.text == $0 || word.text == "\($0)=true" }) { return word }
+        if flags.contains(where: { GoValue.bool(of: $0, in: word.text) == true }) { return word }
       }
     }
     return nil

@@ -1,3 +1,4 @@
+import Flags
 import Inventory
 import Kubernetes
 import Text
@@ -12,13 +13,13 @@ extension Network {
       let server = cluster.workloads(of: service).flatMap(\.template.running).first { container in
         container.image?.baseName == "traefik"
           && container.arguments.contains {
-            ["--api.insecure", "--api.insecure=true"].contains($0.text)
+            GoValue.bool(of: "--api.insecure", in: $0.text?.lowercased()) == true
           }
       }
       guard let server else { return nil }
-      let address = server.arguments.compactMap { $0.text?.lowercased() }.last {
-        $0.hasPrefix("--entrypoints.traefik.address=")
-      }
+      let address: String? = server.settings.last {
+        $0.name.lowercased() == "entrypoints.traefik.address"
+      }?.value.lowercased()
       let number = address.map { String($0.lastPiece(":").prefix(while: \.isNumber)) } ?? "8080"
       let own = server.ports.first { $0["containerPort"]?.text == number }?["name"]?.text ?? number
       guard

@@ -1,3 +1,4 @@
+import Flags
 import Inventory
 import Kubernetes
 import Text
@@ -115,7 +116,8 @@ extension Network {
   /// kube-router and the agent of the Amazon VPC CNI plugin can run without enforcing policies.
   private static func isEnabled(_ workload: Workload) -> Bool {
     !workload.template.containers.flatMap(\.words).contains {
-      ["--enable-network-policy=false", "--run-firewall=false"].contains($0.text)
+      GoValue.bool(of: "--enable-network-policy", in: $0.text) == false
+        || GoValue.bool(of: "--run-firewall", in: $0.text) == false
     }
   }
 

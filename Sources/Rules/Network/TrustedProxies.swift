@@ -146,7 +146,7 @@ extension Network {
     }
     for workload in cluster.workloads where workload.runs(["traefik"]) {
       let words = workload.template.running.flatMap(\.arguments)
-      all.append(HeaderSettings(object: workload.object, ofTraefik: words.compactMap(Trust.init)))
+      all.append(HeaderSettings(object: workload.object, ofTraefik: Trust.all(inArguments: words)))
     }
     for release in cluster.chartsWithValues where !release.isOfChartFile {
       let values = release.values
@@ -156,7 +156,7 @@ extension Network {
             object: release.object, ofNginx: values["controller"]["config"],
             release: release))
       } else if release.chart == "traefik" {
-        let words = values["additionalArguments"].node.items.compactMap(Trust.init)
+        let words = Trust.all(inArguments: values["additionalArguments"].node.items)
         let ports = values["ports"].entries.flatMap { Trust.all(in: $0.value["forwardedHeaders"]) }
         all.append(HeaderSettings(object: release.object, ofTraefik: words + ports))
       }
@@ -189,17 +189,22 @@ private struct Trust {
 }
 
 extension Trust {
-  /// The flags of Traefik ignore case.
-  init?(argument: Node) {
-    guard let text = argument.text?.lowercased(), text.holds(".forwardedheaders."),
-      // Its value is in the next argument.
-      !text.hasSuffix(".trustedips")
-    else {
-      return nil
+  /// The flags of Traefik ignore case, and a list may be the next argument (traefik/paerser,
+  /// `flag/flagparser.go`).
+  static func all(inArguments arguments: [Node]) -> [Trust] {
+    var found: [Trust] = []
+    for (index, argument) in arguments.enumerated() {
+      guard let text = argument.text?.lowercased(), text.holds(".forwardedheaders.") else {
+        continue
+      }
+      let value =
+        text.hasSuffix(".trustedips") && index + 1 < arguments.count
+        ? arguments[index + 1] : argument
+      let trustsAll =
+        GoValue.bool(of: "insecure", in: String(text.lastPiece("."))) == true
+        || Network.hasAllAddresses(value.text ?? "")
+      found.append(Trust(trustsAll: trustsAll, place: value.location))
     }
-    trustsAll =
-      text.hasSuffix(".insecure") || text.hasSuffix(".insecure=true")
-      || Network.hasAllAddresses(text)
-    place = argument.location
+    return found
   }
 }

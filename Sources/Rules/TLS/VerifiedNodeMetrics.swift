@@ -37,7 +37,7 @@ extension TLS {
   ) { subject, _ in
     guard subject.container.image?.baseName == "metrics-server" else { return .notApplicable }
     let flag = subject.container.arguments.first {
-      ["--kubelet-insecure-tls", "--kubelet-insecure-tls=true"].contains($0.text)
+      GoValue.bool(of: "--kubelet-insecure-tls", in: $0.text) == true
     }
     let setting = subject.container.settings.first { $0.name == "kubelet-insecure-tls" }
     return flag.map { .fails("runs with --kubelet-insecure-tls", at: $0.location) }
