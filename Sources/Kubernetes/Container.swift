@@ -97,6 +97,12 @@ extension Container {
     ports.contains { $0["name"]?.text == port || $0["containerPort"]?.text == port }
   }
 
+  /// The number of the container's port with this name; any other port as it is written.
+  public func number(ofPort port: Node?) -> String {
+    guard let text = port?.text else { return "" }
+    return ports.first { $0["name"]?.text == text }?["containerPort"]?.text ?? text
+  }
+
   /// Whether it has a `hostPort`. 0 means none.
   public var hasHostPort: Bool {
     ports.contains { $0["hostPort"].given != nil && $0["hostPort"]?.int != 0 }

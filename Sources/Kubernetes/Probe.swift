@@ -31,21 +31,25 @@ public struct Probe: Sendable {
   }
 
   /// A string that is equal for equal handlers; nil if there is none.
-  public var handler: String? {
-    if let get = node["httpGet"] {
+  public func handler(of container: Container) -> String? {
+    let number = container.number(ofPort: port)
+    if let get = node["httpGet"].given {
       let headers = get["httpHeaders"].items.map {
         "\($0["name"]?.text ?? ""):\($0["value"]?.text ?? "")"
       }
-      let parts = ["scheme", "host", "port", "path"].map { get[$0]?.text ?? "" }
+      // kubernetes `SetDefaults_HTTPGetAction`.
+      let scheme: String = get["scheme"].given?.text ?? "HTTP"
+      let path: String = get["path"].given?.text ?? "/"
+      let parts: [String] = [scheme, get["host"]?.text ?? "", number, path]
       return (["http"] + parts + headers).joined(separator: " ")
     }
-    if let socket = node["tcpSocket"] {
-      return "tcp \(socket["host"]?.text ?? "") \(socket["port"]?.text ?? "")"
+    if let socket = node["tcpSocket"].given {
+      return "tcp \(socket["host"]?.text ?? "") \(number)"
     }
-    if let call = node["grpc"] {
-      return "grpc \(call["port"]?.text ?? "") \(call["service"]?.text ?? "")"
+    if let call = node["grpc"].given {
+      return "grpc \(number) \(call["service"]?.text ?? "")"
     }
-    if let exec = node["exec"] {
+    if let exec = node["exec"].given {
       return "exec " + exec["command"].items.map { $0.text ?? "" }.joined(separator: "\u{0}")
     }
     return nil

@@ -26,8 +26,9 @@ import YAML
     let one = try probe("httpGet: {path: /a, port: 80}")
     let same = try probe("httpGet: {port: 80, path: /a}\nperiodSeconds: 5\n")
     let other = try probe("httpGet: {path: /b, port: 80}")
-    #expect(one.handler == same.handler)
-    #expect(one.handler != other.handler)
-    #expect(try probe("periodSeconds: 5").handler == nil)
+    let container = Container(try probe("name: web").node, role: .main)
+    #expect(one.handler(of: container) == same.handler(of: container))
+    #expect(one.handler(of: container) != other.handler(of: container))
+    #expect(try probe("periodSeconds: 5").handler(of: container) == nil)
   }
 }

@@ -58,7 +58,8 @@ extension Workloads {
     let plain = requests.first { request in
       request["scheme"].given?.text ?? "HTTP" == "HTTP"
         && requests.contains {
-          $0["scheme"]?.text == "HTTPS" && $0["port"]?.text == request["port"]?.text
+          $0["scheme"]?.text == "HTTPS"
+            && container.number(ofPort: $0["port"]) == container.number(ofPort: request["port"])
         }
     }
     guard let plain else { return .passes }

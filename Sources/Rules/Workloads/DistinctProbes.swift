@@ -86,16 +86,3 @@ extension Workloads {
       && cluster.traffic.isServed(subject.workload)
   }
 }
-
-extension Probe {
-  /// The check of the probe, with the number of a port that it names.
-  fileprivate func handler(of container: Container) -> String? {
-    guard let handler, let name = port?.string, Int(name) == nil,
-      let number = container.ports.first(where: { $0["name"]?.text == name })?["containerPort"]?
-        .text
-    else { return handler }
-    return handler.pieces(" ", keepingEmpty: true)
-      .enumerated().map { $0.offset > 0 && $0.element == name ? number : String($0.element) }
-      .joined(separator: " ")
-  }
-}
