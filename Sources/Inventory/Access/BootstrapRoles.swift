@@ -12,7 +12,7 @@ extension BootstrapPolicy {
   /// The role with only the rules that were added to a default role; nil if there are none.
   func additions(to role: Role) -> Role? {
     guard let own = roles[Place(role.object)] else { return role }
-    if let aggregation = role.object.node["aggregationRule"] {
+    if let aggregation = role.object.node["aggregationRule"].given {
       // What others aggregate into admin, edit and view is judged where it is written.
       let selectors = aggregation["clusterRoleSelectors"].items
       let labels = selectors.map { Labels($0["matchLabels"]).pairs.map { "\($0.key)=\($0.value)" } }

@@ -35,10 +35,10 @@ extension PodTemplate {
 
   /// Without `items` every key is a file of its own name.
   private static func file(_ path: String, of map: Node?) -> MountedFile? {
-    guard let name = map["name"]?.text, !path.contains("/") || map["items"] != nil else {
+    guard let name = map["name"]?.text, !path.contains("/") || map["items"].given != nil else {
       return nil
     }
-    guard let items = map["items"], !items.isNull else { return MountedFile(map: name, key: path) }
+    guard let items = map["items"].given else { return MountedFile(map: name, key: path) }
     let item = items.items.first { $0["path"]?.text == path }
     return item?["key"]?.text.map { MountedFile(map: name, key: $0) }
   }
