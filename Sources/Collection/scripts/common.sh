@@ -49,6 +49,8 @@ redact() {
       option = "--[a-z0-9_.-]*" word "((" quote ")?[ \t]+(" quote ")?|" quote ",[ \t]*" quote ")"
       pair = word quote ",[ \t]*" quote "value" quote ":[ \t]*" quote
       hint = "(pass|pwd|token|secret|key)[a-z0-9_.-]*(=|(" quote "(, *" quote "value" quote ")?)?:)$"
+      beforeNumber = "\"[A-Za-z0-9_.-]+\\\\*\"((,|:[{])\\\\*\"value\\\\*\")?:" \
+        "([[]((\\\\*\"[^\"]*\"|[0-9]+),)*)?$"
       # redis.conf and haproxy.cfg have a blank between the two.
       blank = "(requirepass|masterauth|auth_pass|insecure-password|stats[ \t]+auth|" \
         "user[ \t]+[a-z0-9_-]+[ \t]+password|(bearer|basic)\\\\)[ \t]+(" quote ")?"
@@ -80,6 +82,15 @@ redact() {
       return text ~ /(key|secret|pass(w(or)?d|phrase)?|token|auth|pwd?|credentials?|salt|cookie|bearer|basic)([^a-z]|$)/
     }
 
+    function put(text) { parts[++countOfParts] = text }
+
+    # These hints come last, since they could remove the word by which another secret is recognized.
+    function printLine(text) {
+      if (countOfParts) text = joined(parts, 1, countOfParts) text
+      countOfParts = 0
+      print withoutHintedNumbers(withoutHintedArguments(text))
+    }
+
     # Prints a line without the values that follow names of secrets. A text in JSON may hold many lines.
     function printWithoutValues(text,  lines, count, i, tail) {
       count = split(text, lines, /\\n/)
@@ -89,10 +100,10 @@ redact() {
         lines[count] = substr(lines[count], 1, RSTART - 1)
       }
       for (i = 1; i <= count; i++) {
-        if (i > 1) printf "%s", "\\n"
+        if (i > 1) put("\\n")
         printPieces(lines[i], i > 1 ? lines[i - 1] : "")
       }
-      print tail
+      printLine(tail)
       if (isJSON) isBelow = 0
     }
 
@@ -100,7 +111,7 @@ redact() {
     function printPieces(text, above,  lower, pieces, count, i, at, piece, name, end, value, isOpen, kept) {
       if (isBelow && match(text, /[^ \t]/)) {
         if (RSTART > below) {
-          printf "%s", text ~ /-----|^[ \t]*REMOVED[A-Z_]*\r?$/ ? text : substr(text, 1, RSTART - 1) "<removed>"
+          put(text ~ /-----|^[ \t]*REMOVED[A-Z_]*\r?$/ ? text : substr(text, 1, RSTART - 1) "<removed>")
           return
         }
         isBelow = 0
@@ -109,7 +120,7 @@ redact() {
       if (lower ~ /^ *value:/ && (above = tolower(above)) ~ variable) {
         sub("^ *value: *(" quote ")?", "\001&\002", lower)
       } else if (!hasWord(lower)) {
-        printf "%s", text
+        put(text)
         return
       } else above = ""
       if (above == "" && lower ~ (parameter "[^ =:]+$")) sub(parameter, "\001&\002", lower)
@@ -121,19 +132,19 @@ redact() {
         at += length(pieces[i])
         if (i == 1 || i % 2 == 0) {
           # Within a value, a name is a part of it.
-          if (!isOpen) { printf "%s", piece; name = above piece }
+          if (!isOpen) { put(piece); name = above piece }
           continue
         }
         if (!isOpen && name ~ /":[ \t]*$/ &&
           match(piece, /^([][{}, ]|true|false|null|-?[0-9][-+.eE0-9]*)+(\\*"|$)/) && piece !~ /^[-+.eE0-9]+\\*"/) {
           end = RLENGTH
-          printf "%s%s", withoutNumbers(name, substr(piece, 1, end)), substr(piece, end + 1)
+          put(withoutNumbers(name, substr(piece, 1, end)) substr(piece, end + 1))
           continue
         }
         if (!isOpen && name ~ /:[ \t]+$/) {
           kept = lengthOfAnchor(name, piece)
           if (substr(piece, kept + 1, 2) == "# ") kept += 2
-          printf "%s", substr(piece, 1, kept)
+          put(substr(piece, 1, kept))
           piece = substr(piece, kept + 1)
         }
         end = endOfValue(name, piece)
@@ -154,9 +165,9 @@ redact() {
           if (kept == "REMOVED_DEFAULT" && repeatsName(pieces[i - 2] pieces[i - 1], value)) kept = "<removed>"
           if (kept != value && name ~ /:[ \t]+$/ && value ~ /^#/) kept = "# <removed>"
           isOpen = kept != value
-          printf "%s", kept
+          put(kept)
         }
-        if (end) { printf "%s", substr(piece, end); isOpen = 0 }
+        if (end) { put(substr(piece, end)); isOpen = 0 }
       }
     }
 
@@ -190,7 +201,7 @@ redact() {
       if ($0 !~ "^[ \t]*[A-Za-z0-9+/=]+\r?$") { isInEncodedKey = 0; encoded = "" }
       else if (isInEncodedKey || isEncodedKey(encoded $1)) {
         isInEncodedKey = sub(/[^ \t]+/, "REMOVEDBYKREADY")
-        print
+        printLine($0)
         next
       } else encoded = $1
     }
@@ -198,7 +209,7 @@ redact() {
     isInKey {
       if (index($0, "-----END ") == 0) next
       match($0, /^[ \t]*/)
-      print substr($0, 1, RLENGTH) "REMOVEDBYKREADY"
+      printLine(substr($0, 1, RLENGTH) "REMOVEDBYKREADY")
       isInKey = 0
     }
 
@@ -213,18 +224,18 @@ redact() {
       wasRemote = remoteEnd != "" && $0 == remoteEnd
       if (wasRemote) remoteEnd = ""
       if (before == "" && !isBelow && !startOfEncodedTwice($0) && !isWrappedTwice($0) && lower !~ /pass|pw|token|secret|key|auth|credential|bearer|eyj|ls0t|akia|gh[opsur]_|github_pat|glpat|xox[abeprs]-|:\/\/|last-applied|k14s|salt|cookie|bgp_|h4si|u3\+7q|"m(i[ig]|hcc|c4c)|yxbpvm|@|-[tu][ =]|user|redis-cli|mysql|mariadb|identified|remoteref/) {
-        print
+        printLine($0)
         next
       }
       if (lower ~ /last-applied|k14s/ && $0 ~ /^[ \t]*"(kubectl.kubernetes.io\/last-applied-configuration|kapp.k14s.io\/original)": "/) {
-        print withoutCopy($0)
+        printLine(withoutCopy($0))
         next
       }
       # What replaces a number in JSON needs quotes.
       if (isJSON && $0 ~ /": [-0-9]/ && $0 ~ /^[ \t]*"[^"]*": [-0-9][-+.e0-9]*,?$/) {
         if (isSecretNumber(lower)) sub(/: [-+.e0-9]+/, ": \"REMOVED_BY_KREADY\"")
         before = ""
-        print
+        printLine($0)
         next
       }
       line = withoutTokens(withoutKeys($0), lower)
@@ -247,9 +258,9 @@ redact() {
         name = substr(line, 1, RSTART)
         start = RSTART + 4
       }
-      if (start && ((clean = withoutValue(line, name, start)) != line || substr(line, start) !~ /=/)) print clean
+      if (start && ((clean = withoutValue(line, name, start)) != line || substr(line, start) !~ /=/)) printLine(clean)
       else if (isNamed || isBelow || index(lower, "value:")) printWithoutValues(line)
-      else print line
+      else printLine(line)
       # kubectl sorts the members, so secretKey comes right after the end of remoteRef.
       if (index($0, "remoteRef") && match($0, /^ *"remoteRef": \{$/)) remoteEnd = substr($0, 1, RLENGTH - 14) "},"
       if (lower ~ /name"?:/ && lower ~ variable) before = lower

@@ -143,6 +143,67 @@ hint_functions='
     return joined(pieces, 1, count)
   }
 
+  # The word after an option such as --password-2, in the same line or the next. \003 stands between the two.
+  function withoutHintedArguments(text,  pieces, count, i, above, name, gap, rest, end, value) {
+    if (openOption == "" && !index(text, "--")) return text
+    above = openOption "\003"
+    openOption = ""
+    count = splitAround(above text, pieces, "[[ \t\"\047\003]--[A-Za-z0-9_.-]+")
+    for (i = 3; i <= count; i += 2) {
+      name = substr(pieces[i - 1], 2)
+      if (tolower(name) !~ /pass|pwd|token|secret|key/ || tolower(name) ~ (word "$")) continue
+      if (name ~ /-(no|ask|skip)-|-(stdin|prompt|command)$/) continue
+      if (i == count && pieces[i] ~ ("^" ending)) openOption = " " name pieces[i]
+      rest = pieces[i]
+      sub("^" quote, "", rest)
+      sub(/^,?[ \t\r]*/, "", rest)
+      if (sub(/^(\\?\003|\\+n)[ \t]*/, "", rest)) sub(/^- +/, "", rest)
+      sub("^" quote, "", rest)
+      gap = substr(pieces[i], 1, length(pieces[i]) - length(rest))
+      if (gap !~ /[ \t\003n]|,.*["\047]/ || gap ~ /",[^"\047]*$/) continue
+      end = endOfValue(gap, rest)
+      value = end ? substr(rest, 1, end - 1) : rest
+      if (isJSON) sub(/".*/, "", value)
+      if (gap !~ /["\047]$/) sub(/[],;)`\r]+$/, "", value)
+      # What follows may be no value: the end of a text, another option or command, or the next member.
+      if (isPlaceholder(value) || value ~ /^ *([][{}#,:|&<>`-]|[$][({]|\\u00(26|3[ce])|$)|:$|REMOVED/) continue
+      rest = substr(rest, length(value) + 1)
+      if (rest ~ ("^" quote " *:") || (gap ~ /[\003n]$/ && value ~ /=./)) continue
+      if (isHinted(name, value) || name ~ /-pass-?[0-9]+$/) pieces[i] = gap "<removed>" rest
+    }
+    return substr(joined(pieces, 1, count), length(above) + 1)
+  }
+
+  # The last signs of a text in JSON, without its layout.
+  function lastSigns(text) {
+    gsub(/[ \t\r]+|\\+[nrt]/, "", text)
+    return length(text) > 200 ? substr(text, length(text) - 200) : text
+  }
+
+  # Numbers of four digits or more that JSON has as a password: as a member, an item or the value of a pair.
+  function withoutHintedNumbers(text,  pieces, count, i, name, mark) {
+    if (signs == "" && text !~ /[Pp](ass|wd)|P(ASS|WD)/) return text
+    count = splitAround(text, pieces, "-?[0-9][0-9][0-9][0-9][-+.eE0-9]*")
+    for (i = 1; i <= count; i++) {
+      if (i % 2 == 0 && signs ~ /[,:[]$/ && pieces[i + 1] ~ /^[ \r]*([]},]|\\+[nr]|$)/ && match(signs, beforeNumber)) {
+        name = substr(signs, RSTART + 1)
+        match(name, /\\*"/)
+        mark = substr(name, RSTART, RLENGTH)
+        name = substr(name, 1, RSTART - 1)
+        if (index(signs, mark name mark) && namesPassword(name, pieces[i])) pieces[i] = mark "<removed>" mark
+      }
+      signs = lastSigns(signs pieces[i])
+    }
+    if (tolower(signs) !~ /pass|pwd/) signs = ""
+    return joined(pieces, 1, count)
+  }
+
+  function namesPassword(name, number,  lower) {
+    lower = tolower(name)
+    if (lower !~ /pass|pwd/ || lower ~ /(iterations|rounds|count|size|max.?age|seconds|days|interval|port)$/) return 0
+    return ("_" lower) ~ (word "$") || isHinted(name, number)
+  }
+
   function withoutHints(text,  lines, count, i, out, tail, hasSecret) {
     text = withoutHint(text, 0)
     if (!isJSON || !index(text, "\\n") || text !~ /",?$/ || !match(text, /^ *("[^"\\]*": )?"/)) return withoutInnerHints(text)
