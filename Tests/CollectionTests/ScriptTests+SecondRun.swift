@@ -106,4 +106,17 @@ extension ScriptTests {
     let stored: String = try sandbox.files(in: "out/hosts/a/var").values.joined()
     #expect(stored.hasSuffix(":50}\n") == (listed == "etc/fstab"))
   }
+
+  @Test func onlyTheScriptForTheControlPlaneReplacesTheStateOfEtcd() throws {
+    let sandbox = try Sandbox()
+    func collect(_ name: String, _ step: String) throws -> [String: String] {
+      let whole: String = Script.all.first(where: { $0.name == name })?.text ?? ""
+      let text = try #require(whole.components(separatedBy: "\ncollect_host\n").first)
+      _ = try sandbox.run(Script(name: name, text: "\(text)\nstart_list\n\(step)\n"), "out", "a")
+      return try sandbox.files(in: "out/hosts/a/etcdctl")
+    }
+    _ = try collect("control-plane", "echo old | store $root/etcdctl/a")
+    #expect(try collect("node", "") == ["a": "old\n"])
+    #expect(try collect("control-plane", "echo new | store $root/etcdctl/b") == ["b": "new\n"])
+  }
 }

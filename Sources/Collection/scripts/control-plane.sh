@@ -100,6 +100,7 @@ collect_snapshot() {
     missing "the status of $snapshot"
 }
 
+collects_etcd=true
 collect_host
 collect_etcd
 collect_snapshot

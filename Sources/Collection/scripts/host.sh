@@ -6,6 +6,7 @@ folder_of_host=$folder/$root
 # Where store notes the checksum, size and path of each file: as comments, which the audit skips.
 # "kept -" in place of the first two says that another file was in its way.
 list=/dev/null
+collects_etcd=false
 
 is_collected() { cut -d ' ' -f 4- "$list" | tr -s / | grep -xF -e "$1" > /dev/null; }
 
@@ -26,21 +27,29 @@ store() {
 
 save() { redact | store "$1"; }
 
-# Removes what an earlier run wrote, unless it was changed since.
+# Removes what an earlier run wrote, unless it was changed since. The state of etcd stays, and stays
+# in the list, unless this run collects it again.
 start_list() {
+  carried=
   list=$folder_of_host/.collected.yaml
   mkdir -p "$folder_of_host"
   [ ! -f "$list" ] || while read -r _ sum size path; do
     case /$path in */../*) continue ;; esac
     file=$folder_of_host/$path
     if [ -f "$file" ] && [ ! -L "$file" ] && [ "$(cksum < "$file")" = "$sum $size" ]; then
+      if [ "${path%%/*}" = etcdctl ] && ! "$collects_etcd"; then
+        carried="$carried# $sum $size $path
+"
+        continue
+      fi
       rm -f "$file"
       (cd "$folder_of_host" && rmdir -p "./${path%/*}") 2> /dev/null || true
     fi
   done < "$list"
   forget_fetched "$folder_of_host"
   rm -f "$list"
-  : > "$list"
+  printf %s "$carried" > "$list"
+  [ -z "$carried" ] || say "The state of etcd is from an earlier run. To update it: kready collect control-plane"
 }
 
 # Runs grep on the files of this run. Other files must not decide what is copied.
