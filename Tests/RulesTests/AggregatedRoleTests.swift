@@ -9,6 +9,15 @@ import Text
   }
 
   private static let cases = """
+    rbac/no-broad-groups
+    -- ClusterRoleBinding --
+    subjects: [{kind: Group, name: "system:authenticated"}]
+    -- ClusterRole --
+    aggregationRule.clusterRoleSelectors: [{matchLabels: {to: a}}, {matchLabels: {to: b}}]
+    -- ClusterRole secrets --
+    metadata.labels: {to: ⟨c¦b⟩}
+    rules: [{apiGroups: [""], resources: [secrets], verbs: [get]}]
+
     rbac/leader-locks
     -- Deployment --
     spec.template.spec.serviceAccountName: watcher

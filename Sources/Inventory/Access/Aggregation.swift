@@ -28,16 +28,17 @@ struct Aggregation {
       for pair in role.object.labels.pairs { rolesByKey[pair.key, default: []].append(index) }
     }
     for role in clusterRoles {
-      for selector in Self.selectors(of: role) {
-        if role.rules.isEmpty {
-          let found = selected(by: selector)
-          parts[ObjectIdentifier(role.object), default: []] += found
-        }
+      let selectors = Self.selectors(of: role)
+      if !selectors.isEmpty, role.rules.isEmpty {
+        let found = selected(by: selectors)
+        parts[ObjectIdentifier(role.object)] = found
+      }
+      for selector in selectors {
         // In practice there is one label; others would only narrow the selection.
         guard let key = Self.key(of: selector) else { continue }
         let values: [String] =
           Labels(selector["matchLabels"])[key].map { [$0] }
-          ?? selected(by: selector).compactMap { clusterRoles[$0].object.labels[key] }
+          ?? selected(by: [selector]).compactMap { clusterRoles[$0].object.labels[key] }
         for value in Set(values) {
           aggregators["\(key)=\(value)", default: []].append(role.object.name)
         }
@@ -61,7 +62,7 @@ struct Aggregation {
     var isSeen = [Bool](repeating: false, count: clusterRoles.count)
     var found: [Int] = []
     var next = 0
-    while next < lists.count {
+    while next < lists.count, found.count < clusterRoles.count {
       for index in lists[next] where !isSeen[index] {
         isSeen[index] = true
         let part = clusterRoles[index]
@@ -85,11 +86,20 @@ struct Aggregation {
     return required?["key"]?.text
   }
 
-  private func selected(by node: Node) -> [Int] {
-    guard let selector = LabelSelector(node) else { return [] }
-    let key = Self.key(of: node)
-    if key == nil, node.holdsUnknown { return [] }
-    let candidates: [Int] = key.map { rolesByKey[$0] ?? [] } ?? Array(clusterRoles.indices)
-    return candidates.filter { selector.matches(clusterRoles[$0].object.labels) }
+  private func selected(by nodes: [Node]) -> [Int] {
+    var isFound = [Bool](repeating: false, count: clusterRoles.count)
+    var found: [Int] = []
+    for node in nodes {
+      guard let selector = LabelSelector(node) else { continue }
+      let key = Self.key(of: node)
+      if key == nil, node.holdsUnknown { continue }
+      let candidates: [Int] = key.map { rolesByKey[$0] ?? [] } ?? Array(clusterRoles.indices)
+      for index in candidates where !isFound[index] {
+        guard selector.matches(clusterRoles[index].object.labels) else { continue }
+        isFound[index] = true
+        found.append(index)
+      }
+    }
+    return found
   }
 }
