@@ -146,7 +146,8 @@ extension Workload {
       }
   }
 
-  private static let consoles: Set<String> = [
+  /// The names of their images.
+  public static let consoles: Set<String> = [
     "kibana", "kibana-oss", "opensearch-dashboards", "grafana", "jaeger-query", "all-in-one",
     "jaeger",
     "zipkin", "kiali", "headlamp", "dashboard", "dashboard-web", "kube-ops-view", "kube-web-view",

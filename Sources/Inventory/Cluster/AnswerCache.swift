@@ -47,6 +47,7 @@ final class AnswerCache: Sendable {
   let hasOpenEntrance = Once<Bool>()
   let routesBehindLogins = Once<Set<[String?]>>()
   let routesByAlias = Once<[String: [Object]]>()
+  let loginsOfTools = Once<Set<String>>()
   let releasesByNamespace = Once<[String?: [ChartRelease]]>()
   let releasesByChart = Once<[String?: [ChartRelease]]>()
   let clients = Once<[ObjectIdentifier: [Workload]]>()

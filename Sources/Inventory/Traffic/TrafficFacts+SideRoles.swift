@@ -49,6 +49,9 @@ extension TrafficFacts {
     }
     if workload.keepsData, let role = sideRole(ofDatabase: workload.object) { return role }
     if let role = sideRole(ofLogin: workload) { return role }
+    if !isNeeded, !entrances.isEmpty, entrances.allSatisfy(leadsToLoginOfTools), hasApplication {
+      return .accessory
+    }
     if workload.servesWelcomePage,
       workload.isNamedAsSample || entrances.allSatisfy({ $0.kind == "Service" }),
       cluster.longRunningWorkloads.count > 5,
@@ -130,7 +133,7 @@ extension TrafficFacts {
     }
     if upstreams.joined(separator: ",").pieces(",").count > called.count { return nil }
     let behind = called.flatMap(\.services).flatMap(cluster.workloads(of:)).filter { !$0.keepsData }
-    let areTools = behind.allSatisfy { $0.isConsole || $0.roleByName == .tooling }
+    let areTools = behind.allSatisfy { $0.isConsoleOrTooling }
     return !behind.isEmpty && areTools && hasApplication ? .tooling : nil
   }
 
