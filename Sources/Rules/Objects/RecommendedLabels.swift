@@ -29,6 +29,11 @@ extension Objects {
       -- Deployment ↓a --
       spec.selector: {matchLabels: {x: y}}
       spec.template.metadata.labels: {x: y}
+      # passes: the label that kubectl run sets
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {run: web}}
+      spec: {containers: [{name: web, image: web}]}
       # passes: a label with the prefix of the organisation
       apiVersion: v1
       kind: Pod
@@ -40,7 +45,7 @@ extension Objects {
     let names = [
       "app.kubernetes.io/name", "app.kubernetes.io/instance", "app.kubernetes.io/part-of",
       "app.kubernetes.io/component", "app", "application", "k8s-app", "component", "name", "owner",
-      "team",
+      "team", "run",
     ]
     let labels = [workload.object.labels, workload.template.labels]
     let isNamed =
