@@ -33,6 +33,8 @@ extension TrafficFacts {
         ? Workload.consoles.contains(target.name) && !target.name.hasPrefix("dashboard")
         : behind.allSatisfy { $0.isConsoleOrTooling }
       guard isTool, let start = url.pieces("/").dropFirst(2).first else { return [] }
+      // Below a path such as /api or /auth, the application may serve its own users too.
+      guard start.hasPrefix("oauth") || start == "outpost.goauthentik.io" else { continue }
       for rule in target.route.spec["rules"].items { found.insert(Self.address(rule, start)) }
     }
     for release in cluster.releases where !found.isEmpty {
