@@ -6,6 +6,7 @@ extension CommandTests {
     "for each in ⟨other¦apps⟩/*/; do",
     "ALL=$(find apps -type d ⟨| grep -v web¦| sort⟩)\nfor each in $ALL; do",
     "for each in apps/*; do\n⟨[ $each = apps/web ] && continue¦⟩",
+    "for each in apps/*; do\n[ ⟨-f $each/enabled¦-d $each⟩ ] &&",
   ])
   func whatALoopAppliesIsJudgedBesideAnApplication(_ loop: String) throws {
     try expectPhraseInSecondVariant(

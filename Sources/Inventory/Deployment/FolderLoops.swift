@@ -17,11 +17,19 @@ enum FolderLoops {
         let name = String(words[1])
         // Two loops with one variable cannot be told apart.
         loops[name] = seen.insert(name).inserted || loops[name] == folder ? folder : nil
+      } else if chooses(words), !line.holds("kustomization.y") {
+        for word in words { loops[String(word.prefix { $0 != "/" })] = nil }
       } else if line.holds("=") {
         lists[String(first)] = parent(of: Array(words.dropFirst()))
       }
     }
     return loops
+  }
+
+  /// Whether a command reads new values, or tests more than that a folder exists.
+  private static func chooses(_ words: [Substring]) -> Bool {
+    let signs: [Substring] = "[ [[ test case read -q".pieces(" ")
+    return words.contains { signs.contains($0) } && !words.contains("-d")
   }
 
   /// `apps` of `apps/*/`, and of a `find apps` that looks for nothing narrower than manifests.
