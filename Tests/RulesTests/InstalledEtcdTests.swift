@@ -31,4 +31,26 @@ import Testing
       spec: {storage: {etcd: {extraArgs: {unsafe-no-fsync: '⟨false¦true⟩'}}}}
       """)
   }
+
+  @Test func variablesCountAsFlags() throws {
+    try Variants.expectOnlySecondToFail(
+      """
+      etcd/synced-writes partial
+      apiVersion: kubeadm.k8s.io/v1beta4
+      kind: ClusterConfiguration
+      etcd: {local: {extraEnvs: [{name: ETCD_UNSAFE_NO_FSYNC, value: '⟨false¦true⟩'}]}}
+      """)
+  }
+
+  @Test func k3sExposesMetricsByItsOwnKey() throws {
+    try Variants.expectOnlySecondToFail(
+      """
+      etcd/private-metrics partial
+      -- k3s/config.yaml --
+      cluster-init: true
+      tls-san: [api.shop.io]
+      node-ip: 10.0.0.2
+      etcd-expose-metrics: ⟨false¦true⟩
+      """)
+  }
 }

@@ -189,6 +189,13 @@ extension Kubeadm {
       "peer-trusted-ca-file": "\(pki)/ca.crt", "snapshot-count": "10000",
       "trusted-ca-file": "\(pki)/ca.crt", "data-dir": "/var/lib/etcd",
     ])
+    // A variable never overrides a flag (etcd, pkg/flags/flag.go).
+    for variable in local["extraEnvs"].items {
+      guard let flag = Options.etcdFlagName(forVariable: variable["name"]?.text ?? ""),
+        let value = variable["value"]?.text, !value.isEmpty, arguments.value(of: flag) == nil
+      else { continue }
+      arguments.set(flag, value, at: variable.location)
+    }
     // kubernetes#109074 and #132838: since 1.22, and by a gate where etcd is 3.6.
     let version = setup.version ?? Version(major: 1, minor: 36)
     // kubernetes#133023 and #135701: before 1.36, the image tag decides.

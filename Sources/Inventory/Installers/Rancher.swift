@@ -206,6 +206,12 @@ enum Rancher {
       "peer-trusted-ca-file": "\(tls)/peer-ca.crt", "snapshot-count": "10000",
       "trusted-ca-file": "\(tls)/server-ca.crt",
     ])
+    // k3s pkg/etcd/etcd.go, listenMetricsURLs.
+    if setup.isOn("etcd-expose-metrics") {
+      arguments.set(
+        "listen-metrics-urls", "http://127.0.0.1:2381,http://\(address):2381",
+        at: setup.keys["etcd-expose-metrics"]?.last?.location)
+    }
     if let name = setup.host { arguments.set("name", name) }
     return arguments
   }
