@@ -33,7 +33,7 @@ public struct Advice: Sendable {
   /// that says why it is so. `exemption` names the check of another tool that an annotation turns off.
   public init(
     _ fix: Fix, in cluster: Cluster? = nil, program: Program? = nil, reason: String? = nil,
-    exemption: String? = nil
+    exemption: String? = nil, judgement: Judgement? = nil
   ) {
     // No program may act against a decision.
     steps = reason == nil && exemption == nil ? fix.steps : []
@@ -56,11 +56,16 @@ public struct Advice: Sendable {
     } else {
       text = withReason(Self.text(of: fix, on: cluster?.version))
       var documents: [Object] {
-        cluster.map { $0.configurations + $0.objects("KubeadmControlPlane") } ?? []
+        guard let cluster else { return [] }
+        return cluster.configurations + cluster.objects("KubeadmControlPlane")
+          + cluster.objects("KubeadmControlPlaneTemplate")
       }
       let isExternal = program == .etcd && cluster?.runsEtcdOutsideKubeadm == true
-      let own = (isExternal ? nil : program).flatMap {
-        installer?.setting(fix.changes, of: $0, in: documents, on: cluster?.version)
+      var own: String?
+      if program == .kubelet, let judgement, let host = judgement.host {
+        own = cluster?.kubeletSetting(fix.changes, on: host, at: judgement.location, in: documents)
+      } else if let program, !isExternal {
+        own = installer?.setting(fix.changes, of: program, in: documents, on: cluster?.version)
       }
       let cautions = Self.cautions(about: fix, with: installer)
       setting =

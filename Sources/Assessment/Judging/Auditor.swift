@@ -191,7 +191,7 @@ public enum Auditor {
               ?? leads.caution(about: judgement, rule)), in: cluster,
           program: judgement.configured,
           reason: Advice.comment(on: judgement, of: rule),
-          exemption: Advice.exemption(of: judgement, from: rule)
+          exemption: Advice.exemption(of: judgement, from: rule), judgement: judgement
         ).aimed(at: judgement, in: cluster).forEmbeddedFile(of: judgement, in: cluster),
         isNew: failure.isNew, details: details.sorted(),
         idsOfCopies: writtenWaivers[shown] != nil

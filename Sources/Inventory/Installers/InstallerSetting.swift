@@ -1,6 +1,7 @@
 public import Flags
 public import Kubernetes
 import Text
+import YAML
 
 /// A change of one option of a program.
 public enum OptionChange: Sendable, Equatable {
@@ -15,7 +16,7 @@ public enum OptionChange: Sendable, Equatable {
     }
   }
 
-  fileprivate var isRemoval: Bool {
+  var isRemoval: Bool {
     if case .remove = self { true } else { false }
   }
 
@@ -74,9 +75,14 @@ extension Installer {
     on version: Version? = nil
   ) -> String? {
     let settings = ownSettings(for: changes, of: program, in: configurations, on: version)
-    guard !settings.isEmpty, let step = facts.options(of: program, in: configurations)?.step else {
-      return nil
-    }
+    let step = facts.options(of: program, in: configurations)?.step
+    return sentence(settings, for: changes, then: step)
+  }
+
+  func sentence(_ settings: [InstallerSetting], for changes: [OptionChange], then step: String?)
+    -> String?
+  {
+    guard !settings.isEmpty, let step else { return nil }
     var groups: [[InstallerSetting]] = []
     for setting in settings {
       if let last = groups.last?.last, last.place == setting.place, last.note == nil,
@@ -121,7 +127,9 @@ extension Installer {
     }
     var settings: [InstallerSetting] = []
     for change in changes {
-      guard let setting = mapping.setting(for: change, of: program) else { return [] }
+      guard let setting = mapping.setting(for: change, of: program, in: configurations) else {
+        return []
+      }
       // One switch may set several options.
       if !settings.contains(setting) { settings.append(setting) }
     }
@@ -130,15 +138,27 @@ extension Installer {
 }
 
 extension OptionMapping {
-  fileprivate func setting(for change: OptionChange, of program: Program) -> InstallerSetting? {
+  func setting(for change: OptionChange, of program: Program, in configurations: [Object])
+    -> InstallerSetting?
+  {
     let names = [change.option, program.field(of: change.option)]
     var own: [InstallerSetting] = []
     for entry in keys where names.contains(entry.option) && entry.key.isAdvised {
       if let setting = entry.key.setting(for: change, in: document) { own.append(setting) }
     }
+    let free = arguments?.setting(for: change, of: program, in: document)
+    guard var key = own.first else { return free }
+    for configuration in configurations {
+      let node = configuration.node
+      // Free arguments override the keys.
+      if let free, arguments?.sets(free.key, in: node) == true { return free }
+      // Of several lists for one option, the first that has items counts.
+      if node.at(key.key).items.isEmpty {
+        key = own.first { !node.at($0.key).items.isEmpty } ?? key
+      }
+    }
     // A switch says more than a key whose value is left open.
-    return own.first { $0.value != nil } ?? own.first
-      ?? arguments?.setting(for: change, of: program, in: document)
+    return own.first { $0.value != nil } ?? key
   }
 }
 

@@ -45,11 +45,14 @@ enum Kubeadm: InstallerFacts {
         step: "run kubectl -n kube-system rollout restart daemonset kube-proxy")
     case .cloudControllerManager: return nil
     }
-    // Arguments are a map up to v1beta3.
-    let hasPairs = configurations.contains { $0.apiVersion == "kubeadm.k8s.io/v1beta4" }
     return options(
       of: program, in: "the kubeadm-config ConfigMap in kube-system", step: step,
-      hasPairs ? .pairs : .strings)
+      hasPairs(configurations) ? .pairs : .strings)
+  }
+
+  /// Arguments are a map up to v1beta3.
+  static func hasPairs(_ configurations: [Object]) -> Bool {
+    configurations.contains { $0.apiVersion == "kubeadm.k8s.io/v1beta4" }
   }
 
   /// The keys of a ClusterConfiguration, which other installers hand to kubeadm as it is.

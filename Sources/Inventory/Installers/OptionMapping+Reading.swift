@@ -76,6 +76,13 @@ extension OptionMapping {
 }
 
 extension OptionMapping.ArgumentList {
+  /// Whether a document has the argument, or an entry of the field, in this list.
+  func sets(_ name: String, in document: Node) -> Bool {
+    given(in: { document.at($0) }).contains {
+      $0.option == name || $0.option == "--" + name || $0.option.hasPrefix(name + ".")
+    }
+  }
+
   /// The arguments in their order; one may come again.
   fileprivate func given(in document: InstallerDocument) -> [OptionMapping.Given] {
     guard let list = document(path) else { return [] }

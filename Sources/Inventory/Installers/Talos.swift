@@ -18,8 +18,12 @@ enum Talos: InstallerFacts {
   static func options(of program: Program, in configurations: [Object] = []) -> OptionMapping? {
     options(
       of: program,
-      isSplit: configurations.contains { isDocument($0) && splitKinds.contains($0.kind) },
+      isSplit: isSplit(configurations),
       isMade: configurations.contains { $0.kind == InstallerDocuments.talhelper })
+  }
+
+  static func isSplit(_ configurations: [Object]) -> Bool {
+    configurations.contains { isDocument($0) && splitKinds.contains($0.kind) }
   }
 
   /// It merges the modes, and always passes --encryption-provider-config (control_plane_final.go).
