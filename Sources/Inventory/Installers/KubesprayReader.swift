@@ -218,11 +218,18 @@ enum KubesprayReader {
       arguments.give(OptionMapping.ArgumentList("", .words)) { _ in item }
     }
     let version = version(variables)
-    let fields = Kubespray.options(of: .kubelet)?.fields(
+    var fields = Kubespray.options(of: .kubelet)?.fields(
       in: variables.effective, over: Kubespray.kubelet(version), at: arguments.location)
+    // Kubespray applied this up to v2.26, for Kubernetes 1.30 (pull request 10643). It is not
+    // applied here, so its fields are unknown.
+    let later = version?.minor ?? 0 <= 30 ? variables["kubelet_node_config_extra_args"] : nil
+    for entry in later.entries {
+      fields = fields?.filter { $0.name != entry.key && !$0.name.hasPrefix(entry.key + ".") }
+    }
     return DescribedComponent(
       program: .kubelet, place: Self.place(machine, "nodes"), installer: .kubespray,
-      version: version, arguments: arguments, fields: fields ?? [], hasConfigFile: true)
+      version: version, arguments: arguments, fields: fields ?? [], hasConfigFile: true,
+      configFileIsRead: later == nil)
   }
 
   private static func etcd(
