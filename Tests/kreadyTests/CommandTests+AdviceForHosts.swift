@@ -18,7 +18,7 @@ extension CommandTests {
   @Test func anExternalEtcdGetsNoLocalSettings() throws {
     try expectPhraseInSecondVariant(
       """
-      pre-vote from etcd.local.extraArgs
+      {name: pre-vote, value: "true"} in etcd.local.extraArgs
       -- kubeadm.yaml
       apiVersion: kubeadm.k8s.io/v1beta4
       kind: ClusterConfiguration

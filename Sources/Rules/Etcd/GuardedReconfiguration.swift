@@ -13,9 +13,9 @@ extension Etcd {
       rejoins.
       """,
     fix: Fix(
-      "Remove the flag: both checks have been on by default since etcd 3.5.",
-      .remove("strict-reconfig-check"),
-      .remove("pre-vote")),
+      "Set the flag to true. Before etcd 3.5, --pre-vote is off by default.",
+      .set("strict-reconfig-check", to: "true"),
+      .set("pre-vote", to: "true")),
     needs: [.etcd], traits: [.flagsOnly],
     examples: """
       # passes
@@ -33,7 +33,7 @@ extension Etcd {
       for flag in ["strict-reconfig-check", "pre-vote"] {
         let option = process[flag]
         guard option.isSet, option.bool == false else { continue }
-        return .fails("runs with --\(flag)=false", at: option.location)
+        return .fails("runs with --\(flag)=false", at: option.location, fix: .option(flag, "true"))
       }
       return .passes
     }
