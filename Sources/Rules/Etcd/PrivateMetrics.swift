@@ -12,10 +12,10 @@ extension Etcd {
       """,
     fix: Fix(
       """
-      If Prometheus scrapes this address, first have it scrape from the host, or scrape the \
-      https:// client URL with a client certificate. Otherwise, its etcd alerts stop. Then set \
+      If Prometheus scrapes this address, first have it scrape the https:// client URL with a \
+      client certificate. Otherwise, its etcd alerts stop. Then set \
       --listen-metrics-urls=http://127.0.0.1:2381. If etcd runs in a pod, point its probes to \
-      127.0.0.1.
+      127.0.0.1. If a firewall admits only Prometheus, keep the address and waive the finding.
       """,
       .set("listen-metrics-urls", to: "http://127.0.0.1:2381")),
     needs: [.etcd], traits: [.flagsOnly],

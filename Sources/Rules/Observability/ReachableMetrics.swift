@@ -17,11 +17,10 @@ extension Observability {
     fix: Fix(
       """
       Set --bind-address=0.0.0.0 for the controller manager and the scheduler, whose ports require \
-      authentication. For etcd, use 0.0.0.0 as the address in --listen-metrics-urls. For \
-      kube-proxy, use 0.0.0.0:10249. Protect the etcd and kube-proxy ports with a firewall.
+      authentication. For kube-proxy, use 0.0.0.0:10249, and protect the port with a firewall. \
+      Scrape etcd at its https:// client URL with a client certificate.
       """,
-      .set("bind-address", to: "0.0.0.0"),
-      .set("listen-metrics-urls")),
+      .set("bind-address", to: "0.0.0.0")),
     examples: """
       # passes
       -- ServiceMonitor monitoring/kube-scheduler --
@@ -43,6 +42,13 @@ extension Observability {
       -- ServiceMonitor monitoring/coredns --
       spec.selector.matchLabels: {k8s-app: coredns}
       cp-1$ kube-scheduler --bind-address=127.0.0.1
+      # not applicable: a PodMonitor uses the port for clients
+      -- monitor.yaml --
+      apiVersion: monitoring.coreos.com/v1
+      kind: PodMonitor
+      metadata: {name: etcd, namespace: monitoring}
+      spec: {selector: {}, podMetricsEndpoints: [{scheme: https}]}
+      cp-1$ etcd --name=a --listen-metrics-urls=http://127.0.0.1:2381
       # not applicable: the monitor uses the port for clients
       -- ServiceMonitor monitoring/etcd --
       spec.endpoints: [{port: client, scheme: https}]
@@ -61,7 +67,7 @@ extension Observability {
     if !isLocal { return .passes }
     // etcd also serves its metrics on the port for clients.
     if component.program == .etcd, value.hasPrefix("http://"),
-      scraped.monitor.spec["endpoints"].items.contains(where: { $0["scheme"]?.text == "https" })
+      scraped.monitor.scrapesOverTLS
     {
       return .notApplicable
     }
@@ -78,14 +84,15 @@ extension Observability {
       // Installers give all members the same value, and etcd exits on another host's address.
       Fix(
         """
-        Replace the address in --listen-metrics-urls with 0.0.0.0, and protect the \
-        port with a firewall.
-        """,
-        .set("listen-metrics-urls"))
+        Have the monitor scrape etcd's client port with scheme: https and a client certificate. \
+        That certificate gives access to etcd's data. To avoid this, use 0.0.0.0 in \
+        --listen-metrics-urls, protect the port with a firewall, and waive etcd/private-metrics.
+        """)
     case .kubeProxy:
       Fix(
         """
-        Set metricsBindAddress to 0.0.0.0:10249, and protect the port with a firewall.
+        Set metricsBindAddress to 0.0.0.0:10249, protect the port with a firewall, and waive \
+        nodes/kube-proxy-metrics.
         """,
         .set("metrics-bind-address"))
     default:
@@ -139,5 +146,12 @@ extension Object {
     return names.contains { component in
       name == component || values.contains { $0 == component || $0.hasSuffix("-" + component) }
     }
+  }
+
+  fileprivate var scrapesOverTLS: Bool {
+    guard let spec else { return false }
+    // A ScrapeConfig has no list of endpoints.
+    let endpoints: [Node] = spec["endpoints"].items + spec["podMetricsEndpoints"].items + [spec]
+    return endpoints.contains { $0["scheme"]?.text?.lowercased() == "https" }
   }
 }
