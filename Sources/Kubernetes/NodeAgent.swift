@@ -303,17 +303,3 @@ public enum NodeAgent: Sendable {
     ),
   ]
 }
-
-extension Workload {
-  /// Whether it is part of the control plane: a static Pod or one of the cluster's own workloads.
-  public var isControlPlanePart: Bool {
-    // Only the manifest of a static Pod can have no name: the kubelet sets it.
-    if kind == "Pod" && name.isEmpty { return true }
-    guard namespace == "kube-system" else { return false }
-    let parts = [
-      "kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd", "kube-vip",
-      "kube-proxy", "kube-addon-manager",
-    ]
-    return kind == "Pod" ? parts.contains { name.hasPrefix($0) } : parts.contains(name)
-  }
-}
