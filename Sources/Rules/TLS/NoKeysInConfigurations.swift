@@ -117,6 +117,13 @@ extension TLS {
         "Use token-file, and keep that file outside the repository. If others could read the server token, run k3s token rotate (RKE2: rke2 token rotate), and restart each node with the new token. Keep the old one to restore earlier snapshots."
       )
     }
+    if file.kind == "RancherConfiguration",
+      !secrets.contains(where: { $0.name == "token" || $0.name == "agent-token" })
+    {
+      return verdict.advising(
+        "Move the values to a file in config.yaml.d on each host, outside the repository. If others could read them, create new credentials, restart each host's service with them, and then revoke the old ones."
+      )
+    }
     guard file.group == "kubeadm.k8s.io" else { return verdict }
     // The reader has taken the values out, so an example looks like a real token.
     let neverExpires = file.node["bootstrapTokens"].items.contains {
