@@ -103,7 +103,9 @@ extension PolicyRule {
         ? nil : "impersonate on " + named.map { "the \($0) \($1)" }.joined(separator: " and ")
     }
     switch power {
-    case .everything: return grantsEverything ? "\(verbsInWords) on every resource" : nil
+    case .everything:
+      guard grantsEverything else { return nil }
+      return "\(verbsInWords) on every \(apiGroups.contains("*") ? "" : "core ")resource"
     case .escalation: return escalation
     case .impersonation: return impersonation
     case .exec: return entering
