@@ -77,6 +77,9 @@ import Text
     ("etcd/distinct-identities", "which all hosts share"),
     ("etcd/reachable-addresses", "which all hosts share"),
     ("etcd/encrypted-clients", "etcd.local.extraArgs"),
+    ("etcd/listeners", "no longer has"),
+    ("etcd/quorum-size", "the printed settings"),
+    ("tls/etcd-names", "advertiseAddress"),
     ("apiserver/token-issuer", "check their order"),
     ("apiserver/no-insecure-port", "--insecure-bind-address"),
   ])
