@@ -192,11 +192,16 @@ extension Cluster {
     }
   }
 
-  /// The maximum number of pods of the workload.
-  public func mostReplicas(of workload: Workload) -> Int? {
+  /// `replicas` of the workload's Argo Rollout, or else its own.
+  public func declaredReplicas(of workload: Workload) -> Int? {
     let written = controller(of: workload).spec["replicas"]
     guard workload.declaredReplicas != nil, !written.isUnknown else { return nil }
-    let declared = written?.int ?? 1
+    return written?.int ?? 1
+  }
+
+  /// The maximum number of pods of the workload.
+  public func mostReplicas(of workload: Workload) -> Int? {
+    guard let declared = declaredReplicas(of: workload) else { return nil }
     guard let autoscaler = autoscaler(ofPodsOf: workload) else { return declared }
     if let own = workload.boundsOfPrimary["maxReplicas"].given { return own.int }
     if autoscaler.kind == "ScaledObject" {

@@ -93,7 +93,7 @@ extension Network {
         ["Job", "CronJob"].contains(workload.kind)
         && !workload.template.running.contains { $0.readinessProbe != nil }
       return (isJob || !workload.template.running.flatMap(\.ports).isEmpty)
-        && workload.declaredReplicas != 0
+        && cluster.declaredReplicas(of: workload) != 0
         // Pods of two revisions of one Deployment have different controllers.
         && !workload.isReplica
         // A named port leads only to the pods that declare it.

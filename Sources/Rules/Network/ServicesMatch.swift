@@ -213,7 +213,7 @@ extension Network {
     if !isClosed, meant == nil { return .notAssessed(missing: .wholeCluster) }
     // Pods with a Service of their own are another version, and not what was meant.
     let unserved = meant.flatMap {
-      cluster.services(of: $0).isEmpty && $0.declaredReplicas != 0 ? $0 : nil
+      cluster.services(of: $0).isEmpty && cluster.declaredReplicas(of: $0) != 0 ? $0 : nil
     }
     let isSure = isClosed && cluster.isWhole || unserved != nil || mistyped != nil
     return .fails(
@@ -240,7 +240,7 @@ extension Cluster {
         areOneEditApart(own[...], value[...]), !service.name.contains(value),
         // With one letter replaced, it is often another word: `shop-app` and `shop-api`.
         own.count != value.count || Set(own.utf8) == Set(value.utf8),
-        value.pieces("-").allSatisfy({ $0.count > 2 }), workload.declaredReplicas != 0,
+        value.pieces("-").allSatisfy({ $0.count > 2 }), declaredReplicas(of: workload) != 0,
         workload.object.sourceFolder == service.object.sourceFolder
       else { return false }
       let digits: String = own.filter(\.isNumber)

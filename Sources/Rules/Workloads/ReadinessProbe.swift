@@ -301,10 +301,9 @@ extension Workloads {
 
   /// Whether a rolling update starts a second pod that may not get the volume of the first.
   private static func waitsForVolume(_ workload: Workload, in cluster: Cluster) -> Bool {
-    guard workload.declaredReplicas == 1, cluster.strategy(of: workload)?.extraPods(for: 1) == 1
-    else {
-      return false
-    }
+    guard cluster.declaredReplicas(of: workload) == 1,
+      cluster.strategy(of: workload)?.extraPods(for: 1) == 1
+    else { return false }
     return workload.template.volumes.contains { volume in
       if isDisk(volume) { return true }
       guard let name = volume["persistentVolumeClaim"]["claimName"]?.text else { return false }

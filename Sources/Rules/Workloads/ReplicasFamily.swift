@@ -247,7 +247,7 @@ extension Cluster {
     // The pods of a StatefulSet share a volume only where the template names one claim for all.
     let sharesVolumes =
       workload.kind != "StatefulSet" || workload.object.spec["volumeClaimTemplates"].items.isEmpty
-    guard workload.declaredReplicas == 1, sharesVolumes,
+    guard declaredReplicas(of: workload) == 1, sharesVolumes,
       !workload.keepsData || workload.carriesDatabase
     else { return false }
     let volumes = workload.template.volumes.filter { Workloads.holdsOwnData($0, of: workload) }

@@ -108,10 +108,10 @@ extension Workloads {
   /// Whether it is the only pod of a program with a volume.
   @Sendable
   private static func isAlone(_ workload: Workload, in cluster: Cluster) -> Bool {
-    workload.isReplicated && workload.declaredReplicas == 1
+    workload.isReplicated && cluster.declaredReplicas(of: workload) == 1
       && (!workload.keepsData || workload.carriesDatabase)
       && workload.kind != "StatefulSet"
       && workload.template.volumes.contains { holdsOwnData($0, of: workload) }
-      && cluster.autoscaler(of: workload) == nil
+      && cluster.autoscaler(ofPodsOf: workload) == nil
   }
 }
