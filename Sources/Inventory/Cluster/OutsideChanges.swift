@@ -86,7 +86,8 @@ extension Object {
     if !group.contains(".") || group.hasSuffix(".k8s.io") {
       return false
     }
-    return !Self.passiveKinds.contains(kind)
+    // A Route of Knative creates Services.
+    return !Self.passiveKinds.contains(kind) && group != "route.openshift.io"
   }
 
   /// Whether it is a role whose holder makes pods, or changes them.
@@ -123,5 +124,10 @@ extension Object {
     "AuthorizationPolicy", "Telemetry", "CiliumNetworkPolicy", "CiliumClusterwideNetworkPolicy",
     "GlobalNetworkPolicy", "NetworkPolicy", "IngressRoute", "Middleware", "ScaledObject",
     "ClusterPolicy", "Schedule", "Backup", "BackupStorageLocation", "VolumeSnapshotLocation",
+    "IngressRouteTCP", "IngressRouteUDP", "ServersTransport", "TLSOption", "TLSStore",
+    "SecurityPolicy", "ClientTrafficPolicy", "BackendTrafficPolicy", "BackendConfig",
+    "FrontendConfig", "ManagedCertificate", "TriggerAuthentication", "ImageStream",
+    "ImageRepository", "ImagePolicy", "VMRule", "VMPodScrape", "VMServiceScrape",
+    "AlertmanagerConfig",
   ]
 }
