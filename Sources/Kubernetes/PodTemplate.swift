@@ -23,7 +23,6 @@ public final class PodTemplate: Sendable {
   /// resources and a restricted security context (istio.io, "Installing the Sidecar"). A gateway's has neither.
   public func isInjected(_ container: Container) -> Bool {
     container.name == "istio-proxy" && container.image?.text == "auto" && running.count > 1
-      && container.securityContext == nil
       && !node["metadata"]["annotations"].entries.contains {
         ["inject.istio.io/templates", "sidecar.istio.io/proxy"].contains(where: $0.key.hasPrefix)
       }

@@ -47,7 +47,7 @@ extension Quotas {
       -- Deployment --
       spec.template.spec.containers:
       - {name: web, resources: {limits: {memory: 1Gi}}}
-      - {name: istio-proxy, image: auto}
+      - {name: istio-proxy, image: auto, securityContext: {runAsNonRoot: true}}
       # fails: the template of a gateway has none
       -- Deployment ↓web --
       spec.template.spec.containers: [{name: istio-proxy, image: auto}]
