@@ -29,6 +29,7 @@ extension Backup {
       -- CronJob backup --
       spec.jobTemplate.spec.template.spec.containers:
       - name: dump
+        lifecycle: {preStop: null}
         command: [sh, -c, ↓"F=/tmp/$(date +%F).gz; pg_dump shop | gzip > $F\\n# aws s3 cp $F s3://b"]
       # passes
       -- CronJob backup --
@@ -65,7 +66,7 @@ extension Backup {
     if namesUpload(text) && !staysInPod(text) || namesVolume { return .passes }
     // A variable may name the volume, and who discards the dump only tests it.
     guard lasting.isEmpty, pod.containers.count == 1,
-      pod.containers[0].node["lifecycle"].entries.isEmpty,
+      pod.containers[0].node["lifecycle"].entries.allSatisfy({ $0.value.isNull }),
       dumpCommands.contains(where: text.holds), staysInPod(text),
       !text.replacing("2>/dev/null", with: "").pieces(atAnyOf: "\n;&").contains(where: {
         $0.holds("/dev/null") && dumpCommands.contains(where: $0.holds)
