@@ -255,6 +255,8 @@ import Text
     ("README.md", "# Cluster\nWelcome to my home Kubernetes setup!\n", true),
     ("README.md", "# A wiki for homelabs\n", false),
     ("README.md", "# home-cluster\n", true),
+    ("README.md", "# Attic\nThis is my personal homelab.\n", true),
+    ("README.md", "# Shop\nThis is my shop, which began in a homelab.\n", false),
     ("README.md", "# Wiki\nGreat in a homelab.\n", false),
     ("README.md", "# Homelab\nNow in production.\n", false),
     ("README.md", "# Homelab\nTest changes before pushing to production.\n", true),

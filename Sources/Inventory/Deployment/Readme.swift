@@ -50,7 +50,8 @@ struct Readme {
     }
     return !head.holds("production")
       && lines.contains { line in
-        (line.holds(" for my ") || line.holds("welcome to my "))
+        (line.holds(" for my ") || line.holds("welcome to my ") || line.holds(" is my home")
+          || line.holds(" is my personal home"))
           && Self.homeLabs.contains(where: line.holds)
       }
   }
