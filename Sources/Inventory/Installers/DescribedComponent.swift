@@ -41,7 +41,8 @@ struct DescribedComponent {
   /// Only what the user sets, where the input has a part of the configuration; nil if that is nothing.
   var withoutDefaults: DescribedComponent? {
     let part = withUnknownDefaults
-    return part.arguments.words.isEmpty && part.fields.isEmpty ? nil : part
+    return part.arguments.words.isEmpty && part.fields.isEmpty && arguments.problems.isEmpty
+      ? nil : part
   }
 
   /// The program with only what the user is known to set.
@@ -100,7 +101,7 @@ struct DescribedComponent {
       // OpenShift's programs have flags of their own.
       problems: installer == .openShift
         ? []
-        : commandLine.problems
+        : arguments.problems + commandLine.problems
           + certainRefusals(of: commandLine.settings + kept + others, as: options))
     component.isForControlPlane = isForControlPlane
     component.overrides = overrides
@@ -115,6 +116,8 @@ struct InstallerArguments {
   let location: Location
   private var own: [(name: String, word: Word)] = []
   private var given: [(name: String, word: Word)] = []
+  /// The names that the installer does not accept from its user.
+  var refused: Set<String> = []
 
   init(at location: Location) { self.location = location }
 
@@ -174,8 +177,19 @@ struct InstallerArguments {
   }
 
   var words: [Word] {
-    let overruled = Set(given.map { Self.dashed($0.name) })
-    return own.filter { !overruled.contains($0.name) }.map(\.word) + given.map(\.word)
+    let accepted = given.filter { !refused.contains($0.name) }
+    let overruled = Set(accepted.map { Self.dashed($0.name) })
+    return own.filter { !overruled.contains($0.name) }.map(\.word) + accepted.map(\.word)
+  }
+
+  /// One for each argument of the user that the installer refuses.
+  var problems: [CommandLine.Problem] {
+    given.filter { refused.contains($0.name) }.map {
+      CommandLine.Problem(
+        kind: .conflict,
+        message: "the installer sets --\($0.name) and refuses it as an extra argument",
+        location: $0.word.location)
+    }
   }
 
   /// A scalar's text, a list's joined by commas, a mapping's as `key=value` pairs.

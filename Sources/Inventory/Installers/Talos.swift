@@ -149,6 +149,13 @@ enum Talos: InstallerFacts {
     "oidc-issuer-url",
   ]
 
+  /// With one of these in `extraArgs`, Talos does not start etcd (services/etcd.go, denyListArgs).
+  static let refusedForEtcd: Set<String> = [
+    "auto-tls", "cert-file", "client-cert-auth", "data-dir", "key-file", "listen-client-urls",
+    "listen-peer-urls", "name", "peer-auto-tls", "peer-cert-file", "peer-client-cert-auth",
+    "peer-key-file", "peer-trusted-ca-file", "trusted-ca-file",
+  ]
+
   /// Arguments of the user's that Talos refuses (control_plane_final.go, MergeDenied;
   /// internal/app/machined/pkg/system/services/etcd.go, denyListArgs), and fields that the file of
   /// the kubelet may not have (pkg/machinery/kubelet/kubelet.go, ProtectedConfigurationFields).
@@ -167,14 +174,12 @@ enum Talos: InstallerFacts {
     .kubeScheduler: [
       "authentication-kubeconfig", "authorization-kubeconfig", "config", "kubeconfig",
     ],
-    .etcd: [
-      "advertise-client-urls", "auto-tls", "cert-file", "client-cert-auth", "data-dir",
-      "feature-gates", "initial-advertise-peer-urls", "initial-cluster", "initial-cluster-state",
-      "key-file", "listen-client-http-urls", "listen-client-urls", "listen-peer-urls", "name",
-      "peer-auto-tls", "peer-cert-file", "peer-client-cert-auth", "peer-key-file",
-      "peer-trusted-ca-file", "tls-min-version", "trusted-ca-file",
+    // Talos computes the first four unless they are given. Only newer releases refuse the others.
+    .etcd: refusedForEtcd.union([
+      "advertise-client-urls", "initial-advertise-peer-urls", "initial-cluster",
+      "initial-cluster-state", "feature-gates", "listen-client-http-urls", "tls-min-version",
       "watch-progress-notify-interval",
-    ],
+    ]),
     .kubelet: [
       "authentication", "authorization", "cgroupRoot", "kubeletCgroups", "port",
       "protectKernelDefaults", "resolvConf", "rotateCertificates", "seccompDefault",
@@ -249,6 +254,7 @@ extension Talos {
     let pki = "/system/secrets/etcd"
     let part = setup.cluster["etcd"] ?? setup.cluster
     var arguments = InstallerArguments(at: part.location)
+    arguments.refused = refusedForEtcd
     if let name = setup.host { arguments.set("name", name) }
     arguments.set([
       "advertise-client-urls": "https://$(HOST_IP):2379", "auto-tls": "false",
