@@ -137,6 +137,11 @@ struct InstallerArguments {
   /// Takes back an argument of the user.
   mutating func removeGiven(_ name: String) { given.removeAll { $0.name == name } }
 
+  /// Takes back the arguments of the user that are written at these places.
+  mutating func removeGiven(at places: Set<Location>) {
+    given.removeAll { places.contains($0.word.location) }
+  }
+
   /// Takes back all that no key of the user's sets.
   mutating func removeDefaults() { own = own.filter { $0.word.location != location } }
 

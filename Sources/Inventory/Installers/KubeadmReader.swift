@@ -193,6 +193,8 @@ enum KubeadmReader {
       return !known.contains(word.text) && Program.kubelet.field(of: flag) != nil
     }
     guard differs else { return nil }
+    // Flags that both share through a YAML anchor are judged with the setup.
+    arguments.removeGiven(at: Set(first.words.map(\.location)))
     return DescribedComponent(
       program: .kubelet, place: .shared(nodes), installer: setup.installer, version: setup.version,
       arguments: arguments, hasConfigFile: true, hasAllArguments: false)
