@@ -1,4 +1,5 @@
 import Inventory
+import Text
 
 extension Etcd {
   static let privateMetrics = Rule(
@@ -35,7 +36,10 @@ extension Etcd {
       guard process.names("listen-metrics-urls") else { return .notApplicable }
       guard let url = process.plainURL("listen-metrics-urls", besidesLoopback: true)
       else { return .passes }
-      return .fails("exposes its metrics without authentication at \(url.text)", at: url.location)
+      // An installer fills in the address of each host.
+      let isOfHost = process.source == .installer && url.text.holds("$(HOST_IP)")
+      let address = isOfHost ? "port \(url.text.lastPiece(":")) of the host" : url.text
+      return .fails("exposes its metrics without authentication at \(address)", at: url.location)
     }
   }
 }
