@@ -15,7 +15,7 @@ extension Input {
       kube-proxy, kubeadm and the audit policy ignore it with a warning in the log; the scheduler \
       and the API server refuse to start.
       """,
-    fix: Fix(byMessage: "Rename or move the field as the message suggests, or remove it."),
+    fix: Fix(byMessage: "Correct the name or the position of the field, or remove it."),
     examples: """
       # passes
       -- KubeletConfiguration --

@@ -13,7 +13,7 @@ extension Input {
       """,
     fix: Fix(
       byMessage: """
-        Rename or move the field as the message suggests, or remove it. Preview the change with \
+        Correct the name or the position of the field, or remove it. Preview the change with \
         talosctl apply-config --dry-run.
         """),
     examples: """
