@@ -53,7 +53,14 @@ extension Options {
 
   /// Of an option that holds one value, only the last use counts.
   private func items(of option: Option) -> [String] {
-    [.list, .map, nil].contains(kind(of: option.name))
+    if option.name == "runtime-config" {
+      // The values are checked once they are in a map (component-base, cli/flag, ConfigurationMap).
+      var last: [String: String] = [:]
+      for item in option.list { last[GoValue.pairs(item).first?.key ?? item] = item }
+      let kept: Set<String> = Set(last.values)
+      return option.list.filter { kept.contains($0) }
+    }
+    return [.list, .map, nil].contains(kind(of: option.name))
       ? option.list : option.value.map(GoValue.list) ?? []
   }
 

@@ -151,6 +151,7 @@ import Text
     (.kubeAPIServer, "service-account-issuer=https://a;service-account-issuer=https://a", 22, 21),
     (.kubeAPIServer, "cors-allowed-origins=.*", 31, 30),
     (.kubeAPIServer, "runtime-config=api/all", 20, 15),
+    (.kubeAPIServer, "runtime-config=api/all=true,api/all=yes", 20, 15),
     (.kubeAPIServer, "runtime-config=batch=false", 20, 15),
     (.kubelet, "system-reserved=hugepages-2Mi=1Gi", 34, 38),
     (.kubelet, "node-labels=example.com/a=b,team=a/b", 25, 20),
@@ -164,7 +165,7 @@ import Text
     "advertise-address=::ffff:10.0.0.1;service-cluster-ip-range=10.96.0.0/16",
     "service-account-issuer=https://a;service-account-issuer=https://b",
     "cors-allowed-origins=http://.*", "cors-allowed-origins=//localhost$",
-    "runtime-config=v1=true,api/legacy=true,batch/v1,",
+    "runtime-config=v1=true,api/legacy=true,batch/v1,", "runtime-config=api/all=yes,api/all=true",
   ]) func aRecentAPIServerStarts(_ line: String) {
     #expect(messages(.kubeAPIServer, line, in: Version(major: 1, minor: 34)) == [])
   }
