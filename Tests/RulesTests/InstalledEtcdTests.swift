@@ -10,6 +10,9 @@ import Testing
     ("backend-quota", "extraArgs: {quota-backend-bytes: '⟨8589934592¦8192⟩'}"),
     ("durable-data", "dataDir: ⟨/var/lib¦/dev/shm⟩/etcd"),
     ("known-good-version", "imageTag: ⟨3.6.99¦3.5.1⟩-0"),
+    ("guarded-reconfiguration", "imageTag: ⟨3.5¦3.4⟩.13-0"),
+    ("guarded-reconfiguration", "imageTag: ⟨3.3¦3.4⟩.13-0"),
+    ("guarded-reconfiguration", "imageTag: 3.4.13-0, extraArgs: {⟨pre-vote: 'true'¦⟩}"),
   ])
   func kubeadm(_ rule: String, _ setting: String) throws {
     try Variants.expectOnlySecondToFail(

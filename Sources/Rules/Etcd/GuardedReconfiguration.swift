@@ -5,7 +5,7 @@ extension Etcd {
   static let guardedReconfiguration = Rule(
     "etcd/guarded-reconfiguration",
     title: "etcd rejects membership changes that would break the quorum",
-    problem: "etcd accepts membership changes that break the quorum",
+    problem: "etcd runs without a safeguard for its quorum",
     severity: .medium,
     why: """
       With --strict-reconfig-check=false, etcd accepts a membership change even if it breaks the \
@@ -35,7 +35,11 @@ extension Etcd {
         guard option.isSet, option.bool == false else { continue }
         return .fails("runs with --\(flag)=false", at: option.location, fix: .option(flag, "true"))
       }
-      return .passes
+      // The flag is new in 3.4, and on by default since 3.5.
+      guard process.version?.minor == 4, process["pre-vote"].bool == false else { return .passes }
+      return .fails(
+        "runs without --pre-vote, which is off by default in etcd 3.4",
+        fix: .option("pre-vote", "true"))
     }
   }
 }
