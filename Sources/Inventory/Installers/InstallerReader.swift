@@ -6,10 +6,12 @@ import Text
 enum InstallerReader {
   /// Nearest to the machine first: of two that describe one component, the first counts.
   static func read(_ draft: Draft, among files: [SourceFile]) -> [DescribedComponent] {
-    KubeadmReader.read(draft) + RancherReader.read(draft, among: files) + TalosReader.read(draft)
+    let found: [DescribedComponent] =
+      KubeadmReader.read(draft) + RancherReader.read(draft, among: files) + TalosReader.read(draft)
       + KopsReader.read(draft) + OpenShiftReader.read(draft)
       + MachineConfigReader.read(draft) + KubesprayReader.read(draft) + K3sAnsible.read(draft)
       + K0s.read(draft)
+    return found + NodeGroupReader.read(draft) + KubeadmReader.loneKubelets(draft)
   }
 }
 

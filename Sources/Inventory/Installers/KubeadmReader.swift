@@ -45,7 +45,8 @@ enum KubeadmReader {
       }
     }
     found += draft.objects.flatMap(workers)
-    found += draft.objects.compactMap(joiningKubelet) + furtherKubelets(draft, beside: files)
+    found += draft.objects.compactMap(joiningKubelet)
+    if !files.isEmpty { found += furtherKubelets(draft, beside: files) }
     var patched: Set<String> = []
     for object in draft.objects where object.kind == "ClusterClass" {
       for part in object.spec["patches"]?.descendants() ?? [] {
@@ -157,13 +158,18 @@ enum KubeadmReader {
       setup.join, on: "the nodes that join \(object.kind) \(object.name)", beside: setup)
   }
 
+  /// The flags that kubeadm gives to kubelets, if the input has no ClusterConfiguration.
+  static func loneKubelets(_ draft: Draft) -> [DescribedComponent] {
+    ofFiles(draft).isEmpty ? furtherKubelets(draft, beside: []) : []
+  }
+
   /// The kubelets of the InitConfigurations and JoinConfigurations that no setup has used.
   private static func furtherKubelets(_ draft: Draft, beside setups: [Setup])
     -> [DescribedComponent]
   {
-    guard var setup = setups.first else { return [] }
+    var setup = setups.first
     // Another file may be for another version.
-    setup.version = nil
+    setup?.version = nil
     let used: Set<Location?> = Set(setups.map { $0.registration?.location })
     let documents = draft.configurations.filter { $0.group == "kubeadm.k8s.io" }
     var found: [DescribedComponent] = []
@@ -179,14 +185,14 @@ enum KubeadmReader {
 
   /// Only the flags of a run of kubeadm, if they override the KubeletConfiguration in a way that those of
   /// the setup do not. The shared configuration is judged once, with the setup.
-  private static func furtherKubelet(_ run: Node?, on nodes: String, beside setup: Setup)
+  private static func furtherKubelet(_ run: Node?, on nodes: String, beside setup: Setup?)
     -> DescribedComponent?
   {
     guard let registration = run["nodeRegistration"] else { return nil }
     var arguments = InstallerArguments(at: registration.location)
     var first = arguments
     arguments.give(Kubeadm.kubeletArguments) { registration.at($0) }
-    first.give(Kubeadm.kubeletArguments) { setup.registration?.at($0) }
+    first.give(Kubeadm.kubeletArguments) { setup?.registration?.at($0) }
     let known: Set<String> = Set(first.words.map(\.text))
     let differs = arguments.words.contains { word in
       let flag = String(word.text.dropFirst(2).prefix { $0 != "=" })
@@ -196,7 +202,8 @@ enum KubeadmReader {
     // Flags that both share through a YAML anchor are judged with the setup.
     arguments.removeGiven(at: Set(first.words.map(\.location)))
     return DescribedComponent(
-      program: .kubelet, place: .shared(nodes), installer: setup.installer, version: setup.version,
+      program: .kubelet, place: .shared(nodes), installer: setup?.installer ?? .kubeadm,
+      version: setup?.version,
       arguments: arguments, hasConfigFile: true, hasAllArguments: false)
   }
 

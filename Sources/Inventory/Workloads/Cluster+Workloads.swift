@@ -43,9 +43,11 @@ extension Cluster {
   ]
 
   /// Whether all that is known of the components is from patches for Talos, variables for k3s or
-  /// arguments for k0s, which set a few options.
+  /// arguments for k0s, or from settings for kubelets alone, which set a few options.
   private var hasOnlySomeOptions: Bool {
-    [.talos, .k3s, .k0s].contains(installer) && read.etcdOutputs.isEmpty
+    let hasOnlyKubelets = componentsByProgram.count == 1 && componentsByProgram[.kubelet] != nil
+    let canBePartial: Bool = hasOnlyKubelets || [.talos, .k3s, .k0s].contains(installer)
+    return canBePartial && read.etcdOutputs.isEmpty
       && componentsByProgram.values.joined().allSatisfy {
         $0.source == .installer && !$0.options.argumentsAreRead
       }
