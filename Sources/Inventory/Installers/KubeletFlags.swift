@@ -1,6 +1,7 @@
 import Flags
 public import Kubernetes
 public import Text
+import YAML
 
 extension Cluster {
   /// How the installer makes changes to the kubelet of a host, for a fault at a place.
@@ -29,7 +30,7 @@ extension Cluster {
           // A field cannot be removed from a list of flags.
           if change.isRemoval, let list = usual.arguments, list.form != .fields { continue }
         } else if let mapping = installer.kubeletFlags(
-          beside: usual, isOnHost: use.origin == .flag, in: documents),
+          beside: usual, for: use, in: documents),
           let flag = mapping.setting(for: change, of: .kubelet, in: [])
         {
           flags.append(flag)
@@ -49,15 +50,19 @@ extension Cluster {
 extension Installer {
   /// Where the kubelet gets its flags, if the usual mapping is for its configuration file.
   fileprivate func kubeletFlags(
-    beside usual: OptionMapping, isOnHost: Bool, in documents: [Object]
+    beside usual: OptionMapping, for use: Setting, in documents: [Object]
   ) -> OptionMapping? {
     var (document, step) = (usual.document, usual.step)
     var list = OptionMapping.ArgumentList(self == .kubespray ? "kubelet_custom_flags" : "", .words)
     list.prefix = "--"
     switch self {
-    case .kubespray: break
+    case .kubespray:
+      let flags: [Node] = documents.flatMap { $0.node[KubesprayReader.workerFlags].items }
+      if flags.contains(where: { $0.location == use.location }) {
+        list.path = KubesprayReader.workerFlags
+      }
     case .talos: list = Talos.kubeletArguments(isSplit: Talos.isSplit(documents))
-    case .kubeadm where isOnHost:
+    case .kubeadm where use.origin == .flag:
       document = "the kubelet's flags (kubeadm-flags.env, KUBELET_EXTRA_ARGS or a drop-in)"
       step =
         "run systemctl daemon-reload and restart the kubelet on each node. For new nodes, check kubeletExtraArgs too"

@@ -45,7 +45,7 @@ enum Kubespray: InstallerFacts {
     let names = mappings.flatMap { $0.keys.map(\.key.path) + [$0.arguments?.path ?? ""] }
     let others = [
       "kube_version", "kube_network_plugin", "etcd_deployment_type",
-      "kubeadm_patches", "loadbalancer_apiserver_localhost",
+      "kubeadm_patches", "loadbalancer_apiserver_localhost", KubesprayReader.workerFlags,
     ]
     let own = names.filter { $0.hasPrefix("kube") || $0.hasPrefix("etcd_") } + others
     return Set(

@@ -85,7 +85,9 @@ enum KubesprayReader {
     // The sample has an `inventory.ini` without hosts, which many leave beside their `hosts.yaml`.
     let filled = inventories.first { !Self.masters($0.inventory).isEmpty } ?? inventories.first
     guard let inventory = filled?.inventory else {
-      return controlPlane(variables, nil, at: place) + [kubelet(variables, nil, at: place)]
+      return controlPlane(variables, nil, at: place) + [
+        kubelet(variables, nil, isWorker: true, at: place)
+      ]
         + proxy(variables, at: place)
     }
     let masters = masters(inventory)
@@ -95,8 +97,10 @@ enum KubesprayReader {
     }
     var names: Set<String> = []
     let workers = inventory.members(of: "kube_node") + inventory.members(of: "kube-node")
+    let workerNames: Set<String> = Set(workers.map(\.name))
     for machine in masters + workers where names.insert(machine.name).inserted {
-      found.append(kubelet(variables, machine, at: place))
+      found.append(
+        kubelet(variables, machine, isWorker: workerNames.contains(machine.name), at: place))
     }
     return found + proxy(variables, at: place)
   }
@@ -150,13 +154,13 @@ enum KubesprayReader {
     return variables
   }
 
-  private static func place(_ machine: AnsibleInventory.Machine?, _ what: String)
+  static func place(_ machine: AnsibleInventory.Machine?, _ what: String)
     -> DescribedComponent.Place
   {
     machine.map { .host($0.name) } ?? .shared("the \(what) that Kubespray sets up")
   }
 
-  private static func version(_ variables: Variables) -> Version? {
+  static func version(_ variables: Variables) -> Version? {
     variables.text("kube_version").flatMap { Version($0) }
   }
 
@@ -203,33 +207,6 @@ enum KubesprayReader {
         at: anonymous.location)
     }
     return found
-  }
-
-  private static func kubelet(
-    _ variables: Variables, _ machine: AnsibleInventory.Machine?, at place: Location
-  ) -> DescribedComponent {
-    var arguments = InstallerArguments(at: machine?.location ?? place)
-    if let address = machine?.address { arguments.set("node-ip", address) }
-    // kubelet.env.v1beta1.j2 joins these into a command line. Only plain flags with a value are read.
-    for item in variables["kubelet_custom_flags"].items {
-      guard let text = item.text, text.hasPrefix("--"), text.holds("="),
-        !text.contains(where: { " {$'\"".contains($0) })
-      else { continue }
-      arguments.give(OptionMapping.ArgumentList("", .words)) { _ in item }
-    }
-    let version = version(variables)
-    var fields = Kubespray.options(of: .kubelet)?.fields(
-      in: variables.effective, over: Kubespray.kubelet(version), at: arguments.location)
-    // Kubespray applied this up to v2.26, for Kubernetes 1.30 (pull request 10643). It is not
-    // applied here, so its fields are unknown.
-    let later = version?.minor ?? 0 <= 30 ? variables["kubelet_node_config_extra_args"] : nil
-    for entry in later.entries {
-      fields = fields?.filter { $0.name != entry.key && !$0.name.hasPrefix(entry.key + ".") }
-    }
-    return DescribedComponent(
-      program: .kubelet, place: Self.place(machine, "nodes"), installer: .kubespray,
-      version: version, arguments: arguments, fields: fields ?? [], hasConfigFile: true,
-      configFileIsRead: later == nil)
   }
 
   private static func etcd(

@@ -97,7 +97,7 @@ struct OptionMapping: Sendable {
       case variables
     }
 
-    let path: String
+    var path: String
     let form: Form
     /// What stands before each name.
     var prefix = ""
