@@ -148,10 +148,17 @@ extension OptionMapping {
     }
     let free = arguments?.setting(for: change, of: program, in: document)
     guard var key = own.first else { return free }
+    let isKeyLast: Bool =
+      arguments?.laterField(of: free?.key ?? "") != nil
+      && configurations.contains { object in
+        keyed(in: { object.node.at($0) }).contains {
+          names.contains($0.option) && !$0.value.isEmpty
+        }
+      }
     for configuration in configurations {
       let node = configuration.node
-      // Free arguments override the keys.
-      if let free, arguments?.sets(free.key, in: node) == true { return free }
+      // Free arguments override the keys that are written before them.
+      if let free, !isKeyLast, arguments?.sets(free.key, in: node) == true { return free }
       // Of several lists for one option, the first that has items counts.
       if node.at(key.key).items.isEmpty {
         key = own.first { !node.at($0.key).items.isEmpty } ?? key

@@ -177,7 +177,14 @@ enum Kubespray: InstallerFacts {
       "seccompDefault": "kubelet_seccomp_default",
       "maxParallelImagePulls": "kubelet_max_parallel_image_pulls",
     ],
-    arguments: .init("kubelet_config_extra_args", .fields), step: step)
+    arguments: .init(
+      "kubelet_config_extra_args", .fields,
+      writtenLater: [
+        "featureGates", "tlsMinVersion", "tlsCipherSuites", "eventRecordQPS", "shutdownGracePeriod",
+        "shutdownGracePeriodCriticalPods", "memorySwap", "streamingConnectionIdleTimeout",
+        "imageGCHighThresholdPercent", "imageGCLowThresholdPercent", "makeIPTablesUtilChains",
+        "seccompDefault", "maxParallelImagePulls",
+      ]), step: step)
 
   /// roles/etcd/templates/etcd.env.j2.
   private static let etcd = OptionMapping(

@@ -55,7 +55,14 @@ extension OptionMapping {
   func fields(
     in document: InstallerDocument, over own: [(String, String)], at place: Location
   ) -> [Setting] {
-    let given = keyed(in: document) + (arguments?.given(in: document) ?? [])
+    var given = keyed(in: document)
+    if let arguments {
+      let written: [String] = given.map(\.option) + own.map { $0.0 }
+      let later: Set<String> = Set(written.compactMap { arguments.laterField(of: $0) })
+      given += arguments.given(in: document).filter {
+        !later.contains(arguments.laterField(of: $0.option) ?? "")
+      }
+    }
     return Self.fields(given, over: own, at: place)
   }
 

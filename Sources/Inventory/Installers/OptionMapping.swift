@@ -107,14 +107,24 @@ struct OptionMapping: Sendable {
     var additions: Set<String> = []
     /// Arguments that the installer refuses, because it sets them itself.
     var refused: Set<String> = []
+    /// Top-level fields that the installer writes after the list, if it has a value for them.
+    let writtenLater: Set<String>
 
     init(
-      _ path: String, _ form: Form, additions: Set<String> = [], refused: Set<String> = []
+      _ path: String, _ form: Form, additions: Set<String> = [], refused: Set<String> = [],
+      writtenLater: Set<String> = []
     ) {
       self.path = path
       self.form = form
       self.additions = additions
       self.refused = refused
+      self.writtenLater = writtenLater
+    }
+
+    /// The field of `writtenLater` that an option is, or is a part of.
+    func laterField(of option: String) -> String? {
+      let top = String(option.prefix { $0 != "." })
+      return writtenLater.contains(top) ? top : nil
     }
   }
 }
