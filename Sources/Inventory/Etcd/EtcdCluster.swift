@@ -63,6 +63,8 @@ public final class EtcdMember: Sendable {
   public let host: String?
   public let zone: String?
   public let isLearner: Bool
+  /// Whether it stands for all members that an installer sets up on unknown hosts.
+  let isTemplate: Bool
   /// Its process or pod, if it is in the input.
   public let component: Component?
   /// What the outputs of etcdctl show of it.
@@ -71,13 +73,14 @@ public final class EtcdMember: Sendable {
 
   public init(
     name: String, peerURLs: [String], host: String?, zone: String?, isLearner: Bool,
-    component: Component?, seen: EtcdSeenMember? = nil, location: Location
+    component: Component?, seen: EtcdSeenMember? = nil, isTemplate: Bool = false, location: Location
   ) {
     self.name = name
     self.peerURLs = peerURLs
     self.host = host
     self.zone = zone
     self.isLearner = isLearner
+    self.isTemplate = isTemplate
     self.component = component
     self.seen = seen
     self.location = location

@@ -58,12 +58,12 @@ extension EtcdMember {
     hosted.filter { $0.program == .etcd && $0.source == .installer }.map {
       EtcdMember(
         name: "", peerURLs: [], host: $0.host, zone: nil, isLearner: false, component: $0,
-        location: $0.location)
+        isTemplate: true, location: $0.location)
     }
   }
 
   /// `etcd member cp-1`; a template has the title of its component.
-  public var title: String { (name.isEmpty ? component?.title : nil) ?? "etcd member \(name)" }
+  public var title: String { (isTemplate ? component?.title : nil) ?? "etcd member \(name)" }
 
   /// Its peer address, if other hosts can reach it.
   fileprivate var address: String? {
