@@ -75,24 +75,38 @@ extension HA {
     }
     let others = address.routers.filter { $0.host != first.host }
     if others.isEmpty { return .notAssessed(missing: .other("keepalived.conf of the other hosts")) }
+    var faults = FaultList()
     for other in others {
       guard let own = other.id, let usual = first.id, own.value != usual.value else { continue }
-      return .fails(
-        "has virtual_router_id \(own.value) on \(other.host), but \(usual.value) on \(first.host)",
-        at: own.location, related: [Related("the ID on \(first.host)", at: usual.location)],
-        fix: "Use the same virtual_router_id on all hosts.")
+      faults.add(
+        "virtual_router_id",
+        .fails(
+          "has virtual_router_id \(own.value) on \(other.host), but \(usual.value) on \(first.host)",
+          at: own.location, related: [Related("the ID on \(first.host)", at: usual.location)],
+          fix: "Use the same virtual_router_id on all hosts."))
     }
     let file = first.location.file
     if file.holdsUncommented("vrrp_script"),
       !["track_", "include", "virtual_server"].contains(where: file.holdsUncommented)
     {
-      return .fails(
-        "stays on \(first.host) when its check fails, because no track_script lists the vrrp_script",
-        at: first.location,
-        fix:
-          "Check that the script succeeds on all hosts. Then list it in a track_script block of the vrrp_instance."
-      )
+      faults.add(
+        "track_script",
+        .fails(
+          "stays on \(first.host) when its check fails, because no track_script lists the vrrp_script",
+          at: first.location,
+          fix:
+            "Check that the script succeeds on all hosts. Then list it in a track_script block of the vrrp_instance."
+        ))
     }
+    let weights: Verdict = failoverByWeight(from: first, to: others)
+    faults.add("weight", weights)
+    return faults.verdict(or: weights)
+  }
+
+  /// Whether failed checks lower the highest priority enough for another host to take the address.
+  private static func failoverByWeight(from first: VirtualRouter, to others: [VirtualRouter])
+    -> Verdict
+  {
     let onlyWeighs = first.checks.allSatisfy {
       $0.weight != 0 && !$0.command.contains("keepalived")
     }

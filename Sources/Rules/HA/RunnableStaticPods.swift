@@ -58,6 +58,15 @@ extension HA {
         hostNetwork: true
         restartPolicy: ↓Never
         containers: [{command: [kube-scheduler], image: "registry.k8s.io/kube-scheduler:v1.34.1"}]
+      # fails: the more severe of two faults is shown
+      -- hosts/cp-1/etc/kubernetes/manifests/kube-scheduler.yaml --
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: kube-scheduler}
+      spec:
+        hostNetwork: false
+        restartPolicy: ↓Never
+        containers: [{command: [kube-scheduler], image: "registry.k8s.io/kube-scheduler:v1.34.1"}]
       # fails, mitigated: a scheduler or controller manager has no hostNetwork, and may work while the pod network does
       -- hosts/cp-1/etc/kubernetes/manifests/kube-scheduler.yaml --
       apiVersion: v1
@@ -87,30 +96,36 @@ extension HA {
     }
     // Excerpts and patches have no image.
     guard let image = container.image else { return .notApplicable }
+    var faults = FaultList()
     if !pod.hostNetwork, !pod.spec["hostNetwork"].isUnknown,
       component.program != .etcd || !container.hasHostPort
     {
-      return .fails(
-        "does not use hostNetwork", at: pod.spec["hostNetwork"]?.location ?? pod.spec.location
-      ).mitigated(
-        by: [.etcd, .kubeAPIServer].contains(component.program)
-          ? nil : "it may work while the pod network is up")
+      faults.add(
+        "hostNetwork",
+        .fails(
+          "does not use hostNetwork", at: pod.spec["hostNetwork"]?.location ?? pod.spec.location
+        ).mitigated(
+          by: [.etcd, .kubeAPIServer].contains(component.program)
+            ? nil : "it may work while the pod network is up"))
     }
     if let policy = pod.spec["restartPolicy"], policy.text == "Never" {
-      return .fails("is not restarted when it stops", at: policy.location)
+      faults.add("restartPolicy", .fails("is not restarted when it stops", at: policy.location))
     }
     for name in ["cpu", "memory"] {
       guard let request = container.request(name), let limit = container.limit(name),
         request > limit
       else { continue }
-      return .fails(
-        "requests more \(Quotas.written(name)) than its limit, so the kubelet rejects its pod",
-        at: container.resources["limits"][name]?.location,
-        fix: "Raise the limit to at least the request.")
+      faults.add(
+        name,
+        .fails(
+          "requests more \(Quotas.written(name)) than its limit, so the kubelet rejects its pod",
+          at: container.resources["limits"][name]?.location,
+          fix: "Raise the limit to at least the request."))
     }
     if let other = Program(rawValue: image.baseName), other != component.program {
-      return .fails("runs the \(other.rawValue) image", at: container.imageLocation)
+      faults.add("image", .fails("runs the \(other.rawValue) image", at: container.imageLocation))
     }
-    return .passing(on: [pod.spec["hostNetwork"], container.resources["limits"]])
+    return faults.verdict(
+      or: .passing(on: [pod.spec["hostNetwork"], container.resources["limits"]]))
   }
 }

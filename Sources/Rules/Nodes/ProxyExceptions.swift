@@ -96,6 +96,7 @@ extension Nodes {
     guard let proxy = variable("HTTPS_PROXY"), !proxy.value.isEmpty else { return .notApplicable }
     guard let exceptions = variable("NO_PROXY"), !exceptions.value.isEmpty else {
       return .fails("uses the web proxy for all requests: NO_PROXY is not set", at: proxy.location)
+        .listing(environment.callsWebhooks ? ["addresses", "webhooks"] : ["addresses"])
     }
     let names = exceptions.value.pieces(",").map { $0.filter { $0 != " " } }
     if names.contains("*") { return .passes }
@@ -104,10 +105,14 @@ extension Nodes {
       return name.contains("/") || name.hasSuffix("svc") || name.hasSuffix("cluster.local")
         || name.hasPrefix("10.") || name.hasPrefix("192.168.") || name.hasPrefix("172.")
     }
+    var faults = FaultList()
     // kubernetes issue 107446: neither the Service network nor .cluster.local matches NAME.NAMESPACE.svc.
     if environment.callsWebhooks, !names.contains(where: { $0.hasSuffix("svc") }) {
-      return .fails(
-        "calls webhooks through the web proxy: NO_PROXY does not contain .svc", at: proxy.location)
+      faults.add(
+        "webhooks",
+        .fails(
+          "calls webhooks through the web proxy: NO_PROXY does not contain .svc", at: proxy.location
+        ))
     }
     let hasDomain = names.contains {
       $0.contains(".") && $0.last?.isLetter == true && !$0.holds("localhost")
@@ -126,14 +131,17 @@ extension Nodes {
           && !names.contains { server.host.hasSuffix($0.drop { $0 == "*" }.prefix { $0 != ":" }) }
       }
     if isOwn ? missesName : hasDomain && !usesAddress {
-      return .notAssessed(
-        missing: .other("a check that NO_PROXY covers the API server's name"))
+      return faults.verdict(
+        or: .notAssessed(missing: .other("a check that NO_PROXY covers the API server's name")))
     }
-    return isOwn
-      ? .passes
-      : .fails(
-        "uses the web proxy for the cluster's addresses: NO_PROXY does not contain them",
-        at: proxy.location)
+    if !isOwn {
+      faults.add(
+        "addresses",
+        .fails(
+          "uses the web proxy for the cluster's addresses: NO_PROXY does not contain them",
+          at: proxy.location))
+    }
+    return faults.verdict(or: .passes)
   }
 }
 

@@ -59,14 +59,17 @@ extension Nodes {
       """,
     judging: \.kubelets
   ) { kubelet, cluster in
-    if let failure = otherRuntime(of: kubelet, in: cluster) { return failure }
+    if let failure = otherRuntime(of: kubelet, in: cluster) { return failure.listing(["socket"]) }
     guard let file = cluster.systemFile(at: "/etc/containerd/config.toml", on: kubelet.host),
       kubelet["container-runtime-endpoint"].value?.holds("/run/containerd/") == true
     else { return .notApplicable }
+    var faults = FaultList()
     if let line = repeatedLine(in: file) {
-      return .fails(
-        "uses containerd, which does not start with a table or key that is defined twice",
-        at: line.location, fix: "Merge the two definitions before containerd restarts.")
+      faults.add(
+        "repeated definition",
+        .fails(
+          "uses containerd, which does not start with a table or key that is defined twice",
+          at: line.location, fix: "Merge the two definitions before containerd restarts."))
     }
     // From containerd 2 on, kubelets take the driver from the runtime.
     let runtime = cluster.host(named: kubelet.host)?.node?.nodeInfo["containerRuntimeVersion"]?.text
@@ -80,25 +83,30 @@ extension Nodes {
       if line.words[0].hasPrefix("[") { isOfDefault = words.joined().hasSuffix(".\(name).options") }
       // The list may continue on the next lines.
       if words.first == "imports", words.count > 1 || line.words.last?.hasSuffix("]") != true {
-        return .notAssessed(missing: .other("a manual review of the files that containerd imports"))
+        return faults.verdict(
+          or: .notAssessed(missing: .other("a manual review of the files that containerd imports")))
       }
       listsDisabled = listsDisabled || words.first == "disabled_plugins"
       defer { if line.words.last?.hasSuffix("]") == true { listsDisabled = false } }
       if listsDisabled, words.contains(where: { $0.lastPiece(".") == "cri" }) {
-        return .fails(
-          "uses containerd, whose CRI plugin is disabled", at: line.location,
-          fix: """
-            Remove cri from disabled_plugins. If the kubelet uses the systemd cgroup driver, merge \
-            your settings into the output of containerd config default, and set SystemdCgroup = \
-            true for runc. Then restart containerd.
-            """)
+        faults.add(
+          "disabled_plugins",
+          .fails(
+            "uses containerd, whose CRI plugin is disabled", at: line.location,
+            fix: """
+              Remove cri from disabled_plugins. If the kubelet uses the systemd cgroup driver, merge \
+              your settings into the output of containerd config default, and set SystemdCgroup = \
+              true for runc. Then restart containerd.
+              """))
       }
       if isOfDefault, !isAsked, words.starts(with: ["SystemdCgroup", "false"]),
         kubelet["cgroup-driver"].value == "systemd"
       {
-        return .fails(
-          "is set to the systemd cgroup driver, but containerd uses cgroupfs", at: line.location,
-          fix: useSystemd)
+        faults.add(
+          "cgroup driver",
+          .fails(
+            "is set to the systemd cgroup driver, but containerd uses cgroupfs", at: line.location,
+            fix: useSystemd))
       }
     }
     // containerd `internal/cri/config/config.go`
@@ -110,10 +118,13 @@ extension Nodes {
         $0.words[0] == "config_path" && $0.words.last?.holds("certs.d") == true
       })
     {
-      return .fails(
-        "uses containerd, whose CRI plugin does not load with both registry.mirrors and config_path",
-        at: mirror.location,
-        fix: "Move the mirrors to hosts.toml files under config_path before containerd restarts.")
+      faults.add(
+        "registry.mirrors",
+        .fails(
+          "uses containerd, whose CRI plugin does not load with both registry.mirrors and config_path",
+          at: mirror.location,
+          fix: "Move the mirrors to hosts.toml files under config_path before containerd restarts.")
+      )
     }
     let namesDriver = file.lines.contains { line in
       line.words.contains { $0.holds("SystemdCgroup") }
@@ -122,20 +133,24 @@ extension Nodes {
     if !namesDriver, runtime?.hasPrefix("containerd://1.") == true,
       kubelet["cgroup-driver"].value == "systemd"
     {
-      return .fails(
-        "is set to the systemd cgroup driver, but containerd uses cgroupfs by default",
-        at: file.lines.first?.location, fix: useSystemd)
+      faults.add(
+        "cgroup driver",
+        .fails(
+          "is set to the systemd cgroup driver, but containerd uses cgroupfs by default",
+          at: file.lines.first?.location, fix: useSystemd))
     }
     // Without a version, containerd 1.x reads only the section `plugins.cri`.
     if runtime?.hasPrefix("containerd://1.") == true, kubelet["cgroup-driver"].value == "systemd",
       !file.lines.contains(where: { $0.words[0] == "version" || $0.words[0].holds("plugins.cri") }),
       let section = file.lines.first(where: { $0.words.contains("io.containerd.grpc.v1.cri") })
     {
-      return .fails(
-        "is set to the systemd cgroup driver, but containerd ignores SystemdCgroup without version = 2",
-        at: section.location, fix: useSystemd)
+      faults.add(
+        "cgroup driver",
+        .fails(
+          "is set to the systemd cgroup driver, but containerd ignores SystemdCgroup without version = 2",
+          at: section.location, fix: useSystemd))
     }
-    return .passes
+    return faults.verdict(or: .passes)
   }
 
   /// TOML allows each table once, and each key once in its table.

@@ -44,14 +44,18 @@ extension TLS {
     guard let row = cluster.trust.connection(.apiServerToEtcd, of: server) else {
       return .notApplicable
     }
+    let needed: [String] = ["etcd-cafile", "etcd-certfile", "etcd-keyfile"]
     if row.encrypted.isWrong {
+      // Without TLS, none of these flags has an effect.
       return .fails("connects to etcd \(row.encrypted.words)", at: row.encrypted.location)
+        .listing(needed + ["plain text"])
     }
     if let wrong = row.answers.first(where: \.isWrong) {
-      let missing = ["etcd-cafile", "etcd-certfile", "etcd-keyfile"].filter { !server.has($0) }
+      let missing = needed.filter { !server.has($0) }
       let flags = missing.map { "--\($0)" }.joined(separator: ", ")
       let related = row.encrypted.location.map { [Related("URLs of etcd", at: $0)] } ?? []
       return .fails("connects to etcd without \(flags)", at: wrong.location, related: related)
+        .listing(missing)
     }
     let missing = row.answers.lazy.compactMap(\.missing).first
     return missing.map { .notAssessed(missing: .other($0.description)) } ?? .passes
