@@ -1,3 +1,4 @@
+import Engine
 import Inventory
 import Kubernetes
 public import Text
@@ -32,7 +33,8 @@ public enum InlineWaivers {
               until: remark.until,
               owner: remark.owner, location: entry.keyLocation,
               scope: .object(
-                at: object.location, container: parts.count > 2 ? String(parts[2]) : nil)))
+                at: object.location, container: parts.count > 2 ? String(parts[2]) : nil),
+              severity: remark.severity))
         }
         // A Pod is its own template.
         if object.kind == "Pod" { break }
@@ -65,7 +67,8 @@ public enum InlineWaivers {
       found.append(
         Waiver(
           rule: String(rule), reason: remark.reason, until: remark.until, owner: remark.owner,
-          location: file.location(at: place), scope: .line(path: file.path, number: line)))
+          location: file.location(at: place), scope: .line(path: file.path, number: line),
+          severity: remark.severity))
     }
     return found
   }
@@ -95,6 +98,7 @@ public enum InlineWaivers {
 private struct Remark {
   var until: Timestamp?
   var owner: String?
+  var severity: Severity?
   var reason = ""
 
   init(_ text: some StringProtocol) {
@@ -104,6 +108,10 @@ private struct Remark {
         until = date
       } else if word.hasPrefix("owner=") {
         owner = String(word.dropFirst(6))
+      } else if word.hasPrefix("severity="),
+        let limit = Severity(rawValue: String(word.dropFirst(9)))
+      {
+        severity = limit
       } else {
         break
       }

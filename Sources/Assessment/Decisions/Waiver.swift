@@ -1,3 +1,4 @@
+public import Engine
 public import Text
 
 /// The decision to live with findings for a while, by somebody, for a reason.
@@ -31,6 +32,8 @@ public final class Waiver: Sendable {
   public let reason: String
   /// The last day on which it holds; nil for no end.
   public let until: Timestamp?
+  /// The highest severity that it accepts; nil for any.
+  public let severity: Severity?
   /// Who answers for it.
   public let owner: String?
   /// Where the decision is written down.
@@ -39,11 +42,12 @@ public final class Waiver: Sendable {
 
   public init(
     rule: String, reason: String, until: Timestamp?, owner: String? = nil, location: Location,
-    scope: Scope = .matching(Match())
+    scope: Scope = .matching(Match()), severity: Severity? = nil
   ) {
     self.rule = rule
     self.reason = reason
     self.until = until
+    self.severity = severity
     self.owner = owner
     self.location = location
     self.scope = scope

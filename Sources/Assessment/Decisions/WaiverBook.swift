@@ -7,14 +7,17 @@ import YAML
 /// The waivers of an audit: which hold, and which findings each accepts.
 struct WaiverBook {
   private let waivers: [(waiver: Waiver, problem: String?)]
-  /// Those that hold, by the id of the rule.
+  /// Those that hold, by the `group` of the rule.
   private let valid: [String: Candidates]
   private let lapsed: [String: Candidates]
   private let now: Timestamp
+  private let mitigations: Mitigations
 
-  init(_ waivers: [Waiver], rules: [Rule], chosen: [Rule], now: Timestamp) {
+  init(_ waivers: [Waiver], rules: [Rule], chosen: [Rule], now: Timestamp, mitigations: Mitigations)
+  {
     let ran: Set<String> = waivers.isEmpty ? [] : Set(chosen.map(\.id))
     self.now = now
+    self.mitigations = mitigations
     var valid: [String: Candidates] = [:]
     var lapsed: [String: Candidates] = [:]
     var byName: [String: [Rule]] = [:]
@@ -25,8 +28,13 @@ struct WaiverBook {
       var first: String? = named.isEmpty ? "unknown rule" : nil
       for rule in named {
         let problem = Self.problem(waiver, rule, now)
-        if problem == nil { valid[rule.id, default: Candidates()].append(waiver) }
-        if problem != nil { lapsed[rule.id, default: Candidates()].append(waiver) }
+        for level in [rule, rule.mitigated] {
+          if problem == nil, level.severity <= (waiver.severity ?? Severity.critical) {
+            valid[level.group, default: Candidates()].append(waiver)
+          } else {
+            lapsed[level.group, default: Candidates()].append(waiver)
+          }
+        }
         first = first ?? problem
       }
       if first == nil, !named.contains(where: { ran.contains($0.id) }) {
@@ -41,6 +49,7 @@ struct WaiverBook {
   /// Why a waiver accepts nothing of a rule; nil if it holds.
   private static func problem(_ waiver: Waiver, _ rule: Rule, _ now: Timestamp) -> String? {
     if waiver.reason.isEmpty { return "no reason" }
+    if waiver.isInline, waiver.reason.hasPrefix("severity=") { return "unknown severity" }
     if waiver.isInline, rule.severity == .critical {
       return "critical findings can be waived only in a file named with --waivers"
     }
@@ -54,15 +63,21 @@ struct WaiverBook {
     return until.daysLeft(at: now) < 0 ? "expired on \(until.date)" : nil
   }
 
+  /// The key of the waivers for the severity of this judgement.
+  private func group(_ rule: Rule, _ judgement: Judgement) -> String {
+    if valid[rule.id] == nil, lapsed[rule.id] == nil { return rule.id }
+    return mitigations.reason(for: judgement, of: rule) == nil ? rule.id : rule.mitigated.group
+  }
+
   /// The waiver that accepts a failed judgement; if it takes several, the one that ends first.
   func waiver(for rule: Rule, _ judgement: Judgement) -> Waiver? {
-    valid[rule.id].flatMap { Acceptance(of: judgement, by: $0).waiver }
+    valid[group(rule, judgement)].flatMap { Acceptance(of: judgement, by: $0).waiver }
   }
 
   /// The waiver that would accept a failed judgement if it held, such as an expired one.
   func lapsed(for rule: Rule, _ judgement: Judgement) -> Waiver? {
-    lapsed[rule.id].flatMap {
-      Acceptance(of: judgement, by: $0, or: valid[rule.id]).waiver
+    lapsed[group(rule, judgement)].flatMap {
+      Acceptance(of: judgement, by: $0, or: valid[group(rule, judgement)]).waiver
     }
   }
 
@@ -75,9 +90,13 @@ struct WaiverBook {
     // The places of the findings that need a waiver, but show another one.
     var shared: [Location: Set<Location>] = [:]
     var tooNarrow: [Location: String] = [:]
-    for outcome in outcomes {
-      guard let candidates = valid[outcome.rule.id] else { continue }
-      for judgement in outcome.judgements where judgement.parts.count > 1 {
+    for outcome in outcomes where !waivers.isEmpty {
+      for judgement in outcome.judgements where judgement.failure != nil {
+        if let written = lapsed(for: outcome.rule, judgement), let limit = written.severity {
+          tooNarrow[written.location] = "it accepts only findings up to \(limit.rawValue)"
+        }
+        guard let candidates = valid[group(outcome.rule, judgement)], judgement.parts.count > 1
+        else { continue }
         let acceptance = Acceptance(of: judgement, by: candidates)
         let shown: Waiver? = acceptance.waiver
         for waiver in acceptance.used where waiver !== shown {

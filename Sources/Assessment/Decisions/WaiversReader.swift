@@ -33,7 +33,7 @@ public struct WaiversReader {
   }
 
   private mutating func waiver(_ node: Node) -> Waiver? {
-    let known = ["rule", "match", "reason", "until", "owner"]
+    let known = ["rule", "match", "reason", "until", "owner", "severity"]
     keys.check(node, known: known, needed: ["rule", "reason"])
     guard let id = keys.text(node, "rule"), let reason = keys.text(node, "reason") else {
       return nil
@@ -49,10 +49,13 @@ public struct WaiversReader {
       keys.problem(
         "until is missing: findings of \(rule.id) can be \(rule.severity.rawValue)", at: place)
     }
+    var severity: Severity?
+    if let limit = node["severity"] { severity = keys.word(limit, "severity") }
     return Waiver(
       rule: named.count > 1 ? id : rule.id, reason: reason, until: until,
       owner: keys.text(node, "owner"),
-      location: place, scope: .matching(node["match"].map { match($0) } ?? Waiver.Match()))
+      location: place, scope: .matching(node["match"].map { match($0) } ?? Waiver.Match()),
+      severity: severity)
   }
 
   private mutating func match(_ node: Node) -> Waiver.Match {

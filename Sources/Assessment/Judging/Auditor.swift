@@ -60,13 +60,13 @@ public enum Auditor {
     let copies = Copies(files: cluster.inputs.copies)
     let annotations = options.readsAnnotations ? InlineWaivers.annotations(in: cluster) : []
     let waivers = options.waivers + annotations
+    let mitigations = Mitigations(cluster, options)
     let book = WaiverBook(
       waivers, rules: waivers.isEmpty ? [] : rated(rules, as: chosen), chosen: chosen,
-      now: cluster.now)
+      now: cluster.now, mitigations: mitigations)
     let owners = OwnerFinder(options.owners, in: cluster)
     let leads = Leads(results, book)
     let inherited = InheritedSettings(cluster)
-    let mitigations = Mitigations(cluster, options)
     let judged = each(results, of: cluster) { result in
       let inScope = copies.removed(from: inherited.removed(from: result.judgements))
         .filter {

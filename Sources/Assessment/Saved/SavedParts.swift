@@ -71,7 +71,7 @@ extension Waiver {
     guard let location = Location(saved: node["location"]) else { return nil }
     self.init(
       rule: rule, reason: node["reason"]?.text ?? "", until: Optional(node).time("until"),
-      owner: node["owner"]?.text, location: location)
+      owner: node["owner"]?.text, location: location, severity: Optional(node).word("severity"))
   }
 }
 

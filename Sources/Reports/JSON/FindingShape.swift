@@ -128,6 +128,9 @@ extension Shape<WaiverUse> {
       .text("reason") { $0.waiver.reason },
       .optionalText("until") { $0.waiver.until?.date },
       .optionalNumber("daysLeft", "negative if it has expired", from: nil) { $0.daysLeft },
+      .sometimes("severity", "the highest severity that it accepts") { use in
+        use.waiver.severity.map { Optional($0.rawValue) }
+      },
       .optionalText("owner") { $0.waiver.owner },
       .number("findings", "how many findings it accepts") { $0.findings },
       .optionalText("problem", "why it waives nothing, such as a past expiry date") {

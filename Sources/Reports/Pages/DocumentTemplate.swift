@@ -9,6 +9,7 @@ public enum DocumentTemplate {
     # The rule and a reason are required, and for high and critical findings an expiry. Every field
     # in match must apply; names can contain * and ?. Without match, all findings of the rule are
     # waived. kready explain RULE shows how to waive a finding beside the object instead.
+    # With severity: medium, a waiver no longer applies when a lowered finding becomes high.
     apiVersion: kready/v1
     kind: Waivers
     waivers:
