@@ -67,6 +67,7 @@ public final class Cluster: Sendable {
   public let bindings: [Binding]
   /// Files and documents that are not API objects: component configurations, kubeadm's and others.
   public let configurations: [Object]
+  let configurationsByKind: [String: [Object]]
   /// Prometheus' own files with rules, which are no objects of Kubernetes.
   var ruleFiles: [Object] { read.ruleFiles }
   /// The systemd units of all hosts, those of no component among them.
@@ -114,6 +115,7 @@ public final class Cluster: Sendable {
     let kinds = CustomKinds(draft.objects)
     objectFields = ObjectFields.judged(draft.objects, kinds, minor: draft.version?.minor)
     configurations = draft.configurations + draft.mounted.map(\.document) + draft.serverFiles
+    configurationsByKind = Dictionary(grouping: configurations, by: { $0.kind })
     configurationFields = ObjectFields.judged(
       configurations: configurations, minor: draft.version?.minor)
     units = draft.units.map(\.unit)

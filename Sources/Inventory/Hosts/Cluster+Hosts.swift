@@ -104,10 +104,6 @@ extension Cluster {
 
   /// Configuration documents of a kind, such as `ClusterConfiguration` or `AdmissionConfiguration`.
   public func configurations(_ kind: String) -> [Object] {
-    var found: [Object] = []
-    for configuration in configurations where configuration.kind == kind {
-      found.append(configuration)
-    }
-    return found
+    configurationsByKind[kind] ?? []
   }
 }

@@ -6,8 +6,14 @@ import Text
 enum DescribedJoiner {
   static func join(_ described: [DescribedComponent], into draft: inout Draft) {
     let described = described.map { withConfiguration($0, draft) }
+    let knownHosts: Int = draft.hosts.count
+    var positions: [String: Int] = [:]
+    for index in draft.hosts.indices.reversed() {
+      positions[draft.hosts[index].name] = index
+      if let name = draft.hosts[index].node?.hostName { positions[name] = index }
+    }
     for component in described {
-      if case .host(let name) = component.place { add(component, to: name, in: &draft) }
+      if case .host(let name) = component.place { add(component, to: name, in: &draft, &positions) }
     }
     let isControlPlaneKnown = draft.hosts.contains(where: \.isControlPlane)
     let hasKubeletFile = draft.configurations.contains { $0.kind == "KubeletConfiguration" }
@@ -19,7 +25,7 @@ enum DescribedJoiner {
       case .shared(let name): title = name
       case .hosts(let names, let name):
         if !names.isEmpty, !isControlPlaneKnown, !isKnown(component.program, draft) {
-          for host in names { add(component, to: host, in: &draft) }
+          for host in names { add(component, to: host, in: &draft, &positions) }
           continue
         }
         title = name
@@ -37,6 +43,7 @@ enum DescribedJoiner {
       }
       draft.hosted.append(component.component(on: title))
     }
+    if draft.hosts.count > knownHosts { draft.hosts.sort { $0.name < $1.name } }
   }
 
   /// The scheduler with the file that its arguments name.
@@ -69,22 +76,20 @@ enum DescribedJoiner {
     }
   }
 
+  /// `positions` has the index of the first host with each name.
   private static func add(
-    _ described: DescribedComponent, to name: String, in draft: inout Draft
+    _ described: DescribedComponent, to name: String, in draft: inout Draft,
+    _ positions: inout [String: Int]
   ) {
     let program = described.program
-    guard
-      let index = draft.hosts.firstIndex(where: {
-        $0.name == name || $0.node?.hostName == name
-      })
-    else {
+    guard let index = positions[name] else {
+      positions[name] = draft.hosts.count
       let component = described.component(on: name)
       draft.hosts.append(
         Host(
           name: name, components: [component],
           addresses: HostAssembler.addresses(of: [component], named: name), node: nil,
           location: component.location))
-      draft.hosts.sort { $0.name < $1.name }
       return
     }
     let host = draft.hosts[index]
