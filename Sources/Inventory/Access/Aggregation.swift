@@ -12,7 +12,8 @@ public struct RoleGrant: Sendable {
 struct Aggregation {
   /// Names of the roles that select a label, by `key=value`.
   private(set) var aggregators: [String: [String]] = [:]
-  private var rolesByKey: [String: [Int]] = [:]
+  /// Indexes of ClusterRoles by `key` and by `key=value`.
+  private var rolesByLabel: [String: [Int]] = [:]
   private let clusterRoles: [Role]
   /// Their indexes among all roles.
   private let positions: [Int]
@@ -25,7 +26,10 @@ struct Aggregation {
     clusterRoles = roles.filter(\.isClusterRole)
     positions = roles.indices.filter { roles[$0].isClusterRole }
     for (index, role) in clusterRoles.enumerated() {
-      for pair in role.object.labels.pairs { rolesByKey[pair.key, default: []].append(index) }
+      for pair in role.object.labels.pairs {
+        rolesByLabel[pair.key, default: []].append(index)
+        rolesByLabel["\(pair.key)=\(pair.value)", default: []].append(index)
+      }
     }
     for role in clusterRoles {
       let selectors = Self.selectors(of: role)
@@ -93,7 +97,11 @@ struct Aggregation {
       guard let selector = LabelSelector(node) else { continue }
       let key = Self.key(of: node)
       if key == nil, node.holdsUnknown { continue }
-      let candidates: [Int] = key.map { rolesByKey[$0] ?? [] } ?? Array(clusterRoles.indices)
+      var candidates: [Int] = key.map { rolesByLabel[$0] ?? [] } ?? Array(clusterRoles.indices)
+      for pair in Labels(node["matchLabels"]).pairs {
+        let labeled: [Int] = rolesByLabel["\(pair.key)=\(pair.value)"] ?? []
+        if labeled.count < candidates.count { candidates = labeled }
+      }
       for index in candidates where !isFound[index] {
         guard selector.matches(clusterRoles[index].object.labels) else { continue }
         isFound[index] = true
