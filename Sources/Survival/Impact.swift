@@ -21,7 +21,7 @@ public struct Impact: Sendable {
     /// Its template has a `nodeName`.
     case pinned
     /// These may keep a successor away; the input does not decide it.
-    case quota, unseenVolume, device, operated, lowPriority, hostPath
+    case quota, unseenVolume, device, operated, lowPriority, hostPath, pinnedElsewhere
 
     public static func < (a: Stay, b: Stay) -> Bool { a.rawValue < b.rawValue }
   }

@@ -8,15 +8,17 @@ struct OwnerIndex {
   private(set) var replicas: [String: Int] = [:]
   /// The Deployment, or what else made it, of each ReplicaSet.
   private var makers: [String: String] = [:]
-  /// The titles of the workloads whose templates name a node.
-  private(set) var pinned: Set<String> = []
+  /// The `nodeName` in the templates of workloads, by their titles.
+  private var nodeNames: [String: String] = [:]
 
   init(_ objects: [Object]) {
     for object in objects {
       guard let workload = Workload(object) else { continue }
       if let count = workload.declaredReplicas { replicas[title(object)] = count }
-      if object.kind != "Pod", workload.template.spec["nodeName"].given?.text?.isEmpty == false {
-        pinned.insert(title(object))
+      if object.kind != "Pod", let node = workload.template.spec["nodeName"].given?.text,
+        !node.isEmpty
+      {
+        nodeNames[title(object)] = node
       }
       guard object.kind == "ReplicaSet", let maker = object.controller else { continue }
       makers[title(object)] = title(maker, in: object)
@@ -37,6 +39,13 @@ struct OwnerIndex {
     case "ReplicaSet": return (makers[title] ?? deployment(of: title, pod) ?? title, .anywhere)
     default: return (title, .anywhere)
     }
+  }
+
+  /// The node that the template of the pod's successor names. During a rollout, that of its
+  /// ReplicaSet differs from that of the Deployment.
+  func nodeName(after pod: Object, of workload: String) -> String? {
+    guard !nodeNames.isEmpty, let controller = pod.controller else { return nil }
+    return nodeNames[title(controller, in: pod)] ?? nodeNames[workload]
   }
 
   /// The Deployment by whose name that of a missing ReplicaSet begins.

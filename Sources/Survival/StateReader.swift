@@ -101,7 +101,11 @@ private struct StateReader {
     volumes.add(template, to: &demand)
     demand.breaksQuota = breaksQuota(template, in: demand.namespace)
     (demand.workload, demand.successor) = owners.owner(of: pod)
-    demand.isPinned = owners.pinned.contains(demand.workload)
+    let nextNode: String? = owners.nodeName(after: pod, of: demand.workload)
+    if let nextNode {
+      demand.isPinned = nextNode == template.spec["nodeName"]?.text
+      if !demand.isPinned { demand.doubt = .pinnedElsewhere }
+    }
     if demand.successor == .anywhere,
       !["ReplicaSet", "ReplicationController", "Job"].contains(maker["kind"]?.text),
       template.volumes.contains(where: { $0["persistentVolumeClaim"] != nil })
@@ -137,7 +141,7 @@ private struct StateReader {
       demandNumbers[demand] = number
       state.demands.append(demand)
     }
-    if !uid.isEmpty, ["ReplicaSet", "DaemonSet"].contains(maker["kind"]?.text) {
+    if !uid.isEmpty, nextNode == nil, ["ReplicaSet", "DaemonSet"].contains(maker["kind"]?.text) {
       shared[uid] = number
     }
     return number

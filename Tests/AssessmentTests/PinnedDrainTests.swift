@@ -63,4 +63,28 @@ import Testing
       of: "ReplicaSet", "apps/v1", with: MadeCluster.pods("web", on: "a") + budget)
     #expect(found == ["the disruption budget web blocks the eviction of shop/Pod/web-0"])
   }
+
+  @Test func aPodMayMoveToTheNodeThatItsTemplateNames() throws {
+    var objects: [String] = ["a", "b"].map { MadeCluster.node($0, zone: $0) }
+    objects.append(MadeCluster.pods("web", on: "a", "a", "b"))
+    objects.append(
+      """
+      ---
+      apiVersion: apps/v1
+      kind: ReplicaSet
+      metadata: {name: web, namespace: shop}
+      spec: {replicas: 3, template: {spec: {nodeName: b, containers: [{name: c, image: c}]}}}
+      ---
+      apiVersion: policy/v1
+      kind: PodDisruptionBudget
+      metadata: {name: web, namespace: shop}
+      spec: {minAvailable: 2, selector: {matchLabels: {app: web}}}
+      """)
+    for node in ["a", "b"] {
+      let report = try ScenarioReport([.drain([node])], MadeCluster.read(objects))
+      let text: String = report.scenarios.flatMap(\.events).map(\.text).joined(separator: "\n")
+      #expect(text.contains("names another node") == (node == "a"))
+      #expect(text.contains("does not move") == (node == "b"))
+    }
+  }
 }

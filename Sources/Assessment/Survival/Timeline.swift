@@ -210,6 +210,7 @@ extension Impact.Stay {
       ("its volume can only be used where it was", "replicate the data to another place")
     case .room: ("no other node has room for it", "add a node, or lower the requests")
     case .pinned: ("its new pods go to the same node", "remove nodeName from its template")
+    case .pinnedElsewhere: ("its template names another node, which may not take its new pod", nil)
     case .quota: ("a ResourceQuota may refuse its new pod", nil)
     case .unseenVolume:
       ("its volume is not in the input", "add the PersistentVolumes and their claims to the input")
