@@ -6,19 +6,8 @@ import Text
 
 /// What findings tell to do, where that hangs on more than the rule.
 @Suite struct FixTests {
-  private func fix(_ id: String, _ text: String) throws -> String {
+  func fix(_ id: String, _ text: String) throws -> String {
     try #require(Judged.failures(id, text).first?.fix?.text)
-  }
-
-  private func namespace(_ metadata: String) -> String {
-    """
-    {apiVersion: v1, kind: Namespace, metadata: {name: shop, \(metadata)}}
-    ---
-    apiVersion: v1
-    kind: Pod
-    metadata: {name: web, namespace: shop}
-    spec: {containers: [{name: a, image: a}]}
-    """
   }
 
   @Test(arguments: ["rbac/no-cluster-wide-secrets", "rbac/no-pod-creation"])
@@ -103,12 +92,6 @@ import Text
     #expect(try fix("images/updated-registries", text).contains("utility_images"))
   }
 
-  @Test func aLabelThatIsThereIsNotAskedForAgain() throws {
-    let text = try fix(
-      "pods/namespace-level", namespace("labels: {pod-security.kubernetes.io/warn: restricted}"))
-    #expect(text.contains("/enforce=baseline") && !text.contains("/warn"))
-  }
-
   /// What the rule says in general would break these programs.
   @Test(arguments: [
     ("pods/no-privileged", "Rook's toolbox", "rook-direct-mount", "sleep 1d"),
@@ -156,20 +139,6 @@ import Text
     #expect(try fix("rbac/limited-deployers", binding).contains("--default-service-account"))
   }
 
-  @Test func aPodSecurityPolicyIsDeletedNotCorrected() throws {
-    let text = """
-      -- kustomization.yaml --
-      resources: [all.yaml]
-      images: [{name: web, newTag: "1.4"}]
-      -- all.yaml --
-      {apiVersion: policy/v1beta1, kind: PodSecurityPolicy, metadata: {name: a}, spec: {volumes: [secret]}}
-      ---
-      {apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: web, image: web}]}}
-      """
-    #expect(
-      try fix("input/buildable-kustomizations", text).hasPrefix("Kubernetes 1.25 removed the kind"))
-  }
-
   @Test func thresholdsThatAreSetAreRepeated() throws {
     let words = try fix(
       "nodes/eviction-thresholds",
@@ -184,123 +153,6 @@ import Text
         == "Set evictionHard to {imagefs.available: 20%, memory.available: 100Mi, "
         + "nodefs.available: 10%, nodefs.inodesFree: 5%}. Check the free disk space first: "
         + "a node below these values evicts pods immediately.")
-  }
-
-  @Test func levelsAreTriedBeforeTheyAreEnforced() throws {
-    let plain = try fix("pods/namespace-level", namespace("labels: {team: shop}"))
-    #expect(
-      plain.hasPrefix("Add the label pod-security.kubernetes.io/warn=baseline to the Namespace."))
-    let live = try fix("pods/namespace-level", namespace("labels: {team: shop}, uid: \"1\""))
-    #expect(live.hasPrefix("Run kubectl label namespace shop pod-security.kubernetes.io/warn"))
-  }
-
-  @Test(arguments: [
-    ("labels: {istio-injection: enabled}", "Istio", "istio-cni"),
-    ("labels: {istio.io/rev: canary}", "Istio", "istio-cni"),
-    ("annotations: {linkerd.io/inject: enabled}", "Linkerd", "linkerd-cni"),
-  ])
-  func noLevelIsEnforcedWhereAMeshAddsContainers(
-    _ metadata: String, _ mesh: String, _ plugin: String
-  ) throws {
-    let words = try fix("pods/namespace-level", namespace(metadata))
-    #expect(words.hasPrefix("Use \(plugin)") && words.contains("\(mesh) adds containers"))
-    #expect(!words.contains("kubectl label"))
-  }
-
-  @Test(arguments: [
-    ("labels: {istio-injection: disabled, istio.io/rev: canary}"),
-    ("annotations: {linkerd.io/inject: disabled}"),
-  ])
-  func aMeshThatIsSwitchedOffIsNone(_ metadata: String) throws {
-    #expect(try fix("pods/namespace-level", namespace(metadata)).contains("Add the label"))
-  }
-
-  @Test(arguments: [
-    ("v1, kind: DeploymentConfig", "Set apiVersion to apps.openshift.io/v1"),
-    ("v1, kind: CronJob", "Set apiVersion to batch/v1"),
-    ("v1, kind: Policy, predicates: []", "Write a KubeSchedulerConfiguration"),
-    ("policy/v1, kind: PodSecurityPolicy", "Remove it, and label the namespaces"),
-    ("v1, kind: Thing", "Remove it"),
-  ])
-  func kindsAreLookedForElsewhere(_ start: String, _ words: String) throws {
-    let fix = try fix("objects/known-kinds", "{apiVersion: \(start), metadata: {name: a}}")
-    #expect(fix.hasPrefix(words))
-  }
-
-  @Test func anOldIngressGetsOneSentenceForEachStep() throws {
-    let text = "{apiVersion: extensions/v1beta1, kind: Ingress, metadata: {name: a}}"
-    #expect(
-      try fix("versions/served-apis", text).contains("networking.k8s.io/v1. Move serviceName"))
-  }
-
-  @Test func messagesNameWhatTheFileNames() throws {
-    let version =
-      "{apiVersion: config.openshift.io/v1, kind: ClusterVersion, metadata: {name: version}, "
-      + "spec: {desiredUpdate: {version: 4.9.21}}}"
-    let old = try #require(Judged.failures("versions/supported", version).first)
-    #expect(old.message.contains("OpenShift 4.9"))
-    let pod =
-      "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: "
-      + "[{name: a, image: a, args: ['--ice-server=turn://shop:Zu7kkq9Lm@turn.example']}]}}"
-    let leak = try #require(Judged.failures("pods/no-literal-credentials", pod).first)
-    #expect(leak.message.hasSuffix("--ice-server"))
-  }
-
-  @Test func whatNothingReplacesIsRemoved() throws {
-    let text =
-      "{apiVersion: admissionregistration.k8s.io/v1alpha1, kind: InitializerConfiguration, "
-      + "metadata: {name: a}}"
-    #expect(try fix("versions/served-apis", text).hasPrefix("Remove the manifest"))
-  }
-
-  @Test func fieldsThatMovedAreNamed() throws {
-    let text =
-      "{apiVersion: certmanager.k8s.io/v1alpha1, kind: Certificate, metadata: {name: a}, "
-      + "spec: {acme: {config: []}, keySize: 4096}}"
-    #expect(
-      try fix("versions/current-custom-apis", text)
-        == "If the installed release does not serve the new API version yet, upgrade it first, "
-        + "if possible to a release that serves both versions. "
-        + "Set apiVersion to cert-manager.io/v1, move acme to the issuer's solvers "
-        + "and rename keySize to privateKey.size.")
-  }
-
-  @Test func noKindOfVolumeIsProposedForAnother() throws {
-    let text =
-      "{apiVersion: v1, kind: PersistentVolume, metadata: {name: a}, "
-      + "spec: {storageos: {secretName: b}}}"
-    #expect(
-      try Judged.failures("input/known-fields", text).map(\.message) == [
-        "has the unknown field spec.storageos.secretName"
-      ])
-  }
-
-  @Test func podsWaitForTheirKubelet() throws {
-    let text =
-      "{apiVersion: v1, kind: Pod, metadata: {name: a, deletionTimestamp: 2026-11-01T08:00:00Z}, "
-      + "spec: {nodeName: w-1, containers: [{name: a, image: a}]}}"
-    #expect(
-      try Judged.failures("objects/finished-deletions", text).first?.message.hasSuffix(
-        "the kubelet on w-1 has not stopped it") == true)
-  }
-
-  @Test func whatHasNoNamespaceIsTitledWithoutOne() throws {
-    let text =
-      "{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, "
-      + "metadata: {name: a, namespace: shop}}"
-    let cluster = Judged.cluster(text)
-    #expect(cluster.objects.map(\.title) == ["ClusterRoleBinding/a"])
-  }
-
-  @Test func aChartMayOnlyHaveFallenBackToAnOldAPI() throws {
-    let text = """
-      ---
-      # Source: shop/templates/budget.yaml
-      {apiVersion: policy/v1beta1, kind: PodDisruptionBudget, metadata: {name: web}}
-      """
-    #expect(
-      try fix("versions/served-apis", text).contains("--api-versions policy/v1/PodDisruptionBudget")
-    )
   }
 
   @Test func theSidecarWithTheDataIsNamed() throws {
