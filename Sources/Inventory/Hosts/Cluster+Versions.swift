@@ -38,7 +38,8 @@ extension Cluster {
     var parts: [VersionedPart] = []
     for host in hosts {
       for component in host.components where component.program.followsKubernetes {
-        guard component.program != .kubelet || host.node == nil, let version = component.version
+        guard component.program != .kubelet || host.node == nil, !component.hasVersionOfCluster,
+          let version = component.version
         else { continue }
         parts.append(
           VersionedPart(

@@ -15,6 +15,8 @@ public struct Component: Sendable {
   public internal(set) var host: String
   public let options: Options
   public let version: Version?
+  /// Whether only the cluster's version is known, which proves nothing about version skew.
+  var hasVersionOfCluster = false
   public let source: Source
   /// The word that names the program, or the document that configures it.
   public let location: Location

@@ -19,6 +19,7 @@ struct DescribedComponent {
   let place: Place
   let installer: Installer
   var version: Version?
+  var hasVersionOfCluster = false
   var arguments: InstallerArguments
   /// The fields of the configuration file that the installer writes for the component.
   var fields: [Setting] = []
@@ -106,6 +107,7 @@ struct DescribedComponent {
     component.isForControlPlane = isForControlPlane
     component.overrides = overrides
     component.files = files
+    component.hasVersionOfCluster = hasVersionOfCluster
     return component
   }
 }

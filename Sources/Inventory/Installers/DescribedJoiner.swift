@@ -46,6 +46,26 @@ enum DescribedJoiner {
     if draft.hosts.count > knownHosts { draft.hosts.sort { $0.name < $1.name } }
   }
 
+  /// Gives the cluster's version to the components whose configuration names none.
+  static func versioned(_ described: [DescribedComponent], given: Version?, _ draft: Draft)
+    -> [DescribedComponent]
+  {
+    if described.isEmpty { return [] }
+    let hasNodes = draft.objects.contains { $0.kind == "Node" }
+    return described.map { component in
+      // These keep the version in another file. A second file of kubeadm may be for another version.
+      let isElsewhere = [.k3s, .rke2, .talos].contains(component.installer)
+      guard component.version == nil, component.program.followsKubernetes,
+        component.installer != .openShift, component.program != .kubelet || !hasNodes,
+        // Without a version, the readers assume the defaults of the releases since 1.24.
+        let version = isElsewhere ? draft.version : given, version.minor >= 24
+      else { return component }
+      var copy = component
+      (copy.version, copy.hasVersionOfCluster) = (version, true)
+      return copy
+    }
+  }
+
   /// The scheduler with the file that its arguments name.
   private static func withConfiguration(
     _ described: DescribedComponent, _ draft: Draft

@@ -90,7 +90,7 @@ public enum ClusterReader {
     {
       draft.version = draft.requestedVersion
     }
-    join(described, &draft)
+    join(DescribedJoiner.versioned(described, given: options.version, draft), &draft)
     if draft.version == nil { draft.version = oldestAPIServer(draft) ?? draft.requestedVersion }
     if let given = options.version, let shown = configuredVersion(draft) ?? oldestKubelet(draft),
       (given.major, given.minor) != (shown.major, shown.minor)
