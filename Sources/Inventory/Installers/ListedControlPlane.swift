@@ -30,7 +30,7 @@ public struct ListedControlPlane: Sendable {
   private init?(_ tool: Tool, _ hosts: [(name: String?, place: Location)], _ datastore: Datastore) {
     guard let first = hosts.first else { return nil }
     self.tool = tool
-    self.hosts = hosts.map { $0.name ?? "its host" }
+    self.hosts = hosts.map { $0.name ?? "that host" }
     self.datastore = datastore
     location = first.place
     // A placeholder for the address of one host says nothing about their number.
