@@ -167,7 +167,11 @@ extension Images {
   }
 
   static func adviceOnBitnami(for use: WorkloadContainer) -> Fix {
-    if use.isOfChart {
+    // The next rendering would undo a change to the manifest.
+    let isRendered =
+      use.workload.object.location.template != nil
+      && use.container.node["env"].items.contains { $0["name"]?.text == "BITNAMI_DEBUG" }
+    if use.isOfChart || isRendered {
       if use.container.image?.repository == "bitnamilegacy/kubectl" { return fixForTasks }
       return use.container.image?.repository.hasPrefix("bitnamilegacy") == true
         ? fixForLegacyCharts : fixForCharts
