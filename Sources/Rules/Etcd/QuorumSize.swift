@@ -19,6 +19,7 @@ extension Etcd {
       """,
       with: HA.growth),
     needs: [.etcd],
+    traits: [.availability],
     examples: """
       # passes
       etcd-{1..3}$ etcd --name=etcd-# --initial-cluster=\

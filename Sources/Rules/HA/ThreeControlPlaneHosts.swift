@@ -23,6 +23,7 @@ extension HA {
       with: growth),
     aliases: ["POP-712", "three_control_plane_nodes", "control plane redundancy"],
     needs: [.controlPlane],
+    traits: [.availability],
     examples: """
       # passes
       -- Node cp-{1..3} --
