@@ -153,7 +153,13 @@ struct ReviewedObject: ObjectSubject {
         fix: "Fill in the value. If the file is a template, add .example to its name."
       ).mitigated(by: isByHand ? "it may be filled in before it is applied" : nil)
     }
-    let fix = refusal.isMissing ? Fix("Set \(refusal.field).") : nil
+    var fix: Fix? = refusal.isMissing ? Fix("Set \(refusal.field).") : nil
+    // A dry run does not reach the controller.
+    if !refusal.isMissing, object.kind == "Rollout" {
+      fix = Fix(
+        byMessage:
+          "Correct the field, and check the Rollout with kubectl argo rollouts lint -f FILE.")
+    }
     return .fails(
       refusal.message, at: refusal.location, fix: fix,
       leading: isOnlyTooLarge ? ["input/field-types"] : []

@@ -7,13 +7,13 @@ import YAML
 extension Objects {
   static let acceptedWorkloads = Rule(
     "objects/accepted-workloads",
-    title: "The API server accepts the workloads",
-    problem: "API server rejects the workload",
+    title: "The cluster accepts the workloads",
+    problem: "Cluster rejects the workload",
     severity: .high, urgency: .rejected,
     why: """
       The fields have the right types, but the API server also validates their values. It rejects \
       the object or its pods, which stops the deployment. Either the old version keeps running, or \
-      no version runs.
+      no version runs. An Argo Rollout is stored, but its controller rejects it.
       """,
     fix: Fix(
       byMessage:
@@ -146,12 +146,15 @@ extension Objects {
   }
 
   private static func subjects(_ cluster: Cluster) -> [ReviewedObject] {
-    reviewed(kinds, in: cluster)
+    // Stored objects are not validated again, but a stored Rollout may be invalid, so it does not pass.
+    reviewed(kinds, in: cluster).filter {
+      $0.object.kind != "Rollout" || cluster.isFinalRollout($0.object) && !$0.object.isFromCluster
+    }
   }
 
   private static let kinds: Set<String> = [
     "Pod", "PodTemplate", "Deployment", "ReplicaSet", "DaemonSet", "StatefulSet", "Job", "CronJob",
     "ReplicationController", "HorizontalPodAutoscaler", "PodDisruptionBudget", "ResourceClaim",
-    "ResourceClaimTemplate",
+    "ResourceClaimTemplate", "Rollout",
   ]
 }

@@ -105,7 +105,8 @@ extension Objects {
     // Operators complete the pods of custom resources, and for a shell, $(…) is a command.
     guard words.contains(where: { $0.holds("$(") }), container.node["envFrom"].items.isEmpty,
       !workload.template.isPartial, !workload.isForWindows,
-      ["", "apps", "batch"].contains(workload.object.group),
+      ["", "apps", "batch"].contains(workload.object.group)
+        || cluster.isFinalRollout(workload.object),
       !words.contains(where: { ["sh", "bash", "ash", "dash"].contains($0.lastPiece("/")) }),
       !workload.template.annotations.pairs.contains(where: { $0.key.holds("inject") }),
       !cluster.mayMutate(["env", "envFrom"], of: workload),

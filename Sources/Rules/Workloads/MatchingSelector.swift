@@ -10,7 +10,8 @@ extension Workloads {
     severity: .high, urgency: .rejected,
     why: """
       The API server rejects a workload whose selector does not match the labels of its pod \
-      template, so the workload is not created or updated.
+      template, so the workload is not created or updated. An Argo Rollout is stored, but its \
+      controller rejects it.
       """,
     fix: """
       Add all labels from spec.selector to the pod template. If the selector is empty, copy labels \
@@ -45,7 +46,7 @@ extension Workloads {
     }
     if selector.isEmpty {
       return .fails(
-        "has an empty selector, which the API server rejects", at: selector.node.location)
+        "has an empty selector, which is not allowed", at: selector.node.location)
     }
     if selector.matches(workload.template.labels) { return .passes }
     // YAML reads the placeholder `{name}` as a mapping.
@@ -58,8 +59,9 @@ extension Workloads {
     ).relying(on: selector.values(comparedWith: workload.template.labels))
   }
 
-  private static func concerns(_ workload: Workload, in _: Cluster) -> Bool {
-    workload.object.group == "apps" && !workload.object.apiVersion.hasSuffix("beta1")
+  private static func concerns(_ workload: Workload, in cluster: Cluster) -> Bool {
+    if cluster.isFinalRollout(workload.object) { return true }
+    return workload.object.group == "apps" && !workload.object.apiVersion.hasSuffix("beta1")
       && workload.spec["selector"] != nil
   }
 }

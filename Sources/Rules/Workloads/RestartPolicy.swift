@@ -10,7 +10,7 @@ extension Workloads {
     problem: "Invalid restartPolicy",
     severity: .high, urgency: .rejected,
     why: """
-      The API server rejects a workload whose restartPolicy is not allowed for its kind. Jobs and \
+      The cluster rejects a workload whose restartPolicy is not allowed for its kind. Jobs and \
       CronJobs require OnFailure or Never. Other workloads require Always, the default.
       """,
     fix: """
@@ -94,13 +94,13 @@ extension Workloads {
     return faults
   }
 
-  private static func concerns(_ workload: Workload, in _: Cluster) -> Bool {
-    workload.kind == "Pod"
+  private static func concerns(_ workload: Workload, in cluster: Cluster) -> Bool {
+    if workload.kind == "Rollout" { return cluster.isFinalRollout(workload.object) }
+    return workload.kind == "Pod"
       && workload.template.containers.contains {
         $0.role == .main && $0.node["restartPolicy"].given != nil
       }
       || workload.isDaemon || workload.kind == "Job" || workload.kind == "CronJob"
-      || (workload.isReplicated && workload.kind != "Rollout"
-        && workload.kind != "DeploymentConfig")
+      || (workload.isReplicated && workload.kind != "DeploymentConfig")
   }
 }

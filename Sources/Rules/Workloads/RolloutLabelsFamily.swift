@@ -38,3 +38,14 @@ extension Workloads {
     )
   }
 }
+
+extension Cluster {
+  /// Whether it is an Argo Rollout with its own pod template, which is known as the controller gets it.
+  /// One without a selector may be a patch. With a configuration from a URL, kustomize may change labels
+  /// and replace vars.
+  func isFinalRollout(_ object: Object) -> Bool {
+    guard object.kind == "Rollout", object.template != nil, object.spec["selector"].given != nil
+    else { return false }
+    return object.file.origins == nil || !(hasRemoteConfigurations || hasRemoteComponents)
+  }
+}

@@ -4,7 +4,7 @@ import YAML
 
 extension Object {
   /// Why the API server refuses the object, in the order of its text; empty for kinds that are none of
-  /// Kubernetes' own or of Gateway API.
+  /// Kubernetes' own or of Gateway API. For an Argo Rollout, it is the controller that refuses.
   ///
   /// Only what an API server finds without looking at other objects counts: no admission, no quotas.
   /// What a server gave out was accepted by it, perhaps under an older version.
@@ -31,6 +31,7 @@ extension Review {
     case ("", "Pod"): pod(object.node, isPod: true)
     case ("", "PodTemplate"): if let template = object.node["template"] { pod(template) }
     case ("apps", "Deployment"): deployment()
+    case ("argoproj.io", "Rollout") where object.template != nil: templateAndDeadline()
     case ("apps", "ReplicaSet"): replicaSet()
     case ("", "ReplicationController"): replicationController()
     case ("apps", "DaemonSet"): daemonSet()

@@ -25,8 +25,9 @@ extension Review {
     }
   }
 
-  /// `ValidateDeploymentSpec`, `ValidateDeploymentStrategy` and `ValidateRollingUpdateDeployment`.
-  mutating func deployment() {
+  /// What `ValidateDeploymentSpec` has in common with `ValidateRolloutSpec` (argo-rollouts,
+  /// `pkg/apis/rollouts/validation`).
+  mutating func templateAndDeadline() {
     guard let spec = require("spec", in: object.node) else { return }
     template(spec)
     if let deadline = spec["progressDeadlineSeconds"], let seconds = deadline.int {
@@ -39,7 +40,12 @@ extension Review {
     {
       refuse(least, "must be less than progressDeadlineSeconds, which is 600 by default")
     }
-    let strategy = spec["strategy"]
+  }
+
+  /// `ValidateDeploymentSpec`, `ValidateDeploymentStrategy` and `ValidateRollingUpdateDeployment`.
+  mutating func deployment() {
+    templateAndDeadline()
+    let strategy: Node? = object.spec["strategy"]
     choose(strategy["type"], ["Recreate", "RollingUpdate"])
     guard let rolling = strategy.field("rollingUpdate") else { return }
     if strategy["type"]?.text == "Recreate" {
