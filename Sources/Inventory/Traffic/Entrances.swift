@@ -29,7 +29,7 @@ extension Object {
             || routes.count > 1 && Self.leadsToLogin(route["match"]?.text ?? "")
         }
     }
-    if kind == "HTTPRoute" {
+    if kind == "HTTPRoute" || kind == "GRPCRoute" {
       let rules = spec["rules"].items.filter { $0["backendRefs"] != nil }
       return !rules.isEmpty
         && rules.allSatisfy { $0["filters"].items.contains(where: checksClients) }
