@@ -85,8 +85,11 @@ extension Network {
     }
     // With several server blocks, another one may answer.
     guard heads.count == 1, head.count == 2 else { return .notApplicable }
-    if lines.contains(["bind", "127.0.0.1"]), lines.count(where: { $0[0] == "bind" }) == 1 {
-      return .fails("listens only on 127.0.0.1", at: node.location)
+    let bound: [String] = lines.filter { $0[0] == "bind" }.flatMap { $0.dropFirst() }.map {
+      String($0)
+    }
+    if !bound.isEmpty, bound.allSatisfy(URLHost.isLoopback) {
+      return .fails("listens only on \(bound.firstNames)", at: node.location)
     }
     guard let service = cluster.traffic.service("kube-dns", in: "kube-system"),
       let server = cluster.workloads(of: service).first,

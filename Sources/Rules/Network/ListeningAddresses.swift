@@ -14,8 +14,9 @@ extension Network {
       localhost refuses these connections, although kubectl port-forward works.
       """,
     fix: """
-      Confirm that other pods should be able to reach the application, then listen on 0.0.0.0. If \
-      it should stay private, remove the port from the Service and use an exec probe.
+      Confirm that other pods should be able to reach the application, then listen on 0.0.0.0 \
+      ([::] for IPv6). If it should stay private, remove the port from the Service and use an exec \
+      probe.
       """,
     needs: [.manifests],
     examples: """
@@ -62,7 +63,9 @@ extension Network {
     let settings = cluster.settings(of: container, in: workload)
     var faults = Faults()
     for setting in settings
-    where setting.value.holds("127.0.0.1") || setting.value.holds("localhost") {
+    where setting.value.holds("127.0.0.1") || setting.value.holds("localhost")
+      || setting.value.holds("::1")
+    {
       let name = setting.name.lowercased()
       let isMain = [
         "host", "bind", "listen", "bind-address", "bind_address", "server.address",
@@ -86,9 +89,10 @@ extension Network {
         service.ports.contains { cluster.traffic.target(of: $0, in: workload).number == port }
       }
       guard let service else { continue }
+      let host: String = address.host.holds(":") ? "[\(address.host)]" : address.host
       faults.add(
         Verdict.fails(
-          "listens on \(address.host):\(port), where Service \(service.name) cannot reach it",
+          "listens on \(host):\(port), where Service \(service.name) cannot reach it",
           at: setting.node.location,
           related: [Related("the Service", at: service.location)]), as: "port \(port)",
         cause: String(port))

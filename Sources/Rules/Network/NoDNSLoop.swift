@@ -76,11 +76,12 @@ extension Network {
     let own = Set(
       cluster.services.filter {
         $0.namespace == "kube-system" && $0.selector["k8s-app"] == "kube-dns"
-      }.compactMap { $0.object.spec["clusterIP"]?.text })
+      }.compactMap { $0.object.spec["clusterIP"]?.text }.map(IPAddress.shortened))
     // The block of another zone may rewrite its names, and pass them on to the main block.
     var (isOfZone, isRenamed) = (false, false)
     for line in text.pieces(where: \.isNewline) {
-      let words = line.pieces { $0 == " " || $0 == "\t" }
+      let code: Substring = line.prefix { $0 != "#" }
+      let words = code.pieces { $0 == " " || $0 == "\t" }
       if words.last == "{", words[0].contains(where: { $0 == "." || $0 == ":" }) {
         (isOfZone, isRenamed) = (!words[0].hasPrefix(".") && !words[0].holds("/."), false)
       }
@@ -97,9 +98,11 @@ extension Network {
             at: pod.template.spec["dnsPolicy"]?.location ?? pod.location,
             fix: "Set dnsPolicy: Default in the CoreDNS pod spec.")
         }
-        let server = word.hasSuffix(":53") ? word.dropLast(3) : word
-        let isLoopback = IPAddress(server).map { $0.isIPv4 && $0.bytes.first == 127 } ?? false
-        if isLoopback || own.contains(String(server)) {
+        guard let endpoint = Endpoint(String(word)), (endpoint.scheme ?? "dns") == "dns",
+          (endpoint.port ?? "53") == "53"
+        else { continue }
+        let server: String = endpoint.host
+        if endpoint.isLoopback && IPAddress(server) != nil || own.contains(server) {
           return .fails("forwards queries to \(server), which is CoreDNS itself", at: node.location)
         }
       }
