@@ -75,7 +75,11 @@ struct ExcerptMaker {
       return key.map { $0.upperBound - line.lowerBound } ?? 0
     }
     let comment = bytes.firstPlace(of: " #", in: line).map { $0 + 2 - line.lowerBound }
-    return min(firstSecretWord ?? line.count, comment ?? line.count)
+    // A password that is not encoded hides where the login of a URL ends.
+    let scheme: Int? = bytes.firstPlace(of: "://", in: line)
+    let hasLogin = bytes[line].contains(UInt8(ascii: "@"))
+    let login: Int? = hasLogin ? scheme.map { $0 + 3 - line.lowerBound } : nil
+    return min(firstSecretWord ?? line.count, comment ?? line.count, login ?? line.count)
   }
 
   /// A line that version control or a template left has no value.
