@@ -137,6 +137,11 @@ enum InstallerDocuments {
       || RancherReader.serverKeys.contains { node[$0] != nil }
   }
 
+  /// Whether the file is on the machine that needs it.
+  static func isOnHost(_ path: String) -> Bool {
+    HostPath.host(of: path) != nil || path.hasPrefix("/etc/") || path.holds("etc/rancher/")
+  }
+
   static func isOnRancherHost(_ path: String) -> Bool {
     path.holds("etc/rancher/k3s/") || path.holds("etc/rancher/rke2/")
   }

@@ -90,7 +90,9 @@ struct DocumentReader {
       )
       return true
     }
-    if apiVersion.isEmpty || Self.isOfAnotherTool(object) { return false }
+    if apiVersion.isEmpty || Self.isOfAnotherTool(object) {
+      return readCredentials(node, into: &draft)
+    }
     if hasPlaceholder(kind) || hasPlaceholder(apiVersion) {
       // SOPS may encrypt these too, which is not a template.
       if kind.hasPrefix("ENC[") { return false }
@@ -136,7 +138,15 @@ struct DocumentReader {
       draft.etcdOutputs.append(output)
       return true
     }
-    return false
+    return readCredentials(node, into: &draft)
+  }
+
+  /// Keeps a document of which nothing else is read, if it has credentials.
+  private func readCredentials(_ node: Node, into draft: inout Draft) -> Bool {
+    if draft.inputs.secrets.credentials(ofInstaller: node) == nil { return false }
+    draft.configurations.append(
+      Object(node, apiVersion: "", kind: InstallerCredentials.kind, in: file))
+    return true
   }
 
   private func readInstaller(_ object: Object, into draft: inout Draft) {

@@ -6,12 +6,13 @@ import YAML
 extension Redaction {
   /// Whether the value is encrypted, stands for one that somebody or something fills in, or is a path
   /// or a switch under a name that only sounds like a secret.
-  private static func isHarmless(_ text: String, under key: String) -> Bool {
+  static func isHarmless(_ text: String, under key: String) -> Bool {
     if key == "datastore-endpoint", !text.lowercased().holds("password=") {
       // etcd has no password in its URLs, and a database may accept a client certificate.
       let login = text.pieces("@").dropLast().joined(separator: "@").pieces(
         ":", atMost: 3, keepingEmpty: true)
       if !text.holds("@") || text.holds("://") && login.count < 3 { return true }
+      if login.count == 3, LiteralCredential.isPlainlyNone(String(login[2])) { return true }
       if login.count == 3, isHarmless(String(login[2]), under: "password") { return true }
     }
     // A key in Base64 may begin as a path does.

@@ -125,6 +125,7 @@ enum Redaction {
     _ node: Node, of object: ListedObject, _ ranges: inout [Range<Int>],
     _ harmless: inout [Range<Int>]
   ) {
+    ranges += InstallerCredentials(object)?.ranges ?? []
     let kind = object.kind
     switch kind {
     case "Secret": secret(node, &ranges, &harmless)

@@ -15,6 +15,7 @@ public struct SecretTraits: Sendable {
   private var scripts: Set<Location> = []
   private var requests: Set<Location> = []
   private var ofResources: [Location: [TakenCredential]] = [:]
+  private var ofInstallers: [Location: InstallerCredentials] = [:]
   private var alerting: [Location: Node] = [:]
   /// The certificates in values that are taken out, because they hold a key or other text too.
   private(set) var certificates: [Location: [Certificate]] = [:]
@@ -36,6 +37,11 @@ public struct SecretTraits: Sendable {
   /// field for one.
   public func credentials(in resource: Node) -> [TakenCredential]? {
     ofResources[resource.location]
+  }
+
+  /// The credentials that stood in the document of an installer; nil if there were none.
+  public func credentials(ofInstaller document: Node) -> InstallerCredentials? {
+    ofInstallers.isEmpty ? nil : ofInstallers[document.location]
   }
 
   /// The configuration of Alertmanager in the value of a Secret, without its addresses and credentials.
@@ -155,6 +161,14 @@ public struct SecretTraits: Sendable {
           else { continue }
           digests[place(secret).outermost] = SHA256.hex(bytes)
         }
+      } else if var found = InstallerCredentials(object) {
+        found.fields = found.fields.map { (field: TakenCredential) -> TakenCredential in
+          let old = field.location
+          return TakenCredential(
+            name: field.name,
+            location: Location(file: clean, offset: old.offset, length: old.length))
+        }
+        ofInstallers[place(object.node)] = found
       } else if let fields = ResourceCredentials.found(in: object) {
         ofResources[place(object.node)] = fields.map {
           TakenCredential(name: $0.key, location: place($0.value))

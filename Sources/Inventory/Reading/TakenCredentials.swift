@@ -145,8 +145,7 @@ extension Object {
       "KubeEtcdEncryptionConfig", "DiscoveryIdentityConfig",
     ]
     return (kinds.contains(kind) || group == "kubeadm.k8s.io")
-      && HostPath.host(of: file.path) == nil
-      && !file.path.hasPrefix("/etc/") && !file.path.holds("etc/rancher/")
+      && !InstallerDocuments.isOnHost(file.path)
   }
 
   /// The plain-text keys in an EncryptionConfiguration that Cluster API, kops or RKE writes.

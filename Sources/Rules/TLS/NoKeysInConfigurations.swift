@@ -12,7 +12,8 @@ extension TLS {
     severity: .high, urgency: .leaked,
     why: """
       A machine configuration contains CA keys and join tokens. Anyone with a copy of the file can \
-      issue administrator certificates or add a node to the cluster.
+      issue administrator certificates or add a node to the cluster. Other credentials in the file \
+      of an installer give access to hosts, the datastore, registries or the cloud account.
       """,
     fix: """
       If others could read the file or its history, rotate the CAs, keys and tokens in it. On \
@@ -107,10 +108,19 @@ extension TLS {
       ).covering(places: places).listing(details.asDetails)
     }
     guard let first = secrets.first else { return .passes }
-    let names = secrets.compactMap(\.name).shortList(3)
+    var named: Set<String> = []
+    let names = secrets.compactMap(\.name).filter { named.insert($0).inserted }.shortList(3)
     let verdict = Verdict.fails("contains \(names) in plain text", at: first.location).covering(
       places: places
     ).listing(details.asDetails)
+    if let alternative = subject.alternative {
+      let rest: String =
+        keys.isEmpty
+        ? "" : " Rotate the encryption key too, and keep the old one to restore earlier snapshots."
+      return verdict.advising(
+        "\(alternative.advice) If others could read the file or its history, create new credentials, apply them, and then revoke the old ones.\(rest)"
+      )
+    }
     // docs.k3s.io/cli/token and docs.rke2.io/security/token
     if file.kind == "RancherConfiguration", names == "token" {
       return verdict.advising(
@@ -135,11 +145,34 @@ extension TLS {
   }
 }
 
+extension InstallerCredentials.Alternative {
+  fileprivate var advice: String {
+    let hide =
+      "encrypt the file with SOPS and decrypt it before use, or keep it outside the repository."
+    switch self {
+    // k0sctl's README, "Environment variable substitution", and k3d.io/stable/usage/configfile
+    case .substitution:
+      return
+        "Write ${NAME} in place of each credential, and set that environment variable when you run the installer."
+    // github.com/vitobotta/hetzner-k3s, docs/Creating_a_cluster.md
+    case .hetznerVariables:
+      return
+        "Use the environment variables HCLOUD_TOKEN and ETCD_S3_SECRET_KEY instead of hetzner_token and s3_secret_key. For other credentials, \(hide)"
+    case .ansibleVault: return "Encrypt each value with ansible-vault encrypt_string."
+    case .sshKey: return "Log in to hosts with privateKeyPath. For other credentials, \(hide)"
+    case .userData:
+      return "Let the nodes read the values from AWS Secrets Manager with their IAM role."
+    case .privateFile: return "If the values are needed, \(hide)"
+    }
+  }
+}
+
 /// The configuration of an installer, with the secrets of all its documents.
 private struct InstallerFile: Subject {
   /// The first document with a secret, if there is one.
   var object: Object
   var secrets: [TakenCredential] = []
+  var alternative: InstallerCredentials.Alternative?
 
   var title: String { object.title }
   var location: Location { object.location }
@@ -161,9 +194,16 @@ extension Cluster {
   fileprivate var installerFiles: [InstallerFile] {
     let kinds = ["KubeadmControlPlane", "KubeadmControlPlaneTemplate"]
     let all: [Object] = configurations + kinds.flatMap { objects($0) }
+    // The files of k0s, kind and KubeKey are read as objects.
+    let others: [Object] = objects.filter {
+      inputs.secrets.credentials(ofInstaller: $0.node) != nil
+    }
     var found: [InstallerFile] = []
-    for object in all {
-      if object.isSharedInstallerFile {
+    for object in all + others {
+      if let own = inputs.secrets.credentials(ofInstaller: object.node) {
+        found.append(
+          InstallerFile(object: object, secrets: own.fields, alternative: own.alternative))
+      } else if object.isSharedInstallerFile {
         // Each document of kubeadm has tokens with a lifetime of their own.
         let last: Object? = found.last?.object
         if last?.file !== object.file || last?.group != "" || !object.group.isEmpty {
