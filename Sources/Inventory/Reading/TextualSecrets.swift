@@ -14,7 +14,9 @@ func textualSecrets(_ bytes: [UInt8]) -> [Range<Int>] {
         ranges += withoutCommentSigns(body, in: bytes)
         at = body.upperBound
       } else if let value = secretFlagValue(bytes, from: at) {
-        if !setsKnownDefault(bytes[at..<value.lowerBound], to: bytes[value]) {
+        if !setsKnownDefault(bytes[at..<value.lowerBound], to: bytes[value]),
+          !isWordForNone(bytes[value])
+        {
           ranges.append(value)
         }
         at = value.upperBound
@@ -188,6 +190,13 @@ private func setsKnownDefault(_ flag: ArraySlice<UInt8>, to value: ArraySlice<UI
     value: String(decoding: value, as: UTF8.self))
 }
 
+/// Whether the value is only words such as `unused` or `toBeReplaced`, which are safe to keep.
+private func isWordForNone(_ value: ArraySlice<UInt8>) -> Bool {
+  let text = String(decoding: value, as: UTF8.self)
+  return text.allSatisfy { $0.isLetter || "-_".contains($0) }
+    && LiteralCredential.isPlainlyNone(text)
+}
+
 /// The value of a flag such as `--token=…`, when one stands at `start`.
 private func secretFlagValue(_ bytes: [UInt8], from start: Int) -> Range<Int>? {
   for flag in secretFlags where matches(bytes, start, flag) {
@@ -198,7 +207,6 @@ private func secretFlagValue(_ bytes: [UInt8], from start: Int) -> Range<Int>? {
     at += 1
     if let text = quotedText(bytes, from: at) { return isReference(bytes[text]) ? nil : text }
     let end = wordEnd(bytes, from: at)
-    if bytes[at..<end].elementsEqual("unused".utf8) { return nil }
     return end > at && !isReference(bytes[at..<end]) ? at..<end : nil
   }
   return nil
