@@ -21,6 +21,7 @@ final class AnswerCache: Sendable {
   let nodes = Once<Bool>()
   let mutations = Once<[Mutation]>()
   let mutationsByNamespace = Once<[String?: [Mutation]]>()
+  let defaultsOfPods = Once<Set<String>>()
   let namespaces = Once<[NamespaceView]>()
   let ownRoles = Once<[Role]>()
   /// By the namespace and name of the service account.

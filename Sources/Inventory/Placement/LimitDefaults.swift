@@ -19,6 +19,36 @@ extension PlacementFacts {
   public func limitRanges(of workload: Workload) -> LimitDefaults {
     LimitDefaults(objects("LimitRange", beside: workload.object))
   }
+
+  /// Whether pods in the workload's namespace got a request or limit (`list`) from a LimitRange that
+  /// is not in the dump. `kubectl get all` lists none.
+  public func hasUnlistedDefault(_ list: String, _ resource: String, for workload: Workload) -> Bool
+  {
+    guard workload.object.wasStored, workload.kind != "Pod", !cluster.isWhole,
+      cluster.objects("LimitRange").isEmpty
+    else { return false }
+    let known = cluster.cache.defaultsOfPods.value { defaultsOfPods() }
+    return known.contains("\(workload.namespace ?? "") \(list) \(resource)")
+  }
+
+  /// kubernetes `plugin/pkg/admission/limitranger`, `mergePodResourceRequirements`, notes on a pod:
+  /// `LimitRanger plugin set: cpu, memory request for container a; cpu limit for container a`.
+  private func defaultsOfPods() -> Set<String> {
+    var found: Set<String> = []
+    for pod in cluster.objects("Pod", group: "") {
+      guard let note = pod.annotations["kubernetes.io/limit-ranger"] else { continue }
+      for part in note.pieces(atAnyOf: ":;") {
+        let words = part.pieces(atAnyOf: ", ")
+        guard let end = words.firstIndex(where: { $0 == "request" || $0 == "limit" }) else {
+          continue
+        }
+        for resource in words[..<end] {
+          found.insert("\(pod.namespace ?? "") \(words[end])s \(resource)")
+        }
+      }
+    }
+    return found
+  }
 }
 
 /// The defaults of a namespace's LimitRanges for containers without requests and limits.

@@ -29,7 +29,9 @@ extension Quotas {
       !container.writes("limits", resource) && !workload.template.isInjected(container)
         && (list == "limits" || !container.writes("requests", resource))
     }
-    if bare.isEmpty { return [] }
+    if bare.isEmpty || cluster.placement.hasUnlistedDefault(list, resource, for: workload) {
+      return []
+    }
     let bounds = cluster.placement.limitRanges(of: workload)
     let standard = list == "limits" ? bounds.limit(resource) : bounds.request(resource)
     return standard == nil ? bare : []

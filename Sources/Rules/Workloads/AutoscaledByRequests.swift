@@ -86,7 +86,9 @@ extension Workloads {
           && workload.effectiveRequest(resource, of: container, bounds) == nil
           && !container.writes("requests", resource) && !container.writes("limits", resource)
       }
-      if bare.isEmpty { continue }
+      if bare.isEmpty || cluster.placement.hasUnlistedDefault("requests", resource, for: workload) {
+        continue
+      }
       if cluster.mayMutate(["requests", "limits"], of: workload),
         cluster.mayMutate([resource[...]], of: workload)
       {
