@@ -41,6 +41,8 @@ public struct Inputs: Sendable {
   /// What `kready collect` could not list, such as `deployments.apps`. Secrets do not count, because
   /// auditors are often denied them on purpose.
   public var unlistedKinds: [String] = []
+  /// Whether running pods use objects that the dump lacks, as in the output of `kubectl get all`.
+  public var isPartialDump = false
   /// Whether pods, their controllers or their NetworkPolicies are among these.
   var lacksWorkloadsOrPolicies: Bool {
     unlistedKinds.contains { (kind: String) -> Bool in

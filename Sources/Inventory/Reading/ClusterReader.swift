@@ -99,6 +99,7 @@ public enum ClusterReader {
         "--kubernetes-version is 1.\(given.minor), but the files show 1.\(shown.minor)")
     }
     if !options.isWhole { draft.omittedKinds = DumpedObjects.omittedKinds(in: draft.objects) }
+    draft.inputs.isPartialDump = DumpedObjects.isPartial(draft)
     draft.claimsToBeWhole =
       options.isWhole || isPlainlyWhole(draft) && !found.files.contains(where: SupportBundle.holds)
     // `kready collect cluster` leaves this file if a request failed.
@@ -308,7 +309,7 @@ public enum ClusterReader {
     let hasAPIServer = draft.hosts.contains { $0.component(.kubeAPIServer) != nil }
     // Longhorn and OpenShift have a kind Node too.
     let kinds = ["Node", "Namespace", "Deployment"]
-    return hasAPIServer && !DumpedObjects.isPartial(draft)
+    return hasAPIServer && !draft.inputs.isPartialDump
       && kinds.allSatisfy { kind in
         draft.objects.contains { $0.kind == kind && !$0.group.holds(".") }
       }

@@ -120,6 +120,7 @@ extension Inputs {
     let nowhere = SourceFile(path: "", bytes: []).location()
     fragments = Array(repeating: nowhere, count: min(count("fragments"), 1 << 20))
     notices = node["notices"].texts
+    isPartialDump = node["partialDump"]?.bool ?? false
     deployment.builds = node["kustomizations"].texts
     deployment.missing = node["notJudged"].items.compactMap { each in
       guard let kind: DeploymentNotes.Missing.Kind = Optional(each).word("kind"),

@@ -204,7 +204,7 @@ extension Paper {
         text.hasSuffix(")") ? "\(text.dropLast()); --show missing)" : text + " (--show missing)"
       // With charts that are not rendered, much would count as missing.
       if needs.contains(where: \.isWholeCluster), audit.context.inputs.deployment.missing.isEmpty,
-        locked == 0, audit.context.gap == nil
+        locked == 0, audit.context.gap == nil, !audit.context.inputs.isPartialDump
       {
         text += ". If this is the whole cluster, add --complete."
       }
