@@ -117,6 +117,14 @@ import Text
     #expect(commands.first == "kubectl get all -A -o yaml | kready audit -")
   }
 
+  @Test func aChartWithWorkloadsIsSuggestedFirst() {
+    let cluster = read(
+      ("issuer/Chart.yaml", "name: issuer\n"), ("web/Chart.yaml", "name: web\n"),
+      ("web/templates/pod.yaml", "spec:\n  containers: {{ .Values.containers }}\n"))
+    #expect(
+      cluster.inputs.deployment.commands.first == "helm template release web | kready audit -")
+  }
+
   @Test func aChartIsRenderedWithItsValuesForProduction() {
     let cluster = read(("web/Chart.yaml", "name: web\n"), ("web/values-prod.yaml", "a: 1\n"))
     #expect(

@@ -39,6 +39,23 @@ enum LocalCharts {
     }
   }
 
+  /// Reports suggest rendering the first chart, and one without workloads gets no verdict.
+  static func withWorkloadsFirst(_ charts: [DeploymentNotes.Missing], in files: [SourceFile])
+    -> [DeploymentNotes.Missing]
+  {
+    if charts.count < 2 { return charts }
+    var folders: Set<String> = []
+    for file in files where file.path.holds("/templates/") && file.bytes.holds("containers:") {
+      let parts = file.path.pieces("/", keepingEmpty: true)
+      guard let end = parts.lastIndex(of: "templates"), !parts[end...].contains("tests") else {
+        continue
+      }
+      folders.insert(parts[..<end].joined(separator: "/"))
+    }
+    return charts.filter { folders.contains($0.name) }
+      + charts.filter { !folders.contains($0.name) }
+  }
+
   private static let ofProduction = [
     "values-production.yaml", "values-prod.yaml", "values.production.yaml", "values.prod.yaml",
   ]

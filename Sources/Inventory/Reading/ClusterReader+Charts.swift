@@ -44,7 +44,7 @@ extension ClusterReader {
     }
     let charts = LocalCharts.missing(in: found.files)
     draft.inputs.deployment.missing += DeployedCharts.missing(among: draft.objects, charts: charts)
-    draft.inputs.deployment.missing += charts
+    draft.inputs.deployment.missing += LocalCharts.withWorkloadsFirst(charts, in: found.files)
     draft.inputs.deployment.missing += scripted.missing
     draft.chartFiles = charts.filter { $0.kind == .localChart }.map(\.place.file)
     let deployed = DeployedValues(draft.objects, values)
