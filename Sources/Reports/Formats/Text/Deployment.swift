@@ -112,9 +112,10 @@ extension DeploymentNotes {
     let unused =
       maker.map { "that only a \($0.kind.rawValue) may deploy" } ?? "not known to be deployed"
     if let first = forgotten.first {
-      let count = counted(forgotten.count, "kustomization")
-      texts.append(
-        "\(count) \(unused)\(naming(first, of: forgotten)) (--all-files)")
+      // Other kustomizations may use what is in its folder.
+      let count = counted(forgotten.count, "kustomization file")
+      let which = forgotten.count == 1 ? ":" : ", such as"
+      texts.append("\(count) \(unused)\(which) the one in \(shown(first)) (--all-files)")
     }
     if let first = undeployed.first {
       let count = counted(undeployed.count, "manifest")
