@@ -1,6 +1,7 @@
 import Flags
 import Kubernetes
 import Text
+import YAML
 
 /// Adds what installers describe to the hosts, where nothing shows what really runs.
 enum DescribedJoiner {
@@ -47,23 +48,47 @@ enum DescribedJoiner {
   }
 
   /// Gives the cluster's version to the components whose configuration names none.
-  static func versioned(_ described: [DescribedComponent], given: Version?, _ draft: Draft)
+  static func versioned(
+    _ described: [DescribedComponent], given: Version?, _ ofTalhelper: Version?, _ draft: Draft
+  )
     -> [DescribedComponent]
   {
     if described.isEmpty { return [] }
     let hasNodes = draft.objects.contains { $0.kind == "Node" }
+    let stated: [Installer] = installersOfVersion(ofTalhelper, draft)
     return described.map { component in
-      // These keep the version in another file. A second file of kubeadm may be for another version.
-      let isElsewhere = [.k3s, .rke2, .talos].contains(component.installer)
+      let shown: Version? = stated.contains(component.installer) ? draft.version : nil
       guard component.version == nil, component.program.followsKubernetes,
         component.installer != .openShift, component.program != .kubelet || !hasNodes,
         // Without a version, the readers assume the defaults of the releases since 1.24.
-        let version = isElsewhere ? draft.version : given, version.minor >= 24
+        let version = given ?? shown, version.minor >= 24
       else { return component }
       var copy = component
       (copy.version, copy.hasVersionOfCluster) = (version, true)
       return copy
     }
+  }
+
+  /// Of the installers that keep the version in a separate file, those for which the input states the
+  /// cluster's version. The file of another installer is for another cluster.
+  private static func installersOfVersion(_ ofTalhelper: Version?, _ draft: Draft) -> [Installer] {
+    guard let minor = draft.version?.minor else { return [] }
+    if ClusterReader.oldestKubelet(draft)?.minor == minor { return [.k3s, .rke2, .talos] }
+    var found: [Installer] = ofTalhelper?.minor == minor ? [.talos] : []
+    for object in draft.configurations where object.requestedVersion?.version.minor == minor {
+      switch object.kind {
+      case InstallerDocuments.k3sAnsible, InstallerDocuments.hetznerK3s: found.append(.k3s)
+      case InstallerDocuments.talos, InstallerDocuments.talosPatch, InstallerDocuments.talhelper,
+        InstallerDocuments.omni:
+        found.append(.talos)
+      default: break
+      }
+    }
+    for plan in draft.objects where plan.plannedVersion?.version.minor == minor {
+      guard let image = plan.spec["upgrade"]["image"]?.text else { continue }
+      found.append(image.holds("k3s-upgrade") ? .k3s : .rke2)
+    }
+    return found
   }
 
   /// The scheduler with the file that its arguments name.

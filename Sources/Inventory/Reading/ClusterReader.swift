@@ -80,7 +80,8 @@ public enum ClusterReader {
     draft.hasOwnPlaybooks = KubesprayReader.isLookalike(draft, among: found.files)
     let described = InstallerReader.read(draft, among: found.files)
     ServerFile.record(described, in: &draft)
-    draft.version = options.version ?? configuredVersion(draft) ?? versionOfTalhelper(draft, found)
+    let ofTalhelper: Version? = versionOfTalhelper(draft, found)
+    draft.version = options.version ?? configuredVersion(draft) ?? ofTalhelper
     draft.isVersionOfNodes = draft.version == nil
     if draft.version == nil {
       draft.version = oldestKubelet(draft) ?? described.compactMap(\.version).min()
@@ -90,7 +91,7 @@ public enum ClusterReader {
     {
       draft.version = draft.requestedVersion
     }
-    join(DescribedJoiner.versioned(described, given: options.version, draft), &draft)
+    join(DescribedJoiner.versioned(described, given: options.version, ofTalhelper, draft), &draft)
     if draft.version == nil { draft.version = oldestAPIServer(draft) ?? draft.requestedVersion }
     if let given = options.version, let shown = configuredVersion(draft) ?? oldestKubelet(draft),
       (given.major, given.minor) != (shown.major, shown.minor)
