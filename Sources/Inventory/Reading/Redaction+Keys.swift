@@ -12,8 +12,14 @@ extension Redaction {
       let login = text.pieces("@").dropLast().joined(separator: "@").pieces(
         ":", atMost: 3, keepingEmpty: true)
       if !text.holds("@") || text.holds("://") && login.count < 3 { return true }
-      if login.count == 3, LiteralCredential.isPlainlyNone(String(login[2])) { return true }
-      if login.count == 3, isHarmless(String(login[2]), under: "password") { return true }
+      if login.count == 3 {
+        let password = String(login[2])
+        // A generated password may begin as a path or a placeholder does.
+        let isGenerated: Bool =
+          password.hasPrefix("/") || password.holds("<") && !password.holds(">")
+        if !isGenerated, LiteralCredential.isPlainlyNone(password) { return true }
+        if isHarmless(password, under: "password") { return true }
+      }
     }
     // A key in Base64 may begin as a path does.
     if key != "secret", !secretKeys.words.contains(key),
