@@ -55,7 +55,7 @@ public struct InstallerCredentials: Sendable {
   /// `authPass` only tells groups of routers apart (k0s, `VRRPInstance`), an access key is a user name,
   /// and `embeddedEncryptionKeys` reads `custom_config`.
   private static let ignored: [String] = [
-    "sops", "metadata", "authPass", "access_key", "s3_access_key", "custom_config",
+    "sops", "metadata", "taints", "authPass", "access_key", "s3_access_key", "custom_config",
   ]
   /// The fields with lines of configuration.
   private static let texts: [String] = [
@@ -96,6 +96,12 @@ public struct InstallerCredentials: Sendable {
       if name.hasSuffix("key") || name.hasSuffix("proxy"), !textualSecrets(Array(text.utf8)).isEmpty
       {
         return true
+      }
+      // The path of a private key. The key itself is longer in Base64, and has no dot.
+      if name.holds("private"), name.hasSuffix("key"), text.holds("/"),
+        text.utf8.count < 40 || text.holds(".")
+      {
+        return false
       }
       return LiteralCredential.isWritten(name: key, value: text)
         && !LiteralCredential.isReference(text) && !hasCapitalPlaceholder(text)
