@@ -110,9 +110,11 @@ extension TLS {
     guard let first = secrets.first else { return .passes }
     var named: Set<String> = []
     let names = secrets.compactMap(\.name).filter { named.insert($0).inserted }.shortList(3)
-    let verdict = Verdict.fails("contains \(names) in plain text", at: first.location).covering(
-      places: places
-    ).listing(details.asDetails)
+    let start: String = keys.isEmpty || subject.alternative == nil ? "" : "an encryption key and "
+    let verdict = Verdict.fails("contains \(start)\(names) in plain text", at: first.location)
+      .covering(
+        places: places
+      ).listing(details.asDetails)
     if let alternative = subject.alternative {
       let rest: String =
         keys.isEmpty

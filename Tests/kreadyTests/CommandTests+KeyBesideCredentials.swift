@@ -1,0 +1,25 @@
+import Testing
+
+extension CommandTests {
+  @Test(arguments: [
+    """
+    contains an encryption key and password in plain text
+    -- cluster.yml
+    nodes: [{address: 10.0.0.1, role: [controlplane, etcd]}]
+    private_registries: [{password: ⟨your-password¦Xk29fjq81Lm⟩}]
+    services:
+      kube-api:
+        secrets_encryption_config:
+          enabled: true
+          custom_config:
+            apiVersion: apiserver.config.k8s.io/v1
+            kind: EncryptionConfiguration
+            resources:
+            - resources: [secrets]
+              providers: [{aescbc: {keys: [{name: a, secret: WGsyOWZqcTgxTG1SYjRUbg==}]}}]
+    """
+  ])
+  func aPasswordDoesNotHideAnEncryptionKey(_ text: String) throws {
+    try expectPhraseInSecondVariant(text, "--all")
+  }
+}
