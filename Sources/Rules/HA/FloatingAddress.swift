@@ -75,32 +75,30 @@ extension HA {
     }
     let others = address.routers.filter { $0.host != first.host }
     if others.isEmpty { return .notAssessed(missing: .other("keepalived.conf of the other hosts")) }
-    var faults = FaultList()
+    var faults = Faults()
     for other in others {
       guard let own = other.id, let usual = first.id, own.value != usual.value else { continue }
       faults.add(
-        "virtual_router_id",
-        .fails(
+        Verdict.fails(
           "has virtual_router_id \(own.value) on \(other.host), but \(usual.value) on \(first.host)",
           at: own.location, related: [Related("the ID on \(first.host)", at: usual.location)],
-          fix: "Use the same virtual_router_id on all hosts."))
+          fix: "Use the same virtual_router_id on all hosts."), as: "virtual_router_id",
+        cause: first.host)
     }
     let file = first.location.file
     if file.holdsUncommented("vrrp_script"),
       !["track_", "include", "virtual_server"].contains(where: file.holdsUncommented)
     {
       faults.add(
-        "track_script",
-        .fails(
+        Verdict.fails(
           "stays on \(first.host) when its check fails, because no track_script lists the vrrp_script",
           at: first.location,
           fix:
             "Check that the script succeeds on all hosts. Then list it in a track_script block of the vrrp_instance."
-        ))
+        ), as: "track_script")
     }
-    let weights: Verdict = failoverByWeight(from: first, to: others)
-    faults.add("weight", weights)
-    return faults.verdict(or: weights)
+    faults.add(failoverByWeight(from: first, to: others), as: "weight")
+    return faults.verdict ?? .passes
   }
 
   /// Whether failed checks lower the highest priority enough for another host to take the address.

@@ -96,36 +96,35 @@ extension HA {
     }
     // Excerpts and patches have no image.
     guard let image = container.image else { return .notApplicable }
-    var faults = FaultList()
+    var faults = Faults()
     if !pod.hostNetwork, !pod.spec["hostNetwork"].isUnknown,
       component.program != .etcd || !container.hasHostPort
     {
       faults.add(
-        "hostNetwork",
-        .fails(
+        Verdict.fails(
           "does not use hostNetwork", at: pod.spec["hostNetwork"]?.location ?? pod.spec.location
         ).mitigated(
           by: [.etcd, .kubeAPIServer].contains(component.program)
-            ? nil : "it may work while the pod network is up"))
+            ? nil : "it may work while the pod network is up"), as: "hostNetwork")
     }
     if let policy = pod.spec["restartPolicy"], policy.text == "Never" {
-      faults.add("restartPolicy", .fails("is not restarted when it stops", at: policy.location))
+      faults.add(
+        Verdict.fails("is not restarted when it stops", at: policy.location), as: "restartPolicy")
     }
     for name in ["cpu", "memory"] {
       guard let request = container.request(name), let limit = container.limit(name),
         request > limit
       else { continue }
       faults.add(
-        name,
-        .fails(
+        Verdict.fails(
           "requests more \(Quotas.written(name)) than its limit, so the kubelet rejects its pod",
           at: container.resources["limits"][name]?.location,
-          fix: "Raise the limit to at least the request."))
+          fix: "Raise the limit to at least the request."), as: name)
     }
     if let other = Program(rawValue: image.baseName), other != component.program {
-      faults.add("image", .fails("runs the \(other.rawValue) image", at: container.imageLocation))
+      faults.add(
+        Verdict.fails("runs the \(other.rawValue) image", at: container.imageLocation), as: "image")
     }
-    return faults.verdict(
-      or: .passing(on: [pod.spec["hostNetwork"], container.resources["limits"]]))
+    return faults.verdict ?? .passing(on: [pod.spec["hostNetwork"], container.resources["limits"]])
   }
 }

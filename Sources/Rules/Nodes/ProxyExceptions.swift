@@ -105,14 +105,13 @@ extension Nodes {
       return name.contains("/") || name.hasSuffix("svc") || name.hasSuffix("cluster.local")
         || name.hasPrefix("10.") || name.hasPrefix("192.168.") || name.hasPrefix("172.")
     }
-    var faults = FaultList()
+    var faults = Faults()
     // kubernetes issue 107446: neither the Service network nor .cluster.local matches NAME.NAMESPACE.svc.
     if environment.callsWebhooks, !names.contains(where: { $0.hasSuffix("svc") }) {
       faults.add(
-        "webhooks",
-        .fails(
+        Verdict.fails(
           "calls webhooks through the web proxy: NO_PROXY does not contain .svc", at: proxy.location
-        ))
+        ), as: "webhooks")
     }
     let hasDomain = names.contains {
       $0.contains(".") && $0.last?.isLetter == true && !$0.holds("localhost")
@@ -131,17 +130,16 @@ extension Nodes {
           && !names.contains { server.host.hasSuffix($0.drop { $0 == "*" }.prefix { $0 != ":" }) }
       }
     if isOwn ? missesName : hasDomain && !usesAddress {
-      return faults.verdict(
-        or: .notAssessed(missing: .other("a check that NO_PROXY covers the API server's name")))
+      return faults.verdict
+        ?? .notAssessed(missing: .other("a check that NO_PROXY covers the API server's name"))
     }
     if !isOwn {
       faults.add(
-        "addresses",
-        .fails(
+        Verdict.fails(
           "uses the web proxy for the cluster's addresses: NO_PROXY does not contain them",
-          at: proxy.location))
+          at: proxy.location), as: "addresses")
     }
-    return faults.verdict(or: .passes)
+    return faults.verdict ?? .passes
   }
 }
 

@@ -63,13 +63,13 @@ extension Nodes {
     guard let file = cluster.systemFile(at: "/etc/containerd/config.toml", on: kubelet.host),
       kubelet["container-runtime-endpoint"].value?.holds("/run/containerd/") == true
     else { return .notApplicable }
-    var faults = FaultList()
+    var faults = Faults()
     if let line = repeatedLine(in: file) {
       faults.add(
-        "repeated definition",
-        .fails(
+        Verdict.fails(
           "uses containerd, which does not start with a table or key that is defined twice",
-          at: line.location, fix: "Merge the two definitions before containerd restarts."))
+          at: line.location, fix: "Merge the two definitions before containerd restarts."),
+        as: "repeated definition")
     }
     // From containerd 2 on, kubelets take the driver from the runtime.
     let runtime = cluster.host(named: kubelet.host)?.node?.nodeInfo["containerRuntimeVersion"]?.text
@@ -83,30 +83,28 @@ extension Nodes {
       if line.words[0].hasPrefix("[") { isOfDefault = words.joined().hasSuffix(".\(name).options") }
       // The list may continue on the next lines.
       if words.first == "imports", words.count > 1 || line.words.last?.hasSuffix("]") != true {
-        return faults.verdict(
-          or: .notAssessed(missing: .other("a manual review of the files that containerd imports")))
+        return faults.verdict
+          ?? .notAssessed(missing: .other("a manual review of the files that containerd imports"))
       }
       listsDisabled = listsDisabled || words.first == "disabled_plugins"
       defer { if line.words.last?.hasSuffix("]") == true { listsDisabled = false } }
       if listsDisabled, words.contains(where: { $0.lastPiece(".") == "cri" }) {
         faults.add(
-          "disabled_plugins",
-          .fails(
+          Verdict.fails(
             "uses containerd, whose CRI plugin is disabled", at: line.location,
             fix: """
               Remove cri from disabled_plugins. If the kubelet uses the systemd cgroup driver, merge \
               your settings into the output of containerd config default, and set SystemdCgroup = \
               true for runc. Then restart containerd.
-              """))
+              """), as: "disabled_plugins", cause: "cri")
       }
       if isOfDefault, !isAsked, words.starts(with: ["SystemdCgroup", "false"]),
         kubelet["cgroup-driver"].value == "systemd"
       {
         faults.add(
-          "cgroup driver",
-          .fails(
+          Verdict.fails(
             "is set to the systemd cgroup driver, but containerd uses cgroupfs", at: line.location,
-            fix: useSystemd))
+            fix: useSystemd), as: "cgroup driver", cause: "config.toml")
       }
     }
     // containerd `internal/cri/config/config.go`
@@ -119,12 +117,11 @@ extension Nodes {
       })
     {
       faults.add(
-        "registry.mirrors",
-        .fails(
+        Verdict.fails(
           "uses containerd, whose CRI plugin does not load with both registry.mirrors and config_path",
           at: mirror.location,
-          fix: "Move the mirrors to hosts.toml files under config_path before containerd restarts.")
-      )
+          fix: "Move the mirrors to hosts.toml files under config_path before containerd restarts."),
+        as: "registry.mirrors")
     }
     let namesDriver = file.lines.contains { line in
       line.words.contains { $0.holds("SystemdCgroup") }
@@ -134,10 +131,10 @@ extension Nodes {
       kubelet["cgroup-driver"].value == "systemd"
     {
       faults.add(
-        "cgroup driver",
-        .fails(
+        Verdict.fails(
           "is set to the systemd cgroup driver, but containerd uses cgroupfs by default",
-          at: file.lines.first?.location, fix: useSystemd))
+          at: file.lines.first?.location, fix: useSystemd), as: "cgroup driver",
+        cause: "config.toml")
     }
     // Without a version, containerd 1.x reads only the section `plugins.cri`.
     if runtime?.hasPrefix("containerd://1.") == true, kubelet["cgroup-driver"].value == "systemd",
@@ -145,12 +142,11 @@ extension Nodes {
       let section = file.lines.first(where: { $0.words.contains("io.containerd.grpc.v1.cri") })
     {
       faults.add(
-        "cgroup driver",
-        .fails(
+        Verdict.fails(
           "is set to the systemd cgroup driver, but containerd ignores SystemdCgroup without version = 2",
-          at: section.location, fix: useSystemd))
+          at: section.location, fix: useSystemd), as: "cgroup driver", cause: "config.toml")
     }
-    return faults.verdict(or: .passes)
+    return faults.verdict ?? .passes
   }
 
   /// TOML allows each table once, and each key once in its table.
