@@ -29,6 +29,12 @@ import Text
     spec.template.spec.containers: [{name: web, image: "web:1"}]
     spec.replicas: -1
 
+    objects/accepted-workloads
+    -- Rollout --
+    spec.selector: {matchLabels: {app: web}}
+    spec.⟨workloadRef: {kind: Deployment, name: web}¦paused: false⟩
+    spec.template: {metadata: {}, spec: {containers: []}}
+
     workloads/matching-selector
     -- Rollout --
     spec.selector: {matchLabels: {app: ⟨web¦shop⟩}}
