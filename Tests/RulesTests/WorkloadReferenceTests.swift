@@ -15,7 +15,16 @@ import Text
     -- Deployment --
     spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
     -- Rollout --
-    spec: {replicas: ⟨3¦1⟩, workloadRef: {kind: Deployment, name: web}}
+    spec: {replicas: ⟨3¦1⟩, workloadRef: {kind: Deployment, name: web, scaleDown: onsuccess}}
+
+    workloads/shared-data
+    -- PersistentVolumeClaim data --
+    spec.accessModes: [ReadWriteOnce]
+    -- Deployment --
+    spec.replicas: ⟨3¦0⟩
+    spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+    -- Rollout --
+    spec: {replicas: 1, workloadRef: {kind: Deployment, name: web}}
 
     workloads/replicas
     -- PersistentVolumeClaim data --

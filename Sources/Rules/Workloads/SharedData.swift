@@ -108,7 +108,12 @@ extension Workloads {
   /// Whether it is the only pod of a program with a volume.
   @Sendable
   private static func isAlone(_ workload: Workload, in cluster: Cluster) -> Bool {
-    workload.isReplicated && cluster.declaredReplicas(of: workload) == 1
+    // By default, both run side by side (argo-rollouts.readthedocs.io, "Migrating to Rollouts").
+    if workload.declaredReplicas != 0, let rollout = cluster.rollout(of: workload) {
+      let scaleDown: String = rollout.spec["workloadRef"]["scaleDown"]?.text ?? "never"
+      if scaleDown == "never" { return false }
+    }
+    return workload.isReplicated && cluster.declaredReplicas(of: workload) == 1
       && (!workload.keepsData || workload.carriesDatabase)
       && workload.kind != "StatefulSet"
       && workload.template.volumes.contains { holdsOwnData($0, of: workload) }
