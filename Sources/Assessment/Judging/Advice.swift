@@ -55,17 +55,12 @@ public struct Advice: Sendable {
       setting = nil
     } else {
       text = withReason(Self.text(of: fix, on: cluster?.version))
-      var documents: [Object] {
-        guard let cluster else { return [] }
-        return cluster.configurations + cluster.objects("KubeadmControlPlane")
-          + cluster.objects("KubeadmControlPlaneTemplate")
-      }
       let isExternal = program == .etcd && cluster?.runsEtcdOutsideKubeadm == true
       var own: String?
       if program == .kubelet, let judgement, let host = judgement.host {
-        own = cluster?.kubeletSetting(fix.changes, on: host, at: judgement.location, in: documents)
+        own = cluster?.kubeletSetting(fix.changes, on: host, at: judgement.location)
       } else if let program, !isExternal {
-        own = installer?.setting(fix.changes, of: program, in: documents, on: cluster?.version)
+        own = cluster?.installerSetting(fix.changes, of: program)
       }
       let cautions = Self.cautions(about: fix, with: installer)
       setting =

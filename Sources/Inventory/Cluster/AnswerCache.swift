@@ -1,3 +1,4 @@
+import Flags
 import Kubernetes
 import Survival
 import Synchronization
@@ -27,6 +28,9 @@ final class AnswerCache: Sendable {
   /// By the namespace and name of the service account.
   let rights = Mutex<[String: AccountRights]>([:])
   /// By the ConfigMap, its values without comments.
+  let installerDocuments = Once<[Object]>()
+  let kubeletMapping = Once<OptionMapping?>()
+  let installerSettings = Mutex<[Program: [[OptionChange]: String?]]>([:])
   let texts = Mutex<[ObjectIdentifier: [String]]>([:])
   let snapshots = Once<[SnapshotJob]>()
   let madeSettings = Once<MadeSettings>()

@@ -4,7 +4,7 @@ import Text
 import YAML
 
 /// A change of one option of a program.
-public enum OptionChange: Sendable, Equatable {
+public enum OptionChange: Sendable, Hashable {
   /// The value is nil where it depends on the cluster.
   case set(String, to: String? = nil)
   case remove(String)

@@ -1,19 +1,35 @@
-import Flags
-public import Kubernetes
+public import Flags
+import Kubernetes
+import Synchronization
 public import Text
 import YAML
 
 extension Cluster {
+  /// The documents that show which form of the installer's configuration is in use.
+  private var installerDocuments: [Object] {
+    cache.installerDocuments.value {
+      configurations + objects("KubeadmControlPlane") + objects("KubeadmControlPlaneTemplate")
+    }
+  }
+
+  /// How the installer makes the changes, as a sentence, which is the same for all hosts.
+  public func installerSetting(_ changes: [OptionChange], of program: Program) -> String? {
+    if let known = cache.installerSettings.withLock({ $0[program]?[changes] }) { return known }
+    let sentence = installer?.setting(changes, of: program, in: installerDocuments, on: version)
+    cache.installerSettings.withLock { $0[program, default: [:]][changes] = .some(sentence) }
+    return sentence
+  }
+
   /// How the installer makes changes to the kubelet of a host, for a fault at a place.
   ///
   /// A flag overrides the configuration file, so an option that is a flag is changed as one
   /// (kubernetes.io/docs/tasks/administer-cluster/kubelet-config-file).
   public func kubeletSetting(
-    _ changes: [OptionChange], on name: String, at place: Location, in documents: [Object]
+    _ changes: [OptionChange], on name: String, at place: Location
   ) -> String? {
-    guard let installer, let usual = installer.facts.options(of: .kubelet, in: documents) else {
-      return nil
-    }
+    let documents = installerDocuments
+    let usual = cache.kubeletMapping.value { installer?.facts.options(of: .kubelet, in: documents) }
+    guard let installer, let usual else { return nil }
     let options: Options? =
       host(named: name)?.component(.kubelet)?.options
       ?? hostedComponents.first { $0.program == .kubelet && $0.host == name }?.options
@@ -41,7 +57,7 @@ extension Cluster {
       others.append(change)
     }
     let first = installer.sentence(flags, for: changes, then: step)
-    let second = installer.setting(others, of: .kubelet, in: documents, on: version)
+    let second = installerSetting(others, of: .kubelet)
     guard let first, let second else { return first ?? second }
     return "\(first) \(second)"
   }
