@@ -74,7 +74,8 @@ public enum Need: Sendable, Hashable {
   public var command: String? {
     switch self {
     case .manifests, .controllers: "kubectl get all -A -o yaml"
-    case .wholeCluster: "kready collect cluster | sh -s -- cluster/"
+    // kubectl would print the values of the Secrets, which the script leaves out.
+    case .wholeCluster, .objects("Secret"): "kready collect cluster | sh -s -- cluster/"
     case .nodes: "kubectl get nodes -o yaml"
     case .apiServer: "ps -ww -C kube-apiserver -o args="
     case .controllerManager: "ps -ww -C kube-controller-manager -o args="
