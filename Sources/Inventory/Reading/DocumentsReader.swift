@@ -155,6 +155,10 @@ enum DocumentsReader {
 
   /// Whether the file is a template of a Helm chart, which may read as YAML by chance.
   private static func isOfChart(_ file: SourceFile) -> Bool {
+    // Helm renders such a file only where another includes it (helm `pkg/engine/engine.go`).
+    if file.path.lastPiece("/").hasPrefix("_"), file.path.folder.lastPiece("/") == "templates" {
+      return true
+    }
     guard file.path.holds("templates/"), file.bytes.holds("{{") else { return false }
     let signs: [StaticString] = [".Values", ".Release", ".Chart", "include \"", "include ("]
     return signs.contains { file.bytes.holds($0) }
