@@ -161,6 +161,13 @@ extension Input {
     // What only names an object is for its deletion.
     let keys = fields.object.node.entries.map(\.key)
     if keys.allSatisfy(["apiVersion", "kind", "metadata"].contains) { return .notApplicable }
+    // A program adds the name and the containers, as Spark does to its `podTemplateFile`.
+    if fields.object.kind == "Pod", fields.object.spec["containers"] == nil,
+      fields.object.metadata["name"] == nil, fields.object.metadata["generateName"] == nil,
+      !cluster.isBuiltOrDeployed(fields.object)
+    {
+      return .notApplicable
+    }
     // A custom resource without most of its spec is completed by a patch or a script.
     let absent = fields.problems?.count { $0.kind == .missing && !$0.path.holds("[") } ?? 0
     if absent > 2, !KindNames.isBuiltIn(fields.object.apiVersion) {
