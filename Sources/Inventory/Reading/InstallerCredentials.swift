@@ -39,14 +39,20 @@ public struct InstallerCredentials: Sendable {
       }
       guard let text = node.text, !seen.contains(node.location) else { continue }
       let count = ranges.count
+      var name: String = key
       if Self.texts.contains(key) || key.lowercased().hasSuffix("commands") {
         Redaction.written(node, &ranges)
+        if let first = ranges.dropFirst(count).first {
+          let place = node.location
+          let all = NamedValues.found(in: place.file.bytes, Redaction.content(of: place))
+          name = all.first(where: { $0.value == first })?.name ?? key
+        }
       } else if Self.isOne(text, under: key) {
         Redaction.add(node, &ranges)
       }
       if ranges.count > count {
         seen.insert(node.location)
-        fields.append(TakenCredential(name: key, location: node.location))
+        fields.append(TakenCredential(name: name, location: node.location))
       }
     }
     if fields.isEmpty { return nil }
