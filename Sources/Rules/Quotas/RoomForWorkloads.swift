@@ -41,6 +41,14 @@ extension Quotas {
       spec.maxReplicas: 9
       -- ResourceQuota all --
       spec.hard: {requests.memory: ↓4Gi}
+      # fails, mitigated: a rollout at minReplicas fills the quota exactly
+      -- Deployment --
+      spec.strategy.rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
+      -- HorizontalPodAutoscaler --
+      spec.minReplicas: 2
+      spec.maxReplicas: 9
+      -- ResourceQuota all --
+      spec.hard: {pods: ↓3}
       # fails: both entries are too small
       -- Deployment --
       spec.replicas: 3
@@ -223,7 +231,8 @@ extension QuotaDemand {
   /// Whether everything fits, with a rollout, until an autoscaler adds pods.
   fileprivate func onlyLimitsScaling(_ hard: Quantity) -> Bool {
     let least = users.map { $0.least ?? $0.amount }.reduce(.zero, +)
-    return users.contains { $0.least != nil } && users.allSatisfy { least + $0.surge < hard }
+    return users.contains { $0.least != nil } && least < hard
+      && users.allSatisfy { least + $0.surge <= hard }
   }
 
   /// How the users exceed the quota; nil if they do not.
