@@ -76,9 +76,8 @@ struct WaiverBook {
 
   /// The waiver that would accept a failed judgement if it held, such as an expired one.
   func lapsed(for rule: Rule, _ judgement: Judgement) -> Waiver? {
-    lapsed[group(rule, judgement)].flatMap {
-      Acceptance(of: judgement, by: $0, or: valid[group(rule, judgement)]).waiver
-    }
+    let key = group(rule, judgement)
+    return lapsed[key].flatMap { Acceptance(of: judgement, by: $0, or: valid[key]).waiver }
   }
 
   /// What became of each waiver, in their order.
