@@ -146,14 +146,14 @@ func fewerOptimisations(in module: String) -> [String] {
     // These copy code into each branch, which makes the file larger.
     "release-hoisting", "late-release-hoisting", "phi-expansion",
   ]
-  var calls: [String] = []
+  var notInlined: [String] = []
   // A copy of a function for each closure pays off only where audits spend their time.
   if !["Kubernetes", "Kustomize", "Engine", "Loops"].contains(module) {
     passes.append("closure-specialize")
     // The same goes for a copy of `String.==` in each comparison.
-    calls = ["-Xllvm", "-sil-inline-never-function=$sSS2eeoiySbSS_SStFZ"]
+    notInlined = ["-Xllvm", "-sil-inline-never-function=$sSS2eeoiySbSS_SStFZ"]
   }
-  return calls + [
+  return notInlined + [
     "-Xllvm", "-sil-inline-overall-caller-block-limit=20",
     "-Xllvm", "-sil-disable-pass=" + passes.joined(separator: ","),
   ]

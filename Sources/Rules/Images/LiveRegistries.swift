@@ -167,7 +167,7 @@ extension Images {
   }
 
   static func adviceOnBitnami(for use: WorkloadContainer) -> Fix {
-    // The next rendering would undo a change to the manifest.
+    // The next rendering would undo a change to the manifest. Bitnami's charts set this variable.
     let isRendered =
       use.workload.object.location.template != nil
       && use.container.node["env"].items.contains { $0["name"]?.text == "BITNAMI_DEBUG" }
