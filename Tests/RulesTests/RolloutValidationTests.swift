@@ -8,6 +8,36 @@ import Text
     try Variants.expectOnlySecondToFail(text)
   }
 
+  @Test(arguments: strategies.pieces("\n"))
+  func onlyTheSecondStrategyFails(_ strategy: Substring) throws {
+    try Variants.expectOnlySecondToFail(
+      """
+      objects/accepted-workloads
+      -- Rollout --
+      spec.workloadRef: {apiVersion: apps/v1, kind: Deployment, name: web}
+      spec.strategy: {\(strategy)}
+      """)
+  }
+
+  private static let strategies = """
+    ⟨canary: {}¦type: RollingUpdate⟩
+    ⟨¦canary: {}, ⟩blueGreen: {activeService: a}
+    blueGreen: {⟨activeService¦previewService⟩: a}
+    blueGreen: {activeService: a, previewService: ⟨b¦a⟩}
+    blueGreen: {activeService: a, scaleDownDelayRevisionLimit: ⟨10¦11⟩}
+    canary: {stableService: a, canaryService: ⟨b¦a⟩}
+    canary: {maxSurge: ⟨1¦0%⟩, maxUnavailable: 0}
+    canary: {stableService: a, trafficRouting: {istio: {⟨destinationRule¦virtualService⟩: {name: a}}}}
+    canary: {dynamicStableScale: ⟨false¦true⟩}
+    canary: {trafficRouting: {}, scaleDownDelaySeconds: 9, dynamicStableScale: ⟨false¦true⟩}
+    canary: {⟨trafficRouting: {}, ¦⟩steps: [{setCanaryScale: {replicas: 1}}]}
+    canary: {steps: [{setWeight: 20⟨}, {¦, ⟩pause: {}}]}
+    canary: {steps: [{pause: ⟨{}¦null⟩}]}
+    canary: {steps: [{setWeight: ⟨100¦101⟩}]}
+    canary: {steps: [{pause: {duration: ⟨24h¦1d⟩}}]}
+    canary: {steps: [{pause: {duration: ⟨"60"¦5min⟩}}]}
+    """
+
   private static let cases = """
     objects/accepted-workloads
     -- Rollout --

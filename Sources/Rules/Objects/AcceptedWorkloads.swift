@@ -148,7 +148,10 @@ extension Objects {
   private static func subjects(_ cluster: Cluster) -> [ReviewedObject] {
     // Stored objects are not validated again, but a stored Rollout may be invalid, so it does not pass.
     reviewed(kinds, in: cluster).filter {
-      $0.object.kind != "Rollout" || cluster.isFinalRollout($0.object) && !$0.object.isFromCluster
+      let object = $0.object
+      if object.kind != "Rollout" { return true }
+      return !object.isFromCluster
+        && (cluster.isFinalRollout(object) || object.spec["workloadRef"].given != nil)
     }
   }
 

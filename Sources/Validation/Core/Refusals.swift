@@ -31,7 +31,7 @@ extension Review {
     case ("", "Pod"): pod(object.node, isPod: true)
     case ("", "PodTemplate"): if let template = object.node["template"] { pod(template) }
     case ("apps", "Deployment"): deployment()
-    case ("argoproj.io", "Rollout") where object.template != nil: templateAndDeadline()
+    case ("argoproj.io", "Rollout"): rollout()
     case ("apps", "ReplicaSet"): replicaSet()
     case ("", "ReplicationController"): replicationController()
     case ("apps", "DaemonSet"): daemonSet()
