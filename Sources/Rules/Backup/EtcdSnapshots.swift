@@ -64,6 +64,8 @@ extension Backup {
       # not assessed, complete: RKE has its own service for snapshots
       -- Node cp-1 --
       metadata.annotations: {rke.cattle.io/internal-ip: 10.0.1.11}
+      # not assessed, complete: manifests do not show who runs etcd
+      -- Deployment --
       # not assessed, complete: a dump without nodes does not show who runs etcd
       -- Service default/kubernetes --
       metadata.uid: "7"
@@ -85,11 +87,13 @@ extension Backup {
     {
       return .notAssessed(missing: .other("evidence that RKE takes recurring snapshots"))
     }
+    let isRepository =
+      cluster.inputs.deployment.isGitOps || cluster.nodes.isEmpty && cluster.hosts.isEmpty
     // Where a provider hosts the control plane, a dump has only workers, and a repository no nodes.
     // Such a cluster may also have no workers at the moment.
     if cluster.nodes.contains(where: \.object.isFromCluster)
       || cluster.objects("Service", named: "kubernetes").contains(where: \.wasStored)
-      || cluster.inputs.deployment.isGitOps && cluster.installer == nil,
+      || isRepository && cluster.installer == nil,
       cluster.controlPlaneHosts.isEmpty,
       cluster.controlPlaneNodes.isEmpty, cluster.etcd.main == nil
     {
