@@ -89,5 +89,5 @@ public struct RuleResult: Sendable {
 }
 
 extension Need {
-  static let otherFixes = other("a new audit after other findings are fixed")
+  static let otherFixes = other("fixes for other findings")
 }
