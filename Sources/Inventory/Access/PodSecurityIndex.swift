@@ -14,7 +14,7 @@ struct PodSecurityIndex: Sendable {
   let otherEngine: Object?
   /// Whether a mutating webhook or policy sets missing fields of pods.
   let fillsIn: Bool
-  /// Whether a configuration of Talos has a default level that is encrypted or a variable.
+  /// Whether Talos has a default level that is encrypted, a variable, or yet to be generated.
   let hidesDefault: Bool
 
   init(_ draft: Draft, apiServers: [Component]) {
@@ -41,7 +41,27 @@ struct PodSecurityIndex: Sendable {
       $0.node["cluster"]["apiServer"]["admissionControl"].items
     }
     let levels: [String] = plugins.compactMap { $0["configuration"]["defaults"]["enforce"]?.text }
-    hidesDefault = levels.contains { hasPlaceholder($0) }
+    let isGenerated: Bool = settings == nil && Self.mayGenerateDefault(draft)
+    hidesDefault = isGenerated || levels.contains { hasPlaceholder($0) }
+  }
+
+  /// Whether talhelper generates the configuration, and no patch is known to undo its default of
+  /// baseline (docs.siderolabs.com/kubernetes-guides/security/pod-security).
+  private static func mayGenerateDefault(_ draft: Draft) -> Bool {
+    if draft.inputs.patchesAdmissionOfTalos { return false }
+    let setups = TalhelperReader.setups(draft).filter { $0.isControlPlane }
+    for setup in setups {
+      for patch in setup.patches + Array(setup.documents.values) {
+        for part in TalosSection.admission.parts(in: patch) {
+          for (key, node) in part.descendants() {
+            // talhelper substitutes variables, so `$patch` is written as `$$patch`.
+            if key.hasSuffix("$patch") { return false }
+            if key == "enforce", node.text == "privileged" { return false }
+          }
+        }
+      }
+    }
+    return !setups.isEmpty
   }
 
   /// The plugin's own configuration: within the AdmissionConfiguration, or a file that it names.

@@ -49,8 +49,9 @@ public enum ClusterReader {
     attachFiles(found, to: &draft)
     CommandOutput.advise(on: found, &draft)
     draft.findCommittedSecrets(in: found)
+    let talosKinds = [InstallerDocuments.talos, InstallerDocuments.talhelper]
     draft.inputs.patchesAdmissionOfTalos =
-      draft.configurations.contains { $0.kind == InstallerDocuments.talos }
+      draft.configurations.contains { talosKinds.contains($0.kind) }
       && found.files.contains { $0.bytes.holds("/cluster/apiServer/admissionControl") }
     let terraform = TerraformClusters(in: found)
     draft.inputs.isAutopilot = terraform.areOfAutopilot
