@@ -8,12 +8,19 @@ struct ExposedWorkload: Subject {
   let workload: Workload
   let service: Service
   let entry: Object
+  /// Whether the entry is meant for the staff, or is a load balancer with a private address.
+  let isInternal: Bool
+
+  var mitigation: String? {
+    if entry.isForStaff { return SideRole.forStaff.reason }
+    return isInternal ? "its load balancer has a private address" : nil
+  }
 
   /// The start of a message.
   var exposure: String {
     entry.spec["type"]?.text == "NodePort"
       ? "accepts external requests on a NodePort"
-      : entry.isForStaff ? "accepts requests from outside the cluster" : "accepts external requests"
+      : isInternal ? "accepts requests from outside the cluster" : "accepts external requests"
   }
 
   var title: String { workload.title }
@@ -28,16 +35,25 @@ extension Cluster {
   }
 
   /// The workloads that Services, Ingresses and routes open to strangers, once for each of these;
-  /// routes for the staff come last.
+  /// internal ones come last.
   var exposures: [ExposedWorkload] {
     var entries: [(service: Service, entry: Object)] = services.filter {
       $0.type == "LoadBalancer" || $0.type == "NodePort"
     }.map { ($0, $0.object) }
     entries += traffic.routedServices.map { ($0.service, $0.source) }
     entries.removeAll { traffic.admitsOnlyKnownClients($0.entry) }
-    entries = entries.filter { !$0.entry.isForStaff } + entries.filter { $0.entry.isForStaff }
-    return entries.flatMap { service, entry in
-      workloads(of: service).map { ExposedWorkload(workload: $0, service: service, entry: entry) }
+    var all: [ExposedWorkload] = []
+    for (service, entry) in entries {
+      let isOnlyBalancer: Bool =
+        entry === service.object && service.type == "LoadBalancer"
+        && entry.spec["externalIPs"].items.isEmpty
+      let isInternal: Bool = entry.isForStaff || isOnlyBalancer && traffic.isPrivate(service)
+      for workload in workloads(of: service) {
+        all.append(
+          ExposedWorkload(
+            workload: workload, service: service, entry: entry, isInternal: isInternal))
+      }
     }
+    return all.filter { !$0.isInternal } + all.filter { $0.isInternal }
   }
 }

@@ -127,6 +127,22 @@ extension Network {
       spec.template.spec.containers: [{name: web, securityContext: {privileged: true}}]
       -- HTTPRoute --
       spec: {parentRefs: [{name: internal}], rules: [{backendRefs: [{name: web, port: 80}]}]}
+      # fails, mitigated: its load balancer has a private address
+      -- Deployment ↓web --
+      spec.template.spec.containers: [{name: web, securityContext: {privileged: true}}]
+      -- Service --
+      spec.type: LoadBalancer
+      spec.loadBalancerIP: 10.0.9.10
+      spec.ports: [{port: 80}]
+      # fails: an Ingress leads to it too
+      -- Deployment ↓web --
+      spec.template.spec.containers: [{name: web, securityContext: {privileged: true}}]
+      -- Service --
+      spec.type: LoadBalancer
+      spec.loadBalancerIP: 10.0.9.10
+      spec.ports: [{port: 80}]
+      -- Ingress --
+      spec.defaultBackend.service: {name: web, port: {number: 80}}
       # fails: a route in the namespace of its Gateway leads to it
       -- Deployment ↓web --
       spec.template.spec.containers: [{name: a, securityContext: {privileged: true}}]
@@ -163,7 +179,7 @@ extension Network {
     judging: \.exposedWorkloads
   ) { exposed, cluster in
     attackPath(to: exposed, in: cluster).listing(escapes(of: exposed.workload, in: cluster))
-      .mitigated(by: exposed.entry.isForStaff ? SideRole.forStaff.reason : nil)
+      .mitigated(by: exposed.mitigation)
   }
 
   private static func attackPath(to exposed: ExposedWorkload, in cluster: Cluster) -> Verdict {

@@ -183,7 +183,7 @@ extension Network {
       "\(exposed.exposure) and \(opening.message)", at: opening.location,
       related: [Related("the \(exposed.entry.kind) that exposes it", at: exposed.entry.location)],
       fix: fixesForServers[server.image?.baseName ?? ""] ?? fixForSearch
-    ).mitigated(by: exposed.entry.isForStaff ? SideRole.forStaff.reason : nil)
+    ).mitigated(by: exposed.mitigation)
       .mitigated(by: opening.mitigation)
       .mitigated(
         by: server.image?.baseName == "redis"
