@@ -49,15 +49,18 @@ enum DescribedJoiner {
 
   /// Gives the cluster's version to the components whose configuration names none.
   static func versioned(
-    _ described: [DescribedComponent], given: Version?, _ ofTalhelper: Version?, _ draft: Draft
-  )
-    -> [DescribedComponent]
-  {
+    _ described: [DescribedComponent], given: Version?, _ draft: Draft
+  ) -> [DescribedComponent] {
     if described.isEmpty { return [] }
     let hasNodes = draft.objects.contains { $0.kind == "Node" }
-    let stated: [Installer] = installersOfVersion(ofTalhelper, draft)
+    var stated: [Installer: StatedVersions] = [:]
+    for installer in [Installer.k3s, .rke2, .talos] {
+      stated[installer] = StatedVersions(of: installer, described, draft)
+    }
     return described.map { component in
-      let shown: Version? = stated.contains(component.installer) ? draft.version : nil
+      let shown: Version? = stated[component.installer].flatMap {
+        draft.runningVersion ?? $0.version(for: component.arguments.location.path)
+      }
       guard component.version == nil, component.program.followsKubernetes,
         component.installer != .openShift, component.program != .kubelet || !hasNodes,
         // Without a version, the readers assume the defaults of the releases since 1.24.
@@ -67,28 +70,6 @@ enum DescribedJoiner {
       (copy.version, copy.hasVersionOfCluster) = (version, true)
       return copy
     }
-  }
-
-  /// Of the installers that keep the version in a separate file, those for which the input states the
-  /// cluster's version. The file of another installer is for another cluster.
-  private static func installersOfVersion(_ ofTalhelper: Version?, _ draft: Draft) -> [Installer] {
-    guard let minor = draft.version?.minor else { return [] }
-    if ClusterReader.oldestKubelet(draft)?.minor == minor { return [.k3s, .rke2, .talos] }
-    var found: [Installer] = ofTalhelper?.minor == minor ? [.talos] : []
-    for object in draft.configurations where object.requestedVersion?.version.minor == minor {
-      switch object.kind {
-      case InstallerDocuments.k3sAnsible, InstallerDocuments.hetznerK3s: found.append(.k3s)
-      case InstallerDocuments.talos, InstallerDocuments.talosPatch, InstallerDocuments.talhelper,
-        InstallerDocuments.omni:
-        found.append(.talos)
-      default: break
-      }
-    }
-    for plan in draft.objects where plan.plannedVersion?.version.minor == minor {
-      guard let image = plan.spec["upgrade"]["image"]?.text else { continue }
-      found.append(image.holds("k3s-upgrade") ? .k3s : .rke2)
-    }
-    return found
   }
 
   /// The scheduler with the file that its arguments name.

@@ -18,6 +18,11 @@ enum InstallerReader {
 extension Draft {
   /// The oldest version that a configuration asks for. It counts where nothing shows what runs.
   var requestedVersion: Version? {
+    versionRequests.compactMap { $0.requestedVersion?.version }.min()
+  }
+
+  /// The configurations that ask for a version, except those that something else overrides.
+  var versionRequests: [Object] {
     // Ansible only installs k3s where Rancher's controller upgrades it.
     let isUpgraded = objects.contains { $0.kind == "Plan" && $0.group == "upgrade.cattle.io" }
     var current = Self.nearestToProduction(configurations.filter { $0.requestedVersion != nil })
@@ -28,7 +33,7 @@ extension Draft {
       return object.kind == InstallerDocuments.k3sAnsible
         && (isUpgraded || path.holds("group_vars/all") && overridden.contains(Self.inventory(path)))
     }
-    return current.compactMap { $0.requestedVersion?.version }.min()
+    return current
   }
 
   /// The folder that holds `group_vars`.

@@ -5,6 +5,28 @@ import YAML
 
 // Where the input shows the version of Kubernetes.
 extension ClusterReader {
+  /// Sets the cluster's version as far as it is known before the hosts are, and records its sources.
+  static func readVersion(
+    given: Version?, _ described: [DescribedComponent], _ found: FoundInputs,
+    into draft: inout Draft
+  ) {
+    let ofTalhelper: StatedVersion? = versionOfTalhelper(draft, found)
+    let ofNodes: Version? = oldestKubelet(draft)
+    draft.version = given ?? configuredVersion(draft) ?? ofTalhelper?.version
+    draft.isVersionOfNodes = draft.version == nil
+    if draft.version == nil { draft.version = ofNodes ?? described.compactMap(\.version).min() }
+    if draft.version == nil,
+      !draft.found.contains(where: { $0.invocation.program == .kubeAPIServer })
+    {
+      draft.version = draft.requestedVersion
+    }
+    if described.isEmpty { return }
+    if ofNodes?.minor == draft.version?.minor { draft.runningVersion = draft.version }
+    let sources: [Object] = draft.versionRequests + draft.objects
+    draft.statedVersions = sources.compactMap { $0.statedVersion }
+    if let ofTalhelper { draft.statedVersions.append(ofTalhelper) }
+  }
+
   /// The version from the images of API servers or from kubeadm's configuration.
   static func configuredVersion(_ draft: Draft) -> Version? {
     var images: [Version] = []
@@ -25,7 +47,7 @@ extension ClusterReader {
   }
 
   /// `talenv.yaml` beside `talconfig.yaml` has the values of its variables.
-  static func versionOfTalhelper(_ draft: Draft, _ found: FoundInputs) -> Version? {
+  private static func versionOfTalhelper(_ draft: Draft, _ found: FoundInputs) -> StatedVersion? {
     let plans = draft.configurations.filter { $0.kind == InstallerDocuments.talhelper }
     guard plans.count == 1, let plan = plans.first,
       let written = plan.node["kubernetesVersion"]?.text, written.hasPrefix("${"),
@@ -34,7 +56,9 @@ extension ClusterReader {
       })
     else { return nil }
     let name = String(written.dropFirst(2).dropLast())
-    return Stream(reading: file).documents.first[name]?.text.flatMap { Version($0) }
+    guard let text = Stream(reading: file).documents.first[name]?.text, let version = Version(text)
+    else { return nil }
+    return StatedVersion(version: version, installer: .talos, path: plan.file.path)
   }
 
   static func oldestKubelet(_ draft: Draft) -> Version? {

@@ -81,18 +81,8 @@ public enum ClusterReader {
     draft.hasOwnPlaybooks = KubesprayReader.isLookalike(draft, among: found.files)
     let described = InstallerReader.read(draft, among: found.files)
     ServerFile.record(described, in: &draft)
-    let ofTalhelper: Version? = versionOfTalhelper(draft, found)
-    draft.version = options.version ?? configuredVersion(draft) ?? ofTalhelper
-    draft.isVersionOfNodes = draft.version == nil
-    if draft.version == nil {
-      draft.version = oldestKubelet(draft) ?? described.compactMap(\.version).min()
-    }
-    if draft.version == nil,
-      !draft.found.contains(where: { $0.invocation.program == .kubeAPIServer })
-    {
-      draft.version = draft.requestedVersion
-    }
-    join(DescribedJoiner.versioned(described, given: options.version, ofTalhelper, draft), &draft)
+    readVersion(given: options.version, described, found, into: &draft)
+    join(DescribedJoiner.versioned(described, given: options.version, draft), &draft)
     if draft.version == nil { draft.version = oldestAPIServer(draft) ?? draft.requestedVersion }
     if let given = options.version, let shown = configuredVersion(draft) ?? oldestKubelet(draft),
       (given.major, given.minor) != (shown.major, shown.minor)

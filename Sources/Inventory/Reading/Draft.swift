@@ -73,6 +73,10 @@ struct Draft {
   var version: Version?
   /// Whether nothing but Node objects told the version.
   var isVersionOfNodes = false
+  /// The versions that files state for k3s, RKE2 and Talos.
+  var statedVersions: [StatedVersion] = []
+  /// The cluster's version, if Node objects show that it runs.
+  var runningVersion: Version?
 }
 
 /// A component as one input shows it, before what the other inputs say is joined to it.
