@@ -13,7 +13,12 @@ extension Paper {
     let longest = min(names.max() ?? 0, max(width - 56, 12))
     line(ink(" CLUSTERS", .bold) + ink("    this report covers the first one", .faint))
     for each in all {
-      let name = ending(of: visible(each.context.environment ?? ""), longest)
+      var name: String = visible(each.context.environment ?? "")
+      // `--cluster` needs the whole name.
+      if columns(name) > longest {
+        line("   " + name)
+        name = ""
+      }
       let score = each.shownScore.map { "\($0)/100" } ?? "n/a"
       var row = "   \(fitted(name, longest))  "
       row += ink(fitted(each.readiness.rawValue, 16), each.readiness.ink)
@@ -38,18 +43,6 @@ extension Paper {
     }
     if let note = audit.noteOnExitCode { paragraph(visible(note), indent: 3) }
     line()
-  }
-
-  /// The last folders of a path, as many as fit.
-  private func ending(of path: String, _ width: Int) -> String {
-    if columns(path) <= width { return path }
-    var parts = path.pieces("/")[...]
-    while parts.count > 1, columns("…/" + parts.joined(separator: "/")) > width {
-      parts.removeFirst()
-    }
-    let folders = "…/" + parts.joined(separator: "/")
-    // The addresses of clusters differ at their ends.
-    return columns(folders) <= width ? folders : "…" + path.suffix(max(1, width - 1))
   }
 
   /// What the inputs deploy from elsewhere, with the commands that bring it.
