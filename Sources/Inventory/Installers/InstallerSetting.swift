@@ -1,5 +1,6 @@
 public import Flags
 public import Kubernetes
+import Synchronization
 import Text
 import YAML
 
@@ -241,5 +242,22 @@ private enum YAMLText {
       text.first.map { !marks.contains($0) } ?? false && !text.contains(": ")
       && !text.contains(" #") && !text.hasSuffix(":")
     return isPlain ? text : quoted(text)
+  }
+}
+
+extension Cluster {
+  /// The documents that show which form of the installer's configuration is in use.
+  var installerDocuments: [Object] {
+    cache.installerDocuments.value {
+      configurations + objects("KubeadmControlPlane") + objects("KubeadmControlPlaneTemplate")
+    }
+  }
+
+  /// How the installer makes the changes, as a sentence, which is the same for all hosts.
+  public func installerSetting(_ changes: [OptionChange], of program: Program) -> String? {
+    if let known = cache.installerSettings.withLock({ $0[program]?[changes] }) { return known }
+    let sentence = installer?.setting(changes, of: program, in: installerDocuments, on: version)
+    cache.installerSettings.withLock { $0[program, default: [:]][changes] = .some(sentence) }
+    return sentence
   }
 }

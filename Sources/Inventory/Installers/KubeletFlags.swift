@@ -1,25 +1,9 @@
-public import Flags
+import Flags
 import Kubernetes
-import Synchronization
 public import Text
 import YAML
 
 extension Cluster {
-  /// The documents that show which form of the installer's configuration is in use.
-  private var installerDocuments: [Object] {
-    cache.installerDocuments.value {
-      configurations + objects("KubeadmControlPlane") + objects("KubeadmControlPlaneTemplate")
-    }
-  }
-
-  /// How the installer makes the changes, as a sentence, which is the same for all hosts.
-  public func installerSetting(_ changes: [OptionChange], of program: Program) -> String? {
-    if let known = cache.installerSettings.withLock({ $0[program]?[changes] }) { return known }
-    let sentence = installer?.setting(changes, of: program, in: installerDocuments, on: version)
-    cache.installerSettings.withLock { $0[program, default: [:]][changes] = .some(sentence) }
-    return sentence
-  }
-
   /// How the installer makes changes to the kubelet of a host, for a fault at a place.
   ///
   /// A flag overrides the configuration file, so an option that is a flag is changed as one
