@@ -56,7 +56,9 @@ public enum LiteralCredential {
     else { return false }
     switch kind {
     // Everybody may log in to a demonstration.
-    case .password: return words.first != "demo"
+    // The same goes for a box of Vagrant (developer.hashicorp.com/vagrant/docs/boxes/base).
+    case .password:
+      return words.first != "demo" && !(words.first == "ansible" && value == "vagrant")
     case .key:
       // Mapbox and Stripe issue these for browsers.
       if ["pk.eyJ", "pk_live_", "pk_test_", "phc_"].contains(where: value.hasPrefix) {
@@ -85,6 +87,13 @@ public enum LiteralCredential {
       }
       // So do `tlsSecret: shopTlsSecret`, and `AVP_SECRET=argocd:vault` of Argo CD's plugin for Vault.
       if name == "AVP_SECRET" || words.suffix(2) == ["tls", "secret"] && value.hasSuffix("Secret") {
+        return false
+      }
+      // `tlsSecret: wild2024` is too short for a certificate or a Docker configuration.
+      if words.last == "secret", ["tls", "pull"].contains(words.dropLast().last),
+        value.utf8.count < 32,
+        value.allSatisfy({ $0.isLowercase || $0.isNumber || "-.".contains($0) })
+      {
         return false
       }
       // `--token=TOKEN` waits for somebody, too.
