@@ -175,7 +175,7 @@ public enum ClusterReader {
           documents.append(clean)
         }
       default:
-        let clean = Redaction.swept(file)
+        let clean = draft.inputs.secrets.sweep(file)
         read.append(clean)
         if kind == .pem { CertificateReader.readKeys(file.bytes, placedIn: clean, into: &draft) }
         readText(clean, kind, into: &draft)

@@ -5,11 +5,11 @@ import YAML
 public struct InstallerCredentials: Sendable {
   /// Where the installer can read a credential instead.
   public enum Alternative: Sendable {
-    case substitution, hetznerVariables, ansibleVault, sshKey, userData, privateFile
+    case substitution, hetznerVariables, ansibleVault, vaultFile, sshKey, userData, privateFile
   }
 
   public let alternative: Alternative
-  public internal(set) var fields: [TakenCredential] = []
+  public private(set) var fields: [TakenCredential] = []
   /// The bytes to take out.
   private(set) var ranges: [Range<Int>] = []
 
@@ -56,6 +56,42 @@ public struct InstallerCredentials: Sendable {
       }
     }
     if fields.isEmpty { return nil }
+  }
+
+  /// From an untouched Ansible inventory in INI; nil for other files, and if it has none.
+  init?(ini file: SourceFile) {
+    let bytes = file.bytes
+    guard
+      bytes.holds("[kube") && AnsibleInventory.looksLike(bytes)
+        || ListedControlPlane.isInventory(bytes)
+    else { return nil }
+    alternative = .vaultFile
+    for found in NamedValues.found(in: bytes, bytes.indices) {
+      let start: Int = found.value.lowerBound
+      var value: ArraySlice<UInt8> = bytes[found.value]
+      let before: UInt8 = bytes[..<start].last ?? 0
+      // Without quotes, only a blank ends the value.
+      if !NamedValues.isQuote(before) { value = bytes[start...].prefix(256).prefix { $0 > 0x20 } }
+      let text = String(decoding: value, as: UTF8.self)
+      // The next variable follows an empty value.
+      if before == 0x20, text.holds("=") { continue }
+      guard Self.isOne(text, under: found.name) else { continue }
+      ranges.append(value.indices)
+      fields.append(
+        TakenCredential(name: found.name, location: file.location(at: start, length: value.count)))
+    }
+    if fields.isEmpty { return nil }
+  }
+
+  /// The same, with its places in the file from which the values have been taken out.
+  func placed(in clean: SourceFile) -> InstallerCredentials {
+    var copy = self
+    copy.fields = fields.map { (field: TakenCredential) -> TakenCredential in
+      let old = field.location
+      return TakenCredential(
+        name: field.name, location: clean.location(at: old.offset, length: old.length))
+    }
+    return copy
   }
 
   /// `authPass` only tells groups of routers apart (k0s, `VRRPInstance`), an access key is a user name,

@@ -75,8 +75,8 @@ enum Redaction {
   }
 
   /// The file without private keys, tokens and passwords in its text.
-  static func swept(_ file: SourceFile) -> SourceFile {
-    var ranges = textualSecrets(file.bytes) + passwordLines(file)
+  static func swept(_ file: SourceFile, and others: [Range<Int>] = []) -> SourceFile {
+    var ranges = textualSecrets(file.bytes) + passwordLines(file) + others
     // Quotes and backslashes decide where the words and lines of a systemd unit end.
     if file.path.hasSuffix(".service") || file.path.holds(".service.d/") {
       ranges = ranges.flatMap { (range: Range<Int>) -> [Range<Int>] in

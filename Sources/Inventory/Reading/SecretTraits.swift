@@ -17,6 +17,8 @@ public struct SecretTraits: Sendable {
   private var ofResources: [Location: [TakenCredential]] = [:]
   private var ofInstallers: [Location: InstallerCredentials] = [:]
   private var alerting: [Location: Node] = [:]
+  /// The credentials that stood in each Ansible inventory in INI.
+  public private(set) var ofInventories: [InstallerCredentials] = []
   /// The certificates in values that are taken out, because they hold a key or other text too.
   private(set) var certificates: [Location: [Certificate]] = [:]
 
@@ -103,6 +105,16 @@ public struct SecretTraits: Sendable {
     return a != b
   }
 
+  /// Notes the credentials of a file that is not YAML, and returns it without its secrets.
+  mutating func sweep(_ file: SourceFile) -> SourceFile {
+    let found = InstallerCredentials(ini: file)
+    let clean = Redaction.swept(file, and: found?.ranges ?? [])
+    if let found, !InstallerDocuments.isOnHost(file.path) {
+      ofInventories.append(found.placed(in: clean))
+    }
+    return clean
+  }
+
   /// `documents` are those of the file before its secrets were taken out, `clean` is the file after.
   mutating func read(_ documents: [Node], placedIn clean: SourceFile) {
     func place(_ node: Node) -> Location {
@@ -161,14 +173,8 @@ public struct SecretTraits: Sendable {
           else { continue }
           digests[place(secret).outermost] = SHA256.hex(bytes)
         }
-      } else if var found = InstallerCredentials(object) {
-        found.fields = found.fields.map { (field: TakenCredential) -> TakenCredential in
-          let old = field.location
-          return TakenCredential(
-            name: field.name,
-            location: Location(file: clean, offset: old.offset, length: old.length))
-        }
-        ofInstallers[place(object.node)] = found
+      } else if let found = InstallerCredentials(object) {
+        ofInstallers[place(object.node)] = found.placed(in: clean)
       } else if let fields = ResourceCredentials.found(in: object) {
         ofResources[place(object.node)] = fields.map {
           TakenCredential(name: $0.key, location: place($0.value))

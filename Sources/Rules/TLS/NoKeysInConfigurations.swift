@@ -89,7 +89,7 @@ extension TLS {
     judging: \.installerFiles
   ) { subject, _ in
     let (file, secrets) = (subject.object, subject.secrets)
-    let keys: [Node] = file.embeddedEncryptionKeys
+    let keys: [Node] = file?.embeddedEncryptionKeys ?? []
     var places: [Location] = secrets.map { $0.location }
     var details: [String] = secrets.map { $0.name?.ifValidName ?? "?" }
     var seen: Set<Location> = Set(places)
@@ -116,27 +116,35 @@ extension TLS {
         places: places
       ).listing(details.asDetails)
     if let alternative = subject.alternative {
-      let rest: String =
-        keys.isEmpty
-        ? "" : " Rotate the encryption key too, and keep the old one to restore earlier snapshots."
+      let rest = "Rotate the encryption key too, and keep the old one to restore earlier snapshots."
+      return verdict.advising(alternative.fix.adding(keys.isEmpty ? nil : rest))
+    }
+    if file?.kind == "KubesprayVariables" || file?.kind == "K3sAnsibleVariables" {
+      let caution: String =
+        file?.kind == "KubesprayVariables"
+        ? "Do not just overwrite kube_encrypt_token, because stored Secrets need the old key."
+        : "Change the server token with k3s token rotate, and keep the old one to restore earlier snapshots."
+      let hasKey: Bool = details.contains { (name: String) -> Bool in
+        name == "kube_encrypt_token"
+          || file?.kind == "K3sAnsibleVariables" && name.hasSuffix("token")
+      }
       return verdict.advising(
-        "\(alternative.advice) If others could read the file or its history, create new credentials, apply them, and then revoke the old ones.\(rest)"
-      )
+        InstallerCredentials.Alternative.ansibleVault.fix.adding(hasKey ? caution : nil))
     }
     // docs.k3s.io/cli/token and docs.rke2.io/security/token
-    if file.kind == "RancherConfiguration", names == "token" {
+    if file?.kind == "RancherConfiguration", names == "token" {
       return verdict.advising(
         "Use token-file, and keep that file outside the repository. If others could read the server token, run k3s token rotate (RKE2: rke2 token rotate), and restart each node with the new token. Keep the old one to restore earlier snapshots."
       )
     }
-    if file.kind == "RancherConfiguration",
+    if file?.kind == "RancherConfiguration",
       !secrets.contains(where: { $0.name == "token" || $0.name == "agent-token" })
     {
       return verdict.advising(
         "Move the values to a file in config.yaml.d on each host, outside the repository. If others could read them, create new credentials, restart each host's service with them, and then revoke the old ones."
       )
     }
-    guard file.group == "kubeadm.k8s.io" else { return verdict }
+    guard let file, file.group == "kubeadm.k8s.io" else { return verdict }
     // The reader has taken the values out, so an example looks like a real token.
     let neverExpires = file.node["bootstrapTokens"].items.contains {
       !(1...7 * 86400).contains($0["ttl"]?.text.flatMap(GoDuration.seconds) ?? 86400)
@@ -148,7 +156,11 @@ extension TLS {
 }
 
 extension InstallerCredentials.Alternative {
-  fileprivate var advice: String {
+  fileprivate var fix: Fix {
+    "\(advice) If others could read the file or its history, create new credentials, apply them, and then revoke the old ones."
+  }
+
+  private var advice: String {
     let hide =
       "encrypt the file with SOPS and decrypt it before use, or keep it outside the repository."
     switch self {
@@ -161,6 +173,9 @@ extension InstallerCredentials.Alternative {
       return
         "Use the environment variables HCLOUD_TOKEN and ETCD_S3_SECRET_KEY instead of hetzner_token and s3_secret_key. For other credentials, \(hide)"
     case .ansibleVault: return "Encrypt each value with ansible-vault encrypt_string."
+    // An encrypted value needs the YAML tag !vault.
+    case .vaultFile:
+      return "Move the values to group_vars or host_vars, and encrypt them with ansible-vault."
     case .sshKey: return "Log in to hosts with privateKeyPath. For other credentials, \(hide)"
     case .userData:
       return "Let the nodes read the values from AWS Secrets Manager with their IAM role."
@@ -171,19 +186,19 @@ extension InstallerCredentials.Alternative {
 
 /// The configuration of an installer, with the secrets of all its documents.
 private struct InstallerFile: Subject {
-  /// The first document with a secret, if there is one.
-  var object: Object
+  /// The first document with a secret, if there is one; nil for an inventory in INI.
+  var object: Object?
+  var location: Location
   var secrets: [TakenCredential] = []
   var alternative: InstallerCredentials.Alternative?
 
-  var title: String { object.title }
-  var location: Location { object.location }
+  var title: String { object?.title ?? "AnsibleInventory" }
   var apiObject: Object? { object }
 
   mutating func add(_ document: Object) {
-    if secrets.isEmpty { object = document }
+    if secrets.isEmpty { (object, location) = (document, document.location) }
     let start =
-      document.kind == object.kind || document.apiVersion.isEmpty ? "" : document.kind + "."
+      document.kind == object?.kind || document.apiVersion.isEmpty ? "" : document.kind + "."
     // With encrypted_regex, SOPS leaves all other fields as they are.
     for secret in document.takenSecrets where secret.name?.hasPrefix("sops.") != true {
       secrets.append(
@@ -204,17 +219,25 @@ extension Cluster {
     for object in all + others {
       if let own = inputs.secrets.credentials(ofInstaller: object.node) {
         found.append(
-          InstallerFile(object: object, secrets: own.fields, alternative: own.alternative))
+          InstallerFile(
+            object: object, location: object.location, secrets: own.fields,
+            alternative: own.alternative))
       } else if object.isSharedInstallerFile {
         // Each document of kubeadm has tokens with a lifetime of their own.
         let last: Object? = found.last?.object
         if last?.file !== object.file || last?.group != "" || !object.group.isEmpty {
-          found.append(InstallerFile(object: object))
+          found.append(InstallerFile(object: object, location: object.location))
         }
         found[found.count - 1].add(object)
       } else if !object.embeddedEncryptionKeys.isEmpty, isInRepository(object) {
-        found.append(InstallerFile(object: object))
+        found.append(InstallerFile(object: object, location: object.location))
       }
+    }
+    for own in inputs.secrets.ofInventories {
+      guard let place = own.fields.first?.location else { continue }
+      found.append(
+        InstallerFile(
+          object: nil, location: place, secrets: own.fields, alternative: own.alternative))
     }
     return found
   }
