@@ -122,7 +122,7 @@ enum InstallerDocuments {
       "cluster.etcd.extraArgs", "cluster.network.podSubnets", "cluster.network.serviceSubnets",
       "cluster.allowSchedulingOnControlPlanes", "cluster.secretboxEncryptionSecret",
       "machine.sysctls", "machine.features.kubePrism", "machine.features.hostDNS",
-      "machine.time.servers", "machine.kernel.modules",
+      "machine.time.servers", "machine.kernel.modules", "machine.registries.config",
     ]
     return signs.contains { node.at($0) != nil }
   }

@@ -101,7 +101,7 @@ public struct InstallerCredentials: Sendable {
   ]
   /// The fields with lines of configuration.
   private static let texts: [String] = [
-    "values", "config", "containerdConfigPatches", "environment",
+    "values", "config", "containerdConfigPatches", "environment", "overrideBootstrapCommand",
   ]
 
   private static func alternative(for object: ListedObject) -> Alternative? {
@@ -113,6 +113,8 @@ public struct InstallerCredentials: Sendable {
     case "k0s.k0sproject.io", "kops.k8s.io", "kind.x-k8s.io": return .privateFile
     // OpenShift's install-config.yaml
     case "v1": return object.kind.isEmpty && node["baseDomain"] != nil ? .privateFile : nil
+    // Talos, `RegistryAuthConfigV1Alpha1`
+    case "v1alpha1": return object.kind == "RegistryAuthConfig" ? .privateFile : nil
     case "": break
     default: return nil
     }
@@ -151,7 +153,7 @@ public struct InstallerCredentials: Sendable {
   }
 
   /// Whether it is `user:password` in Base64. OKD needs no login, and people give it `id:pass`.
-  private static func isEncodedLogin(_ word: Substring) -> Bool {
+  static func isEncodedLogin(_ word: Substring) -> Bool {
     let bytes: [UInt8] = (Base64.decode(String(word).utf8) ?? []).filter { $0 != 0x0A }
     guard let colon = bytes.firstIndex(of: UInt8(ascii: ":")), bytes.count - colon > 8,
       bytes.allSatisfy({ $0 < 0x7F })

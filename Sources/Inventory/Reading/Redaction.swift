@@ -160,6 +160,11 @@ enum Redaction {
       keyed(node, &ranges, &harmless) {
         secretKeys.words.contains($0) || LiteralCredential.speaks($0)
       }
+      // Talos, `RegistryAuthConfig`
+      for registry in node.at("machine.registries.config").entries {
+        guard let login = registry.value["auth"]["auth"], let text = login.text else { continue }
+        if InstallerCredentials.isEncodedLogin(text[...]) { add(login, &ranges) }
+      }
       k3sTexts(K3sAnsible.variables(in: node, path: node.location.path), &ranges)
     case "Kustomization":
       for variable in ResourceCredentials.found(in: object) ?? [] { add(variable.value, &ranges) }

@@ -131,6 +131,9 @@ extension TLS {
       return verdict.advising(
         InstallerCredentials.Alternative.ansibleVault.fix.adding(hasKey ? caution : nil))
     }
+    if secrets.allSatisfy({ $0.name?.hasPrefix("machine.registries.") == true }) {
+      return verdict.advising(InstallerCredentials.Alternative.privateFile.fix)
+    }
     // docs.k3s.io/cli/token and docs.rke2.io/security/token
     if file?.kind == "RancherConfiguration", names == "token" {
       return verdict.advising(
@@ -224,7 +227,7 @@ extension Cluster {
             alternative: own.alternative))
       } else if object.isSharedInstallerFile {
         // Each document of kubeadm has tokens with a lifetime of their own.
-        let last: Object? = found.last?.object
+        let last: Object? = found.last?.alternative == nil ? found.last?.object : nil
         if last?.file !== object.file || last?.group != "" || !object.group.isEmpty {
           found.append(InstallerFile(object: object, location: object.location))
         }
