@@ -4,7 +4,7 @@ extension CommandTests {
   @Test func aCredentialInATextOfAnInstallerIsNamed() throws {
     try expectPhraseInSecondVariant(
       """
-      contains adminPassword in plain text
+      has a plain-text value for adminPassword
       -- k0s.yaml
       apiVersion: k0s.k0sproject.io/v1beta1
       kind: ClusterConfig

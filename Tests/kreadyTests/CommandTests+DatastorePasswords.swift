@@ -3,13 +3,13 @@ import Testing
 extension CommandTests {
   @Test(arguments: [
     """
-    contains datastore-endpoint in plain text
+    has a plain-text value for datastore-endpoint
     -- k3s/config.yaml
     tls-san: [api.shop.io]
     datastore-endpoint: "mysql://k3s:⟨<password>¦/Xk29fjq81Lm⟩@tcp(db)/k3s"
     """,
     """
-    contains datastore-endpoint in plain text
+    has a plain-text value for datastore-endpoint
     -- k3s/config.yaml
     tls-san: [api.shop.io]
     datastore-endpoint: "mysql://k3s:⟨<password>¦Xk29<fjq81Lm⟩@tcp(db)/k3s"

@@ -10,7 +10,7 @@ extension CommandTests {
   func aDatastoreIsASecretOnlyWithItsPassword(_ endpoint: String) throws {
     try expectPhraseInSecondVariant(
       """
-      contains datastore-endpoint in plain text
+      has a plain-text value for datastore-endpoint
       -- k3s/config.yaml
       tls-san: [api.shop.io]
       write-kubeconfig-mode: "0600"

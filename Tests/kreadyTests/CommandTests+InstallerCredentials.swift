@@ -21,7 +21,7 @@ extension CommandTests {
       hosts: [{role: controller, ssh: {address: 10.0.0.1}}]
       k0s: {config: {spec: {storage: {kine: {dataSource: "mysql://root:⟨$DB¦Xk29fjq81Lm⟩@tcp(db)/k"}}}}}
 
-    contains password in plain text
+    has a plain-text value for password
     -- k0s.yaml
     apiVersion: k0s.k0sproject.io/v1beta1
     kind: ClusterConfig
@@ -30,7 +30,7 @@ extension CommandTests {
       network: {controlPlaneLoadBalancing: {keepalived: {vrrpInstances: [{authPass: Rb4Tn1Vd}]}}}
       extensions: {helm: {repositories: [{password: ⟨your-password¦Xk29fjq81Lm⟩}]}}
 
-    contains secret_key in plain text
+    has a plain-text value for secret_key
     -- cluster.yml
     nodes: [{address: 10.0.0.1, role: [controlplane, etcd]}]
     services: {etcd: {backup_config: {s3backupconfig: {secret_key: ⟨S3_SECRET_KEY¦Xk29fjq81Lm⟩}}}}
@@ -41,18 +41,18 @@ extension CommandTests {
     k3s_version: v1.32.0+k3s1
     masters_pool: {instance_count: 3}
 
-    contains password in plain text
+    has a plain-text value for password
     -- k3s/registries.yaml
     configs: {r.shop.io: {auth: {username: shop, password: "⟨{{ password }}¦Xk29fjq81Lm⟩"}}}
 
-    contains pullSecret in plain text
+    has a plain-text value for pullSecret
     -- install-config.yaml
     apiVersion: v1
     baseDomain: shop.io
     metadata: {name: shop}
     pullSecret: '{"auths":{"r.shop.io":{"auth":"⟨aWQ6cGFzcwo=¦aWQ6WGsyOWZqcTgxTG0=⟩"}}}'
 
-    contains S3_SECRET_ACCESS_KEY in plain text
+    has a plain-text value for S3_SECRET_ACCESS_KEY
     -- cluster.yaml
     apiVersion: kops.k8s.io/v1alpha2
     kind: Cluster

@@ -3,7 +3,7 @@ import Testing
 extension CommandTests {
   @Test(arguments: [
     """
-    contains an encryption key and password in plain text
+    has an encryption key and a plain-text value for password
     -- cluster.yml
     nodes: [{address: 10.0.0.1, role: [controlplane, etcd]}]
     private_registries: [{password: ⟨your-password¦Xk29fjq81Lm⟩}]

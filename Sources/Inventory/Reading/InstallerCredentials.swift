@@ -22,20 +22,23 @@ public struct InstallerCredentials: Sendable {
       !InstallerDocuments.isOnHost(object.node.location.path)
     else { return nil }
     self.alternative = alternative
-    var pending: [(key: String, node: Node)] = [("", object.node)]
+    var pending: [(key: String, node: Node, owner: String)] = [("", object.node, "")]
     // The token of k3d is for a local cluster.
     if object.apiVersion.hasPrefix("k3d.io/") {
       guard let registries = object.node["registries"] else { return nil }
-      pending = [("", registries)]
+      pending = [("", registries, "")]
     }
     var seen: Set<Location> = []
     var steps = 0
-    while let (key, node) = pending.popLast(), steps + pending.count < 100_000 {
+    while let (key, node, owner) = pending.popLast(), steps + pending.count < 100_000 {
       steps += 1
-      for item in node.items.reversed() { pending.append((key, item)) }
+      for item in node.items.reversed() { pending.append((key, item, owner)) }
+      // The name of a chart or a host, or else the nearest key that says what the settings are for.
+      let label: String? = node["value"] == nil ? node["name"]?.string : nil
+      let inner: String = label ?? (Self.sections.contains(key) ? owner : key)
       for entry in node.entries.reversed() where !Self.ignored.contains(entry.key) {
         let variable: String? = entry.key == "value" ? node["name"]?.string : nil
-        pending.append((variable ?? entry.key, entry.value))
+        pending.append((variable ?? entry.key, entry.value, inner))
       }
       guard let text = node.text, !seen.contains(node.location) else { continue }
       let count = ranges.count
@@ -52,6 +55,7 @@ public struct InstallerCredentials: Sendable {
       }
       if ranges.count > count {
         seen.insert(node.location)
+        if !owner.isEmpty, owner.utf8.allSatisfy(NamedValues.isNameByte) { name += " of \(owner)" }
         fields.append(TakenCredential(name: name, location: node.location))
       }
     }
@@ -98,6 +102,10 @@ public struct InstallerCredentials: Sendable {
   /// and `embeddedEncryptionKeys` reads `custom_config`.
   private static let ignored: [String] = [
     "sops", "metadata", "taints", "authPass", "access_key", "s3_access_key", "custom_config",
+  ]
+  /// The keys that name no component.
+  private static let sections: [String] = [
+    "all", "auth", "config", "env", "spec", "values", "vars",
   ]
   /// The fields with lines of configuration.
   private static let texts: [String] = [

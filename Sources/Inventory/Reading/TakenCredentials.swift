@@ -23,6 +23,22 @@ public struct TakenCredential: Sendable {
 }
 
 extension Node {
+  /// The strings in it, in their order, each with its keys: `redis.auth.password`.
+  public var stringsWithPaths: [(node: Node, path: String)] {
+    var found: [(node: Node, path: String)] = []
+    var pending: [(node: Node, path: String)] = [(self, "")]
+    var left = 100_000
+    while let (node, path) = pending.popLast(), left > 0 {
+      left -= 1
+      for item in node.items.reversed() { pending.append((item, path)) }
+      for entry in node.entries.reversed() {
+        pending.append((entry.value, path.isEmpty ? entry.key : "\(path).\(entry.key)"))
+      }
+      if node.string != nil { found.append((node, path)) }
+    }
+    return found
+  }
+
   /// Where the values stand that `enabled: false` switches off, if this is a block of YAML text.
   public var switchedOffValues: [Range<Int>] {
     guard text?.holds("enabled:") == true else { return [] }
@@ -170,14 +186,7 @@ extension Object {
   /// The secrets that the reader took out of the document, by their paths.
   public var takenSecrets: [TakenCredential] {
     var found: [TakenCredential] = []
-    var pending: [(node: Node, path: String)] = [(node, "")]
-    var left = 100_000
-    while let (node, path) = pending.popLast(), left > 0 {
-      left -= 1
-      for item in node.items.reversed() { pending.append((item, path)) }
-      for entry in node.entries.reversed() {
-        pending.append((entry.value, path.isEmpty ? entry.key : "\(path).\(entry.key)"))
-      }
+    for (node, path) in node.stringsWithPaths {
       guard let text = node.string else { continue }
       // A private key keeps its first and last lines.
       let isKey =

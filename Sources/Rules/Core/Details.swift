@@ -31,10 +31,14 @@ extension String {
   }
 }
 
+extension TakenCredential {
+  /// Its name, without the file or component of `password of app.ini`.
+  var key: String? { name?.pieces(around: " of ").first.map { String($0) } }
+}
+
 extension [TakenCredential] {
-  /// Their names, without the file of `password of app.ini`.
   var details: [String] {
-    let names: [String] = map { String($0.name?.pieces(around: " of ").first ?? "unnamed") }
+    let names: [String] = map { $0.key ?? "unnamed" }
     return names.asDetails
   }
 }

@@ -91,7 +91,7 @@ extension TLS {
     let (file, secrets) = (subject.object, subject.secrets)
     let keys: [Node] = file?.embeddedEncryptionKeys ?? []
     var places: [Location] = secrets.map { $0.location }
-    var details: [String] = secrets.map { $0.name?.ifValidName ?? "?" }
+    var details: [String] = secrets.map { $0.key?.ifValidName ?? "?" }
     var seen: Set<Location> = Set(places)
     for key in keys where seen.insert(key.location).inserted {
       places.append(key.location)
@@ -111,7 +111,7 @@ extension TLS {
     var named: Set<String> = []
     let names = secrets.compactMap(\.name).filter { named.insert($0).inserted }.shortList(3)
     let start: String = keys.isEmpty || subject.alternative == nil ? "" : "an encryption key and "
-    let verdict = Verdict.fails("contains \(start)\(names) in plain text", at: first.location)
+    let verdict = Verdict.fails("has \(start)a plain-text value for \(names)", at: first.location)
       .covering(
         places: places
       ).listing(details.asDetails)
