@@ -44,9 +44,11 @@ extension Cluster {
   /// One without a selector may be a patch. With a configuration from a URL, kustomize may change labels
   /// and replace vars.
   func isFinalRollout(_ object: Object) -> Bool {
-    guard object.kind == "Rollout", object.template != nil, object.spec["selector"].given != nil,
+    guard object.kind == "Rollout", let pod = object.template, object.spec["selector"].given != nil,
       object.spec["workloadRef"].given == nil
     else { return false }
-    return object.file.origins == nil || !(hasRemoteConfigurations || hasRemoteComponents)
+    if object.file.origins != nil { return !(hasRemoteConfigurations || hasRemoteComponents) }
+    // Only a patch leaves out both the labels and an image.
+    return !pod.labels.isEmpty || pod.containers.allSatisfy { $0.image != nil }
   }
 }
