@@ -9,7 +9,7 @@ extension CommandTests {
       apiVersion: v1
       kind: ConfigMap
       metadata: {name: trim, namespace: nodes}
-      data: {run: "⟨ls¦chroot⟩ /host /sbin/fstrim -a"}
+      data: {run: "⟨ls¦chroot⟩ /host /sbin/fstrim -a", unused: chroot /host sh}
       ---
       apiVersion: batch/v1
       kind: CronJob

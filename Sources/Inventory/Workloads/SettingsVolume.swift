@@ -185,4 +185,34 @@ extension Cluster {
       return texts
     }
   }
+
+  /// The files from ConfigMaps that a container mounts and names in its command, without comments.
+  public func scripts(of container: Container, in workload: Workload) -> [String] {
+    var named: Set<String> = []
+    for argument in container.arguments {
+      for word in (argument.text ?? "").pieces(atAnyOf: " \t\n;&|<'\"/") {
+        named.insert(String(word))
+      }
+    }
+    var found: [String] = []
+    for mount in container.volumeMounts {
+      let only: String? = mount["subPath"].given?.text
+      for source in settingsVolume(of: mount, in: workload)?.sources ?? []
+      where source.kind == "ConfigMap" {
+        guard let map = referenced("ConfigMap", source.name, from: workload.object) else {
+          continue
+        }
+        var paths: [String: String] = [:]
+        for item in source.items { paths[item["key"]?.text ?? ""] = item["path"]?.text }
+        for entry in map.node["data"].entries {
+          var file: String? = paths.isEmpty ? entry.key : paths[entry.key]
+          if let only { file = file == only ? mount["mountPath"]?.text : nil }
+          if let file, named.contains(String(file.lastPiece("/"))), let text = entry.value.text {
+            found.append(text.withoutComments)
+          }
+        }
+      }
+    }
+    return found
+  }
 }
