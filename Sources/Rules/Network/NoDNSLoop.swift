@@ -44,6 +44,22 @@ extension Network {
         .:53 {
             forward . 127.0.0.1:5353
         }
+      # passes: another server listens on this address
+      -- ConfigMap kube-system/coredns --
+      data.Corefile: |
+        .:53 {
+            forward . 127.0.0.1
+            bind 169.254.20.10
+        }
+      # fails: only the other block is bound
+      -- ConfigMap kube-system/coredns --
+      data.Corefile: ↓|
+        corp.example:53 {
+            bind 169.254.20.10
+        }
+        .:53 {
+            forward . 127.0.0.1
+        }
       # fails: all other names stay in the zone
       -- ConfigMap kube-system/coredns --
       data.Corefile: ↓|
@@ -79,9 +95,12 @@ extension Network {
       }.compactMap { $0.object.spec["clusterIP"]?.text }.map(IPAddress.shortened))
     // The block of another zone may rewrite its names, and pass them on to the main block.
     var (isOfZone, isRenamed) = (false, false)
-    for line in text.pieces(where: \.isNewline) {
+    let lines: [[Substring]] = text.pieces(where: \.isNewline).map {
+      (line: Substring) -> [Substring] in
       let code: Substring = line.prefix { $0 != "#" }
-      let words = code.pieces { $0 == " " || $0 == "\t" }
+      return code.pieces { $0 == " " || $0 == "\t" }
+    }
+    for (words, bound) in zip(lines, boundAddresses(at: lines)) {
       if words.last == "{", words[0].contains(where: { $0 == "." || $0 == ":" }) {
         (isOfZone, isRenamed) = (!words[0].hasPrefix(".") && !words[0].holds("/."), false)
       }
@@ -102,12 +121,32 @@ extension Network {
           (endpoint.port ?? "53") == "53"
         else { continue }
         let server: String = endpoint.host
-        if endpoint.isLoopback && IPAddress(server) != nil || own.contains(server) {
+        let listens: Bool =
+          bound.isEmpty || !bound.isDisjoint(with: [server, "lo", "0.0.0.0", "::"])
+        if listens && endpoint.isLoopback && IPAddress(server) != nil || own.contains(server) {
           return .fails("forwards queries to \(server), which is CoreDNS itself", at: node.location)
         }
       }
     }
     return .passes
+  }
+
+  /// For each line, what its server block binds; nothing means all addresses (coredns.io/plugins/bind).
+  private static func boundAddresses(at lines: [[Substring]]) -> [Set<String>] {
+    var found: [Set<String>] = []
+    var bound: Set<String> = []
+    var depth = 0
+    for (index, words) in lines.enumerated() {
+      if words.first == "bind" {
+        for word in words.dropFirst() { bound.insert(IPAddress.shortened(String(word))) }
+      }
+      if words.last == "{" { depth += 1 }
+      if words.first == "}" { depth -= 1 }
+      if depth > 0, index + 1 < lines.count { continue }
+      while found.count <= index { found.append(bound) }
+      bound = []
+    }
+    return found
   }
 
   private static func asksClusterDNS(_ workload: Workload) -> Bool {
