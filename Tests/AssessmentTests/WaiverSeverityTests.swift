@@ -14,6 +14,7 @@ import Text
   @Test(arguments: [
     ("severity=medium", true, 1), ("severity=medium", false, 0), ("severity=high", true, 1),
     ("severity=low", true, 0), ("severity=meduim", true, 0), ("", false, 1),
+    ("needed severity=medium", false, 0), ("we page on severity=critical", false, 1),
   ])
   func aCommentAcceptsNothingAboveItsSeverity(_ limit: String, _ isLowered: Bool, _ count: Int) {
     let file = SourceFile(

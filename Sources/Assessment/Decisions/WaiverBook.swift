@@ -50,6 +50,9 @@ struct WaiverBook {
   private static func problem(_ waiver: Waiver, _ rule: Rule, _ now: Timestamp) -> String? {
     if waiver.reason.isEmpty { return "no reason" }
     if waiver.isInline, waiver.reason.hasPrefix("severity=") { return "unknown severity" }
+    if waiver.isInline, waiver.severity == nil, waiver.hasLimitInReason {
+      return "the severity must come before the reason"
+    }
     if waiver.isInline, rule.severity == .critical {
       return "critical findings can be waived only in a file named with --waivers"
     }
@@ -179,6 +182,15 @@ private struct Acceptance {
 }
 
 extension Waiver {
+  /// Whether its author meant to limit it. `severity=critical` limits nothing, and is a label of alerts.
+  fileprivate var hasLimitInReason: Bool {
+    reason.pieces(atAnyOf: " ,.()").contains { (word: Substring) -> Bool in
+      guard word.hasPrefix("severity="), let limit = Severity(rawValue: String(word.dropFirst(9)))
+      else { return false }
+      return limit != .critical
+    }
+  }
+
   /// Whether its author meant it to end, as with `expires: 2027-03-31`.
   fileprivate var hasEndInReason: Bool {
     let words: [Substring] = reason.lowercased().pieces(atAnyOf: " =:,.()")
