@@ -37,6 +37,26 @@ enum K3sAnsible {
     return names
   }
 
+  /// The variable with the options of a program, as a sentence calls it; nil if neither is in use.
+  /// Flags take precedence over the file (docs.k3s.io/installation/configuration).
+  static func variable(for program: Program, in configurations: [Object]) -> String? {
+    var (hasFile, hasFlags, hasOwnFlag) = (false, false, false)
+    let flag: String = "--\(program.rawValue)-arg"
+    for object in configurations where object.kind == InstallerDocuments.k3sAnsible {
+      let group: Node? = variables(in: object.node, path: object.file.path)
+      if group["server_config_yaml"] != nil { hasFile = true }
+      guard let flags = group["extra_server_args"] else { continue }
+      hasFlags = true
+      if words(flags).contains(where: { $0.text.hasPrefix(flag) }) { hasOwnFlag = true }
+    }
+    let isOnWorkers: Bool = program == .kubelet || program == .kubeProxy
+    if hasFile, !hasOwnFlag {
+      return "server_config_yaml" + (isOnWorkers ? " (agent_config_yaml for workers)" : "")
+    }
+    guard hasFlags else { return nil }
+    return "the flags in extra_server_args" + (isOnWorkers ? " (extra_agent_args for workers)" : "")
+  }
+
   static func read(_ draft: Draft) -> [DescribedComponent] {
     setups(draft.configurations).flatMap(RancherReader.components).compactMap(\.withoutDefaults)
   }

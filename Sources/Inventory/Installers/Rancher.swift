@@ -18,14 +18,17 @@ enum K3s: InstallerFacts {
       || component.program == .etcd && setting.value.hasPrefix("[")
   }
 
-  static func options(of program: Program, in _: [Object] = []) -> OptionMapping? {
-    Rancher.options(
-      of: program, in: "/etc/rancher/k3s/config.yaml",
+  static func options(of program: Program, in configurations: [Object] = []) -> OptionMapping? {
+    let variable: String? = K3sAnsible.variable(for: program, in: configurations)
+    return Rancher.options(
+      of: program, in: variable ?? "/etc/rancher/k3s/config.yaml",
       apiServer: [
         "encryption-provider-config": .on(
           "secrets-encryption", "/var/lib/rancher/k3s/server/cred/encryption-config.json")
       ],
-      step: "run systemctl restart k3s (k3s-agent on workers), one host at a time")
+      step: variable == nil
+        ? "run systemctl restart k3s (k3s-agent on workers), one host at a time"
+        : "apply it with Ansible, one server at a time (k3s-ansible: playbooks/upgrade.yml)")
   }
 }
 
