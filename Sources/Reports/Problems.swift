@@ -237,7 +237,8 @@ extension Problem {
   var consequence: String? {
     guard let effect = effects.first else { return nil }
     let more = effects.count > 1 ? " and \(effects.count - 1) more" : ""
-    return "This also causes: \(effect.problem)\(more)."
+    let verb: String = includesEffects ? "includes" : "also causes"
+    return "This \(verb): \(effect.problem)\(more)."
   }
 
   /// The first place, and how many more there are: ` and 3 more places`.
