@@ -14,6 +14,8 @@ public enum Urgency: Int, Sendable, Comparable {
   case irreversible
   /// One failure takes something down.
   case fragile
+  /// Anyone who can connect gets in, without a vulnerability or a stolen credential.
+  case unguarded
   /// Somebody gets in.
   case open
   case other

@@ -13,6 +13,8 @@ import Testing
     ("objects/valid-names", "network/dns-allowed"),
     ("network/ingress-secrets", "workloads/replicas"),
     ("versions/loadable-configurations", "etcd/quorum-size"),
+    ("network/no-open-servers", "pods/no-sensitive-host-paths"),
+    ("pods/database-authentication", "pods/root-user"),
   ])
   func whatHurtsComesBeforePrecautions(_ first: String, _ second: String) throws {
     let urgencies = try [first, second].map { id in

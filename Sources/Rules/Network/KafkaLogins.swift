@@ -8,7 +8,7 @@ extension Network {
     "network/kafka-logins",
     title: "External Kafka listeners require authentication",
     problem: "Kafka is exposed without authentication",
-    severity: .high,
+    severity: .high, urgency: .unguarded,
     why: """
       A listener without authentication accepts every client. Unless authorization is enabled, \
       anyone who can connect can read, write and delete all topics.

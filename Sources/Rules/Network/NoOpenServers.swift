@@ -8,7 +8,7 @@ extension Network {
     "network/no-open-servers",
     title: "Externally reachable servers accept commands only after a login",
     problem: "Anyone can control an exposed server",
-    severity: .high,
+    severity: .high, urgency: .unguarded,
     why: """
       Anyone who can connect to an Argo server in auth mode server can run containers with its \
       permissions, and attackers scan for such servers (GHSA-rc7p-gmvh-xfx2). Anyone can delete \

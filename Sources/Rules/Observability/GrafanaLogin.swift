@@ -5,7 +5,7 @@ extension Observability {
     "observability/grafana-login",
     title: "Anonymous Grafana users are not administrators",
     problem: "Anonymous users are Grafana administrators",
-    severity: .high, urgency: .open,
+    severity: .high, urgency: .unguarded,
     why: """
       Anyone who can reach Grafana can change dashboards, alerts and users, and can query \
       everything in its data sources. They can also send data source credentials to another address.

@@ -8,7 +8,7 @@ extension RBAC {
     "rbac/argocd-login",
     title: "Argo CD grants no administrator access without a login",
     problem: "Everyone is an Argo CD administrator",
-    severity: .high,
+    severity: .high, urgency: .unguarded,
     why: """
       Anyone who can reach argocd-server, including other pods, can deploy anything with Argo CD's \
       permissions, which are cluster-admin by default.
