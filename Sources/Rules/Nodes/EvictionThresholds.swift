@@ -71,6 +71,9 @@ extension Nodes {
       evictionHard: {memory.available: ↓200Mi}
       evictionSoft: {nodefs.available: 15%}
       evictionSoftGracePeriod: {nodefs.available: 1m}
+      # fails, mitigated: the default of k3s
+      -- hosts/w-1/etc/rancher/k3s/config.yaml --
+      ↓server: https://api.example:6443
       """,
     judging: \.kubelets
   ) { kubelet, cluster in
@@ -107,6 +110,10 @@ extension Nodes {
           + thresholds.map { "\($0.key)<\($0.value)" }.joined(separator: ",") + "."
         : "Set evictionHard to {"
           + thresholds.map { "\($0.key): \($0.value)" }.joined(separator: ", ") + "}."
+      // They set thresholds only for disks (k3s, pkg/daemons/agent/agent.go).
+      let isAsShipped: Bool =
+        (cluster.installer == .k3s || cluster.installer == .rke2)
+        && missing == ["memory.available"] && set[first] == nil
       let entry = option.values.first { $0.value.hasPrefix(first) } ?? option.values.first
       return .fails(
         "has no \(isSoft ? "hard " : "")eviction threshold for \(names): \(reason)",
@@ -116,6 +123,7 @@ extension Nodes {
             ? "Check the free disk space first: a node below these values evicts pods immediately."
             : nil)
       ).mitigated(by: isSoft ? "evictionSoft evicts pods after a grace period" : nil)
+        .mitigated(by: isAsShipped ? "this distribution has none by default" : nil)
         .listing(missing)
     }
   }
