@@ -114,6 +114,14 @@ import Text
     #expect(audit.outcomes.map(\.rule.id) == ["one/a"])
   }
 
+  @Test func headlinesHaveTheOrderOfProblems() {
+    let audit = Made.audit([
+      Made.rule("one/risk", .high, passed: 0, failed: 1),
+      Made.rule("objects/broken", .high, passed: 0, failed: 1),
+    ])
+    #expect(audit.headlines.first?.rule?.id == "objects/broken")
+  }
+
   @Test func headlinesTellTheWorstTwoRules() {
     let audit = Made.audit([
       Made.rule("one/high", .high, passed: 0, failed: 1),

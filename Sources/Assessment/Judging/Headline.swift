@@ -24,7 +24,7 @@ public struct Headline: Sendable {
     return inputs.unrecognised.map { visible("Skipped \($0.path.shownPath): \($0.reason).") }
   }
 
-  /// The headlines: one for each of the two most severe rules with findings, or a general one.
+  /// The headlines: one for each of the first two critical or high problems, or a general one.
   static func sentences(_ audit: Audit) -> [Headline] {
     if audit.readiness == .notAudited {
       if audit.choice.notChosen > 0, audit.context.inputs.objects > 0 {
@@ -39,10 +39,11 @@ public struct Headline: Sendable {
       return ([text] + reasons(audit.context.inputs)).map { Headline(text: $0, rule: nil) }
     }
     var headlines: [Headline] = []
-    let open = audit.findings.filter { $0.state == .open }
-    for finding in open where finding.severity >= .high {
-      if headlines.contains(where: { $0.rule?.id == finding.rule.id }) { continue }
-      let more = othersNote(of: open.count { $0.rule.group == finding.rule.group })
+    for problem in audit.problems where problem.severity >= .high {
+      guard let finding = problem.findings.first,
+        !headlines.contains(where: { $0.rule?.id == problem.rule.id })
+      else { continue }
+      let more = othersNote(of: problem.findings.count)
       let sentence = finding.shownSubject + finding.separator + finding.message
       let text = "\(sentence)\(more). \(firstSentence(finding.why))."
       headlines.append(Headline(text: text, rule: finding.rule))
