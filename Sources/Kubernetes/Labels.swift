@@ -28,5 +28,6 @@ public struct Labels: Sendable {
     "jobset.sigs.k8s.io/replicatedjob-name", "jobset.sigs.k8s.io/job-index",
     "leaderworkerset.sigs.k8s.io/name", "leaderworkerset.sigs.k8s.io/worker-index",
     "leaderworkerset.sigs.k8s.io/group-index", "vault-active", "openbao-active",
+    "apps.kruise.io/cloneset-instance-id", "lifecycle.apps.kruise.io/state",
   ]
 }

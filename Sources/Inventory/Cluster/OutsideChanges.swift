@@ -83,18 +83,20 @@ extension Object {
   /// leave pods alone, so that an operator may make more of it than is written.
   var mayMakeOthers: Bool {
     let group = self.group
-    if !group.contains(".") || group.hasSuffix(".k8s.io") || isPlainRollout {
+    if !group.contains(".") || group.hasSuffix(".k8s.io") || isPlainWorkload {
       return false
     }
     // A Route of Knative creates Services.
     return !Self.passiveKinds.contains(kind) && group != "route.openshift.io"
   }
 
-  /// Whether it is an Argo Rollout whose pods are all as its template says (argo-rollouts.readthedocs.io,
+  /// Whether it is a custom workload whose pods are all as its template says (argo-rollouts.readthedocs.io,
   /// "Ephemeral Metadata" and "Experiment CRD"). What kustomize changes in one depends on a
   /// configuration that is usually loaded from a URL.
-  private var isPlainRollout: Bool {
-    guard kind == "Rollout", template != nil, file.origins == nil else { return false }
+  private var isPlainWorkload: Bool {
+    guard ["Rollout", "DeploymentConfig", "CloneSet"].contains(kind), template != nil,
+      file.origins == nil
+    else { return false }
     let strategy: Node? = spec["strategy"]["canary"].given ?? spec["strategy"]["blueGreen"]
     return !strategy.entries.contains { $0.key.hasSuffix("Metadata") }
       && !strategy["steps"].items.contains { $0["experiment"] != nil }
