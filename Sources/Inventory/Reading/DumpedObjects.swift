@@ -35,7 +35,7 @@ enum DumpedObjects {
     }
   }
 
-  /// The kinds that running pods prove to be left out: some of their Nodes, or all objects of a kind that
+  /// The kinds that a dump has left out, such as some Nodes of running pods, or all objects of a kind that
   /// they mount. Secrets do not count, because dumps leave them out on purpose.
   static func omittedKinds(in objects: [Object]) -> Set<String> {
     var (kinds, nodes, omitted): (Set<String>, Set<String>, Set<String>) = ([], [], [])
@@ -49,6 +49,12 @@ enum DumpedObjects {
       !node.file.bytes.holds("items")
     {
       omitted.insert("Node")
+    }
+    // The API server creates default ones at each start (kubernetes.io, "Using RBAC Authorization").
+    if !nodes.isEmpty, objects.contains(where: { $0.kind == "Namespace" && $0.wasStored }),
+      !objects.contains(where: { $0.kind == "ClusterRoleBinding" })
+    {
+      omitted.insert("ClusterRoleBinding")
     }
     for pod in objects where pod.kind == "Pod" && pod.wasStored {
       guard pod.node["status"]["phase"]?.text == "Running", pod.metadata["deletionTimestamp"] == nil
