@@ -116,4 +116,19 @@ extension CommandTests {
     let lines = try run("audit", folder, "-o", "lines").out
     #expect(lines.contains("an overlay may add it") == (folder == "base"))
   }
+
+  @Test(arguments: [true, false])
+  func aNamedWorkloadGetsItsSelectorFromItsKustomization(_ isAdded: Bool) throws {
+    let workload = """
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web, namespace: shop}
+      spec: {template: {spec: {containers: [{name: a, image: "web:1.4"}]}}}
+      """
+    let labels = "labels: [{pairs: {app: web}, includeSelectors: \(isAdded)}]"
+    try write(workload, "shop/web.yaml")
+    try write("resources: [web.yaml]\n\(labels)\n", "shop/kustomization.yaml")
+    let lines = try run("audit", "shop/web.yaml", "-o", "lines").out
+    #expect(lines.contains("[input/required-fields]") != isAdded)
+  }
 }

@@ -3,8 +3,8 @@ import Text
 import YAML
 
 extension InputFinder {
-  /// The kustomizations beside named files that list them as patches. Alone, a patch looks like an
-  /// object without its required fields.
+  /// The kustomizations beside named files that list them as patches, or give them their selector.
+  /// Alone, such a file looks like an object without its required fields.
   public static func kustomizations(patchedBy paths: [String]) -> [String] {
     let named = Set(paths.map { Fragment.joined("", $0) })
     var folders: Set<String> = []
@@ -14,15 +14,33 @@ extension InputFinder {
       guard folders.insert(Fragment.joined("", folder)).inserted else { continue }
       for name in ["kustomization.yaml", "kustomization.yml", "Kustomization"] {
         let own = Fragment.joined(folder, name)
-        guard !named.contains(own),
-          let bytes = try? FileSystem.read(Array(own.utf8), shownAs: own, followingLinks: false)
-        else { continue }
-        let file = SourceFile(path: own, bytes: bytes)
-        let listed = KustomizedFiles(
-          of: ClusterReader.kustomizations(in: Stream(reading: file), file))
-        if listed.patches.contains(where: { named.contains($0) }) { found.append(own) }
+        guard !named.contains(own), let file = sourceFile(at: own) else { continue }
+        let lists: [Object] = ClusterReader.kustomizations(in: Stream(reading: file), file)
+        let listed = KustomizedFiles(of: lists)
+        let addsLabels: Bool = lists.contains {
+          $0.node["commonLabels"] != nil || $0.node["labels"] != nil
+        }
+        if listed.patches.contains(where: { named.contains($0) })
+          || addsLabels
+            && listed.resources.contains(where: { named.contains($0) && lacksSelector($0) })
+        {
+          found.append(own)
+        }
       }
     }
     return found
+  }
+
+  private static func lacksSelector(_ path: String) -> Bool {
+    guard let file = sourceFile(at: path) else { return false }
+    return Manifests.onlyObjects(in: file).contains {
+      $0.group == "apps" && $0.spec["selector"] == nil
+    }
+  }
+
+  private static func sourceFile(at path: String) -> SourceFile? {
+    guard let bytes = try? FileSystem.read(Array(path.utf8), shownAs: path, followingLinks: false)
+    else { return nil }
+    return SourceFile(path: path, bytes: bytes)
   }
 }
