@@ -215,6 +215,7 @@ extension Network {
     let unserved = meant.flatMap {
       cluster.services(of: $0).isEmpty && cluster.declaredReplicas(of: $0) != 0 ? $0 : nil
     }
+    if lacksPods, unserved == nil, mistyped == nil { return .notAssessed(missing: .wholeCluster) }
     let isSure = isClosed && cluster.isWhole || unserved != nil || mistyped != nil
     return .fails(
       "selects \(pairs), but no pod \(cluster.isWhole ? "matches" : "in the input matches")",
