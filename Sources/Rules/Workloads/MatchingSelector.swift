@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 extension Workloads {
@@ -61,6 +62,10 @@ extension Workloads {
 
   private static func concerns(_ workload: Workload, in cluster: Cluster) -> Bool {
     if cluster.isFinalRollout(workload.object) { return true }
+    // The webhook of OpenKruise rejects it (`validateCloneSetSpec`). Kustomize may add labels to a built one.
+    if workload.kind == "CloneSet" {
+      return workload.object.file.origins == nil && !cluster.mayBeKustomizedLater(workload.object)
+    }
     return workload.object.group == "apps" && !workload.object.apiVersion.hasSuffix("beta1")
       && workload.spec["selector"] != nil
   }
