@@ -230,6 +230,7 @@ items:
       - objects/accepted-storage
       - objects/accepted-policies
       - objects/accepted-extensions
+      - objects/accepted-add-on-values
       - objects/accepted-settings
       - objects/mounted-volumes
       - objects/unique-pod-parts

@@ -1,6 +1,7 @@
 import Inventory
 import Kubernetes
 import Text
+import Validation
 import YAML
 
 extension Network {
@@ -61,6 +62,10 @@ extension Network {
     }
     guard let outside, request.object.node["status"]["loadBalancer"]["ingress"].items.isEmpty
     else { return .passes }
+    let server = Objects.server(of: cluster)
+    if cluster.addressPools.contains(where: { !$0.refusals(by: server).isEmpty }) {
+      return .reportedElsewhere
+    }
     let kinds = ["IPAddressPool", "CiliumLoadBalancerIPPool"]
     if !cluster.isOneCluster || !cluster.isWhole && kinds.contains(where: cluster.valuesContain) {
       return .notAssessed(missing: .objects("IPAddressPool"))

@@ -13,6 +13,6 @@ enum Objects: Area {
     guardedPruning, mountedKeys, fileModes, runnableCommands, noTrailingNewlines,
     resolvedReferences, usableSources, parsableFiles, oneSecretOwner, acceptedExtensions,
     intendedNamespaces, permittedApplications, permittedKinds, enabledSuperusers, fetchedKeys,
-    permittedStores, existingKeys, orderedSyncs, mountedSecretProviders,
+    permittedStores, existingKeys, orderedSyncs, mountedSecretProviders, acceptedAddOnValues,
   ]
 }

@@ -4,9 +4,9 @@ import YAML
 
 extension Object {
   /// Why the API server refuses the object, in the order of its text; empty for kinds that are none of
-  /// Kubernetes' own or of Gateway API. For an Argo Rollout, it is the controller that refuses.
+  /// Kubernetes' own or of a known add-on. For an Argo Rollout, it is the controller that refuses.
   ///
-  /// Only what an API server finds without looking at other objects counts: no admission, no quotas.
+  /// Only what an API server finds without looking at other objects counts: no policies, no quotas.
   /// What a server gave out was accepted by it, perhaps under an older version.
   public func refusals(by server: Server) -> [Refusal] {
     if metadata["uid"]?.isBlank == false { return [] }
@@ -73,6 +73,12 @@ extension Review {
     case ("coordination.k8s.io", "Lease"): lease()
     case ("flowcontrol.apiserver.k8s.io", "FlowSchema"): flowSchema()
     case ("flowcontrol.apiserver.k8s.io", "PriorityLevelConfiguration"): priorityLevel()
+    case ("postgresql.cnpg.io", "Cluster"): postgresCluster()
+    case ("metallb.io", "IPAddressPool"): addressPool()
+    case ("cert-manager.io", "Certificate"): managedCertificate()
+    case ("cert-manager.io", "Issuer"), ("cert-manager.io", "ClusterIssuer"): certificateIssuer()
+    case ("external-secrets.io", "ExternalSecret"): externalSecret()
+    case ("helm.toolkit.fluxcd.io", "HelmRelease"): helmRelease()
     default: break
     }
   }
