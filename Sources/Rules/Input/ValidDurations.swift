@@ -7,7 +7,7 @@ import YAML
 extension Input {
   static let validDurations = Rule(
     "input/valid-durations",
-    title: "Durations for Flux and External Secrets are in seconds, minutes or hours",
+    title: "Durations for Flux, cert-manager and External Secrets have valid units",
     problem: "Invalid duration",
     severity: .high,
     why: """
@@ -42,6 +42,8 @@ extension Input {
       kind: ExternalSecret
       metadata: {name: db, namespace: shop}
       spec: {refreshInterval: ↓7d}
+      # fails
+      {apiVersion: cert-manager.io/v1, kind: Certificate, metadata: {name: a}, spec: {duration: ↓90d}}
       # passes: it is never refreshed
       -- secret.yaml --
       apiVersion: external-secrets.io/v1
@@ -53,7 +55,9 @@ extension Input {
   ) { object, _ in
     let keys =
       object.kind == "ExternalSecret"
-      ? ["refreshInterval"] : ["interval", "retryInterval", "timeout"]
+      ? ["refreshInterval"]
+      : object.kind == "Certificate"
+        ? ["duration", "renewBefore"] : ["interval", "retryInterval", "timeout"]
     let fields = keys.compactMap { key in object.spec[key].map { (key, $0) } }
     if fields.isEmpty { return .notApplicable }
     var faults = Faults()
@@ -71,5 +75,6 @@ extension Input {
 
   private static func objectsWithDurations(_ cluster: Cluster) -> [Object] {
     cluster.objects.filter { $0.group.hasSuffix(".toolkit.fluxcd.io") } + cluster.externalSecrets
+      + cluster.objects("Certificate", group: "cert-manager.io")
   }
 }
