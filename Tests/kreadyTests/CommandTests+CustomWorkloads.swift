@@ -1,7 +1,8 @@
 import Testing
 
-/// A DeploymentConfig or CloneSet creates only the pods of its template.
+/// Workloads of OpenShift and OpenKruise.
 extension CommandTests {
+  /// A DeploymentConfig or CloneSet creates only the pods of its template.
   @Test(arguments: [
     """
     but no pod in the input matches
@@ -35,6 +36,24 @@ extension CommandTests {
     """,
   ])
   func customWorkloadsExcuseNoService(_ text: String) throws {
+    try expectPhraseInSecondVariant(text, "--all")
+  }
+
+  /// OpenKruise validates selectors as Kubernetes does.
+  @Test(arguments: [
+    """
+    has a selector that does not match
+    -- web.yaml
+    apiVersion: apps.kruise.io/v1alpha1
+    kind: CloneSet
+    metadata: {name: web, namespace: shop}
+    spec:
+      replicas: 2
+      selector: {matchLabels: {app: ⟨web¦shop⟩}}
+      template: {metadata: {labels: {app: web}}, spec: {containers: [{name: a, image: "a:1"}]}}
+    """
+  ])
+  func aCloneSetSelectsItsOwnPods(_ text: String) throws {
     try expectPhraseInSecondVariant(text, "--all")
   }
 }

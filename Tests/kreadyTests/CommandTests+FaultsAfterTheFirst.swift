@@ -288,23 +288,4 @@ extension CommandTests {
       users: [@]
       """, in: "app/hosts/w-1/etc/kubernetes/admin.conf")
   }
-
-  /// For a whole cluster, and also for faults that a baseline only counts.
-  func expectSecondIsNew(
-    _ rule: String, _ one: String, _ other: String, _ text: String, in file: String = "app/a.yaml"
-  ) throws {
-    func code(_ faults: String, _ flag: String = "--baseline") throws -> Int {
-      try write(text.replacing("@", with: faults), file)
-      return Int(
-        try run(
-          "audit", "app", "--complete", "--fail-on", "medium", "--include", rule, flag, "known.yaml"
-        ).code)
-    }
-    let both = one + ", " + other
-    #expect(try code(one, "--write-baseline") == 0)
-    #expect(try code(both) == 1)
-    #expect(try code(both, "--write-baseline") == 0)
-    #expect(try code(other + ", " + one) == 0)
-    #expect(try code(other) == 0)
-  }
 }

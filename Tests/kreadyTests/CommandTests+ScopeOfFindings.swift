@@ -21,16 +21,6 @@ extension CommandTests {
     }
   }
 
-  /// Writes each file that begins with `-- path`, and returns the text before the first.
-  func writeFiles(_ text: String, to folder: String) throws -> String {
-    let files = text.components(separatedBy: "\n-- ")
-    for file in files.dropFirst() {
-      let path = file.prefix { $0 != "\n" }
-      try write("\(file.dropFirst(path.count + 1))\n", "\(folder)/\(path)")
-    }
-    return files[0]
-  }
-
   private func job(_ fields: String = "") -> String {
     """
     apiVersion: batch/v1

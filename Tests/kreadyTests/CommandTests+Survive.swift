@@ -1,8 +1,9 @@
 import Foundation
 import Testing
 
-/// `kready survive` answers only what it was asked.
+/// `kready survive`.
 extension CommandTests {
+  /// `kready survive` answers only what it was asked.
   @Test func withoutAQuestionNothingIsSaidToSurvive() throws {
     try write(
       """
@@ -17,5 +18,26 @@ extension CommandTests {
       """, "hosts/cp-1/etc/kubernetes/manifests/etcd.yaml")
     #expect(try run("survive", ".", "-o", "json").out.contains("\"survives\": null,"))
     #expect(try run("survive", ".", "--drain", "all").out.hasPrefix("all nodes are drained"))
+  }
+
+  @Test func theManualHasTheExitCodeOfSurvive() throws {
+    #expect(try run("help", "man").out.contains("if a drain never ends"))
+  }
+
+  @Test(arguments: ["a", "all"]) func unreadBudgetsMayStopADrain(_ nodes: String) throws {
+    try write(
+      """
+      apiVersion: v1
+      kind: Node
+      metadata: {name: a}
+      ---
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: web, namespace: shop}
+      spec: {nodeName: a, containers: [{name: web, image: web}]}
+      """, "objects/all.yaml")
+    #expect(try run("survive", ".", "--drain", nodes).out.contains("drain completes"))
+    try write("Not read:\npoddisruptionbudgets.policy\n", "objects/not-read.txt")
+    #expect(try run("survive", ".", "--drain", nodes).out.contains("PodDisruptionBudgets"))
   }
 }

@@ -1,7 +1,8 @@
 import Testing
 
-/// The configurations of some installers do not name the version of Kubernetes.
+/// Which Kubernetes version applies to the flags in the files of an installer.
 extension CommandTests {
+  /// The configurations of some installers do not name the version of Kubernetes.
   @Test(arguments: [
     """
     -- k3s/config.yaml
@@ -39,5 +40,75 @@ extension CommandTests {
       metadata: {name: server}
       spec: {version: v1.⟨25¦33⟩.4+k3s1, upgrade: {image: rancher/k3s-upgrade}}
       """)
+  }
+
+  @Test(arguments: [
+    """
+    sets the feature gate EphemeralContainers
+    -- berlin/k3s/config.yaml
+    cluster-init: true
+    tls-san: [berlin.shop.io]
+    kube-apiserver-arg: [feature-gates=EphemeralContainers=true]
+    -- paris/k3s/config.yaml
+    cluster-init: true
+    tls-san: [paris.shop.io]
+    -- ⟨paris¦berlin⟩/upgrades/plan.yaml
+    apiVersion: upgrade.cattle.io/v1
+    kind: Plan
+    metadata: {name: server}
+    spec: {version: v1.33.4+k3s1, upgrade: {image: rancher/k3s-upgrade}}
+    """,
+    """
+    sets the feature gate EphemeralContainers
+    -- berlin/group_vars/servers/k3s.yml
+    extra_server_args: --kube-apiserver-arg=feature-gates=EphemeralContainers=true
+    -- ⟨paris¦berlin⟩/group_vars/all.yml
+    k3s_version: v1.33.4+k3s1
+    """,
+    """
+    [versions/known-flags]
+    -- inventories/berlin.yml
+    k3s_cluster:
+      vars:
+        k3s_version: v1.⟨33¦25⟩.4+k3s1
+        extra_server_args: --kube-apiserver-arg=authentication-config=/etc/login.yaml
+    -- inventories/paris.yml
+    k3s_cluster:
+      vars: {k3s_version: v1.25.4+k3s1}
+    """,
+  ])
+  func flagsAreJudgedByTheVersionOfTheirOwnCluster(_ text: String) throws {
+    try expectPhraseInSecondVariant(text)
+  }
+
+  @Test(arguments: [
+    """
+    sets the feature gate EphemeralContainers
+    -- k3s/config.yaml
+    cluster-init: true
+    tls-san: [api.shop.io]
+    kube-apiserver-arg: [feature-gates=EphemeralContainers=true]
+    -- cloud/cluster.yaml
+    apiVersion: upgrade.cattle.io/v1
+    kind: Plan
+    metadata: {name: server}
+    spec: {version: v1.33.4, upgrade: {image: rancher/⟨rke2¦k3s⟩-upgrade}}
+    """,
+    """
+    sets the feature gate EphemeralContainers
+    -- k3s/config.yaml
+    cluster-init: true
+    tls-san: [api.shop.io]
+    kube-apiserver-arg: [feature-gates=EphemeralContainers=true]
+    -- cloud/cluster.yaml
+    ⟨apiVersion: eksctl.io/v1alpha5
+    kind: ClusterConfig
+    metadata: {name: shop, version: "1.33"}¦cluster_name: shop
+    k3s_version: v1.33.4+k3s1
+    masters_pool: {instance_count: 3}⟩
+    """,
+  ])
+  func onlyAVersionOfK3sAppliesToItsFlags(_ text: String) throws {
+    try expectPhraseInSecondVariant(text, "--all")
   }
 }

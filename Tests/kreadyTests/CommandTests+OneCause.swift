@@ -1,0 +1,172 @@
+import Foundation
+import Testing
+
+/// One cause is reported once.
+extension CommandTests {
+  private func podOnNodePort(_ spec: String, annotations: String = "") -> String {
+    """
+    apiVersion: v1
+    kind: Service
+    metadata: {name: web, namespace: shop}
+    spec: {type: NodePort, selector: {app: web}, ports: [{port: 80}]}
+    ---
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: web, namespace: shop, labels: {app: web}, annotations: {\(annotations)}}
+    spec: {\(spec)}
+
+    """
+  }
+
+  private static let onePrivilege =
+    "containers: [{name: a, image: a, securityContext: {privileged: true}}]"
+
+  /// An attack path and the privilege that it uses are one problem while both are open.
+  @Test(arguments: [
+    ("pods/no-privileged", onePrivilege, true),
+    (
+      "pods/no-privileged",
+      "containers: [{name: a, image: a, securityContext: &p {privileged: true}}, {name: b, image: b, securityContext: *p}]",
+      false
+    ),
+    (
+      "pods/no-sensitive-host-paths",
+      "volumes: [{name: h, hostPath: {path: /etc}}], containers: [{name: a, image: a, volumeMounts: [{name: h, mountPath: /h}]}]",
+      true
+    ),
+  ])
+  func anAttackPathIncludesOnlyWhatItNames(_ rule: String, _ spec: String, _ isPart: Bool) throws {
+    try write(podOnNodePort(spec), "in/web.yaml")
+    let report = try run("audit", "in").out
+    #expect(report.contains("[network/no-attack-paths]"))
+    #expect(report.contains("This includes:") == isPart)
+    #expect(report.contains("[\(rule)]") != isPart)
+  }
+
+  @Test func aPrivilegeIsListedWhenItsAttackPathIsNotOpen() throws {
+    let id = "[pods/no-privileged]"
+    try write(podOnNodePort(Self.onePrivilege), "in/web.yaml")
+    #expect(try run("audit", "in", "--exclude", "network/no-attack-paths").out.contains(id))
+    _ = try run("audit", "in", "--exclude", "pods/no-privileged", "--write-baseline", "known.yaml")
+    #expect(try run("audit", "in", "--baseline", "known.yaml").out.contains(id))
+    let waiver = "kready.dev/waive.network.no-attack-paths: until=2027-03-31 behind the VPN"
+    try write(podOnNodePort(Self.onePrivilege, annotations: waiver), "in/web.yaml")
+    #expect(try run("audit", "in", "--now", "2027-01-01").out.contains(id))
+  }
+
+  @Test func aChartInAFluxPathIsOneFinding() throws {
+    let files = """
+      (and 1 more mistake in Helm files)
+      -- flux/gotk-sync.yaml
+      apiVersion: source.toolkit.fluxcd.io/v1
+      kind: GitRepository
+      metadata: {name: flux-system, namespace: flux-system}
+      spec: {url: "https://git.example/shop"}
+      ---
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: flux-system, namespace: flux-system}
+      spec: {path: ./flux, sourceRef: {kind: GitRepository, name: flux-system}}
+      -- flux/web/Chart.yaml
+      {apiVersion: v2, name: web, version: 1.0.0}
+      -- flux/web/values.yaml
+      replicas: 2
+      -- .git/HEAD
+      ref: refs/heads/main
+      """
+    let phrase = try writeFiles(files, to: "in")
+    let report = try run("audit", "in", "--now", "2027-01-01", "-o", "json").out
+    #expect(report.contains(phrase))
+    let sarif = try run("audit", "in", "--include", "input/deployable-paths", "-o", "sarif").out
+    #expect(sarif.contains("web/Chart.yaml") && sarif.contains("web/values.yaml"))
+  }
+
+  @Test func aDefinitionWithOldFieldsIsOneFinding() throws {
+    let files = """
+      still uses v1beta1 fields
+      -- shops.yaml
+      apiVersion: apiextensions.k8s.io/v1
+      kind: CustomResourceDefinition
+      metadata: {name: shops.example.org}
+      spec: {group: example.org, scope: Cluster, names: {kind: Shop, plural: shops}, version: v1}
+      """
+    let phrase = try writeFiles(files, to: "in")
+    let report = try run("audit", "in", "--now", "2027-01-01", "-o", "json").out
+    #expect(report.contains(phrase))
+    #expect(!report.contains("the required field spec.versions"))
+  }
+
+  @Test(arguments: [true, false])
+  func anOutdentedFieldIsNotAlsoMissing(_ hasSchedule: Bool) throws {
+    let text = """
+      apiVersion: batch/v1
+      kind: CronJob
+      metadata: {name: report, namespace: shop}
+      spec:
+        \(hasSchedule ? "schedule: '@daily'" : "suspend: false")
+        jobTemplate:
+          spec:
+            template:
+              spec:
+                restartPolicy: Never
+                containers: [{name: a, image: "a:1"}]
+                volumes:
+                - name: scratch
+                  ephemeral:
+                    volumeClaimTemplate:
+                      metadata: {labels: {app: report}}
+                    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+      """
+    try write(text, "shop/report.yaml")
+    let lines = try run("audit", "shop", "-o", "lines").out
+    #expect(lines.contains("indent it under volumeClaimTemplate"))
+    #expect(lines.contains("[input/required-fields]") == !hasSchedule)
+  }
+
+  @Test(arguments: [("/etc/localtime", "passed"), ("/etc", "not-assessed")])
+  func aRuleDoesNotPassWhenAnotherHasItsFinding(_ path: String, _ status: String) throws {
+    for (name, volume) in [("a", "emptyDir: {}"), ("b", "hostPath: {path: \(path)}")] {
+      let spec = "{containers: [{name: a, image: a}], volumes: [{name: a, \(volume)}]}"
+      try write(
+        "{apiVersion: v1, kind: Pod, metadata: {name: \(name)}, spec: \(spec)}", "in/\(name).yaml")
+    }
+    let text = try run("audit", "in", "-o", "json").out
+    let report = try JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: Any]
+    let rules = try #require(report?["rules"] as? [[String: Any]])
+    let rule = rules.first { $0["id"] as? String == "pods/no-host-paths" }
+    #expect(rule?["status"] as? String == status)
+  }
+
+  @Test func anExcludedFileWithholdsNoPass() throws {
+    for (name, isOn) in [("a", false), ("b", true)] {
+      let spec = "{containers: [{name: a, image: a, securityContext: {privileged: \(isOn)}}]}"
+      try write(
+        "{apiVersion: v1, kind: Pod, metadata: {name: \(name)}, spec: \(spec)}", "in/\(name).yaml")
+    }
+    try write("resources: [a.yaml, b.yaml]", "in/kustomization.yaml")
+    let text = try run("audit", "in", "--exclude-path", "b.yaml", "-o", "json").out
+    let report = try JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: Any]
+    let rules = try #require(report?["rules"] as? [[String: Any]])
+    let rule = rules.first { $0["id"] as? String == "pods/no-dangerous-capabilities" }
+    #expect(rule?["status"] as? String == "passed")
+  }
+
+  /// The namespace of the overlay gives both objects the same identity.
+  @Test func aRejectedOverlayDeploysNoDuplicate() throws {
+    let text = """
+      one kustomization includes both
+      -- kustomization.yaml
+      namespace: shop
+      resources: [mail, wiki]
+      -- mail/kustomization.yaml
+      resources: [a.yaml]
+      -- mail/a.yaml
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: mail}, data: {app: mail}}
+      -- wiki/kustomization.yaml
+      resources: [a.yaml]
+      -- wiki/a.yaml
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: ⟨b¦a⟩, namespace: wiki}, data: {app: wiki}}
+      """
+    try expectPhraseInSecondVariant(text, "--all")
+  }
+}
