@@ -128,8 +128,9 @@ extension Workload {
     template.labels["app.kubernetes.io/component"] == "dashboard"
       || name.hasSuffix("argocd-dex-server")
       || template.running.contains { $0.image?.upstream.hasPrefix("kubernetesui/") == true }
-      || ["redpandadata/console", "temporalio/ui", "temporalio/web"].contains(
-        where: (program?.repository ?? "").hasSuffix)
+      || ["redpandadata/console", "temporalio/ui", "temporalio/web", "temporalio/admin-tools"]
+        .contains(
+          where: (program?.repository ?? "").hasSuffix)
       || Self.consoles.contains(program?.baseName ?? "")
       || Self.echoes.contains(program?.baseName ?? "") || guardsConsole
   }

@@ -163,4 +163,26 @@ extension CommandTests {
     -- deploy.sh
     kubectl set image deployment/⟨web¦api⟩ a="a:$SHA" b="b:$SHA"
     """
+
+  // temporalio/docker-builds, admin-tools.Dockerfile: the entrypoint only sleeps.
+  @Test func aShellForAdministratorsNeedsNoReadinessProbe() throws {
+    try expectPhraseInSecondVariant(
+      """
+      has no readinessProbe
+      -- all.yaml
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: flows, namespace: shop}
+      spec:
+        selector: {matchLabels: {app: flows}}
+        template:
+          metadata: {labels: {app: flows}}
+          spec: {containers: [{name: a, image: "temporalio/⟨admin-tools¦server⟩:1.29.0"}]}
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata: {name: flows, namespace: shop}
+      spec: {selector: {app: flows}, ports: [{port: 7233}]}
+      """, "--all")
+  }
 }
