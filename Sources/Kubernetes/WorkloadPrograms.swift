@@ -85,7 +85,7 @@ extension Workload {
           "minecraft-bedrock-server", "node-red", "qbittorrent", "syncthing", "kube-applier",
           "atlantis", "tide", "horologium", "ghproxy", "boskos",
           "crier", "status-reconciler", "gotosocial", "actual-server", "changedetection.io",
-          "actual", "meilisearch", "pairdrop", "sablier", "velero", "external-dns",
+          "actual", "meilisearch", "pairdrop", "sablier", "velero", "external-dns", "teslamate",
         ].contains(container.image?.baseName)
           || container.image.map { "/\($0.repository)".holds("/fluxcd/") } ?? false
           || container.declares("25565")

@@ -185,4 +185,26 @@ extension CommandTests {
       spec: {selector: {app: flows}, ports: [{port: 7233}]}
       """, "--all")
   }
+
+  // teslamate-org/teslamate, lib/teslamate/vehicles.ex: each instance starts a logger for every car.
+  @Test func aLoggerOfDevicesRunsOnce() throws {
+    try expectPhraseInSecondVariant(
+      """
+      workloads/replicas
+      -- all.yaml
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: cars, namespace: shop}
+      spec:
+        selector: {matchLabels: {app: cars}}
+        template:
+          metadata: {labels: {app: cars}}
+          spec: {containers: [{name: a, image: "⟨teslamate/teslamate¦shop/cars⟩:2.0.0"}]}
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata: {name: cars, namespace: shop}
+      spec: {selector: {app: cars}, ports: [{port: 4000}]}
+      """)
+  }
 }
