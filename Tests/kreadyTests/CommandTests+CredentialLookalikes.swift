@@ -126,4 +126,17 @@ extension CommandTests {
             signing_key: changeme
       """)
   }
+
+  @Test(arguments: ["ThisIsNotARealPassword", "not-a-real-password"])
+  func aPasswordThatSaysItIsNotRealIsNoCredential(_ value: String) throws {
+    try expectPhraseInSecondVariant(
+      """
+      plain-text credential in DB_PASSWORD
+      -- settings.yaml
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: {name: web, namespace: shop}
+      data: {DB_PASSWORD: ⟨\(value)¦Zq7hT2mX9pLw⟩}
+      """, "--all")
+  }
 }

@@ -21,7 +21,7 @@ extension LiteralCredential {
   ]
   static let startsOfGaps: [String] = [
     "replace", "placeholder", "your-", "your_", "insert", "dummy", "bogus", "change_me_",
-    "unused-", "unused_", "example_", "removed_default",
+    "unused-", "unused_", "example_", "removed_default", "thisisnotareal", "notareal", "not-a-real",
   ]
   static let requestsToFill: [String] = ["toreplace", "tobereplaced", "tobefilled", "tobeadded"]
 
