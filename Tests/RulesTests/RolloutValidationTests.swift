@@ -28,6 +28,7 @@ import Text
     canary: {stableService: a, canaryService: ⟨b¦a⟩}
     canary: {maxSurge: ⟨1¦0%⟩, maxUnavailable: 0}
     canary: {stableService: a, trafficRouting: {istio: {⟨destinationRule¦virtualService⟩: {name: a}}}}
+    canary: {stableService: a, trafficRouting: {nginx: {stableIngress: a}, istio: {⟨destinationRule¦virtualService⟩: {name: a}}}}
     canary: {dynamicStableScale: ⟨false¦true⟩}
     canary: {trafficRouting: {}, scaleDownDelaySeconds: 9, dynamicStableScale: ⟨false¦true⟩}
     canary: {⟨trafficRouting: {}, ¦⟩steps: [{setCanaryScale: {replicas: 1}}]}

@@ -35,12 +35,11 @@ extension Review {
       refuse(node, "may not be 0 when maxSurge is 0")
     }
     let routing = strategy.field("trafficRouting")
-    var routers = ["nginx", "traefik", "smi", "apisix", "ambassador", "appMesh"]
-    if strategy.field("pingPong") == nil {
-      routers.append("alb")
-      if routing["istio"].field("destinationRule") == nil { routers.append("istio") }
-    }
-    if let router = routers.first(where: { routing[$0]?.isMapping == true }) {
+    let routers = ["nginx", "traefik", "smi", "apisix", "ambassador", "appMesh", "alb", "istio"]
+    // Before 1.7, either of these fields lifts the requirement for all routers.
+    if strategy.field("pingPong") == nil, routing["istio"].field("destinationRule") == nil,
+      let router = routers.first(where: { routing[$0]?.isMapping == true })
+    {
       for key in ["stableService", "canaryService"] {
         require(key, in: strategy, "is required with trafficRouting.\(router)")
       }
