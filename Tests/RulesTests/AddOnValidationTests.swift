@@ -12,6 +12,8 @@ import Testing
     "imageName: 'example.com/postgresql:⟨17.2-1¦latest⟩'",
     "bootstrap: {initdb: ⟨null¦{}⟩, recovery: {backup: {name: a}}}",
     "postgresql: {parameters: {⟨archive_mode¦ssl⟩: 'on'}}",
+    "postgresql: {parameters: {log_destination: ⟨csvlog¦stderr⟩}}",
+    "postgresql: {parameters: {⟨ssl_ciphers: HIGH¦ssl_ca_file: /ca.crt⟩}}",
     "postgresql: {parameters: {shared_preload_libraries: ⟨''¦pgaudit⟩}}",
     "postgresql: {parameters: {shared_buffers: ⟨1GB¦1Gi⟩}}",
     "postgresql: {parameters: {shared_buffers: 1GB}}, resources: {requests: {memory: ⟨1Gi¦1G⟩}}",

@@ -34,8 +34,13 @@ extension Review {
     if parameters[libraries].given?.isUnknown == false {
       refuseKey(libraries, of: parameters, "must be a list directly under spec.postgresql")
     }
-    for key in ["archive_command", "hot_standby", "listen_addresses", "port", "ssl"]
-    where parameters.field(key) != nil {
+    // The webhook accepts a fixed parameter that repeats one of `GlobalDefaultSettings`.
+    choose(parameters["log_destination"], ["csvlog"])
+    let fixed = [
+      "archive_command", "hot_standby", "listen_addresses", "port", "ssl", "ssl_ca_file",
+      "ssl_cert_file", "ssl_key_file", "ssl_prefer_server_ciphers",
+    ]
+    for key in fixed where parameters.field(key) != nil {
       refuseKey(key, of: parameters, "must be left out, because the operator sets it")
     }
     guard let buffers = parameters["shared_buffers"], let text = buffers.string else { return }
