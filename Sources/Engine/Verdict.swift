@@ -74,6 +74,13 @@ public enum Verdict: Sendable {
     return .fails(failure)
   }
 
+  /// The same, except for findings of these rules that are high or critical and point to other places.
+  public func leadingMinor(_ rules: [String]) -> Verdict {
+    guard case .fails(var failure) = self else { return self }
+    failure.minorLeads += rules
+    return .fails(failure)
+  }
+
   /// A pass, or "not assessed" if one of the values that would show the fault is a placeholder.
   public static func passing(on values: [Node?]) -> Verdict { passes.relying(on: values) }
 
@@ -115,6 +122,9 @@ public struct Failure: Sendable {
   /// The rules, or whole areas such as `workloads/`, whose findings about the same object have the same
   /// cause, or would be pointless to fix.
   public var leads: [String]
+  /// The same for rules that also find independent faults. Their high and critical findings remain,
+  /// unless they point only to the places of this failure.
+  public fileprivate(set) var minorLeads: [String] = []
   /// Whether it is the fault that there is a value, not what it is.
   public let isOfAnyValue: Bool
   /// What in the input shows that it hurts less than usual, as it reads after "because".

@@ -169,4 +169,140 @@ extension CommandTests {
       """
     try expectPhraseInSecondVariant(text, "--all")
   }
+
+  @Test(arguments: [
+    """
+    quotas/requests-within-limits
+    -- a.yaml
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: a, namespace: shop}
+    spec:
+      containers:
+      - image: grafana/promtail:3.5.0
+        name: a
+        resources: {requests: {cpu: ⟨1¦3⟩}, limits: {cpu: 2}}
+    """,
+    """
+    pods/no-sensitive-host-paths
+    -- a.yaml
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: a, namespace: shop}
+    spec:
+      containers:
+      - name: a
+        image: a:1
+        command: [sysctl, -w, vm.a=1]
+        securityContext: {privileged: true}
+        volumeMounts: [{name: h, mountPath: /h}]
+      volumes: [{name: h, ⟨emptyDir: {}¦hostPath: {path: /etc}⟩}]
+    """,
+    """
+    pods/no-host-namespaces
+    -- a.yaml
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: a, namespace: shop}
+    spec:
+      containers:
+      - name: a
+        image: a:1
+        command: [sysctl, -w, vm.a=1]
+        securityContext: {privileged: true}
+      hostPID: ⟨false¦true⟩
+    """,
+    """
+    pods/no-default-passwords
+    -- a.yaml
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: a, namespace: shop, labels: {app: a}}
+    spec:
+      containers:
+      - name: a
+        image: postgres:17
+        env: [{name: POSTGRES_HOST_AUTH_METHOD, value: trust}]
+      - name: b
+        image: grafana/grafana:12.0.0
+        env: [⟨¦{name: GF_SECURITY_ADMIN_PASSWORD, value: admin}⟩]
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata: {name: a, namespace: shop}
+    spec: {selector: {app: a}, ports: [{port: 5432}]}
+    """,
+    """
+    input/quoted-texts
+    -- a.yaml
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: a, namespace: shop}
+    spec:
+      containers:
+      - name: a
+        image: a:1
+        env:
+        - name: A
+        - value: 1
+        - {name: B, value: ⟨b¦2⟩}
+    """,
+    """
+    objects/resolved-references
+    -- a.yaml
+    apiVersion: gateway.networking.k8s.io/v1
+    kind: Gateway
+    metadata: {name: public, namespace: shop}
+    spec: {gatewayClassName: a, listeners: [{name: a, port: 80, protocol: HTTP}]}
+    ---
+    apiVersion: gateway.networking.k8s.io/v1beta1
+    kind: ReferenceGrant
+    metadata: {name: a, namespace: bank}
+    spec:
+      from: [{group: gateway.networking.k8s.io, kind: HTTPRoute, namespace: mail}]
+      to: [{group: '', kind: Service, name: api}]
+    ---
+    apiVersion: gateway.networking.k8s.io/v1
+    kind: HTTPRoute
+    metadata: {name: a, namespace: shop}
+    spec:
+      parentRefs: [{name: ⟨public¦pubilc⟩}]
+      rules: [{backendRefs: [{name: api, namespace: bank, port: 80}]}]
+    """,
+    """
+    objects/existing-settings
+    -- a.yaml
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: a, namespace: shop}
+    spec:
+      containers:
+      - name: a
+        image: a:1
+        envFrom: [{configMapRef: {name: forgotten}}]
+        env: [{name: A, valueFrom: {configMapKeyRef: {name: b, key: ⟨b¦c⟩}}}]
+    ---
+    {apiVersion: v1, kind: ConfigMap, metadata: {name: b, namespace: shop}, data: {b: b}}
+    -- kustomization.yaml
+    resources: [a.yaml]
+    -- f.yaml
+    apiVersion: v1
+    kind: ConfigMap
+    metadata: {name: forgotten, namespace: shop}
+    """,
+  ])
+  func aLeadingFindingHidesNoIndependentFault(_ text: String) throws {
+    let parts = text.split(omittingEmptySubsequences: false) { "⟨¦⟩".contains($0) }
+    func code(_ flag: String) throws -> Int {
+      Int(try run("audit", "in", "--now", "2027-01-01", flag, "known.yaml").code)
+    }
+    for variant in 1...2 {
+      let rule = try writeFiles("\(parts[0])\(parts[variant])\(parts[3])", to: "in")
+      let lines = try run("audit", "in", "--now", "2027-01-01", "-o", "lines").out
+      #expect(lines.contains("[\(rule)]") == (variant == 2))
+      if variant == 2 { #expect(try code("--baseline") == 1) }
+      #expect(try code("--write-baseline") == 0)
+      #expect(try code("--baseline") == 0)
+    }
+  }
 }

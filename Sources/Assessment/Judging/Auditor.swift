@@ -75,7 +75,7 @@ public enum Auditor {
       let own = inScope.filter {
         !options.isBesideProduction || !options.reported.has($0, of: result.rule, in: cluster)
       }
-      let judgements = leads.removed(from: own, of: result.rule)
+      let judgements = leads.removed(from: own, of: result.rule, mitigations)
       var outcome = result
       outcome.keep(judgements)
       // With no subjects but those that production reports, a rule has nothing to judge here.

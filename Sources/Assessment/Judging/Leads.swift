@@ -1,12 +1,16 @@
 import Engine
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 /// Which findings about an object another finding about it makes pointless, so that one cause is
 /// reported once: nobody needs a second replica of what has to be removed.
 struct Leads {
-  private let rules: [ObjectIdentifier: [String]]
+  private var rules: [ObjectIdentifier: [String]] = [:]
+  private var minorRules: [ObjectIdentifier: [String]] = [:]
+  /// The places of the findings that lead `minorRules`.
+  private var places: Set<Location> = []
   /// The objects with an image that no node can pull any more.
   private var withLostImages: Set<ObjectIdentifier> = []
   /// The databases that lose their data with their pod.
@@ -14,7 +18,6 @@ struct Leads {
 
   /// A finding that is waived leads no others.
   init(_ results: [RuleResult], _ book: WaiverBook) {
-    var rules: [ObjectIdentifier: [String]] = [:]
     for result in results {
       func failing(orMitigated: Bool) -> Set<ObjectIdentifier> {
         let failed = result.judgements.filter {
@@ -26,13 +29,16 @@ struct Leads {
       if result.rule.id == Self.ruleOfLostImages { withLostImages = failing(orMitigated: true) }
       if result.rule.id == Self.ruleOfLostData { withoutVolumes = failing(orMitigated: false) }
       for judgement in result.judgements {
-        guard let leads = judgement.failure?.leads, !leads.isEmpty, let object = judgement.object,
+        guard let failure = judgement.failure,
+          !failure.leads.isEmpty || !failure.minorLeads.isEmpty, let object = judgement.object,
           book.waiver(for: result.rule, judgement) == nil
         else { continue }
-        rules[ObjectIdentifier(object), default: []] += leads
+        rules[ObjectIdentifier(object), default: []] += failure.leads
+        if failure.minorLeads.isEmpty { continue }
+        minorRules[ObjectIdentifier(object), default: []] += failure.minorLeads
+        for part in judgement.parts { places.insert(part.location) }
       }
     }
-    self.rules = rules
   }
 
   private static let ruleOfLostImages = "images/live-registries"
@@ -65,13 +71,22 @@ struct Leads {
   }
 
   /// The judgements of a rule without those that another finding leads.
-  func removed(from judgements: [Judgement], of rule: Rule) -> [Judgement] {
+  func removed(from judgements: [Judgement], of rule: Rule, _ mitigations: Mitigations)
+    -> [Judgement]
+  {
     if rules.isEmpty { return judgements }
+    func isOwn(_ name: String) -> Bool { name == rule.id || name == rule.area + "/" }
     return judgements.filter { judgement in
       guard let object = judgement.object, let led = rules[ObjectIdentifier(object)] else {
         return true
       }
-      return !led.contains { $0 == rule.id || $0 == rule.area + "/" }
+      if led.contains(where: isOwn) { return false }
+      guard minorRules[ObjectIdentifier(object)]?.contains(where: isOwn) == true else {
+        return true
+      }
+      let rated: Rule = mitigations.reason(for: judgement, of: rule) == nil ? rule : rule.mitigated
+      return judgement.failure != nil && rated.severity >= .high
+        && judgement.parts.contains { !places.contains($0.location) }
     }
   }
 }

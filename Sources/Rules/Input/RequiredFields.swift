@@ -188,8 +188,8 @@ extension Input {
         "has a dash before value, which separates it from the variable's name",
         at: value.location,
         fix:
-          "Remove the dash, so that name and value are one item. Put a number or a boolean in quotes.",
-        leading: ["input/quoted-texts"])
+          "Remove the dash, so that name and value are one item. Put a number or a boolean in quotes."
+      ).leadingMinor(["input/quoted-texts"])
     }
     let typo = fields.isOldDefinition ? "" : misspelling(in: fields)
     let isOnlyTypo = !typo.isEmpty && fields.problems?.count(where: \.isUnknown) == 1

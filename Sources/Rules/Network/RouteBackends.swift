@@ -116,7 +116,8 @@ extension Network {
       {
         let failure = Verdict.fails(
           "routes to Service \(text) in \(namespace), which has no ReferenceGrant for it",
-          at: name.location, leading: ["objects/resolved-references"])
+          at: name.location
+        ).leadingMinor(["objects/resolved-references"])
         if cluster.isWhole || cluster.traffic.grants.areMisplaced(for: route) {
           faults.add(failure, as: "grant for \(text)", cause: namespace)
           continue

@@ -167,9 +167,11 @@ extension Objects {
       fix: """
         Restore the object, or update the reference if you renamed or moved it. If it is now created \
         outside this input, waive the finding until the baseline is written again.
-        """, leading: ["objects/existing-settings"]
-    ).mitigated(by: successor.map { "\($0) may create it" })
-      .mitigated(by: reference.getsNoTraffic ? "its weight is 0" : nil).asNew
+        """
+    ).leadingMinor(["objects/existing-settings"]).mitigated(
+      by: successor.map { "\($0) may create it" }
+    )
+    .mitigated(by: reference.getsNoTraffic ? "its weight is 0" : nil).asNew
   }
 
   /// The verdict if the kind in a reference of Flux differs from a valid one only in case.

@@ -237,8 +237,9 @@ extension Objects {
       let note = cluster.inputs.deployment.unlisted.first { $0.subject == path }
       return .fails(
         "\(wanted), but no kustomization lists \(path)",
-        fix: fixForUnlisted, leading: note == nil ? [] : ["objects/existing-settings"]
-      ).mitigated(by: note == nil ? "it may be applied by hand" : note?.doubt)
+        fix: fixForUnlisted
+      ).leadingMinor(note == nil ? [] : ["objects/existing-settings"]).mitigated(
+        by: note == nil ? "it may be applied by hand" : note?.doubt)
     }
     if let meant, meant.name != reference.name {
       return .fails(
