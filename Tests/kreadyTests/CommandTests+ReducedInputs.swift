@@ -131,4 +131,23 @@ extension CommandTests {
     let lines = try run("audit", "shop/web.yaml", "-o", "lines").out
     #expect(lines.contains("[input/required-fields]") != isAdded)
   }
+
+  @Test func anOverlayMaySetTheNamespaceOfASubject() throws {
+    let text = """
+      an overlay may add it
+      -- kustomization.yaml
+      resources: [a.yaml]
+      -- a.yaml
+      apiVersion: v1
+      kind: ServiceAccount
+      metadata: {name: ⟨other, namespace: shop¦robot⟩}
+      ---
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: ClusterRoleBinding
+      metadata: {name: robot}
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
+      subjects: [{kind: ServiceAccount, name: robot}]
+      """
+    try expectPhraseInSecondVariant(text, "--all")
+  }
 }

@@ -16,6 +16,7 @@ extension Objects {
     let hasNoKustomization = cluster.configurations("Kustomization").isEmpty
     let mayBePatched = cluster.hasRemoteComponents || !cluster.objects("Kustomization").isEmpty
     let overlays = mayBePatched ? [] : cluster.inputs.deployment.finalOverlays
+    let bases: Set<String> = buildsWithoutNamespace(in: cluster)
     return cluster.objectFields.filter { kinds.contains($0.object.kind) }.flatMap { fields in
       // Others may build on a kustomization that nothing deploys, and bases leave out namespaces.
       let isWhole =
@@ -58,9 +59,22 @@ extension Objects {
         ReviewedObject(
           object: fields.object, refusal: $0, isByHand: !cluster.inputs.deployment.isGitOps,
           isOnlyTooLarge: $0.location == tooLarge, hiddenFields: hidden,
-          isOfBase: cluster.isOnlyBase)
+          isOfBase: cluster.isOnlyBase
+            || $0.isOfSubjectNamespace && bases.contains(fields.object.file.path))
       }
     }
+  }
+
+  /// The kustomizations that nothing deploys, and that leave a ServiceAccount without a namespace. An
+  /// overlay that gives it one also sets it in the subjects of bindings.
+  private static func buildsWithoutNamespace(in cluster: Cluster) -> Set<String> {
+    if cluster.isWhole || cluster.inputs.deployment.isGitOps { return [] }
+    var paths: Set<String> = []
+    for account in cluster.objects("ServiceAccount")
+    where account.file.origins != nil && account.metadata["namespace"] == nil {
+      paths.insert(account.file.path)
+    }
+    return paths
   }
 
   static let fixForRefusals = Fix(
@@ -169,4 +183,5 @@ struct ReviewedObject: ObjectSubject {
 
 extension Refusal {
   var isMissingImage: Bool { isMissing && field.hasSuffix("].image") }
+  var isOfSubjectNamespace: Bool { field.hasPrefix("subjects[") && field.hasSuffix("].namespace") }
 }
