@@ -1,3 +1,4 @@
+import Foundation
 import Testing
 
 /// Which Kubernetes version applies to the flags in the files of an installer.
@@ -110,5 +111,19 @@ extension CommandTests {
   ])
   func onlyAVersionOfK3sAppliesToItsFlags(_ text: String) throws {
     try expectPhraseInSecondVariant(text, "--all")
+  }
+
+  @Test func oneLineWithAnOldPatchIsOneFinding() throws {
+    let text = """
+      clusterName: shop
+      kubernetesVersion: v1.35.0
+      endpoint: https://10.0.1.10:6443
+      nodes:
+      - {hostname: cp-1, ipAddress: 10.0.1.11, controlPlane: true}
+      - {hostname: w-1, ipAddress: 10.0.1.12}
+      """
+    try write(text, "in/talconfig.yaml")
+    let lines = try run("audit", "in", "--now", "2027-01-01", "-o", "lines").out
+    #expect(lines.components(separatedBy: "[versions/supported-patch]").count == 2)
   }
 }

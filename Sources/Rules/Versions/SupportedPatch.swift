@@ -40,7 +40,7 @@ extension Versions {
         image: registry.k8s.io/kube-apiserver:v1.29.1
         command: [kube-apiserver]
       """,
-    judging: \.versionedParts
+    judging: subjects
   ) { part, cluster in
     // Red Hat brings fixes to older patch releases.
     if cluster.isOpenShift { return .notApplicable }
@@ -51,7 +51,7 @@ extension Versions {
     // versions/supported reports minor versions that reached end of life.
     if let end = release.endOfLife, cluster.now > end { return .notApplicable }
     let behind = newestPatch - patch
-    if behind > 3 {
+    if behind > toleratedPatches {
       return .fails(
         "runs \(part.version), \(behind) patch releases behind \(newest)",
         at: cluster.place(of: part.version, at: part.location))
@@ -59,5 +59,18 @@ extension Versions {
     // The data does not contain newer patch releases.
     return Releases.isOutdated(at: cluster.now)
       ? .notAssessed(missing: .releaseData) : .passes
+  }
+
+  private static let toleratedPatches = 3
+
+  /// Where one line of an installer sets an old version for many components, the first stands for all.
+  private static func subjects(_ cluster: Cluster) -> [VersionedPart] {
+    var seen: [Version: Set<Location>] = [:]
+    return cluster.versionedParts.filter { part in
+      let newest: Int = Releases.kubernetes.release(of: part.version)?.newestPatch?.patch ?? 0
+      guard let patch = part.version.patch, newest - patch > toleratedPatches else { return true }
+      let place: Location = cluster.place(of: part.version, at: part.location).outermost
+      return seen[part.version, default: []].insert(place).inserted
+    }
   }
 }
