@@ -14,6 +14,8 @@ import Testing
     "postgresql: {parameters: {⟨archive_mode¦ssl⟩: 'on'}}",
     "postgresql: {parameters: {log_destination: ⟨csvlog¦stderr⟩}}",
     "postgresql: {parameters: {⟨ssl_ciphers: HIGH¦ssl_ca_file: /ca.crt⟩}}",
+    "postgresql: {parameters: {log_rotation_age: ⟨'0'¦1d⟩}}",
+    "postgresql: {parameters: {synchronous_⟨commit¦standby_names⟩: local}}",
     "postgresql: {parameters: {shared_preload_libraries: ⟨''¦pgaudit⟩}}",
     "postgresql: {parameters: {shared_buffers: ⟨1GB¦1Gi⟩}}",
     "postgresql: {parameters: {shared_buffers: 1GB}}, resources: {requests: {memory: ⟨1Gi¦1G⟩}}",

@@ -28,20 +28,18 @@ extension Review {
     if let parameters = spec["postgresql"]["parameters"] { postgresParameters(parameters) }
   }
 
-  /// `validateConfiguration`, `validateResources`, and the usual `FixedConfigurationParameters`.
+  /// `validateConfiguration` and `validateResources`.
   private mutating func postgresParameters(_ parameters: Node) {
     let libraries = "shared_preload_libraries"
     if parameters[libraries].given?.isUnknown == false {
       refuseKey(libraries, of: parameters, "must be a list directly under spec.postgresql")
     }
     // The webhook accepts a fixed parameter that repeats one of `GlobalDefaultSettings`.
-    choose(parameters["log_destination"], ["csvlog"])
-    let fixed = [
-      "archive_command", "hot_standby", "listen_addresses", "port", "ssl", "ssl_ca_file",
-      "ssl_cert_file", "ssl_key_file", "ssl_prefer_server_ciphers",
-    ]
-    for key in fixed where parameters.field(key) != nil {
-      refuseKey(key, of: parameters, "must be left out, because the operator sets it")
+    for pair in Self.fixedLogging.pieces(" ") {
+      choose(parameters[String(pair.prefix { $0 != "=" })], [String(pair.lastPiece("="))])
+    }
+    for name in Self.fixedParameters.pieces(" ") where parameters.field(String(name)) != nil {
+      refuseKey(String(name), of: parameters, "must be left out, because the operator sets it")
     }
     guard let buffers = parameters["shared_buffers"], let text = buffers.string else { return }
     demand(buffers, "must have the unit kB, MB or GB") { Int($0) != nil || $0.hasSuffix("B") }
@@ -54,6 +52,26 @@ extension Review {
       refuse(buffers, "must not be more than the memory request of \(memory.description)")
     }
   }
+
+  /// From `FixedConfigurationParameters`: those that 1.24 has too, and that have no default.
+  private static let fixedParameters = """
+    allow_system_table_mods archive_cleanup_command archive_command bonjour bonjour_name \
+    cluster_name config_file data_directory data_sync_retry event_source external_pid_file hba_file \
+    hot_standby ident_file jit_provider listen_addresses log_file_mode port primary_conninfo \
+    primary_slot_name promote_trigger_file recovery_end_command recovery_min_apply_delay \
+    recovery_target recovery_target_action recovery_target_inclusive recovery_target_lsn \
+    recovery_target_name recovery_target_time recovery_target_timeline recovery_target_xid \
+    restart_after_crash restore_command ssl ssl_ca_file ssl_cert_file ssl_crl_file \
+    ssl_dh_params_file ssl_key_file ssl_passphrase_command ssl_prefer_server_ciphers \
+    stats_temp_directory synchronous_standby_names syslog_facility syslog_ident \
+    syslog_sequence_numbers syslog_split_messages temp_tablespaces unix_socket_directories \
+    unix_socket_group unix_socket_permissions
+    """
+
+  private static let fixedLogging = """
+    logging_collector=on log_destination=csvlog log_directory=/controller/log log_filename=postgres \
+    log_rotation_age=0 log_rotation_size=0 log_truncate_on_rotation=false
+    """
 
   /// metallb `internal/config/config.go`, `ParseCIDR`.
   mutating func addressPool() {
