@@ -150,4 +150,23 @@ extension CommandTests {
         containers: [{name: redis, image: "bitnami/redis:7.2.4", env: [{name: BITNAMI_DEBUG, value: "false"}]}]
       """)
   }
+
+  @Test func aMisplacedServiceOfACanaryIsNotCalledMissing() throws {
+    try expectPhraseInSecondVariant(
+      """
+      must be directly under canary
+      -- web.yaml
+      apiVersion: argoproj.io/v1alpha1
+      kind: Rollout
+      metadata: {name: web}
+      spec:
+        workloadRef: {apiVersion: apps/v1, kind: Deployment, name: web}
+        strategy:
+          canary:
+            stableService: a
+            trafficRouting:
+              nginx: {stableIngress: a}
+            ⟨¦  ⟩canaryService: b
+      """)
+  }
 }

@@ -41,7 +41,11 @@ extension Review {
       let router = routers.first(where: { routing[$0]?.isMapping == true })
     {
       for key in ["stableService", "canaryService"] {
-        require(key, in: strategy, "is required with trafficRouting.\(router)")
+        if strategy[key] == nil, let misplaced = routing[key] ?? routing[router][key] {
+          refuse(misplaced, "must be directly under canary")
+        } else {
+          require(key, in: strategy, "is required with trafficRouting.\(router)")
+        }
       }
     }
     let delay = strategy.field("scaleDownDelaySeconds")
