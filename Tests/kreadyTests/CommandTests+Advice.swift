@@ -169,4 +169,18 @@ extension CommandTests {
             ⟨¦  ⟩canaryService: b
       """)
   }
+
+  @Test func aDefaultPasswordNamesTheDependencyOfItsChart() throws {
+    try expectPhraseInSecondVariant(
+      """
+      auth.password of redis
+      -- Chart.yaml
+      apiVersion: v2
+      name: shop
+      version: 1.0.0
+      dependencies: [{name: redis, version: 20.0.0, repository: "https://charts.shop.io"}]
+      -- values.yaml
+      redis: {auth: {password: ⟨""¦changeme⟩}}
+      """, "--all")
+  }
 }
