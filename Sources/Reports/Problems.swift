@@ -237,8 +237,7 @@ extension Problem {
   var consequence: String? {
     guard let effect = effects.first else { return nil }
     let more = effects.count > 1 ? " and \(effects.count - 1) more" : ""
-    let verb: String = includesEffects ? "includes" : "also causes"
-    return "This \(verb): \(effect.problem)\(more)."
+    return "This also causes: \(effect.problem)\(more)."
   }
 
   /// The first place, and how many more there are: ` and 3 more places`.

@@ -11,14 +11,6 @@ enum Causes {
     return root
   }
 
-  /// The rules whose findings can say all that a finding of these other rules says about the same
-  /// subject. Unlike with `Failure.leads`, both findings remain, and each needs a baseline entry.
-  static let parts: [String: [String]] = [
-    "network/no-attack-paths": [
-      "pods/no-privileged", "pods/no-sensitive-host-paths", "rbac/no-takeover-accounts",
-    ]
-  ]
-
   /// The rules that explain others or are explained by them.
   static let linked = Set(causes.keys).union(causes.values.joined())
 

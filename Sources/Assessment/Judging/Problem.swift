@@ -10,8 +10,6 @@ public struct Problem: Sendable {
   public let effects: [Rule]
 
   public var severity: Severity { rule.severity }
-  /// Whether `effects` are parts of it, and not its results.
-  public var includesEffects: Bool { Causes.parts[rule.id] != nil }
   /// The hosts on which it stands.
   public var hosts: [String] {
     var hosts: [String] = []
@@ -25,20 +23,12 @@ public struct Problem: Sendable {
   public static func list(_ findings: [Finding]) -> [Problem] {
     var order: [Rule] = []
     var groups: [String: [Finding]] = [:]
-    var effects: [String: [Rule]] = [:]
-    let included = IncludedFindings(findings)
     for finding in findings {
-      if let group = included.whole(of: finding)?.rule.group {
-        let known: [Rule] = effects[group] ?? []
-        if !known.contains(where: { $0.id == finding.rule.id }) {
-          effects[group] = known + [finding.rule]
-        }
-        continue
-      }
       if groups[finding.rule.group] == nil { order.append(finding.rule) }
       groups[finding.rule.group, default: []].append(finding)
     }
     let failed = Set(groups.keys)
+    var effects: [String: [Rule]] = [:]
     var roots: [Rule] = []
     for rule in order {
       let root = Causes.root(of: rule.id, among: failed)
@@ -67,8 +57,6 @@ public struct Problem: Sendable {
   private static func rank(of rule: Rule) -> (Urgency, Int) {
     // Other rules miss the object that a lost `---` swallows.
     if rule.id == "input/separated-documents" { return (rule.urgency, -1) }
-    // The whole is worse than any of its parts alone.
-    if Causes.parts[rule.id] != nil { return (rule.urgency, -1) }
     // The outage of a cache or a side job comes after the risks of the main workloads.
     let isMinor = rule.isMitigated && rule.severity == .medium && rule.urgency == .fragile
     return (rule.urgency, isMinor ? 1 : 0)

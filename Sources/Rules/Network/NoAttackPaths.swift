@@ -191,14 +191,8 @@ extension Network {
       return .notApplicable
     }
     if cluster.isParked(workload) { return .notApplicable }
-    var entry = [Related("the \(exposed.entry.kind) that exposes it", at: exposed.entry.location)]
+    let entry = [Related("the \(exposed.entry.kind) that exposes it", at: exposed.entry.location)]
     if let container = workload.template.running.first(where: { $0.isPrivileged }) {
-      // A finding at this place becomes part of this one, so it must not be about more containers.
-      if workload.template.containers.count(where: { $0.isPrivileged }) == 1,
-        let setting = container.securityContext["privileged"]
-      {
-        entry.append(Related("the privilege", at: setting.location))
-      }
       return .fails(
         "\(exposed.exposure) and runs the privileged \(container.phrase)",
         related: entry,
@@ -214,10 +208,6 @@ extension Network {
       return host.node.text
     }
     if !paths.isEmpty {
-      let hostPaths: [HostVolume] = workload.template.hostPaths
-      if hostPaths.count == paths.count {
-        for host in hostPaths { entry.append(Related("the volume", at: host.node.location)) }
-      }
       let volumes: String = paths.count == 1 ? "the hostPath volume" : "each of these volumes"
       return .fails(
         "\(exposed.exposure) and mounts \(paths.joined(separator: ", ")) from its node",
