@@ -73,8 +73,7 @@ enum Fragment {
     if containers.contains(where: { $0["image"] == nil }) { return true }
     if let template = object.template, object.kind != "Pod",
       containers.isEmpty
-        || (object.spec["selector"] == nil || !opensHost(object))
-          && template.node["metadata"]["labels"] == nil
+        || object.spec["selector"] == nil && template.node["metadata"]["labels"] == nil
     {
       return true
     }
