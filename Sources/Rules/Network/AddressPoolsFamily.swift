@@ -1,6 +1,7 @@
 import Inventory
 import Kubernetes
 import Text
+import Validation
 import YAML
 
 /// A LoadBalancer Service that asks for fixed addresses.
@@ -13,6 +14,7 @@ struct AddressRequest: ObjectSubject {
   var rival: Object?
   /// All ranges of the input.
   var ranges: [PoolRange] = []
+  var isBesideInvalidPool = false
 
   /// Parts of the annotations for other load balancers.
   private static let ofOthers: [StaticString] = [
@@ -52,10 +54,13 @@ extension Cluster {
   var addressRequests: [AddressRequest] {
     let ranges = pooledRanges
     if ranges.isEmpty { return [] }
+    let server = Objects.server(of: self)
+    let hasInvalidPool: Bool = addressPools.contains { !$0.refusals(by: server).isEmpty }
     var owners: [IPAddress: Object] = [:]
     return services.compactMap(AddressRequest.init).map { request in
       var request = request
       request.ranges = ranges
+      request.isBesideInvalidPool = hasInvalidPool
       for address in request.addresses {
         let owner = owners[address, default: request.object]
         owners[address] = owner

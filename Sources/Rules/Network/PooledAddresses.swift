@@ -1,7 +1,6 @@
 import Inventory
 import Kubernetes
 import Text
-import Validation
 import YAML
 
 extension Network {
@@ -62,10 +61,7 @@ extension Network {
     }
     guard let outside, request.object.node["status"]["loadBalancer"]["ingress"].items.isEmpty
     else { return .passes }
-    let server = Objects.server(of: cluster)
-    if cluster.addressPools.contains(where: { !$0.refusals(by: server).isEmpty }) {
-      return .reportedElsewhere
-    }
+    if request.isBesideInvalidPool { return .reportedElsewhere }
     let kinds = ["IPAddressPool", "CiliumLoadBalancerIPPool"]
     if !cluster.isOneCluster || !cluster.isWhole && kinds.contains(where: cluster.valuesContain) {
       return .notAssessed(missing: .objects("IPAddressPool"))
