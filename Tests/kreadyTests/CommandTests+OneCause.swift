@@ -3,7 +3,6 @@ import Testing
 
 /// One cause is reported once.
 extension CommandTests {
-
   @Test func aChartInAFluxPathIsOneFinding() throws {
     let files = """
       (and 1 more mistake in Helm files)
@@ -254,5 +253,19 @@ extension CommandTests {
       #expect(try code("--write-baseline") == 0)
       #expect(try code("--baseline") == 0)
     }
+  }
+
+  @Test func theFleetDoesNotShowAnEffectAsClean() throws {
+    let text = """
+      clusterName: shop
+      kubernetesVersion: v1.35.0
+      endpoint: https://10.0.1.10:6443
+      nodes: [{hostname: cp, ipAddress: 10.0.1.11, controlPlane: true}]
+      """
+    try write(text, "in/talconfig.yaml")
+    _ = try run("audit", "in", "-o", "json=a.json")
+    _ = try run("audit", "in", "--exclude", "ha/three-control-plane-hosts", "-o", "json=b.json")
+    let rows = try run("fleet", "a.json", "b.json").out.components(separatedBy: "\n")
+    #expect(rows.contains { $0.contains("etcd/quorum-size") && $0.contains("?") })
   }
 }

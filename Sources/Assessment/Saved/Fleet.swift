@@ -9,7 +9,7 @@ public struct Fleet: Sendable {
     public let severity: Severity
     /// The number of findings in each cluster that has the problem, by its place in `clusters`.
     public let findings: [Int: Int]
-    /// The places of the clusters in which the rule did not run.
+    /// The places of the clusters in which the rule did not run, or is part of another problem.
     public let unchecked: [Int]
   }
 

@@ -24,7 +24,7 @@ public struct ReportOutline: Sendable {
   public let counts: [Severity: Int]
   public let hasPassed: Bool
   public let problems: [Problem]
-  /// The ids of the rules that were selected and had their inputs.
+  /// The ids of the rules that were selected and had their inputs, unless another problem covers them.
   let checked: Set<String>
 
   private static let members: Set<String> = [
@@ -80,6 +80,10 @@ public struct ReportOutline: Sendable {
         rule: rule, problem: problem["problem"]?.text ?? rule, severity: severity,
         findings: problem["findings"].amount() ?? 0)
     }
-    checked = verdict == .notAudited ? [] : Set(node["checked"].texts)
+    var counted: Set<String> = verdict == .notAudited ? [] : Set(node["checked"].texts)
+    for problem in node["problems"].items {
+      for rule in problem["causes"].texts { counted.remove(rule) }
+    }
+    checked = counted
   }
 }
