@@ -51,6 +51,13 @@ extension Network {
             forward . 127.0.0.1
             bind 169.254.20.10
         }
+      # not assessed: the address is a variable
+      -- ConfigMap kube-system/coredns --
+      data.Corefile: |
+        .:53 {
+            forward . 127.0.0.1
+            bind {$ADDRESS}
+        }
       # fails: only the other block is bound
       -- ConfigMap kube-system/coredns --
       data.Corefile: ↓|
@@ -100,6 +107,7 @@ extension Network {
       let code: Substring = line.prefix { $0 != "#" }
       return code.pieces { $0 == " " || $0 == "\t" }
     }
+    var mayListen = false
     for (words, bound) in zip(lines, boundAddresses(at: lines)) {
       if words.last == "{", words[0].contains(where: { $0 == "." || $0 == ":" }) {
         (isOfZone, isRenamed) = (!words[0].hasPrefix(".") && !words[0].holds("/."), false)
@@ -126,9 +134,10 @@ extension Network {
         if listens && endpoint.isLoopback && IPAddress(server) != nil || own.contains(server) {
           return .fails("forwards queries to \(server), which is CoreDNS itself", at: node.location)
         }
+        if endpoint.isLoopback, bound.contains(where: { $0.holds("$") }) { mayListen = true }
       }
     }
-    return .passes
+    return mayListen ? .notAssessed(missing: .other("the address that CoreDNS binds")) : .passes
   }
 
   /// For each line, what its server block binds; nothing means all addresses (coredns.io/plugins/bind).
