@@ -7,8 +7,8 @@ import YAML
 extension TLS {
   static let noKeysInConfigurations = Rule(
     "tls/no-keys-in-configurations",
-    title: "Installer configuration files contain no plain-text keys",
-    problem: "Cluster keys in a configuration file",
+    title: "Installer configuration files contain no plain-text keys or credentials",
+    problem: "Keys or credentials in an installer file",
     severity: .high, urgency: .leaked,
     why: """
       A machine configuration contains CA keys and join tokens. Anyone with a copy of the file can \
