@@ -153,6 +153,11 @@ func fewerOptimisations(in module: String) -> [String] {
     // The same goes for a copy of `String.==` in each comparison.
     notInlined = ["-Xllvm", "-sil-inline-never-function=$sSS2eeoiySbSS_SStFZ"]
   }
+  // Objects on the stack and copies of `append` take code, and save little time in these modules.
+  if ["Rules", "Validation", "Assessment", "Survival", "kready"].contains(module) {
+    passes.append("stack-promotion")
+    notInlined += ["-Xllvm", "-sil-inline-never-functions=$sSa6append"]
+  }
   return notInlined + [
     "-Xllvm", "-sil-inline-overall-caller-block-limit=20",
     "-Xllvm", "-sil-disable-pass=" + passes.joined(separator: ","),
