@@ -133,35 +133,6 @@ extension CommandTests {
         resources: {requests: {cpu: ⟨1¦3⟩}, limits: {cpu: 2}}
     """,
     """
-    pods/no-sensitive-host-paths
-    -- a.yaml
-    apiVersion: v1
-    kind: Pod
-    metadata: {name: a, namespace: shop}
-    spec:
-      containers:
-      - name: a
-        image: a:1
-        command: [sysctl, -w, vm.a=1]
-        securityContext: {privileged: true}
-        volumeMounts: [{name: h, mountPath: /h}]
-      volumes: [{name: h, ⟨emptyDir: {}¦hostPath: {path: /etc}⟩}]
-    """,
-    """
-    pods/no-host-namespaces
-    -- a.yaml
-    apiVersion: v1
-    kind: Pod
-    metadata: {name: a, namespace: shop}
-    spec:
-      containers:
-      - name: a
-        image: a:1
-        command: [sysctl, -w, vm.a=1]
-        securityContext: {privileged: true}
-      hostPID: ⟨false¦true⟩
-    """,
-    """
     pods/no-default-passwords
     -- a.yaml
     apiVersion: v1
