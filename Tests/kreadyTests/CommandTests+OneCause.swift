@@ -239,4 +239,13 @@ extension CommandTests {
     let rows = try run("fleet", "a.json", "b.json").out.components(separatedBy: "\n")
     #expect(rows.contains { $0.contains("etcd/quorum-size") && $0.contains("?") })
   }
+
+  @Test func theFleetDoesNotShowABaselinedRuleAsClean() throws {
+    let unit = "[Service]\nExecStart=/usr/bin/etcd --listen-client-urls=http://10.0.1.11:2379\n"
+    try write(unit, "in/hosts/cp-1/etc/systemd/system/etcd.service")
+    _ = try run("audit", "in", "-o", "json=a.json")
+    _ = try run("audit", "in", "--write-baseline", "known", "-o", "json=b.json")
+    let rows = try run("fleet", "a.json", "b.json").out.components(separatedBy: "\n")
+    #expect(rows.contains { $0.contains("etcd/encrypted-clients") && $0.contains("?") })
+  }
 }

@@ -9,7 +9,7 @@ public struct Fleet: Sendable {
     public let severity: Severity
     /// The number of findings in each cluster that has the problem, by its place in `clusters`.
     public let findings: [Int: Int]
-    /// The places of the clusters in which the rule did not run, or is part of another problem.
+    /// The places of the clusters in which the rule did not run, or has findings that do not count here.
     public let unchecked: [Int]
   }
 
@@ -43,7 +43,7 @@ public struct Fleet: Sendable {
     let count = clusters.count
     problems = order.compactMap { found[$0] }.map { problem, findings -> Problem in
       let unchecked: [Int] = clusters.indices.filter {
-        findings[$0] == nil && !clusters[$0].checked.contains(problem.rule)
+        findings[$0] == nil && !clusters[$0].clean.contains(problem.rule)
       }
       return Problem(
         rule: problem.rule, problem: problem.problem, severity: problem.severity,

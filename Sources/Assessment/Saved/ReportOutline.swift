@@ -24,12 +24,12 @@ public struct ReportOutline: Sendable {
   public let counts: [Severity: Int]
   public let hasPassed: Bool
   public let problems: [Problem]
-  /// The ids of the rules that were selected and had their inputs, unless another problem covers them.
-  let checked: Set<String>
+  /// The ids of the rules that ran and found nothing.
+  let clean: Set<String>
 
   private static let members: Set<String> = [
     "kind", "cluster", "time", "verdict", "score", "coverage", "counts", "gate", "problems",
-    "clusters", "checked",
+    "clusters", "checked", "failed",
   ]
 
   /// The clusters of a report; none if the file is no report of `-o json`.
@@ -80,10 +80,7 @@ public struct ReportOutline: Sendable {
         rule: rule, problem: problem["problem"]?.text ?? rule, severity: severity,
         findings: problem["findings"].amount() ?? 0)
     }
-    var counted: Set<String> = verdict == .notAudited ? [] : Set(node["checked"].texts)
-    for problem in node["problems"].items {
-      for rule in problem["causes"].texts { counted.remove(rule) }
-    }
-    checked = counted
+    clean =
+      verdict == .notAudited ? [] : Set(node["checked"].texts).subtracting(node["failed"].texts)
   }
 }

@@ -54,7 +54,7 @@ extension Shape<Audit.Context> {
       .textsIfAny("unbuildable", "the kustomization of each build error") { context in
         context.inputs.deployment.refused.filter { !$0.isBuilt }.map(\.subject)
       },
-      .flagIfSet("partialDump", "whether running pods use objects that the input lacks") {
+      .flagIfSet("partialDump", "whether the input is a dump that leaves out some objects") {
         $0.inputs.isPartialDump
       },
       .flagIfSet("gitOps", "whether a GitOps tool deploys the input") {

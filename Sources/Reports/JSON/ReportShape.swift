@@ -30,7 +30,7 @@ extension Shape<Audit> {
         .problem
       ) { $0.problems },
       .objects("rules", .rule) { $0.outcomes },
-      .checked,
+      .checked, .failed,
       .object("selection", .choice) { $0.choice },
       .objects("findings", .finding) { audit in
         ([audit] + audit.others).flatMap { each in
@@ -71,7 +71,7 @@ extension Shape<Audit> {
       .objects("areas", .area) { $0.areas },
       .objects("problems", .problem) { $0.problems },
       .rules("passed", .passed), .rules("notAssessed", .notAssessed),
-      .rules("notApplicable", .notApplicable), .checked,
+      .rules("notApplicable", .notApplicable), .checked, .failed,
       .objects("missing", "what each rule of notAssessed needs", .unchecked) { audit in
         audit.outcomes.filter { $0.status == .notAssessed }
       },
@@ -93,10 +93,25 @@ extension Shape<Audit> {
 extension Key<Audit> {
   /// For `kready fleet`, which takes several times as long if it reads `rules`.
   fileprivate static var checked: Key<Audit> {
-    .textsIfAny("checked", "ids of the rules that were selected and had their inputs") { audit in
+    .ids("checked", "ids of the rules that were selected and had their inputs") {
+      $0 != .notAssessed
+    }
+  }
+
+  fileprivate static var failed: Key<Audit> {
+    .ids("failed", "ids of the rules with findings, also waived or baselined ones") {
+      $0 == .failed
+    }
+  }
+
+  private static func ids(
+    _ name: String, _ meaning: String,
+    where includes: @escaping @Sendable (RuleResult.Status) -> Bool
+  ) -> Key<Audit> {
+    .textsIfAny(name, meaning) { audit in
       var ids: [String] = []
       // A result is costly to copy.
-      for index in audit.outcomes.indices where audit.outcomes[index].status != .notAssessed {
+      for index in audit.outcomes.indices where includes(audit.outcomes[index].status) {
         ids.append(audit.outcomes[index].rule.id)
       }
       return ids

@@ -56,7 +56,7 @@ extension Paper {
     problems(
       "OPEN IN ALL CLUSTERS", shown.filter { $0.findings.count == fleet.clusters.count }, fleet)
     if shown.contains(where: { !$0.unchecked.isEmpty }) {
-      line("? means not checked, or part of another problem")
+      line("? means not checked, waived, baselined, or part of another problem")
     }
     let rest = fleet.problems.count - shown.count
     if rest > 0 { line("\(counted(rest, "more problem")) of lower severity (--all)") }
