@@ -17,7 +17,7 @@ import Testing
     let end = try #require(readme.range(of: "```", range: start..<readme.endIndex)).lowerBound
     if StoryTests.isRecording {
       readme.replaceSubrange(start..<end, with: excerpt)
-      try Data(readme.utf8).write(to: House.root.appending(path: "README.md"))
+      try Data(readme.utf8).write(to: House.root.appending(path: "README.md"), options: .atomic)
     } else {
       #expect(firstDifference(excerpt, String(readme[start..<end])) == nil)
     }

@@ -17,7 +17,7 @@ import Testing
     let end = try #require(readme.range(of: "```", range: start..<readme.endIndex)).lowerBound
     if ProcessInfo.processInfo.environment["KREADY_RECORD"] != nil {
       readme.replaceSubrange(start..<end, with: Help.overview)
-      try Data(readme.utf8).write(to: Self.file)
+      try Data(readme.utf8).write(to: Self.file, options: .atomic)
     } else {
       #expect(String(readme[start..<end]) == Help.overview)
     }
