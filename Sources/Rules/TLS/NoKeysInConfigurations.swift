@@ -119,18 +119,7 @@ extension TLS {
       let rest = "Rotate the encryption key too, and keep the old one to restore earlier snapshots."
       return verdict.advising(alternative.fix.adding(keys.isEmpty ? nil : rest))
     }
-    if file?.kind == "KubesprayVariables" || file?.kind == "K3sAnsibleVariables" {
-      let caution: String =
-        file?.kind == "KubesprayVariables"
-        ? "Do not just overwrite kube_encrypt_token, because stored Secrets need the old key."
-        : "Change the server token with k3s token rotate, and keep the old one to restore earlier snapshots."
-      let hasKey: Bool = details.contains { (name: String) -> Bool in
-        name == "kube_encrypt_token"
-          || file?.kind == "K3sAnsibleVariables" && name.hasSuffix("token")
-      }
-      return verdict.advising(
-        InstallerCredentials.Alternative.ansibleVault.fix.adding(hasKey ? caution : nil))
-    }
+    if let fix = fixForAnsible(in: file, names: details) { return verdict.advising(fix) }
     if secrets.allSatisfy({ $0.name?.hasPrefix("machine.registries.") == true }) {
       return verdict.advising(InstallerCredentials.Alternative.privateFile.fix)
     }
@@ -155,6 +144,22 @@ extension TLS {
     return verdict.advising(
       "Remove the values from the file. If they are real and others could read them, run kubeadm token delete ID, and delete the kubeadm-certs Secret in kube-system."
     ).mitigated(by: neverExpires ? nil : "kubeadm's tokens and certificate keys expire by default")
+  }
+
+  /// nil unless the file has the variables of Kubespray or k3s-ansible.
+  private static func fixForAnsible(in file: Object?, names: [String]) -> Fix? {
+    let fix: Fix = InstallerCredentials.Alternative.ansibleVault.fix
+    switch file?.kind ?? "" {
+    case "KubesprayVariables" where names.contains("kube_encrypt_token"):
+      return fix.adding(
+        "Do not just overwrite kube_encrypt_token, because stored Secrets need the old key.")
+    case "K3sAnsibleVariables" where names.contains(where: { $0.hasSuffix("token") }):
+      return fix.adding(
+        "Change the server token with k3s token rotate, and keep the old one to restore earlier snapshots."
+      )
+    case "KubesprayVariables", "K3sAnsibleVariables": return fix
+    default: return nil
+    }
   }
 }
 
