@@ -54,6 +54,37 @@ import Text
     #expect(found.inputs.unreadable.isEmpty && found.inputs.unrecognised.isEmpty)
   }
 
+  @Test(arguments: [
+    ("git@example.com:Shop/deploy.git", "main", "", 1),
+    ("https://token@example.com/shop/deploy", "main", "", 1),
+    ("https://example.com/shop/deploy", "topic", "", 1),
+    ("https://example.com/other/deploy", "main", "", 0),
+    ("https://example.com/shop/deploy", "main", "/argo\n/web\n", 0),
+  ])
+  func theRemoteTellsWhichPathsAreLost(url: String, branch: String, sparse: String, lost: Int)
+    throws
+  {
+    var files = [
+      ".git/HEAD": "ref: refs/heads/\(branch)\n",
+      ".git/config": "[remote \"origin\"]\n\turl = \(url)\n",
+      "web/shop.yaml": "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}",
+    ]
+    if !sparse.isEmpty { files[".git/info/sparse-checkout"] = sparse }
+    for name in ["web", "db"] {
+      files["argo/\(name).yaml"] = """
+        apiVersion: argoproj.io/v1alpha1
+        kind: Application
+        metadata: {name: \(name)}
+        spec: {source: {repoURL: "https://example.com/shop/deploy.git", path: \(name)}}
+        """
+    }
+    try inFolder(files) { folder in
+      let options = ReadingOptions(now: Timestamp(seconds: 0))
+      let clusters = ClusterReader.clusters(in: read(folder).0, options: options)
+      #expect(clusters.flatMap(\.found.deployment.undeployable).count == lost)
+    }
+  }
+
   @Test func secretsInUTF16AreRemoved() throws {
     let text = "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\ndata: {password: aHVudGVyMg==}\n"
     let units = text.utf8.flatMap { byte -> [UInt8] in [byte, 0] }

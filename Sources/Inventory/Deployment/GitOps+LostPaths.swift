@@ -70,6 +70,9 @@ extension GitOps {
     if needed.contains(where: { $0.object.deploysItself && exists($0.path, below: top) }) {
       return true
     }
+    // Another branch may have nothing in common with the one that is deployed.
+    let git = GitCheckout(Array(top.utf8))
+    if git.isClone(of: source), found > 0 || git.isOnMainBranch { return true }
     // A clone has the name of its repository.
     return source.holds("/") && source.lastPiece("/") == top.lastPiece("/")
       && (found * 2 >= max(1, paths.count) || needed.contains(where: \.meansOwnFolder))

@@ -25,19 +25,8 @@ final class GitIndex: Sendable {
   }
 
   private static func read(_ folder: [UInt8]) -> [ArraySlice<UInt8>] {
-    var git = folder + "/.git".utf8
-    // Work trees and submodules have a file that names their folder.
-    if let link = contents(of: git), link.starts(with: "gitdir: ".utf8) {
-      let path = Array(link.dropFirst(8).prefix { $0 != UInt8(ascii: "\n") })
-      git = path.first == UInt8(ascii: "/") ? path : folder + "/".utf8 + path
-    }
-    let usesSHA256 = contents(of: git + "/config".utf8)?.holds("sha256") == true
-    return entries(in: contents(of: git + "/index".utf8) ?? [], hash: usesSHA256 ? 32 : 20)
-  }
-
-  private static func contents(of path: [UInt8]) -> [UInt8]? {
-    guard FileSystem.entry(path, followingLinks: true) == .file else { return nil }
-    return try? FileSystem.read(path, shownAs: "", followingLinks: true)
+    let git = GitCheckout(folder)
+    return entries(in: git.index, hash: git.configuration.holds("sha256") ? 32 : 20)
   }
 
   /// The paths in the order of their bytes, as far as the file can be read.
