@@ -18,7 +18,8 @@ struct Excuses {
     if isInAbsentSubmodule(error) { return true }
     if let plain = error.plainFolder, isGenerated("kustomization.yaml", in: plain) { return true }
     // A plugin of Argo CD writes the output of `helm template` there.
-    if let file = error.missingFile, tree.hasFile(folder + "/Chart.yaml"),
+    if let file = error.missingFile,
+      tree.hasFile(folder + "/Chart.yaml") || tree.hasFile(namer(of: error) + "/Chart.yaml"),
       ["all", "manifest", "helm", "rendered"].contains(where: file.lastPiece("/").hasPrefix)
     {
       return true
@@ -26,11 +27,16 @@ struct Excuses {
     return getsObjectsFromOutside(folder)
   }
 
+  /// The folder of the file that has the error.
+  private func namer(of error: BuildError) -> String {
+    TreePath.parent(tree.path(of: error.place.outermost.file))
+  }
+
   /// Whether what is missing is kept outside the repository on purpose: a file for a generator that git
   /// ignores, or one of a submodule.
   func isKeptOutside(_ error: BuildError) -> Bool {
     guard let file = error.missingFile else { return false }
-    let namer = TreePath.parent(tree.path(of: error.place.outermost.file))
+    let namer = namer(of: error)
     // A file in YAML can also be a manifest.
     let isForGenerator =
       [".env", ".key", ".pem", ".crt", ".txt", ".properties"].contains(where: file.holds)
@@ -41,7 +47,7 @@ struct Excuses {
 
   /// Whether the missing file is in a submodule of Git that is not checked out.
   private func isInAbsentSubmodule(_ error: BuildError) -> Bool {
-    let namer = TreePath.parent(tree.path(of: error.place.outermost.file))
+    let namer = namer(of: error)
     guard let name = error.missingFile, let path = TreePath.join(namer, name) else { return false }
     return tree.isInAbsentSubmodule(path)
   }
@@ -80,7 +86,7 @@ struct Excuses {
 
   /// Whether there is a `web.yaml.tpl` for the missing `web.yaml`.
   private func hasTemplate(_ error: BuildError) -> Bool {
-    let namer = TreePath.parent(tree.path(of: error.place.outermost.file))
+    let namer = namer(of: error)
     let list: String? = error.plainFolder.map { $0 + "/kustomization.yaml" }
     guard let path = list ?? error.missingFile.flatMap({ TreePath.join(namer, $0) }) else {
       return false
@@ -93,7 +99,7 @@ struct Excuses {
 
   /// Whether the missing file or folder is there with a slightly different name, or on another level.
   private func isMistyped(_ error: BuildError) -> Bool {
-    let namer = TreePath.parent(tree.path(of: error.place.outermost.file))
+    let namer = namer(of: error)
     guard let name = error.missingFile, instructions?.mention(name) != true,
       let path = TreePath.join(namer, name)
     else { return false }
@@ -129,7 +135,7 @@ struct Excuses {
     else { return false }
     let stem = String(name.prefix { $0 != "." })
     let words: [Substring] = stem.pieces { !$0.isLetter }
-    let namer = TreePath.parent(tree.path(of: error.place.outermost.file))
+    let namer = namer(of: error)
     let others: [String] = tree.names(in: namer).filter { !$0.hasPrefix("kustomization.") }
     guard Self.everydayKinds.contains(words.last ?? ""), others.contains(where: { $0.isYAMLFile }),
       !others.contains(where: { $0.hasPrefix(stem) || $0.holds("template") })
@@ -144,7 +150,7 @@ struct Excuses {
 
   /// The name that was probably meant for a missing file.
   func suggestion(for error: BuildError) -> String? {
-    let namer = TreePath.parent(tree.path(of: error.place.outermost.file))
+    let namer = namer(of: error)
     guard isMistyped(error), let path = error.missingFile.flatMap({ TreePath.join(namer, $0) })
     else { return nil }
     // `pv.yaml` is not meant by `pvc.yaml` if it is listed too.
