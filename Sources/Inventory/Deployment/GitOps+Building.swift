@@ -106,37 +106,10 @@ extension GitOps {
       let usesHelm = tree.hasFile(folder + "/Chart.yaml") && object?.detectsTool != false
       gather(folder, object?.finish, filter, &step, usesHelm: usesHelm)
     }
-    if let object, let note = unbuiltKustomization(in: folder, of: object) {
+    if let object, let note = mistakeOfRecursion(in: folder, of: object) {
       step.mistakes.append(note)
     }
     return step
-  }
-
-  /// With `directory`, Argo CD does not run kustomize, and tries to apply a kustomization as an object
-  /// (argo-cd.readthedocs.io/en/stable/user-guide/directory).
-  private func unbuiltKustomization(in folder: String, of object: GitOpsObject) -> DeploymentNotes
-    .Note?
-  {
-    guard let place = object.filter.recursion,
-      let file = kustomization(below: folder, takenBy: object.filter)
-    else { return nil }
-    return .init(
-      object.object.title,
-      "sets directory.recurse, so Argo CD tries to apply \(file.path.shownPath) as an object",
-      at: place,
-      fix: """
-        To run kustomize, remove directory and set path to the folder of a kustomization that lists \
-        everything. To apply plain manifests, add the kustomizations to directory.exclude. First \
-        see what will change (argocd app diff).
-        """)
-  }
-
-  func kustomization(below folder: String, takenBy filter: DirectoryFilter) -> SourceFile? {
-    tree.files(below: folder).first { path, file in
-      ManifestSigns.isKustomization(path) && file.bytes.holds("kustomize.config.k8s.io")
-        && filter.takes(path.dropFirst(folder == "/" ? 1 : folder.count + 1))
-        && !file.bytes.holds("+argocd:skip-file-rendering")
-    }?.file
   }
 
   /// Builds a kustomization; what kustomize refuses is noted and left out.
