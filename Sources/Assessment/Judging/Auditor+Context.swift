@@ -68,8 +68,9 @@ extension Auditor {
     if workloads.isEmpty {
       let which = cluster.workloads.isEmpty ? "workload" : "workload but Flux itself"
       if !absent.isEmpty {
+        let own = cluster.workloads.isEmpty ? "none" : "only Flux itself"
         return
-          "The workloads come from charts, templates or other repositories; the input contains none\(cluster.workloads.isEmpty ? "" : " but those of Flux")."
+          "The workloads come from charts, templates or other repositories; the input contains \(own)."
       }
       if let custom = cluster.objects.first(where: {
         ["Application", "App"].contains($0.kind) && $0.spec["image"] != nil
