@@ -63,6 +63,14 @@ import YAML
   }
 
   @Test(arguments: [
+    ("_archived/2025/a.yaml", "_archived"), ("docs/historical/talos.yaml", "historical"),
+    ("docs/old/talos.yaml", "old"), ("docs/examples/a.yaml", "docs"),
+  ])
+  func foldersOfThePastAreNamed(path: String, folder: String) {
+    #expect(SetAside.folder(in: path[...]) == folder)
+  }
+
+  @Test(arguments: [
     ("qa-tests-backend/ca.crt", true), ("app/src/main/resources/ca.pem", true),
     ("ci/tls.key", true), ("tools/local-sensor/certs/ca.pem", true), ("certs/ca.pem", false),
     ("hosts/ci/etc/kubernetes/pki/ca.crt", false), ("clusters/test-eu/ca.crt", false),

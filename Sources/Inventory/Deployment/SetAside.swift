@@ -13,7 +13,7 @@ enum SetAside {
     "examples", "sample", "samples", "hack", "scripts",
     "boilerplate", ".taskfiles", "kuttl", ".chainsaw-test", "chainsaw",
     "_draft", "_drafts",
-    ".archive", "_archive", "archived", ".github", ".ci", ".local",
+    ".archive", "_archive", "archived", "_archived", ".archived", ".github", ".ci", ".local",
     ".devcontainer", "node_modules", "site-packages", "vendor", "godeps", "_vendir", "tutorial",
     "tutorials",
     "dev-env", "devenv", "k8s-local", "local-k8s", "local-gitops",
@@ -200,7 +200,11 @@ enum SetAside {
         || parent == nil && ["playground", "archive"].contains(name)
         || parent == "kind" && name.hasSuffix("-test") || parent == "config" && name == "kind"
     }
-    if let folder { return String(folder.0) }
+    if let name = folder?.0 {
+      // Beside the texts may lie evidence, but not in `docs/old`.
+      let retired = isOfTexts(String(name)) ? parts.dropLast().first(where: isOfPast) : nil
+      return String(retired ?? name)
+    }
     guard let name = parts.last else { return nil }
     // `app.yaml.sample` is copied before it is used.
     if sampleEndings.contains(where: name.hasSuffix)
@@ -242,6 +246,10 @@ enum SetAside {
   /// `_deprecated` and `superseded--nginx`, but not `deprecated-api-exporter`.
   private static func isRetired(_ name: String) -> Bool {
     name.hasPrefix("superseded") || retired.contains(name.drop { $0 == "_" || $0 == "." })
+  }
+
+  private static func isOfPast(_ folder: Substring) -> Bool {
+    isRetired(folder.lowercased()) || ["archive", "archived", "historical"].contains(folder)
   }
 
   private static let retired: Set<Substring> = [
