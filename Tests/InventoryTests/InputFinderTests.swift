@@ -59,6 +59,7 @@ import Text
     ("https://token@example.com/shop/deploy", "main", "", 1),
     ("https://example.com/shop/deploy", "topic", "", 1),
     ("https://example.com/other/deploy", "main", "", 0),
+    ("https://example.com/shop/deploy", "master", "", 0),
     ("https://example.com/shop/deploy", "main", "/argo\n/web\n", 0),
   ])
   func theRemoteTellsWhichPathsAreLost(url: String, branch: String, sparse: String, lost: Int)
@@ -75,7 +76,8 @@ import Text
         apiVersion: argoproj.io/v1alpha1
         kind: Application
         metadata: {name: \(name)}
-        spec: {source: {repoURL: "https://example.com/shop/deploy.git", path: \(name)}}
+        spec:
+          source: {repoURL: "https://example.com/shop/deploy.git", targetRevision: main, path: \(name)}
         """
     }
     try inFolder(files) { folder in

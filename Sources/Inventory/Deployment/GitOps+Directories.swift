@@ -19,7 +19,8 @@ extension GitOps {
           see what will change (argocd app diff).
           """)
     }
-    guard let file = files(below: folder, takenBy: object.filter).first(where: Self.isHelmTemplate)
+    guard object.object.argoSources.allSatisfy(\.followsMainBranch),
+      let file = files(below: folder, takenBy: object.filter).first(where: Self.isHelmTemplate)
     else { return nil }
     return .init(
       object.object.title,

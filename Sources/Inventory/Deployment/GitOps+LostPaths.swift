@@ -70,9 +70,14 @@ extension GitOps {
     if needed.contains(where: { $0.object.deploysItself && exists($0.path, below: top) }) {
       return true
     }
-    // Another branch may have nothing in common with the one that is deployed.
     let git = GitCheckout(Array(top.utf8))
-    if git.isClone(of: source), found > 0 || git.isOnMainBranch { return true }
+    if git.isClone(of: source) {
+      // A topic branch comes from the one that is deployed, if the two have something in common.
+      let branch = git.mainBranch
+      let other = branch == "main" ? "master" : "main"
+      let isOther = needed.contains { $0.object.argoSources.contains { $0.revision == other } }
+      if branch == nil ? found > 0 : !isOther { return true }
+    }
     // A clone has the name of its repository.
     return source.holds("/") && source.lastPiece("/") == top.lastPiece("/")
       && (found * 2 >= max(1, paths.count) || needed.contains(where: \.meansOwnFolder))
@@ -128,10 +133,8 @@ extension GitOpsObject {
       add(spec["path"]?.string, spec["path"], from: spec["sourceRef"]["name"]?.text ?? "")
     }
     let sources = object.argoSources
-    // A tag or another branch has other files.
     func name(_ source: Node) -> String? {
-      ["HEAD", "main", "master"].contains(source["targetRevision"].given?.text ?? "HEAD")
-        && source["chart"].given == nil
+      source.followsMainBranch && source["chart"].given == nil
         ? source["repoURL"]?.text?.replacing(".git", with: "") : nil
     }
     for source in sources {
@@ -152,4 +155,11 @@ extension GitOpsObject {
     }
     return found
   }
+}
+
+extension Node {
+  fileprivate var revision: String { self["targetRevision"].given?.text ?? "HEAD" }
+
+  /// Whether a source of Argo CD deploys the default branch. A tag or another branch has other files.
+  var followsMainBranch: Bool { ["HEAD", "main", "master"].contains(revision) }
 }

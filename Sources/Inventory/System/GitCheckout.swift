@@ -37,10 +37,10 @@ struct GitCheckout {
     return false
   }
 
-  /// Whether `main` or `master` is checked out.
-  var isOnMainBranch: Bool {
+  /// `main` or `master`, if one of them is checked out.
+  var mainBranch: String? {
     let head = Self.contents(of: own + "/HEAD".utf8) ?? []
-    return head.holds("ref: refs/heads/main\n") || head.holds("ref: refs/heads/master\n")
+    return ["main", "master"].first { head.elementsEqual("ref: refs/heads/\($0)\n".utf8) }
   }
 
   /// The host and the names in a URL for HTTPS or SSH, without a login.
