@@ -20,7 +20,8 @@ struct Excuses {
     // A plugin of Argo CD writes the output of `helm template` there.
     if let file = error.missingFile,
       tree.hasFile(folder + "/Chart.yaml") || tree.hasFile(namer(of: error) + "/Chart.yaml"),
-      ["all", "manifest", "helm", "rendered"].contains(where: file.lastPiece("/").hasPrefix)
+      ["all", "manifest", "manifests", "helm", "rendered"].contains(
+        file.lastPiece("/").prefix(while: \.isLetter))
     {
       return true
     }
