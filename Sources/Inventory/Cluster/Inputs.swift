@@ -71,6 +71,8 @@ public struct Inputs: Sendable {
   public var fragments: [Location] = []
   /// Files with template actions outside of quotes, which must be rendered before they can be audited.
   public var templates: [String] = []
+  /// The first of these with a network plugin's policy that may let all pods reach DNS.
+  public internal(set) var templateAllowingDNS: String?
   /// Duplicate keys in a mapping; the later one applies.
   public var duplicateKeys: [Stream.DuplicateKey] = []
   /// What Kubernetes accepts without a warning, but is hardly intended.

@@ -193,6 +193,8 @@ public enum ClusterReader {
     for (stream, file) in documents {
       DocumentsReader.read(stream, of: file, listed: listed, into: &draft)
     }
+    draft.inputs.templateAllowingDNS =
+      PluginPolicy.firstAllowingDNS(among: files, at: draft.inputs.templates)
   }
 
   /// The path of a file may show which installer wrote it.

@@ -1,4 +1,5 @@
 public import Kubernetes
+import Text
 public import YAML
 
 /// A policy of a network plugin, or of the Network Policy API, that may select pods.
@@ -17,6 +18,19 @@ public struct PluginPolicy: Sendable {
     "CiliumNetworkPolicy", "CiliumClusterwideNetworkPolicy", "GlobalNetworkPolicy",
     "AdminNetworkPolicy", "BaselineAdminNetworkPolicy", "ClusterNetworkPolicy",
   ]
+
+  /// The first of the paths whose file seems to have a policy that lets all pods reach DNS.
+  static func firstAllowingDNS(among files: [SourceFile], at paths: [String]) -> String? {
+    let paths = Set(paths)
+    let kinds: [StaticString] = ["CiliumClusterwideNetworkPolicy", "GlobalNetworkPolicy"]
+    let selectors: [StaticString] = ["endpointSelector: {}", "all()"]
+    let targets: [StaticString] = ["toEntities", "kube-system", "kube-dns", " 53", "\"53\""]
+    return files.first { file in
+      paths.contains(file.path) && file.bytes.holds("egress:")
+        && targets.contains(where: file.bytes.holds)
+        && selectors.contains(where: file.bytes.holds) && kinds.contains { file.names(kind: $0) }
+    }?.path.shownPath
+  }
 
   /// nil for other objects; Calico's policies in namespaces have the kind of those of Kubernetes.
   init?(_ object: Object) {

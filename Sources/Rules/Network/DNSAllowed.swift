@@ -209,6 +209,7 @@ extension Network {
         by: rules.contains(where: ClusterResolver.opensPrivateNetwork)
           ? "an allowed address range may include the DNS pods" : nil
       )
+      .mitigated(by: unrenderedPolicy(beside: policy, in: cluster))
   }
 
   /// Whether a network plugin's own policy may select pods that this one selects.

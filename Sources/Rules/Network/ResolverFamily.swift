@@ -121,3 +121,18 @@ struct ClusterResolver: Sendable {
       related: servers.prefix(1).map { Related("the cluster DNS", at: $0.location) })
   }
 }
+
+extension Network {
+  /// Why a chart that is not rendered may allow the DNS queries that a policy does not. Policies only add up.
+  static func unrenderedPolicy(beside policy: Object, in cluster: Cluster) -> String? {
+    if policy.isFromCluster { return nil }
+    if let path = cluster.inputs.templateAllowingDNS {
+      return "\(path) has a cluster-wide policy that may allow it"
+    }
+    guard !cluster.chartsWithValues.isEmpty || !cluster.chartFiles.isEmpty,
+      let pods = LabelSelector(podsOf: policy), !pods.isEmpty,
+      cluster.workloads(selectedBy: pods, of: policy).isEmpty
+    else { return nil }
+    return "its pods are not in the input, and their chart may have its own policy"
+  }
+}
