@@ -83,13 +83,16 @@ extension Cluster {
 
   /// Whether the claim gets the k3s default class, as far as the input shows.
   private func mayBeOnLocalPath(_ claim: Object) -> Bool {
-    claim.spec["storageClassName"].given == nil && claim.spec["volumeName"].given == nil
-      && (installer == .k3s || objects("HelmChartConfig").contains { $0.name == "traefik" })
-      && claim.annotations["volume.beta.kubernetes.io/storage-class"] == nil
-      && !storageClasses.contains(where: \.isDefaultStorageClass)
-      && !rancherSetups.flatMap { $0.keys["disable"] ?? [] }
-        .flatMap { [$0] + $0.items }.contains { $0.text?.holds("local-storage") == true }
-      && !releases.contains { ["longhorn", "ceph", "csi"].contains(where: ($0.chart ?? "").holds) }
+    guard claim.spec["storageClassName"].given == nil, claim.spec["volumeName"].given == nil,
+      installer == .k3s || objects("HelmChartConfig").contains(where: { $0.name == "traefik" }),
+      claim.annotations["volume.beta.kubernetes.io/storage-class"] == nil,
+      !storageClasses.contains(where: \.isDefaultStorageClass)
+    else { return false }
+    let written: [Node] = rancherSetups.flatMap { $0.keys["disable"] ?? [] }
+    let disabled: [Node] = written + written.flatMap(\.items)
+    let drivers: [StaticString] = ["longhorn", "ceph", "csi"]
+    return !disabled.contains { $0.text?.holds("local-storage") == true }
+      && !releases.contains { drivers.contains(where: ($0.chart ?? "").holds) }
   }
 
   /// NFS, SMB, Azure Files, EFS, Filestore and JuiceFS are not attached to a node, so nothing
