@@ -206,9 +206,15 @@ enum DocumentsReader {
     }
   }
 
-  /// Whether a mistake is the brace of `{app: ${NAME}}`, which envsubst removes.
+  /// Whether a mistake is the brace of `{app: ${NAME}}`, which envsubst removes, or a line that has only
+  /// `<MORE_ANNOTATIONS>`.
   private static func isVariable(at place: Location) -> Bool {
-    place.file.bytes.dropFirst(max(0, place.offset - 1)).starts(with: "${".utf8)
+    let bytes = place.file.bytes
+    if bytes.dropFirst(max(0, place.offset - 1)).starts(with: "${".utf8) { return true }
+    let line = ExcerptMaker.line(around: max(0, min(place.offset, bytes.count)), in: bytes)
+    let words = String(decoding: bytes[line].prefix(200), as: UTF8.self).pieces(atAnyOf: " \t\r")
+    return words.count == 1 && words[0].hasPrefix("<") && words[0].hasSuffix(">")
+      && hasCapitalPlaceholder(words[0])
   }
 
   /// Whether a directive of Terraform opens a block at the start of a line. One that is indented may be
