@@ -7,7 +7,7 @@ public import YAML
 /// fluxcd.io/flux/components/kustomize/kustomizations, "Decryption" and "Post build variable
 /// substitution".
 public struct FluxContent: Sendable {
-  /// `${name}` without a default.
+  /// `${name}` without a default, or `${name%end}` and `${name#start}` in a script.
   public struct Variable: Sendable {
     public let name: String
     public let location: Location
@@ -58,7 +58,9 @@ public struct FluxContent: Sendable {
   /// Flux has already turned `$${name}` into `${name}`, and the parent of a Kustomization fills in its patches.
   private static func isFilledEarlier(_ variable: Variable) -> Bool {
     let source = variable.location.outermost.file
-    return source.bytes.firstRange(of: Array("$${\(variable.name)}".utf8)) != nil
+    return ["}", "%", "#"].contains {
+      source.bytes.firstRange(of: Array("$${\(variable.name)\($0)".utf8)) != nil
+    }
       || source.names("kustomize.toolkit.fluxcd.io", after: "apiVersion:")
   }
 
@@ -86,7 +88,13 @@ public struct FluxContent: Sendable {
       }
       return uses.compactMap { line, rest -> Variable? in
         let name = rest.prefix { $0.isLetter || $0.isNumber || $0 == "_" }
-        guard !name.isEmpty, rest.dropFirst(name.count).first == "}",
+        let next = rest.dropFirst(name.count).first
+        // Flux knows these expansions of the shell (fluxcd/pkg, `envsubst/README.md`). Without the
+        // quote, it may be a part of a password.
+        let isCut =
+          (next == "%" || next == "#") && rest.holds("}") && text.holds("\n") && !isCredential
+          && line.holds("\"${")
+        guard !name.isEmpty, next == "}" || isCut,
           !mayBeOfPassword(name, isInText: isInText)
         else {
           return nil

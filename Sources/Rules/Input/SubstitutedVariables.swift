@@ -107,9 +107,25 @@ extension Input {
     guard let variables = cluster.content(ofFlux: kustomization)?.variables else {
       return .notApplicable
     }
-    let undefined = variables.filter {
+    var undefined = variables.filter {
       after["substitute"][$0.name] == nil && (after != nil || $0.isInName)
     }
+    // No source can define `${1}`, the first group of a regular expression.
+    if let group = undefined.first(where: {
+      Int($0.name) != nil && !$0.isInText && !$0.isInCredential
+    }),
+      after != nil
+    {
+      return .fails(
+        "substitutes ${\(group.name)}, so Flux fails or leaves it empty",
+        at: kustomization.metadata["name"]?.location,
+        related: [Related("where it is used", at: group.location)],
+        fix: Fix("Write $${\(group.name)}, which Flux turns into ${\(group.name)}."))
+    }
+    // One that a source may have must not hide one that none has.
+    let unknown =
+      after["substituteFrom"] == nil ? [] : undefined.filter { !cluster.definesVariable($0.name) }
+    if !unknown.isEmpty { undefined = unknown }
     let worst = undefined.first { !$0.hasDefault && !$0.isInText }
     guard let open = worst ?? undefined.first else {
       return after == nil ? .notApplicable : .passes
