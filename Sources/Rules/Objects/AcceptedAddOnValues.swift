@@ -27,5 +27,7 @@ extension Objects {
     "Certificate": "cert-manager.io",
     "Issuer": "cert-manager.io", "ClusterIssuer": "cert-manager.io",
     "ExternalSecret": "external-secrets.io", "HelmRelease": "helm.toolkit.fluxcd.io",
+    "Kustomization": "kustomize.toolkit.fluxcd.io", "ScaledObject": "keda.sh",
+    "ServiceMonitor": "monitoring.coreos.com", "PodMonitor": "monitoring.coreos.com",
   ]
 }

@@ -79,6 +79,10 @@ extension Review {
     case ("cert-manager.io", "Issuer"), ("cert-manager.io", "ClusterIssuer"): certificateIssuer()
     case ("external-secrets.io", "ExternalSecret"): externalSecret()
     case ("helm.toolkit.fluxcd.io", "HelmRelease"): helmRelease()
+    case ("kustomize.toolkit.fluxcd.io", "Kustomization"): fluxKustomization()
+    case ("keda.sh", "ScaledObject"): scaledObject()
+    case ("monitoring.coreos.com", "ServiceMonitor"), ("monitoring.coreos.com", "PodMonitor"):
+      monitor()
     default: break
     }
   }

@@ -112,6 +112,34 @@ extension Review {
     let target = object.spec["target"]
     choose(target["creationPolicy"], ["Owner", "Orphan", "Merge", "None", "CreateOrMerge"])
     choose(target["deletionPolicy"], ["Delete", "Merge", "Retain"])
+    choose(object.spec["secretStoreRef"]["kind"], ["SecretStore", "ClusterSecretStore"])
+  }
+
+  /// kedacore/keda `scaledobject_webhook.go`, `verifyCPUMemoryScalers`.
+  mutating func scaledObject() {
+    let types = object.spec["triggers"].items.map { $0["type"]?.text }
+    guard let least = object.spec["minReplicaCount"], least.int == 0, !types.isEmpty,
+      types.allSatisfy({ $0 == "cpu" || $0 == "memory" })
+    else { return }
+    refuse(least, "must be at least 1 if all triggers are cpu or memory")
+  }
+
+  /// prometheus-operator `pkg/apis/monitoring/v1`, `Duration`.
+  mutating func monitor() {
+    for endpoint in object.spec["endpoints"].items + object.spec["podMetricsEndpoints"].items {
+      for key in ["interval", "scrapeTimeout"] {
+        demand(endpoint[key], "must be a whole number with a unit, such as 30s") {
+          (Int($0) ?? 0) == 0 && !$0.holds(".") && !$0.holds("sec") && !$0.holds("min")
+        }
+      }
+    }
+  }
+
+  /// fluxcd/kustomize-controller `api/v1`, `CrossNamespaceSourceReference`.
+  mutating func fluxKustomization() {
+    demand(object.spec["sourceRef"]["kind"], "must be GitRepository, OCIRepository or Bucket") {
+      !$0.hasPrefix("Helm")
+    }
   }
 
   /// fluxcd/helm-controller `api/v2`. Misspelled kinds are left to the rule for references.
