@@ -6,11 +6,11 @@ import YAML
 extension Input {
   static let validChartValues = Rule(
     "input/valid-chart-values",
-    title: "Quantities and access modes in chart values are valid",
-    problem: "Invalid quantity or access mode in chart values",
+    title: "Quantities, access modes and path types in chart values are valid",
+    problem: "Invalid quantity, access mode or path type in chart values",
     severity: .medium,
     why: """
-      Charts copy resources and access modes into their objects. The API server rejects an object \
+      Charts copy these values into their objects. The API server rejects an object \
       with an invalid value, so the installation or upgrade fails.
       """,
     fix: """
@@ -65,6 +65,17 @@ extension Input {
             "has the unknown access mode \(text) in its values", at: mode.node?.location)
           faults.add(failure, as: text)
         }
+        verdict = .passes
+      }
+      if let type = part["pathType"].node, let text = type.string,
+        let meant = ["Prefix", "Exact", "ImplementationSpecific"].first(where: {
+          $0.lowercased() == text.lowercased()
+        })
+      {
+        let failure = Verdict.fails(
+          "has the unknown pathType \(text) in its values", at: type.location,
+          fix: Fix("Write \(meant)."))
+        if meant != text { faults.add(failure, as: "pathType") }
         verdict = .passes
       }
     }

@@ -179,6 +179,15 @@ extension Network {
       """,
     judging: ingressRoutes
   ) { route, cluster in
+    // Rules are expressions of Go, in which single quotes are for one character.
+    for rule in route.spec["routes"].items {
+      guard let match = rule["match"], let text = match.text, text.holds("('"), !text.holds("`"),
+        !text.holds("\"")
+      else { continue }
+      return .fails(
+        "has a rule with single quotes, which Traefik cannot parse", at: match.location,
+        fix: "Use backticks: Host(`shop.example.com`).", whateverValue: true)
+    }
     let unknown = Verdict.notAssessed(missing: .other("the Traefik settings"))
     guard let release = cluster.onlyRelease(of: "traefik"), !cluster.hasOtherTraefik else {
       return unknown

@@ -75,7 +75,31 @@ extension Objects {
         at: argument.location, fix: "Define the variable in env, or correct its name.",
         whateverValue: true)
     }
+    if let failure = shellVariable(in: subject.container) { return failure }
     return subject.container.environment.isEmpty ? .notApplicable : .passes
+  }
+
+  /// The failure for `--option=$NAME` where no shell reads the arguments.
+  private static func shellVariable(in container: Container) -> Verdict? {
+    let arguments = container.arguments
+    guard let first = arguments.first?.text,
+      arguments.contains(where: { $0.text?.holds("=$") == true }),
+      !first.holds(" "),
+      !arguments.contains(where: { $0.text?.hasSuffix("sh") == true || $0.text == "-c" })
+    else { return nil }
+    for argument in arguments {
+      let parts = argument.text?.pieces(around: "=$") ?? []
+      guard parts.count == 2, parts[0].hasPrefix("--"), !parts[0].holds(" "),
+        container.environment.contains(where: { $0["name"]?.text?[...] == parts[1] })
+      else { continue }
+      return Verdict.fails(
+        "passes $\(parts[1]) as an argument, which Kubernetes does not expand",
+        at: argument.location, fix: Fix("Write $(\(parts[1])), which Kubernetes replaces."),
+        whateverValue: true
+      ).mitigated(
+        by: container.node["command"].given == nil ? "the image's entrypoint may expand it" : nil)
+    }
+    return nil
   }
 
   /// The failure for the first variable that uses a later one.
