@@ -58,7 +58,7 @@ items:
     decided-by: [quotas/default-limits, quotas/consistent-limit-ranges, quotas/within-limit-ranges, quotas/claims-within-limit-ranges, quotas/pods-within-limit-ranges, quotas/valid-quantities, quotas/plausible-requests, quotas/admitted-pods, quotas/room-for-workloads]
   - id: G-17
     says: Every component has a valid certificate from the right CA that does not expire soon
-    decided-by: [tls/certificates-valid, tls/current-bundles, tls/certificates-renewed, tls/certificates-expiring, tls/authorities-valid, tls/signed-by-its-ca, tls/authorities-may-sign, tls/authorities-not-shown, tls/kubeconfig-authority, tls/token-keys-match, tls/front-proxy-names, tls/root-ca-file, tls/trusted-signer, tls/signing-duration, tls/readable-bundles, tls/readable-secrets, tls/renewable-certificates, tls/mounted-renewals, tls/suitable-issuers, tls/issuer-secrets, tls/matching-keys, tls/paired-keys, tls/matching-secret-keys, tls/no-authority-keys, tls/no-keys-in-configurations, tls/etcd-names, tls/allowed-peers, tls/version-three, tls/certificate-usage, tls/serving-certificate, tls/strong-keys, tls/strong-signatures, tls/separate-etcd-ca, tls/separate-front-proxy-ca, tls/short-lived-leaves]
+    decided-by: [tls/certificates-valid, tls/current-bundles, tls/certificates-renewed, tls/certificates-expiring, tls/authorities-valid, tls/signed-by-its-ca, tls/authorities-may-sign, tls/authorities-not-shown, tls/kubeconfig-authority, tls/token-keys-match, tls/front-proxy-names, tls/root-ca-file, tls/trusted-signer, tls/signing-duration, tls/readable-bundles, tls/readable-secrets, tls/renewable-certificates, tls/mounted-renewals, tls/suitable-issuers, tls/acme-accounts, tls/issuer-secrets, tls/matching-keys, tls/paired-keys, tls/matching-secret-keys, tls/no-authority-keys, tls/no-keys-in-configurations, tls/etcd-names, tls/allowed-peers, tls/version-three, tls/certificate-usage, tls/serving-certificate, tls/strong-keys, tls/strong-signatures, tls/separate-etcd-ca, tls/separate-front-proxy-ca, tls/short-lived-leaves]
   - id: G-18
     says: API access requires authentication and authorization, and Secrets are encrypted at rest
     decided-by: [rbac/authorization-mode, rbac/anonymous-auth, apiserver/encryption-at-rest, apiserver/encryption-provider-order, apiserver/service-account-keys, rbac/no-anonymous-bindings]
@@ -148,7 +148,7 @@ items:
   - id: G-39
     says: Stateful services store their data on external volumes, and these volumes are backed up
     proved-by: [backup/volumes-covered]
-    decided-by: [storage/no-local-state, storage/persistent-registry, storage/durable-chart-databases, storage/durable-brokers, storage/mounted-data-directories]
+    decided-by: [storage/no-local-state, storage/persistent-registry, storage/durable-chart-databases, storage/durable-brokers, storage/mounted-data-directories, storage/empty-data-directories]
   - id: G-40
     says: Replicas are spread over failure domains, and services with a quorum have an odd number of members and survive the loss of one
     decided-by: [workloads/spread, disruption/survives-with-quorum, workloads/even-spread, workloads/running-apart, workloads/quorum-members, workloads/operated-quorums, workloads/search-masters]

@@ -194,10 +194,12 @@ items:
       - input/buildable-production
       - input/deployable-paths
       - input/valid-applications
+      - input/server-side-apply
       - input/valid-durations
       - input/nested-values
       - input/valid-chart-values
       - input/known-sync-options
+      - input/known-hooks
       - input/known-finalizers
       - input/known-metadata-keys
       - input/valid-charts
@@ -223,6 +225,7 @@ items:
       - input/valid-kubeconfigs
       - versions/served-fields
       - objects/known-kinds
+      - objects/known-add-on-kinds
       - objects/unique-objects
       - objects/valid-names
       - objects/accepted-workloads

@@ -9,6 +9,128 @@ import Text
   }
 
   private static let cases = """
+    network/accepted-ingress-routes
+    -- a.yaml --
+    apiVersion: traefik.io/v1alpha1
+    kind: IngressRoute
+    metadata: {name: web, namespace: shop}
+    spec: {routes: [{match: "Host(⟨`shop.io`¦'shop.io'⟩)"}]}
+
+    input/valid-chart-values
+    -- a.yaml --
+    apiVersion: helm.toolkit.fluxcd.io/v2
+    kind: HelmRelease
+    metadata: {name: web, namespace: shop}
+    spec: {values: {ingress: {paths: [{path: /, pathType: ⟨P¦p⟩refix}]}}}
+
+    input/readable
+    -- a.yaml --
+    apiVersion: v1
+    kind: ConfigMap
+    metadata:
+      name: web
+      annotations:
+        team: shop
+        ⟨<MORE_ANNOTATIONS>¦more⟩
+        tier: web
+
+    storage/empty-data-directories
+    -- PersistentVolumeClaim data --
+    spec.storageClassName: gp3
+    -- Deployment db --
+    spec.template.spec:
+      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+      containers:
+      - name: db
+        image: postgres:17
+        volumeMounts: [{name: data, mountPath: /var/lib/postgresql/data⟨, subPath: db¦⟩}]
+
+    storage/empty-data-directories
+    -- PersistentVolumeClaim data --
+    spec: {storageClassName: longhorn⟨, dataSourceRef: {kind: ReplicationDestination, name: db}¦⟩}
+    -- Deployment db --
+    spec.template.spec:
+      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+      containers:
+      - name: db
+        image: postgres:17
+        volumeMounts: [{name: data, mountPath: /var/lib/postgresql/data}]
+
+    storage/empty-data-directories
+    -- PersistentVolumeClaim data --
+    spec.storageClassName: ⟨nfs¦longhorn⟩
+    -- Deployment db --
+    spec.template.spec:
+      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+      containers:
+      - name: db
+        image: postgres:17
+        volumeMounts: [{name: data, mountPath: /var/lib/postgresql/data}]
+
+    storage/empty-data-directories
+    -- PersistentVolumeClaim data --
+    spec.storageClassName: gp3
+    -- Deployment db --
+    spec.template.spec:
+      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+      containers:
+      - name: db
+        image: postgres:⟨18¦17.2-alpine⟩
+        volumeMounts: [{name: data, mountPath: /var/lib/postgresql/data}]
+
+    storage/empty-data-directories partial
+    -- PersistentVolumeClaim data --
+    spec.storageClassName: gp3
+    -- Deployment db --
+    spec.template.spec:
+      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+      containers:
+      - name: db
+        image: postgres:17
+        volumeMounts: [{name: data, mountPath: /var/lib/postgresql/data}]
+        envFrom: [⟨{secretRef: {name: db}}¦⟩]
+
+    storage/empty-data-directories
+    -- PersistentVolumeClaim data --
+    spec.storageClassName: gp3
+    -- Deployment db --
+    spec.template.spec:
+      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+      containers:
+      - name: db
+        image: postgres:17
+        volumeMounts: [{name: data, mountPath: /var/lib/postgresql/data}]
+      initContainers: [{name: clean, volumeMounts: [⟨{name: data, mountPath: /data}¦⟩]}]
+
+    storage/empty-data-directories
+    -- StorageClass gp3 --
+    provisioner: ebs.csi.aws.com
+    parameters: {csi.storage.k8s.io/fstype: ⟨xfs¦ext4⟩}
+    -- PersistentVolumeClaim data --
+    spec.storageClassName: gp3
+    -- Deployment db --
+    spec.template.spec:
+      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+      containers:
+      - name: db
+        image: postgres:17
+        volumeMounts: [{name: data, mountPath: /var/lib/postgresql/data}]
+
+    objects/defined-variables
+    -- Deployment --
+    spec.template.spec.containers:
+    - name: web
+      env: [{name: ZONE, value: a}]
+      args: ["--zone=$⟨(ZONE)¦ZONE⟩"]
+
+    objects/defined-variables
+    -- Deployment --
+    spec.template.spec.containers:
+    - name: web
+      env: [{name: ZONE, value: a}]
+      args: [--zone=$ZONE]
+      command: [⟨/start.sh¦/web⟩]
+
     input/effective-patches
     -- release.yaml --
     apiVersion: helm.toolkit.fluxcd.io/v2
@@ -78,14 +200,14 @@ import Text
     apiVersion: argoproj.io/v1alpha1
     kind: Application
     metadata: {name: web}
-    spec: {source: {repoURL: "https://charts.shop.io", chart: ⟨¦shop/⟩web}}
+    spec: {source: {repoURL: "https://charts.shop.io", chart: ⟨¦shop/⟩web, targetRevision: 1.0.0}}
 
     input/valid-applications
     -- app.yaml --
     apiVersion: argoproj.io/v1alpha1
     kind: Application
     metadata: {name: web}
-    spec: {source: {repoURL: "⟨¦https://⟩charts.shop.io", chart: shop/web}}
+    spec: {source: {repoURL: "⟨¦https://⟩charts.shop.io", chart: shop/web, targetRevision: 1.0.0}}
 
     input/valid-applications
     -- app.yaml --

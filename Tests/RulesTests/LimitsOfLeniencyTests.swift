@@ -14,14 +14,16 @@ import Text
     apiVersion: argoproj.io/v1alpha1
     kind: Application
     metadata: {name: web}
-    spec: {source: {repoURL: "https://shop.io/charts⟨¦.git⟩", chart: team/web}}
+    spec: {source: {repoURL: "https://shop.io/charts⟨¦.git⟩", chart: team/web, targetRevision: 1.0.0}}
 
     input/valid-applications mitigated
     -- app.yaml --
     apiVersion: argoproj.io/v1alpha1
     kind: Application
     metadata: {name: web}
-    spec: {source: {repoURL: "https://shop.io", chart: team/web, helm: {releaseName: ⟨web¦a_b⟩}}}
+    spec:
+      source:
+        {repoURL: "https://shop.io", chart: team/web, targetRevision: 1.0.0, helm: {releaseName: ⟨web¦a_b⟩}}
 
     pods/no-privileged partial
     -- shop/templates/all.yaml --

@@ -84,6 +84,11 @@ extension ChartRelease {
   /// `15.10`, which then means another version.
   var highestVersion: Version? { version?.string.flatMap(VersionRange.highest) }
 
+  /// Whether the version is a number or a range, and not a placeholder or the name of a branch.
+  public var hasReadableVersion: Bool {
+    !version.isUnknown && (version?.text == "*" || version?.text?.holds(".") == true)
+  }
+
   /// Whether the newest version of the chart that the release allows is below `limit`, such as `4.12`.
   public func isOlder(than limit: String) -> Bool {
     guard let highest = version?.text.flatMap(VersionRange.highest),

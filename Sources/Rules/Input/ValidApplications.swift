@@ -85,7 +85,7 @@ extension Input {
       spec: {source: {path: /web}, sources: [{path: web}]}
       """,
     judging: argoApplications
-  ) { application, _ in
+  ) { application, cluster in
     if let (node, message) = wrongParameter(in: application) {
       return .fails(
         message, at: node.location,
@@ -96,7 +96,14 @@ extension Input {
         whateverValue: true)
     }
     var doubtful: Verdict?
+    // A base may leave fields to its overlays, and a generator may add them to a template.
+    let isWhole =
+      application.kind == "Application"
+      && (cluster.isBuiltOrDeployed(application) || cluster.configurations("Kustomization").isEmpty)
     for source in application.argoSources {
+      if let failure = conflict(in: source) ?? (isWhole ? missingField(in: source) : nil) {
+        return failure
+      }
       // argo-cd `util/app/path/path.go`, `Path`.
       if let path = source["path"], path.text?.hasPrefix("/") == true, source["chart"].given == nil
       {
@@ -144,7 +151,14 @@ extension Input {
       }
     }
     // argo-cd `util/argo/argo.go`, `GetDestinationServer`.
-    if let server = application.applicationSpec["destination"]["server"], let text = server.string,
+    let destination = application.applicationSpec["destination"]
+    if destination["name"].isSurelySet, destination["server"].isSurelySet {
+      return Verdict.fails(
+        "sets both destination.name and destination.server", at: destination["name"]?.location,
+        fix: "Keep only the one that names the intended cluster."
+      ).relying(on: [destination["server"]])
+    }
+    if let server = destination["server"], let text = server.string,
       !text.isEmpty, text.allSatisfy({ $0.isLowercase || $0.isNumber || $0 == "-" })
     {
       return Verdict.fails(
@@ -154,6 +168,47 @@ extension Input {
     }
     return doubtful ?? .passes
   }
+
+  /// Two fields of a source that do not go together.
+  private static func conflict(in source: Node) -> Verdict? {
+    // argo-cd `ApplicationSource.ExplicitType`, after `NormalizeSource` has removed what is empty.
+    let tools = source.entries.filter {
+      ["helm", "kustomize", "directory", "plugin"].contains($0.key) && source[$0.key].isSurelySet
+    }
+    if tools.count > 1 {
+      return .fails(
+        "sets both \(tools[0].key) and \(tools[1].key) in a source, but only one is allowed",
+        at: tools[1].keyLocation, fix: "Keep only the block of the tool that renders the source.")
+    }
+    let address = RepositoryURL(source["repoURL"])
+    guard source["chart"].isSurelySet, address.isHTTPS, !address.isOfGit,
+      let revision = source["targetRevision"],
+      ["HEAD", "main", "master", "latest"].contains(revision.text)
+    else { return nil }
+    // The index of a Helm repository has only semantic versions (`versions.MaxVersion`).
+    return .fails(
+      "has the targetRevision \(revision.text ?? ""), which is not a version of a chart",
+      at: revision.location, fix: fixForRevision, leading: ["versions/fixed-charts"])
+  }
+
+  /// argo-cd `util/argo/argo.go`, `validateSourcePermissions`. objects/usable-sources reports wrong URLs.
+  private static func missingField(in source: Node) -> Verdict? {
+    func isEmpty(_ key: String) -> Bool { source[key].given == nil || source[key]?.text == "" }
+    let address = RepositoryURL(source["repoURL"])
+    if isEmpty("repoURL") || address.wrongForm != nil { return nil }
+    if !isEmpty("chart"), isEmpty("targetRevision"), !address.isOfGit {
+      return .fails(
+        "has a chart, but no targetRevision", at: source["chart"]?.location, fix: fixForRevision,
+        leading: ["versions/fixed-charts"])
+    }
+    guard ["path", "chart", "ref"].allSatisfy(isEmpty) else { return nil }
+    return .fails(
+      "has a source with neither path nor chart", at: source["repoURL"]?.location,
+      fix: "Set path to the folder with the manifests. For the repository root, write path: .")
+  }
+
+  private static let fixForRevision: Fix =
+    "Set targetRevision to a version of the chart; helm search repo --versions lists them."
 
   /// A parameter of an ApplicationSet's template in the other one of its two syntaxes (`Render.Replace`).
   private static func wrongParameter(in set: Object) -> (Node, String)? {

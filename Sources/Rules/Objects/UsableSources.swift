@@ -13,10 +13,7 @@ extension Objects {
       The controller cannot fetch the manifests, the chart or its values, so nothing is installed \
       or updated.
       """,
-    fix: """
-      For every $name in valueFiles, add a source with that ref. Use type: oci together with a URL \
-      that begins with oci://.
-      """,
+    fix: Fix(byMessage: "Correct the source as described in the message."),
     examples: """
       # passes
       -- input.yaml --
@@ -54,12 +51,28 @@ extension Objects {
       kind: ApplicationSet
       metadata: {name: web}
       spec: {template: {spec: {sources: [{chart: web, helm: {valueFiles: [↓$values/web.yaml]}}]}}}
+      # fails: the charts are published elsewhere
+      -- input.yaml --
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: web}
+      spec: {source: {repoURL: ↓"https://github.com/shop/charts", chart: web}}
+      # fails: without $values, the file is looked for in the chart
+      -- input.yaml --
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: web}
+      spec:
+        sources:
+        - {chart: web, helm: {valueFiles: [↓apps/web.yaml]}}
+        - {repoURL: "https://git.example/shop", ref: values}
       """,
     judging: \.chartSources
   ) { object, _ in
     let spec = object.applicationSpec
+    let address = RepositoryURL(spec["url"])
     if let url = spec["url"], let text = url.text, let schemes = urlSchemes[object.kind] {
-      if schemes.contains(where: { text.hasPrefix($0) }) { return .passes }
+      if schemes.contains(where: { text.hasPrefix($0) }) { return address.wrongForm ?? .passes }
       return .fails(
         "has a URL that does not begin with \(schemes.joined(separator: " or "))", at: url.location,
         fix: object.kind == "GitRepository"
@@ -78,24 +91,96 @@ extension Objects {
         fix: "Use type: oci together with a URL that begins with oci://, or neither."
       ).relying(on: [spec["type"]])
     }
-    let sources = spec["sources"].items
+    if object.kind == "HelmRepository", address.isOfGit {
+      return .fails(
+        "has the URL of a Git repository, which has no index.yaml", at: spec["url"]?.location,
+        fix: "Use the URL that the chart's README gives for helm repo add, or a GitRepository.")
+    }
+    return address.wrongForm ?? faults(inSourcesOf: object) ?? .passing(onStartOf: spec["url"])
+  }
+
+  private static func faults(inSourcesOf application: Object) -> Verdict? {
+    let sources = application.argoSources
+    let files: [Node] = sources.flatMap { $0["helm"]["valueFiles"].items }
+    let parameters: [Node] = sources.flatMap { $0["helm"]["fileParameters"].items }
+    let paths: [Node] = files + parameters.compactMap { $0["path"] }
+    let used = Set(paths.compactMap { $0.text?.pieces("/").first })
+    let refs: [Node?] = sources.map { $0["ref"] }
+    let known = Set(refs.compactMap { $0?.text })
+    // A source without files of its own is only there to be referred to.
+    let unused = sources.filter { $0["path"] == nil }.compactMap { $0["ref"]?.text }.first {
+      !used.contains("$\($0)"[...])
+    }
+    // Beside `sources`, Argo CD ignores `source`, and would prune what that has deployed.
+    let addition =
+      application.applicationSpec["sources"].given == nil
+      ? "Turn source into a list named sources, and add" : "Under sources, add"
     var faults = Faults()
-    for file in sources.flatMap({ $0["helm"]["valueFiles"].items }) {
+    for source in sources {
+      if let failure = wrongRepository(of: source) { faults.add(failure, as: "repoURL") }
+      if let failure = valuesOutsideChart(of: source, unusedRef: unused, addition) {
+        faults.add(failure, as: "valueFiles")
+      }
+    }
+    for file in files {
       guard let first = file.text?.pieces("/").first, first.hasPrefix("$"),
-        first.dropFirst().first?.isLowercase == true,
-        !sources.contains(where: { $0["ref"]?.text?[...] == first.dropFirst() })
+        first.dropFirst().first?.isLowercase == true, !known.contains(String(first.dropFirst()))
       else { continue }
       faults.add(
         Verdict.fails(
           "takes values from \(first), but no source has ref: \(first.dropFirst())",
-          at: file.location,
-          fix: "Add a source with this ref, and point its repoURL at the values repository.",
+          at: file.location, fix: Fix("\(addition) the repository of the values with this ref."),
           whateverValue: true
-        ).relying(on: sources.map { $0["ref"] }),
+        ).relying(on: refs),
         as: "ref \(String(first.dropFirst()).ifValidName)", cause: String(first)
       )
     }
-    return faults.verdict ?? .passing(onStartOf: spec["url"])
+    return faults.verdict
+  }
+
+  /// With `chart`, Argo CD asks a Helm repository for its index; with `path`, it clones a Git repository.
+  private static func wrongRepository(of source: Node) -> Verdict? {
+    let (address, place) = (RepositoryURL(source["repoURL"]), source["repoURL"]?.location)
+    // input/valid-applications reports a path that is given as the name of a chart.
+    if address.isOfGit, source["chart"].isSurelySet, source["chart"]?.text?.holds("/") == false {
+      return .fails(
+        "sets chart, but its repoURL is a Git repository", at: place,
+        fix: """
+          Use the URL that the chart's README gives for helm repo add. To deploy the chart from \
+          Git instead, replace chart with path, and set targetRevision to a Git tag.
+          """)
+    }
+    guard address.isOfHelm, source["chart"].given == nil, source["path"].isSurelySet else {
+      return address.wrongForm
+    }
+    return .fails(
+      "sets path, but its repoURL is a Helm repository", at: place,
+      fix: "Replace path with chart and the name of the chart, or use the URL of a Git repository.")
+  }
+
+  /// Argo CD looks for value files in the chart, unless they begin with the `ref` of another source
+  /// (`getResolvedValueFiles` in `reposerver/repository/repository.go`).
+  private static func valuesOutsideChart(of source: Node, unusedRef: String?, _ addition: String)
+    -> Verdict?
+  {
+    guard source["chart"].isSurelySet else { return nil }
+    for file in source["helm"]["valueFiles"].items {
+      guard let path = file.text, !path.hasPrefix("$"), !path.holds("://") else { continue }
+      let leavesChart = path.hasPrefix("../")
+      guard leavesChart || unusedRef != nil && path.drop(while: "./".contains).holds("/") else {
+        continue
+      }
+      let isSilent = source["helm"]["ignoreMissingValueFiles"]?.bool == true && !leavesChart
+      let end = isSilent ? ", and ignores that it is missing" : ""
+      let first = unusedRef == nil ? "\(addition) the Git repository with ref: values. " : ""
+      return .fails(
+        "looks for \(path) inside the chart, not in a Git repository\(end)", at: file.location,
+        fix: """
+          \(first)Write the path from the root of the repository, with $\(unusedRef ?? "values")/ \
+          before it. The values then take effect, so first see what will change (argocd app diff).
+          """)
+    }
+    return nil
   }
 
   /// The patterns for `spec.url` in fluxcd/source-controller `api/v1`.

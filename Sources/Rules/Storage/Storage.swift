@@ -6,7 +6,7 @@ enum Storage: Area {
     sharedVolumes, existingClasses, existingClaims, noLocalState, persistentRegistry,
     durableChartDatabases,
     durableBrokers,
-    mountedDataDirectories,
+    mountedDataDirectories, emptyDataDirectories,
     topologyAwareBinding,
     defaultClass, expandableClasses, encryptedClasses, retainedVolumes,
     keptClaims, csiProvisioners, possibleAccessModes, noLocalDefault, claimSizes, claimModes,

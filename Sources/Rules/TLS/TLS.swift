@@ -17,5 +17,6 @@ enum TLS: Area {
     renewableCertificates, mountedRenewals,
     noKeysInConfigurations, suitableIssuers, matchingSecretKeys, verifiedNodeMetrics, trustedSigner,
     noCommittedKeys, noCommittedKeyFiles, pairedKeys, allowedPeers, issuerSecrets,
+    acmeAccounts,
   ]
 }
