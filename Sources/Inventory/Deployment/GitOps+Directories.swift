@@ -20,7 +20,7 @@ extension GitOps {
           """)
     }
     guard object.object.argoSources.allSatisfy(\.followsMainBranch),
-      let file = files(below: folder, takenBy: object.filter).first(where: Self.isHelmTemplate)
+      let file = firstFile(below: folder, takenBy: object.filter, where: Self.isHelmTemplate)
     else { return nil }
     return .init(
       object.object.title,
@@ -33,16 +33,18 @@ extension GitOps {
   }
 
   func kustomization(below folder: String, takenBy filter: DirectoryFilter) -> SourceFile? {
-    files(below: folder, takenBy: filter).first {
+    firstFile(below: folder, takenBy: filter) {
       ManifestSigns.isKustomization($0.path) && $0.bytes.holds("kustomize.config.k8s.io")
     }
   }
 
-  private func files(below folder: String, takenBy filter: DirectoryFilter) -> [SourceFile] {
-    tree.files(below: folder).filter { path, file in
-      filter.takes(path.dropFirst(folder == "/" ? 1 : folder.count + 1))
+  private func firstFile(
+    below folder: String, takenBy filter: DirectoryFilter, where isMeant: (SourceFile) -> Bool
+  ) -> SourceFile? {
+    tree.files(below: folder).first { path, file in
+      isMeant(file) && filter.takes(path.dropFirst(folder == "/" ? 1 : folder.count + 1))
         && !file.bytes.holds("+argocd:skip-file-rendering")
-    }.map(\.file)
+    }?.file
   }
 
   /// Argo CD skips an invalid file only if it lacks one of three words (`getObjsFromYAMLOrJSON`).
