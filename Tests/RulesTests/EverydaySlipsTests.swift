@@ -8,6 +8,35 @@ import Text
     try Variants.expectOnlySecondToFail(text)
   }
 
+  /// Each replaces a part of a database that cannot initialize its disk.
+  @Test(arguments: [
+    ("data}] # mount", "data⟨, subPath: db¦⟩}]"), ("Name: gp3", "Name: ⟨nfs¦longhorn⟩"),
+    ("Name: gp3", "Name: gp3⟨, dataSourceRef: {kind: ReplicationDestination, name: db}¦⟩"),
+    (":17", ":⟨18¦17.2-alpine⟩"), ("envFrom: [", "envFrom: [⟨{secretRef: {name: db}}¦⟩"),
+    ("volumeMounts: []", "volumeMounts: [⟨{name: data, mountPath: /data}¦⟩]"),
+    (
+      "-- Deployment",
+      "-- StorageClass gp3 --\nprovisioner: ebs.csi.aws.com\nparameters: {fsType: ⟨xfs¦ext4⟩}\n-- Deployment"
+    ),
+  ])
+  func onlyANewExt4DiskHasLostAndFound(part: String, variants: String) throws {
+    let text = """
+      storage/empty-data-directories partial
+      -- PersistentVolumeClaim data --
+      spec: {storageClassName: gp3}
+      -- Deployment db --
+      spec.template.spec:
+        volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+        initContainers: [{name: prepare, volumeMounts: []}]
+        containers:
+        - name: db
+          image: postgres:17
+          envFrom: []
+          volumeMounts: [{name: data, mountPath: /var/lib/postgresql/data}] # mount
+      """
+    try Variants.expectOnlySecondToFail(text.replacing(part, with: variants)[...])
+  }
+
   private static let cases = """
     network/accepted-ingress-routes
     -- a.yaml --
@@ -33,88 +62,6 @@ import Text
         team: shop
         ⟨<MORE_ANNOTATIONS>¦more⟩
         tier: web
-
-    storage/empty-data-directories
-    -- PersistentVolumeClaim data --
-    spec.storageClassName: gp3
-    -- Deployment db --
-    spec.template.spec:
-      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
-      containers:
-      - name: db
-        image: postgres:17
-        volumeMounts: [{name: data, mountPath: /var/lib/postgresql/data⟨, subPath: db¦⟩}]
-
-    storage/empty-data-directories
-    -- PersistentVolumeClaim data --
-    spec: {storageClassName: longhorn⟨, dataSourceRef: {kind: ReplicationDestination, name: db}¦⟩}
-    -- Deployment db --
-    spec.template.spec:
-      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
-      containers:
-      - name: db
-        image: postgres:17
-        volumeMounts: [{name: data, mountPath: /var/lib/postgresql/data}]
-
-    storage/empty-data-directories
-    -- PersistentVolumeClaim data --
-    spec.storageClassName: ⟨nfs¦longhorn⟩
-    -- Deployment db --
-    spec.template.spec:
-      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
-      containers:
-      - name: db
-        image: postgres:17
-        volumeMounts: [{name: data, mountPath: /var/lib/postgresql/data}]
-
-    storage/empty-data-directories
-    -- PersistentVolumeClaim data --
-    spec.storageClassName: gp3
-    -- Deployment db --
-    spec.template.spec:
-      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
-      containers:
-      - name: db
-        image: postgres:⟨18¦17.2-alpine⟩
-        volumeMounts: [{name: data, mountPath: /var/lib/postgresql/data}]
-
-    storage/empty-data-directories partial
-    -- PersistentVolumeClaim data --
-    spec.storageClassName: gp3
-    -- Deployment db --
-    spec.template.spec:
-      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
-      containers:
-      - name: db
-        image: postgres:17
-        volumeMounts: [{name: data, mountPath: /var/lib/postgresql/data}]
-        envFrom: [⟨{secretRef: {name: db}}¦⟩]
-
-    storage/empty-data-directories
-    -- PersistentVolumeClaim data --
-    spec.storageClassName: gp3
-    -- Deployment db --
-    spec.template.spec:
-      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
-      containers:
-      - name: db
-        image: postgres:17
-        volumeMounts: [{name: data, mountPath: /var/lib/postgresql/data}]
-      initContainers: [{name: clean, volumeMounts: [⟨{name: data, mountPath: /data}¦⟩]}]
-
-    storage/empty-data-directories
-    -- StorageClass gp3 --
-    provisioner: ebs.csi.aws.com
-    parameters: {csi.storage.k8s.io/fstype: ⟨xfs¦ext4⟩}
-    -- PersistentVolumeClaim data --
-    spec.storageClassName: gp3
-    -- Deployment db --
-    spec.template.spec:
-      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
-      containers:
-      - name: db
-        image: postgres:17
-        volumeMounts: [{name: data, mountPath: /var/lib/postgresql/data}]
 
     objects/defined-variables
     -- Deployment --
