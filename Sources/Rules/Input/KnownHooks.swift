@@ -28,7 +28,7 @@ extension Input {
       -- Job --
       metadata.annotations: {argocd.argoproj.io/hook: presync, helm.sh/hook: pre-install}
       """,
-    judging: \.objects, where: { object, _ in object.annotations.node[hookKey] != nil }
+    judging: \.objects, where: isHook
   ) { object, _ in
     // argo-cd `gitops-engine/pkg/sync/hook/hook.go`, `Types`, and `controller/hook.go`.
     let known: [Substring] = [
@@ -41,6 +41,10 @@ extension Input {
     return .fails(
       "has the unknown hook type \"\(types.first ?? "")\", so Argo CD never applies it",
       at: node?.location)
+  }
+
+  private static func isHook(_ object: Object, in _: Cluster) -> Bool {
+    object.annotations.node[hookKey] != nil
   }
 
   private static let hookKey = "argocd.argoproj.io/hook"

@@ -42,7 +42,7 @@ extension Objects {
       -- web.yaml --
       {apiVersion: monitoring.coreos.io/v1, kind: ServiceMonitor, metadata: {name: web}}
       """,
-    judging: \.objects, where: { object, _ in object.group.holds(".") && !object.isFromCluster }
+    judging: \.objects, where: isWrittenCustomResource
   ) { object, cluster in
     if AddOnKinds.contains(object.apiVersion, object.kind) { return .passes }
     guard let meant = AddOnKinds.meant(by: object.apiVersion, object.kind),
@@ -55,5 +55,9 @@ extension Objects {
       ? ("apiVersion", object.apiVersion, meant.apiVersion) : ("kind", object.kind, meant.kind)
     return .fails(
       "has the \(field) \(written); did you mean \(right)?", at: object.node[field]?.location)
+  }
+
+  private static func isWrittenCustomResource(_ object: Object, in _: Cluster) -> Bool {
+    object.group.holds(".") && !object.isFromCluster
   }
 }
