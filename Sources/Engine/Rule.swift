@@ -83,9 +83,8 @@ public final class Rule: Sendable {
 
   /// The rule's tests: its manual and, in a debug build, the further examples.
   public var allExamples: [Example] {
-    Example.read(
-      ([exampleText, further.text].map(\.description).filter { !$0.isEmpty }).joined(
-        separator: "\n"))
+    let texts = [exampleText.description, further.text.description].filter { !$0.isEmpty }
+    return Example.read(texts.joined(separator: "\n"))
   }
 
   /// What the rule says of the cluster: the needs are looked at first, then each subject.

@@ -46,10 +46,13 @@ public enum Base64 {
 
   /// Whether Go's `encoding/base64` takes the text: with all of its padding, and no blanks but line
   /// breaks.
-  public static func isPadded(_ text: some Sequence<UInt8>) -> Bool {
+  public static func isPadded(_ text: some Sequence<UInt8>) -> Bool { decodePadded(text) != nil }
+
+  /// The bytes of such a text; nil for any other.
+  public static func decodePadded(_ text: some Sequence<UInt8>) -> [UInt8]? {
     let text = text.filter { $0 != 0x0A && $0 != 0x0D }
     return text.count % 4 == 0 && !text.contains(0x20) && !text.contains(0x09)
-      && decode(text) != nil
+      ? decode(bytes: text) : nil
   }
 
   /// The bytes as base 64 without line breaks.

@@ -85,6 +85,23 @@ import Text
     #expect(alone == ["workloads/replicas"])
   }
 
+  @Test func aGeneralRuleDoesNotRepeatASpecificOne() {
+    let text = """
+      apiVersion: source.toolkit.fluxcd.io/v1
+      kind: HelmRepository
+      metadata: {name: charts, namespace: flux-system}
+      spec: {url: "https://charts.example", interval: 1d}
+      """
+    func rules(_ only: Set<String>) -> [String] {
+      var options = AuditOptions()
+      options.onlyRules = only
+      let cluster = Made.cluster([SourceFile(path: "a.yaml", text: text)])
+      return Auditor.audit(cluster, in: Catalog.areas, options).findings.map(\.rule.id)
+    }
+    #expect(rules(["input/allowed-values"]) == ["input/allowed-values"])
+    #expect(rules(["input/allowed-values", "input/valid-durations"]) == ["input/valid-durations"])
+  }
+
   @Test func fingerprintsOutliveLinesAndMessages() {
     func id(_ thing: Thing, _ message: String) -> [String] {
       Made.audit([Made.rule("one/a", .high, [(thing, .fails(message))])]).findings.map(\.id)

@@ -20,6 +20,7 @@ import Text
     "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nx: &x {b: \(canary)}\ndata: {<<: *x}\n",
     "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n---\n\(secret)\n",
     "apiVersion: v1\nkind: List\nitems:\n- \(secret)\n",
+    "apiVersion: bitnami.com/v1alpha1\nkind: SealedSecret\nmetadata: {name: a}\nspec: {password: \(canary)}\n",
     "apiVersion: v1\nkind: List\nitems:\n- {apiVersion: v1, kind: List, items: [\(secret)]}\n",
     "apiVersion: v1\nkind: SecretList\nitems:\n- \(bare)\n",
     "apiVersion: v1\nkind: SecretList\nitems: [\(bare)]\n",

@@ -42,7 +42,7 @@ extension GitOps {
 
   /// Whether a few applications have an object in their own folder, while nothing leads to nearly all
   /// kustomizations. Then the objects for these are in another repository.
-  func areExceptions(
+  func deployOnlyAFew(
     _ starts: [String], reaching deployed: Set<String>, besides forgotten: [String]
   )
     -> Bool

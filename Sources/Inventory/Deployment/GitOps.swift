@@ -190,7 +190,7 @@ final class GitOps {
     let leaves = overlays.filter(deployed.contains)
     if forgotten.contains(where: isProduction)
       && leaves.allSatisfy({ EnvironmentRank(TreePath.lastPart($0)) > .unknown })
-      || areExceptions(starts.map(\.key), reaching: deployed, besides: forgotten)
+      || deployOnlyAFew(starts.map(\.key), reaching: deployed, besides: forgotten)
     {
       // The path for production may be the one that is wrong.
       for (_, lost) in lostPaths(among: needed) {

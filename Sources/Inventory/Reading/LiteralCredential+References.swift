@@ -13,9 +13,7 @@ extension LiteralCredential {
   /// Whether kubeseal wrote it: the length of an RSA block in two bytes, that block, and the value with
   /// its tag of 16 bytes (bitnami-labs/sealed-secrets, `HybridEncrypt`).
   public static func isSealed(_ value: String) -> Bool {
-    guard value.utf8.count > 100, Base64.isPadded(value.utf8),
-      let bytes = Base64.decode(value.utf8),
-      bytes.count > 2
+    guard value.utf8.count > 100, let bytes = Base64.decodePadded(value.utf8), bytes.count > 2
     else { return false }
     let length = Int(bytes[0]) << 8 | Int(bytes[1])
     return length >= 64 && length % 64 == 0 && bytes.count >= length + 18

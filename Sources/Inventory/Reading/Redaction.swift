@@ -166,20 +166,31 @@ enum Redaction {
         if InstallerCredentials.isEncodedLogin(text[...]) { add(login, &ranges) }
       }
       k3sTexts(K3sAnsible.variables(in: node, path: node.location.path), &ranges)
-    case "SealedSecret":
-      // What is sealed stays readable, so that a rule can tell it from the rest.
-      for entry in node["spec"]["encryptedData"].entries {
-        let text = entry.value.text ?? ""
-        if !isHarmless(text, under: "password") { add(entry.value, &ranges) }
-      }
-      guard let template = node["spec"]["template"] else { break }
-      keyed(template, &ranges, &harmless, among: secretKeys, where: secretKeys.words.contains)
+    case "SealedSecret": sealedSecret(node, &ranges, &harmless)
     case "Kustomization":
       for variable in ResourceCredentials.found(in: object) ?? [] { add(variable.value, &ranges) }
       fallthrough
     default:
       keyed(node, &ranges, &harmless, among: secretKeys, where: secretKeys.words.contains)
     }
+  }
+
+  /// What is sealed stays readable, so that a rule can tell it from the rest.
+  private static func sealedSecret(
+    _ node: Node, _ ranges: inout [Range<Int>], _ harmless: inout [Range<Int>]
+  ) {
+    var sealed: Set<Range<Int>> = []
+    for entry in node["spec"]["encryptedData"].entries {
+      if isHarmless(entry.value.text ?? "", under: "password") {
+        sealed.insert(content(of: entry.value.location))
+      } else {
+        add(entry.value, &ranges)
+      }
+    }
+    var (secret, others): ([Range<Int>], [Range<Int>]) = ([], [])
+    keyed(node, &secret, &others, among: secretKeys, where: secretKeys.words.contains)
+    ranges += secret.filter { !sealed.contains($0) }
+    harmless += others.filter { !sealed.contains($0) }
   }
 
   /// Kinds with no field for a secret, so that large documents of theirs need no walk.
