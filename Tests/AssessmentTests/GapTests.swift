@@ -23,6 +23,12 @@ import Text
     #expect(gap(ofDeploymentIn: "web.yaml") == nil)
   }
 
+  @Test func carvelIsNamed() {
+    let app = "\n---\n{apiVersion: kappctrl.k14s.io/v1alpha1, kind: App, metadata: {name: shop}}"
+    #expect(gap(ofDeploymentIn: "gotk-components.yaml", beside: app)?.holds("Carvel") == true)
+    #expect(gap(ofDeploymentIn: "web.yaml", beside: app) == nil)
+  }
+
   @Test func aFewJobsAreNotTheProductOfTheChartsBesideThem() {
     func objects(_ count: Int, _ text: (Int) -> String) -> String {
       (1...count).map { "\n---\n" + text($0) }.joined()

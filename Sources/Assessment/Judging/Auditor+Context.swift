@@ -78,6 +78,12 @@ extension Auditor {
         return
           "The input contains no \(which): an operator creates them from its \(custom.kind) objects. Audit what runs (kubectl get all -A -o yaml | kready audit -)."
       }
+      if cluster.objects.contains(where: {
+        $0.group == "kappctrl.k14s.io" || $0.kind == "PackageInstall"
+      }) {
+        return
+          "The input contains no \(which): Carvel creates them from App and PackageInstall objects. Audit what runs (kubectl get all -A -o yaml | kready audit -)."
+      }
       let advice =
         unreached > 0 && !cluster.workloads.isEmpty
         ? "No Flux object leads to the other manifests; --all-files audits them."
