@@ -221,15 +221,7 @@ extension Network {
     if cluster.access.mountsToken(workload) == true,
       let held = cluster.access.takeover(by: workload)
     {
-      // They exist to check logins and to pass requests on in the name of the user.
-      if held.power == .impersonation,
-        workload.runs([
-          "kube-oidc-proxy", "teleport", "teleport-distroless", "teleport-ent",
-          "teleport-ent-distroless",
-        ])
-      {
-        return .notApplicable
-      }
+      if held.power == .impersonation, workload.isAuthenticatingProxy { return .notApplicable }
       let words = held.grant?.words ?? held.power.words
       // A login at an Ingress does not guard the port on the nodes.
       let isNodePort = exposed.entry.spec["type"]?.text == "NodePort"

@@ -93,14 +93,50 @@ extension RBAC {
       rules: [↓{apiGroups: [rbac.authorization.k8s.io], resources: [clusterroles], verbs: [update, escalate]}]
       -- ClusterRoleBinding --
       subjects: [{kind: ServiceAccount, name: rbac-manager, namespace: crossplane-system}]
+      # fails, mitigated: an operator creates the roles of the components that it installs
+      -- ClusterRole --
+      rules:
+      - ↓{apiGroups: [rbac.authorization.k8s.io], resources: [clusterroles], verbs: [create, escalate]}
+      - {apiGroups: [apps], resources: [deployments], verbs: [create]}
+      - {apiGroups: [operator.tekton.dev], resources: ["*"], verbs: [update]}
+      -- ClusterRoleBinding --
+      subjects: [{kind: ServiceAccount, name: tekton-operator, namespace: shop}]
+      -- Deployment tekton-operator --
+      spec.template.spec.serviceAccountName: tekton-operator
+      # fails: no operator runs with the account, so a pipeline may have its token
+      -- ClusterRole --
+      rules:
+      - ↓{apiGroups: [rbac.authorization.k8s.io], resources: [clusterroles], verbs: [create, escalate]}
+      - {apiGroups: [apps], resources: [deployments], verbs: [create]}
+      - {apiGroups: [operator.tekton.dev], resources: ["*"], verbs: [update]}
+      -- ClusterRoleBinding --
+      subjects: [{kind: ServiceAccount, name: tekton-operator, namespace: shop}]
+      # fails, mitigated: it is the API server proxy of Tailscale
+      -- ClusterRole --
+      rules: [↓{apiGroups: [""], resources: [users, groups], verbs: [impersonate]}]
+      -- ClusterRoleBinding --
+      subjects: [{kind: ServiceAccount, name: operator, namespace: shop}]
+      -- Deployment --
+      spec.template.spec:
+        serviceAccountName: operator
+        containers: [{name: a, image: "tailscale/k8s-operator:v1.90.6"}]
       """,
     mending: { _, rule, _ in rule.resourceNames.isEmpty ? nil : fixForNamedRights },
-    mitigating: isOfPrivilegedAddOn)
+    mitigating: {
+      isOfPrivilegedAddOn($0, $1, $2) ?? isOfInstallingOperator($0, $1, $2) ?? isOfProxy($0, $1, $2)
+    })
 
   private static let fixForNamedRights: Fix = """
     Remove the verb, or the resourceNames entries that grant extra permissions. If the role is \
     meant for administrators, bind it only to them, and waive the finding.
     """
+
+  private static func isOfProxy(_ role: Role, _ bindings: [Binding], _ cluster: Cluster) -> String?
+  {
+    !role.rules.contains { $0.grant(of: .escalation) != nil }
+      && areOnlyUsed(bindings, in: cluster) { $0.isAuthenticatingProxy }
+      ? "an authenticating proxy needs it to act for its users" : nil
+  }
 
   /// Network and storage add-ons need these verbs, and their agents control the nodes already.
   @Sendable private static func isOfPrivilegedAddOn(

@@ -84,6 +84,15 @@ extension RBAC {
         resources: [mutatingwebhookconfigurations]
         verbs: [get, update]
       -- ClusterRoleBinding --
+      # fails, mitigated: an operator creates the webhooks of the components that it installs
+      -- ClusterRole --
+      rules:
+      - ↓{apiGroups: [admissionregistration.k8s.io], resources: ["*"], verbs: [create]}
+      - {apiGroups: [rbac.authorization.k8s.io, apps, nmstate.io], resources: ["*"], verbs: [create, update]}
+      -- ClusterRoleBinding --
+      subjects: [{kind: ServiceAccount, name: nmstate-operator, namespace: shop}]
+      -- Deployment nmstate-operator --
+      spec.template.spec.serviceAccountName: nmstate-operator
       # not assessed: rbac/no-wildcard-roles reports this role
       -- ClusterRole --
       rules: [{apiGroups: ["*"], resources: ["*"], verbs: ["*"]}]
@@ -94,7 +103,10 @@ extension RBAC {
       -- ClusterRoleBinding --
       """, exempting: isOfAutoscaler,
     exemptingRoles: { $0.object.name.hasSuffix("cert-manager-cainjector") || isOfInstaller($0) },
-    mitigating: { registersItself($1) ?? updatesItself($0, $1, $2) ?? endsWithHook($0) })
+    mitigating: {
+      registersItself($1) ?? updatesItself($0, $1, $2) ?? endsWithHook($0)
+        ?? isOfInstallingOperator($0, $1, $2)
+    })
 
   /// Charts give such a role to the Job that writes the CA into their webhooks.
   private static func endsWithHook(_ role: Role) -> String? {

@@ -89,6 +89,42 @@ extension RBAC {
       && role.object.labels["app.kubernetes.io/component"] == "manager-role"
   }
 
+  /// An operator that installs other components must create their roles and webhooks, whose names no
+  /// `resourceNames` can limit.
+  static func isOfInstallingOperator(_ role: Role, _ bindings: [Binding], _ cluster: Cluster)
+    -> String?
+  {
+    func creates(_ resource: String, in group: String) -> Bool {
+      role.rules.contains { $0.allows("create") && $0.covers(resource, in: group) }
+    }
+    let hasOwnKinds = role.rules.contains { rule in
+      rule.allows("update") && rule.apiGroups.contains { $0.holds(".") && !$0.hasSuffix(".k8s.io") }
+    }
+    guard hasOwnKinds, creates("clusterroles", in: "rbac.authorization.k8s.io"),
+      creates("deployments", in: "apps")
+    else { return nil }
+    let isOfOperator = areOnlyUsed(bindings, in: cluster) { workload in
+      workload.isLongRunning
+        && (workload.name.holds("operator") || cluster.traffic.isOperator(workload))
+        && cluster.services(of: workload).allSatisfy { cluster.traffic.entrances(of: $0).isEmpty }
+    }
+    return isOfOperator ? "an operator needs it for the components that it installs" : nil
+  }
+
+  /// Whether the bindings name only service accounts, and each is used by such workloads and no others.
+  static func areOnlyUsed(
+    _ bindings: [Binding], in cluster: Cluster, by isMeant: (Workload) -> Bool
+  ) -> Bool {
+    let subjects = bindings.flatMap(\.subjects)
+    return (1...3).contains(subjects.count)
+      && subjects.allSatisfy { account in
+        let users = cluster.workloads(runningAs: account).lazy.filter {
+          $0.namespace ?? account.namespace == account.namespace
+        }
+        return account.isServiceAccount && !users.isEmpty && users.allSatisfy(isMeant)
+      }
+  }
+
   private static let fixInNamespace: Fix = """
     If the application does not need this permission, remove it from the role. Otherwise, keep \
     other applications and their Secrets out of the namespace.
@@ -109,4 +145,14 @@ extension Cluster {
   var configMaps: [Object] { objects("ConfigMap", group: "") }
 
   var secrets: [Object] { objects("Secret", group: "") }
+}
+
+extension Workload {
+  /// Whether it exists to check logins and to pass requests on to the API server in the name of the user.
+  var isAuthenticatingProxy: Bool {
+    runs([
+      "kube-oidc-proxy", "teleport", "teleport-distroless", "teleport-ent",
+      "teleport-ent-distroless", "capsule-proxy",
+    ]) || program?.upstream.hasSuffix("tailscale/k8s-operator") == true
+  }
 }
