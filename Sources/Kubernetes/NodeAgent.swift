@@ -152,8 +152,12 @@ public enum NodeAgent: Sendable {
   /// Whether it takes a snapshot with the certificates of etcd, and without privileged mode.
   private static func savesEtcd(_ workload: Workload) -> Bool {
     let template = workload.template
-    return template.volumes.contains { $0["hostPath"]["path"]?.text?.holds("etcd") == true }
-      && !template.containers.contains(where: \.isPrivileged)
+    let hasCertificates = template.volumes.contains { volume in
+      let path = volume["hostPath"]["path"]?.text ?? ""
+      return path.holds("etcd")
+        || path.hasPrefix("/etc/kubernetes/") && volume["name"]?.text?.holds("etcd") == true
+    }
+    return hasCertificates && !template.containers.contains(where: \.isPrivileged)
       && template.containers.flatMap(\.arguments).compactMap(\.text).joined(separator: " ")
         .holds("snapshot save")
   }
@@ -286,7 +290,8 @@ public enum NodeAgent: Sendable {
         "sysdig/agent", "newrelic/infrastructure", "newrelic/nrsysmond", "ebpf-exporter",
         "inspektor-gadget", "parca-agent", "beyla", "collector-rhel8", "arc-harden-runner",
         "collector-slim", "cloudwatch-agent", "elastic-agent", "netdata",
-        "stackrox/collector", "stackrox-io/collector", "rhacs-collector-rhel8", "spegel",
+        "stackrox/collector", "stackrox-io/collector", "rhacs-collector-rhel8",
+        "rhacs-collector-rhel9", "spegel",
         "falcon-sensor", "s1agent", "twistlock/defender", "oneagent", "instana/agent",
         "spire-agent",
       ]
