@@ -51,4 +51,33 @@ import Text
     #expect(try messages("tls/certificates-valid", text).isEmpty)
     #expect(try messages("tls/current-bundles", text).count == 1)
   }
+
+  @Test(arguments: [("# - name: tls", "has commented out"), ("# - name: tls-2", "does not have")])
+  func aListenerInAComment(comment: String, words: String) throws {
+    let text = """
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: Gateway
+      metadata: {name: web, namespace: shop}
+      spec:
+        listeners:
+        - {name: https, port: 443}
+        \(comment)
+      ---
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: TLSRoute
+      metadata: {name: web, namespace: shop}
+      spec: {parentRefs: [{name: web, sectionName: tls}]}
+      """
+    #expect(try Judged.failure("network/route-parents", text).message.hasSuffix(words))
+  }
+
+  @Test func anEmptySealedValue() throws {
+    let text = """
+      apiVersion: bitnami.com/v1alpha1
+      kind: SealedSecret
+      metadata: {name: db}
+      spec: {encryptedData: {password: ""}}
+      """
+    #expect(try Judged.failure("objects/sealed-values", text).message.hasPrefix("has an empty"))
+  }
 }

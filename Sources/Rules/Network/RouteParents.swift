@@ -123,10 +123,11 @@ extension Network {
         section == nil || $0["name"]?.text == section?.text
       }
       if listeners.isEmpty, let section {
+        let state = hasInComment(section, found) ? "has commented out" : "does not have"
         faults.add(
           Verdict.fails(
-            "refers to listener \(section.text ?? ""), which \(found.title) does not have",
-            at: section.location,
+            "refers to listener \(section.text ?? ""), which \(found.title) \(state)",
+            at: section.location, related: [Related("the Gateway", at: found.location)],
             fix:
               "Add the listener to the Gateway, with allowedRoutes for this namespace, if its controller supports the protocol. Or set sectionName to an existing listener with that protocol."
           ), as: "listener \(section.text ?? "") of \(found.name)")
@@ -199,6 +200,14 @@ extension Network {
       }
     }
     return faults.verdict ?? .passing(on: compared)
+  }
+
+  /// Whether the file of the Gateway has a line such as `# - name: https`.
+  private static func hasInComment(_ name: Node, _ gateway: Object) -> Bool {
+    String(decoding: gateway.location.file.bytes, as: UTF8.self).pieces("\n").contains { line in
+      line.drop { $0 == " " }.hasPrefix("#")
+        && line.pieces(atAnyOf: " #\r").suffix(2) == ["name:", name.text?[...] ?? ""]
+    }
   }
 
   /// Whether the protocol of a listener rules out a kind of route (Gateway API, GEP-2907). Some

@@ -55,12 +55,15 @@ extension Objects {
     // Only GitOps applies what is committed; a pipeline can replace placeholders.
     let isDeployed = cluster.inputs.deployment.isGitOps && cluster.isBuiltOrDeployed(secret)
     let isTemplate = broken.count == entries.count && !isDeployed
-    // A key without a value may be the secret itself.
-    let names: [String] = broken.map { $0.value.isNull || $0.value.text == "" ? "a key" : $0.key }
-    return .fails(
-      "has a value for \(names[0])\(othersNote(of: broken.count)) that cannot be decrypted: "
-        + "it is not the complete output of kubeseal", at: first.value.location
-    ).covering(places: broken.map { $0.value.location }).listing(names.asDetails)
+    // A key without a value may be the secret itself, so it is not named.
+    let names: [String] = broken.filter { !$0.value.isNull && $0.value.text != "" }.map { $0.key }
+    let message: String =
+      names.first.map {
+        "has a value for \($0)\(othersNote(of: broken.count)) that cannot be decrypted: "
+          + "it is not the complete output of kubeseal"
+      } ?? "has an empty value, which cannot be decrypted"
+    return .fails(message, at: first.value.location)
+      .covering(places: broken.map { $0.value.location }).listing(names.asDetails)
       .mitigated(by: isTemplate ? "the values may be filled in before it is applied" : nil)
   }
 
