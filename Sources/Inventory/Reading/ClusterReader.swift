@@ -211,7 +211,7 @@ public enum ClusterReader {
   ) -> (stream: Stream, file: SourceFile) {
     if let known = memory[file] { return (known, file) }
     let stream = Stream(reading: file, threads: Usage.processors)
-    let clean = Redaction.cleaned(file, documents: stream.documents)
+    let clean = Redaction.cleaned(file, documents: stream.documents, isUntouched: true)
     if clean === file {
       memory[file] = stream
       return (stream, file)

@@ -23,7 +23,7 @@ extension LiteralCredential {
   /// Whether the untouched password is one that programs and examples come with. Nobody can leak it,
   /// because everybody knows it.
   static func isKnownDefault(name: String, value: String) -> Bool {
-    let words = words(of: name)
+    let words = words(of: withoutQualifier(name))
     // Most tokens come from another party, so there `changeme` is a gap to fill.
     guard let kind = kind(of: words),
       kind == .password

@@ -33,7 +33,7 @@ public enum LiteralCredential {
   /// Whether the name promises a credential.
   public static func speaks(_ name: String) -> Bool {
     // Most names can be told by their last two letters.
-    var name = name
+    var name = withoutQualifier(name)
     let ending: UInt16 = name.withUTF8 { bytes in
       var end = bytes.count - 1
       while end > 0, !isNameByte(bytes[end]) || bytes[end] == UInt8(ascii: "_") { end -= 1 }
@@ -43,14 +43,27 @@ public enum LiteralCredential {
   }
 
   /// How the words end that `kind(of:)` looks for.
-  private static let endings: [UInt16] = ["rd", "wd", "se", "ss", "th", "en", "et", "ey"].map {
+  private static let endings: [UInt16] = ["rd", "wd", "se", "ss", "th", "en", "et", "ey", "pw"].map
+  {
     $0.utf8.reduce(0) { $0 << 8 | UInt16($1) }
+  }
+
+  /// `DB_PASSWORD` of `DB_PASSWORD_PROD` and of `DB_PASSWORD_2`.
+  static func withoutQualifier(_ name: String) -> String {
+    guard let last = name.utf8.last, last <= UInt8(ascii: "Z"),
+      let sign = name.utf8.lastIndex(of: UInt8(ascii: "_"))
+    else { return name }
+    let word = name[sign...].dropFirst()
+    let isQualifier =
+      word.utf8.count == 1 && last >= UInt8(ascii: "0") && last <= UInt8(ascii: "9")
+      || ["PROD", "PRODUCTION", "PRD", "STAGING", "DEV"].contains(word)
+    return isQualifier ? String(name[..<sign]) : name
   }
 
   /// Whether the untouched value under this name is a credential.
   static func isOne(name: String, value: String) -> Bool {
     // `HF_TOKEN: "HF_TOKEN"` waits for somebody to fill it in.
-    let words = words(of: name)
+    let words = words(of: withoutQualifier(name))
     guard let kind = kind(of: words), !isPlainlyNone(value), value != name,
       !isKnownDefault(name: name, value: value)
     else { return false }
@@ -58,6 +71,10 @@ public enum LiteralCredential {
     // Everybody may log in to a demonstration.
     // The same goes for a box of Vagrant (developer.hashicorp.com/vagrant/docs/boxes/base).
     case .password:
+      // The `proxy_pass` of nginx has an address.
+      if words == ["proxy", "pass"], Int(value.lastPiece(":")) != nil, value.holds(":") {
+        return false
+      }
       return words.first != "demo" && !(words.first == "ansible" && value == "vagrant")
     case .key:
       // Mapbox and Stripe issue these for browsers.
@@ -71,6 +88,9 @@ public enum LiteralCredential {
         return false
       }
       if isAnonymousToken(value) { return false }
+      if isPublic(value) { return false }
+      // That of Laravel encrypts; others only name an application.
+      if words == ["app", "key"] { return value.hasPrefix("base64:") && value.utf8.count > 40 }
       // Somebody has cut off the rest.
       if value.hasSuffix("...") { return false }
       // A token comes from another party, so this is a gap to fill.
@@ -80,7 +100,7 @@ public enum LiteralCredential {
         return value.utf8.count == 32 && value.utf8.allSatisfy { isNameByte($0) }
       }
       // `default-tls-secret: shop/certificate` names a Secret.
-      if words.last == "secret", value.pieces("/").count == 2,
+      if words.last == "secret", (2...4).contains(value.pieces("/").count),
         isName(value.replacing("/", with: "-"))
       {
         return false
@@ -100,6 +120,13 @@ public enum LiteralCredential {
       return value.utf8.count >= 8 && !isName(value)
         && words.joined() != Self.words(of: value).joined()
     }
+  }
+
+  /// Whether it is a public key, a certificate, or the address of a contract on Ethereum.
+  private static func isPublic(_ value: String) -> Bool {
+    value.hasPrefix("-----BEGIN PUBLIC")
+      || value.hasPrefix("-----BEGIN CERTIFICATE") && !value.holds("PRIVATE")
+      || value.hasPrefix("0x") && value.utf8.count == 42
   }
 
   enum Kind { case password, key }
@@ -122,9 +149,9 @@ public enum LiteralCredential {
     if last.hasSuffix("password") || passwords.contains(last) {
       return words.count == 1 && last == "pwd" ? nil : .password
     }
-    if last == "pass", words.count > 1 { return .password }
+    if last == "pass" || last == "pw", words.count > 1 { return .password }
     // `neo4j/PASSWORD`
-    if words == ["neo4j", "auth"] { return .password }
+    if words == ["neo4j", "auth"] || words == ["redis", "auth"] { return .password }
     // `STRIPE_PUBLIC_API_KEY` is sent to browsers.
     if last == "key",
       words.contains("public") || words.contains("publishable")
@@ -146,9 +173,9 @@ public enum LiteralCredential {
     let before = words[words.count - 2]
     let kinds = [
       "api", "secret", "access", "private", "encryption", "signing", "master", "auth", "service",
-      "routing", "preshared",
+      "routing", "preshared", "jwt", "mailgun", "sendgrid", "openai",
     ]
-    return kinds.contains(before) ? .key : nil
+    return kinds.contains(before) || words == ["app", "key"] ? .key : nil
   }
 
   /// `dbPassword` and `DB_PASSWORD` are both `db`, `password`.
@@ -201,6 +228,8 @@ public enum LiteralCredential {
     // `doForgotPassword=Forgot Password?` is a translation.
     let isOfName = value.first?.isUppercase == true && words(of: name).contains(lower)
     if name.lowercased().hasSuffix(lower) || isOfName || isType { return false }
+    // `password: password_hash` names a column.
+    if lower == "password_hash" || lower == "password_digest" { return false }
     // `token: {error.code}` in a format string.
     let inner = value.utf8.dropFirst().drop { isNameByte($0) || $0 == UInt8(ascii: ".") }
     if value.hasPrefix("{"), inner.allSatisfy("}\")".utf8.contains) { return false }

@@ -15,6 +15,7 @@ extension NamedValues {
         one = option(at: at, in: bytes, range)
       case UInt8(ascii: "@") where bytes[at...].starts(with: "@tcp(".utf8):
         one = login(before: at, in: bytes, range)
+      case UInt8(ascii: "@"): one = oracleLogin(before: at, in: bytes, range)
       case UInt8(ascii: "<") where bytes[at + 1] == UInt8(ascii: "/"):
         one = element(closedAt: at, in: bytes, range)
       case UInt8(ascii: "(") where bytes[..<at].suffix(6).elementsEqual("define".utf8):
@@ -27,6 +28,38 @@ extension NamedValues {
         !isComment(at: at, in: bytes, from: range.lowerBound)
       {
         found.append(one)
+      }
+    }
+    return found + headers(in: bytes, range)
+  }
+
+  /// `Authorization: Bearer …`, `Authorization=Basic%20…`
+  private static func headers(in bytes: [UInt8], _ range: Range<Int>) -> [NamedValue] {
+    var found: [NamedValue] = []
+    var rest = range
+    while let at = bytes.firstPlace(of: "uthorization", in: rest) {
+      rest = at + 12..<rest.upperBound
+      let header = bytes[rest].prefix(30).drop(while: ":= \"'\\".utf8.contains)
+      let scheme = header.prefix { $0 >= UInt8(ascii: "A") }
+      let after = bytes[scheme.endIndex..<rest.upperBound]
+      guard
+        ["basic", "bearer", "token"].contains(String(decoding: scheme, as: UTF8.self).lowercased()),
+        let gap = [" ", "%20"].first(where: { after.starts(with: $0.utf8) })
+      else { continue }
+      let word = after.dropFirst(gap.count).prefix(4096).prefix {
+        $0 > 0x20 && !"\"'\\,;]}".utf8.contains($0)
+      }
+      // A placeholder is words. What was issued is long, and has digits or the padding of Base64.
+      let isIssued =
+        word.contains { $0 >= 0x30 && $0 <= 0x39 || $0 == UInt8(ascii: "=") }
+        || word.allSatisfy { $0 == LiteralCredential.filler }
+      let isVariable =
+        word.contains(UInt8(ascii: "_")) && !word.contains { $0 >= UInt8(ascii: "a") }
+      if word.count >= 16, isIssued, !isVariable, isLiteral(word),
+        word.allSatisfy({ Redaction.isBase64($0) || "-_.%".utf8.contains($0) }),
+        !isComment(at: at, in: bytes, from: range.lowerBound)
+      {
+        found.append(NamedValue(name: "Authorization token", value: word.indices))
       }
     }
     return found
@@ -102,6 +135,18 @@ extension NamedValues {
       return nil
     }
     return NamedValue(name: "DSN password", value: colon + 1..<at)
+  }
+
+  /// `jdbc:oracle:thin:user/password@db:1521/name`
+  private static func oracleLogin(before at: Int, in bytes: [UInt8], _ range: Range<Int>)
+    -> NamedValue?
+  {
+    guard
+      let start = bytes.firstPlace(of: "oracle:thin:", in: max(range.lowerBound, at - 100)..<at),
+      let slash = bytes[start..<at].firstIndex(of: UInt8(ascii: "/")),
+      bytes[start..<at].allSatisfy({ $0 > 0x20 && $0 != UInt8(ascii: "@") && !isQuote($0) })
+    else { return nil }
+    return NamedValue(name: "DSN password", value: slash + 1..<at)
   }
 
   /// `<password>…</password>`

@@ -163,8 +163,8 @@ enum NamedValues {
     return speaks ? name : nil
   }
 
-  /// The last letters of the words that promise a credential.
-  private static let lastLetters = Array("destny".utf8)
+  /// The last letters of the words that promise a credential, and of the qualifiers after them.
+  private static let lastLetters = Array("destnyhwvg123456789".utf8)
 
   /// kubectl and kustomize write some texts in double quotes, with `\n` for each line break. The text
   /// begins at `start`, with or without its quote.

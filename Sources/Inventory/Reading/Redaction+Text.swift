@@ -31,6 +31,26 @@ extension Redaction {
     }
   }
 
+  /// The placeholders such as `password=xxxx`, which would read as credentials that were taken out.
+  static func masks(in bytes: [UInt8]) -> [Range<Int>] {
+    var found: [Range<Int>] = []
+    var start = 0
+    while let first = bytes.firstPlace(of: "xxx", in: start..<bytes.count) {
+      start = bytes[first...].firstIndex { $0 != LiteralCredential.filler } ?? bytes.count
+      if start < bytes.count, NamedValues.isNameByte(bytes[start]) { continue }
+      let before = bytes[..<first].suffix(8)
+      let sign = before.lastIndex { $0 != 0x20 && !NamedValues.isQuote($0) }
+      let isNamed = sign.map {
+        ":=".utf8.contains(bytes[$0])
+          && NamedValues.name(before: $0, in: bytes, from: max(0, $0 - 200)) != nil
+      }
+      if isNamed == true || start - first >= 16 {
+        found.append(first..<start)
+      }
+    }
+    return found
+  }
+
   /// Whether it is the name of the header of HTTP that carries a login.
   static func isAuthorization(_ name: String) -> Bool {
     name.utf8.count == 13 && name.lowercased() == "authorization"
@@ -53,6 +73,13 @@ extension Redaction {
   /// Whether it is the name of a file with the texts of a program: `messages_de.properties`, `i18n.json`.
   private static func namesTranslations(_ name: String) -> Bool {
     if name.hasPrefix("i18n.") || name.hasPrefix("i18n_") { return true }
+    let languages: [Substring] = ["de", "en", "fr", "nl", "pl", "pt", "ru", "sv", "ja", "zh"]
+    let stem = name.prefix { $0 != "." }
+    if name.hasSuffix(".properties"), stem.count <= 5,
+      languages.contains(stem.pieces(atAnyOf: "-_").first ?? "")
+    {
+      return true
+    }
     return name == "messages.properties"
       || name.hasPrefix("messages_") && name.hasSuffix(".properties")
   }

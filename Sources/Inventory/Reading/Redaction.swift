@@ -8,9 +8,13 @@ import YAML
 /// kept, so that places stay right and no later stage can print what it never had.
 enum Redaction {
   /// The file without the secrets that its documents hold; the file itself when there are none.
-  static func cleaned(_ file: SourceFile, documents: [Node]) -> SourceFile {
+  ///
+  /// - Parameter isUntouched: Whether it cannot be a part of a file that was cleaned before.
+  static func cleaned(_ file: SourceFile, documents: [Node], isUntouched: Bool = false)
+    -> SourceFile
+  {
     var ranges = textualSecrets(file.bytes)
-    var harmless: [Range<Int>] = []
+    var harmless = isUntouched ? masks(in: file.bytes) : []
     // The objects of a dump, a part of them on each processor.
     let objects = documents.flatMap { ListedObject.read($0).objects }
     let part = 256
@@ -52,7 +56,12 @@ enum Redaction {
     let stream = Stream(reading: file)
     var ranges = textualSecrets(file.bytes)
     for document in stream.documents { chart(document, &ranges) }
-    let clean = blanked(file, [(ranges, LiteralCredential.filler)])
+    let clean = blanked(
+      file,
+      [
+        (masks(in: file.bytes), LiteralCredential.harmlessFiller),
+        (ranges, LiteralCredential.filler),
+      ])
     return clean === file ? stream : Stream(reading: clean)
   }
 

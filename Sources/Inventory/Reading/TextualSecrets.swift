@@ -213,7 +213,7 @@ private func secretFlagValue(_ bytes: [UInt8], from start: Int) -> Range<Int>? {
 }
 
 /// Whether the text is a path, or nothing but `$(NAME)`, `${NAME}`, `$NAME`, `{{ … }}`, `{NAME}`,
-/// `<name>` or `***`, which stand for a secret and are none.
+/// `<name>`, `xxx` or `***`, which stand for a secret and are none.
 private func isReference(_ text: ArraySlice<UInt8>) -> Bool {
   guard let first = text.first, let last = text.last else { return true }
   // In JSON, kubectl escapes the brackets of `<name>` (Go, `encoding/json.Marshal`).
@@ -225,7 +225,7 @@ private func isReference(_ text: ArraySlice<UInt8>) -> Bool {
     return true
   }
   switch first {
-  case UInt8(ascii: "*"): return text.allSatisfy { $0 == first }
+  case UInt8(ascii: "*"), UInt8(ascii: "x"): return text.allSatisfy { $0 == first }
   // `%s` in a format.
   case UInt8(ascii: "%"): return text.count == 2
   // An entity of XML, and of programs that copy its form.
