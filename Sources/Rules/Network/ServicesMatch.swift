@@ -141,6 +141,11 @@ extension Network {
       kind: Job
       metadata: {name: setup}
       spec: {template: {spec: {containers: [{name: a, image: "a:1"}]}}}
+      # not applicable, complete: Patroni sets the role
+      -- StatefulSet --
+      spec.template.spec.containers: [{name: db, image: "ghcr.io/zalando/spilo-17:4.0-p3"}]
+      -- Service --
+      spec.selector: {app: web, role: master}
       """,
     judging: \.services
   ) { service, cluster in
@@ -153,6 +158,7 @@ extension Network {
     {
       return .notApplicable
     }
+    if cluster.selectsRoleOfPatroni(service) { return .notApplicable }
     let pairs = service.selector.pairs.map { "\($0.key)=\($0.value)" }.joined(separator: ",")
     if let other = cluster.namesakeElsewhere(of: service) {
       return .fails(
@@ -232,6 +238,17 @@ extension Network {
 }
 
 extension Cluster {
+  /// Patroni labels its pods with their role while they run (`kubernetes.role_label`).
+  fileprivate func selectsRoleOfPatroni(_ service: Service) -> Bool {
+    let rest = service.selector.pairs.filter { $0.key != "role" && $0.key != "spilo-role" }
+    return rest.count < service.selector.pairs.count
+      && workloads(besides: service.object).prefix(200).contains { workload in
+        let name = workload.program?.baseName ?? ""
+        return (name.hasPrefix("spilo") || name.holds("patroni") || name == "timescaledb-ha")
+          && rest.allSatisfy { workload.template.labels[$0.key] == $0.value }
+      }
+  }
+
   /// The workload beside a Service whose selector has a typo. `web2` and `web-b` are other versions,
   /// and so is a value that the Service is named after.
   fileprivate func mistypedTarget(of service: Service) -> Workload? {

@@ -42,8 +42,8 @@ struct AddOn: Sendable {
   static func isName(_ name: String, of image: ImageReference) -> Bool {
     if name.hasPrefix("=") { return image.repository == name.dropFirst() }
     let repository = image.repository
-    if repository.hasSuffix(name), repository == name || repository.hasSuffix("/\(name)") {
-      return true
+    for known in [repository, image.upstream] where known.hasSuffix(name) {
+      if known == name || known.hasSuffix("/\(name)") { return true }
     }
     return repository.holds("mirrored-")
       && "-\(image.baseName)".hasSuffix("-\(name.replacing("/", with: "-"))")

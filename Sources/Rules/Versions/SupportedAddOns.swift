@@ -32,6 +32,9 @@ extension Versions {
         image: quay.io/jetstack/cert-manager-controller:v1.20.1
       """,
     further: """
+      # fails: a mirror with one folder
+      -- DaemonSet --
+      spec.template.spec.containers: [{name: a, image: ↓"rancher/mirrored-cilium-cilium:v1.12.3"}]
       # fails: the chart has this release
       apiVersion: argoproj.io/v1alpha1
       kind: Application
