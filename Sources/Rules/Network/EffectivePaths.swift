@@ -39,6 +39,12 @@ extension Network {
       - host: shop.example.com
         http: {paths: [{path: /, pathType: ↓Exact}]}
       """,
+    further: """
+      # fails, mitigated
+      -- Ingress --
+      metadata.annotations: {nginx.ingress.kubernetes.io/rewrite-target: /}
+      spec.rules: [{http: {paths: [{path: ↓/api, pathType: Prefix}]}}]
+      """,
     judging: \.traffic.ingresses
   ) { ingress, cluster in
     let rewrite = ingress.annotations["nginx.ingress.kubernetes.io/rewrite-target"]
@@ -48,6 +54,7 @@ extension Network {
     let name = ingress.ingressClass.isEmpty ? nil : ingress.ingressClass
     let kind =
       cluster.objects("IngressClass", named: name ?? "").first?.spec["controller"]?.text ?? name
+    var constant: Node?
     for path in ingress.spec["rules"].items.flatMap({ $0["http"]["paths"].items }) {
       guard let node = path["path"], let text = node.text else { continue }
       if let group, kind?.holds("nginx") ?? true,
@@ -58,6 +65,13 @@ extension Network {
           "rewrites \(text) to \(rewrite ?? ""), but the path has no capture group \(group)",
           at: node.location)
       }
+      // ingress-nginx 0.22 stopped appending the rest of the path.
+      if rewrite == "/", text != "/", path["pathType"]?.text != "Exact",
+        kind?.holds("nginx") ?? true,
+        !text.holds("."), !text.holds("(")
+      {
+        constant = constant ?? node
+      }
       // The gateway of Azure removes the asterisk.
       if text.hasSuffix("/*"), let type = path["pathType"]?.text,
         type == "Prefix" || type == "Exact", rewrite == nil,
@@ -67,6 +81,17 @@ extension Network {
         return .fails(
           "has the path \(text), but * is literal with pathType \(type)", at: node.location)
       }
+    }
+    if let constant {
+      return Verdict.fails(
+        "rewrites every request below \(constant.text ?? "") to /, dropping the rest of the path",
+        at: constant.location,
+        fix: """
+          If the application expects the full path, route it without the annotation. If it expects \
+          only the rest, move the path to its own Ingress, as /app(/|$)(.*) with pathType: \
+          ImplementationSpecific and rewrite-target: /$2.
+          """
+      ).mitigated(by: "the application may have only this path")
     }
     guard let type = onlyHomePage(of: ingress, in: cluster) else { return .passes }
     return .fails(

@@ -49,6 +49,18 @@ extension Network {
       spec.template.spec.containers:
       - {name: web, args: ["--listen-addr=:8080"], envFrom: [{configMapRef: {name: defaults}}]}
       """,
+    further: """
+      # fails, mitigated
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, command: [↓uvicorn, "main:app", --port, "8080"]}]
+      -- Service --
+      spec.ports: [{port: 8080}]
+      # passes
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, command: [uvicorn, "main:app", --host, 0.0.0.0]}]
+      -- Service --
+      spec.ports: [{port: 8000}]
+      """,
     judging: \.runningContainers
   ) { subject, cluster in
     let (container, workload) = (subject.container, subject.workload)
@@ -97,7 +109,7 @@ extension Network {
           related: [Related("the Service", at: service.location)]), as: "port \(port)",
         cause: String(port))
     }
-    if let found = faults.verdict { return found }
+    if let found = faults.verdict ?? defaultAddress(of: subject, settings, cluster) { return found }
     // `$(NAME)` and `${POD_IP}` usually stand for the address of the pod.
     for setting in settings where setting.value.hasPrefix("${") && !setting.value.holds("_IP") {
       let name = setting.name.lowercased()
@@ -108,5 +120,24 @@ extension Network {
       }
     }
     return .passes
+  }
+
+  /// Without `--host`, Uvicorn listens on 127.0.0.1 (uvicorn.org/settings).
+  private static func defaultAddress(
+    of subject: WorkloadContainer, _ settings: [Container.Setting], _ cluster: Cluster
+  ) -> Verdict? {
+    guard subject.container.node["command"].given != nil,
+      let program = subject.container.plainWords.first, program.text.lastPiece("/") == "uvicorn",
+      !settings.contains(where: { ["host", "UVICORN_HOST", "uds", "fd"].contains($0.name) }),
+      !subject.container.plainCommand.contains(where: {
+        $0.hasPrefix("$") || $0.hasPrefix("--host")
+      }),
+      !subject.container.environment.contains(where: { $0["name"]?.text == "UVICORN_HOST" }),
+      let service = cluster.services(of: subject.workload).first
+    else { return nil }
+    return Verdict.fails(
+      "runs uvicorn without --host, so it listens on 127.0.0.1, where Service \(service.name) cannot reach it",
+      at: program.node.location, related: [Related("the Service", at: service.location)]
+    ).mitigated(by: "the image may set UVICORN_HOST")
   }
 }

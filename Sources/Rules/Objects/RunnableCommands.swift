@@ -50,6 +50,14 @@ extension Objects {
       -- Deployment --
       spec.template.spec.containers: [{name: web, command: [sh, -ec], args: [web migrate, ↓web serve]}]
       """,
+    further: """
+      # fails
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, livenessProbe: {exec: {command: [ps, aux, ↓"|", grep, web]}}}]
+      # passes
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, command: [python, a.py, --delimiter, "|", a.csv]}]
+      """,
     judging: containersWithCommands
   ) { subject, _ in
     let container = subject.container
@@ -78,10 +86,11 @@ extension Objects {
           "passes a command line to the shell without -c as a separate item", at: words[1].location)
       }
       if plainPrograms.contains(program.lastPiece("/")),
-        let sign = words.first(where: { $0.text == "&&" })
+        let sign = words.first(where: { $0.text == "&&" }) ?? pipe(in: words)
       {
         return .fails(
-          "uses && without a shell, so the second command does not run", at: sign.location,
+          "uses \(sign.text ?? "") without a shell, so the second command does not run",
+          at: sign.location,
           fix: "Use [sh, -c, \"the whole command line\"], if the image has a shell.")
       }
       guard words.count > 3, let script = shellScript(in: words)?.text, !script.hasPrefix("-")
@@ -116,10 +125,18 @@ extension Objects {
     return ([own] + handlers.map { $0["exec"]["command"].items }).filter { !$0.isEmpty }
   }
 
+  /// A bar between two commands. After an option, it may be a separator.
+  private static func pipe(in words: [Node]) -> Node? {
+    guard let index = words.dropLast().firstIndex(where: { $0.text == "|" }) else { return nil }
+    return ["grep", "tee", "wc", "gzip", "jq", "awk"].contains(words[index + 1].text)
+      ? words[index] : nil
+  }
+
   private static let shells: Set<Substring> = ["sh", "bash", "ash"]
   /// Programs that do not pass their arguments to a shell.
   private static let plainPrograms: Set<Substring> = [
-    "python", "python3", "node", "java", "cp", "chown", "chmod", "mkdir", "sleep",
+    "python", "python3", "node", "java", "cp", "chown", "chmod", "mkdir", "sleep", "ps", "cat",
+    "ls",
   ]
 
   /// All containers, and those of the control plane with a flag in the name of their program.

@@ -6,8 +6,8 @@ import YAML
 extension Workloads {
   static let writableDirectories = Rule(
     "workloads/writable-directories",
-    title: "Containers with a read-only root filesystem have the writable directories they need",
-    problem: "Application cannot start with a read-only root",
+    title: "Containers can write to the directories that their image needs",
+    problem: "Application has no writable directory",
     severity: .high, urgency: .broken,
     why: """
       These images create a PID file, a socket or temporary files when they start, and exit if \
@@ -48,10 +48,19 @@ extension Workloads {
         - {name: cache, mountPath: /var/cache/nginx}
         - {name: token, mountPath: /var/run/secrets/kubernetes.io/serviceaccount}
       """,
+    further: """
+      # fails: only root can write there
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, image: "nginx:1.29.1", securityContext: {runAsUser: ↓101}}]
+      """,
     judging: \.runningContainers
   ) { subject, _ in
     let container = subject.container
-    guard let flag = container.securityContext["readOnlyRootFilesystem"], flag.bool == true,
+    let readOnly = container.securityContext["readOnlyRootFilesystem"]
+    let user = subject.workload.template.effectiveSecurity("runAsUser", of: container)
+    // In the image of nginx, these directories belong to root.
+    let isLockedOut = user?.int ?? 0 > 0 && container.image?.officialName == "nginx"
+    guard let flag = readOnly?.bool == true ? readOnly : isLockedOut ? user : nil,
       let image = container.image,
       container.arguments.isEmpty, container.mount(of: "/etc/nginx/nginx.conf") == nil
     else { return .notApplicable }
@@ -71,8 +80,15 @@ extension Workloads {
     let missing = folders.filter { folder in
       !paths.contains { folder.isInside($0) || $0.isInside(folder) }
     }
-    return missing.isEmpty
-      ? .passes
-      : .fails("has no volume at \(missing.joined(separator: " and "))", at: flag.location)
+    if missing.isEmpty { return .passes }
+    let places = missing.joined(separator: " and ")
+    return readOnly?.bool == true
+      ? .fails("has no volume at \(places)", at: flag.location)
+      : .fails(
+        "runs as user \(flag.text ?? ""), who cannot write to \(places)", at: flag.location,
+        fix: """
+          Use nginxinc/nginx-unprivileged, which listens on port 8080, and change the ports and probes \
+          to match. Or mount an emptyDir at each directory.
+          """)
   }
 }
