@@ -16,8 +16,8 @@ extension Network {
       """,
     fix: """
       Limit the webhook's rules to the resources that it checks, and leave out leases, events, \
-      nodes, nodes/status, pods/binding, endpointslices, tokenreviews and subjectaccessreviews. If \
-      that is not possible, exclude them with matchConditions: a namespaceSelector does not \
+      nodes, nodes/status, pods/binding, endpointslices, serviceaccounts/token, tokenreviews and \
+      subjectaccessreviews. If that is not possible, exclude them with matchConditions: a namespaceSelector does not \
       exclude cluster-scoped resources.
       """,
     aliases: ["SEC030"],
@@ -37,6 +37,11 @@ extension Network {
         rules: [{apiGroups: ["*"], operations: [CREATE, UPDATE], resources: ["*"]}]
       """,
     further: """
+      # fails: kubelets and controllers get no tokens
+      -- ValidatingWebhookConfiguration --
+      webhooks:
+      - name: ↓guard.example.com
+        rules: [{apiGroups: [""], operations: [CREATE], resources: [serviceaccounts/token]}]
       # passes
       -- ValidatingWebhookConfiguration --
       webhooks:
@@ -126,6 +131,8 @@ extension Network {
       if resource.name == "pods/binding", webhook.seesPods || !isReplicated(webhook, in: cluster) {
         continue
       }
+      // The fix for the others takes tokens out too.
+      if resource.name == "serviceaccounts/token", faults.verdict != nil { continue }
       let reached = resource.namespaces.map { cluster.traffic.isSent(to: webhook, from: $0) }
       if reached.contains(true) || reached.isEmpty {
         guard webhook.node["matchConditions"].items.allSatisfy(exemptsOnePerson) else {
@@ -160,6 +167,7 @@ extension Network {
     VitalResource("events", of: ["kube-system"]),
     VitalResource("tokenreviews", in: "authentication.k8s.io", by: "CREATE"),
     VitalResource("subjectaccessreviews", in: "authorization.k8s.io", by: "CREATE"),
+    VitalResource("serviceaccounts/token", of: ["kube-system"], by: "CREATE"),
   ]
 }
 

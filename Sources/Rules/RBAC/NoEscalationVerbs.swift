@@ -111,6 +111,11 @@ extension RBAC {
       - {apiGroups: [operator.tekton.dev], resources: ["*"], verbs: [update]}
       -- ClusterRoleBinding --
       subjects: [{kind: ServiceAccount, name: tekton-operator, namespace: shop}]
+      # fails, mitigated: the role is only for impersonation, and only a proxy has it
+      -- ClusterRole --
+      rules: [↓{apiGroups: [""], resources: [users, groups], verbs: [impersonate]}]
+      -- ClusterRoleBinding --
+      subjects: [{kind: ServiceAccount, name: netbird-clusterproxy, namespace: netbird}]
       # fails, mitigated: it is the API server proxy of Tailscale
       -- ClusterRole --
       rules: [↓{apiGroups: [""], resources: [users, groups], verbs: [impersonate]}]
@@ -133,8 +138,14 @@ extension RBAC {
 
   private static func isOfProxy(_ role: Role, _ bindings: [Binding], _ cluster: Cluster) -> String?
   {
-    !role.rules.contains { $0.grant(of: .escalation) != nil }
-      && areOnlyUsed(bindings, in: cluster) { $0.isAuthenticatingProxy }
+    if role.rules.contains(where: { $0.grant(of: .escalation) != nil }) { return nil }
+    // Its pods may come from a chart or an operator.
+    let subjects = bindings.flatMap(\.subjects)
+    let proxies = ["clusterproxy", "auth-proxy", "oidc-proxy", "capsule-proxy"]
+    let isCalledProxy =
+      subjects.count == 1 && role.rules.allSatisfy { $0.verbs == ["impersonate"] }
+      && subjects.allSatisfy { $0.isServiceAccount && proxies.contains(where: $0.name.hasSuffix) }
+    return isCalledProxy || areOnlyUsed(bindings, in: cluster, by: \.isAuthenticatingProxy)
       ? "an authenticating proxy needs it to act for its users" : nil
   }
 

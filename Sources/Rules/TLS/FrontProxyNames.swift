@@ -1,7 +1,9 @@
 import Certificates
 import Flags
 import Inventory
+import Kubernetes
 import Text
+import YAML
 
 extension TLS {
   static let frontProxyNames = Rule(
@@ -43,6 +45,15 @@ extension TLS {
       --proxy-client-cert-file=/etc/kubernetes/pki/proxy.crt
       -- hosts/cp-1/etc/kubernetes/pki/proxy.crt --
       <client-only.crt>
+      # fails: the API server has no certificate for the aggregated API
+      cp-1$ kube-apiserver --requestheader-client-ca-file=/pki/front-proxy-ca.crt \
+      ↓--requestheader-allowed-names=front-proxy-client \
+      --requestheader-username-headers=X-Remote-User --requestheader-group-headers=X-Remote-Group
+      -- api.yaml --
+      apiVersion: apiregistration.k8s.io/v1
+      kind: APIService
+      metadata: {name: v1beta1.metrics.k8s.io}
+      spec: {service: {name: metrics-server, namespace: kube-system}}
       # not applicable
       cp-1$ kube-apiserver --client-ca-file=/pki/ca.crt
       """,
@@ -59,6 +70,18 @@ extension TLS {
     }
     if let verdict = missingHeader(of: server) { return verdict }
     let path = server["proxy-client-cert-file"].value
+    if path == nil, server.source != .installer,
+      let api = cluster.objects("APIService").first(where: { $0.spec["service"].given != nil })
+    {
+      return server.verdictOnAbsence(
+        .fails(
+          "has no --proxy-client-cert-file, so \(api.title) rejects its requests",
+          at: option.location, related: [Related("the aggregated API", at: api.location)],
+          fix: """
+            Set --proxy-client-cert-file and --proxy-client-key-file to a client certificate from the \
+            front proxy CA, with one of the allowed names (kubeadm: front-proxy-client.crt and .key).
+            """))
+    }
     guard let proxy = cluster.trust.certificateFile(at: path, on: server.host) else {
       // Installers issue the certificate for the name that they allow.
       return (path ?? "").isEmpty || server.source == .installer
