@@ -103,8 +103,8 @@ extension HA {
   static let fixForACME: Fix = """
     Traefik pods cannot share a volume or an ACME resolver's certificates. If you use a resolver, \
     first have cert-manager issue the certificates, name their Secrets in the tls section of each \
-    route, and check that they are served. Only then remove the resolver and its volume. Run two \
-    replicas on different nodes.
+    route, and check that they are served. Only then remove the resolver. With or without one, \
+    set persistence.enabled: false, which deletes the volume. Run two replicas on different nodes.
     """
 
   private static let fixWithoutElection: Fix = """
