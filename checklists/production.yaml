@@ -303,6 +303,11 @@ items:
       - objects/finished-deletions
       - objects/owners-in-namespace
       - objects/healthy-pods
+      - objects/available-workloads
+      - objects/no-failed-states
+      - workloads/not-scaled-to-zero
+      - workloads/succeeding-jobs
+      - workloads/kept-schemas
       - network/assigned-addresses
       - objects/reconciled-resources
       - objects/no-stuck-namespaces
@@ -409,6 +414,7 @@ items:
       - nodes/node-name
       - nodes/alike
       - nodes/no-forgotten-cordon
+      - nodes/schedulable-workers
       - nodes/planned-updates
   - id: K-37
     says: All components can start with their current configuration, both now and after the next minor upgrade
@@ -539,6 +545,7 @@ items:
       - rbac/no-escalation-verbs
       - rbac/no-cluster-admin-bindings
       - rbac/guarded-system-namespace
+      - rbac/no-component-roles
       - rbac/no-token-requests
       - rbac/no-node-proxy
   - id: K-51

@@ -48,7 +48,7 @@ items:
   - id: N-13
     says: NetworkPolicies deny traffic by default and allow all required connections
     proved-by: [network/default-deny]
-    decided-by: [network/dns-allowed, network/inspected-dns, network/effective-policy-rules, network/reachable-api-server, network/reachable-dns, network/allowed-calls, network/agreeing-policies, network/reachable-load-balancers, network/matching-policies, network/open-service-ports, network/reachable-webhooks, network/reachable-ingress-backends, network/no-allow-all]
+    decided-by: [network/dns-allowed, network/inspected-dns, network/narrow-deny-rules, network/effective-policy-rules, network/reachable-api-server, network/reachable-dns, network/allowed-calls, network/agreeing-policies, network/reachable-load-balancers, network/matching-policies, network/open-service-ports, network/reachable-webhooks, network/reachable-ingress-backends, network/no-allow-all]
   - id: N-14
     says: Secrets are encrypted at rest and available only to the pods that reference them
     decided-by: [apiserver/encryption-at-rest, apiserver/encryption-provider-order, pods/no-literal-credentials, rbac/no-cluster-wide-secrets]

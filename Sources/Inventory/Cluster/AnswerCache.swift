@@ -9,6 +9,8 @@ import YAML
 final class AnswerCache: Sendable {
   let development = Once<DevelopmentCopies>()
   let dumpTime = Once<Timestamp?>()
+  let latestTimes = Once<[String: Timestamp]>()
+  let readiness = Once<[String: PodReadiness]>()
   let zonesByNode = Once<[String: String]>()
   let schedulableNodes = Once<[ClusterNode]>()
   let members = Once<[String: Set<String>]>()

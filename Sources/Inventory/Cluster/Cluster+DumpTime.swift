@@ -1,4 +1,4 @@
-import Kubernetes
+public import Kubernetes
 public import Text
 import YAML
 
@@ -15,5 +15,38 @@ extension Cluster {
       }
       return beats.max().map { min($0, now) }
     }
+  }
+
+  /// The earliest time at which the object may have been dumped. Without Nodes, as after `kubectl get
+  /// all`, it is the latest time in the objects of its file, or of the whole cluster.
+  public func earliestDumpTime(of object: Object) -> Timestamp? {
+    if let dumpTime { return dumpTime }
+    func key(_ object: Object) -> String { isWhole ? "" : object.file.path }
+    let latest = cache.latestTimes.value {
+      var latest: [String: Timestamp] = [:]
+      for object in objects where object.isFromCluster {
+        let status = object.node["status"]
+        let times: [Timestamp?] =
+          [object.metadata.time("creationTimestamp"), status.time("lastScheduleTime")]
+          + status["conditions"].items.map { Optional($0).time("lastTransitionTime") }
+        for case let time? in times where time <= now {
+          latest[key(object)] = max(time, latest[key(object)] ?? time)
+        }
+      }
+      return latest
+    }
+    return latest[key(object)]
+  }
+
+  /// Whether a time in the object is known to lie more than an hour before the dump.
+  public func isAnHourOld(_ time: Timestamp, in object: Object) -> Bool {
+    earliestDumpTime(of: object).map { $0.seconds - time.seconds > 3600 } == true
+  }
+
+  /// Whether the object's status may be that of today, and not of an export that was committed long ago.
+  public func hasCurrentStatus(_ object: Object) -> Bool {
+    if isWhole { return true }
+    if dumpTime != nil { return object.folder == nodes.first?.object.folder }
+    return earliestDumpTime(of: object).map { now.days(since: $0) < 7 } == true
   }
 }

@@ -57,7 +57,9 @@ public struct PluginPolicy: Sendable {
 
   /// Whether the policy selects the pods for the direction; nil when their labels, or those of their
   /// namespace, do not tell.
-  func selects(_ workload: Workload, _ direction: NetworkReach.Direction, in cluster: Cluster)
+  public func selects(
+    _ workload: Workload, _ direction: NetworkReach.Direction, in cluster: Cluster
+  )
     -> Bool?
   {
     verdict(on: workload, in: cluster) {
@@ -102,6 +104,33 @@ public struct PluginPolicy: Sendable {
       return rule["toEntities"].items.map(\.text) != ["kube-apiserver"]
         && (ports.isEmpty || ports.contains { $0["port"]?.text == "53" || $0["endPort"] != nil })
     }
+  }
+
+  /// The deny rules of a Cilium policy that name only some peers, where it has no allow rules and
+  /// leaves `enableDefaultDeny` unset (docs.cilium.io, "Deny Policies").
+  public func loneDenyRules(_ direction: NetworkReach.Direction) -> Node? {
+    let (key, peers) = (direction.rawValue, direction.peers)
+    guard object.group == "cilium.io", parts.count == 1, let spec = parts.first?.spec,
+      spec["endpointSelector"] != nil, spec[key].items.isEmpty,
+      spec["enableDefaultDeny"][key] == nil,
+      let rules = spec[key + "Deny"], !rules.items.isEmpty
+    else { return nil }
+    let deniesAll = rules.items.contains { rule in
+      rule.entries.isEmpty
+        || rule["toPorts"] == nil
+          && (rule[peers + "Entities"].items.contains { $0.text == "all" || $0.text == "cluster" }
+            || rule[peers + "Endpoints"].items.contains { LabelSelector($0)?.isEmpty == true })
+    }
+    return deniesAll ? nil : rules
+  }
+
+  /// Whether it has such rules, or neither allows anything nor turns default-deny on.
+  fileprivate func onlyDenies(_ direction: NetworkReach.Direction) -> Bool {
+    loneDenyRules(direction) != nil
+      || parts.allSatisfy {
+        $0.spec[direction.rawValue].items.isEmpty
+          && $0.spec["enableDefaultDeny"][direction.rawValue]?.bool == false
+      }
   }
 
   /// A policy without a namespace may be for any. The API server ignores the namespace that kustomize
@@ -217,5 +246,14 @@ extension TrafficFacts {
 
   public var hasPluginPolicies: Bool { !pluginPolicies.isEmpty }
 
-  private var pluginPolicies: [PluginPolicy] { cluster.index.policies.others }
+  /// The workloads for which no policy allows anything in the direction, or closes it on purpose.
+  public func withoutAllowRules(_ direction: NetworkReach.Direction) -> [Workload] {
+    let others = pluginPolicies.filter { !$0.onlyDenies(direction) }
+    return cluster.workloads.filter { workload in
+      !workload.template.hostNetwork && networkReach(of: workload).limits(direction).isEmpty
+        && others.allSatisfy { $0.selects(workload, direction, in: cluster) == false }
+    }
+  }
+
+  public var pluginPolicies: [PluginPolicy] { cluster.index.policies.others }
 }

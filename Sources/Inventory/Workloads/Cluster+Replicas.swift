@@ -108,7 +108,9 @@ extension Cluster {
     cache.wokenNames.value {
       // kubernetes.io, "Horizontal Pod Autoscaling": "Implicit maintenance-mode deactivation".
       let scalers =
-        objects("HorizontalPodAutoscaler").filter { $0.spec["minReplicas"]?.int == 0 }
+        objects("HorizontalPodAutoscaler").filter {
+          $0.spec["minReplicas"]?.int == 0 || $0.controller["kind"]?.text == "ScaledObject"
+        }
         + ["ScaledObject", "HTTPScaledObject", "Canary"].flatMap { objects($0) } + runningRollouts
       var found: [String?: Set<String?>] = [:]
       for scaler in scalers {

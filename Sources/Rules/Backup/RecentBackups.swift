@@ -205,7 +205,8 @@ extension Cluster {
     return found
   }
 
-  private func lastSuccess(of schedule: Object) -> Node? {
+  /// When a CronJob or a ScheduledBackup last succeeded; if it never has, its creation.
+  func lastSuccess(of schedule: Object) -> Node? {
     if schedule.kind == "CronJob" {
       let status = schedule.node["status"]
       if let success = status["lastSuccessfulTime"].given { return success }

@@ -11,7 +11,7 @@ enum Nodes: Area {
     iptablesChains,
     uniqueMachines, uniqueAddresses, unitsRestart, unitsStartAtBoot, proxyExceptions,
     agreeingKubelets,
-    flagsMatchFile, kubeProxyMetrics, noForgottenCordon, alike,
+    flagsMatchFile, kubeProxyMetrics, noForgottenCordon, schedulableWorkers, alike,
     upstreamResolvers, plannedUpdates, eventRate, logSize, kernelDefaults, streamingTimeout,
     nodeName, singleStaticPods, staticPodPath, allocatableResources, reachableKubelet, uniqueNames,
     ipForwarding, noSwapAtBoot, runtimeConfiguration, uniquePodRanges, ownIdentity, ownAddresses,

@@ -44,7 +44,7 @@ extension Objects {
       """,
     judging: \.aggregatedApis
   ) { api, cluster in
-    let condition = api.node["status"]["conditions"].items.first { $0["type"]?.text == "Available" }
+    let condition = api.condition("Available")
     if let status = condition?["status"], status.text == "False" {
       let reason = condition?["reason"]?.text.map { " (\($0))" } ?? ""
       return .fails("is not available\(reason)", at: status.location)

@@ -58,6 +58,28 @@ extension Objects {
       # passes
       -- Pod a --
       status.phase: Succeeded
+      # fails: no pod of the workload is ready, and the other one shows how late the dump is
+      -- pods.yaml --
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: db-0, ownerReferences: [{kind: StatefulSet, name: db}]}
+      status: {phase: Running, conditions: [{type: Ready, status: ↓"False", lastTransitionTime: "2026-11-01T00:00:00Z"}]}
+      ---
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: web-0, ownerReferences: [{kind: StatefulSet, name: web}]}
+      status: {phase: Running, conditions: [{type: Ready, status: "True", lastTransitionTime: "2026-11-02T00:00:00Z"}]}
+      # fails, mitigated
+      -- pods.yaml --
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: db-0, ownerReferences: [{kind: StatefulSet, name: db}]}
+      status: {phase: Running, conditions: [{type: Ready, status: ↓"False", lastTransitionTime: "2026-11-01T00:00:00Z"}]}
+      ---
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: db-1, ownerReferences: [{kind: StatefulSet, name: db}]}
+      status: {phase: Running, conditions: [{type: Ready, status: "True", lastTransitionTime: "2026-11-02T00:00:00Z"}]}
       # not applicable: a manifest has no status
       -- Pod --
       # passes: it last ran out of memory months before the dump
@@ -89,7 +111,9 @@ extension Objects {
       status.conditions: [{type: Ready, status: ↓"False", lastTransitionTime: "2026-11-01T00:00:00Z"}]
       """,
     judging: \.observedPods
-  ) { pod, cluster in
+  ) { health(of: $0, in: $1) }
+
+  static func health(of pod: Object, in cluster: Cluster) -> Verdict {
     let status = pod.node["status"]
     let isActive =
       ["Pending", "Running"].contains(status["phase"]?.text)
@@ -153,12 +177,17 @@ extension Objects {
       return .fails("has failed\(reason)", at: phase.location).mitigated(
         by: pod.controller["kind"]?.text == "ReplicaSet" ? "its ReplicaSet replaces it" : nil)
     }
-    let ready = status["conditions"].items.first { $0["type"]?.text == "Ready" }
+    let ready = pod.condition("Ready")
     if let value = ready["status"], value.text == "False", isActive, !isOfJob,
-      age(ready["lastTransitionTime"]) ?? 0 > 3600
+      let since = ready.time("lastTransitionTime"), cluster.isAnHourOld(since, in: pod)
     {
+      // Operators keep pods unready on purpose, as CloudNativePG does with those that are fenced.
+      let isDown =
+        ["ReplicaSet", "StatefulSet", "DaemonSet"].contains(pod.controller["kind"]?.text)
+        && cluster.readiness(of: pod)?.ready == 0
+      let mayWait = status["phase"]?.text == "Running" && !isDown
       return .fails("has not been ready for over an hour", at: value.location)
-        .mitigated(by: status["phase"]?.text == "Running" ? "it may be a standby" : nil)
+        .mitigated(by: mayWait ? "it may be a standby" : nil)
     }
     for container in status["containerStatuses"].items where isActive {
       let last = container["lastState"]["terminated"]

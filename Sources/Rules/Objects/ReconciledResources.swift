@@ -11,8 +11,8 @@ extension Objects {
     severity: .high,
     why: """
       Existing workloads keep running, so the failure goes unnoticed: a Secret is no longer \
-      fetched, a certificate is not issued, a release is not deployed, or unarchived WAL fills a \
-      database's volume.
+      fetched, a certificate is not issued, a release is not deployed, an autoscaler does not \
+      scale, or unarchived WAL fills a database's volume.
       """,
     fix: """
       Run kubectl describe on the object, and read the condition's message and its controller's log.
@@ -41,17 +41,54 @@ extension Objects {
       metadata: {name: db, namespace: shop}
       status: {conditions: [{type: Ready, status: ↓"False", lastTransitionTime: "2026-10-01T00:00:00Z"}]}
       """,
+    further: """
+      # fails, complete
+      apiVersion: autoscaling/v2
+      kind: HorizontalPodAutoscaler
+      metadata: {name: web, namespace: shop}
+      status:
+        conditions:
+        - {type: ScalingActive, status: ↓"False", reason: FailedGetResourceMetric, lastTransitionTime: "2026-10-01T00:00:00Z"}
+      # not applicable, complete: its workload is scaled to zero
+      apiVersion: autoscaling/v2
+      kind: HorizontalPodAutoscaler
+      metadata: {name: web, namespace: shop}
+      status: {conditions: [{type: ScalingActive, status: "False", reason: ScalingDisabled}]}
+      # not applicable: it was exported long ago
+      apiVersion: autoscaling/v2
+      kind: HorizontalPodAutoscaler
+      metadata: {name: web, namespace: shop}
+      status: {conditions: [{type: ScalingActive, status: "False", lastTransitionTime: "2023-10-01T00:00:00Z"}]}
+      # fails, complete
+      apiVersion: monitoring.coreos.com/v1
+      kind: Prometheus
+      metadata: {name: main, namespace: monitoring}
+      status: {conditions: [{type: Available, status: ↓"False", lastTransitionTime: "2026-10-01T00:00:00Z"}]}
+      # fails, complete
+      apiVersion: bitnami.com/v1alpha1
+      kind: SealedSecret
+      metadata: {name: db, namespace: shop}
+      status: {conditions: [{type: Synced, status: ↓"False", lastTransitionTime: "2026-10-01T00:00:00Z"}]}
+      # fails, mitigated, complete
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: Gateway
+      metadata: {name: web, namespace: shop}
+      status:
+        conditions:
+        - {type: Programmed, status: ↓"False", reason: AddressNotAssigned, lastTransitionTime: "2026-10-01T00:00:00Z"}
+      """,
     judging: reconciled
   ) { object, cluster in
     let conditions = object.node["status"]["conditions"].items
-    if conditions.isEmpty || object.spec["suspend"]?.bool == true { return .notApplicable }
+    let isOff = object.spec["suspend"]?.bool == true || object.spec["replicas"]?.int == 0
+    if conditions.isEmpty || isOff { return .notApplicable }
     let isStopped =
       object.annotations["cnpg.io/hibernation"] == "on"
       || object.annotations["cnpg.io/fencedInstances"]?.holds("\"") == true
     let types: [String] =
       object.kind == "Cluster"
       ? ["ContinuousArchiving", "LastBackupSucceeded"] + (isStopped ? [] : ["Ready"])
-      : ["Ready", "Issuing"]
+      : ["Ready", "Issuing", "ScalingActive", "Available", "Reconciled", "Synced", "Programmed"]
     let failures: [Node] = types.compactMap { type in
       conditions.first { $0["type"]?.text == type && $0["status"]?.text == "False" }
     }
@@ -62,8 +99,8 @@ extension Objects {
       return isOpen ? later : .passes
     }
     let reason = failed["reason"]?.text ?? ""
-    // Flux reports the object that another one waits for.
-    if reason == "DependencyNotReady" { return .notApplicable }
+    // Flux reports the object that another one waits for, and an autoscaler rests at zero replicas.
+    if reason == "DependencyNotReady" || reason == "ScalingDisabled" { return .notApplicable }
     if ["Progressing", "BackupStarted"].contains(reason) { return later }
     guard let since = failed["lastTransitionTime"]?.text.flatMap({ Timestamp($0) }) else {
       return later
@@ -76,6 +113,7 @@ extension Objects {
       "has had the condition \(failed["type"]?.text ?? "")=False\(reason.isEmpty ? "" : " (\(reason))") since \(since.date)",
       at: failed["status"]?.location
     ).mitigated(by: cluster.dumpTime == nil && !cluster.isWhole ? "the status may be old" : nil)
+      .mitigated(by: reason == "AddressNotAssigned" ? "node ports may lead to it" : nil)
       .mitigated(by: isRecent ? "the next attempt may succeed" : nil)
   }
 
@@ -86,11 +124,21 @@ extension Objects {
       "external-secrets.io": ["ExternalSecret", "SecretStore", "ClusterSecretStore"],
       "cert-manager.io": ["Certificate", "Issuer", "ClusterIssuer"],
       "kustomize.toolkit.fluxcd.io": ["Kustomization"], "helm.toolkit.fluxcd.io": ["HelmRelease"],
-      "source.toolkit.fluxcd.io": ["GitRepository", "OCIRepository"],
+      "source.toolkit.fluxcd.io": ["GitRepository", "OCIRepository", "HelmRepository"],
       "postgresql.cnpg.io": ["Cluster"],
     ]
-    return kinds.keys.sorted().flatMap { group in
-      kinds[group, default: []].flatMap { cluster.objects($0, group: group) }
+    // These are often exported into repositories with their status.
+    let exported = [
+      "autoscaling": ["HorizontalPodAutoscaler"], "bitnami.com": ["SealedSecret"],
+      "gateway.networking.k8s.io": ["Gateway"], "karpenter.sh": ["NodePool"],
+      "monitoring.coreos.com": ["Prometheus", "Alertmanager", "ThanosRuler"],
+    ]
+    func objects(_ kinds: [String: [String]]) -> [Object] {
+      kinds.keys.sorted().flatMap { group in
+        kinds[group, default: []].flatMap { cluster.objects($0, group: group) }
+      }
     }
+    return objects(kinds)
+      + objects(exported).filter { $0.isFromCluster && cluster.hasCurrentStatus($0) }
   }
 }

@@ -46,6 +46,8 @@ extension Quotas {
     judging: subjects
   ) { _, cluster in
     if let unknown = Workloads.unknownNodes(cluster) { return unknown }
+    // nodes/schedulable-workers reports that.
+    if cluster.placement.schedulableNodes.isEmpty { return .notApplicable }
     for resource in ["cpu", "memory"] {
       let room = cluster.placement.schedulableNodes.map { $0.allocatable(resource) }
       if room.contains(where: { $0 == nil }) { continue }

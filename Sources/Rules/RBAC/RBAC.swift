@@ -16,7 +16,8 @@ enum RBAC: Area {
     shortLivedProjections, quietDefaultAccounts,
     controllerCredentials, componentIdentities,
     mappedNodeRoles, noSharedObjects,
-    limitedDeployers, workingControllers, guardedSystemNamespace, effectiveRules, leaderLocks,
+    limitedDeployers, workingControllers, guardedSystemNamespace, noComponentRoles, effectiveRules,
+    leaderLocks,
     noAdminsOnWorkers, argocdLogin, argocdDefaultRole,
   ]
 }

@@ -89,7 +89,9 @@ extension TLS {
       || status["conditions"].items.contains {
         $0["type"]?.text == "Issuing" && $0["reason"]?.text == "Failed"
       }
-    let seen = cluster.dumpTime ?? (hasFailed ? cluster.now : moment)
+    let seen =
+      cluster.dumpTime
+      ?? (hasFailed ? cluster.now : cluster.earliestDumpTime(of: certificate) ?? moment)
     let days = seen.days(since: moment)
     if days < 1 {
       if let verdict = faults.verdict { return verdict }
