@@ -60,6 +60,14 @@ extension Network {
       spec.template.spec.containers: [{name: web, command: [uvicorn, "main:app", --host, 0.0.0.0]}]
       -- Service --
       spec.ports: [{port: 8000}]
+      # passes
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        command: [uvicorn, "main:app"]
+        env: [{name: UVICORN_HOST, valueFrom: {fieldRef: {fieldPath: status.podIP}}}]
+      -- Service --
+      spec.ports: [{port: 8000}]
       """,
     judging: \.runningContainers
   ) { subject, cluster in

@@ -10,8 +10,8 @@ extension Network {
     problem: "Webhook outage can stop the control plane",
     severity: .high, urgency: .fragile,
     why: """
-      While the webhook is down, the API server rejects writes that nodes and controllers depend \
-      on, such as lease renewals. Nodes then appear NotReady, and the controllers that would \
+      While the webhook is down, lease renewals and other writes that nodes and controllers \
+      depend on fail. Nodes then appear NotReady, and the controllers that would \
       repair the cluster lose their leader lease.
       """,
     fix: """

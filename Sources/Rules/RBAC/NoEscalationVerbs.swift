@@ -128,7 +128,8 @@ extension RBAC {
       """,
     mending: { _, rule, _ in rule.resourceNames.isEmpty ? nil : fixForNamedRights },
     mitigating: {
-      isOfPrivilegedAddOn($0, $1, $2) ?? isOfInstallingOperator($0, $1, $2) ?? isOfProxy($0, $1, $2)
+      needOfPrivilegedAddOn($0, $1, $2) ?? needOfInstallingOperator($0, $1, $2)
+        ?? needOfProxy($0, $1, $2)
     })
 
   private static let fixForNamedRights: Fix = """
@@ -136,7 +137,8 @@ extension RBAC {
     meant for administrators, bind it only to them, and waive the finding.
     """
 
-  private static func isOfProxy(_ role: Role, _ bindings: [Binding], _ cluster: Cluster) -> String?
+  private static func needOfProxy(_ role: Role, _ bindings: [Binding], _ cluster: Cluster)
+    -> String?
   {
     if role.rules.contains(where: { $0.grant(of: .escalation) != nil }) { return nil }
     // Its pods may come from a chart or an operator.
@@ -150,7 +152,7 @@ extension RBAC {
   }
 
   /// Network and storage add-ons need these verbs, and their agents control the nodes already.
-  @Sendable private static func isOfPrivilegedAddOn(
+  @Sendable private static func needOfPrivilegedAddOn(
     _: Role, _ bindings: [Binding], _ cluster: Cluster
   ) -> String? {
     let subjects = bindings.flatMap(\.subjects)
@@ -173,9 +175,7 @@ extension RBAC {
       let agents = users.map(NodeAgent.of)
       // The controllers of such an add-on share the account of its agents.
       return agents.contains { [.storage, .network, .bootstrap].contains($0) }
-        && users.allSatisfy { workload in
-          cluster.services(of: workload).allSatisfy { cluster.traffic.entrances(of: $0).isEmpty }
-        }
+        && users.allSatisfy { isUnexposed($0, in: cluster) }
     }
     return areOfAgents ? "it belongs to a network or storage add-on" : nil
   }

@@ -105,7 +105,7 @@ extension RBAC {
     exemptingRoles: { $0.object.name.hasSuffix("cert-manager-cainjector") || isOfInstaller($0) },
     mitigating: {
       registersItself($1) ?? updatesItself($0, $1, $2) ?? endsWithHook($0)
-        ?? isOfInstallingOperator($0, $1, $2)
+        ?? needOfInstallingOperator($0, $1, $2)
     })
 
   /// Charts give such a role to the Job that writes the CA into their webhooks.

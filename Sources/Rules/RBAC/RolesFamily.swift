@@ -91,7 +91,7 @@ extension RBAC {
 
   /// An operator that installs other components must create their roles and webhooks, whose names no
   /// `resourceNames` can limit.
-  static func isOfInstallingOperator(_ role: Role, _ bindings: [Binding], _ cluster: Cluster)
+  static func needOfInstallingOperator(_ role: Role, _ bindings: [Binding], _ cluster: Cluster)
     -> String?
   {
     func creates(_ resource: String, in group: String) -> Bool {
@@ -106,9 +106,13 @@ extension RBAC {
     let isOfOperator = areOnlyUsed(bindings, in: cluster) { workload in
       workload.isLongRunning
         && (workload.name.holds("operator") || cluster.traffic.isOperator(workload))
-        && cluster.services(of: workload).allSatisfy { cluster.traffic.entrances(of: $0).isEmpty }
+        && isUnexposed(workload, in: cluster)
     }
     return isOfOperator ? "an operator needs it for the components that it installs" : nil
+  }
+
+  static func isUnexposed(_ workload: Workload, in cluster: Cluster) -> Bool {
+    cluster.services(of: workload).allSatisfy { cluster.traffic.entrances(of: $0).isEmpty }
   }
 
   /// Whether the bindings name only service accounts, and each is used by such workloads and no others.

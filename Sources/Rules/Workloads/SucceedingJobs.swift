@@ -36,6 +36,12 @@ extension Workloads {
       -- CronJob --
       spec.schedule: 0 3 * * *
       status: {active: [{name: a}], lastScheduleTime: "2026-11-07T03:00:00Z", lastSuccessfulTime: ↓"2026-11-06T03:05:00Z"}
+      # fails, mitigated
+      -- Node --
+      status.conditions: [{type: Ready, lastHeartbeatTime: "2026-11-19T03:10:00Z"}]
+      -- CronJob --
+      spec.schedule: 0 3 * * *
+      status: {active: [{name: a}], lastScheduleTime: "2026-11-19T03:00:00Z", lastSuccessfulTime: ↓"2026-11-06T03:05:00Z"}
       # not applicable, complete
       -- CronJob --
       spec.suspend: true
