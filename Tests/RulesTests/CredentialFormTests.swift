@@ -23,6 +23,7 @@ import Text
     #"curl -H "Authorization: Bearer Xk29fLq7vB3mZp8wQ4" https://shop.example"#,
     #"{"authorization": "Basic Xk29fLq7vB3mZp8wQ4=="}"#,
     "HEADERS=Authorization=Basic%20Xk29fLq7vB3mZp8wQ4%3D%3D,Scope=shop",
+    "dsn: tcp://${env:DB_USER}:Xk29fLq7vB3mZp8w@db:9000/logs",
     "headers: {Authorization: Bearer Xk29fLq7vB3mZp8wQ4}",
     "url=jdbc:oracle:thin:app/Xk29fLq7vB3mZp8w@db.example:1521/shop",
   ])
@@ -36,6 +37,9 @@ import Text
     "url=jdbc:oracle:thin:app/${PASSWORD}@db.example:1521/shop", "password: password_hash",
     "Authorization: Basic BASE64_ENCODED_CREDENTIALS", "PROXY_PASS_PROD=backend:80",
     "TOKEN_1=0x6B175474E89094C44Da98b954EedeAC495271d0F", "SECRET_PROD=prod/shop/db",
+    "url=jdbc:oracle:thin:scott/xxxxx@db.example:1521/shop",
+    "dsn: tcp://${env:DB_USER}:${env:DB_PASSWORD}@${env:DB_HOST}:9000/logs",
+    "url=postgres://${DB_USER:app}:${DB_PASSWORD}@db/shop",
     "password=xxxx", #"api_key: "xxxxxxxx""#, "url=postgres://app:xxxx@db/shop",
   ])
   func noCredential(_ line: String) throws { #expect(try !isReported("app.conf", line)) }

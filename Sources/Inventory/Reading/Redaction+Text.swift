@@ -44,7 +44,9 @@ extension Redaction {
         ":=".utf8.contains(bytes[$0])
           && NamedValues.name(before: $0, in: bytes, from: max(0, $0 - 200)) != nil
       }
-      if isNamed == true || start - first >= 16 {
+      // `scott/xxxx@db` in the URL of Oracle.
+      let isInLogin = before.last == UInt8(ascii: "/") && bytes[start...].first == UInt8(ascii: "@")
+      if isNamed == true || isInLogin || start - first >= 16 {
         found.append(first..<start)
       }
     }

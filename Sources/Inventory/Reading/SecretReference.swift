@@ -28,4 +28,15 @@ enum SecretReference {
       }
     }
   }
+
+  /// Whether the text is the path of a file. A key in Base64 may begin with `/` too, but has no folder
+  /// of this name, and never only small letters.
+  static func isPath(_ text: ArraySlice<UInt8>) -> Bool {
+    guard text.first == UInt8(ascii: "/"), text.count > 1 else { return false }
+    let folders = ["/etc/", "/run/", "/var/", "/tmp/", "/secrets/", "/home/", "/opt/", "/mnt/"]
+    if folders.contains(where: { text.starts(with: $0.utf8) }) { return true }
+    return text.allSatisfy { byte in
+      (byte >= 97 && byte <= 122) || "/.-_".utf8.contains(byte)
+    }
+  }
 }

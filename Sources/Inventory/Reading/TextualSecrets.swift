@@ -139,7 +139,10 @@ private func userInformation(_ bytes: [UInt8], from start: Int) -> Range<Int>? {
       // `[^:]+:([^@]+)@` is a regular expression.
       if Array(bytes[start..<at]).holds("[^") { return nil }
       return password.map { $0 < at && !isReference(bytes[$0..<at]) } ?? false ? start..<at : nil
-    case UInt8(ascii: ":"): password = password ?? at + 1
+    // The colon in `${env:USER}` does not end the user.
+    case UInt8(ascii: ":") where password == nil:
+      let brace = bytes[start..<at].suffix(64).last(where: "{}".utf8.contains)
+      if brace != UInt8(ascii: "{") { password = at + 1 }
     // People do not encode generated passwords. After a port or a variable, the path begins.
     case UInt8(ascii: "/"), UInt8(ascii: ","):
       guard let password, at - password < 64, isOfDatabase(before: start, in: bytes),
@@ -219,7 +222,8 @@ private func isReference(_ text: ArraySlice<UInt8>) -> Bool {
   // In JSON, kubectl escapes the brackets of `<name>` (Go, `encoding/json.Marshal`).
   if text.starts(with: "\\u003c".utf8), text.suffix(6).elementsEqual("\\u003e".utf8) { return true }
   // `https://user:token@host` in instructions.
-  if isPath(text) || SecretReference.begins(text) || text.elementsEqual("token".utf8)
+  if SecretReference.isPath(text) || SecretReference.begins(text)
+    || text.elementsEqual("token".utf8)
     || text.elementsEqual("TOKEN".utf8)
   {
     return true
@@ -247,17 +251,6 @@ private func isReference(_ text: ArraySlice<UInt8>) -> Bool {
     return text.starts(with: "{{".utf8) || (isName && last == UInt8(ascii: "}"))
   case UInt8(ascii: "<"): return last == UInt8(ascii: ">")
   default: return false
-  }
-}
-
-/// Whether the text is the path of a file. A key in Base64 may begin with `/` too, but has no folder
-/// of this name, and never only small letters.
-private func isPath(_ text: ArraySlice<UInt8>) -> Bool {
-  guard text.first == UInt8(ascii: "/"), text.count > 1 else { return false }
-  let folders = ["/etc/", "/run/", "/var/", "/tmp/", "/secrets/", "/home/", "/opt/", "/mnt/"]
-  if folders.contains(where: { text.starts(with: $0.utf8) }) { return true }
-  return text.allSatisfy { byte in
-    (byte >= 97 && byte <= 122) || "/.-_".utf8.contains(byte)
   }
 }
 
