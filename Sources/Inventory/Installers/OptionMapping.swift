@@ -1,7 +1,7 @@
 import Flags
 import Kubernetes
 import Text
-import YAML
+public import YAML
 
 /// Where an installer's own configuration sets the options of one program.
 ///
@@ -134,7 +134,7 @@ typealias InstallerDocument = (_ path: String) -> Node?
 
 extension Node {
   /// The node at a path such as `cluster.apiServer.extraArgs`; the node itself at the empty one.
-  func at(_ path: String) -> Node? {
+  public func at(_ path: String) -> Node? {
     path.pieces(".").reduce(self as Node?) { $0[String($1)] }
   }
 }

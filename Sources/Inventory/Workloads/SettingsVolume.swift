@@ -194,7 +194,16 @@ extension Cluster {
         named.insert(String(word))
       }
     }
-    var found: [String] = []
+    return mountedEntries(of: container, in: workload).compactMap {
+      named.contains(String($0.path.lastPiece("/"))) ? $0.value.text?.withoutComments : nil
+    }
+  }
+
+  /// The values of ConfigMaps that a container mounts, with their paths in the container.
+  public func mountedEntries(of container: Container, in workload: Workload)
+    -> [(path: String, value: Node)]
+  {
+    var found: [(path: String, value: Node)] = []
     for mount in container.volumeMounts {
       let only: String? = mount["subPath"].given?.text
       for source in settingsVolume(of: mount, in: workload)?.sources ?? []
@@ -205,11 +214,10 @@ extension Cluster {
         var paths: [String: String] = [:]
         for item in source.items { paths[item["key"]?.text ?? ""] = item["path"]?.text }
         for entry in map.node["data"].entries {
-          var file: String? = paths.isEmpty ? entry.key : paths[entry.key]
-          if let only { file = file == only ? mount["mountPath"]?.text : nil }
-          if let file, named.contains(String(file.lastPiece("/"))), let text = entry.value.text {
-            found.append(text.withoutComments)
-          }
+          guard let file = paths.isEmpty ? entry.key : paths[entry.key], only ?? file == file
+          else { continue }
+          let target = mount["mountPath"]?.text ?? ""
+          found.append((only == nil ? "\(target)/\(file)".plainPath : target, entry.value))
         }
       }
     }

@@ -47,14 +47,67 @@ extension Workloads {
       - name: web
         args: [--spring.jpa.hibernate.ddl-auto=validate]
         env: [{name: SPRING_JPA_HIBERNATE_DDL_AUTO, value: create}]
+      # fails
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, volumeMounts: [{name: a, mountPath: /config}]}]
+      spec.template.spec.volumes: [{name: a, configMap: {name: web}}]
+      -- map.yaml --
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: {name: web, namespace: shop}
+      data:
+        application.yaml: |
+          spring: {jpa: {hibernate: {ddl-auto: ↓create-drop}}}
+      # fails
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, volumeMounts: [{name: a, mountPath: /config}]}]
+      spec.template.spec.volumes: [{name: a, configMap: {name: web}}]
+      -- map.yaml --
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: {name: web, namespace: shop}
+      data:
+        application.properties: ↓spring.jpa.hibernate.ddl-auto = create
+      # passes
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, env: [{name: SPRING_JPA_HIBERNATE_DDL_AUTO, value: none}], volumeMounts: [{name: a, mountPath: /config}]}]
+      spec.template.spec.volumes: [{name: a, configMap: {name: web}}]
+      -- map.yaml --
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: {name: web, namespace: shop}
+      data:
+        application.properties: spring.jpa.hibernate.ddl-auto=create
+      # not applicable: an option of Java overrides it
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        env: [{name: JAVA_TOOL_OPTIONS, value: -Dspring.jpa.hibernate.ddl-auto=none}]
+        volumeMounts: [{name: a, mountPath: /config}]
+      spec.template.spec.volumes: [{name: a, configMap: {name: web}}]
+      -- ConfigMap web --
+      data: {application.properties: spring.jpa.hibernate.ddl-auto=create}
+      # not applicable: the file of a profile may override it
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, volumeMounts: [{name: a, mountPath: /config}]}]
+      spec.template.spec.volumes: [{name: a, configMap: {name: web}}]
+      -- map.yaml --
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: {name: web, namespace: shop}
+      data:
+        application.properties: spring.jpa.hibernate.ddl-auto=create
+        application-prod.properties: spring.jpa.hibernate.ddl-auto=none
       """,
     judging: \.runningContainers
   ) { subject, cluster in
     guard subject.workload.isLongRunning else { return .notApplicable }
     let settings = cluster.settings(of: subject.container, in: subject.workload)
     let given = settings.filter { schemaSettings.contains($0.name) }
-    // An argument overrides a variable.
-    guard let setting = given.last(where: { $0.name.holds(".") }) ?? given.last,
+    // An argument overrides a variable, and a variable the file.
+    guard
+      let setting = given.last(where: { $0.name.holds(".") }) ?? given.last
+        ?? settingInFile(of: subject, besides: settings, cluster),
       !settings.contains(where: { isInMemory($0.value) }),
       !cluster.isForDevelopment(subject.workload.object)
     else { return .notApplicable }
@@ -65,6 +118,34 @@ extension Workloads {
       ? setting.value == "drop-and-create" : ["create", "create-drop"].contains(setting.value)
     return drops
       ? .fails("sets \(setting.name) to \(setting.value)", at: setting.node.location) : .passes
+  }
+
+  /// The setting in an application.yaml or application.properties that Spring Boot finds in a folder named
+  /// config; nil if a profile or an option may override it, or the database may be in memory.
+  private static func settingInFile(
+    of subject: WorkloadContainer, besides settings: [Container.Setting], _ cluster: Cluster
+  ) -> Container.Setting? {
+    let files = cluster.mountedEntries(of: subject.container, in: subject.workload).filter {
+      $0.path.lastPiece("/").hasPrefix("application")
+    }
+    let doubts: [StaticString] = ["profile", ":mem"]
+    guard files.count == 1, let (path, node) = files.first, let text = node.text,
+      text.holds("ddl-auto"), !doubts.contains(where: text.holds),
+      subject.container.name == subject.workload.mainContainer?.name,
+      !settings.contains(where: { $0.value.lowercased().holds("ddl") })
+    else { return nil }
+    let name = "spring.jpa.hibernate.ddl-auto"
+    if path.hasSuffix("/config/application.properties") {
+      let lines = text.pieces(atAnyOf: "\r\n").map { $0.pieces(atAnyOf: " \t=:") }
+      return lines.last { $0.count > 1 && $0[0] == name }.map {
+        Container.Setting(name: $0[0], value: $0[1], node: node)
+      }
+    }
+    guard path.hasSuffix("/config/application.yaml") || path.hasSuffix("/config/application.yml")
+    else { return nil }
+    return node.embeddedDocuments.compactMap { $0.at(name) ?? $0[name] }.last.map {
+      Container.Setting(name: name[...], value: $0.text?[...] ?? "", node: $0)
+    }
   }
 
   private static func isInMemory(_ url: Substring) -> Bool {
