@@ -123,7 +123,7 @@ extension Workload {
     "default-nginx-backend",
     "chrome", "chromium", "gotenberg", "tika", "sockpuppetbrowser", "flaresolverr",
     "grafana-image-renderer", "longhorn-ui",
-    "graphiql", "pushgateway", "mock", "mockup", "wiremock", "unleash-server",
+    "graphiql", "pushgateway", "pushgateway-proxy", "mock", "mockup", "wiremock", "unleash-server",
     "metabase", "umami", "lhci-server", "redash", "superset", "headscale-ui", "headscale-admin",
     "wireguard-ui",
     "sonarr", "radarr", "lidarr", "prowlarr", "bazarr", "qbittorrent", "sabnzbd",

@@ -99,7 +99,7 @@ extension Images {
     return policy == "IfNotPresent" && isMutable
       ? .fails(
         "does not update \(image.text) on nodes that already have it", at: node?.location,
-        fix: fixForLatest)
+        fix: hasLostTags(image) ? fixForLostTags : fixForLatest)
       : .passing(on: [node])
   }
 

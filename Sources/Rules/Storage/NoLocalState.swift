@@ -106,6 +106,9 @@ extension Storage {
       # passes: as a gateway, MinIO keeps its data in another store
       -- Deployment --
       spec.template.spec.containers: [{name: a, image: "minio/minio:1", args: [gateway, azure]}]
+      # passes
+      -- StatefulSet --
+      spec.template.spec.volumes: [{name: charm-data, emptyDir: {}}]
       # not applicable: an arbiter has no data
       -- StatefulSet --
       spec.replicas: 1
@@ -251,8 +254,10 @@ extension Storage {
   private static func isLocalData(_ volume: Node) -> Bool {
     let name = volume["name"]?.text ?? ""
     let holdsData = name.hasSuffix("data") || name.hasSuffix("storage") || name.hasSuffix("db")
-    let copies: Set<Substring> = ["dags", "cache", "tmp", "temp", "logs", "config", "plugins"]
-    return holdsData && copies.isDisjoint(with: name.pieces("-")) && volume.isEmptyDir
+    // Juju copies its agent into charm-data at each start.
+    let copies = ["dags", "cache", "tmp", "temp", "logs", "config", "plugins", "charm"]
+    return holdsData && volume.isEmptyDir
+      && !name.pieces("-").contains { copies.contains(String($0)) }
       && volume["emptyDir"]["medium"]?.text != "Memory"
   }
 }

@@ -83,7 +83,12 @@ extension TLS {
       ).mitigated(by: subject.smallHarm ?? unverified(subject, in: cluster))
     }
     if certificate.isNotYetValid(at: cluster.now) {
-      return subject.fails("is not valid before \(certificate.notBefore)")
+      return subject.fails(
+        "is not valid before \(certificate.notBefore)",
+        fix: """
+          Check the date of this audit (--now) and the clock of the host that signed the certificate. \
+          If that clock was wrong, correct it and issue the certificate again.
+          """)
     }
     return .passes
   }

@@ -3,7 +3,7 @@ enum Workloads: Area {
   static let id = "workloads"
   static let title = "Workload HA"
   static let rules: [Rule] = [
-    replicas, standbyReplicas, databaseInstances, spareStandbys, productionMode, sharedData, spread,
+    databaseInstances, replicas, standbyReplicas, spareStandbys, productionMode, sharedData, spread,
     evenSpread,
     safeRollout, completeRollout,
     rollback,
