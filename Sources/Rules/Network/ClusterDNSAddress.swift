@@ -52,16 +52,43 @@ extension Network {
       -- no KubeletConfiguration --
       w-1$ kubelet --v=2
       """,
+    further: """
+      # fails
+      -- no KubeletConfiguration --
+      -- hosts/w-1/etc/systemd/system/kubelet.service --
+      [Service]
+      ExecStart=↓/usr/bin/kubelet --kubeconfig=/var/lib/kubelet/kubeconfig
+      -- Service kube-system/kube-dns --
+      spec.clusterIP: 10.96.0.10
+      spec.ports: [{port: 53, protocol: UDP}]
+      # not applicable: the drop-ins are not in the input
+      -- KubeletConfiguration --
+      -- hosts/w-1/etc/systemd/system/kubelet.service --
+      [Service]
+      ExecStart=/usr/bin/kubelet --kubeconfig=/etc/a.conf --config=/var/lib/kubelet/config.yaml --config-dir=/etc/b
+      -- Service kube-system/kube-dns --
+      spec.clusterIP: 10.96.0.10
+      spec.ports: [{port: 53, protocol: UDP}]
+      """,
     judging: \.kubelets
   ) { kubelet, cluster in
     let option = kubelet["cluster-dns"]
-    guard option.isSet else { return .notApplicable }
     let services = cluster.traffic.dnsServices.filter { service in
       service.object.spec["clusterIP"]?.text.flatMap { IPAddress($0) } != nil
     }
     let known = services.flatMap { service in
       [service.object.spec["clusterIP"]].compactMap { $0?.text }
         + service.object.spec["clusterIPs"].items.compactMap(\.text)
+    }
+    guard option.isSet else {
+      // Installers add the address to what their own configuration shows.
+      guard let address = known.first, kubelet.isComplete, kubelet.isFromFolderOfHost,
+        !kubelet.lacksConfigFile, kubelet.has("kubeconfig"), !kubelet.has("config-dir")
+      else { return .notApplicable }
+      // kubelet, `GetPodDNS`, with the event MissingClusterDNS.
+      return .fails(
+        "has no clusterDNS, so its pods cannot resolve Services; the DNS Service uses \(address)",
+        at: Nodes.place(of: option, on: kubelet, cluster))
     }
     let ranges = cluster.traffic.addressRanges.filter { $0.role == .services }
     // The addresses of NodeLocal DNSCache in the Kubernetes documentation and in Kubespray.

@@ -58,6 +58,16 @@ extension Nodes {
       spec.taints: [{key: ToBeDeletedByClusterAutoscaler, effect: NoSchedule}]
       status.conditions: [{type: Ready, status: ↓"Unknown"}]
       """,
+    further: """
+      # fails
+      -- Node --
+      spec.taints: [↓{key: node.kubernetes.io/out-of-service, effect: NoExecute}]
+      status.conditions: [{type: Ready, status: "True"}]
+      # fails, mitigated
+      -- Node --
+      spec.taints: [↓{key: node.cilium.io/agent-not-ready, effect: NoSchedule}]
+      status.conditions: [{type: Ready, status: "True"}]
+      """,
     judging: \.nodes
   ) { node, cluster in
     let conditions = node.object.node["status"]["conditions"].items
@@ -87,7 +97,28 @@ extension Nodes {
       let message = "accepts no pods: no cloud-controller-manager has initialized it"
       faults.add(Verdict.fails(message, at: taint.location), as: "uninitialized")
     }
+    if faults.verdict == nil, let found = leftoverTaint(of: node) { faults.add(found, as: "taint") }
     return faults.verdict?.mitigated(by: change(of: node, in: cluster)) ?? .passes
+  }
+
+  /// Taints that keep pods off a node that reports Ready (Kubernetes, "Non-graceful node shutdown
+  /// handling"; Cilium, "Considerations on Node Pool Taints and Unmanaged Pods").
+  private static func leftoverTaint(of node: ClusterNode) -> Verdict? {
+    for taint in node.taints where taint["effect"]?.text != "PreferNoSchedule" {
+      switch taint["key"]?.text {
+      case "node.kubernetes.io/out-of-service":
+        return .fails(
+          "is ready, but still has the out-of-service taint", at: taint.location,
+          fix: "Check that its former pods run on other nodes, then remove the taint.")
+      case "node.cilium.io/agent-not-ready":
+        return Verdict.fails(
+          "accepts no pods until its Cilium agent is ready", at: taint.location,
+          fix: "Check the Cilium agent on the node, and cilium-operator, which removes the taint."
+        ).mitigated(by: "the agent may only be restarting")
+      default: continue
+      }
+    }
+    return nil
   }
 
   /// With an autoscaler, a dump often catches a node that comes or goes.

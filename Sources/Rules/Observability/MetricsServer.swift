@@ -1,3 +1,4 @@
+import Flags
 import Inventory
 import Kubernetes
 import Text
@@ -36,6 +37,14 @@ extension Observability {
       -- APIService --
       status: {conditions: [{type: Available, status: ↓"False"}]}
       """,
+    further: """
+      # fails
+      -- Deployment --
+      -- Deployment kube-system/metrics-server --
+      spec.template.spec.containers: [{name: a, image: "registry.k8s.io/metrics-server/metrics-server:v0.8.0"}]
+      -- KubeletConfiguration --
+      authentication.webhook.enabled: ↓false
+      """,
     judging: \.observedCluster
   ) { _, cluster in
     let apis = cluster.objects("APIService").filter {
@@ -56,12 +65,36 @@ extension Observability {
         "has its metrics-server scaled to zero", at: server.spec["replicas"]?.location,
         fix: "Scale metrics-server up again.")
     }
+    if let server = servers.first, let refusal = refusedToken(of: server, in: cluster) {
+      return refusal
+    }
     if !apis.isEmpty || !servers.isEmpty { return .passes }
     let charts: [String] = ["metrics-server", "prometheus-adapter", "kube-prometheus"]
     return cluster.isWhole
       ? cluster.unrenderedChart(where: charts.contains)
         ?? .fails("does not serve the metrics.k8s.io API")
       : .notAssessed(missing: .wholeCluster)
+  }
+
+  /// metrics-server sends its token unless it has a client certificate (its README, "Requirements").
+  private static func refusedToken(of server: Workload, in cluster: Cluster) -> Verdict? {
+    let arguments = server.template.containers.flatMap(\.arguments).compactMap(\.text)
+    let others: [StaticString] = ["--kubelet-client-cert", "--kubeconfig", "insecure-kubelet"]
+    if arguments.contains(where: { others.contains(where: $0.holds) }) { return nil }
+    let refusing = cluster.kubelets.first { kubelet in
+      let option = kubelet["authentication-token-webhook"]
+      return option.isSet && option.bool == false && kubelet["anonymous-auth"].bool == false
+        && !kubelet.lacksConfigFile
+    }
+    return refusing.map {
+      .fails(
+        "has a metrics-server whose token the \($0.title) does not accept",
+        at: $0["authentication-token-webhook"].location,
+        fix: """
+          Set authentication.webhook.enabled: true for the kubelets. Check first that their \
+          authorization.mode is Webhook, because AlwaysAllow would give every pod full access.
+          """)
+    }
   }
 }
 
