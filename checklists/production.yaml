@@ -415,6 +415,8 @@ items:
       - nodes/alike
       - nodes/no-forgotten-cordon
       - nodes/schedulable-workers
+      - nodes/no-empty-files
+      - quotas/spare-quota
       - nodes/planned-updates
   - id: K-37
     says: All components can start with their current configuration, both now and after the next minor upgrade

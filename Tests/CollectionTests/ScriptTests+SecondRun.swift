@@ -38,6 +38,20 @@ extension ScriptTests {
     #expect(names == ["\(definitions).json", "my.own.json", "not-read.txt"])
   }
 
+  @Test func anEmptyCertificateIsCollectedUntilItIsRepaired() throws {
+    let sandbox = try Sandbox()
+    let whole = try #require(Script.all.last?.text)
+    let start = try #require(whole.components(separatedBy: "\ncollect_host\n").first)
+    let end = "\nstart_list\ncopy_named /pki/a.crt answers/a\ncopy_named /pki/a.log answers/a\n"
+    for content in ["", "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"] {
+      try sandbox.write(content, "answers/a")
+      _ = try sandbox.run(Script(name: "node", text: start + end), "out", "a")
+      let files = try sandbox.files(in: "out/hosts/a/pki")
+      #expect(files["a.crt"] == content)
+      #expect(files.count == (content.isEmpty ? 1 : 2))
+    }
+  }
+
   @Test func aRestartedProgramReplacesItsCommandLine() throws {
     let sandbox = try Sandbox()
     let whole = try #require(Script.all.last?.text)

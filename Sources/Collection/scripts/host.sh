@@ -10,13 +10,14 @@ collects_etcd=false
 
 is_collected() { cut -d ' ' -f 4- "$list" | tr -s / | grep -xF -e "$1" > /dev/null; }
 
-# Writes standard input to a new file in the folder. Fails if the input is empty.
+# Writes standard input to a new file in the folder. Fails if the input is empty, unless
+# the second argument is "empty".
 store() {
   target=$folder/$1
   if is_collected "${1#"$root"/}"; then cat > /dev/null; return 0; fi
   mkdir -p "$(dirname "$target")"
   cat > "$target.$$.part"
-  [ -s "$target.$$.part" ] || { rm -f "$target.$$.part"; return 1; }
+  [ -s "$target.$$.part" ] || [ "${2:-}" = empty ] || { rm -f "$target.$$.part"; return 1; }
   sum=$(cksum < "$target.$$.part")
   if [ -L "$target" ] || { [ -e "$target" ] && [ "$(cksum < "$target")" != "$sum" ]; }; then sum='kept -'; fi
   printf '# %s %s\n' "$sum" "${1#"$root"/}" >> "$list"
@@ -126,6 +127,9 @@ copy_named() {
   source=${2:-$1}
   if [ -f "$source" ] && [ ! -r "$source" ]; then
     missing "$1"
+  elif [ -f "$source" ] && [ ! -s "$source" ]; then
+    # A component does not start with an empty certificate or configuration file.
+    case $1 in *.crt | *.pem | *.yaml | *.json) store "$root$1" empty < /dev/null ;; esac
   elif [ -f "$source" ] && [ "$(wc -c < "$source")" -le 1048576 ]; then
     case $1 in
       */resolv.conf) copy "$1" "$source" ;;

@@ -1,5 +1,7 @@
 import Flags
+import Kubernetes
 public import Text
+import YAML
 
 /// A feature gate that a component sets.
 public struct GateSetting: Sendable {
@@ -27,6 +29,16 @@ extension Component {
 
   /// Whether it is known from the files of one host.
   public var isFromFolderOfHost: Bool { HostPath.host(of: location.path) != nil }
+
+  /// The path on the host of a path in the component's pod; the path itself without a pod.
+  public func hostPath(of path: String) -> String {
+    guard let pod, let mount = container?.mount(of: path),
+      let inside = mount["mountPath"]?.text, let name = mount["name"]?.text,
+      let volume = pod.volume(named: name),
+      let outside = volume["hostPath"]["path"]?.text
+    else { return path }
+    return "\(outside)/\(path.plainPath.dropFirst(inside.plainPath.count))".plainPath
+  }
 
   /// Whether a flag is set to a value that is not empty.
   public func has(_ flag: String) -> Bool {

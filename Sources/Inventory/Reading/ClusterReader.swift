@@ -158,6 +158,9 @@ public enum ClusterReader {
       switch kind {
       case .empty:
         draft.inputs.unrecognised.append(.init(path: file.path, reason: "empty"))
+        if file.bytes.isEmpty, let path = HostPath.hostAndPath(of: file.path) {
+          draft.inputs.emptyFilesOfHosts.insert(path)
+        }
       case .encrypted(let tool):
         draft.inputs.encrypted.append(.init(path: file.path, reason: tool))
       case .foreign(let reason):

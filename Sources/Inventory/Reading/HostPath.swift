@@ -15,6 +15,12 @@ enum HostPath {
     return String(parts[index + 1])
   }
 
+  /// What follows `hosts/` in the path: the name of the host, and the path on that host.
+  static func hostAndPath(of path: String) -> String? {
+    let parts = path.pieces("/")
+    return parts.lastIndex(of: "hosts").map { parts[($0 + 1)...].joined(separator: "/") }
+  }
+
   /// The folder that stands for the root of a host's file system: what is left of the path when
   /// the folders that every host has are taken away.
   static func root(of path: String) -> String {

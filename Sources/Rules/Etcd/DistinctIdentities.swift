@@ -131,16 +131,6 @@ extension Cluster {
 }
 
 extension Component {
-  /// The path on the host of a path in the component's pod; the path itself without a pod.
-  fileprivate func hostPath(of path: String) -> String {
-    guard let pod, let mount = container?.mount(of: path),
-      let inside = mount["mountPath"]?.text, let name = mount["name"]?.text,
-      let volume = pod.volume(named: name),
-      let outside = volume["hostPath"]["path"]?.text
-    else { return path }
-    return "\(outside)/\(path.plainPath.dropFirst(inside.plainPath.count))".plainPath
-  }
-
   /// Whether its member list contains a member of the cluster.
   fileprivate func belongs(to etcd: EtcdCluster) -> Bool {
     let listed = Set(etcd.members.map(\.name))

@@ -15,6 +15,6 @@ enum Nodes: Area {
     upstreamResolvers, plannedUpdates, eventRate, logSize, kernelDefaults, streamingTimeout,
     nodeName, singleStaticPods, staticPodPath, allocatableResources, reachableKubelet, uniqueNames,
     ipForwarding, noSwapAtBoot, runtimeConfiguration, uniquePodRanges, ownIdentity, ownAddresses,
-    oneStartCommand,
+    oneStartCommand, noEmptyFiles,
   ]
 }

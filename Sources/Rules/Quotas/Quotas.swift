@@ -10,6 +10,6 @@ enum Quotas: Area {
     criticalPriorities, cpuLimits,
     defaultPriority, cpuForRequests,
     fitsPresentNodes, heapWithinLimit,
-    plausibleRequests, claimsWithinLimitRanges, lowDefaultPriority, validHeapSizes,
+    plausibleRequests, claimsWithinLimitRanges, lowDefaultPriority, validHeapSizes, spareQuota,
   ]
 }

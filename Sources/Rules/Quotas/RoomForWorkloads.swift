@@ -196,7 +196,7 @@ extension Quotas {
       related: users.prefix(9).map {
         Related("\($0.title) needs \($0.amount) of \(first.key)", at: $0.location)
       },
-      fix: fix(for: exceeded.map(\.key))
+      fix: fix(for: exceeded.map(\.key)), leading: ["quotas/spare-quota"]
     ).mitigated(by: exceeded.allSatisfy(\.onlyLimitsScaling) ? "they fit \(minimum)" : nil)
   }
 

@@ -31,7 +31,8 @@ struct MarkedText {
         }
         plain.append(kept)
       }
-      files.append(SourceFile(path: path, text: plain.joined(separator: "\n") + "\n"))
+      let text = plain.joined(separator: "\n")
+      files.append(SourceFile(path: path, text: text.isEmpty ? "" : text + "\n"))
       lines = []
     }
 
