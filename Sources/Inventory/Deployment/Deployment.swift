@@ -99,7 +99,7 @@ final class Deployment {
     var roots: [BuiltRoot] = []
     var deployed: Set<String>?
     var presumed: Set<String> = []
-    if !judgesAll, files.contains(where: { GitOpsObject.mayStand(in: $0.file) }) {
+    if !judgesAll, GitOpsObject.mayDecide(among: files.map(\.file)) {
       let gitOps = GitOps(tree, found, builder) { [tree, applied, instructions] in
         applied.union(instructions.appliedFiles(in: tree).map(TreePath.parent))
       }

@@ -91,6 +91,15 @@ struct GitOpsObject {
     application["destination"].map { $0["name"]?.string ?? $0["server"]?.string ?? "" }
   }
 
+  /// Whether such objects may tell which of the files run. Those in a dump of a cluster do not: it all runs.
+  static func mayDecide(among files: [SourceFile]) -> Bool {
+    func isFromKubectl(_ file: SourceFile) -> Bool {
+      file.bytes.starts(with: "apiVersion: v1\nitems:".utf8)
+    }
+    let isDump = files.contains { isFromKubectl($0) && $0.bytes.holds("lastHeartbeatTime") }
+    return files.contains { mayStand(in: $0) && !(isDump && isFromKubectl($0)) }
+  }
+
   /// Whether a file has nothing but objects of Argo CD.
   static func areAll(in file: SourceFile) -> Bool {
     Stream(reading: file).documents.flatMap { ListedObject.read($0).objects }.allSatisfy {

@@ -120,6 +120,11 @@ extension Input {
       kind: Deployment
       metadata: {name: a, annotations: {argocd.argoproj.io/sync-options: "ServerSideApply=true,Validate=false"}}
       spec: ↓{template: {spec: {containers: [{name: a}]}}}
+      # passes: it is from a dump without uids
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata: {name: a, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: db}]}
+      status: {phase: Bound}
       # fails: only v2 has chartRef
       apiVersion: apiextensions.k8s.io/v1
       kind: CustomResourceDefinition
@@ -195,6 +200,8 @@ extension Input {
     let isOnlyTypo = !typo.isEmpty && fields.problems?.count(where: \.isUnknown) == 1
     let refusal = verdict(on: fields, adding: typo) {
       if $0.kind != .missing { return false }
+      // Some tools remove every uid from a dump.
+      if $0.name == "uid", fields.object.isFromCluster || cluster.dumpTime != nil { return false }
       // Patches for all objects of Flux add these, also where the input does not show how.
       let isPatched =
         cluster.inputs.deployment.flux.mayPatch($0.name, of: fields.object.kind)
