@@ -1,4 +1,4 @@
-import Kubernetes
+public import Kubernetes
 public import Text
 public import YAML
 
@@ -74,7 +74,15 @@ public enum Verdict: Sendable {
     return .fails(failure)
   }
 
-  /// The same, except for findings of these rules that are high or critical and point to other places.
+  /// The verdict; after a failure, a rule has nothing more to say about these other objects.
+  public func leading(_ rule: String, about objects: [Object]) -> Verdict {
+    guard case .fails(var failure) = self else { return self }
+    failure.otherLeads += objects.map { (rule, $0) }
+    return .fails(failure)
+  }
+
+  /// The same as `leading(_:)`, except for findings of these rules that are high or critical and point to
+  /// other places.
   public func leadingMinor(_ rules: [String]) -> Verdict {
     guard case .fails(var failure) = self else { return self }
     failure.minorLeads += rules
@@ -125,6 +133,8 @@ public struct Failure: Sendable {
   /// The same for rules that also find independent faults. Their high and critical findings remain,
   /// unless they point only to the places of this failure.
   public fileprivate(set) var minorLeads: [String] = []
+  /// The findings about other objects that this one stands for, such as those about its pods.
+  public fileprivate(set) var otherLeads: [(rule: String, object: Object)] = []
   /// Whether it is the fault that there is a value, not what it is.
   public let isOfAnyValue: Bool
   /// What in the input shows that it hurts less than usual, as it reads after "because".

@@ -48,3 +48,10 @@ extension Workload {
     "hello-kubernetes",
   ]
 }
+
+extension Object {
+  /// Whether it is a run of Tekton that has ended.
+  public var isFinishedRun: Bool {
+    group == "tekton.dev" && node["status"]["completionTime"].given != nil
+  }
+}

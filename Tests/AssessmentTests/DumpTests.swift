@@ -115,6 +115,50 @@ import Text
     #expect(audit.findings.map(\.rule.isMitigated) == [isLowered])
   }
 
+  @Test(arguments: [("{completionTime: 2025-01-01T00:00:00Z}", true), ("{}", false)])
+  func aFinishedRunOfTektonCountsLess(_ status: String, _ isLowered: Bool) {
+    let audit = audit(
+      """
+      apiVersion: tekton.dev/v1
+      kind: PipelineRun
+      metadata: {name: build, namespace: shop}
+      spec:
+        pipelineSpec:
+          tasks:
+          - {name: a, taskSpec: {steps: [{name: a, image: a, securityContext: {privileged: true}}]}}
+      status: \(status)
+      """)
+    #expect(audit.findings.map(\.rule.isMitigated) == [isLowered])
+  }
+
+  @Test(arguments: [
+    (["objects/available-workloads", "objects/healthy-pods"], ["db", "db-2"]),
+    (["objects/healthy-pods"], ["db-0", "db-1", "db-2"]),
+  ]) func anOutageStandsForThePodsWithItsCause(_ rules: [String], _ names: [String]) {
+    let pods = ["CrashLoopBackOff", "CrashLoopBackOff", "ErrImagePull"].enumerated().map {
+      """
+      ---
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: db-\($0), ownerReferences: [{kind: StatefulSet, name: db}]}
+      status: {phase: Running, containerStatuses: [{name: a, state: {waiting: {reason: \($1)}}}]}
+
+      """
+    }
+    let set = """
+      apiVersion: apps/v1
+      kind: StatefulSet
+      metadata: {name: db}
+      status: {observedGeneration: 1, replicas: 3}
+
+      """
+    var options = AuditOptions()
+    options.selection = Selection(included: rules)
+    let cluster = Made.cluster([SourceFile(path: "all.yaml", text: set + pods.joined())])
+    let findings = Auditor.audit(cluster, in: Catalog.areas, options).findings
+    #expect(findings.compactMap(\.object?.name) == names)
+  }
+
   @Test(arguments: [("resources/ns/sonobuoy/", 0), ("dump/", 1)])
   func sonobuoyIsLeftOutOfItsOwnArchive(_ folder: String, _ count: Int) {
     let audit = audit(

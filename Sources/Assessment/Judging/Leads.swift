@@ -35,10 +35,14 @@ struct Leads {
       if result.rule.id == Self.ruleOfLostData { withoutVolumes = failing(orMitigated: false) }
       for judgement in result.judgements {
         guard let failure = judgement.failure,
-          !failure.leads.isEmpty || !failure.minorLeads.isEmpty, let object = judgement.object,
+          !failure.leads.isEmpty || !failure.minorLeads.isEmpty || !failure.otherLeads.isEmpty,
+          let object = judgement.object,
           book.waiver(for: result.rule, judgement) == nil
         else { continue }
         rules[ObjectIdentifier(object), default: []] += failure.leads
+        for (rule, other) in failure.otherLeads {
+          rules[ObjectIdentifier(other), default: []].append(rule)
+        }
         if failure.minorLeads.isEmpty { continue }
         minorRules[ObjectIdentifier(object), default: []] += failure.minorLeads
         for part in judgement.parts { places.insert(part.location) }

@@ -40,6 +40,9 @@ struct Mitigations {
     if rule.traits.contains(.availability), rule.area != "storage", cluster.inputs.isHomeLab {
       return "the README describes a home lab"
     }
+    if rule.traits.contains(.runningPods), judgement.object?.isFinishedRun == true {
+      return "it has finished"
+    }
     guard let workload = judgement.object.flatMap(Workload.init) else { return failure.mitigation }
     if rule.traits.contains(.runningPods), cluster.isParked(workload) {
       return "it is scaled to zero"

@@ -29,7 +29,8 @@ extension Cluster {
         let times: [Timestamp?] =
           [object.metadata.time("creationTimestamp"), status.time("lastScheduleTime")]
           + status["conditions"].items.map { Optional($0).time("lastTransitionTime") }
-        for case let time? in times where time <= now {
+        // `--now` with only a date means the start of that day.
+        for case let time? in times where time.seconds - now.seconds < 86_400 {
           latest[key(object)] = max(time, latest[key(object)] ?? time)
         }
       }
@@ -46,7 +47,14 @@ extension Cluster {
   /// Whether the object's status may be that of today, and not of an export that was committed long ago.
   public func hasCurrentStatus(_ object: Object) -> Bool {
     if isWhole { return true }
-    if dumpTime != nil { return object.folder == nodes.first?.object.folder }
+    if dumpTime != nil {
+      // Dumps with several folders name their files or folders after resources: `shop/deployments.json`.
+      let kind = object.kind.lowercased()
+      let resource: String = kind.hasSuffix("y") ? kind.dropLast() + "ies" : kind + "s"
+      let home = nodes.first?.object.folder.pieces("/") ?? []
+      return [home, home + [resource[...]]].contains(object.folder.pieces("/"))
+        || object.file.path.pieces("/").contains { $0.hasPrefix(resource + ".") }
+    }
     return earliestDumpTime(of: object).map { now.days(since: $0) < 7 } == true
   }
 }

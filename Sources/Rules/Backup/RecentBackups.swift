@@ -87,6 +87,11 @@ extension Backup {
       -- CronJob db-backup --
       spec.jobTemplate.spec.template.spec.containers: [{name: a, command: [pg_dump, shop]}]
       status: {lastScheduleTime: "2026-11-20T03:00:00Z", lastSuccessfulTime: ↓"2026-10-01T03:01:00Z"}
+      # fails, mitigated, complete
+      -- CronJob db-backup --
+      spec.schedule: 0 3 * * *
+      spec.jobTemplate.spec.template.spec.containers: [{name: a, command: [pg_dump, shop]}]
+      status: {lastScheduleTime: "2026-11-19T03:00:00Z", lastSuccessfulTime: ↓"2026-11-18T03:01:00Z"}
       # passes: its latest known run succeeded
       -- CronJob db-backup --
       spec.jobTemplate.spec.template.spec.containers: [{name: a, command: [pg_dump, shop]}]
@@ -119,6 +124,7 @@ extension Backup {
         "Find the cause in the logs of the latest run, and create an alert for failed backups."
       let isNew = recorded.schedule.kind == "CronJob" && status["lastSuccessfulTime"].given == nil
       return age(success, of: recorded.schedule, seen, fix: fix)
+        ?? failedRun(of: recorded.schedule, in: cluster, fix: fix)
         ?? (isNew ? .notAssessed(missing: .other("a successful run of the job")) : .passes)
     }
     // Without nodes, a status may have been saved with the manifest long ago.
@@ -138,6 +144,19 @@ extension Backup {
         related: [Related("schedule", at: recorded.schedule.location)])
     }
     return age(last.metadata["creationTimestamp"], of: recorded.schedule, seen) ?? .passes
+  }
+
+  /// The finding if the latest Job of a CronJob has ended without success, hours after the last success.
+  private static func failedRun(of job: Object, in cluster: Cluster, fix: Fix) -> Verdict? {
+    let status = job.node["status"]
+    guard job.kind == "CronJob", status["active"].items.isEmpty, cluster.hasCurrentStatus(job),
+      let last = status.time("lastScheduleTime"), let success = status.time("lastSuccessfulTime"),
+      last.seconds - success.seconds > 6 * 3600
+    else { return nil }
+    return Verdict.fails(
+      "did not complete its run of \(last.date)", at: status["lastSuccessfulTime"]?.location,
+      fix: fix
+    ).mitigated(by: "a recent run succeeded")
   }
 
   /// `32 days`, `50 hours`

@@ -40,6 +40,19 @@ extension Network {
       spec.type: LoadBalancer
       status.loadBalancer: {}
       """,
+    further: """
+      # fails: as in the output of kubectl get all, a pod tells when it was dumped
+      -- all.yaml --
+      apiVersion: v1
+      kind: List
+      items:
+      - {apiVersion: v1, kind: Pod, metadata: {name: a, uid: b, creationTimestamp: "2026-11-19T12:00:00Z"}}
+      - apiVersion: v1
+        kind: Service
+        metadata: {name: web, uid: a, creationTimestamp: "2026-11-01T12:00:00Z"}
+        spec: {type: ↓LoadBalancer}
+        status: {loadBalancer: {}}
+      """,
     judging: \.exposingServices
   ) { service, cluster in
     let object = service.object
@@ -47,12 +60,14 @@ extension Network {
       let status = object.node["status"]["loadBalancer"],
       let created = object.metadata["creationTimestamp"]?.text.flatMap({ Timestamp($0) }),
       // A manifest that was once exported keeps its old status.
-      cluster.dumpTime != nil || cluster.isWhole || cluster.placement.hasRunningPods
+      cluster.dumpTime != nil || cluster.hasCurrentStatus(object)
+        || cluster.placement.hasRunningPods
     else { return .notApplicable }
     if !status["ingress"].items.isEmpty || !object.spec["externalIPs"].items.isEmpty {
       return .passes
     }
-    if (cluster.dumpTime ?? cluster.now).days(since: created) < 1 {
+    let seen = cluster.isWhole ? cluster.dumpTime : cluster.earliestDumpTime(of: object)
+    if (seen ?? cluster.now).days(since: created) < 1 {
       return .notAssessed(missing: .other("the status a day later"))
     }
     return .fails(

@@ -35,6 +35,12 @@ extension Network {
         ports: [{containerPort: 80, hostPort: 9101}]
       """,
     further: """
+      # fails: the pods of the second one run
+      -- DaemonSet agents/↓logs --
+      spec.template.spec.containers: [{name: agent, ports: [{containerPort: 80, hostPort: 9100}]}]
+      -- DaemonSet agents/metrics --
+      spec.template.spec.containers: [{name: agent, ports: [{containerPort: 80, hostPort: 9100}]}]
+      status.numberReady: 3
       # passes
       -- DaemonSet agents/metrics --
       spec.template.spec:
@@ -79,7 +85,7 @@ extension Network {
       related: [Related("the other DaemonSet", at: other.location)],
       fix: daemon.workload.runs(["klipper-lb"])
         ? "k3s opens the ports of each LoadBalancer Service on the nodes. Find the Service whose svclb pods are Pending, and give that one another port or the type ClusterIP."
-        : nil)
+        : nil, leading: ["objects/available-workloads"])
   }
 }
 
@@ -97,9 +103,15 @@ struct HostPortDaemon: Subject {
 extension Cluster {
   fileprivate var hostPortDaemons: [HostPortDaemon] {
     var owners: [String: [String: Workload]] = [:]
-    return workloads.compactMap { workload -> HostPortDaemon? in
+    // In a dump, the port belongs to the one whose pods run.
+    func runs(_ daemon: Workload) -> Bool {
+      daemon.object.node["status"]["numberReady"]?.int ?? 0 > 0
+    }
+    let daemons = workloads.filter(\.isDaemon)
+    return (daemons.filter(runs) + daemons.filter { !runs($0) }).compactMap {
+      workload -> HostPortDaemon? in
       let spec = workload.template.spec
-      guard workload.isDaemon,
+      guard
         spec["nodeSelector"].entries.allSatisfy({
           $0.key.hasSuffix("kubernetes.io/os") && $0.value.text == "linux"
         }),

@@ -199,14 +199,14 @@ extension Network {
           ).mitigated(by: accepting.count < listeners.count ? doubt : nil), as: "hostnames")
       }
     }
-    return faults.verdict ?? .passing(on: compared)
+    return faults.verdict?.leading(["objects/reconciled-resources"]) ?? .passing(on: compared)
   }
 
   /// Whether the file of the Gateway has a line such as `# - name: https`.
   private static func hasInComment(_ name: Node, _ gateway: Object) -> Bool {
-    String(decoding: gateway.location.file.bytes, as: UTF8.self).pieces("\n").contains { line in
-      line.drop { $0 == " " }.hasPrefix("#")
-        && line.pieces(atAnyOf: " #\r").suffix(2) == ["name:", name.text?[...] ?? ""]
+    let ending = Array("name: \(name.text ?? "")".utf8)
+    return gateway.location.file.bytes.split { $0 == 0x0A || $0 == 0x0D }.contains { line in
+      line.first { $0 != 0x20 } == UInt8(ascii: "#") && line.suffix(ending.count) == ending[...]
     }
   }
 

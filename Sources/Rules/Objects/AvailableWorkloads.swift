@@ -64,9 +64,28 @@ extension Objects {
       metadata.labels: {pod-template-hash: 5d8}
       metadata.ownerReferences: [{kind: ReplicaSet, name: web-5d8, uid: "7"}]
       status.phase: Pending
-      # not assessed, complete: objects/healthy-pods reports the pod
+      # fails
+      -- shop.yaml --
+      apiVersion: apps/v1
+      kind: StatefulSet
+      metadata: {name: db, namespace: shop}
+      ↓status: {observedGeneration: 1, replicas: 1}
+      -- Pod db-0 --
+      metadata.ownerReferences: [{kind: StatefulSet, name: db, uid: "7"}]
+      status.phase: Running
+      status.containerStatuses: [{name: a, state: {waiting: {reason: CrashLoopBackOff}}}]
+      # fails: `kubectl cluster-info dump` has a folder for each namespace
+      -- Node --
+      status.conditions: [{type: Ready, lastHeartbeatTime: "2026-11-10T08:00:00Z"}]
+      -- shop/daemonsets.yaml --
+      apiVersion: apps/v1
+      kind: DaemonSet
+      metadata: {name: agent, namespace: shop}
+      status: {observedGeneration: 1, desiredNumberScheduled: 6, numberReady: ↓0}
+      # not assessed, complete: objects/healthy-pods reports the pod, and the old ones still serve
       -- Deployment --
       status.observedGeneration: 1
+      status.readyReplicas: 2
       status.conditions: [{type: Progressing, status: "False", reason: ProgressDeadlineExceeded}]
       -- Pod web-5d8-x --
       metadata.labels: {pod-template-hash: 5d8}
@@ -79,10 +98,10 @@ extension Objects {
       # fails, mitigated, complete
       -- DaemonSet --
       status: {observedGeneration: 1, desiredNumberScheduled: 3, numberReady: ↓1}
-      # not assessed, complete: its only pod may be restarting
+      # fails, mitigated, complete
       -- StatefulSet --
       spec.replicas: 1
-      status: {observedGeneration: 1, replicas: 1}
+      status: ↓{observedGeneration: 1, replicas: 1}
       # not applicable, complete: programs in Go write this status into manifests
       -- StatefulSet --
       spec.replicas: 3
@@ -90,16 +109,44 @@ extension Objects {
       """,
     judging: observedWorkloads
   ) { object, cluster in
+    let failing = failingPods(of: object, in: cluster)
+    if let outage = outage(of: object, failing, in: cluster) { return outage }
     let found =
       object.kind == "Deployment"
       ? availability(of: object, cluster) : readiness(of: object, cluster)
     guard let found else { return .passes }
-    for pod in cluster.readiness(of: object)?.unready ?? [] {
-      if case .fails(let failure) = health(of: pod, in: cluster), failure.mitigation == nil {
-        return .reportedElsewhere
-      }
-    }
+    if !failing.isEmpty { return .reportedElsewhere }
     return cluster.hasCurrentStatus(object) ? found : laterStatus
+  }
+
+  /// The finding if both the workload's status and its pods show that none is ready. It stands for the
+  /// pods that need the same fix.
+  private static func outage(
+    of workload: Object, _ failing: [(pod: Object, failure: Failure)], in cluster: Cluster
+  ) -> Verdict? {
+    let status = workload.node["status"]
+    guard cluster.readiness(of: workload)?.ready == 0,
+      (status["readyReplicas"] ?? status["numberReady"])?.int ?? 0 == 0,
+      let (pod, failure) = failing.first(where: {
+        $0.pod.metadata["deletionTimestamp"].given == nil
+      })
+    else { return nil }
+    return Verdict.fails(
+      "has no ready pod: \(pod.name) \(failure.message)", at: workload.node.keyLocation("status"),
+      related: [Related("the pod", at: failure.location ?? pod.location)],
+      fix: failure.fix ?? fixForFailingPods
+    ).leading(
+      "objects/healthy-pods", about: failing.filter { $0.failure.fix == failure.fix }.map(\.pod))
+  }
+
+  private static func failingPods(of workload: Object, in cluster: Cluster)
+    -> [(pod: Object, failure: Failure)]
+  {
+    (cluster.readiness(of: workload)?.unready ?? []).compactMap { pod in
+      guard case .fails(let failure) = health(of: pod, in: cluster), failure.mitigation == nil
+      else { return nil }
+      return (pod, failure)
+    }
   }
 
   private static let laterStatus = Verdict.notAssessed(
@@ -134,12 +181,14 @@ extension Objects {
     guard ready < wanted, ready < wanted - ready else { return nil }
     let isNew = set.metadata.time("creationTimestamp").map { !cluster.isAnHourOld($0, in: set) }
     // Pods in the dump tell better how long it has lasted. StatefulSets start theirs one by one.
-    if isNew == true || wanted == 1 || !isDaemon && ready > 0
+    if isNew == true || !isDaemon && ready > 0
       || cluster.readiness(of: set)?.unready.isEmpty == false
     {
       return laterStatus
     }
-    return Verdict.fails("has \(ready) of \(wanted) pods ready", at: (count ?? status)?.location)
+    let message = "has \(ready) of \(counted(wanted, "pod")) ready"
+    return Verdict.fails(message, at: (count ?? status)?.location)
+      .mitigated(by: wanted == 1 ? "its only pod may be restarting" : nil)
       .mitigated(by: ready > 0 ? "the other nodes may be starting" : nil)
   }
 

@@ -48,6 +48,12 @@ extension Objects {
       -- ConfigMap a --
       metadata.deletionTimestamp: "2026-11-01T08:00:00Z"
       """,
+    further: """
+      # fails
+      -- Namespace a --
+      metadata.deletionTimestamp: ↓"2026-11-01T08:00:00Z"
+      status.conditions: [{type: NamespaceDeletionDiscoveryFailure, status: "True"}]
+      """,
     judging: \.deletedObjects
   ) { object, cluster in
     guard let node = object.metadata["deletionTimestamp"],
@@ -57,6 +63,15 @@ extension Objects {
     let names = object.metadata["finalizers"].items + (object.spec["finalizers"]?.items ?? [])
     let text = names.compactMap(\.text).joined(separator: ", ")
     let found = "has been terminating since \(node.text ?? "")"
+    // kubernetes, `pkg/controller/namespace/deletion/status_condition_utils.go`.
+    if object.condition("NamespaceDeletionDiscoveryFailure")["status"]?.text == "True" {
+      return .fails(
+        "\(found), because an aggregated API does not answer", at: node.location,
+        fix: """
+          Find the unavailable API with kubectl get apiservices. Repair its server, or delete the \
+          APIService if the add-on is gone. The deletion then finishes by itself.
+          """)
+    }
     if !text.isEmpty {
       return .fails(
         "\(found), blocked by \(text)", at: node.location,

@@ -13,9 +13,7 @@ extension Objects {
       A pod that crashes, cannot pull its image or cannot be scheduled does no work. The workload \
       is down or has too few replicas.
       """,
-    fix: """
-      Run kubectl describe pod, and read the previous container's logs with kubectl logs --previous.
-      """,
+    fix: fixForFailingPods,
     aliases: [
       "POP-200", "POP-201", "POP-202", "POP-203", "POP-204", "POP-205", "POP-206", "POP-207",
       "POP-501", "POP-1120", "pod-state", "POD001", "POD002", "POD003", "POD004", "POD005",
@@ -80,6 +78,26 @@ extension Objects {
       kind: Pod
       metadata: {name: db-1, ownerReferences: [{kind: StatefulSet, name: db}]}
       status: {phase: Running, conditions: [{type: Ready, status: "True", lastTransitionTime: "2026-11-02T00:00:00Z"}]}
+      # fails, mitigated
+      -- Pod a --
+      status.phase: Running
+      status.conditions: [{type: Ready, status: "True", lastTransitionTime: "2026-11-19T08:01:00Z"}]
+      status.containerStatuses:
+      - {name: a, restartCount: ↓562, lastState: {terminated: {reason: Error, finishedAt: "2026-11-19T08:00:00Z"}}}
+      # fails, mitigated
+      -- Pod a --
+      status.phase: Running
+      status.conditions: [{type: Ready, status: "True", lastTransitionTime: "2026-11-20T08:01:00Z"}]
+      status.containerStatuses:
+      - restartCount: ↓480
+        lastState: {terminated: {reason: Completed, startedAt: "2026-11-20T07:59:59Z", finishedAt: "2026-11-20T08:00:00Z"}}
+      # passes: the program ends after each batch
+      -- Pod a --
+      status.phase: Running
+      status.conditions: [{type: Ready, status: "True", lastTransitionTime: "2026-11-19T08:01:00Z"}]
+      status.containerStatuses:
+      - restartCount: 480
+        lastState: {terminated: {reason: Completed, startedAt: "2026-11-19T07:00:00Z", finishedAt: "2026-11-19T08:00:00Z"}}
       # not applicable: a manifest has no status
       -- Pod --
       # passes: it last ran out of memory months before the dump
@@ -113,16 +131,20 @@ extension Objects {
     judging: \.observedPods
   ) { health(of: $0, in: $1) }
 
+  static let fixForFailingPods: Fix = """
+    Run kubectl describe pod, and read the previous container's logs with kubectl logs --previous.
+    """
+
   static func health(of pod: Object, in cluster: Cluster) -> Verdict {
     let status = pod.node["status"]
     let isActive =
       ["Pending", "Running"].contains(status["phase"]?.text)
       && pod.metadata["deletionTimestamp"].given == nil
-    /// The seconds from a time in the status to the dump, if both are known.
+    /// The least number of seconds from a time in the status to the dump, if both are known.
     func age(_ time: Node?) -> Int64? {
-      guard let dump = cluster.dumpTime, let since = time?.text.flatMap({ Timestamp($0) }) else {
-        return nil
-      }
+      guard let since = time?.text.flatMap({ Timestamp($0) }),
+        let dump = cluster.earliestDumpTime(of: pod)
+      else { return nil }
       return dump.seconds - since.seconds
     }
     for key in ["initContainerStatuses", "containerStatuses"] {
@@ -149,9 +171,16 @@ extension Objects {
         if let code = container["state"]["terminated"]["exitCode"], code.int != 0, restarts > 2,
           isActive
         {
+          // containerd gives this reason to the containers that were running when the node restarted.
+          let isLost = container["state"]["terminated"]["reason"]?.text == "Unknown"
           return .fails(
-            "has container \(name), which has failed again after \(restarts) restarts",
-            at: code.location
+            isLost
+              ? "has container \(name), which has not started again after a restart of its node or runtime"
+              : "has container \(name), which has failed again after \(restarts) restarts",
+            at: code.location,
+            fix: isLost
+              ? "Run kubectl describe pod. If its sandbox cannot be created, check the network plugin."
+              : nil
           ).covering([Failure.Part(at: code.location, container: name)])
         }
       }
@@ -159,13 +188,15 @@ extension Objects {
     let unscheduled = status["conditions"].items.first { $0["reason"]?.text == "Unschedulable" }
     if let reason = unscheduled?["reason"] {
       // An autoscaler adds nodes only for such pods.
-      if let waited = age(unscheduled?["lastTransitionTime"]), waited < 600 {
+      if cluster.dumpTime != nil, let waited = age(unscheduled?["lastTransitionTime"]), waited < 600
+      {
         return .notAssessed(missing: .other("the status of new pods ten minutes later"))
       }
       return .fails(
-        "cannot be scheduled on any node", at: reason.location,
+        "cannot be scheduled on any node" + cause(in: unscheduled?["message"]?.text ?? ""),
+        at: reason.location,
         fix:
-          "Run kubectl describe pod: its FailedScheduling event says why. Add capacity, or correct the constraint or claim that it names."
+          "Correct the constraint or claim that the scheduler names (kubectl describe pod), or add capacity if resources are insufficient."
       )
     }
     // Jobs, Argo Workflows and Tekton keep their failed pods on purpose.
@@ -192,16 +223,35 @@ extension Objects {
     for container in status["containerStatuses"].items where isActive {
       let last = container["lastState"]["terminated"]
       guard let count = container["restartCount"], count.int ?? 0 >= 50,
-        last["reason"]?.text == "Error",
-        age(last["finishedAt"]) ?? .max < 86400
+        hasCrashed(last),
+        age(last["finishedAt"]) ?? .max < 86400, let time = last.time("finishedAt"),
+        cluster.dumpTime != nil || cluster.hasCurrentStatus(pod)
       else { continue }
       return .fails(
-        "has container \(container["name"]?.text ?? ""), which has restarted \(count.int ?? 0) times and failed within the last day",
+        "has container \(container["name"]?.text ?? ""), which has restarted \(count.int ?? 0) times, most recently on \(time.date)",
         at: count.location
       ).covering([Failure.Part(at: count.location, container: container["name"]?.text)])
         .mitigated(by: "it is running now")
     }
     return .passes
+  }
+
+  /// What the scheduler says of the nodes, in brackets: `0/4 nodes are available: CAUSE. preemption: …`.
+  private static func cause(in message: String) -> String {
+    let parts = message.pieces(around: " nodes are available: ")
+    guard parts.count > 1, let cause = String(parts[1]).pieces(around: ". ").first,
+      cause.utf8.count < 240
+    else { return "" }
+    return " (\(cause.hasSuffix(".") ? cause.dropLast() : cause))"
+  }
+
+  /// Whether a container has failed, or has ended within a minute, so that it cannot have done its work.
+  private static func hasCrashed(_ end: Node?) -> Bool {
+    if end["reason"]?.text == "Error" { return true }
+    guard end["reason"]?.text == "Completed", let start = end.time("startedAt"),
+      let finish = end.time("finishedAt")
+    else { return false }
+    return finish.seconds - start.seconds < 60
   }
 
   private static let bad: Set<String> = [

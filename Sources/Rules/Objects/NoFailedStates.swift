@@ -72,6 +72,16 @@ extension Objects {
       metadata: {name: daily, namespace: velero}
       status: {phase: ↓FailedValidation}
       # fails, mitigated, complete
+      apiVersion: velero.io/v1
+      kind: BackupRepository
+      metadata: {name: shop, namespace: velero}
+      status: {phase: ↓NotReady}
+      # fails, mitigated, complete
+      apiVersion: keda.sh/v1alpha1
+      kind: ScaledObject
+      metadata: {name: web, namespace: shop}
+      status: {conditions: [{type: Ready, status: ↓"False"}]}
+      # fails, mitigated, complete
       apiVersion: argoproj.io/v1alpha1
       kind: Application
       metadata: {name: shop, namespace: argocd}
@@ -92,27 +102,50 @@ extension Objects {
 
   private static func failedState(of object: Object) -> Verdict? {
     let status = object.node["status"]
-    func state(_ node: Node?, is value: String, _ message: String) -> Verdict? {
-      node?.text == value ? .fails(message, at: node?.location) : nil
+    func state(_ node: Node?, is value: String, _ message: String, fix: Fix? = nil) -> Verdict? {
+      node?.text == value ? .fails(message, at: node?.location, fix: fix) : nil
     }
     switch object.kind {
-    case "Application": return failedSync(status)
+    case "Application":
+      return failedSync(status)?.advising("Run argocd app get NAME to see the error.")
     case "Rollout":
-      return state(status["phase"], is: "Degraded", "is Degraded")?
+      return state(
+        status["phase"], is: "Degraded", "is Degraded",
+        fix: "Run kubectl argo rollouts get rollout NAME to see the step or analysis that failed.")?
         .mitigated(by: "the previous version may still serve")
     case "CephCluster":
-      return state(status["ceph"]["health"], is: "HEALTH_ERR", "reports HEALTH_ERR")
+      return state(
+        status["ceph"]["health"], is: "HEALTH_ERR", "reports HEALTH_ERR",
+        fix:
+          "Run ceph health detail in the Rook toolbox. Drain no storage node until Ceph recovers.")
     case "Volume":
-      return state(status["robustness"], is: "faulted", "is faulted: it has no usable replica")
+      return state(
+        status["robustness"], is: "faulted", "is faulted: it has no usable replica",
+        fix: "Do not delete its replicas. Salvage one in the Longhorn UI, or restore a backup.")
     case "BackupTarget" where object.spec["backupTargetURL"]?.text?.isEmpty == false:
-      return state(status["available"], is: "false", "is unavailable, so backups fail")
+      return state(
+        status["available"], is: "false", "is unavailable, so backups fail",
+        fix: "Check backupTargetURL and credentialSecret. The Unavailable condition has the error.")
     case "Elasticsearch":
-      return state(status["health"], is: "red", "is red: primary shards are unassigned")
+      return state(
+        status["health"], is: "red", "is red: primary shards are unassigned",
+        fix: "Ask Elasticsearch for the reason with GET _cluster/allocation/explain.")
     case "Kafka":
       return state(object.condition("NotReady")["status"], is: "True", "is not reconciled")?
         .mitigated(by: "its brokers may still serve")
+    // The conditions of KEDA have no times.
+    case "ScaledObject" where object.condition("Paused")["status"]?.text != "True":
+      return state(object.condition("Ready")["status"], is: "False", "is not ready to scale")?
+        .mitigated(by: "its trigger may have failed only briefly")
     case "Schedule":
-      return state(status["phase"], is: "FailedValidation", "is invalid, so it creates no backups")
+      return state(
+        status["phase"], is: "FailedValidation", "is invalid, so it creates no backups",
+        fix: "Correct what status.validationErrors lists.")
+    case "BackupRepository":
+      return state(
+        status["phase"], is: "NotReady", "is not ready, so its volume backups fail",
+        fix: "Correct what status.message reports.")?
+        .mitigated(by: "no backup may use it any more")
     default: return nil
     }
   }
@@ -138,6 +171,7 @@ extension Objects {
       "Application": "argoproj.io", "Rollout": "argoproj.io", "CephCluster": "ceph.rook.io",
       "Volume": "longhorn.io", "BackupTarget": "longhorn.io", "Kafka": "kafka.strimzi.io",
       "Elasticsearch": "elasticsearch.k8s.elastic.co", "Schedule": "velero.io",
+      "BackupRepository": "velero.io", "ScaledObject": "keda.sh",
     ]
     return kinds.keys.sorted().flatMap { cluster.objects($0, group: kinds[$0, default: ""]) }
       .filter(\.isFromCluster)

@@ -7,7 +7,7 @@ enum Objects: Area {
     existingPriorityClasses, oneDefaultPriorityClass, existingNamespaces, availableApis,
     mountedVolumes, uniquePodParts,
     uniquePorts, uniqueVariables, definedVariables, finishedDeletions, ownersInNamespace,
-    healthyPods, availableWorkloads, noFailedStates, reconciledResources,
+    availableWorkloads, healthyPods, noFailedStates, reconciledResources,
     noStuckNamespaces, noDebugContainers, noReservedNamespaces, followedFiles, recommendedLabels,
     acceptedWorkloads, acceptedTraffic, acceptedStorage, acceptedPolicies, acceptedSettings,
     guardedPruning, mountedKeys, fileModes, runnableCommands, noTrailingNewlines,

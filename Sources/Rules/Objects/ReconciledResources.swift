@@ -42,6 +42,14 @@ extension Objects {
       status: {conditions: [{type: Ready, status: ↓"False", lastTransitionTime: "2026-10-01T00:00:00Z"}]}
       """,
     further: """
+      # fails, mitigated
+      -- Node --
+      status.conditions: [{type: Ready, lastHeartbeatTime: "2026-11-10T08:00:00Z"}]
+      -- db.yaml --
+      apiVersion: postgresql.cnpg.io/v1
+      kind: Cluster
+      metadata: {name: db, namespace: shop}
+      status: {currentPrimary: db-1, conditions: [{type: Ready, status: ↓"False", lastTransitionTime: "2026-11-10T02:00:00Z"}]}
       # fails, complete
       apiVersion: autoscaling/v2
       kind: HorizontalPodAutoscaler
@@ -76,10 +84,26 @@ extension Objects {
       status:
         conditions:
         - {type: Programmed, status: ↓"False", reason: AddressNotAssigned, lastTransitionTime: "2026-10-01T00:00:00Z"}
+      # fails, complete
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: HTTPRoute
+      metadata: {name: web, namespace: shop, generation: 2}
+      status:
+        parents:
+        - conditions: [{type: Accepted, status: "True", observedGeneration: 1}]
+        - conditions: [{type: Accepted, status: ↓"False", observedGeneration: 2, lastTransitionTime: "2026-10-01T00:00:00Z"}]
+      # passes, complete
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: HTTPRoute
+      metadata: {name: web, namespace: shop, generation: 2}
+      status:
+        parents:
+        - conditions: [{type: Accepted, status: "True", observedGeneration: 2}]
+        - conditions: [{type: Accepted, status: "False", observedGeneration: 2, lastTransitionTime: "2026-10-01T00:00:00Z"}]
       """,
     judging: reconciled
   ) { object, cluster in
-    let conditions = object.node["status"]["conditions"].items
+    let conditions = currentConditions(of: object)
     let isOff = object.spec["suspend"]?.bool == true || object.spec["replicas"]?.int == 0
     if conditions.isEmpty || isOff { return .notApplicable }
     let isStopped =
@@ -89,6 +113,7 @@ extension Objects {
       object.kind == "Cluster"
       ? ["ContinuousArchiving", "LastBackupSucceeded"] + (isStopped ? [] : ["Ready"])
       : ["Ready", "Issuing", "ScalingActive", "Available", "Reconciled", "Synced", "Programmed"]
+        + (object.kind.hasSuffix("Route") ? ["Accepted"] : [])
     let failures: [Node] = types.compactMap { type in
       conditions.first { $0["type"]?.text == type && $0["status"]?.text == "False" }
     }
@@ -106,18 +131,34 @@ extension Objects {
       return later
     }
     let isRecent = (cluster.dumpTime ?? cluster.now).days(since: since) < 1
+    // A database that has started should not lack an instance or its archive for a whole day.
+    let isUrgent =
+      object.kind == "Cluster" && cluster.isAnHourOld(since, in: object)
+      && object.node["status"]["currentPrimary"] != nil
     // Flux sets the condition anew at each attempt.
-    if isRecent, !object.group.hasSuffix("fluxcd.io") { return later }
+    if isRecent, !isUrgent, !object.group.hasSuffix("fluxcd.io") { return later }
     // The message of the condition may quote a secret.
     return Verdict.fails(
       "has had the condition \(failed["type"]?.text ?? "")=False\(reason.isEmpty ? "" : " (\(reason))") since \(since.date)",
       at: failed["status"]?.location
     ).mitigated(by: cluster.dumpTime == nil && !cluster.isWhole ? "the status may be old" : nil)
       .mitigated(by: reason == "AddressNotAssigned" ? "node ports may lead to it" : nil)
-      .mitigated(by: isRecent ? "the next attempt may succeed" : nil)
+      .mitigated(by: isRecent ? "the controller may still succeed" : nil)
   }
 
   private static let later = Verdict.notAssessed(missing: .other("the status a day later"))
+
+  /// A route has conditions for each Gateway, and keeps those of Gateways that it has left. One Gateway
+  /// that accepts it is enough.
+  private static func currentConditions(of object: Object) -> [Node] {
+    let status = object.node["status"]
+    guard object.kind.hasSuffix("Route") else { return Array(status["conditions"].items) }
+    let answers: [Node] = status["parents"].items.flatMap { $0["conditions"].items }.filter {
+      $0["type"]?.text == "Accepted"
+        && [nil, object.metadata["generation"]?.int].contains($0["observedGeneration"]?.int)
+    }
+    return answers.first { $0["status"]?.text != "False" }.map { [$0] } ?? answers
+  }
 
   private static func reconciled(_ cluster: Cluster) -> [Object] {
     let kinds = [
@@ -130,7 +171,8 @@ extension Objects {
     // These are often exported into repositories with their status.
     let exported = [
       "autoscaling": ["HorizontalPodAutoscaler"], "bitnami.com": ["SealedSecret"],
-      "gateway.networking.k8s.io": ["Gateway"], "karpenter.sh": ["NodePool"],
+      "gateway.networking.k8s.io": ["Gateway", "HTTPRoute", "GRPCRoute"],
+      "karpenter.sh": ["NodePool"],
       "monitoring.coreos.com": ["Prometheus", "Alertmanager", "ThanosRuler"],
     ]
     func objects(_ kinds: [String: [String]]) -> [Object] {

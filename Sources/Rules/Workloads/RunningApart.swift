@@ -196,7 +196,9 @@ extension Cluster {
       guard let pods = groups[key], pods.count > 1, let first = pods.first,
         let maker = Self.maker(of: first), let workload = Workload(first), isChosen(workload)
       else { return nil }
-      let object = referenced(maker.kind, maker.name, from: first) ?? first
+      let object =
+        referenced(maker.kind, maker.name, from: first)
+        ?? referenced("ReplicaSet", first.controller["name"]?.text ?? "", from: first) ?? first
       return RunningReplicas(object: object, pods: pods)
     }
   }

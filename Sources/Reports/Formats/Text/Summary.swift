@@ -159,9 +159,15 @@ extension Paper {
         unproven.insert(outcome.rule.area)
       }
     }
-    // Rules of other areas judge volumes too.
+    // Rules of other areas judge volumes and backups too.
     for finding in audit.findings where finding.severity >= .medium {
-      if finding.object?.kind.hasPrefix("PersistentVolume") == true { unproven.insert("storage") }
+      let kind = finding.object?.kind ?? ""
+      if kind.hasPrefix("PersistentVolume") || ["CephCluster", "Volume"].contains(kind) {
+        unproven.insert("storage")
+      }
+      if ["Schedule", "BackupTarget", "BackupRepository"].contains(kind) {
+        unproven.insert("backup")
+      }
     }
     // They also judge the flags, certificates and kubeconfigs on which the programs of a host depend.
     let ofHosts: [String] = ["apiserver", "controllers", "etcd", "nodes"]
