@@ -49,7 +49,7 @@ extension Objects {
       metadata.deletionTimestamp: "2026-11-01T08:00:00Z"
       """,
     further: """
-      # fails
+      # fails, complete
       -- Namespace a --
       metadata.deletionTimestamp: ↓"2026-11-01T08:00:00Z"
       status.conditions: [{type: NamespaceDeletionDiscoveryFailure, status: "True"}]
@@ -64,7 +64,9 @@ extension Objects {
     let text = names.compactMap(\.text).joined(separator: ", ")
     let found = "has been terminating since \(node.text ?? "")"
     // kubernetes, `pkg/controller/namespace/deletion/status_condition_utils.go`.
-    if object.condition("NamespaceDeletionDiscoveryFailure")["status"]?.text == "True" {
+    if object.condition("NamespaceDeletionDiscoveryFailure")["status"]?.text == "True",
+      cluster.hasCurrentStatus(object)
+    {
       return .fails(
         "\(found), because an aggregated API does not answer", at: node.location,
         fix: """

@@ -173,6 +173,8 @@ extension Paper {
     let ofHosts: [String] = ["apiserver", "controllers", "etcd", "nodes"]
     for finding in audit.findings where finding.severity >= .high && finding.host != nil {
       if finding.object == nil, !ofHosts.contains(finding.rule.area) { unproven.formUnion(ofHosts) }
+      // No rule for certificates sees one that is empty.
+      if finding.rule.id == "nodes/no-empty-files" { unproven.formUnion(ofHosts + ["tls"]) }
     }
     // An area is not clean if only one check applied, or if most of its checks or a main one could not
     // run. None is if most of the input is missing.
