@@ -1,4 +1,11 @@
+import Text
+
 extension Node {
+  /// The node at a path such as `cluster.apiServer.extraArgs`; the node itself at the empty one.
+  public func at(_ path: String) -> Node? {
+    path.pieces(".").reduce(self as Node?) { $0[String($1)] }
+  }
+
   /// The way from this value to one inside it, as Kubernetes writes it: `spec.ports[0].name`.
   ///
   /// It ends early where an alias or a merge key stands between.

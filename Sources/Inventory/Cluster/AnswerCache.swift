@@ -40,6 +40,7 @@ final class AnswerCache: Sendable {
   let simulation = Once<Simulation>()
   let budgets = Once<[ObjectIdentifier: [DisruptionBudget]]>()
   let services = Once<[ObjectIdentifier: [Service]]>()
+  let dnsServices = Once<[Service]>()
   let policies = Once<[ObjectIdentifier: [Object]]>()
   let selected = Once<[ObjectIdentifier: [Workload]]>()
   let fileBackupFlag = Once<Node?>()

@@ -1,7 +1,7 @@
 import Flags
 import Kubernetes
 import Text
-public import YAML
+import YAML
 
 /// Where an installer's own configuration sets the options of one program.
 ///
@@ -131,10 +131,3 @@ struct OptionMapping: Sendable {
 
 /// A document of an installer, in which keys are found by their paths.
 typealias InstallerDocument = (_ path: String) -> Node?
-
-extension Node {
-  /// The node at a path such as `cluster.apiServer.extraArgs`; the node itself at the empty one.
-  public func at(_ path: String) -> Node? {
-    path.pieces(".").reduce(self as Node?) { $0[String($1)] }
-  }
-}

@@ -107,11 +107,13 @@ extension TrafficFacts {
 
   /// The Services of the cluster DNS.
   public var dnsServices: [Service] {
-    cluster.services.filter { service in
-      service.namespace == "kube-system"
-        && (service.name == "kube-dns"
-          || service.object.labels["k8s-app"] == "kube-dns"
-            && service.ports.contains { $0["port"]?.int == 53 })
+    cluster.cache.dnsServices.value {
+      cluster.services.filter { service in
+        service.namespace == "kube-system"
+          && (service.name == "kube-dns"
+            || service.object.labels["k8s-app"] == "kube-dns"
+              && service.ports.contains { $0["port"]?.int == 53 })
+      }
     }
   }
 }
