@@ -49,7 +49,7 @@ extension Workloads {
         env: [{name: SPRING_JPA_HIBERNATE_DDL_AUTO, value: create}]
       # fails
       -- Deployment --
-      spec.template.spec.containers: [{name: web, volumeMounts: [{name: a, mountPath: /config}]}]
+      spec.template.spec.containers: [{name: web, env: [{name: TIER, value: middleware}], volumeMounts: [{name: a, mountPath: /config}]}]
       spec.template.spec.volumes: [{name: a, configMap: {name: web}}]
       -- map.yaml --
       apiVersion: v1
@@ -132,7 +132,7 @@ extension Workloads {
     guard files.count == 1, let (path, node) = files.first, let text = node.text,
       text.holds("ddl-auto"), !doubts.contains(where: text.holds),
       subject.container.name == subject.workload.mainContainer?.name,
-      !settings.contains(where: { $0.value.lowercased().holds("ddl") })
+      !settings.contains(where: { namesSchemaSetting($0.value) })
     else { return nil }
     let name = "spring.jpa.hibernate.ddl-auto"
     if path.hasSuffix("/config/application.properties") {
@@ -146,6 +146,11 @@ extension Workloads {
     return node.embeddedDocuments.compactMap { $0.at(name) ?? $0[name] }.last.map {
       Container.Setting(name: name[...], value: $0.text?[...] ?? "", node: $0)
     }
+  }
+
+  /// Spring Boot accepts ddl-auto, ddl_auto and ddlAuto; Hibernate's own name is hbm2ddl.auto.
+  private static func namesSchemaSetting(_ value: Substring) -> Bool {
+    value.lowercased().filter(\.isLetter).holds("ddlauto")
   }
 
   private static func isInMemory(_ url: Substring) -> Bool {
