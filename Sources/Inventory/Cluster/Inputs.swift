@@ -50,8 +50,8 @@ public struct Inputs: Sendable {
         || kind.hasPrefix("networkpolicies.")
     }
   }
-  /// The files of zero bytes in the folders of hosts, as `cp-1/etc/kubernetes/pki/ca.crt`.
-  public internal(set) var emptyFilesOfHosts: Set<String> = []
+  /// The number of bytes of each file of a host, by a path such as `cp-1/etc/kubernetes/pki/ca.crt`.
+  public internal(set) var sizesOfHostFiles: [String: Int] = [:]
   /// Files with encrypted values, and the tools that encrypted them.
   public var encrypted: [Unrecognised] = []
   /// How many files `.kreadyignore` and `--exclude-path` left out.

@@ -148,6 +148,9 @@ public enum ClusterReader {
         draft.inputs.unrecognised.append(.init(path: file.path, reason: "a kubeadm backup"))
         continue
       }
+      if file.path.holds("hosts/"), let path = HostPath.hostAndPath(of: file.path) {
+        draft.inputs.sizesOfHostFiles[path] = file.bytes.count
+      }
       let kind = memory.kind(of: file)
       // The name of a JSON patch of kubeadm tells which component it changes.
       if kind.mayRepeat, !file.path.holds("+json"), let original = copies.original(of: file) {
@@ -158,9 +161,6 @@ public enum ClusterReader {
       switch kind {
       case .empty:
         draft.inputs.unrecognised.append(.init(path: file.path, reason: "empty"))
-        if file.bytes.isEmpty, let path = HostPath.hostAndPath(of: file.path) {
-          draft.inputs.emptyFilesOfHosts.insert(path)
-        }
       case .encrypted(let tool):
         draft.inputs.encrypted.append(.init(path: file.path, reason: tool))
       case .foreign(let reason):

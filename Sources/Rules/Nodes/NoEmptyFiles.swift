@@ -21,7 +21,11 @@ extension Nodes {
       # fails
       cp-1$ kube-apiserver ↓--tls-cert-file=/etc/kubernetes/pki/apiserver.crt
       -- hosts/cp-1/etc/kubernetes/pki/apiserver.crt --
-      # passes: the empty file is on another host
+      # passes
+      cp-1$ kube-apiserver --tls-cert-file=/etc/kubernetes/pki/apiserver.crt
+      -- hosts/cp-1/etc/kubernetes/pki/apiserver.crt --
+      <server.crt>
+      # not assessed: the empty file is on another host
       cp-1$ kube-apiserver --tls-cert-file=/etc/kubernetes/pki/apiserver.crt
       -- hosts/cp-2/etc/kubernetes/pki/apiserver.crt --
       """,
@@ -33,7 +37,7 @@ extension Nodes {
       -- KubeletConfiguration --
       authentication.x509.clientCAFile: ↓/etc/kubernetes/pki/ca.crt
       -- hosts/w-1/etc/kubernetes/pki/ca.crt --
-      # passes: people empty private keys before they share a copy
+      # not applicable: people empty private keys before they share a copy
       cp-1$ kube-apiserver --tls-private-key-file=/etc/kubernetes/pki/apiserver.key
       -- hosts/cp-1/etc/kubernetes/pki/apiserver.key --
       """,
@@ -41,14 +45,24 @@ extension Nodes {
   ) { component, cluster in
     guard component.isFromFolderOfHost else { return .notApplicable }
     var faults = Faults()
-    for name in cluster.inputs.emptyFilesOfHosts.isEmpty ? [] : requiredFiles {
+    var verdict = Verdict.notApplicable
+    var isMissing = false
+    for name in requiredFiles {
       let option = component[name]
-      guard option.isSet, let path = option.value.map(component.hostPath),
-        cluster.inputs.emptyFilesOfHosts.contains(component.host + path)
-      else { continue }
-      faults.add(Verdict.fails("needs \(path), which is empty", at: option.location), as: name)
+      guard option.isSet, let path = option.value.map(component.hostPath), !path.isEmpty else {
+        continue
+      }
+      switch cluster.inputs.sizesOfHostFiles[component.host + path] {
+      case nil: isMissing = true
+      case 0:
+        faults.add(Verdict.fails("needs \(path), which is empty", at: option.location), as: name)
+      default: verdict = .passes
+      }
     }
-    return faults.verdict ?? .passes
+    if isMissing {
+      verdict = .notAssessed(missing: .other("the files that the components' flags name"))
+    }
+    return faults.verdict ?? verdict
   }
 
   /// Options for files without secrets, which nobody has a reason to empty in a copy.
