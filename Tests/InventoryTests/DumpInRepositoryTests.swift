@@ -26,6 +26,21 @@ import Testing
     #expect(read(Self.others + [("nodes.yaml", Self.nodes)]).notes.undeployed.isEmpty)
   }
 
+  @Test(arguments: [
+    nodes.replacing("\n", with: "\r\n"),
+    """
+    {
+        "apiVersion": "v1",
+        "items": [{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "a"},
+          "status": {"conditions": [{"lastHeartbeatTime": "b"}]}}],
+        "kind": "List"
+    }
+    """,
+  ])
+  func itMayBeJSONOrHaveCarriageReturns(_ nodes: String) {
+    #expect(read(Self.others + [("nodes.yaml", nodes)]).notes.undeployed.isEmpty)
+  }
+
   @Test func withoutNodesTheyTellWhatIsDeployed() {
     #expect(read(Self.others).notes.undeployed == ["bank/configmaps.yaml"])
   }

@@ -94,7 +94,8 @@ struct GitOpsObject {
   /// Whether such objects may tell which of the files run. Those in a dump of a cluster do not: it all runs.
   static func mayDecide(among files: [SourceFile]) -> Bool {
     func isFromKubectl(_ file: SourceFile) -> Bool {
-      file.bytes.starts(with: "apiVersion: v1\nitems:".utf8)
+      let start = file.bytes.prefix(64).filter { !" \r\n\"{,".utf8.contains($0) }
+      return start.starts(with: "apiVersion:v1items:".utf8)
     }
     let isDump = files.contains { isFromKubectl($0) && $0.bytes.holds("lastHeartbeatTime") }
     return files.contains { mayStand(in: $0) && !(isDump && isFromKubectl($0)) }

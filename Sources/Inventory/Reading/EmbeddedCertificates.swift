@@ -14,7 +14,7 @@ struct EmbeddedCertificates {
   private static let others: Set<String> = [
     "Secret", "MutatingWebhookConfiguration", "ValidatingWebhookConfiguration", "APIService",
     "CustomResourceDefinition", "CertificateSigningRequest", "CertificateRequest",
-    "ControllerRevision",
+    "Order", "ControllerRevision",
   ]
   /// So that aliases of aliases cannot keep the reader busy.
   private static let mostNodes = 2_000_000

@@ -44,6 +44,16 @@ extension TLS {
       -- sealing.crt --
       ↓<sealing.crt>
       """,
+    further: """
+      # passes: an Order of cert-manager is only the record of a certificate
+      -- hosts/cp-1/etc/kubernetes/pki/apiserver.crt --
+      <server.crt>
+      -- order.yaml --
+      apiVersion: acme.cert-manager.io/v1
+      kind: Order
+      metadata: {name: web-1}
+      status: {certificate: <expired.crt>}
+      """,
     judging: \.distinctCertificates,
     where: { !$0.isAppendedByKubelet && !$0.isUnused(in: $1) },
     validUnlessInBundle)

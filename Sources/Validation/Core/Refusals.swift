@@ -10,6 +10,13 @@ extension Object {
   /// What a server gave out was accepted by it, perhaps under an older version.
   public func refusals(by server: Server) -> [Refusal] {
     if metadata["uid"]?.isBlank == false { return [] }
+    // Tools that clean a dump leave the uid of the controller that has created the Job.
+    if kind == "Job", controller["uid"]?.isBlank == false, spec["selector"] != nil,
+      file.origins == nil,
+      file.bytes.starts(with: "apiVersion: v1\nitems:".utf8)
+    {
+      return []
+    }
     var review = Review(self, for: server)
     review.content()
     return review.refusals.sorted { $0.location.offset < $1.location.offset }
