@@ -163,7 +163,7 @@ extension Objects {
         let isPast = age(container["lastState"]["terminated"]["finishedAt"]) ?? 0 > 7 * 86400
         if let last, last.text == "OOMKilled", restarts > 2, !isPast {
           return .fails(
-            "has container \(name), which ran out of memory and has restarted \(restarts) times",
+            "ran out of memory in container \(name), which has restarted \(restarts) times",
             at: last.location
           ).covering([Failure.Part(at: last.location, container: name)])
         }
@@ -175,8 +175,8 @@ extension Objects {
           let isLost = container["state"]["terminated"]["reason"]?.text == "Unknown"
           return .fails(
             isLost
-              ? "has container \(name), which has not started again after a restart of its node or runtime"
-              : "has container \(name), which has failed again after \(restarts) restarts",
+              ? "has not started container \(name) again after a restart of its node or runtime"
+              : "keeps crashing in container \(name) (\(restarts) restarts)",
             at: code.location,
             fix: isLost
               ? "Run kubectl describe pod. If its sandbox cannot be created, check the network plugin."
@@ -228,7 +228,7 @@ extension Objects {
         cluster.dumpTime != nil || cluster.hasCurrentStatus(pod)
       else { continue }
       return .fails(
-        "has container \(container["name"]?.text ?? ""), which has restarted \(count.int ?? 0) times, most recently on \(time.date)",
+        "has restarted container \(container["name"]?.text ?? "") \(count.int ?? 0) times, most recently on \(time.date)",
         at: count.location
       ).covering([Failure.Part(at: count.location, container: container["name"]?.text)])
         .mitigated(by: "it is running now")

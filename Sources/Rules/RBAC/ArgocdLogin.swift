@@ -79,7 +79,8 @@ extension RBAC {
     // argo-cd `server/server.go`: this also turns off the policy.
     if let open = argo.disabledLogin {
       return .fails(
-        "gives everyone full access without a login", at: open.location,
+        "gives full access without a login to every pod and user that can reach it",
+        at: open.location,
         fix:
           "Check that you have the admin password, or single sign-on. Then remove server.disable.auth, and restart argocd-server."
       )

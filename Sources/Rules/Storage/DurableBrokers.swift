@@ -61,8 +61,12 @@ extension Storage {
       spec["zookeeper"]["storage"]["type"]?.text == "ephemeral"
       || spec["roles"].items.contains { $0.text == "controller" }
     if isOfQuorum {
+      let hasMessages =
+        stores[1]["type"]?.text == "ephemeral"
+        || spec["roles"].items.contains { $0.text == "broker" }
       return .fails(
-        "uses ephemeral storage for its metadata", at: type.location, fix: fixForMetadata)
+        "uses ephemeral storage for its \(hasMessages ? "messages and " : "")metadata",
+        at: type.location, fix: fixForMetadata)
     }
     return .fails(
       "uses ephemeral storage", at: type.location,
