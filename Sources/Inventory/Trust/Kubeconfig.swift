@@ -122,6 +122,17 @@ public struct Kubeconfig: Sendable {
 }
 
 extension Kubeconfig {
+  /// Whether it is in a ConfigMap or Secret for one program, which is not a component of Kubernetes.
+  public var isOfApplication: Bool {
+    guard let name = (mounted ?? secret)?.map else { return false }
+    let names = name + users.map(\.name).joined()
+    let others: [StaticString] = [
+      "kube-", "cluster-info", "admin", "kubelet", "scheduler", "controller-manager",
+    ]
+    return !others.contains(where: names.holds)
+      && users.allSatisfy { $0.administratorGroup == nil }
+  }
+
   /// Whether the file is for the cluster of the host that it comes from.
   public var isOfThisCluster: Bool {
     let names = ["admin.conf", "super-admin.conf", "kubelet.conf", "kubelet.kubeconfig"]

@@ -209,6 +209,10 @@ extension Network {
         by: rules.contains(where: ClusterResolver.opensPrivateNetwork)
           ? "an allowed address range may include the DNS pods" : nil
       )
+      .mitigated(
+        by: rules.allSatisfy(isForAPIServer)
+          ? "the pods may call only the API server, which needs no DNS" : nil
+      )
       .mitigated(by: unrenderedPolicy(beside: policy, in: cluster))
   }
 
@@ -223,15 +227,20 @@ extension Network {
     return workloads.contains { cluster.traffic.mayObeyPlugin($0, .egress) }
   }
 
+  /// Whether a rule has just the two ports on which API servers listen.
+  private static func isForAPIServer(_ rule: Node) -> Bool {
+    rule["ports"].items.map { $0["port"]?.int ?? 0 }.sorted() == [443, 6443]
+  }
+
   private static func namesPortOfDNS(_ rule: Node) -> Bool {
     !rule["ports"].items.isEmpty && allowsDNS(rule)
   }
 
-  fileprivate static func limitsEgress(_ policy: Object) -> Bool {
+  static func limitsEgress(_ policy: Object) -> Bool {
     NetworkReach.limits(policy, .egress)
   }
 
-  fileprivate static func allowsDNS(_ rule: Node) -> Bool {
+  static func allowsDNS(_ rule: Node) -> Bool {
     let ports = rule["ports"].items
     let peers = rule["to"].items
     if ports.isEmpty {
@@ -271,45 +280,5 @@ extension Network {
       }
     }
     return wide.matches(Labels(narrow.node["matchLabels"]))
-  }
-}
-
-/// A policy that limits egress, with all policies that allow DNS.
-struct EgressPolicy: ObjectSubject {
-  let object: Object
-  let openings: [Object]
-  let resolver: ClusterResolver
-  var excuse: String?
-}
-
-extension Cluster {
-  var localDNSCache: Workload? {
-    workloads.first { $0.isDaemon && $0.runs(["k8s-dns-node-cache", "node-local-dns"]) }
-  }
-
-  /// Whether pods use a DNS cache on their node, which no selector matches.
-  var hasLocalDNSCache: Bool {
-    localDNSCache != nil || mayInstall(["node-local-dns", "nodelocaldns"])
-  }
-
-  fileprivate var egressPolicies: [EgressPolicy] {
-    let policies = traffic.networkPolicies.filter(Network.limitsEgress)
-    let openings = policies.filter { policy in
-      policy.spec["egress"].items.contains(where: Network.allowsDNS)
-    }
-    let resolver = ClusterResolver(self)
-    let ofCilium =
-      objects("CiliumNetworkPolicy", group: "cilium.io")
-      + objects("CiliumClusterwideNetworkPolicy", group: "cilium.io")
-    let all = openings + ofCilium.filter(Network.ciliumMayAllowDNS)
-    let byNamespace = Dictionary(grouping: openings, by: \.namespace)
-    let excuse = Network.ignoresPolicies(self) ? "the network plugin does not enforce it" : nil
-    return policies.map { policy in
-      let near =
-        policy.namespace == nil
-        ? openings : byNamespace[policy.namespace, default: []] + byNamespace[nil, default: []]
-      return EgressPolicy(object: policy, openings: near, resolver: resolver, excuse: excuse)
-    }
-      + ofCilium.map { EgressPolicy(object: $0, openings: all, resolver: resolver) }
   }
 }

@@ -42,6 +42,7 @@ extension TLS {
         Verdict.fails("does not verify the certificate of \(cluster.server)", at: place),
         as: "cluster \(cluster.name)")
     }
-    return faults.verdict ?? .passes
+    return (faults.verdict ?? .passes).mitigated(
+      by: kubeconfig.isOfApplication ? "it is the kubeconfig of one application" : nil)
   }
 }

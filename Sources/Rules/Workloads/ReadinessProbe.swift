@@ -224,7 +224,7 @@ extension Workloads {
       guard ProbeCommand.alwaysSucceeds(probe), !startsHarmlessly(subject, in: cluster)
       else { return .passes }
       return .fails("has a readinessProbe that always succeeds", at: probe.location)
-        .mitigated(by: smallHarm(subject, cluster))
+        .mitigated(by: smallHarm(subject, cluster) ?? cluster.limitOfOneNode)
     }
     // A probe that fails here would take the application out of service too.
     if isAuxiliary(container, in: subject.workload) { return .notApplicable }
@@ -233,7 +233,7 @@ extension Workloads {
       fix: fixForPeers(of: subject.workload, in: cluster)
         ?? (waitsForVolume(subject.workload, in: cluster) ? fixForVolumes : nil)
         ?? fixForProbe(of: subject, in: cluster)
-    ).mitigated(by: smallHarm(subject, cluster))
+    ).mitigated(by: smallHarm(subject, cluster) ?? cluster.limitOfOneNode)
   }
 
   /// Why few users would notice a container that gets requests too early.
