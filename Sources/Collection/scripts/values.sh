@@ -43,7 +43,8 @@ value_functions='
       value ~ /^(to[-_. ]?(replace|be[-_. ]?(replaced|filled|added))|(smtp|[eg]?mail)[-_]pass(word)?)$|^xxxxxxxx-xxxx-|csrftoken$/ ||
       value ~ /^([[]redacted[]]?|otherpass|radiusclientsecret|%p|(removed_default|(thisis)?notareal|not-a-real).*)$/ ||
       value ~ /^(os[.](environ|getenv)|process[.]env|env([.:]|\/)|projects\/|ref[+]|%%env_|enc[[(]|[{]cipher[}])./ ||
-      value ~ /^(~?vault|bao|urn:k8s:secret|encrypted|gcp:secretmanager|file|secret|k8s|arn|ssm|base64[+]age):./
+      value ~ /^!secret[.]yaml/ ||
+      value ~ /^(~?vault|bao|env[Rr]ef|urn:k8s:secret|encrypted|gcp:secretmanager|file|secret|k8s|arn|ssm|base64[+]age):./
   }
 
   # Whether everybody knows the value. A test compares the lists with those of the audit.
@@ -60,7 +61,7 @@ value_functions='
     gsub(/4/, "a", value); gsub(/3/, "e", value); gsub(/0/, "o", value); gsub(/1/, "i", value)
     gsub(/[^a-z]/, "", value)
     gsub(/[^a-z]/, "", letters)
-    requests = "^(changeme|changeit|changethis|pleasechangeme|pleasechangethis|somesecretkey)$"
+    requests = "^(changeme|changeit|changethis|pleasechangeme|pleasechangethis|somesecretkey|thismustbechanged|notasecurekey)$"
     return letters ~ requests || value ~ requests || letters ~ /(change|changeme|changethis|changeit)inproduction$/
   }
 

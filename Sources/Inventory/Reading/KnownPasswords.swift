@@ -12,6 +12,7 @@ extension LiteralCredential {
   ]
   static let requestsForChange: [String] = [
     "changeme", "changeit", "changethis", "pleasechangeme", "pleasechangethis", "somesecretkey",
+    "thismustbechanged", "notasecurekey",
   ]
   static let requestsForProduction: [String] = ["change", "changeme", "changethis", "changeit"]
 

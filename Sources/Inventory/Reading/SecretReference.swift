@@ -1,9 +1,9 @@
 /// Words that name the place of a secret instead of the secret: a variable, a file, a store.
 enum SecretReference {
-  /// Of 1Password, Vault, OpenBao, vals, Traefik, Datadog, Spinnaker and Google Cloud.
+  /// Of 1Password, Vault, OpenBao, vals, Traefik, Datadog, Spinnaker, Google Cloud, HolmesGPT and Zigbee2MQTT.
   private static let stores: [StaticString] = [
     "op://", "vault:", "~vault:", "bao:", "ref+", "urn:k8s:secret:", "%%env_", "encrypted:",
-    "gcp:secretmanager:",
+    "gcp:secretmanager:", "envRef:", "!secret.yaml",
   ]
 
   /// Without regard to case. Those of variables are from LiteLLM, Python, Node.js and Vector.
