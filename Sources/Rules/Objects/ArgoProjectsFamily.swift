@@ -38,6 +38,8 @@ struct ProjectMember: Subject {
   let project: ArgoProject?
   /// The objects of the input that it deploys.
   let deployed: [Object]
+  /// Whether Applications with another repository or branch have the same files, so that only some get them.
+  let hasRivals: Bool
   /// Of `cluster`, `repository` and `kind`, those of which a project may permit more than it lists.
   let widened: Set<String>
 
@@ -54,13 +56,22 @@ extension Cluster {
     let files = inputs.deployment.filesOfApplications
     let byFile = Dictionary(grouping: files.isEmpty ? [] : objects, by: \.file.path)
     var projects: [String: ArgoProject] = [:]
+    var revisions: [String: Set<String>] = [:]
+    for application in applications {
+      let source: Node? = application.argoSources.first { $0["path"] != nil }
+      let revision = "\(source["repoURL"]?.text ?? "") \(source["targetRevision"]?.text ?? "")"
+      for path in files[DeploymentNotes.key(of: application)] ?? [] {
+        revisions[path, default: []].insert(revision)
+      }
+    }
     return applications.map { application in
       let name: String = application.spec["project"]?.text ?? "default"
       if projects[name] == nil { projects[name] = ArgoProject(objects("AppProject", named: name)) }
       let paths = files[DeploymentNotes.key(of: application)] ?? []
       return ProjectMember(
         application: application, project: projects[name],
-        deployed: paths.sorted().flatMap { byFile[$0] ?? [] }, widened: widened)
+        deployed: paths.sorted().flatMap { byFile[$0] ?? [] },
+        hasRivals: paths.contains { revisions[$0]?.count != 1 }, widened: widened)
     }
   }
 

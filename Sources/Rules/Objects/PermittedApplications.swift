@@ -117,7 +117,8 @@ extension Objects {
     let showsAll = cluster.isWhole && cluster.shows("Secret")
     var faults = Faults()
     if !project.plainDestinations.contains(ArgoProject.key(of: spec["destination"])),
-      let (part, node) = refusedPart(of: spec["destination"], by: destinations)
+      let (part, node) = refusedPart(
+        of: spec["destination"], in: spec["destination"]["namespace"], by: destinations)
     {
       if destinations.isEmpty { return unknown }
       let failure = Verdict.fails(
@@ -129,6 +130,8 @@ extension Objects {
         .mitigated(
           by: showsAll || part == "namespace" ? nil : "a Secret may add the cluster to the project")
       faults.add(member.widened.contains("cluster") ? unknown : failure, as: part)
+    } else if !destinations.isEmpty, let failure = strayObject(of: member, project) {
+      faults.add(member.widened.contains("cluster") ? unknown : failure, as: "object namespace")
     }
     for source in member.application.argoSources {
       guard let node = source["repoURL"].given, let text = node.text else { continue }
@@ -155,6 +158,35 @@ extension Objects {
     return faults.verdict ?? .passes
   }
 
+  /// Argo CD also checks the namespace of each object (the permission validator in `controller/sync.go`).
+  private static func strayObject(of member: ProjectMember, _ project: ArgoProject) -> Verdict? {
+    let application = member.application
+    guard application.spec["project"] != nil, !member.hasRivals,
+      application.argoSources.allSatisfy({ $0["plugin"] == nil && $0["kustomize"] == nil })
+    else { return nil }
+    var seen: Set<String> = []
+    // Only its definition tells whether a custom kind has a namespace.
+    for object in member.deployed where !object.isCustomResource && !object.isClusterScoped {
+      guard let node = object.metadata["namespace"].given, let name = node.text,
+        object.annotations["argocd.argoproj.io/hook"] != "Skip", seen.insert(name).inserted,
+        refusedPart(of: application.spec["destination"], in: node, by: project.destinations) != nil,
+        // Another Application may build the same folder for its own namespace.
+        !node.location.outermost.file.bytes.holds("argoproj.io/v1"),
+        !object.file.bytes.holds("+argocd:skip-file-rendering")
+      else { continue }
+      return Verdict.fails(
+        "deploys \(object.kind) \(object.name) to namespace \(name), which AppProject \(project.object.name) does not permit",
+        at: node.location,
+        related: [Related("the permitted destinations", at: project.place(of: "destinations"))],
+        fix: """
+          A namespace in a manifest or kustomization overrides the Application's destination. If it is \
+          a mistake, change it for this Application only. Otherwise, add it to the AppProject.
+          """
+      ).relying(on: project.destinations)
+    }
+    return nil
+  }
+
   private static func fixForNamespace(besides destinations: [Node]) -> Fix? {
     let names = Set(destinations.compactMap { $0["namespace"]?.text }).sorted()
     if names.isEmpty || names.count > 8 || names.contains(where: { $0.hasPrefix("!") }) {
@@ -167,7 +199,9 @@ extension Objects {
 
   /// The field of a destination that the entries of a project are sure to refuse
   /// (`isDestinationMatched` in Argo CD's `app_project_types.go`).
-  private static func refusedPart(of destination: Node?, by entries: [Node]) -> (String, Node)? {
+  private static func refusedPart(of destination: Node?, in namespace: Node?, by entries: [Node])
+    -> (String, Node)?
+  {
     let server = destination["server"].given
     var ofCluster = entries
     if let server, let url = server.text {
@@ -182,7 +216,7 @@ extension Objects {
       }
       if ofCluster.isEmpty { return ("cluster", cluster) }
     }
-    guard let node = destination["namespace"].given, let namespace = node.text else { return nil }
+    guard let node = namespace.given, let namespace = node.text else { return nil }
     var isPermitted = false
     for entry in ofCluster {
       let pattern: String = entry["namespace"]?.text ?? ""
