@@ -56,7 +56,7 @@ extension Deployment {
       return path.hasSuffix("ml") && !path.holds("/.github/")
         && !path.lastPiece("/").holds("values")
         && (TreePath.folders(above: path).contains(where: folders.contains)
-          || ["images:", "patches:"].contains(where: file.bytes.holds)
+          || ["images:", "patches:", " count:"].contains(where: file.bytes.holds)
             && GitOpsObject.mayStand(in: file))
     }
   }

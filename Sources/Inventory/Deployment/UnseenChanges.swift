@@ -1,10 +1,39 @@
 import Text
+public import YAML
 
 // The objects of charts and remote resources are not built, so patches for them are only searched.
 extension DeploymentNotes {
   /// Whether a kustomization, patch or Application has the kind and the name of such an object.
   public func mayPatch(_ kind: StaticString, _ name: StaticString) -> Bool {
     possiblePatches.contains { $0.bytes.holds(name) && $0.bytes.holds(kind) }
+  }
+
+  /// The counts that kustomizations give such a Deployment in `replicas`; nil if a patch may set the number
+  /// or the kind.
+  public func replicas(ofRemote name: StaticString) -> [Node]? {
+    let hasTargets = possiblePatches.contains {
+      $0.bytes.holds("target:") && $0.bytes.holds("patches:")
+    }
+    var mayBeSet = false
+    var counts: [Node] = []
+    for file in possiblePatches {
+      // A patch with a target need not name the Deployment.
+      if file.bytes.holds("spec/replicas") || file.bytes.holds(" /kind") { return nil }
+      guard file.bytes.holds(name) else {
+        // Unlike a manifest, such a patch has no selector.
+        if file.bytes.holds("replicas:"), !file.bytes.holds("selector:"), hasTargets {
+          mayBeSet = true
+        }
+        continue
+      }
+      if file.bytes.holds("$patch") { return nil }
+      let entries = Stream(reading: file).documents.flatMap { $0["replicas"].items }
+      let own = entries.filter { $0["name"]?.text == name.description }.compactMap { $0["count"] }
+      if own.isEmpty, file.bytes.holds("replicas:") || file.bytes.holds("target:") { return nil }
+      counts += own
+    }
+    // kustomize applies `replicas` after the patches.
+    return counts.isEmpty && mayBeSet ? nil : counts
   }
 
   /// Whether one of them may replace an image, given without registry and tag. The file at `path` has

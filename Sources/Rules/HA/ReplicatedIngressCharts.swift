@@ -6,7 +6,7 @@ import YAML
 extension HA {
   static let replicatedIngressCharts = Rule(
     "ha/replicated-ingress-charts",
-    title: "Ingress controller Helm releases and EnvoyProxy objects specify two replicas",
+    title: "Ingress controllers from charts, remote bases and operators have two replicas",
     problem: "Ingress controller with one replica",
     severity: .high,
     why: """
@@ -158,7 +158,8 @@ extension HA {
     judging: ingressInstallations
   ) { installation, cluster in
     guard let release = installation.release else {
-      return replication(ofProxy: installation.object, in: cluster)
+      return installation.apiObject.map { replication(ofProxy: $0, in: cluster) }
+        ?? replication(ofRemoteAt: installation.location, in: cluster)
     }
     // `values.yaml` of kubernetes/ingress-nginx and of traefik/traefik-helm-chart.
     let isTraefik = release.chart == "traefik"
@@ -197,68 +198,21 @@ extension HA {
         ? SideRole.forStaff.reason : cluster.limitOfOneNode)
   }
 
-  /// What says how many pods an ingress controller has: a release, or else an EnvoyProxy.
-  private struct IngressInstallation: ObjectSubject {
-    let object: Object
-    let release: ChartRelease?
+  /// What says how many pods an ingress controller has: a release, an EnvoyProxy or a remote base.
+  private struct IngressInstallation: Subject {
+    let location: Location
+    var apiObject: Object?
+    var release: ChartRelease?
 
-    var location: Location { release?.location ?? object.location }
+    var title: String { apiObject?.title ?? "remote base ingress-nginx" }
   }
 
   private static func ingressInstallations(_ cluster: Cluster) -> [IngressInstallation] {
-    ingressReleases(cluster).map { IngressInstallation(object: $0.object, release: $0) }
-      + envoyProxies(cluster).map { IngressInstallation(object: $0, release: nil) }
-  }
-
-  /// Those that a Gateway or its class uses. Where their pods are in the input, other rules judge these.
-  private static func envoyProxies(_ cluster: Cluster) -> [Object] {
-    let proxies = cluster.objects("EnvoyProxy", group: "gateway.envoyproxy.io")
-    if proxies.isEmpty { return [] }
-    let showsPods = cluster.workloads.contains {
-      $0.template.labels["app.kubernetes.io/managed-by"] == "envoy-gateway"
+    var all = ingressReleases(cluster).map {
+      IngressInstallation(location: $0.location, apiObject: $0.object, release: $0)
     }
-    if showsPods { return [] }
-    var used: Set<String> = []
-    func use(_ parameters: Node?, beside user: Object) {
-      guard let name = parameters["name"]?.text else { return }
-      used.insert(name)
-      used.insert("\(parameters["namespace"]?.text ?? user.namespace ?? "")/\(name)")
-    }
-    // By the name of a class, whether one of its Gateways has no settings of its own.
-    var isInherited: [String: Bool] = [:]
-    for gateway in cluster.objects("Gateway") {
-      let own = gateway.spec["infrastructure"]["parametersRef"]
-      use(own, beside: gateway)
-      let name: String = gateway.spec["gatewayClassName"]?.text ?? ""
-      isInherited[name] = isInherited[name] == true || own == nil
-    }
-    for one in cluster.objects("GatewayClass") where isInherited[one.name] != false {
-      use(one.spec["parametersRef"], beside: one)
-    }
-    return proxies.filter { proxy in
-      guard let namespace = proxy.namespace else { return used.contains(proxy.name) }
-      return used.contains("\(namespace)/\(proxy.name)") || used.contains("/\(proxy.name)")
-    }
-  }
-
-  /// Only a written number counts: the settings of the class or an autoscaler may supply a missing one.
-  private static func replication(ofProxy proxy: Object, in cluster: Cluster) -> Verdict {
-    let pods = proxy.spec["provider"]["kubernetes"]
-    if pods["envoyDaemonSet"].given != nil { return .passes }
-    let isScaled = pods["envoyHpa"].given != nil
-    let (part, field) = isScaled ? ("envoyHpa", "minReplicas") : ("envoyDeployment", "replicas")
-    guard let written = pods[part][field], let count = written.int, count > 0 else {
-      return .notApplicable
-    }
-    if count > 1 { return .passes }
-    if Workloads.isMeantToBeAlone(written) || cluster.isForDevelopment(proxy) {
-      return .notApplicable
-    }
-    let verb = isScaled ? "can run" : "runs"
-    return .fails(
-      "\(verb) only one proxy for its Gateways (\(part).\(field) is 1)", at: written.location,
-      fix: Fix("Set \(part).\(field) to 2 or more, and spread the pods over nodes.")
-    ).mitigated(by: cluster.limitOfOneNode)
+    all += envoyProxies(cluster).map { IngressInstallation(location: $0.location, apiObject: $0) }
+    return all + remoteControllers(cluster).prefix(1).map { IngressInstallation(location: $0) }
   }
 
   /// Whether the controller has no address outside the cluster, and all Ingresses with a host or a class
