@@ -198,6 +198,7 @@ items:
       - input/valid-durations
       - input/nested-values
       - input/valid-chart-values
+      - input/used-chart-values
       - input/known-sync-options
       - input/known-hooks
       - input/known-finalizers

@@ -171,7 +171,9 @@ import YAML
   ])
   func settingsOfTerraformWin(_ setting: String) throws {
     let text = Self.terraform("values = [\"${file(\"values.yaml\")}\"]\n  " + setting)
-    #expect(try #require(releases(("db/a.tf", text)).first).values["size"].node.isUnknown)
+    #expect(try #require(releases(("db/a.tf", text)).first).values["size"].node?.int == 3)
+    let open = text.replacing("value = 3", with: "value = var.size")
+    #expect(try #require(releases(("db/a.tf", open)).first).values["size"].node.isUnknown)
   }
 
   @Test(arguments: [

@@ -101,6 +101,9 @@ public struct Advice: Sendable {
       return
         "The provider undoes changes to this object, so use the settings that it offers for this add-on."
     }
+    if let key = keyOfDependency(in: judgement, rule, cluster) {
+      return "In this chart, nest the values under the key \(key)."
+    }
     // docs.k3s.io/installation/packaged-components
     if let object = judgement.object, object.namespace == "kube-system", object.template != nil,
       ["coredns", "metrics-server", "local-path-provisioner"].contains(object.name),
@@ -119,6 +122,21 @@ public struct Advice: Sendable {
     else { return nil }
     return
       "An existing \(object.kind) cannot be changed, and a new one runs again, so make this change when it is replaced anyway."
+  }
+
+  /// The key for the values of the chart's dependency that a fix changes; nil if it changes none.
+  private static func keyOfDependency(in judgement: Judgement, _ rule: Rule, _ cluster: Cluster)
+    -> String?
+  {
+    let place = judgement.failure?.related.first { $0.location.path.hasSuffix("Chart.yaml") }?
+      .location
+    guard place != nil || judgement.object?.group == "helm.sh" else { return nil }
+    let text = (judgement.failure?.fix ?? rule.fix).text
+    guard text.holds("value") || place == nil && (text.holds("Set ") || text.holds(" set ")) else {
+      return nil
+    }
+    return cluster.releases.first { $0.object === judgement.object || $0.location == place }?
+      .origin?.key
   }
 
   /// A flag has no effect in the file with the environment of etcd.

@@ -4,11 +4,19 @@ import Text
 import YAML
 
 extension ChartRelease {
+  /// The chart of the input that a release stands for, as a whole or with one of its dependencies.
+  public final class Origin: Sendable {
+    public let chart: LocalChart
+    /// The name or alias under which the dependency has its values; nil for the chart itself.
+    public let key: String?
+
+    init(_ chart: LocalChart, key: String?) { (self.chart, self.key) = (chart, key) }
+  }
+
   /// What a chart in the inputs only brings along, as GitOps repositories do to set its values:
-  /// the `dependencies` of `Chart.yaml`, with what `values.yaml` beside it says of each.
-  static func dependencies(in files: [SourceFile], with deployed: DeployedValues) -> [ChartRelease]
-  {
-    let charts = topCharts(in: files).filter { $0.chart.bytes.holds("dependencies:") }
+  /// the `dependencies` of `Chart.yaml`, with what its values say of each.
+  static func dependencies(of all: [LocalChart], among files: [SourceFile]) -> [ChartRelease] {
+    let charts = all.filter { $0.definition["dependencies"] != nil }
     if charts.isEmpty { return [] }
     // Files such as `values-prod.yaml` may replace the images.
     let replaced = Set(
@@ -28,74 +36,57 @@ extension ChartRelease {
         near[file.path.folder.folder, default: []].insert(entry.key)
       }
     }
-    return charts.flatMap { file, values in
-      let folder = file.path.folder
-      return dependencies(of: file, values: values, deployed: deployed.values(for: file)) { name in
-        replaced.contains(TreePath.parent(file.path))
-          || [folder, folder.folder].contains { near[$0]?.contains(name) == true }
+    return charts.flatMap { chart in
+      let path = chart.definition.location.path
+      return dependencies(of: chart) { name in
+        replaced.contains(TreePath.parent(path))
+          || [path.folder, path.folder.folder].contains { near[$0]?.contains(name) == true }
       }
     }
   }
 
-  /// The charts in the inputs with their `values.yaml`, unless one of the releases has read that file.
-  static func defaults(
-    in files: [SourceFile], besides releases: [ChartRelease], with deployed: DeployedValues
-  ) -> [ChartRelease] {
+  /// The charts with their files of values, unless one of the releases has read `values.yaml`.
+  static func defaults(of charts: [LocalChart], besides releases: [ChartRelease]) -> [ChartRelease]
+  {
     let read = Set(releases.flatMap(\.documents).map(\.location.path))
-    return topCharts(in: files).compactMap { file, values in
-      guard let values, !read.contains(values.path),
-        let name = Stream(reading: file).documents.first?["name"], let text = name.text,
+    return charts.compactMap { chart in
+      guard let values = chart.valueFiles.first, !read.contains(values.location.path),
+        let name = chart.definition["name"], let text = name.text,
         let object = standIn("Chart", of: "helm.sh/v2", named: text, at: name.location)
       else { return nil }
       return ChartRelease(
         object: object, chart: text, repository: nil, version: nil, choosesVersion: false,
-        documents: Redaction.cleanedValues(values).documents + deployed.values(for: file),
-        hasOtherValues: true,
-        hasUnknownValues: true, location: name.location)
+        documents: chart.valueFiles,
+        hasOtherValues: !chart.showsAllValues || chart.installation?.inline.isEmpty == false,
+        hasUnknownValues: true, location: name.location, origin: Origin(chart, key: nil))
     }
   }
 
-  /// Each `Chart.yaml` with its `values.yaml`, but for subcharts such as `shop/charts/db`.
-  private static func topCharts(in files: [SourceFile]) -> [(
-    chart: SourceFile, values: SourceFile?
-  )] {
-    let all = files.filter { $0.path.hasSuffix("Chart.yaml") }
-    if all.isEmpty { return [] }
-    let paths = Set(all.map { $0.path.pieces("/") })
-    var values: [String: SourceFile] = [:]
-    for file in files where file.path.hasSuffix("values.yaml") { values[file.path] = file }
-    return all.compactMap { file in
-      let parts = file.path.pieces("/")
-      let parent: [Substring] = Array(parts.dropLast(3)) + ["Chart.yaml"]
-      if parts.dropLast(2).last == "charts", paths.contains(parent) { return nil }
-      return (file, values[file.path.dropLast(10) + "values.yaml"])
-    }
-  }
-
-  private static func dependencies(
-    of file: SourceFile, values: SourceFile?, deployed: [Node], isReplaced: (String) -> Bool
-  )
+  private static func dependencies(of chart: LocalChart, isReplaced: (String) -> Bool)
     -> [ChartRelease]
   {
-    guard let chart = Stream(reading: file).documents.first, let title = chart["name"]?.text else {
-      return []
-    }
-    let defaults = values.flatMap { Redaction.cleanedValues($0).documents.first }
-    let values = (defaults.map { [$0] } ?? []) + deployed
-    return chart["dependencies"].items.compactMap { item in
+    guard let title = chart.definition["name"]?.text else { return [] }
+    let values = chart.allValues
+    return chart.definition["dependencies"].items.compactMap { item in
       guard let name = item["name"], let text = name.text,
         item["repository"]?.text?.hasPrefix("file:") != true,
         isOn(item["condition"], values),
         let object = standIn("Chart", of: "helm.sh/v2", named: title, at: name.location)
       else { return nil }
-      let own = values.compactMap { $0[item["alias"]?.text ?? text] }
+      let key = item["alias"]?.text ?? text
+      // An unpacked copy may have other defaults than the published chart.
+      let isKnown =
+        chart.showsAllValues && item["repository"].given != nil && item["tags"] == nil
+        && !chart.subcharts.contains(text)
+        // An empty key in a later file removes the earlier values.
+        && !values.dropFirst().contains { $0[key]?.isNull == true }
       return ChartRelease(
         object: object, chart: text, repository: item["repository"]?.text,
         version: item["version"], choosesVersion: false,
-        documents: own, hasOtherValues: false,
-        hasUnknownValues: isReplaced(item["alias"]?.text ?? text)
+        documents: values.compactMap { $0[key] }, hasOtherValues: !isKnown,
+        hasUnknownValues: !isKnown && isReplaced(key)
           || values.contains { $0["global"]["imageRegistry"].given != nil },
-        location: name.location)
+        location: name.location, origin: Origin(chart, key: key))
     }
   }
 
@@ -103,8 +94,7 @@ extension ChartRelease {
   private static func isOn(_ condition: Node?, _ values: [Node]) -> Bool {
     for path in (condition?.text ?? "").pieces(",") {
       for document in values.reversed() {
-        let node = path.pieces(".").reduce(Optional(document)) { $0[String($1)] }
-        if let decision = node?.bool { return decision }
+        if let decision = document.at(String(path))?.bool { return decision }
       }
     }
     return true
@@ -125,7 +115,15 @@ extension ChartRelease {
     return Stream(reading: source).documents.first.flatMap { Object($0, in: source) }
   }
 
-  /// Whether it stands for a `Chart.yaml` or one of its dependencies, and not for an installation: the
-  /// values are only defaults, and `Chart.lock` may fix the version.
-  public var isOfChartFile: Bool { object.group == "helm.sh" }
+  /// Whether it stands for a `Chart.yaml` or one of its dependencies. Unless it `showsAllValues`, these are
+  /// only defaults. `Chart.lock` may fix the version.
+  public var isOfChartFile: Bool { origin != nil }
+
+  /// How Argo CD installs the `Chart.yaml` that it stands for.
+  public var installation: ChartInstallation? { origin?.chart.installation }
+
+  /// The values under `global`; those of a parent chart win (Helm, "Subcharts and Global Values").
+  public var global: ChartValues {
+    ChartValues(documents: documents + (origin?.chart.allValues ?? []))["global"]
+  }
 }

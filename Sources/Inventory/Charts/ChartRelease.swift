@@ -26,6 +26,8 @@ public struct ChartRelease: Sendable {
   public let location: Location
   /// Whether a file of values that `valuesInline` wins over could not be read.
   var lacksValuesFile = false
+  /// nil unless it stands for a chart in the input.
+  public var origin: Origin?
   private let parts = Once<[ChartValues]>()
 
   /// What the release sets in the end.
@@ -37,7 +39,7 @@ public struct ChartRelease: Sendable {
   /// Whether nothing but `values` and the chart's defaults decide what is installed. In k3s, a
   /// HelmChartConfig can change a release.
   public var showsAllValues: Bool {
-    !hasOtherValues && !isOfChartFile && object.spec["postRenderers"].items.isEmpty
+    !hasOtherValues && object.spec["postRenderers"].items.isEmpty
       && !object.spec["postRenderers"].isUnknown
       && object.group != "helm.cattle.io"
       && documents.allSatisfy { $0.isMapping || $0.isNull } && object.spec["templatePatch"] == nil
@@ -133,8 +135,10 @@ public struct ChartRelease: Sendable {
   /// Whether a value of one of the names may replace an image or switch off a part of the chart.
   static func mayDecide(_ names: [String]) -> Bool {
     names.contains { name in
-      ["image", "tag", "registry", "repository", "admissionwebhooks"].contains(
-        where: name.lowercased().holds)
+      let name = name.lowercased()
+      return ["image", "tag", "registry", "repository", "admissionwebhooks"].contains(
+        where: name.holds)
+        && !["annotations.", "labels.", "nodeselector.", "tolerations"].contains(where: name.holds)
     }
   }
 

@@ -45,7 +45,9 @@ extension HelmInstallation {
   }
 
   /// https://registry.terraform.io/providers/hashicorp/helm/latest/docs/resources/release
-  init?(_ block: TerraformBlock, values read: (Substring) -> Node?) {
+  ///
+  /// In a module that `isDoubtful`, only a file of values makes it worth judging.
+  init?(_ block: TerraformBlock, isDoubtful: Bool, values read: (Substring) -> Node?) {
     guard block.isRelease, let chart = block.values["chart"] else { return nil }
     func literal(_ name: Substring) -> Substring? {
       guard let value = block.values[name] else { return nil }
@@ -57,31 +59,54 @@ extension HelmInstallation {
       reference: chart.text, place: (block.values["version"] ?? chart).location,
       name: literal("name"), namespace: literal("namespace"), repository: literal("repository"),
       version: literal("version"))
-    // It may be switched off.
-    if block.values["count"] != nil || block.values["for_each"] != nil { return }
+    if block.isConditional { return }
     let code = String(decoding: block.code, as: UTF8.self).replacing(" ", with: "")
-    values = Self.items(ofListAfter: "\nvalues=", in: code).prefix(32).map { item in
+    let list = code.pieces(around: "\nvalues=").dropFirst().first ?? "[]"
+    values = Self.items(ofList: list).prefix(32).map { item in
       let call = item.drop { "\"${".contains($0) }
       guard call.hasPrefix("file(\"") || call.hasPrefix("templatefile(\"") else { return nil }
       return call.pieces("\"").dropFirst().first.flatMap(read)
+    }
+    // Without files, the chart's defaults and `set` decide, unless Terraform leaves the release alone.
+    if values.isEmpty, source != nil, !isDoubtful,
+      !code.pieces("\n").contains(where: {
+        $0.hasPrefix("namespace=kubernetes_") && EnvironmentRank(String($0)) > .unknown
+      }),
+
+      block.ignored.isDisjoint(with: ["all", "version", "values", "set"]),
+      !code.holds("postrender"), block.values["reuse_values"] == nil
+    {
+      values = [node("{}")]
     }
     for rest in code.pieces(around: "\nset").dropFirst() {
       let names = rest.pieces(atAnyOf: "\n,{}").filter { $0.hasPrefix("name=") }.map {
         $0.dropFirst(5)
       }
-      settings += names.map { $0.dropFirst().dropLast() }
+      // Braces in a value hide where its block ends.
+      let pairs = rest.pieces("{").compactMap(Self.setting)
+      settings += pairs.count == names.count ? pairs : names.map { $0.dropFirst().dropLast() }
       let start = rest.drop { $0.isLetter || $0 == "_" }
       let isLiteral =
         (start.hasPrefix("{") || start.hasPrefix("=[")) && names.allSatisfy { $0.hasPrefix("\"") }
         && !["\"name\"", "name:"].contains(where: rest.holds)
+        && (start.hasPrefix("{")
+          || Self.items(ofList: start.dropFirst()).allSatisfy { $0.hasPrefix("{") })
       if names.isEmpty || !isLiteral { values.append(nil) }
     }
     if code.holds("\ndynamic\"set") { values.append(nil) }
   }
 
+  /// `a.b=2` for the attributes `name="a.b"` and `value="2"`.
+  private static func setting(in block: Substring) -> Substring? {
+    let attributes = block.prefix { $0 != "}" }.pieces(atAnyOf: "\n,")
+    guard let name = attributes.first(where: { $0.hasPrefix("name=") }) else { return nil }
+    let value = attributes.first { $0.hasPrefix("value=") } ?? ""
+    return (name.dropFirst("name=".count) + value.dropFirst("value".count)).filter { $0 != "\"" }[
+      ...]
+  }
+
   /// The items of a list in HCL without spaces; one empty item for another expression.
-  private static func items(ofListAfter start: String, in code: String) -> [Substring] {
-    guard let list = code.pieces(around: start).dropFirst().first else { return [] }
+  private static func items(ofList list: Substring) -> [Substring] {
     guard list.hasPrefix("[") else { return [""] }
     var items = [""]
     var depth = 0

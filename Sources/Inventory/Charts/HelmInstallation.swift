@@ -5,6 +5,15 @@ import YAML
 extension ChartRelease {
   /// Whether it stands for a `HelmInstallation`.
   var isOfScript: Bool { object.group == "cli.helm.sh" }
+
+  /// Whether `--set` gives it a value that may be a credential. Such values are not kept.
+  public var hasUnreadCredential: Bool {
+    isOfScript
+      && activeParts.flatMap(\.entries).contains { key, value in
+        value.text == "${value}"
+          && !["tag", "type", "enabled"].contains(key)
+      }
+  }
 }
 
 /// A chart of another repository that a command, Terraform or a helmfile installs.
@@ -74,10 +83,18 @@ struct HelmInstallation {
       repository: Self.literal(source),
       version: Self.literal(version).flatMap { node("\"\($0)\"") }, choosesVersion: false,
       documents: known + changes.compactMap(\.self),
-      hasOtherValues: isPartial || changes.count < settings.count || changes.contains { $0 == nil },
+      hasOtherValues: isPartial || changes.count < settings.count || changes.contains { $0 == nil }
+        || settings.contains(where: Self.isUnknownSwitch),
       hasUnknownValues: isPartial
         || ChartRelease.mayDecide(settings.map { String($0.prefix { $0 != "=" }) }),
       location: object.location)
+  }
+
+  /// Whether a variable turns a part of the chart on or off.
+  private static func isUnknownSwitch(_ setting: Substring) -> Bool {
+    let halves = setting.lowercased().pieces("=")
+    return ["enabled", "disable"].contains(where: (halves.first ?? "").hasSuffix)
+      && !["true", "false"].contains(halves.last)
   }
 
   private static func literal(_ word: Substring?) -> String? {
@@ -88,15 +105,17 @@ struct HelmInstallation {
   /// become placeholders.
   private func document(for setting: Substring) -> Node? {
     let path = setting.prefix { $0 != "=" && $0 != "[" }
-    let keys = path.pieces(".")
-    guard String(path).isPlainWord, keys.count <= 16 else { return nil }
-    let value = setting.dropFirst(path.count + 1)
+    // A backslash, which HCL doubles, makes a dot a part of its key.
+    let keys: [String] = path.replacing("\\\\", with: "\\").replacing("\\.", with: "\n").pieces(".")
+      .map { String($0).replacing("\n", with: ".") }
+    guard keys.joined().isPlainWord, keys.count <= 16 else { return nil }
+    let value = setting.dropFirst(path.count + 1).lowercased()
     let isShown = value == "true" || value == "false" || value.count < 3 && Int(value) != nil
     return node(
-      keys.reversed().reduce(isShown ? String(value) : "\"${value}\"") { "{\"\($1)\": \($0)}" })
+      keys.reversed().reduce(isShown ? value : "\"${value}\"") { "{\"\($1)\": \($0)}" })
   }
 
-  private func node(_ text: String) -> Node? {
+  func node(_ text: String) -> Node? {
     Stream(reading: SourceFile(path: place.file.path, bytes: Array(text.utf8), enclosing: place))
       .documents.first
   }

@@ -63,7 +63,7 @@ struct KnownChart: Sendable {
       return !ignores(path, in: release) && !job.isOff
         && ["registry", "repository", "tag"].allSatisfy { job["image"][$0].node == nil }
     }
-    guard let unchanged, release.values[path: "global.image.registry"].node.given == nil
+    guard let unchanged, release.global[path: "image.registry"].node.given == nil
     else { return nil }
     let tag = version.minor < 3 ? "1.28.5" : version.minor == 3 ? "1.30.2" : "1.32.3"
     return ValueImage(

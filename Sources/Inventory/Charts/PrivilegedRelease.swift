@@ -221,6 +221,7 @@ public struct PrivilegedRelease: Sendable {
 extension ChartRelease {
   /// The namespace in which the chart is installed, if the object tells it.
   public var targetNamespace: String? {
+    if let installation { return installation.namespace }
     let spec = object.applicationSpec
     return (spec["targetNamespace"] ?? spec["destination"]["namespace"])?.text ?? object.namespace
   }

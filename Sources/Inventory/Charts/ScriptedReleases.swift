@@ -34,7 +34,10 @@ struct ScriptedReleases {
         let release = installation.reconciled(with: others.prefix(64))?.release
       {
         let key = "\(installation.identity) \(installation.namespace ?? "") \(paths)"
-        if seen.insert(key).inserted { releases.append(release) }
+        // Two resources in one file are two releases, even if variables hide their names.
+        if seen.insert(key).inserted || tool == .terraform && paths == [installation.place.path] {
+          releases.append(release)
+        }
       } else if tool.showsUse(of: installation) {
         unread.append((chart, installation.place))
       }
@@ -81,6 +84,14 @@ struct ScriptedReleases {
     -> [(Tool, HelmInstallation)]
   {
     let repositories = Once<[Substring: Substring]>()
+    let modules = Once<Set<String>>()
+    func isDoubtful(_ file: SourceFile) -> Bool {
+      modules.value {
+        TerraformModules.doubtful(among: found.allFiles ?? found.files) {
+          isForProduction($0, in: found)
+        }
+      }.contains(TerraformModules.folder(of: file))
+    }
     var all: [(Tool, HelmInstallation)] = []
     for file in found.files {
       guard let tool = Tool(of: file), isForProduction(file.path, in: found) else { continue }
@@ -94,7 +105,9 @@ struct ScriptedReleases {
             }
           }
         case .terraform:
-          TerraformBlock.all(in: file).compactMap { HelmInstallation($0, values: read) }
+          TerraformBlock.all(in: file).compactMap {
+            HelmInstallation($0, isDoubtful: isDoubtful(file), values: read)
+          }
         case .helmfile: HelmInstallation.ofHelmfile(file, values: read)
         case .ansible: HelmInstallation.ofPlaybook(file, values: read)
         }

@@ -14,20 +14,36 @@ final class ValueFiles {
     let path: String
     let file: SourceFile
     /// Many releases may name one file.
-    let values = Once<Node?>()
+    let values = Once<[Node]?>()
   }
 
   init(_ files: [SourceFile]) { self.files = files }
 
   /// The values in the file at a path, without their secrets.
-  func values(at path: String) -> Node? {
-    let whole = "/" + Fragment.joined("", path)
-    return values(in: candidates(path[...]).filter { $0.path == whole })
+  func values(at path: String) -> Node? { documents(in: candidates(at: path))?.first }
+
+  /// All documents of that file, which may be none; nil if it is missing, unreadable or encrypted.
+  func plainDocuments(at path: String) -> [Node]? {
+    documents(in: candidates(at: path)).flatMap { all in
+      all.allSatisfy(Self.arePlain) ? all : nil
+    }
   }
 
-  /// The same for a path from the root of a repository, which begins with a slash.
+  /// Whether Helm can use the values without decrypting them.
+  static func arePlain(_ values: Node) -> Bool {
+    values["sops"] == nil && (values.isMapping || values.isNull)
+  }
+
+  func hasFile(at path: String) -> Bool { !candidates(at: path).isEmpty }
+
+  /// The values at a path from the root of a repository, which begins with a slash.
   func values(endingIn path: Substring) -> Node? {
-    values(in: candidates(path).filter { $0.path.hasSuffix(path) })
+    documents(in: candidates(path).filter { $0.path.hasSuffix(path) })?.first
+  }
+
+  private func candidates(at path: String) -> [Candidate] {
+    let whole = "/" + Fragment.joined("", path)
+    return candidates(path[...]).filter { $0.path == whole }
   }
 
   private func candidates(_ path: Substring) -> [Candidate] {
@@ -39,7 +55,7 @@ final class ValueFiles {
     }[path.lastPiece("/"), default: []]
   }
 
-  private func values(in found: [Candidate]) -> Node? {
+  private func documents(in found: [Candidate]) -> [Node]? {
     guard found.count == 1, let only = found.first else { return nil }
     return only.values.value {
       let stream = Redaction.cleanedValues(only.file)
@@ -49,7 +65,7 @@ final class ValueFiles {
       {
         errors += Stream(reading: only.file).errors.prefix(1)
       }
-      return stream.errors.isEmpty ? stream.documents.first : nil
+      return stream.errors.isEmpty ? stream.documents : nil
     }
   }
 }

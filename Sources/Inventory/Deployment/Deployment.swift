@@ -29,6 +29,7 @@ final class Deployment {
     var found = FleetOverlays.applied(to: found)
     found.deployment.showsOnlyExamples = SetAside.isOfExamples(found.named)
     found.deployment.absentSubmodules = absentSubmodules(in: found)
+    found.allFiles = found.files
     found.speaksOfOneNode = NodeRemarks.sayOneNode(found.files)
     let releases = ReleaseFolders(found.files, named: found.named)
     let isPlain =
@@ -314,6 +315,5 @@ final class Deployment {
       && !TreePath.folders(above: path).contains {
         $0 != "/" && built.contains($0) || options.contains($0)
       }
-
   }
 }

@@ -266,7 +266,7 @@ extension TerraformBlock {
   }
 
   /// Whether it may create nothing.
-  fileprivate var isConditional: Bool {
+  var isConditional: Bool {
     values["count"].map { $0.text != "1" } ?? false || values["for_each"] != nil
       || values["create"].map { $0.text != "true" } ?? false
   }

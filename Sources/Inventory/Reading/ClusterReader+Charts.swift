@@ -47,9 +47,9 @@ extension ClusterReader {
     draft.inputs.deployment.missing += LocalCharts.withWorkloadsFirst(charts, in: found.files)
     draft.inputs.deployment.missing += scripted.missing
     draft.chartFiles = charts.filter { $0.kind == .localChart }.map(\.place.file)
-    let deployed = DeployedValues(draft.objects, values)
+    let local = LocalChart.all(in: found, draft.objects, values)
     draft.chartDefaults = ChartRelease.defaults(
-      in: found.files, besides: draft.releases + draft.kustomizedCharts, with: deployed)
-    draft.releases += ChartRelease.dependencies(in: found.files, with: deployed)
+      of: local, besides: draft.releases + draft.kustomizedCharts)
+    draft.releases += ChartRelease.dependencies(of: local, among: found.files)
   }
 }

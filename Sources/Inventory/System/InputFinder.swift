@@ -4,6 +4,8 @@ import YAML
 /// The files in the paths that the user gave.
 public struct FoundInputs: Sendable {
   public var files: [SourceFile] = []
+  /// The files before those that do not run in this cluster were taken out; nil until then.
+  var allFiles: [SourceFile]?
   /// Files that evidence records refer to. They are not inputs.
   public var attachments: [SourceFile] = []
   /// What was skipped, with the reason: links, devices, folders that cannot be listed.

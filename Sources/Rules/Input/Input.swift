@@ -13,7 +13,8 @@ enum Input: Area {
     separatedDocuments, knownAddOnFields, buildableProduction, decryptedSecrets,
     substitutedVariables, validApplications, acyclicDependencies, knownSyncOptions, knownFinalizers,
     validCharts, knownTalosFields, knownInstallerFields,
-    earlierDefinitions, installedFluxControllers, nestedValues, validChartValues, knownMetadataKeys,
+    earlierDefinitions, installedFluxControllers, nestedValues, usedChartValues, validChartValues,
+    knownMetadataKeys,
     validDurations, serverSideApply, knownHooks, allowedValues,
   ]
 }

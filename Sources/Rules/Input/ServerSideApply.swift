@@ -109,8 +109,14 @@ private struct ChartWithLargeDefinition {
 extension Cluster {
   fileprivate var largeDefinitions: [LargeDefinition] {
     var found: [LargeDefinition] = []
-    for release in releases where release.object.group == "argoproj.io" {
-      if let large = Self.largeDefinition(of: release) { found.append(large) }
+    for release in releases {
+      let own = release.object.argoSources.filter { $0["chart"]?.location == release.location }
+      for (application, source) in release.installation?.users ?? own.map({ (release.object, $0) })
+      {
+        if let large = Self.largeDefinition(of: release, from: source, in: application) {
+          found.append(large)
+        }
+      }
     }
     if inputs.deployment.filesOfApplications.isEmpty { return found }
     let definitions = objects("CustomResourceDefinition").filter { !$0.isFromCluster }
@@ -134,8 +140,9 @@ extension Cluster {
     return found
   }
 
-  private static func largeDefinition(of release: ChartRelease) -> LargeDefinition? {
-    let source = release.object.argoSources.first { $0["chart"]?.location == release.location }
+  private static func largeDefinition(
+    of release: ChartRelease, from source: Node, in application: Object
+  ) -> LargeDefinition? {
     guard let chart = ChartWithLargeDefinition.all.first(where: { $0.name == release.chart }),
       release.repository?.contains(chart.source) == true, source["helm"]["skipCrds"]?.bool != true,
       !release.isOlder(than: chart.firstVersion)
@@ -145,9 +152,11 @@ extension Cluster {
     // The charts have different names for the annotations of their definitions.
     let values = release.documents.flatMap { $0.descendants(limit: 20_000) }
     return LargeDefinition(
-      object: release.object, name: chart.definition, place: release.location,
+      object: application, name: chart.definition,
+      place: (source["chart"] ?? source["path"])?.location ?? release.location,
       ownOptions: values.filter { $0.key == LargeDefinition.annotation }.map(\.node),
       isCertain: release.showsAllValues && release.hasReadableVersion
+        && (!release.isOfChartFile || release.exactVersion != nil)
         && !switches.contains { $0.isUnknown })
   }
 }

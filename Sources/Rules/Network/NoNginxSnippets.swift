@@ -164,10 +164,13 @@ extension Network {
   /// The only controller, if it does not allow snippets, as is the default from chart 4.8 on.
   private static func rejecting(_ ingress: Object, in cluster: Cluster) -> ChartRelease? {
     guard ingress.ingressClass == "nginx", !ingress.isFromCluster,
-      let release = cluster.onlyRelease(of: "ingress-nginx"), release.showsAllValues,
+      let release = cluster.onlyRelease(of: "ingress-nginx"),
       release.exactVersion != nil, !release.isOlder(than: "4.8"),
       snippetValue(release).map({ $0.bool == false }) ?? true,
-      release.values[path: "controller.ingressClassResource.name"].text ?? "nginx" == "nginx"
+      release.values[path: "controller.ingressClassResource.name"].text ?? "nginx" == "nginx",
+      !cluster.objects("ConfigMap").contains(where: {
+        $0.node["data"]["allow-snippet-annotations"]?.text == "true"
+      })
     else { return nil }
     return release
   }

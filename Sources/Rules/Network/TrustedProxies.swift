@@ -74,10 +74,9 @@ extension Network {
     }
     let ranges = settings["proxy-real-ip-cidr"].text ?? "0.0.0.0/0"
     guard
-      let on = realAddressKeys.compactMap({ settings[$0].node }).first(where: { $0.text == "true" }
-      ),
-      hasAllAddresses(ranges)
+      let on = realAddressKeys.compactMap({ settings[$0].node }).first(where: { $0.text == "true" })
     else { return .passes }
+    guard hasAllAddresses(ranges) else { return .passing(unlessUnknown: ranges) }
     if settings["use-proxy-protocol"].text == "true" {
       // Since 1.13, use-forwarded-headers counts beside it (kubernetes/ingress-nginx#12768).
       guard settings["use-forwarded-headers"].text == "true" else { return .passes }
@@ -148,7 +147,7 @@ extension Network {
       let words = workload.template.running.flatMap(\.arguments)
       all.append(HeaderSettings(object: workload.object, ofTraefik: Trust.all(inArguments: words)))
     }
-    for release in cluster.chartsWithValues where !release.isOfChartFile {
+    for release in cluster.chartsWithValues where !release.isOfChartFile || release.showsAllValues {
       let values = release.values
       if release.chart == "ingress-nginx" {
         all.append(

@@ -75,7 +75,8 @@ extension Observability {
     }
     guard let label = labels["release"] else { return false }
     // Flux shortens longer names.
-    guard let name = releaseName(stack.object), !hasPlaceholder(name + label), name.utf8.count <= 53
+    guard let name = stack.installation?.name ?? releaseName(stack.object),
+      !hasPlaceholder(name + label), name.utf8.count <= 53
     else {
       return nil
     }

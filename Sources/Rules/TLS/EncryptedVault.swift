@@ -123,7 +123,7 @@ extension TLS {
       // With that switch, the probes use HTTPS, so a file from elsewhere must configure it.
       let isDefault =
         isOfficial && release.showsAllValues && release.object.group != "kustomize.config.k8s.io"
-        && release.values["global"]["tlsDisable"].text != "false"
+        && release.global["tlsDisable"].text != "false"
         && part["extraArgs"].node.given == nil
       // A variable may choose the mode, and the parameters of Argo CD win over values.
       let isKnown =

@@ -139,12 +139,12 @@ extension ChartRelease {
   /// `vault.mode` in `templates/_helpers.tpl` of hashicorp/vault-helm.
   var installsVaultServer: Bool {
     let part = values["server"]
-    let isExternal = ["global", "injector"].contains {
-      values[$0]["externalVaultAddr"].node.given != nil
+    let isExternal = [global, values["injector"]].contains {
+      $0["externalVaultAddr"].node.given != nil
     }
     let isOff =
       part["enabled"].text == "false" || part.isOff
-      || values["global"].isOff && part["enabled"].text != "true"
+      || global.isOff && part["enabled"].text != "true"
     return !isOff && !isExternal
   }
 }

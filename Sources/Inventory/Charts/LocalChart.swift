@@ -1,0 +1,136 @@
+import Kubernetes
+public import Text
+public import YAML
+
+/// A chart in the input that is not a subchart.
+public struct LocalChart: Sendable {
+  /// With its slash; empty for the current folder.
+  public let folder: String
+  /// `Chart.yaml`.
+  public let definition: Node
+  /// The documents of `values.yaml`, without their secrets.
+  private var defaults: [Node] = []
+  /// The files in `templates`.
+  public private(set) var templates: [SourceFile] = []
+  /// The folders in `charts` that hold an unpacked chart.
+  public private(set) var subcharts: [String] = []
+  /// The names of the packed charts there.
+  public private(set) var archives: [String] = []
+  /// Whether a kustomization or a file with parameters of Argo CD changes what it makes.
+  private(set) var hasOverrides = false
+  /// Whether all of its files are in the input, and its values can be read.
+  public private(set) var isWhole = true
+  /// nil if no Application that may be for production is known to install it.
+  public private(set) var installation: ChartInstallation?
+
+  /// `values.yaml` and the files that Argo CD adds; later ones win.
+  public var valueFiles: [Node] { defaults + (installation?.files ?? []) }
+
+  /// The same with the values in the Application.
+  public var allValues: [Node] { valueFiles + (installation?.inline ?? []) }
+
+  /// Whether Argo CD installs it, and the input has all values that it passes.
+  var showsAllValues: Bool {
+    isWhole && installation?.isComplete == true
+
+  }
+
+  /// The charts among the files, each with the way in which one of the objects installs it.
+  static func all(in found: FoundInputs, _ objects: [Object], _ values: ValueFiles) -> [LocalChart]
+  {
+    let definitions = found.files.filter { $0.path.lastPiece("/") == "Chart.yaml" }
+    if definitions.isEmpty { return [] }
+    let folders = Set(definitions.map(\.path.folder))
+    var charts: [LocalChart] = []
+    var indices: [Substring: Int] = [:]
+    for file in definitions {
+      let parent = file.path.folder.folder
+      if parent.lastPiece("/") == "charts", folders.contains(parent.folder) { continue }
+      guard let definition = Stream(reading: file).documents.first else { continue }
+      indices[file.path.folder] = charts.count
+      charts.append(
+        LocalChart(folder: String(file.path.dropLast("Chart.yaml".count)), definition: definition))
+    }
+    func owner(of path: String) -> Int? {
+      var folder = path.folder
+      while indices[folder] == nil, !folder.isEmpty { folder = folder.folder }
+      return indices[folder]
+    }
+    let files = found.allFiles ?? found.files
+    for file in files { if let index = owner(of: file.path) { charts[index].add(file) } }
+    // Who names Chart.yaml itself may not name the files beside it.
+    let named = found.named.filter { $0.hasSuffix("Chart.yaml") }
+    for path in named + found.excludedPaths + found.skipped.map(\.path) {
+      if let index = owner(of: path) { charts[index].isWhole = false }
+    }
+    let (templated, unread) = applications(
+      in: charts.flatMap(\.templates), besides: objects)
+    // Nothing tells for which cluster a template is.
+    let users = ChartUsers(
+      objects + (found.deployment.hasOtherClusters ? [] : templated), files, values)
+    for index in charts.indices {
+      var installation = users.installation(of: charts[index])
+      if unread.contains(charts[index].folder.dropLast().lastPiece("/")) {
+        installation?.isComplete = false
+      }
+      charts[index].installation = installation
+    }
+    return charts
+  }
+
+  private mutating func add(_ file: SourceFile) {
+    let name = file.path.dropFirst(folder.count)
+    if name == "values.yaml" {
+      let stream = Redaction.cleanedValues(file)
+      defaults = stream.documents
+      if !stream.errors.isEmpty || !defaults.allSatisfy(ValueFiles.arePlain) { isWhole = false }
+    } else if name.hasPrefix("templates/") {
+      templates.append(file)
+    } else if name.folder.folder == "charts", name.hasSuffix("/Chart.yaml") {
+      subcharts.append(String(name.folder.lastPiece("/")))
+    } else if name.folder == "charts", name.hasSuffix(".tgz") {
+      archives.append(ChartRelease.lastPart(file.path))
+    } else if name.hasPrefix(".argocd-source") || name.hasPrefix("kustomization.y") {
+      hasOverrides = true
+    }
+  }
+
+  /// The Applications in templates without conditions, loops or computed values; of the other templates
+  /// with Applications, the last part of each `path`.
+  private static func applications(in templates: [SourceFile], besides objects: [Object])
+    -> (read: [Object], unread: Set<Substring>)
+  {
+    let known = Set(objects.filter { $0.kind == "Application" }.map(\.file.path))
+    var (read, unread): ([Object], Set<Substring>) = ([], [])
+    for file in templates where file.names(kind: "Application") && !known.contains(file.path) {
+      if let plain = withoutActions(file) {
+        read += Redaction.cleanedValues(plain).documents.compactMap { Object($0, in: plain) }
+        continue
+      }
+      for line in String(decoding: file.bytes, as: UTF8.self).pieces("\n") where line.holds("path:")
+      {
+        unread.insert(line.pieces(atAnyOf: " \r\"'/").last ?? "")
+      }
+    }
+    return (read, unread)
+  }
+
+  /// The file with a placeholder of the same length for each action that names a repository, a revision or
+  /// a server; nil if it has other actions.
+  private static func withoutActions(_ file: SourceFile) -> SourceFile? {
+    let keys = ["repoURL:", "targetRevision:", "server:", "project:"]
+    var bytes = file.bytes
+    var next = 0
+    while let start = bytes.firstPlace(of: "{{", in: next..<bytes.count) {
+      let before = String(decoding: bytes[..<start].suffix(24), as: UTF8.self).lastPiece("\n")
+      guard keys.contains(String(before.pieces(atAnyOf: " \"'").last ?? "")),
+        let end = bytes.firstPlace(of: "}}", in: start..<bytes.count),
+        !bytes[start..<end].contains(UInt8(ascii: "\n"))
+      else { return nil }
+      for index in start + 2...end { bytes[index] = UInt8(ascii: "X") }
+      bytes[start] = UInt8(ascii: "$")
+      next = end
+    }
+    return next == 0 ? file : file.holding(bytes)
+  }
+}
