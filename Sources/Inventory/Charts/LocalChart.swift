@@ -32,7 +32,6 @@ public struct LocalChart: Sendable {
   /// Whether Argo CD installs it, and the input has all values that it passes.
   var showsAllValues: Bool {
     isWhole && installation?.isComplete == true
-
   }
 
   /// The charts among the files, each with the way in which one of the objects installs it.
@@ -58,7 +57,7 @@ public struct LocalChart: Sendable {
     }
     let files = found.allFiles ?? found.files
     for file in files { if let index = owner(of: file.path) { charts[index].add(file) } }
-    // Who names Chart.yaml itself may not name the files beside it.
+    // If Chart.yaml is named on the command line, the files beside it may be missing.
     let named = found.named.filter { $0.hasSuffix("Chart.yaml") }
     for path in named + found.excludedPaths + found.skipped.map(\.path) {
       if let index = owner(of: path) { charts[index].isWhole = false }

@@ -15,9 +15,9 @@ extension Input {
       the replicas, volumes or limits that the file shows.
       """,
     fix: """
-      Nest the values under the dependency's name or alias, or delete them. They then take effect for \
-      the first time, so compare the output of helm template before and after. If a volume changes, \
-      back up its data first.
+      Delete the values, or nest them under the dependency's name or alias. Nested values take effect \
+      for the first time, so compare the output of helm template before and after. If a volume \
+      changes, back up its data first.
       """,
     examples: """
       -- ingress/Chart.yaml --
@@ -83,6 +83,10 @@ extension Input {
       kind: Application
       metadata: {name: ingress}
       spec: {source: {path: ingress}}
+      # not assessed: the values are encrypted
+      -- ingress/values.yaml --
+      $ANSIBLE_VAULT;1.1;AES256
+      36323130
       """,
     judging: wrapperCharts
   ) { wrapper, _ in
@@ -110,7 +114,7 @@ extension Input {
             && $0.file.bytes.firstRange(of: Array(entry.key.utf8)) != nil
         }
     }
-    if others.isEmpty { return .passes }
+    if others.isEmpty, chart.isWhole { return .passes }
     guard chart.isWhole, let read = keys(readBy: chart.templates) else {
       return .notAssessed(missing: .other("the rendered chart"))
     }
