@@ -30,7 +30,7 @@ public struct ChartInstallation: Sendable {
   /// `top` is the folder of the repository, with its slash. `fill` puts in the parameters of an
   /// ApplicationSet, and `*` for those that are not known.
   init(
-    _ chart: LocalChart, by application: Object, _ source: Node, top: String, _ values: ValueFiles,
+    _ chart: ChartFolder, by application: Object, _ source: Node, top: String, _ values: ValueFiles,
     fill: (String) -> String
   ) {
     func known(_ text: String?) -> String? {

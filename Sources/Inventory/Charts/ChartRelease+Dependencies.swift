@@ -6,16 +6,16 @@ import YAML
 extension ChartRelease {
   /// The chart of the input that a release stands for, as a whole or with one of its dependencies.
   public final class Origin: Sendable {
-    public let chart: LocalChart
+    public let chart: ChartFolder
     /// The name or alias under which the dependency has its values; nil for the chart itself.
     public let key: String?
 
-    init(_ chart: LocalChart, key: String?) { (self.chart, self.key) = (chart, key) }
+    init(_ chart: ChartFolder, key: String?) { (self.chart, self.key) = (chart, key) }
   }
 
   /// What a chart in the inputs only brings along, as GitOps repositories do to set its values:
   /// the `dependencies` of `Chart.yaml`, with what its values say of each.
-  static func dependencies(of all: [LocalChart], among files: [SourceFile]) -> [ChartRelease] {
+  static func dependencies(of all: [ChartFolder], among files: [SourceFile]) -> [ChartRelease] {
     let charts = all.filter { $0.definition["dependencies"] != nil }
     if charts.isEmpty { return [] }
     // Files such as `values-prod.yaml` may replace the images.
@@ -46,7 +46,7 @@ extension ChartRelease {
   }
 
   /// The charts with their files of values, unless one of the releases has read `values.yaml`.
-  static func defaults(of charts: [LocalChart], besides releases: [ChartRelease]) -> [ChartRelease]
+  static func defaults(of charts: [ChartFolder], besides releases: [ChartRelease]) -> [ChartRelease]
   {
     let read = Set(releases.flatMap(\.documents).map(\.location.path))
     return charts.compactMap { chart in
@@ -62,7 +62,7 @@ extension ChartRelease {
     }
   }
 
-  private static func dependencies(of chart: LocalChart, isReplaced: (String) -> Bool)
+  private static func dependencies(of chart: ChartFolder, isReplaced: (String) -> Bool)
     -> [ChartRelease]
   {
     guard let title = chart.definition["name"]?.text else { return [] }

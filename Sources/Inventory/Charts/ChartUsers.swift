@@ -81,7 +81,7 @@ struct ChartUsers {
 
   /// How the Applications nearest to production install the chart; nil if there is none that may be for
   /// production.
-  func installation(of chart: LocalChart) -> ChartInstallation? {
+  func installation(of chart: ChartFolder) -> ChartInstallation? {
     // The path of a source begins at the top of the repository, which may lie anywhere.
     let parts = chart.folder.pieces("/")
     for start in 0...parts.count {

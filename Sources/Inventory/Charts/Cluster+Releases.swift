@@ -52,6 +52,13 @@ extension Cluster {
     }
   }
 
+  /// Whether a ConfigMap lets some ingress-nginx accept snippets, whatever the values of a release say.
+  public var allowsNginxSnippets: Bool {
+    cache.allowsNginxSnippets.value {
+      objects("ConfigMap").contains { $0.node["data"]["allow-snippet-annotations"]?.text == "true" }
+    }
+  }
+
   /// Whether Traefik also runs without a release, or is the one that k3s brings.
   public var hasOtherTraefik: Bool {
     cache.hasOtherTraefik.value {

@@ -67,15 +67,7 @@ extension HelmInstallation {
       guard call.hasPrefix("file(\"") || call.hasPrefix("templatefile(\"") else { return nil }
       return call.pieces("\"").dropFirst().first.flatMap(read)
     }
-    // Without files, the chart's defaults and `set` decide, unless Terraform leaves the release alone.
-    if values.isEmpty, source != nil, !isDoubtful,
-      !code.pieces("\n").contains(where: {
-        $0.hasPrefix("namespace=kubernetes_") && EnvironmentRank(String($0)) > .unknown
-      }),
-
-      block.ignored.isDisjoint(with: ["all", "version", "values", "set"]),
-      !code.holds("postrender"), block.values["reuse_values"] == nil
-    {
+    if values.isEmpty, source != nil, !isDoubtful, Self.runsAsWritten(block, code) {
       values = [node("{}")]
     }
     for rest in code.pieces(around: "\nset").dropFirst() {
@@ -94,6 +86,14 @@ extension HelmInstallation {
       if names.isEmpty || !isLiteral { values.append(nil) }
     }
     if code.holds("\ndynamic\"set") { values.append(nil) }
+  }
+
+  /// Whether nothing but the chart's defaults and `set` decide, in a namespace that may be for production.
+  private static func runsAsWritten(_ block: TerraformBlock, _ code: String) -> Bool {
+    let namespace = code.pieces("\n").first { $0.hasPrefix("namespace=kubernetes_") } ?? ""
+    return EnvironmentRank(String(namespace)) <= .unknown
+      && block.ignored.isDisjoint(with: ["all", "version", "values", "set"])
+      && !code.holds("postrender") && block.values["reuse_values"] == nil
   }
 
   /// `a.b=2` for the attributes `name="a.b"` and `value="2"`.

@@ -69,6 +69,7 @@ final class AnswerCache: Sendable {
   let reservedVolumes = Once<[String: [Object]]>()
   let hasOneDestination = Once<Bool>()
   let mixesDestinations = Once<Bool>()
+  let allowsNginxSnippets = Once<Bool>()
   let hasOtherTraefik = Once<Bool>()
   let hasUnreadSources = Once<Bool>()
   let rivals = Once<Set<ObjectIdentifier>>()

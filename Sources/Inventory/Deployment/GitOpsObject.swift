@@ -93,12 +93,8 @@ struct GitOpsObject {
 
   /// Whether such objects may tell which of the files run. Those in a dump of a cluster do not: it all runs.
   static func mayDecide(among files: [SourceFile]) -> Bool {
-    func isFromKubectl(_ file: SourceFile) -> Bool {
-      let start = file.bytes.prefix(64).filter { !" \r\n\"{,".utf8.contains($0) }
-      return start.starts(with: "apiVersion:v1items:".utf8)
-    }
-    let isDump = files.contains { isFromKubectl($0) && $0.bytes.holds("lastHeartbeatTime") }
-    return files.contains { mayStand(in: $0) && !(isDump && isFromKubectl($0)) }
+    let isDump = files.contains { $0.isListOfKubectl && $0.bytes.holds("lastHeartbeatTime") }
+    return files.contains { mayStand(in: $0) && !(isDump && $0.isListOfKubectl) }
   }
 
   /// Whether a file has nothing but objects of Argo CD.

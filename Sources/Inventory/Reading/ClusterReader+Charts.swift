@@ -47,7 +47,7 @@ extension ClusterReader {
     draft.inputs.deployment.missing += LocalCharts.withWorkloadsFirst(charts, in: found.files)
     draft.inputs.deployment.missing += scripted.missing
     draft.chartFiles = charts.filter { $0.kind == .localChart }.map(\.place.file)
-    let local = LocalChart.all(in: found, draft.objects, values)
+    let local = ChartFolder.all(in: found, draft.objects, values)
     draft.chartDefaults = ChartRelease.defaults(
       of: local, besides: draft.releases + draft.kustomizedCharts)
     draft.releases += ChartRelease.dependencies(of: local, among: found.files)

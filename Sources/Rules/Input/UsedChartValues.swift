@@ -165,7 +165,7 @@ extension Input {
 
   private struct WrapperChart: ObjectSubject {
     let object: Object
-    let chart: LocalChart
+    let chart: ChartFolder
   }
 
   private static func wrapperCharts(_ cluster: Cluster) -> [WrapperChart] {

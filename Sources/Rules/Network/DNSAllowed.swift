@@ -211,7 +211,7 @@ extension Network {
       )
       .mitigated(
         by: rules.allSatisfy(isForAPIServer)
-          ? "the pods may call only the API server, which needs no DNS" : nil
+          ? "the allowed ports are those of the API server, which pods reach without DNS" : nil
       )
       .mitigated(by: unrenderedPolicy(beside: policy, in: cluster))
   }

@@ -168,9 +168,7 @@ extension Network {
       release.exactVersion != nil, !release.isOlder(than: "4.8"),
       snippetValue(release).map({ $0.bool == false }) ?? true,
       release.values[path: "controller.ingressClassResource.name"].text ?? "nginx" == "nginx",
-      !cluster.objects("ConfigMap").contains(where: {
-        $0.node["data"]["allow-snippet-annotations"]?.text == "true"
-      })
+      !cluster.allowsNginxSnippets
     else { return nil }
     return release
   }

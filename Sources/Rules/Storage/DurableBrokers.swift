@@ -62,7 +62,7 @@ extension Storage {
       || spec["roles"].items.contains { $0.text == "controller" }
     if isOfQuorum {
       let hasMessages =
-        stores[1]["type"]?.text == "ephemeral"
+        !hasPools && spec["kafka"]["storage"]["type"]?.text == "ephemeral"
         || spec["roles"].items.contains { $0.text == "broker" }
       return .fails(
         "uses ephemeral storage for its \(hasMessages ? "messages and " : "")metadata",

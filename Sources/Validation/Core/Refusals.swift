@@ -12,8 +12,7 @@ extension Object {
     if metadata["uid"]?.isBlank == false { return [] }
     // Tools that clean a dump leave the uid of the controller that has created the Job.
     if kind == "Job", controller["uid"]?.isBlank == false, spec["selector"] != nil,
-      file.origins == nil,
-      file.bytes.starts(with: "apiVersion: v1\nitems:".utf8)
+      file.origins == nil, file.isListOfKubectl
     {
       return []
     }

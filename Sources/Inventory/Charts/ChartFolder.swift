@@ -3,7 +3,7 @@ public import Text
 public import YAML
 
 /// A chart in the input that is not a subchart.
-public struct LocalChart: Sendable {
+public struct ChartFolder: Sendable {
   /// With its slash; empty for the current folder.
   public let folder: String
   /// `Chart.yaml`.
@@ -35,12 +35,12 @@ public struct LocalChart: Sendable {
   }
 
   /// The charts among the files, each with the way in which one of the objects installs it.
-  static func all(in found: FoundInputs, _ objects: [Object], _ values: ValueFiles) -> [LocalChart]
+  static func all(in found: FoundInputs, _ objects: [Object], _ values: ValueFiles) -> [ChartFolder]
   {
     let definitions = found.files.filter { $0.path.lastPiece("/") == "Chart.yaml" }
     if definitions.isEmpty { return [] }
     let folders = Set(definitions.map(\.path.folder))
-    var charts: [LocalChart] = []
+    var charts: [ChartFolder] = []
     var indices: [Substring: Int] = [:]
     for file in definitions {
       let parent = file.path.folder.folder
@@ -48,7 +48,7 @@ public struct LocalChart: Sendable {
       guard let definition = Stream(reading: file).documents.first else { continue }
       indices[file.path.folder] = charts.count
       charts.append(
-        LocalChart(folder: String(file.path.dropLast("Chart.yaml".count)), definition: definition))
+        ChartFolder(folder: String(file.path.dropLast("Chart.yaml".count)), definition: definition))
     }
     func owner(of path: String) -> Int? {
       var folder = path.folder
