@@ -67,6 +67,32 @@ import Text
       """)
   }
 
+  private static func nginx(_ version: String, setting name: String = "a", to value: String = "1")
+    -> String
+  {
+    """
+    resource "helm_release" "edge" {
+      name = var.name
+      repository = "https://kubernetes.github.io/ingress-nginx"
+      chart = "ingress-nginx"
+      version = "\(version)"
+      set = [{ name = "controller.\(name)", value = \(value) }]
+    }
+
+    """
+  }
+
+  @Test(arguments: [
+    nginx("4.12.0", setting: "image.tag", to: "\"v1.12.⟨1¦0⟩\""),
+    nginx("4.12.0", setting: "image.tag", to: "⟨var.tag¦\"v1.12.0\"⟩"),
+    nginx("4.12.0", setting: "⟨image.tag¦annotations.tags⟩", to: "var.tag"),
+    nginx("4.12.1") + nginx("4.12.⟨1¦0⟩"),
+  ])
+  func terraformTellsTheImageOfEachRelease(_ text: String) throws {
+    try Variants.expectOnlySecondToFail(
+      "versions/patched-ingress-nginx partial\n-- main.tf --\n\(text)")
+  }
+
   @Test(arguments: cases.pieces(around: "\n\n"))
   func onlyTheSecondVariantFails(_ text: Substring) throws {
     try Variants.expectOnlySecondToFail(text)

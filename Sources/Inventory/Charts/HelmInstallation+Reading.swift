@@ -100,9 +100,11 @@ extension HelmInstallation {
   private static func setting(in block: Substring) -> Substring? {
     let attributes = block.prefix { $0 != "}" }.pieces(atAnyOf: "\n,")
     guard let name = attributes.first(where: { $0.hasPrefix("name=") }) else { return nil }
-    let value = attributes.first { $0.hasPrefix("value=") } ?? ""
-    return (name.dropFirst("name=".count) + value.dropFirst("value".count)).filter { $0 != "\"" }[
-      ...]
+    let key = name.dropFirst("name=".count).filter { $0 != "\"" }
+    let value = attributes.first { $0.hasPrefix("value=") }?.dropFirst("value=".count) ?? ""
+    // Without quotes, `var.tag` is a reference.
+    let isLiteral = value.hasPrefix("\"") || !value.holds(".")
+    return isLiteral ? "\(key)=\(value.filter { $0 != "\"" })" : "\(key)"
   }
 
   /// The items of a list in HCL without spaces; one empty item for another expression.

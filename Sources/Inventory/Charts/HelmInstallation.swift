@@ -86,7 +86,10 @@ struct HelmInstallation {
       hasOtherValues: isPartial || changes.count < settings.count || changes.contains { $0 == nil }
         || settings.contains(where: Self.isUnknownSwitch),
       hasUnknownValues: isPartial
-        || ChartRelease.mayDecide(settings.map { String($0.prefix { $0 != "=" }) }),
+        || ChartRelease.mayDecide(
+          settings.filter { Self.partOfImage(in: $0) == nil }.map {
+            String($0.prefix { $0 != "=" })
+          }),
       location: object.location)
   }
 
@@ -97,11 +100,22 @@ struct HelmInstallation {
       && !["true", "false"].contains(halves.last)
   }
 
+  /// `v1.2.3` of `web.image.tag=v1.2.3`, and the same for the image's name; nil for other settings.
+  private static func partOfImage(in setting: Substring) -> String? {
+    let halves = setting.pieces("=")
+    let keys = (halves.first ?? "").pieces(".")
+    guard halves.count == 2, !setting.holds("@"), !setting.holds("["),
+      keys.dropLast().last == "image",
+      ["registry", "repository", "image", "tag"].contains(keys.last)
+    else { return nil }
+    return literal(halves.last)
+  }
+
   private static func literal(_ word: Substring?) -> String? {
     word.map(String.init).flatMap { $0.isPlainWord ? $0 : nil }
   }
 
-  /// `{a: {b: true}}` for `a.b=true`. Other values than switches and counts may be secrets, and
+  /// `{a: {b: true}}` for `a.b=true`. Other values than switches, counts and images may be secrets, and
   /// become placeholders.
   private func document(for setting: Substring) -> Node? {
     let path = setting.prefix { $0 != "=" && $0 != "[" }
@@ -111,8 +125,9 @@ struct HelmInstallation {
     guard keys.joined().isPlainWord, keys.count <= 16 else { return nil }
     let value = setting.dropFirst(path.count + 1).lowercased()
     let isShown = value == "true" || value == "false" || value.count < 3 && Int(value) != nil
+    let text = Self.partOfImage(in: setting) ?? "${value}"
     return node(
-      keys.reversed().reduce(isShown ? value : "\"${value}\"") { "{\"\($1)\": \($0)}" })
+      keys.reversed().reduce(isShown ? value : "\"\(text)\"") { "{\"\($1)\": \($0)}" })
   }
 
   func node(_ text: String) -> Node? {
