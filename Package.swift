@@ -13,6 +13,7 @@ let package = Package(
     .target(name: "Loops"),
     .target(name: "Archives", dependencies: ["Text"]),
     .target(name: "YAML", dependencies: ["Text"]),
+    .target(name: "HCL", dependencies: ["Text"]),
     .target(name: "Kustomize", dependencies: ["YAML", "Text"]),
     .target(name: "Certificates", dependencies: ["Text"]),
     .target(name: "Flags", dependencies: ["Text"]),
@@ -22,7 +23,7 @@ let package = Package(
       name: "Inventory",
       dependencies: [
         "Archives", "Kustomize", "Survival", "Kubernetes", "Certificates", "Flags", "YAML", "Text",
-        "Loops",
+        "HCL", "Loops",
       ]),
     .target(name: "Validation", dependencies: ["Kubernetes", "YAML", "Text"]),
     .target(
@@ -63,6 +64,7 @@ let package = Package(
     .testTarget(
       name: "CollectionTests", dependencies: ["Collection", "Inventory", "Text", "YAML"]),
     .testTarget(name: "YAMLTests", dependencies: ["YAML", "Text"]),
+    .testTarget(name: "HCLTests", dependencies: ["HCL", "Text"]),
     .testTarget(name: "CertificatesTests", dependencies: ["Certificates", "Text"]),
     .testTarget(name: "KustomizeTests", dependencies: ["Kustomize", "YAML", "Text"]),
     .testTarget(name: "FlagsTests", dependencies: ["Flags", "Text"]),
@@ -154,7 +156,7 @@ func fewerOptimisations(in module: String) -> [String] {
     notInlined = ["-Xllvm", "-sil-inline-never-function=$sSS2eeoiySbSS_SStFZ"]
   }
   // Objects on the stack and copies of `append` take code, and save little time in these modules.
-  if ["Rules", "Validation", "Assessment", "Survival", "kready"].contains(module) {
+  if ["Rules", "Validation", "Assessment", "Survival", "HCL", "kready"].contains(module) {
     passes.append("stack-promotion")
     notInlined += ["-Xllvm", "-sil-inline-never-functions=$sSa6append"]
   }
@@ -168,7 +170,7 @@ func fewerOptimisations(in module: String) -> [String] {
 func optimisation(of module: String) -> [String] {
   switch module {
   case "Flags", "Kubernetes", "Kustomize", "Validation", "Inventory", "Rules", "Assessment",
-    "Survival", "Reports", "Engine", "Loops", "kready", "kready-dev":
+    "Survival", "Reports", "Engine", "Loops", "HCL", "kready", "kready-dev":
     ["-Osize"] + fewerOptimisations(in: module)
   case "Certificates": ["-Osize"]
   case "Checklists", "Collection", "Archives": []
@@ -224,6 +226,12 @@ for target in package.targets {
       linux += ["-Xfrontend", "-mergeable-traps"]
       // Values that are moved out of loops often end up on the stack, which takes more code.
       linux += ["-Xllvm", "-disable-machine-licm"]
+    }
+    // The copies of generic functions take part in that only where audits spend little time.
+    if ["Rules", "Validation", "Assessment", "Survival", "Reports", "HCL", "kready"].contains(
+      target.name)
+    {
+      linux += ["-Xllvm", "-enable-linkonceodr-outlining"]
     }
     target.swiftSettings?.append(
       .unsafeFlags(linux, .when(platforms: [.linux], configuration: .release)))

@@ -8,6 +8,7 @@ import Testing
     "Loops": [],
     "Archives": ["Text"],
     "YAML": ["Text"],
+    "HCL": ["Text"],
     "Certificates": ["Text"],
     "Flags": ["Text"],
     "Kubernetes": ["YAML", "Text"],
@@ -15,7 +16,7 @@ import Testing
     "Survival": ["Kubernetes", "YAML", "Text"],
     "Inventory": [
       "Archives", "Survival", "Kubernetes", "Kustomize", "Certificates", "Flags", "YAML", "Text",
-      "Loops",
+      "HCL", "Loops",
     ],
     "Validation": ["Kubernetes", "YAML", "Text"],
     "Engine": ["Inventory", "Kubernetes", "Flags", "YAML", "Text", "Loops"],
