@@ -635,6 +635,7 @@ items:
       - storage/matching-volumes
       - storage/one-claim-per-volume
       - storage/used-claims
+      - storage/mounted-claims
       - storage/no-released-volumes
       - objects/guarded-pruning
   - id: K-56

@@ -11,7 +11,7 @@ enum Storage: Area {
     defaultClass, expandableClasses, encryptedClasses, retainedVolumes,
     keptClaims, csiProvisioners, possibleAccessModes, noLocalDefault, claimSizes, claimModes,
     boundClaims,
-    usedClaims, noReleasedVolumes, matchingVolumes, plausibleSizes, existingNodes,
+    usedClaims, mountedClaims, noReleasedVolumes, matchingVolumes, plausibleSizes, existingNodes,
     matchingTopologies, usableClaims, oneClaimPerVolume, retainedDatabases, redundantCeph,
     noCephCleanup,
     redundantLonghorn,
