@@ -111,10 +111,12 @@ extension Container {
         ].contains)
   }
 
-  /// Whether an image such as `shop-postgres` has a volume where the official one keeps its data.
+  /// Whether an image such as `shop-postgres`, or a container with the name of a database, has a volume
+  /// where the official image keeps its data.
   public var keepsDatabaseFiles: Bool {
     let name = image?.baseName ?? ""
-    guard let folder = Self.dataFolders[name.lastPiece("-")], arguments.isEmpty, runsAlong,
+    guard let folder = Self.dataFolders[name.lastPiece("-")] ?? Self.dataFolders[self.name[...]],
+      arguments.isEmpty, runsAlong,
       !["backup", "dump", "restore"].contains(where: name.holds)
     else { return false }
     return volumeMounts.contains {
@@ -125,7 +127,8 @@ extension Container {
   private static let dataFolders: [Substring: String] = [
     "postgres": "/var/lib/postgresql/data", "postgresql": "/var/lib/postgresql/data",
     "mysql": "/var/lib/mysql", "mariadb": "/var/lib/mysql", "mongodb": "/data/db",
-    "mongo": "/data/db",
+    "mongo": "/data/db", "elasticsearch": "/usr/share/elasticsearch/data",
+    "opensearch": "/usr/share/opensearch/data",
   ]
 
   private static let dataPrograms: Set<String> = [
