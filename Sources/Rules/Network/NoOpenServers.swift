@@ -166,6 +166,13 @@ extension Network {
       -- Service --
       spec.type: NodePort
       spec.ports: [{port: 6379}]
+      # fails, mitigated
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: ↓"redis:8.2"}]
+      -- Service --
+      spec.type: LoadBalancer
+      spec.loadBalancerIP: 192.168.0.170
+      spec.ports: [{port: 6379}]
       # not assessed: the file may set a password
       -- Deployment --
       spec.template.spec.containers: [{name: a, image: "redis:8.2", args: [/etc/redis/redis.conf]}]
@@ -235,16 +242,15 @@ extension Network {
     var seen: Set<Location> = []
     return cluster.exposures.filter { exposed in
       guard let name = server(of: exposed).flatMap(serverName(of:)) else { return false }
-      // Other rules report the load balancers of databases.
-      if name.hasSuffix("search"), exposed.entry.kind == "Service",
-        exposed.service.type == "LoadBalancer"
+      let isDirect = exposed.entry.kind == "Service"
+      // network/narrow-load-balancers reports the public load balancers of databases.
+      if name == "redis" || name.hasSuffix("search"), isDirect,
+        exposed.service.type == "LoadBalancer", !exposed.isInternal
       {
         return false
       }
       // Routes for HTTP do not lead to Redis.
-      if name == "redis", exposed.entry.kind != "Service" || exposed.service.type != "NodePort" {
-        return false
-      }
+      if name == "redis", !isDirect { return false }
       return seen.insert(exposed.location).inserted
     }
   }
