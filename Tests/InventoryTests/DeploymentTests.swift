@@ -187,6 +187,21 @@ import Text
     #expect(found.clusters == ["berlin": ["a", "b"], "tokyo": ["b"]])
   }
 
+  @Test(arguments: [
+    ("blog", "b:1", 0), ("blog", "mirror.example/a:2", 1), ("blog-dev", "b:1", 1),
+  ])
+  func foldersWithOtherImagesAreOtherApplications(_ name: String, _ image: String, _ left: Int) {
+    func folder(_ name: String, _ image: String) -> [(String, String)] {
+      [
+        ("apps/\(name)/kustomization.yaml", "resources: [web.yaml]\n"),
+        ("apps/\(name)/web.yaml", Self.deployment("web", 2).replacing("a:1", with: image)),
+      ]
+    }
+    let other = [("db/kustomization.yaml", "resources: [a.yaml]\n"), ("db/a.yaml", Self.map("a"))]
+    let found = read(folder("api", "a:1") + folder(name, image) + other)
+    #expect(found.notes.variants.count == left)
+  }
+
   /// Of the targets of Fleet, the one nearest to production counts.
   @Test func overlaysOfFleetAreApplied() {
     let fleet = """

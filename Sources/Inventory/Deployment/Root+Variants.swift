@@ -1,21 +1,43 @@
+import Kubernetes
 import Kustomize
 import Text
+import YAML
 
 extension Root {
   /// Of roots with objects of the same names, those that are judged: one, or one for each application
-  /// that has its own base and overlays and gets its namespace when it is applied.
+  /// that gets its namespace when it is applied and has its own base and overlays, or its own images.
   static func mainVariants(of group: [Int], in roots: [Root]) -> [Int] {
-    let applications = Dictionary(grouping: group) { roots[$0].ownApplication }
-    let sets = applications[nil] == nil ? Array(applications.values) : [group]
-    return sets.compactMap { $0.min { roots[$0].rankOfVariant < roots[$1].rankOfVariant } }.sorted()
+    let ranked = group.sorted { roots[$0].rankOfVariant < roots[$1].rankOfVariant }
+    let hasOverlays = group.allSatisfy { roots[$0].ownApplication != nil }
+    var taken: Set<String> = []
+    var mains: [Int] = []
+    for index in ranked {
+      let root = roots[index]
+      let own = hasOverlays ? [String(root.ownApplication ?? "")] : root.ownImages
+      if mains.isEmpty || !own.isEmpty && !taken.isEmpty && taken.isDisjoint(with: own) {
+        mains.append(index)
+        taken.formUnion(own)
+      }
+    }
+    return mains.sorted()
+  }
+
+  /// The names of its images; none unless it stands alone and may be for production.
+  private var ownImages: [String] {
+    guard hasOnlyObjects(from: path[...]), EnvironmentRank(title) <= .unknown else { return [] }
+    return files.flatMap { Stream(reading: $0).documents }.flatMap {
+      $0.at("spec.template.spec.containers").items
+    }.compactMap { $0["image"]?.text.map { ImageReference($0).baseName } }
+  }
+
+  /// Whether all its objects are from the folder and have no namespace.
+  private func hasOnlyObjects(from folder: Substring) -> Bool {
+    objects.allSatisfy { $0.place.path.hasPrefix(folder + "/") && $0.namespace.isEmpty }
   }
 
   /// `shop` for `shop/overlays/dev`, if all its objects are from there and have no namespace.
   private var ownApplication: Substring? {
     let parts = path.pieces(around: "/overlays/")
-    let isOwn = objects.allSatisfy {
-      $0.place.path.hasPrefix(parts[0] + "/") && $0.namespace.isEmpty
-    }
-    return parts.count == 2 && isOwn ? parts[0] : nil
+    return parts.count == 2 && hasOnlyObjects(from: parts[0]) ? parts[0] : nil
   }
 }
