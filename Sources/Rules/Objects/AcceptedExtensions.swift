@@ -45,7 +45,7 @@ extension Objects {
     judging: subjects
   ) { reviewed, _ in
     guard let refusal = reviewed.refusal, reviewed.object.kind == "CustomResourceDefinition",
-      refusal.message.lowercased().holds("schema") || refusal.message.holds("preserveUnknownFields")
+      refusal.field.holds(".schema") || refusal.field.hasSuffix("preserveUnknownFields")
     else { return reviewed.verdict }
     return .fails(
       refusal.message, at: refusal.location,
