@@ -13,11 +13,7 @@ extension HA {
       All external requests go through the ingress controller. The ingress-nginx and Traefik \
       charts run one pod by default, so draining or losing that pod's node takes every site down.
       """,
-    fix: """
-      In the release's values, set the number of replicas to 2 or more, and spread the pods over \
-      nodes. With host ports, each pod needs its own node, and a rollout needs one spare node. A \
-      load balancer or floating IP must reach all of these nodes.
-      """,
+    fix: fixForReplicas,
     traits: [.availability],
     examples: """
       # passes
@@ -169,8 +165,8 @@ extension HA {
     guard release.showsAllValues, !pods["kind"].node.isUnknown,
       release.values["replicas"].node == nil
     else { return .notAssessed(missing: .other("the rendered chart")) }
+    let host = (isTraefik ? release.values : pods)["nodeSelector"]["kubernetes.io/hostname"].node
     if pods["kind"].text ?? "Deployment" != "Deployment" {
-      let host = (isTraefik ? release.values : pods)["nodeSelector"]["kubernetes.io/hostname"].node
       return replication(ofDaemon: release.object, on: host.given, in: cluster)
     }
     let scaler = (isTraefik ? ["autoscaling"] : ["controller.keda", "controller.autoscaling"]).first
@@ -189,14 +185,25 @@ extension HA {
     {
       return .notApplicable
     }
+    var fix = isTraefik && keepsCertificates(release.values) ? fixForACME : fixForReplicas
+    if host.given != nil {
+      fix = fix.adding(
+        "The nodeSelector names one node; widen it once traffic reaches the other nodes too.")
+    }
     return .fails(
       "\(scaler == nil ? "runs only" : "can scale down to") one ingress controller (\(path) is \(written == nil ? "not set" : "1"))",
       at: written?.location ?? release.location,
-      fix: isTraefik && keepsCertificates(release.values) ? fixForACME : nil
+      fix: fix
     ).mitigated(
       by: isOnlyInternal(release, cluster) || isInternalTwin(release, cluster)
         ? SideRole.forStaff.reason : cluster.limitOfOneNode)
   }
+
+  private static let fixForReplicas: Fix = """
+    In the release's values, set the number of replicas to 2 or more, and spread the pods over \
+    nodes. With host ports, each pod needs its own node, and a rollout needs one spare node. A \
+    load balancer or floating IP must reach all of these nodes.
+    """
 
   /// What says how many pods an ingress controller has: a release, an EnvoyProxy or a remote base.
   private struct IngressInstallation: Subject {
