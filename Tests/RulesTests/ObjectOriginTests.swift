@@ -50,7 +50,9 @@ import Text
     "⟨set {\n value = \"${var.count}\"\n name = \"controller.replicaCount\"\n}¦⟩",
     "set = [{ name = \"controller.autoscaling.enabled\", value = ⟨var.on¦\"False\"⟩ }]",
     "set = [{ name = \"a\", value = 1 }⟨, local.replicas¦⟩]",
-    "}\n-- edge/⟨override¦other⟩.tf --\nlocals {",
+    "}\n-- edge/override.tf --\nresource \"helm_release\" \"edge\" {\n⟨values = [var.all]¦⟩",
+    "values = [yamlencode({ controller = ⟨var.all¦{}⟩ })]\n set = [{ name = \"controller.a\", value = 1 }]",
+    "values = [var.env == \"a\" ? \"{}\" : \"{}\"]\n}\nvariable \"env\" {\n default = \"⟨dev¦prod⟩\"",
     "}\n-- ⟨dev¦prod⟩/main.tf --\nmodule \"edge\" {\n source = \"../edge\"",
     "⟨lifecycle {\n ignore_changes = all\n}¦⟩",
   ])
@@ -63,6 +65,19 @@ import Text
         repository = "https://kubernetes.github.io/ingress-nginx"
         chart = "ingress-nginx"
         \(attributes)
+      }
+      """)
+  }
+
+  @Test func unknownAnnotationsMayAskForALogin() throws {
+    try Variants.expectOnlySecondToFail(
+      """
+      network/guarded-consoles partial
+      -- main.tf --
+      resource "helm_release" "a" {
+        chart = "longhorn"
+        values = [yamlencode({ ingress = { enabled = true, annotations = ⟨var.login¦{}⟩ } })]
+        set = [{ name = "ingress.annotations.a", value = "b" }]
       }
       """)
   }

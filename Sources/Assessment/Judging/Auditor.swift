@@ -57,7 +57,7 @@ public enum Auditor {
     // Most rules have only numbers to report.
     let places = outcomes.indices.filter { !outcomes[$0].judgements.isEmpty }
     let results = places.map { outcomes[$0] }
-    let copies = Copies(files: cluster.inputs.copies)
+    let copies = Copies(in: cluster)
     let annotations = options.readsAnnotations ? InlineWaivers.annotations(in: cluster) : []
     let waivers = options.waivers + annotations
     let mitigations = Mitigations(cluster, options)

@@ -1,17 +1,26 @@
 import Engine
 import Inventory
+import Kubernetes
 import Text
 
-/// Removes duplicate judgements that come from copies of the same file.
+/// Removes duplicate judgements that come from copies of the same file, or from several uses of one
+/// module of Terraform.
 ///
 /// The same file on two hosts is not a copy: the judgements of both hosts are kept.
 struct Copies {
-  let files: CopiedFiles
+  private let files: CopiedFiles
+  /// Whether Terraform may install one `helm_release` with several sets of values.
+  private let hasTerraform: Bool
+
+  init(in cluster: Cluster) {
+    files = cluster.inputs.copies
+    hasTerraform = cluster.releases.contains { $0.isOfTerraform }
+  }
 
   /// The judgements without duplicates from copied files. Of equal judgements, the one with the
   /// alphabetically first path is kept.
   func removed(from judgements: [Judgement]) -> [Judgement] {
-    if files.isEmpty { return judgements }
+    if files.isEmpty, !hasTerraform { return judgements }
     var kept: [Judgement] = []
     var places: [Key: Int] = [:]
     for judgement in judgements {
@@ -30,7 +39,9 @@ struct Copies {
   }
 
   private struct Key: Hashable {
-    let group: Int
+    let group: Int?
+    /// Empty for a file that has copies.
+    let path: String
     let offset: Int
     let subject: String
     let host: String?
@@ -39,7 +50,10 @@ struct Copies {
 
   private func key(_ judgement: Judgement) -> Key? {
     let place = judgement.location.outermost
-    guard let group = files.group(of: place.file) else { return nil }
+    let group = files.group(of: place.file)
+    guard group != nil || hasTerraform && judgement.object?.isChartRelease == true else {
+      return nil
+    }
     let verdict =
       switch judgement.verdict {
       case .passes: "passes"
@@ -48,7 +62,8 @@ struct Copies {
       case .notAssessed(let missing): "not assessed \(missing.input)"
       }
     return Key(
-      group: group, offset: place.offset, subject: judgement.subject, host: judgement.host,
+      group: group, path: group == nil ? place.file.path : "", offset: place.offset,
+      subject: judgement.subject, host: judgement.host,
       verdict: verdict)
   }
 }

@@ -43,6 +43,11 @@ struct Mitigations {
     if rule.traits.contains(.runningPods), judgement.object?.isFinishedRun == true {
       return "it has finished"
     }
+    if failure.mitigation == nil, cluster.inputs.terraformDefaults.contain(judgement.location),
+      judgement.parts.allSatisfy({ cluster.inputs.terraformDefaults.contain($0.location) })
+    {
+      return "it is only the default of a variable"
+    }
     guard let workload = judgement.object.flatMap(Workload.init) else { return failure.mitigation }
     if rule.traits.contains(.runningPods), cluster.isParked(workload) {
       return "it is scaled to zero"

@@ -26,6 +26,8 @@ public struct ChartRelease: Sendable {
   public let location: Location
   /// Whether a file of values that `valuesInline` wins over could not be read.
   var lacksValuesFile = false
+  /// Whether it stands for a `helm_release`.
+  public var isOfTerraform = false
   /// nil unless it stands for a chart in the input.
   public var origin: Origin?
   private let parts = Once<[ChartValues]>()

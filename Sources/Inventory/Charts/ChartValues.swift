@@ -1,3 +1,5 @@
+import HCL
+import Kubernetes
 import Text
 public import YAML
 
@@ -12,7 +14,9 @@ public struct ChartValues: Sendable {
       layers = nodes
       return
     }
-    layers = Array(nodes[min(last + 1, nodes.count - 1)...])
+    // What is not known may be a mapping too.
+    let first = Self.mayBeAnything(nodes[last]) ? last : last + 1
+    layers = Array(nodes[min(first, nodes.count - 1)...])
   }
 
   /// The merge of whole documents. An empty one changes nothing.
@@ -21,15 +25,23 @@ public struct ChartValues: Sendable {
   /// The value that was set last; nil if none is set. Of a mapping, it is only the last part.
   public var node: Node? { layers.last }
 
+  /// Whether it, or a mapping that it is merged with, is a placeholder.
+  public var isPartlyUnknown: Bool { layers.contains { $0.isUnknown } }
+
   /// The text of a scalar.
   public var text: String? { node?.text }
 
   /// Whether `enabled: false` switches this part of the chart off.
   public var isOff: Bool { self["enabled"].node?.bool == false }
 
+  /// Whether it stands for an expression of Terraform whose value is not known, nor anything below it.
+  private static func mayBeAnything(_ node: Node) -> Bool { node.string == Expression.placeholder }
+
   public subscript(key: String) -> ChartValues {
     var found: [Node] = []
-    for layer in layers { if let value = layer[key] { found.append(value) } }
+    for layer in layers {
+      if let value = layer[key] ?? (Self.mayBeAnything(layer) ? layer : nil) { found.append(value) }
+    }
     return ChartValues(found)
   }
 

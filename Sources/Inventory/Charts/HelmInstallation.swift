@@ -10,7 +10,7 @@ extension ChartRelease {
   public var hasUnreadCredential: Bool {
     isOfScript
       && activeParts.flatMap(\.entries).contains { key, value in
-        value.text == "${value}"
+        value.text == HelmInstallation.unread
           && !["tag", "type", "enabled"].contains(key)
       }
   }
@@ -29,6 +29,21 @@ struct HelmInstallation {
   var values: [Node?] = []
   /// What `--set` gives, which wins over these: `a.b=c`.
   var settings: [Substring] = []
+  var terraform: OfTerraform?
+
+  /// Stands for a value that is written, but not kept.
+  static let unread = "${value}"
+
+  /// What only a `helm_release` has.
+  struct OfTerraform {
+    /// Where the version is written, which may be in another file.
+    let placeOfVersion: Location?
+    let takesNewestVersion: Bool
+    /// A document for each `set`; they win over the values.
+    var assignments: [Node] = []
+    /// The paths of those whose values are not known.
+    var unknownKeys: [Substring] = []
+  }
 
   /// The name of the chart; nil for a folder, a variable, or a chart of definitions, which runs nothing.
   var chart: String? {
@@ -78,19 +93,23 @@ struct HelmInstallation {
     else { return nil }
     let changes: [Node?] = settings.prefix(64).map(document)
     let isPartial = known.count < values.count
-    return ChartRelease(
+    let open: [Substring] = settings + (terraform?.unknownKeys ?? [])
+    var release = ChartRelease(
       object: object, chart: chart,
       repository: Self.literal(source),
-      version: Self.literal(version).flatMap { node("\"\($0)\"") }, choosesVersion: false,
-      documents: known + changes.compactMap(\.self),
+      version: Self.literal(version).flatMap { node("\"\($0)\"", at: terraform?.placeOfVersion) },
+      choosesVersion: terraform?.takesNewestVersion == true,
+      documents: known + changes.compactMap(\.self) + (terraform?.assignments ?? []),
       hasOtherValues: isPartial || changes.count < settings.count || changes.contains { $0 == nil }
-        || settings.contains(where: Self.isUnknownSwitch),
+        || open.contains(where: Self.isUnknownSwitch),
       hasUnknownValues: isPartial
         || ChartRelease.mayDecide(
-          settings.filter { Self.partOfImage(in: $0) == nil }.map {
+          open.filter { Self.partOfImage(in: $0) == nil }.map {
             String($0.prefix { $0 != "=" })
           }),
       location: object.location)
+    release.isOfTerraform = terraform != nil
+    return release
   }
 
   /// Whether a variable turns a part of the chart on or off.
@@ -119,19 +138,27 @@ struct HelmInstallation {
   /// become placeholders.
   private func document(for setting: Substring) -> Node? {
     let path = setting.prefix { $0 != "=" && $0 != "[" }
-    // A backslash, which HCL doubles, makes a dot a part of its key.
-    let keys: [String] = path.replacing("\\\\", with: "\\").replacing("\\.", with: "\n").pieces(".")
-      .map { String($0).replacing("\n", with: ".") }
-    guard keys.joined().isPlainWord, keys.count <= 16 else { return nil }
+    guard let keys = Self.keys(of: path) else { return nil }
     let value = setting.dropFirst(path.count + 1).lowercased()
     let isShown = value == "true" || value == "false" || value.count < 3 && Int(value) != nil
-    let text = Self.partOfImage(in: setting) ?? "${value}"
+    let text = Self.partOfImage(in: setting) ?? Self.unread
     return node(
       keys.reversed().reduce(isShown ? value : "\"\(text)\"") { "{\"\($1)\": \($0)}" })
   }
 
-  func node(_ text: String) -> Node? {
-    Stream(reading: SourceFile(path: place.file.path, bytes: Array(text.utf8), enclosing: place))
-      .documents.first
+  /// The keys of `a.b\.c[0]`, up to the first index. A backslash, which a shell may double, makes a dot a
+  /// part of its key.
+  static func keys(of path: Substring) -> [String]? {
+    let keys: [String] = path.prefix { $0 != "[" }.replacing("\\\\", with: "\\")
+      .replacing("\\.", with: "\n").pieces(".").map { String($0).replacing("\n", with: ".") }
+    return keys.joined().isPlainWord && keys.count <= 16 ? keys : nil
+  }
+
+  func node(_ text: String, at own: Location? = nil) -> Node? {
+    let place = own ?? place
+    return Stream(
+      reading: SourceFile(path: place.file.path, bytes: Array(text.utf8), enclosing: place)
+    )
+    .documents.first
   }
 }

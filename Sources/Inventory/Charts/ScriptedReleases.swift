@@ -7,11 +7,14 @@ import YAML
 struct ScriptedReleases {
   /// Those whose values are in the input, each once.
   private(set) var releases: [ChartRelease] = []
-  /// Each of the other charts once, and the files in which Ansible tasks define workloads.
+  /// Each of the other charts once, and the files in which Ansible or Terraform defines workloads.
   private(set) var missing: [DeploymentNotes.Missing] = []
 
   /// `isDump` says that the input has what really runs.
-  init(in found: FoundInputs, besides others: [ChartRelease], isDump: Bool) {
+  init(
+    in found: FoundInputs, _ terraform: TerraformProject?, besides others: [ChartRelease],
+    isDump: Bool
+  ) {
     // Scripts install Argo CD and the network plugin once, before a release takes them over.
     var known = Set(others.flatMap { [$0.object.name, String(($0.chart ?? "").lastPiece("/"))] })
     // Those of the input are named by their Chart.yaml.
@@ -20,7 +23,11 @@ struct ScriptedReleases {
         String($0.path.folder.lastPiece("/"))
       })
     // A file that cannot be read may be filled in first, so its errors are not reported.
-    let all = Self.installations(in: found, with: ValueFiles(found.files))
+    var all = Self.installations(in: found, with: ValueFiles(found.files))
+    for installation in terraform?.installations(values: Self.values(in:)) ?? [] {
+      all.append((.terraform, installation))
+    }
+    all = Self.withoutRepeats(ofReadmesIn: all)
     let commands = Dictionary(grouping: all.filter(\.0.isOfCommands).map(\.1), by: \.identity)
     var seen: Set<String> = []
     var unread: [(chart: String, place: Location)] = []
@@ -34,8 +41,8 @@ struct ScriptedReleases {
         let release = installation.reconciled(with: others.prefix(64))?.release
       {
         let key = "\(installation.identity) \(installation.namespace ?? "") \(paths)"
-        // Two resources in one file are two releases, even if variables hide their names.
-        if seen.insert(key).inserted || tool == .terraform && paths == [installation.place.path] {
+        // Two resources are two releases, even if variables hide their names.
+        if tool == .terraform || seen.insert(key).inserted {
           releases.append(release)
         }
       } else if tool.showsUse(of: installation) {
@@ -49,6 +56,9 @@ struct ScriptedReleases {
     for file in found.files
     where !isDump && Playbook.definesWorkloads(file) && Self.isForProduction(file.path, in: found) {
       missing.append(.init(kind: .tasks, name: file.path, place: file.location()))
+    }
+    for file in isDump ? [] : terraform?.filesWithWorkloads ?? [] {
+      missing.append(.init(kind: .resources, name: file.path, place: file.location()))
     }
   }
 
@@ -80,18 +90,26 @@ struct ScriptedReleases {
 
   /// A README counts only for charts that nothing else installs, and without its version: what runs is
   /// more often up to date.
+  private static func withoutRepeats(ofReadmesIn installations: [(Tool, HelmInstallation)])
+    -> [(Tool, HelmInstallation)]
+  {
+    let scripted = Set(installations.filter { $0.0 != .readme }.map(\.1.chart))
+    var all = installations.filter { $0.0 != .readme || !scripted.contains($0.1.chart) }
+    for index in all.indices where all[index].0 == .readme { all[index].1.version = nil }
+    return all
+  }
+
+  /// The values in a text, without their secrets; nil unless it is one plain document.
+  private static func values(in file: SourceFile) -> Node? {
+    let stream = Redaction.cleanedValues(file)
+    return stream.errors.isEmpty && stream.documents.count == 1
+      ? stream.documents.first.flatMap { ValueFiles.arePlain($0) ? $0 : nil } : nil
+  }
+
   private static func installations(in found: FoundInputs, with files: ValueFiles)
     -> [(Tool, HelmInstallation)]
   {
     let repositories = Once<[Substring: Substring]>()
-    let modules = Once<Set<String>>()
-    func isDoubtful(_ file: SourceFile) -> Bool {
-      modules.value {
-        TerraformModules.doubtful(among: found.allFiles ?? found.files) {
-          isForProduction($0, in: found)
-        }
-      }.contains(TerraformModules.folder(of: file))
-    }
     var all: [(Tool, HelmInstallation)] = []
     for file in found.files {
       guard let tool = Tool(of: file), isForProduction(file.path, in: found) else { continue }
@@ -104,18 +122,12 @@ struct ScriptedReleases {
               values(at: $0, after: command.folder, beside: file, in: files)
             }
           }
-        case .terraform:
-          TerraformBlock.all(in: file).compactMap {
-            HelmInstallation($0, isDoubtful: isDoubtful(file), values: read)
-          }
+        case .terraform: []
         case .helmfile: HelmInstallation.ofHelmfile(file, values: read)
         case .ansible: HelmInstallation.ofPlaybook(file, values: read)
         }
       all += own.map { (tool, $0) }
     }
-    let scripted = Set(all.filter { $0.0 != .readme }.map(\.1.chart))
-    all.removeAll { $0.0 == .readme && scripted.contains($0.1.chart) }
-    for index in all.indices where all[index].0 == .readme { all[index].1.version = nil }
     // Which of several tasks for a release runs last depends on the inventory.
     let tasks = Dictionary(grouping: all.indices.filter { all[$0].0 == .ansible }) {
       all[$0].1.identity
@@ -135,7 +147,7 @@ struct ScriptedReleases {
     at written: Substring, after folder: Substring? = nil, beside file: SourceFile,
     in files: ValueFiles
   ) -> Node? {
-    let isOwn = ["$(dirname", "${path.module}", "${BASH_SOURCE", "SCRIPT_DIR", "script_dir"]
+    let isOwn = ["$(dirname", "${BASH_SOURCE", "SCRIPT_DIR", "script_dir"]
       .contains(
         where: (written.hasPrefix("$") ? written : folder ?? "").holds)
     var path = String(written.hasPrefix("$") ? written.drop { $0 != "/" }.dropFirst() : written)
@@ -181,8 +193,6 @@ struct ScriptedReleases {
         bytes.holds("helm "), !makesClusterForTests(file)
       {
         self = isText ? .readme : .shell
-      } else if path.hasSuffix(".tf"), bytes.holds("\"helm_release\"") {
-        self = .terraform
       } else if Playbook.mayHaveTasks(path), bytes.holds("chart_ref:") {
         self = .ansible
       } else if LocalCharts.listsReleases(file) {

@@ -44,6 +44,7 @@ public struct DeploymentNotes: Sendable {
       case resourceSet = "Flux ResourceSet"
       case gitOpsSet = "GitOpsSet"
       case tasks = "Ansible file with workloads"
+      case resources = "Terraform file with workloads"
       case remote = "remote base"
       case unbuilt = "incomplete kustomization"
       case plugin = "kustomize plugin"
@@ -56,6 +57,7 @@ public struct DeploymentNotes: Sendable {
         switch self {
         case .repository: "paths outside the input"
         case .tasks: "Ansible files with workloads"
+        case .resources: "Terraform files with workloads"
         default: "\(rawValue)s"
         }
       }
@@ -64,7 +66,7 @@ public struct DeploymentNotes: Sendable {
       var command: String? {
         switch self {
         // The values of a release are in its object, where Helm does not find them.
-        case .chart, .generator, .resourceSet, .gitOpsSet, .tasks, .unread:
+        case .chart, .generator, .resourceSet, .gitOpsSet, .tasks, .resources, .unread:
           "kubectl get all -A -o yaml | kready audit -"
         case .localChart: "helm template NAME CHART -f values.yaml | kready audit -"
         case .helmfile: "helmfile template | kready audit -"

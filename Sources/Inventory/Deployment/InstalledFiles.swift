@@ -1,3 +1,4 @@
+import HCL
 import Kustomize
 import Text
 import YAML
@@ -45,14 +46,9 @@ enum InstalledFiles {
       else { continue }
       // The paths begin at the top of the repository.
       let above = TreePath.folders(above: tree.path(of: file))
-      var isComment = false
-      for line in String(decoding: file.bytes, as: UTF8.self).pieces("\n") {
-        let words = line.pieces(atAnyOf: " \t\r=\",")
-        isComment =
-          (isComment || line.drop(while: \.isWhitespace).hasPrefix("/*")) && !line.holds("*/")
-        if isComment { continue }
-        guard words.count == 2, words[0] == "path", words[1].holds("/") else { continue }
-        let places = above.compactMap { TreePath.join($0, String(words[1])) }
+      for part in Block.read(file).expressions {
+        guard let path = part["path"]?.string, path.holds("/") else { continue }
+        let places = above.compactMap { TreePath.join($0, path) }
         if let place = places.first(where: { tree.kustomization(in: $0) != nil }) {
           found.insert(place)
         }
@@ -65,12 +61,11 @@ enum InstalledFiles {
   private static func manifests(ofTerraform file: SourceFile) -> [String] {
     guard file.bytes.holds("_manifest\"") else { return [] }
     var names: [String] = []
-    for line in String(decoding: file.bytes, as: UTF8.self).pieces("\n") {
-      let words: [Substring] = line.pieces(atAnyOf: " \t\r=()\"")
-      guard words.first == "yaml_body" || words.first == "manifest", words.contains("file"),
-        let last = words.last
-      else { continue }
-      names.append(without(["${path.module}/"], String(last)))
+    for block in Block.read(file).blocks {
+      for call in (block["yaml_body"] ?? block["manifest"])?.descendants ?? []
+      where call.kind == .call && call.text == "file" {
+        names.append(without(["${path.module}/"], call.parts.first?.source ?? ""))
+      }
     }
     return names
   }

@@ -4,7 +4,9 @@ import YAML
 
 extension ClusterReader {
   /// Finds the releases of the cluster, and notes that their objects are missing.
-  static func readCharts(_ found: FoundInputs, into draft: inout Draft) {
+  static func readCharts(
+    _ found: FoundInputs, _ terraform: TerraformProject?, into draft: inout Draft
+  ) {
     if !found.destinations.files.isEmpty {
       var other = Draft(now: draft.now)
       readFiles(found.destinations.files, named: found.named, found.memory, into: &other)
@@ -20,7 +22,10 @@ extension ClusterReader {
       + ChartRelease.ofFleet(in: found.files, with: values)
     let isDump = draft.objects.contains { $0.isFromCluster && $0.template != nil }
     let scripted = ScriptedReleases(
-      in: found, besides: draft.releases + draft.kustomizedCharts, isDump: isDump)
+      in: found, terraform, besides: draft.releases + draft.kustomizedCharts, isDump: isDump)
+    if terraform?.isTooLarge == true {
+      draft.inputs.notices.append("the Terraform files are too large to evaluate all their values")
+    }
     // Beside GitOps objects, scripts tell how the cluster began.
     if !isDump, !found.deployment.isGitOps {
       draft.inputs.deployment.scriptedManifests = RemoteManifests.applied(in: found)

@@ -53,10 +53,8 @@ public enum ClusterReader {
     draft.inputs.patchesAdmissionOfTalos =
       draft.configurations.contains { talosKinds.contains($0.kind) }
       && found.files.contains { $0.bytes.holds("/cluster/apiServer/admissionControl") }
-    let terraform = TerraformClusters(in: found)
-    draft.inputs.isAutopilot = terraform.areOfAutopilot
-    draft.inputs.terraformVersions = terraform.versions
-    draft.inputs.knowsAllTerraformVersions = terraform.knowsAllVersions
+    let terraform = TerraformProject(in: found)
+    draft.inputs.add(terraform, of: found)
     let readme = Readme(in: found)
     draft.inputs.isHomeLab = readme?.describesHomeLab == true
     draft.inputs.isOneMachine =
@@ -74,7 +72,7 @@ public enum ClusterReader {
       Alternatives.remove(from: &draft)
       draft.inputs.deployment.variants += KubeadmAlternatives.remove(from: &draft.configurations)
     }
-    readCharts(found, into: &draft)
+    readCharts(found, terraform, into: &draft)
     for object in draft.objects where object.kind == "ConfigMap" {
       ConfigMapReader.read(object, into: &draft)
     }

@@ -24,7 +24,8 @@ extension Observability {
     // The Prometheus of a chart selects the rules with the label of its release.
     let hasChart = cluster.inputs.deployment.missing.contains { missing in
       let name = missing.name.lowercased()
-      return missing.kind != .tasks && ["prometheus", "monitoring"].contains(where: name.holds)
+      return missing.kind != .tasks && missing.kind != .resources
+        && ["prometheus", "monitoring"].contains(where: name.holds)
         && !["crds", "exporter", "adapter", "pushgateway"].contains(where: name.holds)
     }
     if hasChart || cluster.mayInstall(["kube-prometheus-stack", "kube-prometheus"]) {

@@ -8,12 +8,13 @@ extension Versions {
   static let fixedCharts = Rule(
     "versions/fixed-charts",
     title: "Helm releases have a fixed chart version",
-    problem: "Chart upgrades itself",
+    problem: "Chart version is not fixed",
     severity: .medium,
     why: """
       Without a fixed version, Flux and Argo CD install each new version of the chart as soon as \
       it is published, even one with breaking changes. The upgrade is untested, and there is no \
-      commit to review or revert.
+      commit to review or revert. Terraform takes the newest version only when it creates the \
+      release, for example in a rebuilt cluster.
       """,
     fix: """
       Pin the chart to the deployed version. To find it, run helm list -A (Flux) or argocd app get \
@@ -83,6 +84,11 @@ extension Versions {
       metadata: {name: docs}
       spec:
         chart: {spec: {chart: docs, version: "20250216", sourceRef: {kind: HelmRepository, name: a}}}
+      # fails, mitigated
+      -- main.tf --
+      resource "helm_release" "db" {
+        chart = "↓oci://registry.example/db"
+      }
       """,
     judging: \.ownReleases
   ) { release, _ in
@@ -97,6 +103,13 @@ extension Versions {
         ? "Leave out the + and the digest that Flux appends." : nil
     ).adding("A tool such as Renovate can propose updates.")
     guard let version = release.version?.text else {
+      // hashicorp/terraform-provider-helm, issue 912.
+      if release.isOfTerraform, release.choosesVersion {
+        return .fails(
+          "has no chart version, so a new cluster gets the newest one", at: release.location,
+          fix: fix
+        ).mitigated(by: "Terraform keeps the version that it has installed")
+      }
       return release.choosesVersion
         ? .fails(
           "has no chart version, so it installs every new version", at: release.location, fix: fix)

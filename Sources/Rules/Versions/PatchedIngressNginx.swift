@@ -107,6 +107,22 @@ extension Versions {
       - name: ingress-nginx
         version: 4.10.1
         valuesInline: {controller: {admissionWebhooks: {enabled: false}}}
+      # not assessed: a variable may turn the webhook off
+      -- main.tf --
+      resource "helm_release" "edge" {
+        repository = "https://kubernetes.github.io/ingress-nginx"
+        chart = "ingress-nginx"
+        version = "4.10.1"
+        values = [yamlencode({ controller = { admissionWebhooks = { enabled = var.checks } } })]
+      }
+      # not assessed: a variable names the image
+      -- main.tf --
+      resource "helm_release" "edge" {
+        repository = "https://kubernetes.github.io/ingress-nginx"
+        chart = "ingress-nginx"
+        version = "4.10.1"
+        set = [{ name = "controller.image.image", value = var.image }]
+      }
       # not applicable: the kustomization replaces the image
       -- kustomization.yaml --
       helmCharts: [{name: ingress-nginx, version: 4.10.1}]
@@ -167,6 +183,7 @@ extension Versions {
       // A range of charts takes the newest patch.
       || version.patch == nil && version.minor >= 11 && controller.value.hasTagOfChart
     if isFixed || !controller.value.hasWebhook { return .passes }
+    if controller.value.mayLackWebhook { return .notAssessed(missing: .finalValues) }
     return .fails(
       "\(controller.runs("ingress-nginx", version)), whose admission webhook allows code execution from any pod (CVE-2025-1974)",
       at: controller.place,
@@ -205,6 +222,8 @@ private struct IngressController {
   /// nil if the input does not show it.
   let version: Version?
   var hasWebhook = true
+  /// Whether a variable may turn the webhook off.
+  var mayLackWebhook = false
   /// Whether the version follows from that of the chart, which may be a range.
   var hasTagOfChart = false
   /// Whether the image has a name of its own, and only its tag tells what it was built from.
@@ -237,12 +256,13 @@ extension Cluster {
       let hasWebhook = Versions.hasWebhook(use, self)
       var controller = IngressController(
         version: version, hasWebhook: hasWebhook, isCustom: isCustom)
-      controller.hasTagOfChart =
-        use.isOfChart
-        && chartsWithValues.contains {
-          $0.object === use.workload.object
-            && $0.values[path: "controller.image.tag"].node.given == nil
-        }
+      if use.isOfChart,
+        let values = chartsWithValues.first(where: { $0.object === use.workload.object })?.values
+      {
+        controller.hasTagOfChart = values[path: "controller.image.tag"].node.given == nil
+        controller.mayLackWebhook =
+          values[path: "controller.admissionWebhooks.enabled"].node.isUnknown
+      }
       controller.lacksCertificate =
         use.container.node["volumeMounts"].given == nil
         && use.container.settings.contains {
@@ -252,9 +272,17 @@ extension Cluster {
       return Versioned(use, controller)
     }
     let all = own + controllers(in: inputs.deployment.missing)
+    if !all.isEmpty { return all }
     // What a script applies may be out of date, if the input has another installation.
-    return all.isEmpty && !releases.contains { $0.chart?.lastPiece("/") == "ingress-nginx" }
-      ? controllers(in: inputs.deployment.scriptedManifests) : all
+    let charts = releases.filter { $0.chart?.lastPiece("/") == "ingress-nginx" }
+    if charts.isEmpty { return controllers(in: inputs.deployment.scriptedManifests) }
+    // Their values name another image, or one that is not known.
+    return charts.map {
+      let hasWebhook = !$0.values[path: "controller.admissionWebhooks"].isOff
+      return Versioned(
+        remote: "ingress-nginx", at: $0.location,
+        IngressController(version: nil, hasWebhook: hasWebhook))
+    }
   }
 
   /// The manifests of the project, which have the webhook, by the tag in their URL.

@@ -152,7 +152,7 @@ extension Versions {
     if daysLate < 365, running.declared?.hasLongTermSupport == true {
       return "AKS still patches it under long-term support"
     }
-    return running.declared?.isDefault == true ? "it is only the default of a variable" : nil
+    return nil
   }
 
   /// Empty for OpenShift, whose releases have their own dates, and where no known release is supported.

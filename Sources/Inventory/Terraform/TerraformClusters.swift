@@ -1,0 +1,169 @@
+public import Flags
+import HCL
+public import Text
+
+/// The version that Terraform or OpenTofu gives to the cluster of a provider.
+///
+/// It is not `Cluster.version`: the manifests beside it may be for another cluster, and the provider
+/// may have upgraded this one since.
+public struct TerraformVersion: Sendable {
+  public let version: Version
+  /// The literal, which may be in a local value, a call of the module or a `.tfvars` file.
+  public let location: Location
+  public let isOfEKS: Bool
+  /// Whether it has the support plan of AKS that adds a year.
+  public let hasLongTermSupport: Bool
+  /// Whether it is the default of a variable that a pipeline may set.
+  public let isDefault: Bool
+}
+
+extension Inputs {
+  mutating func add(_ project: TerraformProject?, of found: FoundInputs) {
+    let clusters = TerraformClusters(of: project, in: found)
+    isAutopilot = clusters.areOfAutopilot
+    terraformVersions = clusters.versions
+    knowsAllTerraformVersions = clusters.knowsAllVersions
+    if let project { terraformDefaults = project.defaults }
+  }
+}
+
+/// The clusters that the files of Terraform in the input create.
+private struct TerraformClusters {
+  /// One for each minor version, the oldest first; only those for production if any is.
+  private(set) var versions: [TerraformVersion] = []
+  /// Whether `versions` tells of every cluster that may be for production.
+  private(set) var knowsAllVersions = true
+  /// Whether there are clusters, and all of them are of GKE Autopilot.
+  private(set) var areOfAutopilot = false
+
+  init(of project: TerraformProject?, in found: FoundInputs) {
+    guard let project else { return }
+    let uses = project.uses.filter { $0.standing != .elsewhere }
+    let blocks = uses.map { project.blocks(of: $0) }
+    // Beside a cluster that is certainly one, a module called `eks` may only add to it.
+    let hasPlainCluster = blocks.contains { $0.contains { $0.isCluster && !$0.callsOtherEKS } }
+    var all: [TerraformVersion] = []
+    var (count, autopilots) = (0, 0)
+    for (use, own) in zip(uses, blocks) {
+      for block in own {
+        guard block.isCluster, !hasPlainCluster || !block.callsOtherEKS else {
+          if block.mayBeCluster { knowsAllVersions = false }
+          continue
+        }
+        count += 1
+        if use.scope.value("enable_autopilot", of: block)?.truth == true
+          || block.source.holds("-autopilot-")
+        {
+          autopilots += 1
+        }
+        let instances = use.standing == .conditional ? [] : use.instances(of: block)
+        let known = instances.compactMap { Self.version(of: block, in: $0, project) }
+        if known.isEmpty || known.count != instances.count { knowsAllVersions = false }
+        all += known
+      }
+    }
+    areOfAutopilot = count > 0 && autopilots == count
+    choose(from: all, of: project, in: found)
+    if !project.isComplete { knowsAllVersions = false }
+  }
+
+  private static func version(of cluster: Block, in scope: Scope, _ project: TerraformProject)
+    -> TerraformVersion?
+  {
+    guard let value = cluster.versionThatStays(in: scope),
+      let version = value.string.flatMap({ Version($0) }), version.major == 1, version.minor > 9
+    else { return nil }
+    return TerraformVersion(
+      version: version.release, location: value.place,
+      isOfEKS: cluster.callsEKS || cluster.resourceType == "aws_eks_cluster",
+      hasLongTermSupport: scope.value("support_plan", of: cluster)?.text == "AKSLongTermSupport",
+      isDefault: project.defaults.contain(value.place))
+  }
+
+  private mutating func choose(
+    from all: [TerraformVersion], of project: TerraformProject, in inputs: FoundInputs
+  ) {
+    let names = inputs.deployment.names
+    // Of several clusters, the path names the one that a version is for; else the first reports it.
+    let found = all.filter { version in
+      let path = SetAside.part(of: version.location.path, below: inputs.named)
+      let parts = path.hasSuffix(".tfvars") ? path.dropLast(7).pieces("/") : path.pieces("/")
+      let owner = parts.last { names.all.contains(String($0)) }.map(String.init)
+      if owner == nil, !names.all.isEmpty { knowsAllVersions = false }
+      return (owner ?? names.all.first ?? names.own) == names.own
+    }
+    func rank(_ version: TerraformVersion) -> EnvironmentRank {
+      project.rank(of: version.location.path)
+    }
+    let best: EnvironmentRank = found.contains { rank($0) == .production } ? .production : .unknown
+    if found.contains(where: { $0.isDefault || rank($0) == .unknown && best != .unknown }) {
+      knowsAllVersions = false
+    }
+    // Of those with one version, the first has the fewest excuses.
+    var kept: Set<Version> = []
+    versions = found.filter { rank($0) == best }.sorted {
+      ($0.version, $0.isDefault ? 1 : 0, $0.isOfEKS ? 1 : 0) < (
+        $1.version, $1.isDefault ? 1 : 0, $1.isOfEKS ? 1 : 0
+      )
+    }.filter { kept.insert($0.version).inserted }
+  }
+}
+
+extension Block {
+  /// registry.terraform.io: the attribute for the version of each resource that is a cluster. That of GKE
+  /// is only a minimum.
+  private var attributeForVersion: String? {
+    switch resourceType {
+    case "aws_eks_cluster", "digitalocean_kubernetes_cluster": "version"
+    case "azurerm_kubernetes_cluster", "oci_containerengine_cluster": "kubernetes_version"
+    case "linode_lke_cluster": "k8s_version"
+    case "google_container_cluster": ""
+    default: nil
+    }
+  }
+
+  fileprivate var isCluster: Bool {
+    let isModule =
+      (source.holds("/eks/aws") || source.holds("/kubernetes-engine/"))
+      && (source.holds("-cluster") || !source.holds("//"))
+    return isModule || callsEKS || callsAKS || attributeForVersion != nil
+  }
+
+  /// Whether it may create a cluster although its type or module is not known for that.
+  fileprivate var mayBeCluster: Bool {
+    callsOtherEKS
+      || !source.hasPrefix(".") && self["cluster_version"] ?? self["kubernetes_version"] != nil
+  }
+
+  fileprivate var callsEKS: Bool { source.hasSuffix("/eks/aws") || callsOtherEKS }
+
+  private var callsAKS: Bool { source.lowercased() == "azure/aks/azurerm" }
+
+  /// Whether it calls a module named `eks` in another repository.
+  fileprivate var callsOtherEKS: Bool {
+    !source.hasPrefix(".") && source.prefix { $0 != "?" }.hasSuffix("/eks")
+  }
+
+  /// The version of a cluster, unless Terraform or the provider lets the cluster run another one.
+  fileprivate func versionThatStays(in scope: Scope) -> Expression? {
+    // learn.microsoft.com/azure/aks/auto-upgrade-cluster: the other channels keep the minor version.
+    for name in ["automatic_upgrade_channel", "automatic_channel_upgrade"] {
+      if let channel = scope.value(name, of: self), !["patch", "node-image"].contains(channel.text)
+      {
+        return nil
+      }
+    }
+    // docs.aws.amazon.com/eks/latest/userguide/view-upgrade-policy.html
+    for part in expressions {
+      if let plan = part["support_type"], scope.value(of: plan).text == "STANDARD" { return nil }
+    }
+    // Version 21 of the module for EKS has renamed its variable.
+    let names: [String] =
+      callsEKS || callsAKS
+      ? ["cluster_version", "kubernetes_version"] : [attributeForVersion ?? ""]
+    guard let name = names.first(where: { self[$0] != nil }), !ignoresChanges(to: name) else {
+      return nil
+    }
+    return scope.value(name, of: self)
+  }
+}
