@@ -55,6 +55,8 @@ struct WebConsole {
     WebConsole(
       name: "Kafdrop", power: "read all messages", image: "kafdrop", services: [], ports: [9000]),
     WebConsole(
+      name: "Kafka UI", power: "read all messages", image: "kafka-ui", services: [], ports: [8080]),
+    WebConsole(
       name: "the Tekton Dashboard", power: "read the logs of all pipelines", image: "",
       services: ["tekton-dashboard"]),
   ]
@@ -84,7 +86,18 @@ extension WebConsole {
       let texts: [String] = workload.map(cluster.mountedTexts) ?? []
       guard texts.contains(where: Kiali.isAnonymous) else { return nil }
     }
+    if known.image == "kafka-ui", containers.contains(where: Self.mayConfigureLogin) { return nil }
     self = known
+  }
+
+  /// Kafka UI asks for a login only with `auth.type`, which a variable, a file or an argument can set.
+  private static func mayConfigureLogin(_ container: Container) -> Bool {
+    let harmless = ["KAFKA_", "SERVER_", "DYNAMIC_CONFIG_", "LOGGING_", "MANAGEMENT_"]
+    return !container.arguments.isEmpty || !container.volumeMounts.isEmpty
+      || container.node["envFrom"].given != nil
+      || container.environment.contains { variable in
+        !harmless.contains(where: (variable["name"]?.text ?? "").hasPrefix)
+      }
   }
 
   /// The names and namespaces of those to whose pods the operator of Prometheus adds a container that may
@@ -149,7 +162,7 @@ struct RoutedConsole: ObjectSubject {
       !release.values[path: $0]["containers"].items.isEmpty
     }
     mayBeGuarded =
-      !release.showsAllValues || hasSidecars
+      !release.showsAllValues || hasSidecars || ingress["annotations"].isPartlyUnknown
       || ingress["annotations"].entries.contains { Self.mayCheck($0.key) }
   }
 

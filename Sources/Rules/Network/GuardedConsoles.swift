@@ -10,8 +10,8 @@ extension Network {
     problem: "Console is exposed without a login",
     severity: .medium,
     why: """
-      Longhorn, Alertmanager, Prometheus, Hubble, Kafdrop and the Tekton and Traefik dashboards \
-      require no login by default. Anyone who can reach the route can use them. These files do not \
+      Longhorn, Alertmanager, Prometheus, Hubble, Kafdrop, Kafka UI and the Tekton and Traefik \
+      dashboards require no login by default. Anyone who can reach the route can use them. These files do not \
       show firewalls or logins outside the cluster.
       """,
     fix: """
@@ -36,6 +36,19 @@ extension Network {
       spec.ports: [{port: 80}]
       -- HTTPRoute ↓web --
       spec.rules: [{backendRefs: [{name: web, port: 80}]}]
+      # fails
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: "ghcr.io/kafbat/kafka-ui:v1.3.0"}]
+      -- Service --
+      -- Ingress ↓web --
+      spec.defaultBackend.service: {name: web, port: {number: 80}}
+      # not applicable
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: a, image: "ghcr.io/kafbat/kafka-ui:v1.3.0", env: [{name: AUTH_TYPE, value: OAUTH2}]}
+      -- Service --
+      -- Ingress --
+      spec.defaultBackend.service: {name: web, port: {number: 80}}
       # not applicable: its web configuration may ask for a password
       -- Deployment --
       spec.template.spec.containers:
