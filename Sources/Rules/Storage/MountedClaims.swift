@@ -16,8 +16,8 @@ extension Storage {
     fix: """
       If the application writes files, first copy them out of the running container, because this \
       change replaces it. Then add a volumeMount for their directory, and copy them back. If it \
-      needs no volume, remove the entry; a StatefulSet must be recreated to change its \
-      volumeClaimTemplates.
+      needs no volume, remove the entry, unless another overlay mounts it. A StatefulSet must be \
+      recreated to change its volumeClaimTemplates.
       """,
     needs: [.manifests],
     examples: """
@@ -34,6 +34,10 @@ extension Storage {
       # fails
       -- StatefulSet --
       spec.volumeClaimTemplates: [{metadata: {name: ↓data}}]
+      # fails, mitigated
+      -- StatefulSet --
+      spec.template.spec.containers: [{name: a, image: "shop:1", volumeMounts: [{name: data, mountPath: /data}]}]
+      spec.volumeClaimTemplates: [{metadata: {name: data}}, {metadata: {name: ↓logs}}]
       # passes: a block device
       -- Deployment --
       spec.template.spec:
@@ -77,6 +81,7 @@ extension Storage {
     return .fails(
       "declares \(names.count > 1 ? "volumes" : "a volume") that no container mounts: \(names.firstNames)",
       at: first.location, leading: mountsNone ? ["workloads/shared-data"] : []
-    ).listing(names).covering(places: unused.map { $0.location }).relying(on: mounts)
+    ).listing(names).covering(places: unused.map { $0.location }).relying(on: mounts).mitigated(
+      by: mountsNone ? nil : "the pod mounts another claim")
   }
 }
