@@ -92,7 +92,8 @@ extension Versions {
     }
     let release = tagged ?? Version(major: 0, minor: 0)
     let minor = servedMinor(cluster)
-    let name = addOn.successor == nil && tagged != nil ? "\(addOn.name) \(release)" : addOn.name
+    var name = addOn.successor == nil ? "\(addOn.name) \(release)" : addOn.name
+    if tagged == nil { name = "an old release of \(addOn.name)" }
     if let oldest = addOn.oldest, release >= addOn.works, minor < oldest {
       return .fails(
         "runs \(name), which needs Kubernetes 1.\(oldest) or later",
