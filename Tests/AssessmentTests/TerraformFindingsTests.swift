@@ -31,6 +31,19 @@ import Text
     #expect(severities("versions/supported", ["a.tf": cluster]) == [.medium])
     let given = ["a.tf": cluster, "terraform.tfvars": "release = \"1.24\""]
     #expect(severities("versions/supported", given) == [.high])
+    #expect(severities("versions/supported", ["a.tf": cluster, "prod.tfvars": "a = 1"]) == [.high])
+  }
+
+  @Test func noOtherVersionMakesRetiredSoftwareBetter() {
+    let text = """
+      variable "release" { default = "4.13.3" }
+      resource "helm_release" "edge" {
+        repository = "https://kubernetes.github.io/ingress-nginx"
+        chart = "ingress-nginx"
+        version = var.release
+      }
+      """
+    #expect(severities("pods/no-retired-software", ["a.tf": text]) == [.medium])
   }
 
   @Test func aFaultOfAModuleIsReportedOnceForAllItsUses() {

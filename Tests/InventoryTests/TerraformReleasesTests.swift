@@ -86,7 +86,7 @@ import YAML
   @Test(arguments: [("README.md", 0), ("eu/terragrunt.hcl", 1)])
   func aModuleThatNothingCallsIsNotDeployed(_ other: String, _ count: Int) throws {
     let found = try sizes(
-      ("modules/db/a.tf", release("")), ("modules/net/a.tf", "locals {}"),
+      ("core-modules/db/a.tf", release("")), ("modules/net/a.tf", "locals {}"),
       ("eu/a.tf", call("", of: "net")), (other, "# a"))
     #expect(found.count == count)
   }
@@ -124,6 +124,12 @@ import YAML
     let module = ("modules/db/a.tf", release("set = [{ name = \"size\", value = var.n }]"))
     #expect(
       try sizes(module, ("eu/a.tf", call("n = 3")), ("us/a.tf", call("n = \(n)"))).count == count)
+  }
+
+  @Test(arguments: [("var.chart", 1), ("\"${path.module}/db-1.0.0.tgz\"", 1), ("\"./db\"", 0)])
+  func aChartThatCannotBeReadIsCounted(_ chart: String, _ count: Int) throws {
+    let found = try cluster([("a.tf", "resource \"helm_release\" \"a\" { chart = \(chart) }")])
+    #expect(found.inputs.deployment.missing.count { $0.kind == .chart } == count)
   }
 
   @Test func eachElementIsARelease() throws {

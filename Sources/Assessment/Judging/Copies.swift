@@ -14,7 +14,7 @@ struct Copies {
 
   init(in cluster: Cluster) {
     files = cluster.inputs.copies
-    hasTerraform = cluster.releases.contains { $0.isOfTerraform }
+    hasTerraform = cluster.releases.contains { $0.placeInTerraform != nil }
   }
 
   /// The judgements without duplicates from copied files. Of equal judgements, the one with the

@@ -43,7 +43,8 @@ struct Mitigations {
     if rule.traits.contains(.runningPods), judgement.object?.isFinishedRun == true {
       return "it has finished"
     }
-    if failure.mitigation == nil, cluster.inputs.terraformDefaults.contain(judgement.location),
+    if failure.mitigation == nil, !failure.isOfAnyValue,
+      cluster.inputs.terraformDefaults.contain(judgement.location),
       judgement.parts.allSatisfy({ cluster.inputs.terraformDefaults.contain($0.location) })
     {
       return "it is only the default of a variable"

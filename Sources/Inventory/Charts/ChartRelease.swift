@@ -26,8 +26,8 @@ public struct ChartRelease: Sendable {
   public let location: Location
   /// Whether a file of values that `valuesInline` wins over could not be read.
   var lacksValuesFile = false
-  /// Whether it stands for a `helm_release`.
-  public var isOfTerraform = false
+  /// The `version` or `chart` of the `helm_release` that it stands for; nil for other releases.
+  public internal(set) var placeInTerraform: Location?
   /// nil unless it stands for a chart in the input.
   public var origin: Origin?
   private let parts = Once<[ChartValues]>()

@@ -108,7 +108,7 @@ struct HelmInstallation {
             String($0.prefix { $0 != "=" })
           }),
       location: object.location)
-    release.isOfTerraform = terraform != nil
+    if terraform != nil { release.placeInTerraform = place }
     return release
   }
 

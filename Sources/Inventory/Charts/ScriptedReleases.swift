@@ -32,6 +32,10 @@ struct ScriptedReleases {
     var seen: Set<String> = []
     var unread: [(chart: String, place: Location)] = []
     for (tool, installation) in all {
+      if installation.isOfHiddenChart {
+        unread.append((String(installation.name ?? "helm_release"), installation.place))
+        continue
+      }
       guard let chart = installation.chart, !known.contains(chart) else { continue }
       let paths = installation.values.compactMap { $0?.location.path }
       let others = tool.isOfCommands ? commands[installation.identity, default: []] : []

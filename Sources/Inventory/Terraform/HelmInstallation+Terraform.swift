@@ -17,7 +17,9 @@ extension TerraformProject {
       for block in blocks(of: use) where block.resourceType == "helm_release" {
         let instances = use.instances(of: block)
         for scope in instances.isEmpty ? [use.scope] : instances {
-          guard var one = HelmInstallation(block, in: scope) else { continue }
+          guard !files.budget.isSpent, var one = HelmInstallation(block, in: scope) else {
+            continue
+          }
           if !instances.isEmpty, found.count < 2_000 {
             one.readValues(of: block, in: scope, of: use, node)
           }
@@ -35,10 +37,10 @@ extension TerraformProject {
   var filesWithWorkloads: [SourceFile] {
     let kinds = ["deployment", "statefulset", "daemonset", "cronjob"]
     var found: [SourceFile] = []
-    var seen: Set<String> = []
+    var (folders, paths): (Set<String>, Set<String>) = ([], [])
     for use in uses
     where use.standing != .unused && use.standing != .elsewhere
-      && seen.insert(use.module.folder).inserted
+      && folders.insert(use.module.folder).inserted
     {
       for block in blocks(of: use) where block.resourceType.hasPrefix("kube") {
         let words = block.resourceType.pieces("_").dropFirst().filter { !$0.hasPrefix("v1") }
@@ -47,7 +49,7 @@ extension TerraformProject {
           block["manifest"]?["kind"]?.text[...]
           ?? lines.first { $0.holds("kind: ") }?.pieces(atAnyOf: " \r\"").last
           ?? words.joined()[...]
-        if kinds.contains(kind.lowercased()), seen.insert(block.place.file.path).inserted {
+        if kinds.contains(kind.lowercased()), paths.insert(block.place.file.path).inserted {
           found.append(block.place.file)
         }
       }
@@ -58,12 +60,17 @@ extension TerraformProject {
 
 // https://registry.terraform.io/providers/hashicorp/helm/latest/docs/resources/release
 extension HelmInstallation {
+  /// Whether Terraform installs an archive, or a chart whose name is not known. A folder has its own
+  /// `Chart.yaml`.
+  var isOfHiddenChart: Bool {
+    terraform != nil && (reference == Expression.placeholder || reference.hasSuffix(".tgz"))
+  }
+
   /// The release without its values.
   fileprivate init?(_ block: Block, in scope: Scope) {
     func text(_ name: String) -> Substring? { scope.value(name, of: block)?.string?[...] }
-    guard let chart = text("chart"), let written = block["version"] ?? block["chart"] else {
-      return nil
-    }
+    guard let written = block["version"] ?? block["chart"] else { return nil }
+    let chart = text("chart") ?? Expression.placeholder[...]
     let given = scope.value("version", of: block)
     self.init(
       reference: chart, place: written.place, name: text("name"),

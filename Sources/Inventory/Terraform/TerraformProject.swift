@@ -109,7 +109,8 @@ final class TerraformProject {
   /// Whether it is meant to be called, so that its defaults say nothing.
   private func isLibrary(_ module: TerraformModule) -> Bool {
     !module.hasBackend
-      && SetAside.part(of: module.folder + "/", below: found.named).pieces("/").contains("modules")
+      && SetAside.part(of: module.folder + "/", below: found.named).pieces(atAnyOf: "/-_").contains(
+        "modules")
   }
 
   /// Whether a call may reach it by the URL of this repository.
@@ -130,7 +131,6 @@ final class TerraformProject {
   /// developer.hashicorp.com/terraform/language/values/variables
   private func start(at module: TerraformModule) {
     if isLibrary(module) { return }
-    for block in module.blocks where block.labels.first == "variable" { defaults.add(block.place) }
     let automatic = module.automaticAssignments
     let chosen = module.assignments.filter { file in
       rank(of: file.place.file.path) <= .unknown && !automatic.contains { $0 === file }
@@ -139,11 +139,17 @@ final class TerraformProject {
       follow(
         ModuleUse(
           module, .files(automatic: automatic, chosen: file, others: chosen), standing: .certain,
-          rank: rank,
-          root: module.folder, files: files))
+          rank: rank, root: module.folder, files: files))
     }
     for file in chosen { add(file, rank(of: file.place.file.path)) }
     let isForProduction = chosen.contains { rank(of: $0.place.file.path) == .production }
+    // Beside a file for production, only secrets are likely to come from elsewhere.
+    for block in module.blocks
+    where block.labels.first == "variable"
+      && (!isForProduction || block["sensitive"]?.truth == true)
+    {
+      defaults.add(block.place)
+    }
     if chosen.isEmpty || !automatic.isEmpty && !isForProduction { add(nil, .unknown) }
   }
 

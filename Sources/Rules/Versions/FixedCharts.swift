@@ -88,7 +88,10 @@ extension Versions {
       -- main.tf --
       resource "helm_release" "db" {
         chart = "↓oci://registry.example/db"
+        values = [file("values.yaml")]
       }
+      -- values.yaml --
+      size: 1
       """,
     judging: \.ownReleases
   ) { release, _ in
@@ -104,10 +107,11 @@ extension Versions {
     ).adding("A tool such as Renovate can propose updates.")
     guard let version = release.version?.text else {
       // hashicorp/terraform-provider-helm, issue 912.
-      if release.isOfTerraform, release.choosesVersion {
+      if let place = release.placeInTerraform, release.choosesVersion {
         return .fails(
-          "has no chart version, so a new cluster gets the newest one", at: release.location,
-          fix: fix
+          "has no chart version, so a new cluster gets the newest one", at: place,
+          fix:
+            "Set version in the helm_release to the deployed chart version, which helm list -A shows."
         ).mitigated(by: "Terraform keeps the version that it has installed")
       }
       return release.choosesVersion
