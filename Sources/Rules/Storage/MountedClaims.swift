@@ -53,8 +53,9 @@ extension Storage {
         containers: [{name: db, image: "postgres:17.2"}]
         volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
       """,
-    judging: \.workloads, where: { workload, _ in workload.isReplicated && !workload.isPartial }
+    judging: \.workloads
   ) { workload, _ in
+    guard workload.isReplicated, !workload.isPartial else { return .notApplicable }
     let claims: [Node] =
       workload.spec["volumeClaimTemplates"].items.compactMap { $0["metadata"]["name"] }
       + workload.template.volumes.filter { $0["persistentVolumeClaim"].given != nil }
