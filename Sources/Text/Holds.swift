@@ -1,23 +1,35 @@
 // Texts are looked for by their bytes. The standard library compares characters, which takes longer
 // and tells nothing more, with the engine of its regular expressions, which fills 1.5 MB.
 
-extension StringProtocol {
+extension Substring {
   /// Whether the bytes of `word` stand somewhere in the text.
-  public func holds(_ word: StaticString) -> Bool { Substring(self).hasBytes(of: word) }
-
-  /// Whether another text stands somewhere in this one.
-  public func contains(_ word: String) -> Bool {
-    Substring(self).firstPlace(of: word, from: 0) != nil
+  @inline(never) @_semantics("optimize.no.crossmodule")
+  public func holds(_ word: StaticString) -> Bool {
+    var text = self
+    return text.withUTF8 { bytes in
+      word.withUTF8Buffer { search(bytes, bytes.indices, for: $0) != nil }
+    }
   }
 
+  /// Whether another text stands somewhere in this one.
+  @inline(never) @_semantics("optimize.no.crossmodule")
+  public func contains(_ word: String) -> Bool { firstPlace(of: word, from: 0) != nil }
+
   /// Where another text first stands in this one.
+  @inline(never) @_semantics("optimize.no.crossmodule")
   public func firstRange(of word: String) -> Range<Index>? {
-    Substring(self).firstPlace(of: word, from: 0).map { range(at: $0, of: word) }
+    firstPlace(of: word, from: 0).map { range(at: $0, of: word) }
   }
 
   /// Where another text stands in this one, from the first place to the last.
+  @inline(never) @_semantics("optimize.no.crossmodule")
   public func ranges(of word: String) -> [Range<Index>] {
-    places(of: word).map { range(at: $0, of: word) }
+    var (ranges, start) = ([Range<Index>](), 0)
+    while !word.isEmpty, let place = firstPlace(of: word, from: start) {
+      ranges.append(range(at: place, of: word))
+      start = place + word.utf8.count
+    }
+    return ranges
   }
 
   private func range(at place: Int, of word: String) -> Range<Index> {
@@ -25,17 +37,6 @@ extension StringProtocol {
     return start..<utf8.index(start, offsetBy: word.utf8.count)
   }
 
-  private func places(of word: String) -> [Int] {
-    var (places, start) = ([Int](), 0)
-    while !word.isEmpty, let place = Substring(self).firstPlace(of: word, from: start) {
-      places.append(place)
-      start = place + word.utf8.count
-    }
-    return places
-  }
-}
-
-extension Substring {
   /// Whether the text begins with the bytes of another.
   public func hasPrefix(_ word: String) -> Bool { hasBytes(of: word, at: 0) }
 
@@ -50,14 +51,7 @@ extension Substring {
       && text.withUTF8 { bytes in word.withUTF8 { bytes[start...].starts(with: $0) } }
   }
 
-  fileprivate func hasBytes(of word: StaticString) -> Bool {
-    var text = self
-    return text.withUTF8 { bytes in
-      word.withUTF8Buffer { search(bytes, bytes.indices, for: $0) != nil }
-    }
-  }
-
-  fileprivate func firstPlace(of word: String, from start: Int) -> Int? {
+  private func firstPlace(of word: String, from start: Int) -> Int? {
     var (text, word) = (self, word)
     return text.withUTF8 { bytes in
       word.withUTF8 { search(bytes, start..<bytes.count, for: $0) }
@@ -73,7 +67,7 @@ extension Substring {
 }
 
 extension String {
-  /// As that of any text, without making a `Substring` first.
+  /// As that of `Substring`, without making one first.
   @inline(never) @_semantics("optimize.no.crossmodule")
   public func holds(_ word: StaticString) -> Bool {
     var text = self
@@ -81,6 +75,18 @@ extension String {
       word.withUTF8Buffer { search(bytes, bytes.indices, for: $0) != nil }
     }
   }
+
+  /// As that of `Substring`.
+  @inline(never) @_semantics("optimize.no.crossmodule")
+  public func contains(_ word: String) -> Bool { self[...].contains(word) }
+
+  /// As that of `Substring`.
+  @inline(never) @_semantics("optimize.no.crossmodule")
+  public func firstRange(of word: String) -> Range<Index>? { self[...].firstRange(of: word) }
+
+  /// As that of `Substring`.
+  @inline(never) @_semantics("optimize.no.crossmodule")
+  public func ranges(of word: String) -> [Range<Index>] { self[...].ranges(of: word) }
 
   /// The text with another one in every place of a word.
   public func replacing(_ word: String, with other: String) -> String {
@@ -91,6 +97,18 @@ extension String {
       end = range.upperBound
     }
     return text + self[end...]
+  }
+}
+
+extension [String] {
+  /// Whether one of the texts is the word. With this, a list of literals is a constant, and not made of
+  /// substrings at each call.
+  @inline(never) @_semantics("optimize.no.crossmodule")
+  public func contains(_ word: Substring) -> Bool {
+    for text in self where text.utf8.count == word.utf8.count && word.hasPrefix(text) {
+      return true
+    }
+    return false
   }
 }
 

@@ -1,3 +1,14 @@
+// The standard library describes these through a protocol, which takes more code at each use.
+extension DefaultStringInterpolation {
+  /// Appends the decimal digits of a number.
+  @inline(never) @_semantics("optimize.no.crossmodule")
+  public mutating func appendInterpolation(_ number: Int) { appendLiteral(String(number)) }
+
+  /// Appends a part of a text.
+  @inline(never) @_semantics("optimize.no.crossmodule")
+  public mutating func appendInterpolation(_ text: Substring) { appendLiteral(String(text)) }
+}
+
 #if !DEBUG
   extension DefaultStringInterpolation {
     /// Takes the place of the standard library's, which prints a value without a description by

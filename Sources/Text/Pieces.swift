@@ -1,58 +1,24 @@
 // `split` compares characters, which takes many times longer than comparing bytes, and the compiler
 // makes a copy of it for each caller.
 
-extension StringProtocol {
+extension Substring {
   /// The parts between the places of one ASCII character. With `atMost`, the last part is the rest.
-  @inlinable public func pieces(
-    _ sign: Unicode.Scalar, atMost most: Int = .max, keepingEmpty: Bool = false
-  ) -> [Substring] {
-    Substring(self).cut(at: ASCIISet(sign), most, keepingEmpty)
+  @inline(never) @_semantics("optimize.no.crossmodule")
+  public func pieces(_ sign: Unicode.Scalar, atMost most: Int = .max, keepingEmpty: Bool = false)
+    -> [Substring]
+  {
+    cut(at: ASCIISet(sign), most, keepingEmpty)
   }
 
   /// The parts between any of some ASCII characters, without the empty ones.
-  @inlinable public func pieces(atAnyOf signs: StaticString) -> [Substring] {
-    Substring(self).cut(at: ASCIISet(anyOf: signs), .max, false)
+  @inline(never) @_semantics("optimize.no.crossmodule")
+  public func pieces(atAnyOf signs: StaticString) -> [Substring] {
+    cut(at: ASCIISet(anyOf: signs), .max, false)
   }
 
   /// The parts between the characters of a class, without the empty ones.
-  @inlinable public func pieces(where isSeparator: (Character) -> Bool) -> [Substring] {
-    Substring(self).cut(where: isSeparator)
-  }
-
-  /// The last of `pieces(sign)`, such as the name in a path; empty if there is none.
-  @inlinable public func lastPiece(_ sign: Unicode.Scalar) -> Substring {
-    Substring(self).tail(after: ASCIISet(sign))
-  }
-
-  /// The parts before, between and after the places of a word.
-  public func pieces(around word: String) -> [SubSequence] {
-    let places = ranges(of: word)
-    let starts = [startIndex] + places.map(\.upperBound)
-    return zip(starts, places.map(\.lowerBound) + [endIndex]).map { self[$0..<$1] }
-  }
-}
-
-/// ASCII characters, one bit each.
-@usableFromInline struct ASCIISet {
-  private var low: UInt64 = 0
-  private var high: UInt64 = 0
-
-  @usableFromInline init(_ sign: Unicode.Scalar) { insert(UInt8(ascii: sign)) }
-
-  @usableFromInline init(anyOf signs: StaticString) {
-    signs.withUTF8Buffer { for byte in $0 { insert(byte) } }
-  }
-
-  private mutating func insert(_ byte: UInt8) {
-    if byte < 64 { low |= 1 << byte } else { high |= 1 << (byte - 64) }
-  }
-
-  func contains(_ byte: UInt8) -> Bool { byte < 128 && (byte < 64 ? low : high) &>> byte & 1 == 1 }
-}
-
-extension Substring {
-  @usableFromInline @inline(never) @_semantics("optimize.no.crossmodule")
-  func cut(where isSeparator: (Character) -> Bool) -> [Substring] {
+  @inline(never) @_semantics("optimize.no.crossmodule")
+  public func pieces(where isSeparator: (Character) -> Bool) -> [Substring] {
     var text = self
     let parts = text.withUTF8 { bytes -> [Substring]? in
       // Otherwise, one character can have several bytes.
@@ -69,7 +35,103 @@ extension Substring {
     return parts ?? split(whereSeparator: isSeparator)
   }
 
-  @usableFromInline func cut(at signs: ASCIISet, _ most: Int, _ keepsEmpty: Bool) -> [Substring] {
+  /// The parts before, between and after the places of a word.
+  @inline(never) @_semantics("optimize.no.crossmodule")
+  public func pieces(around word: String) -> [Substring] {
+    let places = ranges(of: word)
+    let starts = [startIndex] + places.map(\.upperBound)
+    return zip(starts, places.map(\.lowerBound) + [endIndex]).map { self[$0..<$1] }
+  }
+
+  /// The last of `pieces(sign)`, such as the name in a path; empty if there is none.
+  @inline(never) @_semantics("optimize.no.crossmodule")
+  public func lastPiece(_ sign: Unicode.Scalar) -> Substring {
+    var text = self
+    let separator = UInt8(ascii: sign)
+    return text.withUTF8 { bytes in
+      guard let last = bytes.lastIndex(where: { $0 != separator }) else { return "" }
+      let start = bytes[..<last].lastIndex(of: separator).map { $0 + 1 } ?? 0
+      return part(start..<last + 1)
+    }
+  }
+
+  /// Of a path, what comes before its last slash; empty if it has none.
+  public var folder: Substring {
+    @inline(never) @_semantics("optimize.no.crossmodule") get {
+      var text = self
+      return text.withUTF8 { $0.lastIndex(of: UInt8(ascii: "/")) }.map { part(0..<$0) } ?? ""
+    }
+  }
+
+  /// Whether the path has one of the two extensions of YAML.
+  public var isYAMLFile: Bool {
+    @inline(never) @_semantics("optimize.no.crossmodule") get {
+      hasSuffix(".yaml") || hasSuffix(".yml")
+    }
+  }
+}
+
+// The same for whole texts. Through `StringProtocol`, each call would check the type at run time.
+extension String {
+  /// As that of `Substring`.
+  @inline(never) @_semantics("optimize.no.crossmodule")
+  public func pieces(_ sign: Unicode.Scalar, atMost most: Int = .max, keepingEmpty: Bool = false)
+    -> [Substring]
+  {
+    self[...].pieces(sign, atMost: most, keepingEmpty: keepingEmpty)
+  }
+
+  /// As that of `Substring`.
+  @inline(never) @_semantics("optimize.no.crossmodule")
+  public func pieces(atAnyOf signs: StaticString) -> [Substring] {
+    self[...].pieces(atAnyOf: signs)
+  }
+
+  /// As that of `Substring`.
+  @inline(never) @_semantics("optimize.no.crossmodule")
+  public func pieces(where isSeparator: (Character) -> Bool) -> [Substring] {
+    self[...].pieces(where: isSeparator)
+  }
+
+  /// As that of `Substring`.
+  @inline(never) @_semantics("optimize.no.crossmodule")
+  public func lastPiece(_ sign: Unicode.Scalar) -> Substring { self[...].lastPiece(sign) }
+
+  /// As that of `Substring`.
+  @inline(never) @_semantics("optimize.no.crossmodule")
+  public func pieces(around word: String) -> [Substring] { self[...].pieces(around: word) }
+
+  /// As that of `Substring`.
+  public var folder: Substring {
+    @inline(never) @_semantics("optimize.no.crossmodule") get { self[...].folder }
+  }
+
+  /// As that of `Substring`.
+  public var isYAMLFile: Bool {
+    @inline(never) @_semantics("optimize.no.crossmodule") get { self[...].isYAMLFile }
+  }
+}
+
+/// ASCII characters, one bit each.
+private struct ASCIISet {
+  private var low: UInt64 = 0
+  private var high: UInt64 = 0
+
+  init(_ sign: Unicode.Scalar) { insert(UInt8(ascii: sign)) }
+
+  init(anyOf signs: StaticString) {
+    signs.withUTF8Buffer { for byte in $0 { insert(byte) } }
+  }
+
+  private mutating func insert(_ byte: UInt8) {
+    if byte < 64 { low |= 1 << byte } else { high |= 1 << (byte - 64) }
+  }
+
+  func contains(_ byte: UInt8) -> Bool { byte < 128 && (byte < 64 ? low : high) &>> byte & 1 == 1 }
+}
+
+extension Substring {
+  private func cut(at signs: ASCIISet, _ most: Int, _ keepsEmpty: Bool) -> [Substring] {
     var text = self
     return text.withUTF8 { bytes in
       var parts: [Substring] = []
@@ -83,20 +145,6 @@ extension Substring {
       if keepsEmpty || start < bytes.count { parts.append(part(start..<bytes.count)) }
       return parts
     }
-  }
-
-  @usableFromInline func tail(after signs: ASCIISet) -> Substring {
-    var text = self
-    return text.withUTF8 { bytes in
-      guard let last = bytes.lastIndex(where: { !signs.contains($0) }) else { return "" }
-      let start = bytes[..<last].lastIndex(where: signs.contains).map { $0 + 1 } ?? 0
-      return part(start..<last + 1)
-    }
-  }
-
-  @usableFromInline func beforeLastSlash() -> Substring {
-    var text = self
-    return text.withUTF8 { $0.lastIndex(of: UInt8(ascii: "/")) }.map { part(0..<$0) } ?? ""
   }
 
   private func part(_ bytes: Range<Int>) -> Substring {
@@ -123,16 +171,6 @@ extension ArraySlice<Substring> {
 extension [Substring] {
   /// As that of a slice.
   public func joined(separator: String) -> String { self[...].joined(separator: separator) }
-}
-
-extension StringProtocol where SubSequence == Substring {
-  /// Of a path, what comes before its last slash; empty if it has none.
-  @inlinable public var folder: Substring { self[...].beforeLastSlash() }
-
-  /// Whether the path has one of the two extensions of YAML.
-  @inlinable public var isYAMLFile: Bool {
-    self[...].hasSuffix(".yaml") || self[...].hasSuffix(".yml")
-  }
 }
 
 extension String {

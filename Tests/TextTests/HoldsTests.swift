@@ -27,6 +27,12 @@ import Text
     #expect(text.firstRange(of: "x") == nil && "aaa".ranges(of: "aa").count == 1)
   }
 
+  @Test func aListHoldsOnlyWholeWords() {
+    let words = ["web", "é"]
+    #expect(words.contains("a web".dropFirst(2)) && words.contains("é"[...]))
+    #expect(!words.contains("webs"[...]) && !words.contains("web".dropLast()))
+  }
+
   @Test func eachPlaceOfAWordIsReplaced() {
     #expect("a.b.c".replacing(".", with: "..") == "a..b..c")
     #expect("a.b".replacing("x", with: "y") == "a.b" && "aa".replacing("a", with: "") == "")

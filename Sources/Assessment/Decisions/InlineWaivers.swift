@@ -26,7 +26,7 @@ public enum InlineWaivers {
         for entry in metadata["annotations"].entries where entry.key.utf8.starts(with: prefix.utf8)
         {
           let parts = entry.key.dropFirst(prefix.utf8.count).pieces(".", atMost: 3)
-          let remark = Remark(entry.value.text ?? "")
+          let remark = Remark(entry.value.text?[...] ?? "")
           found.append(
             Waiver(
               rule: parts.prefix(2).joined(separator: "/"), reason: remark.reason,
@@ -101,7 +101,7 @@ private struct Remark {
   var severity: Severity?
   var reason = ""
 
-  init(_ text: some StringProtocol) {
+  init(_ text: Substring) {
     var words = text.pieces(where: { $0.isWhitespace || $0 == ";" })[...]
     while let word = words.first {
       if word.hasPrefix("until="), let date = Timestamp(word.dropFirst(6)) {

@@ -15,7 +15,7 @@ struct FieldSpec: Sendable, Equatable {
   }
 
   /// A path with `/` between names; `\/` is a slash inside a name.
-  static func split(_ path: some StringProtocol) -> [String] {
+  static func split(_ path: String) -> [String] {
     var parts: [String] = []
     var isJoined = false
     let pieces = path.pieces("/", keepingEmpty: true)
@@ -115,7 +115,7 @@ extension FieldRules {
   }
 
   private static func fields(of word: Substring, path: Substring, creates: Bool) -> [FieldSpec] {
-    let rest = FieldSpec.split(path)
+    let rest = FieldSpec.split(String(path))
     let kinds: [String]
     switch word {
     case "pods":
