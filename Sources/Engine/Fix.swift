@@ -6,7 +6,7 @@ import Text
 ///
 /// The steps say which options to change; where the cluster's installer sets these is worked out
 /// from them.
-public struct Fix: Sendable, Equatable, ExpressibleByStringInterpolation {
+public final class Fix: Sendable, Equatable, ExpressibleByStringInterpolation {
   public enum Step: Sendable, Equatable {
     /// Give an option of the program, by the name of its flag, a value; nil where the value depends
     /// on the cluster.
@@ -29,29 +29,34 @@ public struct Fix: Sendable, Equatable, ExpressibleByStringInterpolation {
   /// Whether it can only be understood beside the message of a finding.
   public let needsMessage: Bool
 
-  public init(_ text: String, _ steps: Step..., with installers: [Installer: String] = [:]) {
+  private init(text: String, steps: [Step], installers: [Installer: String], needsMessage: Bool) {
     self.text = text
     self.steps = steps
     self.installers = installers
-    needsMessage = false
+    self.needsMessage = needsMessage
   }
 
-  public init(_ text: String, _ steps: [Step], with installers: [Installer: String]) {
-    self.text = text
-    self.steps = steps
-    self.installers = installers
-    needsMessage = false
+  public convenience init(_ text: String, _ steps: Step...) { self.init(text, steps, with: [:]) }
+
+  public convenience init(_ text: String, _ steps: Step..., with installers: [Installer: String]) {
+    self.init(text, steps, with: installers)
+  }
+
+  public convenience init(_ text: String, _ steps: [Step], with installers: [Installer: String]) {
+    self.init(text: text, steps: steps, installers: installers, needsMessage: false)
   }
 
   /// A fix that refers to the message of each finding.
-  public init(byMessage text: String, _ steps: Step...) {
-    self.text = text
-    self.steps = steps
-    installers = [:]
-    needsMessage = true
+  public convenience init(byMessage text: String, _ steps: Step...) {
+    self.init(text: text, steps: steps, installers: [:], needsMessage: true)
   }
 
-  public init(stringLiteral text: String) { self.init(text) }
+  public convenience init(stringLiteral text: String) { self.init(text, [], with: [:]) }
+
+  public static func == (a: Fix, b: Fix) -> Bool {
+    a.text == b.text && a.steps == b.steps && a.installers == b.installers
+      && a.needsMessage == b.needsMessage
+  }
 
   /// The same fix with a further sentence for people; unchanged without one.
   public func adding(_ sentence: String?) -> Fix {
