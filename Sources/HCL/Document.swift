@@ -56,7 +56,7 @@ private final class DocumentWriter {
     for part in value.kind == .template ? value.parts : [value] where !isFull {
       // In `{a: ${b}}`, what follows a comma would be read as a key, and keys are not kept secret.
       let maySplit =
-        !isQuoted && part.place.file !== value.place.file && part.text.holds(",")
+        !isQuoted && !value.place.contains(part.place) && part.text.holds(",")
         && !part.text.holds("\n")
       let isShown = part.kind == .string && !maySplit
       let text = isShown ? part.text : Expression.placeholder
@@ -76,4 +76,10 @@ private final class DocumentWriter {
   }
 
   @inline(never) private func add(_ text: String) { bytes += text.utf8 }
+}
+
+extension Location {
+  fileprivate func contains(_ other: Location) -> Bool {
+    file === other.file && other.offset >= offset && other.offset - offset <= length
+  }
 }
