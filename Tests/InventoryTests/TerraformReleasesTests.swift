@@ -65,6 +65,21 @@ import YAML
     #expect(password.map { LiteralCredential.wasTaken($0) } == true)
   }
 
+  @Test func noPartOfAPasswordBecomesAKey() throws {
+    let text =
+      "locals { word = \"k8Zq,2LmP0vTr\" }\n"
+      + release("values = [<<-END\n  auth: {password: ${local.word}}\n  END\n]")
+    let found = try cluster([("a.tf", text)])
+    #expect(found.releases.isEmpty)
+    #expect(found.inputs.deployment.missing.map(\.name) == ["db"])
+  }
+
+  @Test func eachHiddenChartIsCounted() throws {
+    let text = ["a", "b"].map { "resource \"helm_release\" \"\($0)\" { chart = var.c }\n" }.joined()
+    let names = try cluster([("a.tf", text)]).inputs.deployment.missing.map(\.name)
+    #expect(names == ["helm_release.a", "helm_release.b"])
+  }
+
   @Test func aModuleHasTheValuesOfProduction() throws {
     let module = (
       "modules/db/a.tf",

@@ -9,18 +9,19 @@ import Text
 /// The same file on two hosts is not a copy: the judgements of both hosts are kept.
 struct Copies {
   private let files: CopiedFiles
-  /// Whether Terraform may install one `helm_release` with several sets of values.
-  private let hasTerraform: Bool
+  /// The releases that Terraform installs. A module has one for each set of values.
+  private let ofTerraform: Set<ObjectIdentifier>
 
   init(in cluster: Cluster) {
     files = cluster.inputs.copies
-    hasTerraform = cluster.releases.contains { $0.placeInTerraform != nil }
+    ofTerraform = Set(
+      cluster.releases.filter { $0.placeInTerraform != nil }.map { ObjectIdentifier($0.object) })
   }
 
   /// The judgements without duplicates from copied files. Of equal judgements, the one with the
   /// alphabetically first path is kept.
   func removed(from judgements: [Judgement]) -> [Judgement] {
-    if files.isEmpty, !hasTerraform { return judgements }
+    if files.isEmpty, ofTerraform.isEmpty { return judgements }
     var kept: [Judgement] = []
     var places: [Key: Int] = [:]
     for judgement in judgements {
@@ -51,9 +52,8 @@ struct Copies {
   private func key(_ judgement: Judgement) -> Key? {
     let place = judgement.location.outermost
     let group = files.group(of: place.file)
-    guard group != nil || hasTerraform && judgement.object?.isChartRelease == true else {
-      return nil
-    }
+    let isOfTerraform = judgement.object.map { ofTerraform.contains(ObjectIdentifier($0)) } ?? false
+    guard group != nil || isOfTerraform else { return nil }
     let verdict =
       switch judgement.verdict {
       case .passes: "passes"

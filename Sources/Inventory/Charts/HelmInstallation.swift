@@ -36,6 +36,8 @@ struct HelmInstallation {
 
   /// What only a `helm_release` has.
   struct OfTerraform {
+    /// `helm_release.db`
+    let address: String
     /// Where the version is written, which may be in another file.
     let placeOfVersion: Location?
     let takesNewestVersion: Bool

@@ -33,7 +33,8 @@ struct ScriptedReleases {
     var unread: [(chart: String, place: Location)] = []
     for (tool, installation) in all {
       if installation.isOfHiddenChart {
-        unread.append((String(installation.name ?? "helm_release"), installation.place))
+        let name = installation.name ?? installation.terraform?.address[...] ?? ""
+        unread.append((String(name), installation.place))
         continue
       }
       guard let chart = installation.chart, !known.contains(chart) else { continue }
@@ -118,18 +119,18 @@ struct ScriptedReleases {
     for file in found.files {
       guard let tool = Tool(of: file), isForProduction(file.path, in: found) else { continue }
       func read(_ path: Substring) -> Node? { values(at: path, beside: file, in: files) }
-      let own: [HelmInstallation] =
-        switch tool {
-        case .shell, .readme:
-          HelmCommand.all(in: file, among: found.files).compactMap { command in
-            HelmInstallation(command, repositories: repositories.value { added(in: found.files) }) {
-              values(at: $0, after: command.folder, beside: file, in: files)
-            }
+      let own: [HelmInstallation]
+      if tool.isOfCommands {
+        own = HelmCommand.all(in: file, among: found.files).compactMap { command in
+          HelmInstallation(command, repositories: repositories.value { added(in: found.files) }) {
+            values(at: $0, after: command.folder, beside: file, in: files)
           }
-        case .terraform: []
-        case .helmfile: HelmInstallation.ofHelmfile(file, values: read)
-        case .ansible: HelmInstallation.ofPlaybook(file, values: read)
         }
+      } else if tool == .helmfile {
+        own = HelmInstallation.ofHelmfile(file, values: read)
+      } else {
+        own = HelmInstallation.ofPlaybook(file, values: read)
+      }
       all += own.map { (tool, $0) }
     }
     // Which of several tasks for a release runs last depends on the inventory.

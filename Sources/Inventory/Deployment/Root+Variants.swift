@@ -9,15 +9,18 @@ extension Root {
   static func mainVariants(of group: [Int], in roots: [Root]) -> [Int] {
     let ranked = group.sorted { roots[$0].rankOfVariant < roots[$1].rankOfVariant }
     let hasOverlays = group.allSatisfy { roots[$0].ownApplication != nil }
-    var taken: Set<String> = []
-    var mains: [Int] = []
-    for index in ranked {
-      let root = roots[index]
-      let own = hasOverlays ? [String(root.ownApplication ?? "")] : root.ownImages
-      if mains.isEmpty || !own.isEmpty && !taken.isEmpty && taken.isDisjoint(with: own) {
-        mains.append(index)
-        taken.formUnion(own)
-      }
+    func application(of root: Root) -> [String] {
+      hasOverlays ? [String(root.ownApplication ?? "")] : root.ownImages
+    }
+    var taken = Set(ranked.prefix(1).flatMap { application(of: roots[$0]) })
+    var mains = Array(ranked.prefix(1))
+    // Nothing tells the others from a first one whose application is not known.
+    if taken.isEmpty { return mains }
+    for index in ranked.dropFirst() {
+      let own = application(of: roots[index])
+      if own.isEmpty || !taken.isDisjoint(with: own) { continue }
+      mains.append(index)
+      taken.formUnion(own)
     }
     return mains.sorted()
   }

@@ -78,7 +78,8 @@ extension HelmInstallation {
       version: block.ignoresChanges(to: "version") ? nil : text("version"))
     let isRemote = source != nil && !chart.holds("@") && !chart.lastPiece("/").holds(":")
     terraform = OfTerraform(
-      placeOfVersion: given?.place, takesNewestVersion: given == nil && isRemote)
+      address: block.labels.dropFirst().joined(separator: "."), placeOfVersion: given?.place,
+      takesNewestVersion: given == nil && isRemote)
   }
 
   fileprivate mutating func readValues(
