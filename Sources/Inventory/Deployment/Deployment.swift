@@ -261,9 +261,9 @@ final class Deployment {
     do throws(BuildError) {
       return root(of: folder, try builder.build(folder))
     } catch {
-      // The rest is deployed as it is once what has to be deleted is gone.
-      if error.fix != nil, let build = try? rescuer.build(folder),
-        build.mistakes.allSatisfy({ $0.fix != nil })
+      // Older releases build it, and newer ones build the same once the mistakes are mended.
+      if error.isOfNewerReleases, let build = try? rescuer.build(folder),
+        build.mistakes.allSatisfy(\.isOfNewerReleases)
       {
         for mistake in build.mistakes {
           var note = DeploymentNotes.Note(mistake)

@@ -67,10 +67,10 @@ struct Excuses {
     case .emptyKustomization: return "it may be a placeholder"
     case .emptyPatch: return "kustomize 5.8.1 accepts it"
     case .plainPatchPath, .policyWithImages: return Self.olderVersions
-    case .noObject, .repeatedObject, .unknownField, .cycle, .other: break
+    case .noObject, .repeatedObject, .unknownField, .unmatchedPatch, .cycle, .other: break
     }
     // Kubeflow and Open Data Hub build with a kustomize of their own, which sets the namespace first.
-    if error.message.holds("metadata.namespace, which") || error.message.holds("in varReference"),
+    if let field = error.field, field == "metadata.namespace" || field.hasPrefix("varReference."),
       instructions?.mention("kfctl") == true
     {
       return "kfctl may accept it"
@@ -146,7 +146,8 @@ struct Excuses {
 
   private static let everydayKinds: Set<Substring> = [
     "cronjob", "deployment", "hpa", "httproute", "ingress", "namespace", "networkpolicy", "pdb",
-    "pvc", "rbac", "service", "serviceaccount", "servicemonitor", "statefulset",
+    "pvc", "rbac", "backup", "certificate", "daemonset", "issuer", "podmonitor", "rolebinding",
+    "service", "serviceaccount", "servicemonitor", "statefulset",
   ]
 
   /// The name that was probably meant for a missing file.

@@ -94,7 +94,7 @@ extension GitOps {
       // Flux decrypts patches before kustomize looks for their targets (kustomize-controller,
       // `DecryptSources`).
       if object?.object.spec["decryption"].given != nil {
-        step.mistakes.removeAll { $0.message.hasPrefix("patches ") && $0.message.holds("ENC[") }
+        step.mistakes.removeAll { $0.kind == .unmatchedPatch && $0.message.holds("ENC[") }
       }
       // The patches of an ApplicationSet are templates too.
       if let object, object.isTemplate {
@@ -141,11 +141,12 @@ extension GitOps {
     // Flux reads the first kustomization leniently and writes it anew (fluxcd/pkg, `kustomize`,
     // `Generator.WriteFile`).
     if finish?.isOfFlux == true, build == nil, others.count == 1, others[0].place.path == file.path,
-      others[0].kind == .unknownField
+      others[0].kind == .unknownField,
+      let field = mistakes.first(where: { $0.place == others[0].place })?.field
     {
       others[0] = .init(
         others[0].subject,
-        others[0].message.replacing("kustomize refuses", with: "Flux drops without a warning"),
+        "has the unknown field \(field), which Flux drops without a warning",
         at: others[0].place,
         fix:
           "Correct the name, or remove the field. Once corrected, it takes effect for the first time, so first see what will change (flux diff kustomization)."

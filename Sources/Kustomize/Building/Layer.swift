@@ -157,8 +157,12 @@ struct Layer {
   }
 
   /// What to do where an object is not there: nothing, if it may be in what is missing.
-  func missing(_ message: String, at place: Location) throws(BuildError) {
-    if isComplete { throw BuildError(message, at: place) }
+  func missing(
+    _ message: String, at place: Location, kind: BuildError.Kind = .other, fix: String? = nil
+  )
+    throws(BuildError)
+  {
+    if isComplete { throw BuildError(message, at: place, kind: kind, fix: fix) }
   }
 }
 

@@ -203,7 +203,11 @@ extension Layer {
         other.map { "but the object is in namespace \($0.place)" }
         ?? "which is not among the resources"
       keepStray(patch)
-      return try missing("patches \(identity.title), \(reason)", at: patch.place)
+      return try missing(
+        "patches \(identity.title), \(reason)", at: patch.place, kind: .unmatchedPatch,
+        fix: other.map {
+          "Set metadata.namespace in the patch to \($0.place). Then run kubectl kustomize, and check the result before you apply it."
+        })
     }
     try merge(patch, into: index, options, hasTarget: false)
     try finishMerge(at: place)

@@ -59,7 +59,7 @@ struct Substitution {
         mistakes.append(
           BuildError(
             "has the variable \(variable.name) of \(variable.path), which is not in \(resource.identity.title)",
-            at: variable.place))
+            at: variable.place, field: variable.path))
         continue
       }
       values[variable.name] = value

@@ -42,6 +42,7 @@ indirect enum FieldShape: Sendable {
           throw BuildError(
             "has the unknown field \(entry.key)\(place), which kustomize refuses",
             at: entry.keyLocation, kind: .unknownField,
+            field: name.isEmpty ? entry.key : "\(name).\(entry.key)",
             fix: meant.map {
               "If you meant \($0), correct the name; otherwise, remove the field. Then run kubectl kustomize, and check the result before you apply it."
             })
