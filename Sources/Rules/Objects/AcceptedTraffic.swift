@@ -84,12 +84,12 @@ extension Objects {
     judging: subjects
   ) { reviewed, cluster in
     guard let refusal = reviewed.refusal,
-      refusal.reason.hasPrefix("must be between 30000 and 32767"),
+      refusal.cause == .defaultPortRange || refusal.cause == .unchangedPortRange,
       reviewed.object.spec["ports"].items.allSatisfy({ $0["nodePort"]?.int ?? 0 <= 65535 })
     else { return reviewed.verdict }
     // The file of an installer may be older than the settings of the cluster.
     let isCertain =
-      !refusal.reason.hasSuffix("says otherwise")
+      refusal.cause == .unchangedPortRange
       && cluster.apiServers.contains { $0.source != .installer }
     return reviewed.verdict.advising(fixForNodePorts)
       .mitigated(by: isCertain ? nil : signOfWiderRange(refusal, of: reviewed.object, cluster))

@@ -3,6 +3,17 @@ import YAML
 
 /// Why the API server refuses an object although the types of its fields are right.
 public struct Refusal: Sendable, Hashable {
+  /// What a rule treats in a way of its own.
+  public enum Cause: Sendable {
+    /// The value asks a person to fill it in, as `your_host` does.
+    case placeholder
+    /// A node port outside the default range, where the flags of the API server are not known.
+    case defaultPortRange
+    /// The same, where these flags keep the default.
+    case unchangedPortRange
+    case other
+  }
+
   /// The way to the field: `spec.containers[0].image`.
   public let field: String
   /// What is written there; nil for collections, missing fields and texts that may be secret.
@@ -13,9 +24,9 @@ public struct Refusal: Sendable, Hashable {
   public let location: Location
   /// The key that is refused, if `field` is a mapping with such a key; `reason` is then about the key.
   var key: String?
+  public internal(set) var cause = Cause.other
 
-  /// Whether the value asks a person to fill it in, as `your_host` does.
-  public var isOfPlaceholder: Bool { reason.hasSuffix(Review.placeholderHint) }
+  public var isOfPlaceholder: Bool { cause == .placeholder }
 
   /// The refusal as a predicate, without the name of the object.
   public var message: String {

@@ -27,8 +27,6 @@ struct Review {
   /// Finding the path of a field takes a search, and more refusals say nothing new.
   private var isFull: Bool { refusals.count >= 100 }
 
-  static let placeholderHint = "; the value looks like a placeholder"
-
   /// Checks that hold from a minor version on, mostly because older servers drop the field
   /// (`dropDisabledFields`). When the version is not known, the reasons name it.
   mutating func from(_ minor: Int, _ check: (inout Review) -> Void) {
@@ -39,9 +37,12 @@ struct Review {
   }
 
   /// The field is there, and the API server does not take it.
-  mutating func refuse(_ node: Node, _ reason: String, isSecret: Bool = false) {
+  mutating func refuse(
+    _ node: Node, _ reason: String, isSecret: Bool = false, cause: Refusal.Cause = .other
+  ) {
     if node.isUnknown || isFull { return }
-    let hint = node.looksLikePlaceholder ? Self.placeholderHint : ""
+    let cause = node.looksLikePlaceholder ? .placeholder : cause
+    let hint = cause == .placeholder ? "; the value looks like a placeholder" : ""
     let field = object.node.path(to: node)
     // People put the value where its name or its source belongs.
     let mayBeSecret =
@@ -51,7 +52,7 @@ struct Review {
     refusals.append(
       Refusal(
         field: field, value: isSecret || mayBeSecret ? nil : Self.shown(node),
-        reason: reason + condition + hint, isMissing: false, location: node.location))
+        reason: reason + condition + hint, isMissing: false, location: node.location, cause: cause))
   }
 
   /// The key of a mapping is not one that the API server takes.

@@ -46,9 +46,11 @@ extension Review {
           !Base64.isPadded(text.utf8), text.contains("^") || text.contains("~")
         {
           // The reader blanks all values, and leaves these marks in those that are not encoded.
-          let hint =
-            text.contains("~") ? Self.placeholderHint : "; plain text belongs in stringData"
-          refuse(entry.value, "must be base64" + hint, isSecret: true)
+          if text.contains("~") {
+            refuse(entry.value, "must be base64", isSecret: true, cause: .placeholder)
+          } else {
+            refuse(entry.value, "must be base64; plain text belongs in stringData", isSecret: true)
+          }
         }
       }
     }

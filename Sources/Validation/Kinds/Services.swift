@@ -197,7 +197,10 @@ extension Review {
     let range = server.nodePorts ?? Server.defaultNodePorts
     guard let number = node.int, !range.contains(number) else { return }
     let source = server.nodePorts == nil ? " unless --service-node-port-range says otherwise" : ""
-    refuse(node, "must be between \(range.lowerBound) and \(range.upperBound)\(source)")
+    let cause: Refusal.Cause = server.nodePorts == nil ? .defaultPortRange : .unchangedPortRange
+    refuse(
+      node, "must be between \(range.lowerBound) and \(range.upperBound)\(source)",
+      cause: range == Server.defaultNodePorts ? cause : .other)
   }
 
   /// `IsValidIPForLegacyField` and `ValidateEndpointIP`.
