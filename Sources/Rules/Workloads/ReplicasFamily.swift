@@ -58,6 +58,11 @@ extension Workloads {
     let running = workload.template.running
     if !running.isEmpty, running.allSatisfy(\.rests) { return "it only sleeps" }
     if workload.keepsData { return doubtAboutStore(workload, cluster) }
+    if ["discord", "slack", "telegram"].contains(where: workload.name.holds),
+      workload.name.hasSuffix("bot")
+    {
+      return "two pods of a chat bot may each answer every message"
+    }
     let writesToNode = writtenVolumes(of: workload).contains { isBound($0, of: workload) }
     let hasOwnData =
       !workload.spec["volumeClaimTemplates"].items.isEmpty || cluster.usesSQLite(workload)

@@ -6,15 +6,14 @@ import YAML
 extension Workloads {
   /// What to do about one replica, with all that a second one needs; nil for the fix of the rule.
   static func fixForOneReplica(of workload: Workload, in cluster: Cluster) -> Fix? {
-    var fix = fixForSecondPod(of: workload, in: cluster)
-    if cluster.limitOfOneNode != nil, fix != nil || mustBeReplicated(workload, cluster) {
-      let text = (fix ?? fixForStateless(hasBudget: false)).text
-      if text.holds("maxUnavailable: 1") {
-        fix = Fix(
-          "First add a second node; with only one, a PodDisruptionBudget blocks every drain."
-        )
-        .adding(text)
-      }
+    let obstacle = obstacle(of: workload, in: cluster)
+    let hasBudget = !cluster.budgets(of: workload).isEmpty
+    var fix = fixForSecondPod(of: workload, despite: obstacle, hasBudget: hasBudget, in: cluster)
+    let addsBudget = if case .lasting = obstacle { false } else { !hasBudget }
+    if cluster.limitOfOneNode != nil, addsBudget, fix != nil || mustBeReplicated(workload, cluster)
+    {
+      fix = Fix("First add a second node; with only one, a PodDisruptionBudget blocks every drain.")
+        .adding((fix ?? fixForStateless(hasBudget: false)).text)
     }
     guard sharesReplicas(workload, in: cluster), fix != nil || mustBeReplicated(workload, cluster)
     else { return fix }
@@ -31,20 +30,21 @@ extension Workloads {
     }
   }
 
-  private static func fixForSecondPod(of workload: Workload, in cluster: Cluster) -> Fix? {
-    let hasBudget = !cluster.budgets(of: workload).isEmpty
+  private static func fixForSecondPod(
+    of workload: Workload, despite obstacle: Obstacle?, hasBudget: Bool, in cluster: Cluster
+  ) -> Fix? {
+    if case .lasting(let fix) = obstacle { return fix }
     let steps: [String?] = [
       probeForSecondPod(of: workload, in: cluster), pauseForSecondPod(of: workload, in: cluster),
     ]
     let needed: [String] = steps.compactMap { $0 }
     let podChanges: String? = needed.isEmpty ? nil : needed.joined(separator: " ")
-    guard let fix = fixForProgram(of: workload, in: cluster) else {
+    guard case .removable(let fix) = obstacle else {
       if hasBudget { return fixForStateless(hasBudget: true, podChanges) }
       // The other rules about one replica have general fixes of their own.
       guard podChanges != nil, mustBeReplicated(workload, cluster) else { return nil }
       return fixForStateless(hasBudget: false, podChanges)
     }
-    guard fix.text.holds("replicas: 2") else { return fix }
     return fix.adding(
       hasBudget
         ? "Spread the pods over nodes."
@@ -77,196 +77,4 @@ extension Workloads {
       If it has state or scheduled tasks, first move these out of the pod, or waive the finding.
       """)
   }
-
-  /// What to do where raising the number is not enough, or does harm.
-  private static func fixForProgram(of workload: Workload, in cluster: Cluster) -> Fix? {
-    if cluster.isNumberedMember(workload) { return fixForMembers }
-    // argo-cd, docs/operator-manual/high_availability.md
-    if workload.runs(["argocd"]), workload.name.hasSuffix("application-controller") {
-      return """
-        Do not just raise replicas: Argo CD divides clusters among its controllers \
-        (ARGOCD_CONTROLLER_REPLICAS), and none is a standby. Applications keep running while it is \
-        down, so waive the finding.
-        """
-    }
-    if workload.leaderElectionFlag != true, cluster.traffic.isOperator(workload) {
-      return
-        "Check that leader election is enabled; otherwise both pods do the same work. Then set replicas: 2."
-    }
-    if workload.template.running.contains(where: runsCeleryBeat) {
-      return """
-        Each pod would run Celery beat, which then schedules every task twice. Move beat, and any \
-        database or cache in the pod, to separate workloads. Then set replicas: 2 for the rest.
-        """
-    }
-    if stores(of: workload).map({ $0.image?.baseName }) == ["varnish"],
-      !cluster.usesSQLite(workload),
-      !workload.template.volumes.contains(where: { isBound($0, of: workload) })
-    {
-      return "Each Varnish pod has its own cache, so send purges to every pod. Set replicas: 2."
-    }
-    if workload.program?.isCache == true, evictsAnyKey(workload, cluster) || keepsNothing(workload)
-    {
-      return """
-        Do not just raise replicas: each pod would have its own keys. If its clients keep working \
-        while the cache is down or empty, waive the finding. Otherwise, add a replica and three \
-        Sentinels, with readiness probes and a PodDisruptionBudget. Clients must then ask Sentinel \
-        for the primary, because a replica rejects writes.
-        """
-    }
-    if workload.runs(["nats"]) {
-      return """
-        Do not just raise replicas: clients of different pods would not see each other's messages. \
-        First configure the routes of a NATS cluster, as the official chart does. Back up any \
-        JetStream streams beforehand, because a server can delete its streams when it joins a \
-        cluster.
-        """
-    }
-    if let fix = fixForData(of: workload) { return fix }
-    if cluster.mountedTexts(of: workload).contains(where: {
-      $0.holds("k8s_cluster:") || $0.holds("k8sobjects:")
-    }) {
-      return
-        "Two collectors would each report the whole cluster. First move the k8s_cluster and k8sobjects receivers to a separate collector, or waive the finding."
-    }
-    if workload.runs(["eclipse-mosquitto", "emqx"]) { return fixForDatabases }
-    if cluster.usesSQLite(workload) {
-      return "First move the data from SQLite to a database server. Then set replicas: 2."
-    }
-    if let name = ["dex", "anubis"].first(where: { workload.runs([$0]) }),
-      !cluster.mountedTexts(of: workload).contains(where: { $0.holds("type: kubernetes") })
-    {
-      return Fix(
-        "If \(name) keeps its state in memory, first configure a store that all pods share, or logins will fail. Then set replicas: 2."
-      )
-    }
-    if let name = fixedAddress(of: workload) {
-      return Fix(
-        "Both pods would announce the same address. First set \(name) to status.podIP with a fieldRef. Then set replicas: 2."
-      )
-    }
-    if workload.runs(["keycloak"]) || workload.name == "keycloak" { return fixForKeycloakCaches }
-    if workload.name.holds("eureka"), !workload.name.holds("client") {
-      return
-        "First list each Eureka server as a peer of the other in eureka.client.serviceUrl, or each has its own registry. Then set replicas: 2."
-    }
-    if cluster.isPinned(workload) { return fixForOneNode }
-    if workload.template.running.contains(where: {
-      $0.node["resources"]["limits"].entries.contains { $0.key.hasSuffix("/gpu") }
-    }) {
-      return Fix(
-        "Each pod needs its own GPU. Set replicas: 2 if another node has one free. Otherwise, waive the finding."
-      ).adding(
-        workload.kind == "Deployment"
-          ? "With two pods, use RollingUpdate with maxSurge: 0 and maxUnavailable: 1, so that an update needs no third GPU."
-          : nil)
-    }
-    if workload.neverOverlaps {
-      return """
-        With the Recreate strategy, every update also causes an outage. If the application must \
-        run as a single instance, waive the finding. Otherwise, change the strategy to \
-        RollingUpdate, and set replicas: 2.
-        """
-    }
-    if workload.leaderElectionFlag == true { return fixForLeaders }
-    if workload.template.volumes.contains(where: { $0["hostPath"].given != nil && holdsData($0) }) {
-      return
-        "The pod uses files on its node. First check that every node has them, or move them to the image or a shared volume. If it is stateless, then set replicas: 2."
-    }
-    if writtenVolumes(of: workload).contains(where: Workload.persists),
-      mustBeReplicated(workload, cluster)
-    {
-      return """
-        Both pods could write to the same volume. If the application cannot share its files (an \
-        embedded database cannot) or runs scheduled tasks, waive the finding. Otherwise, set \
-        replicas: 2.
-        """
-    }
-    let isTimed = workload.name.pieces("-").contains {
-      ["cron", "scheduler", "beat", "bot", "master"].contains($0)
-    }
-    return isTimed && !["web", "ui", "pwa", "frontend"].contains(workload.name.lastPiece("-"))
-      ? "First check that a second pod would not make each task run twice. Only then set replicas: 2."
-      : nil
-  }
-
-  /// Whether it is a Redis with nothing to back up.
-  private static func keepsNothing(_ workload: Workload) -> Bool {
-    let words = workload.template.running.flatMap(\.arguments).compactMap(\.text).joined()
-    return workload.runs(["redis", "valkey"]) && !workload.carriesDatabase
-      && !workload.hasPersistentVolumes && !workload.template.volumes.contains(where: holdsData)
-      && !words.holds("appendonly") && !words.holds("noeviction")
-  }
-
-  /// The variable by which the members of Schema Registry or Kafka Connect find each other, if it is the
-  /// same in every pod.
-  private static func fixedAddress(of workload: Workload) -> String? {
-    let names = ["SCHEMA_REGISTRY_HOST_NAME", "CONNECT_REST_ADVERTISED_HOST_NAME"]
-    return workload.template.running.flatMap(\.environment).first {
-      names.contains($0["name"]?.text ?? "") && $0["value"]?.text?.holds("$(") == false
-    }?["name"]?.text
-  }
-
-  private static func runsCeleryBeat(_ container: Container) -> Bool {
-    let words = container.arguments.flatMap { ($0.text ?? "").pieces(atAnyOf: " \n/") }
-    return words.contains("celery")
-      && words.contains { $0 == "beat" || $0 == "--beat" || $0 == "-B" }
-  }
-
-  private static let fixForKeycloakCaches: Fix = """
-    First check that Keycloak uses an external database, and that its pods can find each other \
-    (keycloak.org/server/caching), or logins will fail. Then set replicas: 2.
-    """
-
-  private static let fixForOneNode: Fix = """
-    Move any files or sessions to shared storage. Then, if two copies can run at once (no \
-    scheduled tasks or bots), unpin the pod from its node and set replicas: 2.
-    """
-
-  /// The containers that run a database or a cache.
-  private static func stores(of workload: Workload) -> [Container] {
-    workload.template.running.filter { container in
-      !container.rests
-        && (container.servesDatabase || container.image.map { $0.isDatabase || $0.isCache } == true)
-    }
-  }
-
-  private static func fixForSidecars(of workload: Workload) -> Fix {
-    let names = stores(of: workload).map(\.name).joined(separator: ", ")
-    return Fix(
-      "Each pod would have its own database or cache (container \(names)). Move it to a separate workload, and then set replicas: 2."
-    )
-  }
-
-  private static let fixForMembers: Fix = """
-    If the numbered workloads are interchangeable, keep one replica each. If each serves \
-    different users, give each two replicas.
-    """
-
-  private static let fixForLeaders: Fix = """
-    The application uses leader election, so only one pod is active at a time, and the other can \
-    take over. Set replicas: 2.
-    """
-
-  /// What to do if a second pod would have other data than the first; nil if it would not.
-  private static func fixForData(of workload: Workload) -> Fix? {
-    let isBound = workload.template.volumes.contains { Self.isBound($0, of: workload) }
-    let hasOwn = !workload.spec["volumeClaimTemplates"].items.isEmpty
-    if workload.keepsData {
-      return workload.carriesDatabase ? fixForSidecars(of: workload) : fixForDatabases
-    }
-    if !hasOwn, !isBound { return nil }
-    return """
-      Do not just raise replicas, unless the volume is a cache or read-only: each pod would have \
-      its own data. Back up the data, then set up the application's own replication, which may \
-      start with no data. If it does not support replication, keep one replica, and waive the \
-      finding.
-      """
-  }
-
-  private static let fixForDatabases: Fix = """
-    Do not just raise replicas: each pod would have its own data. Set up replication with \
-    automatic failover; use an operator if the application has one, and turn on its backups. If \
-    the downtime is acceptable, waive the finding.
-    """
 }
