@@ -62,7 +62,7 @@ import Testing
     #expect(strict.headlines.first?.text.hasSuffix("That fails --min-coverage 51.") == true)
   }
 
-  @Test(arguments: [(9, true), (40, false)])
+  @Test(arguments: [(4, true), (5, false)])
   func aScoreNeedsSomeCoverage(_ missing: Int, _ isShown: Bool) {
     let others = (0..<missing).map {
       Made.rule("one/b\($0)", .high, passed: 0, failed: 0, unassessed: 1)

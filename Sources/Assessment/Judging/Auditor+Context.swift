@@ -95,7 +95,7 @@ extension Auditor {
     if absent.contains(where: { $0.kind == .chart }),
       workloads.allSatisfy({ $0.object.namespace == "kube-system" })
     {
-      return "The input contains no workload outside kube-system. The others come from charts."
+      return "The applications come from charts; the input contains only workloads in kube-system."
     }
     // Of a chart in the input, the names of its templates tell how much it makes.
     let inCharts = cluster.inputs.templates.count { path in

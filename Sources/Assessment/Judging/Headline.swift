@@ -8,6 +8,20 @@ public struct Headline: Sendable {
   /// The rule whose finding it describes; nil if it describes no finding.
   public let rule: Rule?
 
+  private static func lackOfObjects(in inputs: Inputs) -> String {
+    guard inputs.deployment.missing.contains(where: { $0.place.path.hasSuffix(".tf") }) else {
+      return """
+        The input contains nothing that kready can audit. Name a folder with manifests or host \
+        files, or query a running cluster: kubectl get all -A -o yaml | kready audit -
+        """
+    }
+    return """
+      Terraform creates the objects of this input. kready reads a helm_release only if the input \
+      shows that it is installed, and with which chart and values. It does not read kubernetes_* \
+      resources.
+      """
+  }
+
   /// Why none of the files could be audited.
   private static func reasons(_ inputs: Inputs) -> [String] {
     if let path = inputs.templates.first {
@@ -23,7 +37,7 @@ public struct Headline: Sendable {
     if inputs.unrecognised.contains(where: { $0.path.lastPiece("/") == "cdk8s.yaml" }) {
       return ["For cdk8s, run: cdk8s synth --stdout | kready audit -"]
     }
-    if inputs.unrecognised.count > 3 { return [] }
+    if inputs.unrecognised.count > 3 || !inputs.deployment.missing.isEmpty { return [] }
     return inputs.unrecognised.map { visible("Skipped \($0.path.shownPath): \($0.reason).") }
   }
 
@@ -35,11 +49,8 @@ public struct Headline: Sendable {
           Headline(text: "The selected rules found nothing to assess in this input.", rule: nil)
         ]
       }
-      let text = """
-        The input contains nothing that kready can audit. Name a folder with manifests or host \
-        files, or query a running cluster: kubectl get all -A -o yaml | kready audit -
-        """
-      return ([text] + reasons(audit.context.inputs)).map { Headline(text: $0, rule: nil) }
+      let inputs = audit.context.inputs
+      return ([lackOfObjects(in: inputs)] + reasons(inputs)).map { Headline(text: $0, rule: nil) }
     }
     var headlines: [Headline] = []
     for problem in audit.problems where problem.severity >= .high {

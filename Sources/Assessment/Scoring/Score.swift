@@ -29,7 +29,7 @@ public struct Score: Sendable {
 
   /// nil where too few checks ran for the score to mean anything.
   func value(beside verdict: Readiness) -> Int? {
-    verdict == .incomplete || coverage < 5 ? nil : value
+    verdict == .incomplete || coverage < 20 ? nil : value
   }
 
   /// A score that was computed before.

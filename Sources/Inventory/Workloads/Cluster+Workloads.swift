@@ -20,7 +20,9 @@ extension Cluster {
   /// Whether the inputs are the manifests of applications, and the user does not claim that they are
   /// the whole cluster. What they hold of hosts and nodes is judged, but the rest is not missed.
   public var showsOnlyApplications: Bool {
-    if isWhole || objects.isEmpty { return false }
+    if isWhole || objects.isEmpty && releases.isEmpty && inputs.deployment.missing.isEmpty {
+      return false
+    }
     // A cloud controller manager is installed like any other add-on.
     let hasComponents = hostedComponents.contains { $0.program != .cloudControllerManager }
     if hasComponents || !etcdClusters.isEmpty, !hasOnlySomeOptions { return false }
