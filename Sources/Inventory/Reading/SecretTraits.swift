@@ -79,6 +79,13 @@ public struct SecretTraits: Sendable {
       || !text.contains(where: \.isNumber) && LiteralCredential.asksForChange(text)
   }
 
+  /// The values that are all `REPLACE_ME` or the like. A pipeline would need another word for each.
+  private static func repeatedRequests(among values: [(Node, [UInt8])]) -> [Node] {
+    let requests = values.filter { $1.starts(with: "REPLACE".utf8) }
+    return requests.count > 1 && requests.allSatisfy { $1 == requests[0].1 }
+      ? requests.map(\.0) : []
+  }
+
   private static func isScript(_ bytes: [UInt8]) -> Bool {
     let isProgram =
       bytes.drop { $0 <= 0x20 }.starts(with: "#!/".utf8)
@@ -145,6 +152,7 @@ public struct SecretTraits: Sendable {
         }
         for (value, bytes) in values where Self.isScript(bytes) { scripts.insert(place(value)) }
         requests.formUnion(values.filter { Self.asksForChange($1) }.map { place($0.0) })
+        requests.formUnion(Self.repeatedRequests(among: values).map(place))
         for (value, bytes) in values where bytes.holds("receivers") {
           let file = SourceFile(path: clean.path, bytes: bytes)
           alerting[place(value)] = Redaction.cleanedAlerting(file)
