@@ -281,7 +281,8 @@ extension Deployment {
         notes.unlistedObjects.add(name, in: possible, path: file.path.shownPath)
       }
     }
-    if isMentioned || TreePath.lastPart(path).hasPrefix("_") { return }
+    let name = TreePath.lastPart(path)
+    if isMentioned || name.hasPrefix("_") || instructions.haveProgram(using: name) { return }
     // Listing it would overwrite data with a backup.
     if objects.allSatisfy({ $0.kind.hasSuffix("Restore") }) { return }
     // Its first comment says why it is not listed.

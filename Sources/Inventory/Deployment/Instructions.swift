@@ -5,6 +5,7 @@ import Text
 struct Instructions {
   let texts: [SourceFile]
   private let readme: SourceFile?
+  private let programs: [SourceFile]
   /// nil if the input is only a part of its repository, or too large to read for each question.
   private let allFiles: [SourceFile]?
 
@@ -19,6 +20,7 @@ struct Instructions {
       return endings.contains(where: path.hasSuffix) || path.contains(".github/workflows/")
         || Self.isScript(file)
     }
+    programs = files.filter { $0.bytes.starts(with: "#!".utf8) }
     readme = texts.filter { $0.path.hasSuffix("README.md") }.min {
       $0.path.utf8.count < $1.path.utf8.count
     }
@@ -114,6 +116,9 @@ struct Instructions {
 
   /// Whether one of them has the name of the file.
   func mention(_ name: String) -> Bool { Self.occurs(name, in: texts) }
+
+  /// Whether a program in any language has the name of the file.
+  func haveProgram(using name: String) -> Bool { Self.occurs(name, in: programs) }
 
   /// false only if it is certain that no file but a kustomization has the name.
   func mayMention(_ name: String) -> Bool {

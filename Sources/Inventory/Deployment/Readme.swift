@@ -4,7 +4,8 @@ import Text
 struct Readme {
   private static let homeLabs: [StaticString] = [
     "homelab", "home lab", "home-lab", "home-ops", "home cluster", "home-cluster",
-    "home kubernetes", "home-kubernetes",
+    "home kubernetes", "home-kubernetes", "home operations", "home infrastructure",
+    "kubernetes at home", "k8s at home",
   ]
   private static let distributions: Set<Substring> = [
     "k3s", "k0s", "rke2", "talos", "microk8s", "kubeadm", "kubernetes", "k8s", "cluster",

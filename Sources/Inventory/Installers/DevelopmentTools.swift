@@ -7,7 +7,7 @@ enum DevelopmentTools {
   /// One sentence for the report, or none.
   static func notice(about draft: Draft) -> [String] {
     if let name = draft.inputs.deployment.standInForProduction,
-      !draft.inputs.deployment.buildsProduction
+      !draft.inputs.deployment.buildsProduction, !draft.inputs.deployment.showsOnlyExamples
     {
       return ["no cluster here is named as production, so \(name) is judged as if it were"]
     }
