@@ -207,8 +207,9 @@ extension Problem {
         if other.message != finding.message { return sentence.noting("and \(rest)") }
         others.add(other.shortName(below: root))
       }
-      return others.list == [finding.shortName(below: root)]
-        ? sentence.noting("and \(rest)") : sentence.noting("also \(others.list.shortList(3))")
+      return others.list.contains(finding.shortName(below: root))
+        ? sentence.noting("and \(rest)")
+        : sentence.noting("the same for \(others.list.shortList(3))")
     }
     var names = Names()
     for name in self.names(below: root) { names.add(name) }

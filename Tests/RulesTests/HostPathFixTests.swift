@@ -12,7 +12,7 @@ import Testing
       "pods/no-sensitive-host-paths", "/etc/kubernetes", "{name: a, readOnly: true}",
       "A read-only mount"
     ),
-    ("pods/no-sensitive-host-paths", "/etc/kubernetes", "{name: a}", "If the application needs"),
+    ("pods/no-sensitive-host-paths", "/etc/kubernetes", "{name: a}", "Mount only the directory"),
   ]) func adviceFitsTheMount(rule: String, path: String, mount: String, start: String) throws {
     let text = """
       apiVersion: v1

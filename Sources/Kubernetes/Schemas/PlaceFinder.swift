@@ -22,6 +22,12 @@ struct PlaceFinder {
       return .named(other)
     }
     if let other = FieldPlace.otherNames[name], free.contains(other) { return .named(other) }
+    // As in Docker Compose.
+    if name == "volumes", free.contains("volumeMounts"),
+      node[name].items.contains(where: { $0["mountPath"] != nil })
+    {
+      return .named("volumeMounts")
+    }
     let parent = outdented(name, in: type, of: node)
     if let parent, parent.isCertain { return .outdented(parent.key) }
     // A selector that is written like that of a Service.

@@ -53,7 +53,8 @@ extension Backup {
       else { continue }
       faults.add(
         Verdict.fails(
-          "has no \(isHook ? "container" : "volume") named \"\(unknown)\"", at: entry.value.location
+          "tells Velero to \(isHook ? "run a hook in container" : "back up volume") \"\(unknown)\", which the pod does not have",
+          at: entry.value.location
         ), as: entry.key)
     }
     return faults.verdict ?? verdict

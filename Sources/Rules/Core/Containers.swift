@@ -26,7 +26,9 @@ extension [Container] {
   /// For a message: `container web`, `init container migrate`, `containers web and logs`.
   var named: String {
     // Knative gives the only container of a Service its name.
-    guard let first, !first.name.isEmpty else { return "the container" }
+    guard let first, !first.name.isEmpty, count > 1 || first.name != "container" else {
+      return "the container"
+    }
     if count == 1 { return "\(first.role.rawValue) \(first.name)" }
     let last = count > 3 ? "\(count - 2) more" : self[count - 1].name
     return "containers \(dropLast().prefix(2).map(\.name).joined(separator: ", ")) and \(last)"

@@ -134,17 +134,17 @@ extension Disruption {
   }
 
   private static let fixForBudgets: Fix = """
-    If only one instance may run, as with a scheduler, delete the budget. Otherwise run at least \
-    two replicas, spread them over nodes, set maxUnavailable: 1, and remove minAvailable. If the \
-    budget protects sessions or jobs on purpose, waive the finding.
+    If the application can run twice, run at least two replicas, spread them over nodes, and make \
+    maxUnavailable: 1 the only limit of the budget. If it cannot, delete the budget. If the budget \
+    protects sessions or jobs on purpose, waive the finding.
     """
 
   private static func fixOfBudget(over workloads: [Workload], in cluster: Cluster) -> Fix? {
     guard let workload = workloads.first, workloads.count == 1 else { return nil }
     if cluster.keepsSeveral(workload) {
       return workload.votes && cluster.leastReplicas(of: workload) == 2
-        ? "First add a third member, because evicting one of two breaks quorum. Then set maxUnavailable: 1, and remove minAvailable."
-        : "Set maxUnavailable: 1, and remove minAvailable."
+        ? "First add a third member, because evicting one of two breaks quorum. Then set maxUnavailable: 1, and remove any minAvailable."
+        : "Set maxUnavailable: 1, and remove any minAvailable."
     }
     let hasOwnVolumes = !workload.spec["volumeClaimTemplates"].items.isEmpty
     guard
@@ -167,7 +167,7 @@ extension Disruption {
   private static func fixOfBudget(under autoscaler: Object) -> Fix {
     let field = autoscaler.kind == "ScaledObject" ? "minReplicaCount" : "minReplicas"
     return """
-      Set maxUnavailable: 1, and remove minAvailable. If the application can run twice, first raise \
+      Set maxUnavailable: 1, and remove any minAvailable. If the application can run twice, first raise \
       the autoscaler's \(field) to 2, or each drain causes a short outage. If the budget protects \
       sessions or jobs on purpose, waive the finding.
       """

@@ -185,7 +185,7 @@ extension HA {
     {
       return .notApplicable
     }
-    var fix = isTraefik && keepsCertificates(release.values) ? fixForACME : fixForReplicas
+    var fix = (isTraefik ? fixForCertificates(release.values) : nil) ?? fixForReplicas
     if host.given != nil {
       fix = fix.adding(
         "The nodeSelector names one node; widen it once traffic reaches the other nodes too.")
@@ -271,9 +271,14 @@ extension HA {
       .contains { $0.contains(release.chart ?? "") || $0.hasPrefix(release.object.name) }
   }
 
-  private static func keepsCertificates(_ values: ChartValues) -> Bool {
-    !(values["certificatesResolvers"].entries + values["certResolvers"].entries).isEmpty
-      || values["persistence"]["enabled"].node?.bool == true
+  private static func fixForCertificates(_ values: ChartValues) -> Fix? {
+    let hasResolver =
+      !(values["certificatesResolvers"].entries + values["certResolvers"].entries).isEmpty
       || values["additionalArguments"].items.contains { $0.text?.holds(".acme.") == true }
+    let hasVolume = values["persistence"]["enabled"].node?.bool == true
+    guard hasResolver || hasVolume else { return nil }
+    return fixForTraefik(
+      hasResolver: hasResolver,
+      removal: hasVolume ? "Then set persistence.enabled: false, which deletes the volume." : nil)
   }
 }

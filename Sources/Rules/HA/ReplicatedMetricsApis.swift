@@ -71,7 +71,10 @@ extension HA {
     let first =
       isDriver && workload.leaderElectionFlag != true
       ? electionFirst
-      : workload.leaderElectionFlag == false ? fixWithoutElection : hasACME ? fixForACME : nil
+      : workload.leaderElectionFlag == false
+        ? fixWithoutElection
+        : hasACME
+          ? fixForTraefik(hasResolver: true, removal: "Remove any volume for acme.json too.") : nil
     let budget = cluster.budgets(of: workload).isEmpty ? Workloads.budgetForSecondPod : nil
     return Verdict.fails(
       "is \(part) and has only one replica", at: place,
@@ -100,12 +103,21 @@ extension HA {
     podAntiAffinity. The add-ons' Helm charts have a value for this.
     """
 
-  static let fixForACME: Fix = """
-    Traefik pods cannot share a volume or an ACME resolver's certificates. If you use a resolver, \
-    first have cert-manager issue the certificates, name their Secrets in the tls section of each \
-    route, and check that they are served. Only then remove the resolver. With or without one, \
-    set persistence.enabled: false, which deletes the volume. Run two replicas on different nodes.
-    """
+  /// `removal` says how to remove its volume.
+  static func fixForTraefik(hasResolver: Bool, removal: String?) -> Fix {
+    let resolver = """
+      Traefik pods cannot share an ACME resolver's certificates. First have cert-manager issue the \
+      certificates, name their Secrets in the tls section of each route, and check that they are \
+      served. Only then remove the resolver.
+      """
+    let volume = """
+      Traefik pods cannot share a volume. If it holds the certificates of an ACME resolver, first \
+      have cert-manager issue them, and check that they are served.
+      """
+    return Fix(hasResolver ? resolver : volume)
+      .adding(removal)
+      .adding("Run two replicas on different nodes.")
+  }
 
   private static let fixWithoutElection: Fix = """
     First change the argument that disables leader election, and allow the service account to \

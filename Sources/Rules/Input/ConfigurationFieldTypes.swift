@@ -60,17 +60,28 @@ extension Input {
       """,
     judging: \.configurationFields
   ) { fields, _ in
-    verdict(on: fields) { problem in
+    if fields.problems == nil { return .notApplicable }
+    let own = (fields.problems ?? []).filter { problem in
       switch problem.kind {
       // A script fills in `maxPods: MAX_PODS`.
       case .wrongType: !isCapitalWord(at: problem.location)
       case .outOfRange, .unquoted, .noQuantity: true
       default: false
       }
-    }.mitigated(
-      by: fields.object.group == "kubeadm.k8s.io"
-        ? "kubeadm fails, but running components do not" : nil)
+    }
+    var result = verdict(on: own, of: fields)
+    guard fields.object.group == "kubeadm.k8s.io" else { return result }
+    if ["extraArgs", "kubeletExtraArgs"].contains(own.first?.name) {
+      result = result.advising(fixForArguments)
+    }
+    return result.mitigated(by: "kubeadm fails, but running components do not")
   }
+
+  /// kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4
+  private static let fixForArguments: Fix = """
+    From v1beta4 on, write the arguments as a list: [{name: profiling, value: "false"}]. In \
+    v1beta3, write them as a mapping: {profiling: "false"}. Quote numbers and booleans.
+    """
 
   private static func isCapitalWord(at place: Location) -> Bool {
     let text = String(

@@ -49,6 +49,9 @@ extension Network {
         env: [{name: PAYMENT_URL, value: "https://api.payments.example.com/v1"}]
       """,
     further: """
+      # passes: only browsers open a link
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, env: [{name: ABOUT_URL, value: "https://www.shop.io"}]}]
       # passes: the dot at the end makes it a full name
       -- Deployment --
       spec.template.spec.containers:
@@ -197,6 +200,7 @@ private enum OutsideHost {
   private static let own: Set<String> = [
     "public", "external", "origin", "origins", "domain", "base", "root", "site", "frontend",
     "callback", "redirect", "allowed", "cors", "audience", "self", "ingress", "virtual", "docs",
+    "about", "terms", "privacy", "help", "homepage", "link",
   ]
   private static let inside: Set<String> = [
     "local", "localdomain", "internal", "lan", "home", "svc",

@@ -88,7 +88,8 @@ extension RBAC {
     guard let setting = argo.anonymousUsers, setting.text == "true" else { return .passes }
     return argo.judgeDefaultRole { role in
       .fails(
-        "gives everyone \(role.text ?? "") without a login", at: setting.location,
+        "gives \(role.text ?? "") without a login to every pod and user that can reach it",
+        at: setting.location,
         related: [Related("the default policy", at: role.location)])
     }
   }

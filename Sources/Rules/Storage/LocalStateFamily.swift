@@ -12,7 +12,7 @@ extension Storage {
   ]
 
   /// nil where the rule's own fix says more: about PostgreSQL, and about other kinds of workloads.
-  static func fixForVolume(of workload: Workload, running image: ImageReference) -> Fix? {
+  static func fixForVolume(of workload: Workload, running name: String) -> Fix? {
     let patch = Workloads.patchForRecreate
     let steps = [
       "StatefulSet": "Recreate the StatefulSet with volumeClaimTemplates.",
@@ -20,11 +20,12 @@ extension Storage {
         ? "Add a PersistentVolumeClaim."
         : "Add a PersistentVolumeClaim, and set strategy: {type: Recreate}. \(patch)",
     ]
-    guard let step = steps[workload.kind],
-      !["postgres", "timescale"].contains(where: image.baseName.holds)
-    else { return nil }
+    guard let step = steps[workload.kind] else { return nil }
+    let place =
+      ["postgres", "timescale"].contains(where: name.holds)
+      ? "above the directory in PGDATA" : "where the image keeps its data"
     return Fix(
-      "Stop all writes and back up the data. \(step) Mount the volume where the image keeps its data, and restore the data. The StorageClass must not be node-local. Set fsGroup if the pod does not start as root."
+      "Stop all writes and back up the data. \(step) Mount the volume \(place), and restore the data. The StorageClass must not be node-local. Set fsGroup if the pod does not start as root."
     )
   }
 

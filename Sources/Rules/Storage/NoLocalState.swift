@@ -179,7 +179,8 @@ extension Storage {
         "runs \(image.baseName) \(storage)", at: placeOfData(workload),
         fix: workload.carriesDatabase
           ? fixBesideClient
-          : fixesForLocalState[image.baseName] ?? fixForVolume(of: workload, running: image),
+          : fixesForLocalState[image.baseName]
+            ?? fixForVolume(of: workload, running: image.baseName),
         leading: second
       ).covering(running.filter { $0.image?.isDatabase == true }.parts).mitigated(
         by: isScratch(workload, in: cluster)
@@ -188,7 +189,8 @@ extension Storage {
     if let container = running.first(where: \.servesDatabase) {
       return .fails(
         "runs a database in \([container].named) \(storage)",
-        at: placeOfData(workload), leading: second
+        at: placeOfData(workload), fix: fixForVolume(of: workload, running: container.name),
+        leading: second
       ).covering([container].parts)
     }
     if let option = running.compactMap(persistence(ofRedis:)).first, local == nil,

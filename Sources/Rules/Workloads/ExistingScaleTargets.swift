@@ -75,9 +75,12 @@ extension Workloads {
       let version = target["apiVersion"]
       let group = version?.text?.pieces("/").dropLast().first.map(String.init) ?? ""
       if group == found.group { return .passes }
+      // versions/served-apis reports a workload with the old group.
+      if found.group == "extensions", group == "apps" { return .passes }
+      let right = ["apps", "extensions"].contains(found.group) ? "apps/v1" : found.apiVersion
       let used = version?.text.map { "apiVersion \($0)" } ?? "no apiVersion"
       return .fails(
-        "targets \(kind)/\(text) with \(used) instead of \(found.apiVersion)",
+        "targets \(kind)/\(text) with \(used) instead of \(right)",
         at: version?.location ?? target?.location)
     }
     if text.hasSuffix("-primary"),
