@@ -22,9 +22,12 @@ public struct ChartFolder: Sendable {
   public private(set) var isWhole = true
   /// nil if no Application that may be for production is known to install it.
   public private(set) var installation: ChartInstallation?
+  /// Without an Application: the values that Terraform passes, or those of a `values-prod.yaml` in its
+  /// folder. Other values may still be added.
+  private var ofProduction: [Node] = []
 
-  /// `values.yaml` and the files that Argo CD adds; later ones win.
-  public var valueFiles: [Node] { defaults + (installation?.files ?? []) }
+  /// `values.yaml` and the files that are added for production; later ones win.
+  public var valueFiles: [Node] { defaults + (installation?.files ?? ofProduction) }
 
   /// The same with the values in the Application.
   public var allValues: [Node] { valueFiles + (installation?.inline ?? []) }
@@ -34,9 +37,11 @@ public struct ChartFolder: Sendable {
     isWhole && installation?.isComplete == true
   }
 
-  /// The charts among the files, each with the way in which one of the objects installs it.
-  static func all(in found: FoundInputs, _ objects: [Object], _ values: ValueFiles) -> [ChartFolder]
-  {
+  /// The charts among the files, each with the way in which one of the objects installs it. `passed` has
+  /// the values of Terraform, by the path of `Chart.yaml`.
+  static func all(
+    in found: FoundInputs, _ objects: [Object], _ values: ValueFiles, passed: [String: [Node]]
+  ) -> [ChartFolder] {
     let definitions = found.files.filter { $0.path.lastPiece("/") == "Chart.yaml" }
     if definitions.isEmpty { return [] }
     let folders = Set(definitions.map(\.path.folder))
@@ -73,6 +78,10 @@ public struct ChartFolder: Sendable {
         installation?.isComplete = false
       }
       charts[index].installation = installation
+      guard installation == nil, case let folder = charts[index].folder else { continue }
+      let path = LocalCharts.ofProduction.map { folder + $0 }.first(where: values.hasFile)
+      charts[index].ofProduction =
+        passed[folder + "Chart.yaml"] ?? path.flatMap(values.plainDocuments) ?? []
     }
     return charts
   }

@@ -41,6 +41,8 @@ struct HelmInstallation {
     /// Where the version is written, which may be in another file.
     let placeOfVersion: Location?
     let takesNewestVersion: Bool
+    /// The path of the `Chart.yaml` of a chart in the input.
+    var definition: String?
     /// A document for each `set`; they win over the values.
     var assignments: [Node] = []
     /// The paths of those whose values are not known.

@@ -9,6 +9,9 @@ struct ScriptedReleases {
   private(set) var releases: [ChartRelease] = []
   /// Each of the other charts once, and the files in which Ansible or Terraform defines workloads.
   private(set) var missing: [DeploymentNotes.Missing] = []
+  /// By the path of a `Chart.yaml` that Terraform installs, the values that it passes; none unless it
+  /// does so once, for production.
+  private(set) var valuesOfFolders: [String: [Node]] = [:]
 
   /// `isDump` says that the input has what really runs.
   init(
@@ -24,8 +27,16 @@ struct ScriptedReleases {
       })
     // A file that cannot be read may be filled in first, so its errors are not reported.
     var all = Self.installations(in: found, with: ValueFiles(found.files))
-    for installation in terraform?.installations(values: Self.values(in:)) ?? [] {
-      all.append((.terraform, installation))
+    let ofTerraform = terraform?.installations(values: Self.values(in:)) ?? []
+    all += ofTerraform.map { (.terraform, $0) }
+    for one in ofTerraform {
+      guard let path = one.terraform?.definition else { continue }
+      let known: [Node] = one.values.compactMap(\.self)
+      let isOnlyUse =
+        valuesOfFolders[path] == nil && known.count == one.values.count
+        && EnvironmentRank(String(one.namespace ?? "")) <= .unknown
+        && known.allSatisfy { Self.isForProduction($0.location.path, in: found) }
+      valuesOfFolders[path] = isOnlyUse ? known + (one.terraform?.assignments ?? []) : []
     }
     all = Self.withoutRepeats(ofReadmesIn: all)
     let commands = Dictionary(grouping: all.filter(\.0.isOfCommands).map(\.1), by: \.identity)

@@ -56,7 +56,7 @@ enum LocalCharts {
       + charts.filter { !folders.contains($0.name) }
   }
 
-  private static let ofProduction = [
+  static let ofProduction = [
     "values-production.yaml", "values-prod.yaml", "values.production.yaml", "values.prod.yaml",
   ]
 

@@ -52,7 +52,7 @@ extension ClusterReader {
     draft.inputs.deployment.missing += LocalCharts.withWorkloadsFirst(charts, in: found.files)
     draft.inputs.deployment.missing += scripted.missing
     draft.chartFiles = charts.filter { $0.kind == .localChart }.map(\.place.file)
-    let local = ChartFolder.all(in: found, draft.objects, values)
+    let local = ChartFolder.all(in: found, draft.objects, values, passed: scripted.valuesOfFolders)
     let others: [ChartRelease] = draft.releases + draft.kustomizedCharts
     draft.chartDefaults = ChartRelease.defaults(of: local, besides: others)
     draft.passedValues = ChartRelease.passedValues(to: local, besides: others + draft.chartDefaults)

@@ -20,6 +20,10 @@ extension TerraformProject {
           guard !files.budget.isSpent, var one = HelmInstallation(block, in: scope) else {
             continue
           }
+          if one.source == nil {
+            let definition = use.file(at: "\(one.reference)/Chart.yaml")
+            one.terraform?.definition = definition?.path
+          }
           if !instances.isEmpty, found.count < 2_000 {
             one.readValues(of: block, in: scope, of: use, node)
           }
