@@ -60,14 +60,11 @@ extension Network {
     judging: meshServices
   ) { subject, cluster in
     let service = subject.object
-    let routes = ["http", "tcp", "tls"].flatMap { service.spec[$0].items }.flatMap {
-      $0["route"].items
-    }
-    let used = routes.filter { $0["destination"]["subset"].given != nil && $0["weight"]?.int != 0 }
+    let used = subject.destinationsWithSubsets
     if used.isEmpty { return .notApplicable }
     var isUnknown = false
     var faults = Faults()
-    for destination in used.map({ $0["destination"] }) {
+    for destination in used {
       let host = meshHost(destination["host"], from: service)
       let subset = destination["subset"]
       if subject.subsetsByHost[host]?.contains(subset?.text) == true { continue }
@@ -87,31 +84,6 @@ extension Network {
     if let found = faults.verdict { return found }
     return isUnknown ? .notAssessed(missing: .objects("DestinationRule")) : .passes
   }
-
-  private static func meshServices(_ cluster: Cluster) -> [MeshService] {
-    let rules = Dictionary(grouping: cluster.objects("DestinationRule")) {
-      meshHost($0.spec["host"], from: $0)
-    }
-    let subsets = rules.mapValues { rules in
-      Set(rules.flatMap { $0.spec["subsets"].items }.map { $0["name"]?.text })
-    }
-    return cluster.virtualServices.map {
-      MeshService(object: $0, rulesByHost: rules, subsetsByHost: subsets)
-    }
-  }
-
-  /// Istio completes a name without dots with the namespace of the object.
-  private static func meshHost(_ host: Node?, from object: Object) -> String {
-    let text = host?.text ?? ""
-    return text.holds(".") ? text : "\(text).\(object.namespace ?? "").svc.cluster.local"
-  }
-}
-
-private struct MeshService: ObjectSubject {
-  let object: Object
-  /// All DestinationRules of the input.
-  let rulesByHost: [String: [Object]]
-  let subsetsByHost: [String: Set<String?>]
 }
 
 extension Cluster {
