@@ -470,6 +470,7 @@ items:
       - pods/no-stray-secrets
       - pods/secrets-as-files
       - rbac/bootstrap-tokens
+      - rbac/private-admin-kubeconfig
       - rbac/identity-provider
       - observability/grafana-login
       - observability/grafana-auth-proxy
@@ -592,6 +593,7 @@ items:
       - network/reachable-mesh-routes
       - network/no-injected-faults
       - network/defined-subsets
+      - network/populated-subsets
       - network/unique-routes
       - network/no-redirect-loops
       - network/effective-routes

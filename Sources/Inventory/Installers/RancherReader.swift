@@ -1,7 +1,7 @@
 import Flags
 import Kubernetes
-import Text
-import YAML
+public import Text
+public import YAML
 
 /// Reads the `config.yaml` of k3s and RKE2 with its drop-ins.
 enum RancherReader {
@@ -255,4 +255,22 @@ extension Cluster {
       RancherReader.setups(configurations, units) + K3sAnsible.setups(configurations)
     }
   }
+
+  /// What each server of k3s or RKE2 sets for a key of its `config.yaml`, there or as a flag.
+  public func rancherServers(setting key: String) -> [RancherSetting] {
+    rancherSetups.filter(\.isServer).map {
+      RancherSetting(
+        installer: $0.installer, host: $0.host, location: $0.location, value: $0.keys[key]?.last)
+    }
+  }
+}
+
+/// One setting of a server of k3s or RKE2.
+public struct RancherSetting: Sendable {
+  public let installer: Installer
+  public let host: String?
+  /// The place of the server's settings.
+  public let location: Location
+  /// nil if the input does not set it.
+  public let value: Node?
 }

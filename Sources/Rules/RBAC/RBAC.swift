@@ -18,6 +18,6 @@ enum RBAC: Area {
     mappedNodeRoles, noSharedObjects,
     limitedDeployers, workingControllers, guardedSystemNamespace, noComponentRoles, effectiveRules,
     leaderLocks,
-    noAdminsOnWorkers, argocdLogin, argocdDefaultRole,
+    noAdminsOnWorkers, privateAdminKubeconfig, argocdLogin, argocdDefaultRole,
   ]
 }
