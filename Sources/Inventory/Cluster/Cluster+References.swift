@@ -207,7 +207,8 @@ extension Cluster {
     if let tag = image.tag { name = name.dropLast(tag.count + 1) }
     // What Flux or Argo CD builds has all changes of its own kustomizations.
     let isFinal = inputs.deployment.isGitOps && object?.file.origins != nil
-    return !isFinal && changes.rewrittenImages.contains(String(name))
+    let keys = [String(name), "\(object?.folder ?? "") \(name)"]
+    return !isFinal && keys.contains(where: changes.rewrittenImages.contains)
       || changes.builtImages.contains(String(name)) || replaced.contains(String(name))
   }
 

@@ -17,7 +17,8 @@ struct OutsideChanges: Sendable {
   let showsMadePods: Bool
   /// The folders with a kustomization, which may change what others wrote.
   let kustomizedFolders: Set<Substring>
-  /// The image names for which a kustomization that was not built gives a tag or digest.
+  /// The image names for which a kustomization that was not built gives a tag or digest. Where the tag is
+  /// `latest`, they count only in its folder, and have that and a space before them.
   let rewrittenImages: Set<String>
   /// The images that Skaffold builds; it puts their full names in the manifests.
   let builtImages: Set<String>
@@ -69,7 +70,9 @@ struct OutsideChanges: Sendable {
       guard isKustomization || object.kind == "Component" else { continue }
       for rewrite in object.node["images"].items
       where rewrite["newTag"] != nil || rewrite["digest"] != nil {
-        if let name = rewrite["name"]?.text { images.insert(name) }
+        guard let name = rewrite["name"]?.text else { continue }
+        let moves = rewrite["newTag"]?.text == "latest" && rewrite["digest"] == nil
+        images.insert(moves ? "\(object.folder) \(name)" : name)
       }
     }
     kustomizedFolders = folders
