@@ -40,14 +40,15 @@ import Text
       ])
     let finding = try #require(found.first)
     #expect(finding.severity == .high)
-    #expect(finding.fix.hasPrefix("Set metadata.namespace in the patch to shop."))
+    #expect(finding.fix.hasPrefix("Set metadata.namespace in the patch to shop,"))
   }
 
-  @Test(arguments: [("job.yaml", 0), ("other.yaml", 1)])
+  @Test(arguments: [("split-shard-job.yaml", 0), ("other.yaml", 1)])
   func aProgramMayUseAFileThatIsNotListed(_ name: String, _ count: Int) {
     let files = [
       "web/kustomization.yaml": "resources: [web.yaml]", "web/web.yaml": deployment("web"),
-      "web/job.yaml": deployment("job"), "bin/split": "#!/usr/bin/env python3\nopen('\(name)')",
+      "web/split-shard-job.yaml": deployment("job"),
+      "bin/split": "#!/usr/bin/env python3\nopen('\(name)')",
     ]
     #expect(findings("input/listed-manifests", files).count == count)
   }
@@ -79,6 +80,59 @@ import Text
       """
     let found = findings("workloads/replicas", ["a.yaml": deployment(name), "b.yaml": service])
     #expect(found.map(\.severity) == [severity])
+  }
+
+  @Test func theFixShowsHowKubeadmTakesArguments() {
+    let text = """
+      apiVersion: kubeadm.k8s.io/v1beta4
+      kind: ClusterConfiguration
+      scheduler: {extraArgs: {profiling: "false"}}
+      """
+    let found = findings("input/configuration-field-types", ["kubeadm.yaml": text])
+    #expect(found.first?.fix.holds("[{name: profiling, value:") == true)
+  }
+
+  @Test(arguments: [("prod", [Severity.medium]), ("dev", [])])
+  func theValuesOfProductionInAChartAreRead(_ name: String, _ severities: [Severity]) {
+    let files = [
+      "shop/Chart.yaml": "{apiVersion: v2, name: shop}", "shop/values.yaml": "db: {password: ''}",
+      "shop/values-\(name).yaml": "db: {password: Zk38dj2Lq0xP}",
+    ]
+    #expect(findings("pods/no-credentials-in-values", files).map(\.severity) == severities)
+  }
+
+  @Test(arguments: [
+    ("./shop", "shop", true, 1), ("./shop", "shop", false, 0), ("./shop", "dev", false, 1),
+    ("other/shop", "shop", false, 1),
+  ]) func terraformTurnsOffTheDependenciesOfAChart(
+    _ chart: String, _ namespace: String, _ isOn: Bool, _ count: Int
+  ) {
+    let files = [
+      "shop/Chart.yaml": """
+      apiVersion: v2
+      name: shop
+      dependencies:
+      - {name: redis, version: 18.0.0, repository: "https://charts.bitnami.com/bitnami", condition: redis.enabled}
+      """,
+      "shop/values.yaml": "redis: {enabled: true}",
+      "main.tf": """
+      resource "helm_release" "a" {
+        chart = "\(chart)"
+        namespace = "\(namespace)"
+        values = [yamlencode({ redis = { enabled = \(isOn) } })]
+      }
+      """,
+    ]
+    #expect(findings("images/live-registries", files).count == count)
+  }
+
+  @Test(arguments: [
+    ("DB_PASSWORD", true), ("apiKey", true), ("VvVU0Pstuwbr9LezLN", false),
+    ("sk_live_4eC39HqLyjWDarjtT1zdp7dc", false), ("a/b", false), ("Hunter2", false),
+  ]) func onlyKeysOfWordsArePrinted(_ key: String, _ isPrinted: Bool) throws {
+    let text = "{apiVersion: v1, kind: Secret, metadata: {name: a}, stringData: {\(key): Zk38dj2L}}"
+    let finding = try #require(findings("pods/no-secrets-in-files", ["a.yaml": text]).first)
+    #expect(finding.message.contains(key) == isPrinted)
   }
 
   @Test func mountsUnderVolumesAreVolumeMounts() {

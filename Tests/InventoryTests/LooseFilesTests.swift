@@ -252,6 +252,7 @@ import Text
   @Test(arguments: [
     ("README.md", "# Homelab\n", true),
     ("README.md", "# K3s Home Operations\n", true),
+    ("README.md", "# Nursing Home Operations\n", false),
     ("README.md", "# Cluster\nManifests for my home lab.\n", true),
     ("README.md", "# Cluster\nWelcome to my home Kubernetes setup!\n", true),
     ("README.md", "# A wiki for homelabs\n", false),

@@ -9,7 +9,7 @@ public struct Headline: Sendable {
   public let rule: Rule?
 
   private static func lackOfObjects(in inputs: Inputs) -> String {
-    guard inputs.deployment.missing.contains(where: { $0.place.path.hasSuffix(".tf") }) else {
+    guard inputs.isOfTerraform else {
       return """
         The input contains nothing that kready can audit. Name a folder with manifests or host \
         files, or query a running cluster: kubectl get all -A -o yaml | kready audit -
@@ -37,8 +37,11 @@ public struct Headline: Sendable {
     if inputs.unrecognised.contains(where: { $0.path.lastPiece("/") == "cdk8s.yaml" }) {
       return ["For cdk8s, run: cdk8s synth --stdout | kready audit -"]
     }
-    if inputs.unrecognised.count > 3 || !inputs.deployment.missing.isEmpty { return [] }
-    return inputs.unrecognised.map { visible("Skipped \($0.path.shownPath): \($0.reason).") }
+    if inputs.unrecognised.count > 3 { return [] }
+    let isExplained = inputs.isOfTerraform
+    return inputs.unrecognised.filter { !isExplained || !$0.path.hasSuffix(".tf") }.map {
+      visible("Skipped \($0.path.shownPath): \($0.reason).")
+    }
   }
 
   /// The headlines: one for each of the first two critical or high problems, or a general one.
@@ -99,5 +102,11 @@ public struct Headline: Sendable {
   private static func firstSentence(_ text: String) -> Substring {
     if let end = text.firstRange(of: ". ") { return text[..<end.lowerBound] }
     return text.hasSuffix(".") ? text.dropLast() : text[...]
+  }
+}
+
+extension Inputs {
+  fileprivate var isOfTerraform: Bool {
+    deployment.missing.contains { $0.place.path.hasSuffix(".tf") }
   }
 }

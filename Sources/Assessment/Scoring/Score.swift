@@ -14,6 +14,8 @@ public struct Score: Sendable {
   public static let version = 3
   /// The maximum score of a cluster with an open finding of high severity.
   public static let mostWithHigh = 89
+  /// The percentage of the checks that must run for a score to be shown.
+  public static let leastCoverage = 20
 
   /// The score before the maximum; nil if nothing was judged.
   public let uncapped: Int?
@@ -29,7 +31,7 @@ public struct Score: Sendable {
 
   /// nil where too few checks ran for the score to mean anything.
   func value(beside verdict: Readiness) -> Int? {
-    verdict == .incomplete || coverage < 20 ? nil : value
+    verdict == .incomplete || coverage < Self.leastCoverage ? nil : value
   }
 
   /// A score that was computed before.

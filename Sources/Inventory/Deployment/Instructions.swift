@@ -117,8 +117,11 @@ struct Instructions {
   /// Whether one of them has the name of the file.
   func mention(_ name: String) -> Bool { Self.occurs(name, in: texts) }
 
-  /// Whether a program in any language has the name of the file.
-  func haveProgram(using name: String) -> Bool { Self.occurs(name, in: programs) }
+  /// Whether a program in any language uses the file. Many folders have a `policy.yaml`, so only a name
+  /// of three words or more tells.
+  func haveProgram(using name: String) -> Bool {
+    name.pieces(atAnyOf: "-_").count > 2 && Self.occurs(name, in: programs)
+  }
 
   /// false only if it is certain that no file but a kustomization has the name.
   func mayMention(_ name: String) -> Bool {

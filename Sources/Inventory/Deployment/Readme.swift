@@ -4,8 +4,7 @@ import Text
 struct Readme {
   private static let homeLabs: [StaticString] = [
     "homelab", "home lab", "home-lab", "home-ops", "home cluster", "home-cluster",
-    "home kubernetes", "home-kubernetes", "home operations", "home infrastructure",
-    "kubernetes at home", "k8s at home",
+    "home kubernetes", "home-kubernetes",
   ]
   private static let distributions: Set<Substring> = [
     "k3s", "k0s", "rke2", "talos", "microk8s", "kubeadm", "kubernetes", "k8s", "cluster",
@@ -45,7 +44,9 @@ struct Readme {
       $0.hasPrefix("#") || $0.holds("<h1")
     }
     // Below such a title, "production" is only the name of an environment.
-    if let title, Self.homeLabs.contains(where: title.holds), !title.holds(" for ") {
+    if let title, Self.homeLabs.contains(where: title.holds) || Self.isAtHome(title),
+      !title.holds(" for ")
+    {
       return !title.holds("production") && !head.holds("in production")
         && !lines.contains { $0.hasPrefix("production") }
     }
@@ -55,6 +56,14 @@ struct Readme {
           || line.holds(" is my personal home"))
           && Self.homeLabs.contains(where: line.holds)
       }
+  }
+
+  /// "K3s Home Operations" and "Kubernetes at Home", but no title with other words.
+  private static func isAtHome(_ title: Substring) -> Bool {
+    let others: Set<Substring> = ["my", "at", "home", "operations", "infrastructure", "repository"]
+    let words = title.pieces { !$0.isLetter && !$0.isNumber }
+    return words.contains("home") && words.count > 1
+      && others.union(distributions).isSuperset(of: words)
   }
 
   /// Whether it describes a cluster of one machine, and nowhere more nodes or a managed cluster.

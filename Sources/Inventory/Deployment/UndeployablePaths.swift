@@ -36,7 +36,12 @@ extension Cluster {
           path is applied as soon as it builds, so preview the changes first (flux diff \
           kustomization, argocd app diff).
           """
-      case .emptyPatch, .outsideFolder, .unknownField, .unmatchedPatch, .cycle, .other: break
+      case .unmatchedPatch:
+        notes[index].fix = notes[index].fix.map {
+          $0
+            + " The whole path is applied as soon as it builds, so preview the changes first (flux diff kustomization, argocd app diff)."
+        }
+      case .emptyPatch, .outsideFolder, .unknownField, .cycle, .other: break
       }
       if let older { notes[index].doubt = "\(older) has an older kustomize, which accepts it" }
     }

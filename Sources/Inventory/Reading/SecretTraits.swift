@@ -81,7 +81,13 @@ public struct SecretTraits: Sendable {
 
   /// The values that are all `REPLACE_ME` or the like. A pipeline would need another word for each.
   private static func repeatedRequests(among values: [(Node, [UInt8])]) -> [Node] {
-    let requests = values.filter { $1.starts(with: "REPLACE".utf8) }
+    let words: Set<Substring> = [
+      "REPLACE", "ME", "WITH", "THIS", "REAL", "ACTUAL", "YOUR", "VALUE",
+    ]
+    let requests = values.filter {
+      $1.starts(with: "REPLACE".utf8)
+        && words.isSuperset(of: String(decoding: $1, as: UTF8.self).pieces(atAnyOf: "_-"))
+    }
     return requests.count > 1 && requests.allSatisfy { $1 == requests[0].1 }
       ? requests.map(\.0) : []
   }

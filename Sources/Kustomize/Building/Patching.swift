@@ -196,18 +196,18 @@ extension Layer {
   ) throws(BuildError) {
     let identity = Resource(patch).identity
     guard let index = try yield.index(of: identity, at: patch.place) else {
-      let other = yield.resources.lazy.map(\.identity).first {
+      let others = yield.resources.map(\.identity).filter {
         $0.type == identity.type && $0.name == identity.name
       }
       let reason =
-        other.map { "but the object is in namespace \($0.place)" }
+        others.first.map { "but the object is in namespace \($0.place)" }
         ?? "which is not among the resources"
       keepStray(patch)
       return try missing(
         "patches \(identity.title), \(reason)", at: patch.place, kind: .unmatchedPatch,
-        fix: other.map {
-          "Set metadata.namespace in the patch to \($0.place). Then run kubectl kustomize, and check the result before you apply it."
-        })
+        fix: others.count == 1
+          ? "Set metadata.namespace in the patch to \(others[0].place), and check the output of kubectl kustomize."
+          : nil)
     }
     try merge(patch, into: index, options, hasTarget: false)
     try finishMerge(at: place)

@@ -34,7 +34,8 @@ public enum ScorePage {
       without its input lowers the coverage, and does not affect the score. An area in which no check could run has no \
       score (n/a). With a coverage below \(Readiness.leastCoverage) percent, or without what matters \
       for the kind of input, such as the API servers of a cluster, the verdict is INCOMPLETE at best. \
-      Copies of a file count once.
+      Below \(Score.leastCoverage) percent, no score is shown, and --min-score fails. Copies of a file \
+      count once.
       """, indent: 2)
     paper.line()
     paper.paragraph(

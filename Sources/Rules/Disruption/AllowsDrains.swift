@@ -158,7 +158,7 @@ extension Disruption {
     let doubt =
       workload.keepsData ? "would not share their data" : "may be unable to share the volume"
     return """
-      Delete the budget, and accept a short outage during each drain. Do not just raise replicas: \
+      Delete the budget, also from the cluster, and accept a short outage during each drain. Do not just raise replicas: \
       the pods \(doubt).
       """
   }

@@ -188,7 +188,8 @@ extension HA {
     var fix = (isTraefik ? fixForCertificates(release.values) : nil) ?? fixForReplicas
     if host.given != nil {
       fix = fix.adding(
-        "The nodeSelector names one node; widen it once traffic reaches the other nodes too.")
+        "Before that, make sure that traffic reaches the other nodes, and widen the nodeSelector, which names one node."
+      )
     }
     return .fails(
       "\(scaler == nil ? "runs only" : "can scale down to") one ingress controller (\(path) is \(written == nil ? "not set" : "1"))",
@@ -279,6 +280,6 @@ extension HA {
     guard hasResolver || hasVolume else { return nil }
     return fixForTraefik(
       hasResolver: hasResolver,
-      removal: hasVolume ? "Then set persistence.enabled: false, which deletes the volume." : nil)
+      removal: hasVolume ? "Then set persistence.enabled: false." : nil)
   }
 }

@@ -1,4 +1,5 @@
 import Inventory
+import Kubernetes
 import Text
 
 extension Input {
@@ -140,5 +141,20 @@ extension Cluster {
     let count = inputs.deployment.builds.count
     guard count > 0, let place = firstLocation else { return [] }
     return [DeploymentRemark(title: counted(count, "kustomization"), location: place)]
+  }
+}
+
+extension DeploymentRemark {
+  /// The verdict about a build that fails. Only that may keep a Secret with placeholders from being applied.
+  func verdict(withTemplatesIn cluster: Cluster, fix usual: Fix) -> Verdict {
+    guard message != nil,
+      let template = cluster.objects("Secret").first(where: {
+        Pods.isBuiltTemplate($0, in: cluster)
+      })
+    else { return verdict }
+    return verdict.advising(
+      Fix(fix ?? usual.text).adding(
+        "If the output has Secret \(template.name), check that its placeholders will not overwrite real values."
+      ))
   }
 }

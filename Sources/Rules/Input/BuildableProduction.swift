@@ -11,10 +11,7 @@ extension Input {
       kustomize rejects the whole overlay, so production cannot be deployed or updated. Until it \
       is fixed, the other findings describe the base, without the overlay's changes.
       """,
-    fix: """
-      Run kubectl kustomize on the overlay, and fix the errors until it builds. Each listed folder \
-      needs a kustomization.yaml, and each patch must match a resource by kind, name and namespace.
-      """,
+    fix: fixForOverlays,
     examples: """
       -- prod/web.yaml --
       apiVersion: v1
@@ -32,7 +29,13 @@ extension Input {
       # not applicable: a pipeline may write the missing file, see input/buildable-kustomizations
       """,
     judging: \.productionBuilds
-  ) { kustomization, _ in kustomization.verdict }
+  ) { kustomization, cluster in kustomization.verdict(withTemplatesIn: cluster, fix: fixForOverlays)
+  }
+
+  private static let fixForOverlays: Fix = """
+    Run kubectl kustomize on the overlay, and fix the errors until it builds. Each listed folder \
+    needs a kustomization.yaml, and each patch must match a resource by kind, name and namespace.
+    """
 }
 
 extension Cluster {

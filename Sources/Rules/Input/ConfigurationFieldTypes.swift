@@ -71,7 +71,7 @@ extension Input {
     }
     var result = verdict(on: own, of: fields)
     guard fields.object.group == "kubeadm.k8s.io" else { return result }
-    if ["extraArgs", "kubeletExtraArgs"].contains(own.first?.name) {
+    if own.first?.printableField.lowercased().hasSuffix("extraargs") == true {
       result = result.advising(fixForArguments)
     }
     return result.mitigated(by: "kubeadm fails, but running components do not")

@@ -10,13 +10,7 @@ extension Input {
       If kustomize cannot build a path, Flux and Argo CD apply none of its objects. The cluster \
       keeps its old state, and later changes, such as security updates, do not reach it.
       """,
-    fix: Fix(
-      byMessage: """
-        Fix the reported error or add the missing file, and check that kubectl kustomize builds \
-        the path. The whole path is applied as soon as it builds, so preview the changes first \
-        (flux diff kustomization, argocd app diff). Remove an entry only if its objects may be \
-        deleted from the cluster.
-        """),
+    fix: fixForPaths,
     examples: """
       -- flux/apps.yaml --
       apiVersion: kustomize.toolkit.fluxcd.io/v1
@@ -141,7 +135,15 @@ extension Input {
       resources: [shop.yaml]
       """,
     judging: \.deployedKustomizations
-  ) { kustomization, _ in kustomization.verdict }
+  ) { kustomization, cluster in kustomization.verdict(withTemplatesIn: cluster, fix: fixForPaths) }
+
+  private static let fixForPaths = Fix(
+    byMessage: """
+      Fix the reported error or add the missing file, and check that kubectl kustomize builds \
+      the path. The whole path is applied as soon as it builds, so preview the changes first \
+      (flux diff kustomization, argocd app diff). Remove an entry only if its objects may be \
+      deleted from the cluster.
+      """)
 }
 
 extension Cluster {

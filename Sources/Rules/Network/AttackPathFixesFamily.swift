@@ -55,11 +55,11 @@ extension Network {
     guard power == .nodeProxy, workload.runs(["prometheus"]) else { return nil }
     let closing: String =
       isNodePort
-      ? "Change the Service to ClusterIP (drop nodePort and externalTrafficPolicy) if Prometheus needs no external access"
-      : "Require a login for Prometheus"
+      ? "if Prometheus needs no external access, remove its routes, and change the Service to ClusterIP (drop nodePort and externalTrafficPolicy)"
+      : "require a login for Prometheus"
     return """
-      \(closing), or replace nodes/proxy with nodes/metrics in its role. If it \
-      scrapes through /api/v1/nodes/NAME/proxy, first have it scrape the kubelets directly.
+      Replace nodes/proxy with nodes/metrics in its role. If it scrapes through \
+      /api/v1/nodes/NAME/proxy, first have it scrape the kubelets directly. Or, \(closing).
       """
   }
 }

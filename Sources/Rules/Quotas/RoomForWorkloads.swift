@@ -220,7 +220,8 @@ extension Quotas {
     let hasRequests = keys.contains { !$0.hasPrefix("limits.") && !$0.hasSuffix("pods") }
     let lists = [hasRequests ? "requests" : nil, hasLimits ? "limits" : nil].compactMap { $0 }
     let amounts =
-      lists.isEmpty ? "" : lists.joined(separator: " and ") + " that are higher than needed, "
+      lists.isEmpty
+      ? "" : lists.joined(separator: " and ") + " that are higher than needed, or lower "
     return Fix(raise + ", or lower \(amounts)replicas or maxReplicas.")
   }
 

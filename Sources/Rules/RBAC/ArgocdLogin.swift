@@ -15,7 +15,8 @@ extension RBAC {
       """,
     fix: """
       First check that you can log in as an administrator, because the default policy also applies \
-      to users who log in. Then disable anonymous access, or set policy.default to role:readonly.
+      to users who log in. Then disable anonymous access. If anyone may read all \
+      applications, you can set policy.default to role:readonly instead.
       """,
     examples: """
       -- ConfigMap argocd-rbac-cm --

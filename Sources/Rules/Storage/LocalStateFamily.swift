@@ -20,12 +20,16 @@ extension Storage {
         ? "Add a PersistentVolumeClaim."
         : "Add a PersistentVolumeClaim, and set strategy: {type: Recreate}. \(patch)",
     ]
-    guard let step = steps[workload.kind] else { return nil }
-    let place =
-      ["postgres", "timescale"].contains(where: name.holds)
-      ? "above the directory in PGDATA" : "where the image keeps its data"
+    guard let step = steps[workload.kind], !["postgres", "timescale"].contains(where: name.holds)
+    else { return nil }
+    let isLocal = workload.template.volumes.contains {
+      $0["hostPath"].given != nil && Workloads.holdsData($0)
+    }
     return Fix(
-      "Stop all writes and back up the data. \(step) Mount the volume \(place), and restore the data. The StorageClass must not be node-local. Set fsGroup if the pod does not start as root."
+      "Stop all writes and back up the data. \(step) Mount the volume where the image keeps its data, and restore the data. The StorageClass must not be node-local. Set fsGroup if the pod does not start as root."
+    ).adding(
+      isLocal
+        ? "Remove the hostPath volume for the data, and any nodeSelector that is only for it." : nil
     )
   }
 

@@ -169,8 +169,10 @@ extension TLS {
       let host = first["host"]?.text ?? ""
       let others = Set(plain.compactMap { $0["host"]?.text }).subtracting([host, ""]).count
       let what = host + (others == 0 ? "" : " and \(counted(others, "more host"))")
+      let spare = names.subtracting(rules.compactMap { $0["host"]?.text }).sorted()
+      let hint = nearest(to: host, among: spare).map { " (spec.tls has \($0), which no rule uses)" }
       return .fails(
-        "has no TLS configuration for \(host.isEmpty ? "its rule without a host" : what)",
+        "has no TLS configuration for \(host.isEmpty ? "its rule without a host" : what)\(hint ?? "")",
         at: first["host"]?.location ?? ingress.location,
         fix: fix(for: ingress, in: cluster)
       ).relying(on: ingress.spec["tls"].items.map { $0["hosts"] })

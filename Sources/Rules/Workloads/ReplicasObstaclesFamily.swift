@@ -131,12 +131,13 @@ extension Workloads {
         replicas: 2.
         """)
     }
-    let isTimed = workload.name.pieces("-").contains {
-      ["cron", "scheduler", "beat", "bot", "master"].contains($0)
-    }
+    let isTimed =
+      workload.name.pieces("-").contains {
+        ["cron", "scheduler", "beat", "bot"].contains($0)
+      } || workload.name.hasSuffix("-master")
     return isTimed && !["web", "ui", "pwa", "frontend"].contains(workload.name.lastPiece("-"))
       ? .removable(
-        "First check that a second pod would not make each task run twice. If it would, waive the finding. Otherwise, set replicas: 2."
+        "If a second pod would run each task twice, or would have its own queue or state, waive the finding. Otherwise, set replicas: 2."
       )
       : nil
   }
