@@ -41,7 +41,7 @@ struct Review {
     _ node: Node, _ reason: String, isSecret: Bool = false, cause: Refusal.Cause = .other
   ) {
     if node.isUnknown || isFull { return }
-    let cause = node.looksLikePlaceholder ? .placeholder : cause
+    let cause = Self.isPlaceholder(node) ? .placeholder : cause
     let hint = cause == .placeholder ? "; the value looks like a placeholder" : ""
     let field = object.node.path(to: node)
     // People put the value where its name or its source belongs.
@@ -82,6 +82,13 @@ struct Review {
         field: path.isEmpty ? key : "\(path).\(key)", value: nil, reason: reason + condition,
         isMissing: true,
         location: written?.location ?? parent.location))
+  }
+
+  /// Besides words, `port: 0000` and a value with the comment "replace with …".
+  private static func isPlaceholder(_ node: Node) -> Bool {
+    let words = (node.location.commentBeside ?? "").lowercased().pieces(atAnyOf: "# ")
+    return node.looksLikePlaceholder || node.int == 0 && node.location.outermost.length == 4
+      || words.starts(with: ["replace", "with"]) || words.starts(with: ["replace", "this"])
   }
 
   private static func shown(_ node: Node) -> String? {
