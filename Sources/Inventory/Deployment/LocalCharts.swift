@@ -32,7 +32,12 @@ enum LocalCharts {
       // Helm needs the charts that it depends on beside it, and `-u` downloads them.
       let update = file.bytes.holds("dependencies:") ? "--dependency-update " : ""
       // Helm reads `values.yaml` by itself.
-      let own = ofProduction.first { values.contains("\(file.path.dropLast(name.count))\($0)") }
+      func has(_ other: String) -> Bool {
+        values.contains("\(file.path.dropLast(name.count))\(other)")
+      }
+      let common =
+        has("values.yaml") ? nil : ["values-common.yaml", "values-base.yaml"].first(where: has)
+      let own: [String] = [common, ofProduction.first(where: has)].compactMap(\.self)
       return .init(
         kind: .localChart, name: folder(of: file.path, up: 1), place: file.location(),
         rendering: Self.rendering(path.joined(separator: "/"), update, values: own))
@@ -84,8 +89,8 @@ enum LocalCharts {
       && file.bytes.holds("containers:")
   }
 
-  private static func rendering(_ folder: String, _ update: String, values: String?) -> String? {
-    let option = values.map { " -f \(folder)/\($0)" } ?? ""
+  private static func rendering(_ folder: String, _ update: String, values: [String]) -> String? {
+    let option = values.map { " -f \(folder)/\($0)" }.joined()
     return folder.isPlainWord ? "helm template \(update)release \(folder)\(option)" : nil
   }
 
