@@ -16,6 +16,13 @@ import Text
     audit(files).findings.filter { $0.rule.id == rule }
   }
 
+  private let service = """
+    apiVersion: v1
+    kind: Service
+    metadata: {name: a, namespace: shop}
+    spec: {type: LoadBalancer, selector: {app: a}, ports: [{port: 80}]}
+    """
+
   private func deployment(_ name: String, version: String = "apps/v1") -> String {
     """
     apiVersion: \(version)
@@ -72,12 +79,6 @@ import Text
 
   @Test(arguments: [("discord-bot", Severity.medium), ("web", .high)])
   func aChatBotMayHaveToBeAlone(_ name: String, _ severity: Severity) {
-    let service = """
-      apiVersion: v1
-      kind: Service
-      metadata: {name: a, namespace: shop}
-      spec: {type: LoadBalancer, selector: {app: a}, ports: [{port: 80}]}
-      """
     let found = findings("workloads/replicas", ["a.yaml": deployment(name), "b.yaml": service])
     #expect(found.map(\.severity) == [severity])
   }
@@ -133,6 +134,29 @@ import Text
     let text = "{apiVersion: v1, kind: Secret, metadata: {name: a}, stringData: {\(key): Zk38dj2L}}"
     let finding = try #require(findings("pods/no-secrets-in-files", ["a.yaml": text]).first)
     #expect(finding.message.contains(key) == isPrinted)
+  }
+
+  @Test(arguments: [("0", Severity.high), ("0000", .medium), ("0 # replace with yours", .medium)])
+  func aRejectedValueMayBeAPlaceholder(_ port: String, _ severity: Severity) {
+    let text =
+      "apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec:\n  ports:\n  - port: \(port)\n"
+    #expect(findings("objects/accepted-traffic", ["a.yaml": text]).map(\.severity) == [severity])
+  }
+
+  @Test func aSecondPodNeedsItsOwnHostPort() {
+    let text = deployment("web").replacing(
+      "name: a,", with: "name: a, ports: [{containerPort: 80, hostPort: 80}],")
+    let found = findings("workloads/replicas", ["a.yaml": text, "b.yaml": service])
+    #expect(found.first?.fix.holds("each pod needs its own node") == true)
+  }
+
+  @Test func aChartWithoutDefaultsIsRenderedWithItsCommonValues() {
+    let files = [
+      "shop/Chart.yaml": "{apiVersion: v2, name: shop}", "shop/values-common.yaml": "a: 1",
+      "shop/values-prod.yaml": "a: 2",
+    ]
+    let command = audit(files).context.inputs.deployment.commands.first ?? ""
+    #expect(command.holds("-f shop/values-common.yaml -f shop/values-prod.yaml"))
   }
 
   @Test func mountsUnderVolumesAreVolumeMounts() {

@@ -29,7 +29,8 @@ extension Input {
       # not applicable: a pipeline may write the missing file, see input/buildable-kustomizations
       """,
     judging: \.productionBuilds
-  ) { kustomization, cluster in kustomization.verdict(withTemplatesIn: cluster, fix: fixForOverlays)
+  ) { kustomization, cluster in
+    kustomization.verdict(withTemplatesIn: cluster, fix: fixForOverlays)
   }
 
   private static let fixForOverlays: Fix = """

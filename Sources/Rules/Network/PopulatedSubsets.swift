@@ -60,8 +60,12 @@ extension Network {
       """,
     judging: meshServices
   ) { subject, cluster in
+    let destinations = subject.destinationsWithSubsets
+    if destinations.count > 200 {
+      return .notAssessed(missing: .other("a manual review of the routes"))
+    }
     var verdict = Verdict.notApplicable
-    for destination in subject.destinationsWithSubsets.prefix(200) {
+    for destination in destinations {
       let host = meshHost(destination["host"], from: subject.object)
       let name = destination["subset"]?.text
       let subsets = (subject.rulesByHost[host] ?? []).prefix(16).flatMap {

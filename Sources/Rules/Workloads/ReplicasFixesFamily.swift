@@ -36,6 +36,7 @@ extension Workloads {
     if case .lasting(let fix) = obstacle { return fix }
     let steps: [String?] = [
       probeForSecondPod(of: workload, in: cluster), pauseForSecondPod(of: workload, in: cluster),
+      portForSecondPod(of: workload),
     ]
     let needed: [String] = steps.compactMap { $0 }
     let podChanges: String? = needed.isEmpty ? nil : needed.joined(separator: " ")
@@ -53,6 +54,13 @@ extension Workloads {
         unhealthyPodEvictionPolicy: AlwaysAllow.
         """
     ).adding(podChanges)
+  }
+
+  /// The scheduler puts no two pods with the same hostPort on one node.
+  private static func portForSecondPod(of workload: Workload) -> String? {
+    workload.template.running.flatMap(\.ports).contains { $0["hostPort"]?.int ?? 0 > 0 }
+      ? "With its hostPort, each pod needs its own node, and a rollout needs a spare one or maxSurge: 0."
+      : nil
   }
 
   /// Without a probe, a pod that is starting takes requests that the other one could serve.
