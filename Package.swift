@@ -1,6 +1,25 @@
 // swift-tools-version: 6.3
 import PackageDescription
 
+/// The folders of `Sources/Rules` by their module. The optimiser works on a module in one thread, so the
+/// areas are in modules of about the same size that compile side by side. What areas share is in
+/// `RuleSupport`.
+let areasByModule: KeyValuePairs<String, [String]> = [
+  "ControlPlaneRules": ["APIServer", "Controllers", "Etcd", "HA", "Nodes", "TLS"],
+  "WorkloadRules": ["Backup", "Disruption", "Observability", "Quotas", "Storage", "Workloads"],
+  "AccessRules": ["Network", "RBAC"],
+  "ManifestRules": ["Images", "Input", "Objects", "Pods", "Versions"],
+]
+let areaModules: [String] = areasByModule.map(\.key)
+let ruleModules: [String] = ["RuleSupport", "Rules"] + areaModules
+
+func rules(_ name: String, in folders: [String], using dependencies: [String]) -> Target {
+  let all: [String] = ["Core", "Declined"] + areasByModule.flatMap(\.value)
+  return .target(
+    name: name, dependencies: dependencies.map { .target(name: $0) }, path: "Sources/Rules",
+    exclude: all.filter { !folders.contains($0) })
+}
+
 let package = Package(
   name: "kready",
   products: [
@@ -29,10 +48,9 @@ let package = Package(
     .target(
       name: "Engine", dependencies: ["Inventory", "Kubernetes", "Flags", "YAML", "Text", "Loops"]),
     .target(
-      name: "Rules",
-      dependencies: [
-        "Engine", "Validation", "Inventory", "Kubernetes", "Certificates", "Flags", "YAML", "Text",
-      ]),
+      name: "RuleSupport",
+      dependencies: ["Engine", "Validation", "Inventory", "Kubernetes", "Flags", "YAML", "Text"]),
+    rules("Rules", in: ["Core", "Declined"], using: areaModules + ["Engine", "Text"]),
     .target(
       name: "Assessment",
       dependencies: [
@@ -76,6 +94,7 @@ let package = Package(
       name: "InventoryTests",
       dependencies: ["Inventory", "Kubernetes", "Certificates", "Flags", "YAML", "Text"]),
     .testTarget(name: "EngineTests", dependencies: ["Engine", "Rules"]),
+    .testTarget(name: "RuleSupportTests", dependencies: ["RuleSupport", "Engine"]),
     .testTarget(
       name: "RulesTests",
       dependencies: ["Rules", "Inventory", "Kubernetes", "Flags", "YAML", "Text"]),
@@ -94,6 +113,15 @@ let package = Package(
       dependencies: ["Reports", "Assessment", "Rules", "Inventory", "Flags", "Text"]),
   ]
 )
+
+for (module, areas) in areasByModule {
+  let dependencies = [
+    "RuleSupport", "Engine", "Validation", "Inventory", "Kubernetes", "Certificates", "Flags",
+    "YAML",
+    "Text",
+  ]
+  package.targets.append(rules(module, in: areas, using: dependencies))
+}
 
 /// One file that runs anywhere; only Linux has a static C library to link with. Symbols are left
 /// out, of functions that are the same one is kept, and texts share their ends.
@@ -204,12 +232,13 @@ for target in package.targets {
     target.swiftSettings?.append(.unsafeFlags(["-O"], .when(configuration: .debug)))
   }
   if target.type != .test {
+    let module = ruleModules.contains(target.name) ? "Rules" : target.name
     target.swiftSettings?.append(.enableUpcomingFeature("InternalImportsByDefault"))
     // Regular expressions fill 1.5 MB; `Text` finds words without them.
     target.swiftSettings?.append(
       .unsafeFlags(["-Xfrontend", "-disable-implicit-string-processing-module-import"]))
     // SwiftPM itself asks for debug information, but the frontend hears the last word.
-    var release = ["-Xfrontend", "-gnone"] + optimisation(of: target.name)
+    var release = ["-Xfrontend", "-gnone"] + optimisation(of: module)
     // With one object for each file, each would have its own copies of the compiler's helpers.
     release += ["-Xfrontend", "-enable-single-module-llvm-emission"]
     // Leaves out the names of fields and cases; `Text/Interpolation.swift` keeps texts from needing them.
@@ -220,7 +249,7 @@ for target in package.targets {
     // The static file has no symbols, so a backtrace would say nothing.
     linux += ["-Xcc", "-Xclang", "-Xcc", "-mframe-pointer=none"]
     // Where size counts, instructions that repeat become a function.
-    if optimisation(of: target.name).contains("-Osize") {
+    if optimisation(of: module).contains("-Osize") {
       linux += ["-Xllvm", "-enable-machine-outliner=always"]
       // Without symbols, the address of a failed check says nothing, so checks may share one trap.
       linux += ["-Xfrontend", "-mergeable-traps"]
@@ -229,7 +258,7 @@ for target in package.targets {
     }
     // The copies of generic functions take part in that only where audits spend little time.
     if ["Rules", "Validation", "Assessment", "Survival", "Reports", "HCL", "kready"].contains(
-      target.name)
+      module)
     {
       linux += ["-Xllvm", "-enable-linkonceodr-outlining"]
     }

@@ -20,8 +20,10 @@ import Testing
     ],
     "Validation": ["Kubernetes", "YAML", "Text"],
     "Engine": ["Inventory", "Kubernetes", "Flags", "YAML", "Text", "Loops"],
+    "RuleSupport": ["Engine", "Validation", "Inventory", "Kubernetes", "Flags", "YAML", "Text"],
     "Rules": [
-      "Engine", "Validation", "Inventory", "Kubernetes", "Certificates", "Flags", "YAML", "Text",
+      "RuleSupport", "Engine", "Validation", "Inventory", "Kubernetes", "Certificates", "Flags",
+      "YAML", "Text",
     ],
     "Checklists": [],
     "Collection": [],
@@ -56,6 +58,8 @@ import Testing
       for module in try House.imports(file) where !Self.runtime.contains(module) {
         // In a table of fields, one is called `import`.
         if module.hasPrefix("@") { continue }
+        // The catalog joins the modules of the areas, which do not import each other.
+        if file == "Sources/Rules/Core/Catalog.swift", module.hasSuffix("Rules") { continue }
         if isSystem, Self.system.contains(module) { continue }
         #expect(Self.arrows[target]?.contains(module) == true, "\(file) imports \(module)")
       }

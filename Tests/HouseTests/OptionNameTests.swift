@@ -16,7 +16,7 @@ import Testing
 
   @Test func everyOptionIsInTheTable() throws {
     var seen = 0
-    for file in House.swiftFiles(in: "Sources/Rules") {
+    for file in ["Sources/Rules", "Sources/RuleSupport"].flatMap(House.swiftFiles) {
       let text = try House.text(file)
       for (variable, name) in Self.uses(in: text) where !Self.foreign.contains(name) {
         let programs = Self.programs[variable] ?? Program.allCases

@@ -1,8 +1,10 @@
+@_exported public import RuleSupport
+
 /// The configuration of kube-apiserver: ports, audit log, encryption, admission and limits.
-enum APIServer: Area {
-  static let id = "apiserver"
-  static let title = "API server"
-  static let rules: [Rule] = [
+public enum APIServer: Area {
+  public static let id = "apiserver"
+  public static let title = "API server"
+  public static let rules: [Rule] = [
     noInsecurePort, securePort, limitedAccess, auditLog, auditPolicy, auditSecrets, auditRetention,
     encryptionAtRest, encryptionProviderOrder, validEncryptionConfiguration, kmsProvider,
     kmsPluginOnEveryHost,

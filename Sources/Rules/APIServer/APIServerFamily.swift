@@ -4,12 +4,6 @@ import Kubernetes
 import Text
 
 extension Component {
-  /// The verdict on a flag that is not set; not assessed if the inputs do not show all flags.
-  func verdictOnAbsence(_ verdict: @autoclosure () -> Verdict) -> Verdict {
-    if showsCommandLine { return verdict() }
-    return .notAssessed(missing: .flags(of: program))
-  }
-
   /// The flag that enables admission plugins. The old one cannot be combined with the new one.
   var enabledPlugins: Option {
     self[self["admission-control"].isSet ? "admission-control" : "enable-admission-plugins"]

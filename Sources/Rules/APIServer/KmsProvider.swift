@@ -75,7 +75,7 @@ extension APIServer {
   ) { configuration, cluster in
     let providers = configuration.encryptionProviders.filter { $0.kind == "kms" }
     if providers.isEmpty { return .notApplicable }
-    let minor = Versions.servedMinor(cluster)
+    let minor = cluster.servedMinor
     if let old = providers.first(where: \.isFirstVersionOfKMS), minor >= 28 {
       if refusesFirstKMS(in: configuration, cluster) { return .reportedElsewhere }
       let hasGate = cluster.apiServers.contains { server in

@@ -55,7 +55,7 @@ extension APIServer {
     if rules.contains(where: { $0.resources.contains("*/*") && $0.apiGroups.contains("*") }) {
       return .passes
     }
-    return rules.isEmpty ? .notApplicable : RBAC.misnamedResource(in: rules) ?? .passes
+    return rules.isEmpty ? .notApplicable : rules.misnamedResource ?? .passes
   }
 
   private static func auditedResources(_ node: Node) -> PolicyRule {

@@ -230,7 +230,7 @@ extension APIServer {
         fix: "Set the feature gate KMSv1=true on all API servers, then migrate to KMS v2.")
     }
     let minor = cluster.version?.minor
-    if let verdict = Versions.unknownFields(in: configuration, minor: minor) { return verdict }
+    if let verdict = configuration.unknownFields(minor: minor) { return verdict }
     if let repeated {
       return .fails("has two keys named \(repeated.text ?? "")", at: repeated.location)
         .mitigated(by: "the API server starts, though it cannot tell the keys apart")

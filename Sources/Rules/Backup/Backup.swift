@@ -1,8 +1,10 @@
+@_exported public import RuleSupport
+
 /// Lost data can be restored, and restores are tested.
-enum Backup: Area {
-  static let id = "backup"
-  static let title = "Backup"
-  static let rules: [Rule] = [
+public enum Backup: Area {
+  public static let id = "backup"
+  public static let title = "Backup"
+  public static let rules: [Rule] = [
     etcdSnapshots, snapshotOffHost, snapshotSchedule, snapshotCredentials, apiObjects,
     storageLocation, scheduleActive, volumesCovered, scheduleMeetsRPO, recentBackups, nodeAgent,
     offClusterLocation, encryptedTransfer, immutableBackups, keysSaved, verifiedSnapshots,

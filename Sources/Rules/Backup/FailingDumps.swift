@@ -42,7 +42,7 @@ extension Backup {
           let quotes = parts.first?.utf8.count(where: "'\"".utf8.contains) ?? 0
           return parts.count > 1 && quotes % 2 == 0 && !parts[0].holds("#")
             && !parts[0].holds("--version")
-            && dumpCommands.contains(where: parts[0].holds)
+            && Object.dumpCommands.contains(where: parts[0].holds)
         }
       }
       guard let script else { continue }
@@ -55,24 +55,5 @@ extension Backup {
         : .fails("pipes a dump into another program without pipefail", at: script.location)
     }
     return .notApplicable
-  }
-
-  static let dumpCommands: [StaticString] = [
-    "pg_dump ", "pg_dumpall ", "mysqldump ", "mariadb-dump ", "mongodump ",
-  ]
-}
-
-extension Cluster {
-  /// The CronJobs that dump a database and are called a backup: others copy data between databases.
-  var dumpJobs: [Object] {
-    workloads.filter { job in
-      guard job.isScheduled, job.name.holds("backup"), !isForDevelopment(job.object) else {
-        return false
-      }
-      return job.template.containers.flatMap(\.arguments).contains { argument in
-        let words = (argument.text ?? "") + " "
-        return Backup.dumpCommands.contains(where: words.holds)
-      }
-    }.map(\.object)
   }
 }

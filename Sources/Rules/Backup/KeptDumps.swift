@@ -67,9 +67,9 @@ extension Backup {
     // A variable may name the volume, and who discards the dump only tests it.
     guard lasting.isEmpty, pod.containers.count == 1,
       pod.containers[0].node["lifecycle"].entries.allSatisfy({ $0.value.isNull }),
-      dumpCommands.contains(where: text.holds), staysInPod(text),
+      Object.dumpCommands.contains(where: text.holds), staysInPod(text),
       !text.replacing("2>/dev/null", with: "").pieces(atAnyOf: "\n;&").contains(where: {
-        $0.holds("/dev/null") && dumpCommands.contains(where: $0.holds)
+        $0.holds("/dev/null") && Object.dumpCommands.contains(where: $0.holds)
       })
     else { return .notAssessed(missing: .other("evidence that the dumps leave their pod")) }
     return .fails("writes a dump inside its pod and never copies it out", at: script?.location)

@@ -146,8 +146,6 @@ extension Backup {
 }
 
 extension Cluster {
-  var veleroSchedules: [Object] { objects("Schedule", group: "velero.io") }
-
   /// Those of Velero, and the suspended dump jobs of namespaces in which no other one runs.
   fileprivate var schedulesToRun: [Object] {
     let jobs = dumpJobs

@@ -1,8 +1,10 @@
+@_exported public import RuleSupport
+
 /// The configuration of controller managers and schedulers.
-enum Controllers: Area {
-  static let id = "controllers"
-  static let title = "Controllers, scheduler"
-  static let rules: [Rule] = [
+public enum Controllers: Area {
+  public static let id = "controllers"
+  public static let title = "Controllers, scheduler"
+  public static let rules: [Rule] = [
     enabledControllers, nodeFailureDetection, evictionRate, podGarbageCollection,
     noPlainPorts, schedulerExtenders, defaultSpread, privatePorts, apiRates, noProfiles,
     clientRates,

@@ -87,7 +87,7 @@ extension Controllers {
         "Set --service-account-private-key-file to the key that the API servers sign with (sa.key).",
         .set("service-account-private-key-file"))
     ).mitigated(
-      by: Versions.servedMinor(cluster) >= 22 ? "pods get their tokens from the API server" : nil)
+      by: cluster.servedMinor >= 22 ? "pods get their tokens from the API server" : nil)
   }
 
   /// cmd/kube-controller-manager/names: the names since 1.28, and the older names, which still work.

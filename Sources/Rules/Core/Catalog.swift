@@ -1,5 +1,9 @@
-// Every rule is written in its terms, and so is every use of one.
+import AccessRules
+import ControlPlaneRules
+// Every use of a rule is written in its terms.
 @_exported public import Engine
+import ManifestRules
+import WorkloadRules
 
 /// All rules, by area.
 public enum Catalog {

@@ -118,7 +118,7 @@ extension Disruption {
     }
     if pods == 0 { return .notApplicable }
     if budget.allowedDisruptions(of: pods) > 0 { return .passes }
-    if coverage.workloads.contains(where: { Workloads.hasOtherAutoscaler($0, in: cluster) }) {
+    if coverage.workloads.contains(where: { cluster.hasOtherAutoscaler($0) }) {
       return .notAssessed(missing: .other("the number of replicas that the autoscaler keeps"))
     }
     let count = counted(pods, "pod")
@@ -152,7 +152,7 @@ extension Disruption {
         || cluster.hasDataOfOnePod(workload) ?? workload.hasPersistentVolumes
     else {
       let fix = cluster.autoscaler(ofPodsOf: workload).map(fixOfBudget(under:)) ?? fixForBudgets
-      return fix.adding(Workloads.pauseForSecondPod(of: workload, in: cluster))
+      return fix.adding(cluster.pauseForSecondPod(of: workload))
     }
     // The volume of an application may hold only themes or a cache, with its data in a database.
     let doubt =

@@ -1,8 +1,10 @@
+@_exported public import RuleSupport
+
 /// Drains and upgrades neither take workloads down nor get blocked by them.
-enum Disruption: Area {
-  static let id = "disruption"
-  static let title = "Disruption budgets"
-  static let rules: [Rule] = [
+public enum Disruption: Area {
+  public static let id = "disruption"
+  public static let title = "Disruption budgets"
+  public static let rules: [Rule] = [
     everyWorkload, validBudget, matchesSomething, allowsDrains, oneBudgetPerPod,
     survivesWithQuorum, oneWorkloadPerBudget, countablePods, drainableNodes, evictsUnhealthyPods,
   ]

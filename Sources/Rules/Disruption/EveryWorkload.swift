@@ -91,7 +91,7 @@ extension Disruption {
         .prefix(200)
       {
         let selector = Labels(budget.spec["selector"]["matchLabels"])
-        if let verdict = Workloads.missedRollout(workload, by: selector, of: budget, cluster) {
+        if let verdict = cluster.missedRollout(workload, by: selector, of: budget) {
           return verdict
         }
       }

@@ -1,8 +1,10 @@
+@_exported public import RuleSupport
+
 /// etcd keeps its quorum and its data, and accepts only authenticated clients and peers.
-enum Etcd: Area {
-  static let id = "etcd"
-  static let title = "etcd"
-  static let rules: [Rule] = [
+public enum Etcd: Area {
+  public static let id = "etcd"
+  public static let title = "etcd"
+  public static let rules: [Rule] = [
     agreedLeader, answeringMembers, startedMembers, caughtUpMembers, promotedLearners, noAlarms,
     databaseSpace, defragmentedDatabase, restorableSnapshots, quorumSize, oddMembers,
     atMostSevenMembers, agreeingMembers, agreeingTimings, distinctIdentities, distinctHosts,

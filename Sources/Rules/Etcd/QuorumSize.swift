@@ -17,7 +17,7 @@ extension Etcd {
       --peer-urls=URL, start it with the printed settings, and run etcdctl member promote ID. \
       Without --learner, a single-member cluster loses quorum until the second member is running.
       """,
-      with: HA.growth),
+      with: Installer.growth),
     needs: [.etcd],
     traits: [.availability],
     examples: """

@@ -75,11 +75,6 @@ extension HA {
     .write("spec.replicas", as: "2"))
 }
 
-extension Workload {
-  /// Whether it is the cluster DNS.
-  var servesClusterDNS: Bool { isReplicated && runsClusterDNS }
-}
-
 extension Cluster {
   fileprivate var clusterDNS: [Workload] { workloads.filter(\.servesClusterDNS) }
 

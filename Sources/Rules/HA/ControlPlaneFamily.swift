@@ -21,22 +21,4 @@ extension Cluster {
   var workersTogether: [WholeCluster] {
     asWhole("workers", at: placement.schedulableNodes.first?.location)
   }
-
-  /// All nodes as one subject.
-  var nodesTogether: [WholeCluster] { asWhole("nodes", at: nodes.first?.location) }
-}
-
-extension Cluster {
-  /// The control-plane components in static pods.
-  var staticComponents: [Component] {
-    (apiServers + controllerManagers + schedulers + etcdProcesses).filter { component in
-      component.source == .staticPod && !component.isHiddenByManager
-        // OpenShift and kOps write such pods themselves, and undo changes.
-        && (component.pod?.containers.count == 1
-          || component.container != nil && !isOpenShift && installer != .kops)
-        // Bootstrap pods are gone after the first reboot.
-        && !component.location.path.pieces("/").suffix(2).contains { $0.holds("bootstrap") }
-        && !component.host.holds("bootstrap")
-    }
-  }
 }

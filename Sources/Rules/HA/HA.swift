@@ -1,8 +1,10 @@
+@_exported public import RuleSupport
+
 /// The control plane survives the failure of any single host.
-enum HA: Area {
-  static let id = "ha"
-  static let title = "Control plane HA"
-  static let rules: [Rule] = [
+public enum HA: Area {
+  public static let id = "ha"
+  public static let title = "Control plane HA"
+  public static let rules: [Rule] = [
     threeControlPlaneHosts, threeListedHosts, oddControlPlaneHosts, balancedEndpoint,
     distinctAdvertiseAddresses,
     leaderElection, leaderElectionTimings, schedulerAndControllersOnTwoHosts, agreeingAPIServers,

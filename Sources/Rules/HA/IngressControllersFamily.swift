@@ -46,7 +46,7 @@ extension HA {
       return .notApplicable
     }
     if count > 1 { return .passes }
-    if Workloads.isMeantToBeAlone(written) || cluster.isForDevelopment(proxy) {
+    if written.forbidsMorePods || cluster.isForDevelopment(proxy) {
       return .notApplicable
     }
     let verb = isScaled ? "can run" : "runs"
@@ -80,7 +80,7 @@ extension HA {
     let count = counts.first?.int ?? 1
     // Another kustomization may be one of several that build on this one.
     if count > 1 { return counts.contains { $0.location.path == base.path } ? .passes : unknown }
-    if count < 1 || counts.contains(where: Workloads.isMeantToBeAlone) { return .notApplicable }
+    if count < 1 || counts.contains(where: \.forbidsMorePods) { return .notApplicable }
     return .fails(
       "runs only one ingress controller (replicas is \(counts.isEmpty ? "not set" : "1"))",
       at: counts.first?.location,

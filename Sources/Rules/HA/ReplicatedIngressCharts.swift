@@ -180,7 +180,7 @@ extension HA {
     let known = written == nil && !cluster.hasChart(of: release) ? 1 : Int(written?.text ?? "")
     guard let count = known else { return .notAssessed(missing: .finalValues) }
     if count > 1 { return .passes }
-    if count == 0 || written.map(Workloads.isMeantToBeAlone) == true
+    if count == 0 || written.map(\.forbidsMorePods) == true
       || hasAutoscaler(release, cluster)
     {
       return .notApplicable

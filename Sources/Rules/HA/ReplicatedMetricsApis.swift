@@ -75,11 +75,11 @@ extension HA {
         ? fixWithoutElection
         : hasACME
           ? fixForTraefik(hasResolver: true, removal: "Remove any volume for acme.json too.") : nil
-    let budget = cluster.budgets(of: workload).isEmpty ? Workloads.budgetForSecondPod : nil
+    let budget = cluster.budgets(of: workload).isEmpty ? Fix.budgetForSecondPod : nil
     return Verdict.fails(
       "is \(part) and has only one replica", at: place,
       fix: (first ?? fixForAddOns).adding(budget)
-        .adding(Workloads.pauseForSecondPod(of: workload, in: cluster))
+        .adding(cluster.pauseForSecondPod(of: workload))
     ).mitigated(by: cluster.limitOfOneNode)
   }
 
@@ -133,22 +133,4 @@ extension HA {
   private static func concerns(_ workload: Workload, in _: Cluster) -> Bool {
     workload.metricsAPI != nil
   }
-}
-
-extension Workload {
-  /// The metrics API that the workload serves, if any.
-  var metricsAPI: String? {
-    guard isReplicated || isDaemon else { return nil }
-    return template.running.lazy.compactMap { container in
-      container.image.flatMap {
-        Self.metricsAPIs[$0.baseName.replacing("-amd64", with: "").replacing("-arm64", with: "")]
-      }
-    }.first
-  }
-
-  private static let metricsAPIs = [
-    "metrics-server": "the resource metrics API",
-    "prometheus-adapter": "a metrics API", "k8s-prometheus-adapter": "a metrics API",
-    "keda-metrics-apiserver": "a metrics API",
-  ]
 }

@@ -117,7 +117,7 @@ extension HA {
       else { continue }
       faults.add(
         Verdict.fails(
-          "requests more \(Quotas.written(name)) than its limit, so the kubelet rejects its pod",
+          "requests more \(name.asResourceName) than its limit, so the kubelet rejects its pod",
           at: container.resources["limits"][name]?.location,
           fix: "Raise the limit to at least the request."), as: name)
     }

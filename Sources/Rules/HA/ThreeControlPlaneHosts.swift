@@ -20,7 +20,7 @@ extension HA {
       Then print the join command with kubeadm token create --print-join-command --certificate-key \
       KEY.
       """,
-      with: growth),
+      with: Installer.growth),
     aliases: ["POP-712", "three_control_plane_nodes", "control plane redundancy"],
     needs: [.controlPlane],
     traits: [.availability],

@@ -71,16 +71,6 @@ extension HA {
 }
 
 extension Cluster {
-  /// Without those that Cluster API makes from the topology of a Cluster.
-  var plannedControlPlanes: [Object] {
-    let kinds = [
-      "KubeadmControlPlane", "RKE2ControlPlane", "KThreesControlPlane", "TalosControlPlane",
-    ]
-    let own = kinds.flatMap { objects($0, group: "controlplane.cluster.x-k8s.io") }
-      .filter { $0.labels["topology.cluster.x-k8s.io/owned"] == nil }
-    return own + objects("Cluster", group: "cluster.x-k8s.io")
-  }
-
   /// The fewest control-plane hosts that the file which describes a component asks for; 0 if unknown.
   func plannedHosts(of component: Component) -> Int {
     guard component.source == .installer else { return 0 }

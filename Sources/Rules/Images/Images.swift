@@ -1,8 +1,10 @@
+@_exported public import RuleSupport
+
 /// Pods run the intended images, and every node can pull them.
-enum Images: Area {
-  static let id = "images"
-  static let title = "Images"
-  static let rules: [Rule] = [
+public enum Images: Area {
+  public static let id = "images"
+  public static let title = "Images"
+  public static let rules: [Rule] = [
     liveRegistries, pinnedTags, validReferences, repositoryPrefixes, digests, pullPolicy,
     existingPullSecrets, supportedBases, sameContent, outsideRegistry, fixedTags, qualifiedNames,
     verifiedImages,

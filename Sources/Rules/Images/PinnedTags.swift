@@ -237,12 +237,6 @@ extension Images {
     only if a tool such as Renovate updates it. Otherwise, waive the finding.
     """
 
-  /// Tags that each build of a branch takes over.
-  static let movingTags: Set<String> = [
-    "latest", "main", "master", "head", "trunk", "dev", "devel", "develop", "development", "edge",
-    "nightly", "daily", "canary", "snapshot", "unstable", "next", "testing", "alpha", "beta",
-  ]
-
   /// Whether builds take the tag over: `main`, `latest-alpine`, `jdk21-latest`. After the name of a
   /// branch, digits are those of one build: `main-3f9c2d1`.
   static func moves(_ tag: String) -> Bool {
@@ -254,7 +248,7 @@ extension Images {
     if first == "latest" || last == "latest" { return !isDated && !isNumbered }
     // Each release to an environment takes over its name.
     if words.count == 1, ["prod", "production", "staging"].contains(first) { return true }
-    return movingTags.contains(first)
+    return ImageReference.movingTags.contains(first)
       && words.dropFirst().allSatisfy { $0.utf8.allSatisfy { $0 >= 97 && $0 <= 122 } }
   }
 

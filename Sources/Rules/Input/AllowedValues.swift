@@ -64,7 +64,7 @@ extension Input {
       && values.compactMap(\.violation).allSatisfy {
         $0.isUnknownChoice || isLoose && $0.isOfPattern
       }
-    return verdict(on: values, of: fields)
+    return fields.verdict(on: values)
       .mitigated(by: isUncertain ? "another release of the add-on may allow the value" : nil)
       .mitigated(by: cluster.isOnlyBase ? "an overlay may replace it" : nil)
   }

@@ -95,52 +95,10 @@ extension Input {
   ) { kustomization, _ in kustomization.verdict }
 }
 
-/// Something that was found out about the files of a deployment; no message where all is well.
-struct DeploymentRemark: Subject {
-  let title: String
-  let location: Location
-  var message: String?
-  /// What to do, where the place cannot be corrected.
-  var fix: String?
-  /// Why it may be no mistake.
-  var doubt: String?
-  var others: [DeploymentNotes.Note] = []
-
-  init(_ note: DeploymentNotes.Note) {
-    title = note.subject
-    location = note.place
-    message = note.message
-    fix = note.fix
-    doubt = note.doubt
-    others = note.others
-  }
-
-  init(title: String, location: Location) {
-    self.title = title
-    self.location = location
-  }
-
-  /// Fails with the message, if there is one.
-  var verdict: Verdict {
-    guard let message else { return .passes }
-    let related: [Related] = others.prefix(9).map { Related($0.message, at: $0.place) }
-    let places: [Location] = others.map { $0.place }
-    return Verdict.fails(message, related: related, fix: fix.map { Fix($0) })
-      .covering(places: [location] + places).mitigated(by: doubt)
-  }
-}
-
 extension Cluster {
   fileprivate var builtKustomizations: [DeploymentRemark] {
     let notes = inputs.deployment
     return notes.refused.filter { !$0.stopsProduction }.map(DeploymentRemark.init) + builds
-  }
-
-  /// One subject for all kustomizations that were built.
-  var builds: [DeploymentRemark] {
-    let count = inputs.deployment.builds.count
-    guard count > 0, let place = firstLocation else { return [] }
-    return [DeploymentRemark(title: counted(count, "kustomization"), location: place)]
   }
 }
 
@@ -149,7 +107,7 @@ extension DeploymentRemark {
   func verdict(withTemplatesIn cluster: Cluster, fix usual: Fix) -> Verdict {
     guard message != nil,
       let template = cluster.objects("Secret").first(where: {
-        Pods.isBuiltTemplate($0, in: cluster)
+        cluster.isBuiltTemplate($0)
       })
     else { return verdict }
     return verdict.advising(

@@ -69,7 +69,7 @@ extension Input {
       default: false
       }
     }
-    var result = verdict(on: own, of: fields)
+    var result = fields.verdict(on: own)
     guard fields.object.group == "kubeadm.k8s.io" else { return result }
     if own.first?.printableField.lowercased().hasSuffix("extraargs") == true {
       result = result.advising(fixForArguments)

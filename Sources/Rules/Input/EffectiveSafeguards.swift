@@ -70,7 +70,7 @@ extension Input {
   ) { fields, _ in
     func isOwn(_ problem: FieldProblem) -> Bool { problem.isUnknown && problem.isSafeguard }
     let isLost = fields.problems?.contains { isOwn($0) && !setsNothing($0, in: fields.object) }
-    return verdict(on: fields, isOwn).mitigated(by: isLost == true ? nil : "the field is empty")
+    return fields.verdict(isOwn).mitigated(by: isLost == true ? nil : "the field is empty")
   }
 
   /// Whether its value is `{}`. That of a selector means everything.

@@ -141,7 +141,7 @@ extension Input {
       isOfType(problem, in: fields.object)
         && !cluster.isReplacedByScript(problem.location, asMarker: true)
     }
-    let found = verdict(on: fields, isOwn)
+    let found = fields.verdict(isOwn)
     guard let advice = fields.problems?.first(where: isOwn).flatMap(adviceOnType) else {
       return found
     }

@@ -15,32 +15,6 @@ extension ObjectFields: Subject {
   }
 }
 
-extension Input {
-  /// The verdict on the problems that a rule reports: the first, with the others as related places.
-  static func verdict(
-    on fields: ObjectFields, adding words: String = "", _ isOwn: (FieldProblem) -> Bool
-  ) -> Verdict {
-    guard let problems = fields.problems else { return .notApplicable }
-    return verdict(on: problems.filter(isOwn), of: fields, adding: words)
-  }
-
-  static func verdict(on own: [FieldProblem], of fields: ObjectFields, adding words: String = "")
-    -> Verdict
-  {
-    guard let first = own.first else { return .passes }
-    let more = own.count > 1 ? " (and \(counted(own.count - 1, "more field")))" : ""
-    let definition =
-      fields.definition.map { [Related("definition of the kind", at: $0.location)] } ?? []
-    return .fails(
-      first.message + words + more, at: first.location,
-      related: definition
-        + own.dropFirst().prefix(9).map { Related($0.message, at: $0.location) },
-      whateverValue: first.kind == .wrongType(due: "a list", is: "a string")
-    ).covering(places: own.map { $0.location }).listing(
-      own.map { $0.printableField.replacing("***", with: "?") }.asDetails)
-  }
-}
-
 extension FieldProblem {
   /// Whether the field protects the workload: a probe, a limit, a security setting or a policy.
   var isSafeguard: Bool {

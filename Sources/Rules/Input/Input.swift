@@ -1,8 +1,10 @@
+@_exported public import RuleSupport
+
 /// Input files are valid, and Kubernetes reads them as their authors intended.
-enum Input: Area {
-  static let id = "input"
-  static let title = "Syntax, builds"
-  static let rules: [Rule] = [
+public enum Input: Area {
+  public static let id = "input"
+  public static let title = "Syntax, builds"
+  public static let rules: [Rule] = [
     readable, uniqueKeys, knownFields, effectiveSafeguards, fieldTypes, requiredFields, quotedTexts,
     knownConfigurationFields, configurationFieldTypes, validKubeconfigs, wholeTexts,
     nothingAfterEnd, effectiveKeys,

@@ -80,7 +80,7 @@ extension Input {
       """,
     judging: \.configurationFields
   ) { fields, _ in
-    verdict(on: fields) { problem in
+    fields.verdict { problem in
       switch problem.kind {
       case .unknown, .since, .until: true
       default: false

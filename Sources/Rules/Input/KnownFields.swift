@@ -200,7 +200,7 @@ extension Input {
     }
     let isLost =
       fields.problems?.contains { isOwn($0) && $0.losesSetting(of: fields.object) } == true
-    let found = verdict(on: fields, isOwn)
+    let found = fields.verdict(isOwn)
       .leading(indentingCompletes(fields, isOwn) ? ["input/required-fields"] : [])
     if case .passes = found, fields.problems?.contains(where: \.isUnknown) == true {
       return .reportedElsewhere

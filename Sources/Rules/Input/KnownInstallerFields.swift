@@ -32,6 +32,6 @@ extension Input {
       """,
     judging: \.kopsAndRancherFields
   ) { fields, _ in
-    verdict(on: fields) { _ in true }
+    fields.verdict { _ in true }
   }
 }

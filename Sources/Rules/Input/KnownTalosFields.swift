@@ -29,6 +29,6 @@ extension Input {
       """,
     judging: \.talosFields
   ) { fields, _ in
-    verdict(on: fields) { _ in true }
+    fields.verdict { _ in true }
   }
 }

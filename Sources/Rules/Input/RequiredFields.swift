@@ -198,7 +198,7 @@ extension Input {
     }
     let typo = fields.isOldDefinition ? "" : misspelling(in: fields)
     let isOnlyTypo = !typo.isEmpty && fields.problems?.count(where: \.isUnknown) == 1
-    let refusal = verdict(on: fields, adding: typo) {
+    let refusal = fields.verdict(adding: typo) {
       if $0.kind != .missing { return false }
       // Some tools remove every uid from a dump.
       if $0.name == "uid", fields.object.isFromCluster || cluster.dumpTime != nil { return false }

@@ -54,7 +54,7 @@ extension Cluster {
   var addressRequests: [AddressRequest] {
     let ranges = pooledRanges
     if ranges.isEmpty { return [] }
-    let server = Objects.server(of: self)
+    let server = validatingServer
     let hasInvalidPool: Bool = addressPools.contains { !$0.refusals(by: server).isEmpty }
     var owners: [IPAddress: Object] = [:]
     return services.compactMap(AddressRequest.init).map { request in

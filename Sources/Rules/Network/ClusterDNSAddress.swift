@@ -88,7 +88,7 @@ extension Network {
       // kubelet, `GetPodDNS`, with the event MissingClusterDNS.
       return .fails(
         "has no clusterDNS, so its pods cannot resolve Services; the DNS Service uses \(address)",
-        at: Nodes.place(of: option, on: kubelet, cluster))
+        at: cluster.place(of: option, on: kubelet))
     }
     let ranges = cluster.traffic.addressRanges.filter { $0.role == .services }
     // The addresses of NodeLocal DNSCache in the Kubernetes documentation and in Kubespray.

@@ -159,7 +159,7 @@ extension Network {
       && !policy.spec["ingress"].items.contains { rule in
         let peers = rule["from"].items
         return rule.isMapping && rule["ports"].items.isEmpty
-          && (peers.isEmpty || peers.contains(where: isEveryPod))
+          && (peers.isEmpty || peers.contains(where: \.isEveryPod))
       }
   }
 

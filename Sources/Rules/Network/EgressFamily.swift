@@ -12,15 +12,6 @@ struct EgressPolicy: ObjectSubject {
 }
 
 extension Cluster {
-  var localDNSCache: Workload? {
-    workloads.first { $0.isDaemon && $0.runs(["k8s-dns-node-cache", "node-local-dns"]) }
-  }
-
-  /// Whether pods use a DNS cache on their node, which no selector matches.
-  var hasLocalDNSCache: Bool {
-    localDNSCache != nil || mayInstall(["node-local-dns", "nodelocaldns"])
-  }
-
   var egressPolicies: [EgressPolicy] {
     let policies = traffic.networkPolicies.filter(Network.limitsEgress)
     let openings = policies.filter { policy in

@@ -94,7 +94,3 @@ extension Network {
     object.annotations["ingressclass.kubernetes.io/is-default-class"] == "true"
   }
 }
-
-extension Cluster {
-  var ingressClasses: [Object] { objects("IngressClass", group: "networking.k8s.io") }
-}

@@ -1,8 +1,10 @@
+@_exported public import RuleSupport
+
 /// Services, DNS, NetworkPolicies, Ingresses and admission webhooks.
-enum Network: Area {
-  static let id = "network"
-  static let title = "Network"
-  static let rules: [Rule] = [
+public enum Network: Area {
+  public static let id = "network"
+  public static let title = "Network"
+  public static let rules: [Rule] = [
     enforcingPlugin, defaultDeny, dnsAllowed, matchingPolicies, servicesMatch, namedPorts,
     ingressBackends, uniqueIngressPaths, webhookFailurePolicy, webhookBackends, narrowWebhooks,
     standbyWebhooks,

@@ -58,11 +58,6 @@ extension Network {
     return openness(of: policy).mitigated(by: cancelsOthers() ? nil : "it cancels no other policy")
   }
 
-  static func isEveryPod(_ peer: Node) -> Bool {
-    LabelSelector(peer["namespaceSelector"])?.isEmpty == true
-      && LabelSelector(peer["podSelector"])?.isEmpty ?? true
-  }
-
   private static func openness(of policy: Object) -> Verdict {
     guard NetworkReach.limits(policy, .ingress),
       LabelSelector(policy.spec["podSelector"])?.isEmpty ?? true
@@ -72,7 +67,7 @@ extension Network {
       if peers.isEmpty {
         return .fails("allows all traffic to all pods in the namespace", at: rule.location)
       }
-      if let all = peers.first(where: isEveryPod) {
+      if let all = peers.first(where: \.isEveryPod) {
         return .fails(
           "allows traffic from all namespaces to all pods in the namespace", at: all.location)
       }

@@ -198,7 +198,7 @@ extension Network {
       return .fails(
         "\(exposed.exposure) and runs the privileged \(container.phrase)",
         related: entry,
-        fix: Pods.propagatesMounts(container)
+        fix: container.propagatesMounts
           ? fixForPropagation
           : fixForPath(remedy(removing: "privileged: true"), to: workload, in: cluster)
       ).covering(workload.template.running.filter { $0.isPrivileged }.parts)
@@ -229,7 +229,7 @@ extension Network {
         "\(exposed.exposure), and its token allows \(Power.reaching(words))",
         related: entry + [Related("the binding", at: held.binding.object.location)],
         fix: fixForToken(of: workload, held.power, isNodePort: isNodePort)
-          ?? RBAC.fixOfBorrowedAccount(workload, cluster)
+          ?? cluster.fixOfBorrowedAccount(workload)
           ?? fixForPath(remedyForToken, to: workload, in: cluster)
       ).mitigated(
         by: workload.runs(["notification-controller"]) && exposed.service.name == "webhook-receiver"
@@ -245,7 +245,7 @@ extension Network {
     for container in pod.running where container.isPrivileged { all.append("privileged") }
     all = all.asDetails
     for volume in pod.volumes where HostVolume(volume)?.opensNode == true && pod.mounts(volume) {
-      if let path = volume["hostPath"]["path"] { all.append(Pods.detail(ofHostPath: path)) }
+      if let path = volume["hostPath"]["path"] { all.append(path.detailOfHostPath) }
     }
     guard cluster.access.mountsToken(workload) == true,
       let held = cluster.access.takeover(by: workload)

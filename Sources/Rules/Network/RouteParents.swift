@@ -244,8 +244,6 @@ extension Network {
 }
 
 extension Cluster {
-  private static let gatewayGroup = "gateway.networking.k8s.io"
-  var gateways: [Object] { objects("Gateway", group: Self.gatewayGroup) }
   var gatewayRoutes: [Object] {
     ["HTTPRoute", "GRPCRoute", "TLSRoute", "TCPRoute", "UDPRoute"].flatMap {
       objects($0, group: Self.gatewayGroup)

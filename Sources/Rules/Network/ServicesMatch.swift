@@ -172,9 +172,9 @@ extension Network {
     for rollout in cluster.placement.objects("Rollout", beside: service.object).prefix(200)
       .compactMap(Workload.init)
     {
-      if let verdict = Workloads.missedRollout(
-        rollout, by: service.selector, of: service.object, cluster)
-      {
+      if let verdict = cluster.missedRollout(
+        rollout, by: service.selector, of: service.object
+      ) {
         return verdict
       }
     }

@@ -100,11 +100,3 @@ extension Network {
     return found
   }
 }
-
-extension Cluster {
-  var corefiles: [Object] {
-    objects("ConfigMap", group: "").filter {
-      $0.name == "coredns" && $0.namespace == "kube-system"
-    }
-  }
-}

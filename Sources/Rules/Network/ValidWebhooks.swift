@@ -56,8 +56,8 @@ extension Network {
   ) { reviewed, _ in reviewed.verdict }
 
   private static func reviewedConfigurations(_ cluster: Cluster) -> [ReviewedObject] {
-    Objects.reviewed(
-      ["ValidatingWebhookConfiguration", "MutatingWebhookConfiguration"], in: cluster
+    cluster.reviewed(["ValidatingWebhookConfiguration", "MutatingWebhookConfiguration"]
+
     ).filter { $0.object.apiVersion == "admissionregistration.k8s.io/v1" }
   }
 }

@@ -94,7 +94,7 @@ extension Nodes {
       let value = own.isEmpty ? "no \(name)" : "\(name)=\(own)"
       return .fails(
         "has \(value), but the other kubelets have \(common.isEmpty ? "none" : common)",
-        at: place(of: option, on: kubelet, cluster))
+        at: cluster.place(of: option, on: kubelet))
     }
     return .passes
   }

@@ -79,14 +79,14 @@ extension Nodes {
       guard let total = option.seconds, total > 0 else {
         return .fails(
           "kills its pods immediately when the node shuts down",
-          at: place(of: option, on: kubelet, cluster),
+          at: cluster.place(of: option, on: kubelet),
           fix: settingShutdownPeriods.requiring(gate: "GracefulNodeShutdown", on: kubelet))
       }
       let critical = kubelet["shutdownGracePeriodCriticalPods"].seconds ?? 0
       if critical < total { return .passes }
       return .fails(
         "gives regular pods no time to shut down: critical pods get all \(option.value ?? "")",
-        at: place(of: option, on: kubelet, cluster))
+        at: cluster.place(of: option, on: kubelet))
     }
   }
 }

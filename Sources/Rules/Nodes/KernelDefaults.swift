@@ -40,7 +40,7 @@ extension Nodes {
       if option.bool == true { return .passes }
       return .fails(
         "changes kernel settings when it starts",
-        at: place(of: option, on: kubelet, cluster))
+        at: cluster.place(of: option, on: kubelet))
     }
   }
 }

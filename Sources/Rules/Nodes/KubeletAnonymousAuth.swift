@@ -59,7 +59,7 @@ extension Nodes {
       guard option.bool == true else { return .passes }
       return .fails(
         "accepts anonymous requests\(reason(option, of: kubelet))",
-        at: place(of: option, on: kubelet, cluster))
+        at: cluster.place(of: option, on: kubelet))
     }
   }
 }

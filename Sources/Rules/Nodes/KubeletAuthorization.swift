@@ -41,7 +41,7 @@ extension Nodes {
       guard option.value == "AlwaysAllow" else { return .passes }
       return .fails(
         "allows all requests (AlwaysAllow\(reason(option, of: kubelet)))",
-        at: place(of: option, on: kubelet, cluster))
+        at: cluster.place(of: option, on: kubelet))
     }
   }
 }

@@ -98,7 +98,7 @@ extension Nodes {
       let reason = option.isSet ? "is false" : "is not set"
       return .fails(
         "does not renew its client certificate: rotateCertificates \(reason)",
-        at: place(of: option, on: kubelet, cluster),
+        at: cluster.place(of: option, on: kubelet),
         related: own.map {
           [Related("the certificate, valid until \($0.certificate.notAfter.date)", at: $0.location)]
         } ?? []

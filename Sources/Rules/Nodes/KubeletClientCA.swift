@@ -38,7 +38,7 @@ extension Nodes {
     judge("client-ca-file", of: kubelet) { option in
       guard (option.value ?? "").isEmpty else { return .passes }
       return .fails(
-        "has no client CA (clientCAFile)", at: place(of: option, on: kubelet, cluster))
+        "has no client CA (clientCAFile)", at: cluster.place(of: option, on: kubelet))
     }
   }
 }

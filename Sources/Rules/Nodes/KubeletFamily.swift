@@ -16,17 +16,6 @@ extension Nodes {
     return verdict(option)
   }
 
-  /// The place where a kubelet's option is set, else the configuration file that could set it, else
-  /// the kubelet.
-  static func place(of option: Option, on kubelet: Component, _ cluster: Cluster) -> Location {
-    if option.isSet { return option.location }
-    let set = kubelet.options.settings.first { $0.origin == .configFile }
-    let document = cluster.configurations("KubeletConfiguration").first { configuration in
-      configuration.file === set?.location.file
-    }
-    return document?.node.location ?? kubelet.location
-  }
-
   /// Where a value comes from, for options whose default without a configuration file is unsafe.
   static func reason(_ option: Option, of kubelet: Component) -> String {
     if option.isSet { return "" }

@@ -62,7 +62,7 @@ extension Nodes {
       if bootstrap.bool == true { return .passes }
       return .fails(
         "has a self-signed serving certificate, which clients cannot verify",
-        at: place(of: bootstrap, on: kubelet, cluster),
+        at: cluster.place(of: bootstrap, on: kubelet),
         fix: requestingCertificates.requiring(gate: "RotateKubeletServerCertificate", on: kubelet))
     }
   }

@@ -41,7 +41,7 @@ extension Nodes {
       guard let port = option.int, port != 0 else { return .passes }
       return .fails(
         "accepts unauthenticated requests on port \(port)\(reason(option, of: kubelet))",
-        at: place(of: option, on: kubelet, cluster))
+        at: cluster.place(of: option, on: kubelet))
     }
   }
 }

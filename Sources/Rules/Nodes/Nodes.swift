@@ -1,8 +1,10 @@
+@_exported public import RuleSupport
+
 /// Nodes work under load, and kubelets accept requests only from the API server.
-enum Nodes: Area {
-  static let id = "nodes"
-  static let title = "Nodes, kubelets"
-  static let rules: [Rule] = [
+public enum Nodes: Area {
+  public static let id = "nodes"
+  public static let title = "Nodes, kubelets"
+  public static let rules: [Rule] = [
     kubeletAuthorization, kubeletAnonymousAuth, kubeletClientCA, noReadOnlyPort, ready,
     evictionThresholds, reservedResources, enforcedReservations, podsPerNode, podPidsLimit,
     imageGarbageCollection, swap, cgroupDriver, noAllowedSysctls, staticPodSource,

@@ -50,7 +50,7 @@ extension Nodes {
             "limits each pod to \(limit) processes, including threads", at: option.location)
       }
       return .fails(
-        "does not limit the number of PIDs per pod", at: place(of: option, on: kubelet, cluster))
+        "does not limit the number of PIDs per pod", at: cluster.place(of: option, on: kubelet))
     }
   }
 }

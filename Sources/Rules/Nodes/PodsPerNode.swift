@@ -49,7 +49,7 @@ extension Nodes {
       if let range, let addresses = addresses(in: range), most > addresses {
         return .fails(
           "allows \(most) pods, but its pod CIDR \(range) has only \(addresses) addresses",
-          at: place(of: option, on: kubelet, cluster),
+          at: cluster.place(of: option, on: kubelet),
           fix: Fix(
             "Drain the node, and set maxPods to \(addresses) or less.",
             .set("max-pods", to: "\(addresses)")))
@@ -57,7 +57,7 @@ extension Nodes {
       if most <= 110 { return .passes }
       return .fails(
         "allows \(most) pods, but Kubernetes is designed for at most 110 per node",
-        at: place(of: option, on: kubelet, cluster))
+        at: cluster.place(of: option, on: kubelet))
     }
   }
 

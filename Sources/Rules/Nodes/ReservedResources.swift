@@ -50,7 +50,7 @@ extension Nodes {
         || !(kubelet["reserved-cpus"].value ?? "").isEmpty
       return .fails(
         "reserves no \(hasOthers ? "memory" : "resources") for itself and the system",
-        at: place(of: option, on: kubelet, cluster))
+        at: cluster.place(of: option, on: kubelet))
     }
   }
 }

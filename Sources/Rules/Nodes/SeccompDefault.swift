@@ -46,7 +46,7 @@ extension Nodes {
       if option.bool == true { return .passes }
       return .fails(
         "runs pods as Unconfined if they set no seccomp profile",
-        at: place(of: option, on: kubelet, cluster))
+        at: cluster.place(of: option, on: kubelet))
     }
   }
 }

@@ -44,7 +44,7 @@ extension Nodes {
       if path.isInside(usual) { return .passes }
       return .fails(
         "\(path.isEmpty ? "has no staticPodPath" : "reads static pods from \(path)"), so it does not run \(pod.program.rawValue)",
-        at: place(of: option, on: kubelet, cluster),
+        at: cluster.place(of: option, on: kubelet),
         related: [Related("the static pod", at: pod.location)])
     }
   }

@@ -19,7 +19,7 @@ extension Objects {
   ) { reviewed, _ in reviewed.verdict }
 
   private static func subjects(_ cluster: Cluster) -> [ReviewedObject] {
-    reviewed(Set(groups.keys), in: cluster).filter { groups[$0.object.kind] == $0.object.group }
+    cluster.reviewed(Set(groups.keys)).filter { groups[$0.object.kind] == $0.object.group }
   }
 
   private static let groups: [String: String] = [

@@ -57,7 +57,7 @@ extension Objects {
   }
 
   private static func subjects(_ cluster: Cluster) -> [ReviewedObject] {
-    reviewed(kinds, in: cluster)
+    cluster.reviewed(kinds)
   }
 
   private static let kinds: Set<String> = [

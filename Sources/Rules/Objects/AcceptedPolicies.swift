@@ -35,7 +35,7 @@ extension Objects {
   ) { reviewed, _ in reviewed.verdict }
 
   private static func subjects(_ cluster: Cluster) -> [ReviewedObject] {
-    reviewed(kinds, in: cluster)
+    cluster.reviewed(kinds)
   }
 
   private static let kinds: Set<String> = [

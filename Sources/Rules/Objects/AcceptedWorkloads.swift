@@ -147,7 +147,7 @@ extension Objects {
 
   private static func subjects(_ cluster: Cluster) -> [ReviewedObject] {
     // Stored objects are not validated again, but a stored Rollout may be invalid, so it does not pass.
-    reviewed(kinds, in: cluster).filter {
+    cluster.reviewed(kinds).filter {
       let object = $0.object
       if object.kind != "Rollout" { return true }
       return !object.isFromCluster

@@ -112,7 +112,7 @@ extension Objects {
     let names = variables.map { $0["name"]?.text ?? "" }
     for (index, variable) in variables.enumerated() {
       guard let node = variable["value"], let text = node.string, text.holds("$(") else { continue }
-      for name in references(in: Array(text.utf8)) {
+      for name in text.variableReferences {
         guard let place = names.firstIndex(of: name), place > index else { continue }
         return .fails(
           "uses $(\(name)) in \(names[index]) before \(name) is defined", at: node.location,
@@ -140,7 +140,7 @@ extension Objects {
     else { return nil }
     let defined: [String] = container.environment.compactMap { $0["name"]?.text }
     if defined.contains(where: { hasPlaceholder($0) }) { return nil }
-    let used: [[String]] = words.map { references(in: Array($0.utf8)) }
+    let used: [[String]] = words.map { $0.variableReferences }
     let unused: [String] = Set(defined).subtracting(used.joined()).sorted()
     // Elsewhere, the vars of an overlay or a pipeline may replace it, so only a slip counts.
     let isBuilt =
@@ -175,26 +175,5 @@ extension Objects {
     return !name.isEmpty && name.allSatisfy { $0.isUppercase || $0.isNumber || $0 == "_" }
       && !name.holds("_SERVICE_HOST") && !name.holds("_PORT")
       && !injected.contains { name.hasPrefix($0) }
-  }
-
-  /// The names in `$(NAME)`; `$$` is an escaped `$`.
-  static func references(in text: [UInt8]) -> [String] {
-    var names: [String] = []
-    var at = 0
-    while at + 1 < text.count {
-      guard text[at] == UInt8(ascii: "$") else {
-        at += 1
-        continue
-      }
-      guard text[at + 1] == UInt8(ascii: "("),
-        let end = text[(at + 2)...].firstIndex(of: UInt8(ascii: ")"))
-      else {
-        at += 2
-        continue
-      }
-      names.append(String(decoding: text[(at + 2)..<end], as: UTF8.self))
-      at = end + 1
-    }
-    return names
   }
 }

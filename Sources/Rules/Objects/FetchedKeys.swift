@@ -108,7 +108,3 @@ extension Objects {
     return keys.filter { !$0.isEmpty }
   }
 }
-
-extension Cluster {
-  var externalSecrets: [Object] { objects("ExternalSecret", group: "external-secrets.io") }
-}

@@ -1,8 +1,10 @@
+@_exported public import RuleSupport
+
 /// Objects are valid and unique, and the objects that they refer to exist.
-enum Objects: Area {
-  static let id = "objects"
-  static let title = "Objects"
-  static let rules: [Rule] = [
+public enum Objects: Area {
+  public static let id = "objects"
+  public static let title = "Objects"
+  public static let rules: [Rule] = [
     knownKinds, uniqueObjects, validNames, ownSelectors, existingSettings,
     existingPriorityClasses, oneDefaultPriorityClass, existingNamespaces, availableApis,
     mountedVolumes, uniquePodParts,

@@ -55,7 +55,7 @@ extension Objects {
     let refusals = object.metadataRefusals(by: Server(minor: cluster.version?.minor)).filter {
       !cluster.isReplacedByScript($0.location, asMarker: true)
     }
-    return verdict(on: refusals).mitigated(
+    return refusals.verdict.mitigated(
       by: refusals.allSatisfy(\.isOfPlaceholder) && !cluster.inputs.deployment.isGitOps
         ? "it may be filled in before it is applied" : nil)
   }

@@ -88,7 +88,7 @@ extension Observability {
         Mount a PersistentVolumeClaim where the application stores its data (--storage.tsdb.path \
         for Prometheus), or write to a remote store. With a volume, set fsGroup to the \
         application's group (65534 for Prometheus), and a Deployment's strategy to Recreate. \
-        \(Workloads.patchForRecreate)
+        \(Fix.patchForRecreate)
         """)
   }
 }
@@ -143,16 +143,5 @@ extension Cluster {
   /// Whether it mounts a configuration of Prometheus that names a remote store.
   private func hasRemoteWrite(_ workload: Workload) -> Bool {
     mountedTexts(of: workload).contains { $0.pieces("\n").contains("remote_write:") }
-  }
-}
-
-extension Workload {
-  /// Whether it is a component of Loki that only passes on logs or queries.
-  var isStatelessPart: Bool {
-    template.running.flatMap(\.settings).contains {
-      $0.name == "target"
-        && ["distributor", "querier", "query-frontend", "query-scheduler", "read"].contains(
-          $0.value)
-    }
   }
 }

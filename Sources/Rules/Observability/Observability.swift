@@ -1,8 +1,10 @@
+@_exported public import RuleSupport
+
 /// Operators notice problems before users do.
-enum Observability: Area {
-  static let id = "observability"
-  static let title = "Observability"
-  static let rules: [Rule] = [
+public enum Observability: Area {
+  public static let id = "observability"
+  public static let title = "Observability"
+  public static let rules: [Rule] = [
     metricsServer, metricsCollected, essentialAlerts, alertsDelivered, selectedAlerts, sentAlerts,
     logsCollected,
     replicatedMonitoring, reachableMetrics, scrapedServices, keptMetrics, deadMansSwitch,

@@ -47,7 +47,7 @@ extension Observability {
   ) { monitor, _ in
     let written = monitor.writtenReplicas
     if monitor.replicas ?? 1 > 1 || monitor.replicas == 0 { return .passes }
-    if written.map(Workloads.isMeantToBeAlone) ?? false { return .notApplicable }
+    if written.map(\.forbidsMorePods) ?? false { return .notApplicable }
     let isPlain = ["Deployment", "StatefulSet"].contains(monitor.object.kind)
     let receives = monitor.object.spec["enableRemoteWriteReceiver"]?.bool == true
     let sends = !monitor.object.spec["remoteWrite"].items.isEmpty
@@ -81,14 +81,6 @@ struct Monitor: ObjectSubject {
     object.spec[object.kind == "VMAlertmanager" ? "replicaCount" : "replicas"]
   }
   var replicas: Int? { writtenReplicas?.int }
-}
-
-extension Workload {
-  /// Whether it is a Prometheus or Alertmanager without an operator.
-  var isMonitor: Bool {
-    (kind == "Deployment" || kind == "StatefulSet")
-      && ["prometheus", "alertmanager"].contains(program?.baseName)
-  }
 }
 
 extension Cluster {

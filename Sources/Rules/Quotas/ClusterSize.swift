@@ -68,7 +68,7 @@ extension Quotas {
       return cluster.isWhole ? .notAssessed(missing: .nodes) : .notApplicable
     }
     if nodes == 0 || pods / nodes <= 110 { return .passes }
-    if let unknown = Workloads.unknownNodes(cluster) { return unknown }
+    if let unknown = cluster.unknownNodes { return unknown }
     let hosts = counted(nodes, "node")
     return .fails("has \(pods) pods for \(hosts), more than 110 per node")
   }

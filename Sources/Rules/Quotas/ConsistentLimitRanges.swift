@@ -47,6 +47,6 @@ extension Quotas {
   ) { reviewed, _ in reviewed.verdict }
 
   private static func reviewedLimits(_ cluster: Cluster) -> [ReviewedObject] {
-    Objects.reviewed(["LimitRange"], in: cluster)
+    cluster.reviewed(["LimitRange"])
   }
 }

@@ -74,11 +74,3 @@ extension Quotas {
       at: value?.location, related: [Related("one of the pods", at: first.location)])
   }
 }
-
-extension Cluster {
-  var defaultPriorityClasses: [Object] {
-    objects("PriorityClass", group: "scheduling.k8s.io").filter {
-      $0.node["globalDefault"]?.bool == true
-    }
-  }
-}

@@ -46,7 +46,7 @@ extension Quotas {
       return .passes
     }
     return .fails(
-      "has a memory request of \(text), which is \(bytes(amount))", at: request?.location)
+      "has a memory request of \(text), which is \(amount.asTinySize)", at: request?.location)
   }
 
   private static func concerns(_ subject: WorkloadContainer, in _: Cluster) -> Bool {
@@ -56,12 +56,5 @@ extension Quotas {
   /// Whether an amount of memory is too small to be meant.
   static func isTinyMemory(_ amount: Quantity) -> Bool {
     amount > .zero && amount.thousandths < 1_048_576_000
-  }
-
-  /// `512 bytes`, for less than 1Mi.
-  static func bytes(_ amount: Quantity) -> String {
-    if amount.thousandths < 1000 { return "less than one byte" }
-    if amount.thousandths == 1000 { return "one byte" }
-    return amount.thousandths < 1_024_000 ? "\(amount.units) bytes" : "less than 1Mi"
   }
 }

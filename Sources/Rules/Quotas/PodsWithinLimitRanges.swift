@@ -82,13 +82,14 @@ extension Quotas {
         guard let most = Quantity(entry.value) else { continue }
         guard let limit = amount("limits", entry.key, of: group) else {
           return fails(
-            "has no \(written(entry.key)) limit, but the LimitRange allows at most \(most) per pod",
+            "has no \(entry.key.asResourceName) limit, but the LimitRange allows at most \(most) per pod",
             entry)
         }
         let largest = max(limit, amount("requests", entry.key, of: group) ?? .zero)
         if largest > most {
           return fails(
-            "can use \(largest) \(written(entry.key)) per pod, above the maximum of \(most)", entry)
+            "can use \(largest) \(entry.key.asResourceName) per pod, above the maximum of \(most)",
+            entry)
         }
       }
       for entry in item["maxLimitRequestRatio"].entries where resources.contains(entry.key) {
@@ -101,12 +102,12 @@ extension Quotas {
         guard let least = Quantity(entry.value) else { continue }
         guard let request = amount("requests", entry.key, of: group) else {
           return fails(
-            "has no \(written(entry.key)) request, but the LimitRange requires \(least) per pod",
+            "has no \(entry.key.asResourceName) request, but the LimitRange requires \(least) per pod",
             entry)
         }
         if request < least {
           return fails(
-            "requests \(request) \(written(entry.key)) per pod, below the minimum of \(least)",
+            "requests \(request) \(entry.key.asResourceName) per pod, below the minimum of \(least)",
             entry)
         }
       }

@@ -1,8 +1,10 @@
+@_exported public import RuleSupport
+
 /// Workloads request the resources that they need, and namespaces have quotas.
-enum Quotas: Area {
-  static let id = "quotas"
-  static let title = "Resource quotas"
-  static let rules: [Rule] = [
+public enum Quotas: Area {
+  public static let id = "quotas"
+  public static let title = "Resource quotas"
+  public static let rules: [Rule] = [
     everyNamespace, defaultLimits, requests, memoryLimits, requestsWithinLimits, validQuantities,
     admittedPods, roomForWorkloads, consistentLimitRanges, withinLimitRanges,
     podsWithinLimitRanges, fitsANode, sumOfQuotas,

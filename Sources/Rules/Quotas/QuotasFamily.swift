@@ -44,7 +44,4 @@ extension Quotas {
         $0.options.gate("PodLevelResources") == true
       }
   }
-
-  /// The resource as messages write it.
-  static func written(_ resource: String) -> String { resource == "cpu" ? "CPU" : resource }
 }

@@ -74,7 +74,7 @@ extension Quotas {
     let memory = containersWithout("requests", "memory", in: workload, cluster)
     if cpu.isEmpty && memory.isEmpty {
       return (zero("requests", "memory", in: workload) ?? zero("requests", "cpu", in: workload))?
-        .mitigated(by: setByAutoscaler(workload, cluster)) ?? .passes
+        .mitigated(by: cluster.setByAutoscaler(workload)) ?? .passes
     }
     if let ignored = workload.template.spec["resources"]["requests"]?.location,
       !keepsPodLevel(of: workload, cluster)
@@ -86,7 +86,7 @@ extension Quotas {
     if cpu.map(\.name) == memory.map(\.name) {
       return .fails(
         "has no CPU or memory request in \(cpu.named)", related: cpu.added(to: workload)
-      ).covering(cpu.parts).mitigated(by: setByAutoscaler(workload, cluster))
+      ).covering(cpu.parts).mitigated(by: cluster.setByAutoscaler(workload))
     }
     let parts = [("CPU", cpu), ("memory", memory)].filter { !$0.1.isEmpty }
       .map { "no \($0.0) request in \($0.1.named)" }
@@ -97,7 +97,7 @@ extension Quotas {
     ).adding("Check it in your monitoring or with kubectl top pod --containers.")
     return .fails("has " + parts.joined(separator: " and "), fix: parts.count > 1 ? nil : fixForOne)
       .covering((cpu + memory).parts)
-      .mitigated(by: setByAutoscaler(workload, cluster))
+      .mitigated(by: cluster.setByAutoscaler(workload))
   }
 
   /// The failure of a request or limit of 0, which the scheduler and the kubelet treat as none.
@@ -109,37 +109,9 @@ extension Quotas {
         continue
       }
       faults.add(
-        "sets the \(written(resource)) \(list.dropLast()) of \(container.mention) to 0, which means none",
+        "sets the \(resource.asResourceName) \(list.dropLast()) of \(container.mention) to 0, which means none",
         in: container.name, at: node.location)
     }
     return faults.verdict
-  }
-
-  /// Pods get no requests while its admission controller is down, or has no recommendation yet.
-  static func setByAutoscaler(_ workload: Workload, _ cluster: Cluster, resource: String? = nil)
-    -> String?
-  {
-    let owner = cluster.controller(of: workload)
-    let isScaled = cluster.placement.objects("VerticalPodAutoscaler", beside: workload.object)
-      .contains {
-        let (target, mode) = ($0.spec["targetRef"], $0.spec["updatePolicy"]["updateMode"])
-        let lists = $0.spec["resourcePolicy"]["containerPolicies"].items.map {
-          $0["controlledResources"]
-        }
-        if let resource, !lists.isEmpty,
-          lists.allSatisfy({ $0 != nil && !$0.items.map(\.text).contains(resource) })
-        {
-          return false
-        }
-        return target["name"]?.text == owner.name && target["kind"]?.text == owner.kind
-          && mode?.text != "Off" && mode?.bool != false
-      }
-    // Goldilocks creates one for each workload of a namespace.
-    let mode = cluster.objects("Namespace", named: workload.namespace ?? "").first.flatMap {
-      let key = "goldilocks.fairwinds.com/vpa-update-mode"
-      return $0.labels[key] ?? $0.annotations[key]
-    }
-    return isScaled || (mode?.lowercased() ?? "off") != "off"
-      ? "a VerticalPodAutoscaler sets requests on its pods" : nil
   }
 }

@@ -56,7 +56,7 @@ extension Quotas {
       faults.add(
         Verdict.fails(
           """
-          requests \(entry.value.text ?? "") \(written(entry.key)), above \
+          requests \(entry.value.text ?? "") \(entry.key.asResourceName), above \
           \(own == nil ? "the default" : "its") limit of \(limit.text ?? "")
           """, at: entry.value.location, related: [Related("limit", at: limit.location)]
         ).mitigated(

@@ -45,7 +45,7 @@ extension Quotas {
       """,
     judging: subjects
   ) { _, cluster in
-    if let unknown = Workloads.unknownNodes(cluster) { return unknown }
+    if let unknown = cluster.unknownNodes { return unknown }
     // nodes/schedulable-workers reports that.
     if cluster.placement.schedulableNodes.isEmpty { return .notApplicable }
     for resource in ["cpu", "memory"] {
@@ -57,7 +57,7 @@ extension Quotas {
       guard sum > total, let first = bounds.first else { continue }
       let count = counted(bounds.count, "namespace")
       return .fails(
-        "allow \(sum) \(written(resource)) in \(count), but the nodes have only \(total)",
+        "allow \(sum) \(resource.asResourceName) in \(count), but the nodes have only \(total)",
         at: first.location,
         related: bounds.dropFirst().prefix(9).map {
           Related("allows \($0.amount)", at: $0.location)

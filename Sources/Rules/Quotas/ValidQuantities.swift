@@ -75,21 +75,22 @@ extension Quotas {
           if text.first?.isLetter == true, Quantity("0" + text) != nil {
             faults.add(
               Verdict.fails(
-                "sets its \(written(entry.key)) \(word) to \"\(text)\", which has no number",
+                "sets its \(entry.key.asResourceName) \(word) to \"\(text)\", which has no number",
                 at: entry.value.location
               ).mitigated(by: "the API server reads it as 0"), as: detail)
             continue
           }
           faults.add(
             Verdict.fails(
-              "sets its \(written(entry.key)) \(word) to \"\(text)\", which is not a quantity",
+              "sets its \(entry.key.asResourceName) \(word) to \"\(text)\", which is not a quantity",
               at: entry.value.location), as: detail)
           continue
         }
         if list == "limits", entry.key == "memory", isTinyMemory(amount) {
           faults.add(
             Verdict.fails(
-              "has a memory limit of \(text), which is \(bytes(amount))", at: entry.value.location),
+              "has a memory limit of \(text), which is \(amount.asTinySize)",
+              at: entry.value.location),
             as: detail)
         }
       }

@@ -73,7 +73,7 @@ extension Quotas {
           else { continue }
           faults.add(
             Verdict.fails(
-              "sets its \(written(entry.key)) limit to \(own.text ?? ""), above the maximum of \(most)",
+              "sets its \(entry.key.asResourceName) limit to \(own.text ?? ""), above the maximum of \(most)",
               at: own.location, related: [Related("maximum", at: entry.value.location)]),
             as: "max \(entry.key)", orAt: subject.container.location)
         }
@@ -104,7 +104,7 @@ extension Quotas {
           else { continue }
           faults.add(
             Verdict.fails(
-              "sets its \(written(entry.key)) request to \(own.text ?? ""), below the minimum of \(least)",
+              "sets its \(entry.key.asResourceName) request to \(own.text ?? ""), below the minimum of \(least)",
               at: own.location, related: [Related("minimum", at: entry.value.location)]),
             as: "min \(entry.key)", orAt: subject.container.location)
         }
@@ -116,7 +116,7 @@ extension Quotas {
   /// kubernetes `plugin/pkg/admission/limitranger/admission.go`, `limitRequestRatioConstraint`.
   static func excess(overRatio entry: Node.Entry, request: Quantity?, limit: Quantity?) -> String? {
     guard let ratio = Quantity(entry.value) else { return nil }
-    let resource = written(entry.key)
+    let resource = entry.key.asResourceName
     guard let request, let limit, request > .zero, limit > .zero else {
       return
         "needs a request and a limit for \(resource), because the LimitRange restricts their ratio"

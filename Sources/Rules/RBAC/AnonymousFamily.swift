@@ -84,24 +84,3 @@ struct AnonymousLimit {
     return "{enabled: true, conditions: [\(conditions)]}"
   }
 }
-
-extension Cluster {
-  /// The file in --authentication-config.
-  func authentication(of server: Component) -> Object? {
-    configuration(
-      ["AuthenticationConfiguration"], at: server["authentication-config"].value, of: server)
-  }
-
-  /// The setting for which an API server answers 401 to a request for the path without credentials.
-  func refusal(ofAnonymous path: Substring, by server: Component) -> Location? {
-    let flag = server["anonymous-auth"]
-    if flag.isSet { return flag.bool == false ? flag.location : nil }
-    guard server.has("authentication-config"),
-      let anonymous = authentication(of: server)?
-        .node["anonymous"].given
-    else { return nil }
-    let paths = anonymous["conditions"].items.map { $0["path"]?.text?[...] }
-    let isListed = paths.isEmpty || paths.contains(path.prefix { $0 != "?" })
-    return anonymous["enabled"]?.bool == true && isListed ? nil : anonymous.location
-  }
-}

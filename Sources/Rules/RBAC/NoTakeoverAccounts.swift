@@ -169,7 +169,7 @@ extension RBAC {
     let isBuiltIn =
       role == "cluster-admin"
       || role.hasPrefix("system:") && cluster.objects("ClusterRole", named: role).isEmpty
-    let borrowed = fixOfBorrowedAccount(workload, cluster)
+    let borrowed = cluster.fixOfBorrowedAccount(workload)
     // rbac/no-node-proxy reports the role, with the same fix.
     if !isBuiltIn, borrowed == nil, held.power == .nodeProxy,
       held.grant?.rule.resources.contains("nodes/proxy") == true
@@ -183,23 +183,6 @@ extension RBAC {
         ? fixOfBuiltInRole
         : borrowed
           ?? (held.power == .nodeProxy ? fixOfNodeProxy(minor: cluster.version?.minor) : nil))
-  }
-
-  /// Changing the role would break the workload that the account is called after.
-  static func fixOfBorrowedAccount(_ workload: Workload, _ cluster: Cluster) -> Fix? {
-    let account = workload.template.serviceAccountName
-    if account == "default" || workload.name.hasPrefix(account) { return nil }
-    guard
-      let owner = cluster.workloads(withAccountNamed: account).first(where: {
-        $0.namespace == workload.namespace && $0.name.hasPrefix(account)
-      })
-    else { return nil }
-    return Fix(
-      """
-      \(owner.kind) \(owner.name) uses the same service account, so leave the role as it is. If this pod does not \
-      use the Kubernetes API, set automountServiceAccountToken: false in its spec. Otherwise, give it \
-      its own service account with only the permissions that it uses.
-      """)
   }
 
   /// The API server restores its own roles, and a RoleBinding would stop what watches all namespaces.

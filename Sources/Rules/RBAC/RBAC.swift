@@ -1,8 +1,10 @@
+@_exported public import RuleSupport
+
 /// Authentication, authorization and RBAC: each user and program has only the access it needs.
-enum RBAC: Area {
-  static let id = "rbac"
-  static let title = "RBAC, access"
-  static let rules: [Rule] = [
+public enum RBAC: Area {
+  public static let id = "rbac"
+  public static let title = "RBAC, access"
+  public static let rules: [Rule] = [
     authorizationMode, rbacEnabled, noAbac, nodeAuthorizer, failClosedWebhooks, anonymousAuth,
     noStaticTokens, identityProvider, bootstrapTokens,
     noAnonymousBindings, noBroadGroups, noWildcardRoles, noClusterAdminBindings, noSystemMasters,

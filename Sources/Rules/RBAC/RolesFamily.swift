@@ -146,17 +146,4 @@ extension Cluster {
   var accountBindings: [Binding] {
     bindings.filter { $0.subjects.contains(where: \.isServiceAccount) }
   }
-  var configMaps: [Object] { objects("ConfigMap", group: "") }
-
-  var secrets: [Object] { objects("Secret", group: "") }
-}
-
-extension Workload {
-  /// Whether it exists to check logins and to pass requests on to the API server in the name of the user.
-  var isAuthenticatingProxy: Bool {
-    runs([
-      "kube-oidc-proxy", "teleport", "teleport-distroless", "teleport-ent",
-      "teleport-ent-distroless", "capsule-proxy",
-    ]) || program?.upstream.hasSuffix("tailscale/k8s-operator") == true
-  }
 }

@@ -13,7 +13,7 @@ extension Storage {
 
   /// nil where the rule's own fix says more: about PostgreSQL, and about other kinds of workloads.
   static func fixForVolume(of workload: Workload, running name: String) -> Fix? {
-    let patch = Workloads.patchForRecreate
+    let patch = Fix.patchForRecreate
     let steps = [
       "StatefulSet": "Recreate the StatefulSet with volumeClaimTemplates.",
       "Deployment": UpdateStrategy(workload.object)?.isRecreate == true
@@ -23,7 +23,7 @@ extension Storage {
     guard let step = steps[workload.kind], !["postgres", "timescale"].contains(where: name.holds)
     else { return nil }
     let isLocal = workload.template.volumes.contains {
-      $0["hostPath"].given != nil && Workloads.holdsData($0)
+      $0["hostPath"].given != nil && $0.holdsData
     }
     return Fix(
       "Stop all writes and back up the data. \(step) Mount the volume where the image keeps its data, and restore the data. The StorageClass must not be node-local. Set fsGroup if the pod does not start as root."
@@ -45,7 +45,7 @@ extension Storage {
 
   static let fixForRedis: Fix = """
     If the data has to outlive the pod, mount a PersistentVolumeClaim at /data; in a Deployment, \
-    also set strategy: {type: Recreate}. \(Workloads.patchForRecreate) The change replaces the \
+    also set strategy: {type: Recreate}. \(Fix.patchForRecreate) The change replaces the \
     pod, so let its queues drain or copy the data first. If it is only a cache, remove the option.
     """
 

@@ -271,7 +271,7 @@ extension Storage {
   /// The names of the volumes that outlive a pod.
   static func lastingVolumes(of workload: Workload) -> [Node] {
     workload.spec["volumeClaimTemplates"].items.compactMap { $0["metadata"]["name"] }
-      + workload.template.volumes.filter { Workloads.holdsData($0) || $0["csi"].given != nil }
+      + workload.template.volumes.filter { $0.holdsData || $0["csi"].given != nil }
       .compactMap { $0["name"] }
   }
 

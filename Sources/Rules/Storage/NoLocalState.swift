@@ -18,7 +18,7 @@ extension Storage {
       keeps its data (for PostgreSQL, above the directory in PGDATA), and restore the data. Its \
       StorageClass must not be node-local. In a StatefulSet, add volumeClaimTemplates; this \
       requires recreating the StatefulSet. In a Deployment, also set strategy: {type: Recreate}. \
-      \(Workloads.patchForRecreate) Set fsGroup if the pod does not start as root.
+      \(Fix.patchForRecreate) Set fsGroup if the pod does not start as root.
       """,
     aliases: ["SEC013"],
     needs: [.manifests],
@@ -169,7 +169,7 @@ extension Storage {
         && !cluster.onlyForwards($0, of: workload)
     }
     let local = workload.template.volumes.first {
-      $0["hostPath"].given != nil && Workloads.holdsData($0)
+      $0["hostPath"].given != nil && $0.holdsData
     }
     let storage =
       local == nil
@@ -194,7 +194,7 @@ extension Storage {
       ).covering([container].parts)
     }
     if let option = running.compactMap(persistence(ofRedis:)).first, local == nil,
-      !Workloads.evictsAnyKey(workload, cluster)
+      !cluster.evictsAnyKey(workload)
     {
       return .fails(
         "saves its Redis data (\(option.text)), but has no persistent volume",
@@ -230,7 +230,7 @@ extension Storage {
   private static func placeOfData(_ workload: Workload) -> Location? {
     workload.template.volumes.first {
       $0.isEmptyDir && ($0["name"]?.text?.holds("data") == true || isLocalData($0))
-        || $0["hostPath"].given != nil && Workloads.holdsData($0)
+        || $0["hostPath"].given != nil && $0.holdsData
     }?.location
   }
 
@@ -272,45 +272,6 @@ extension Workload {
 }
 
 extension Cluster {
-  /// Whether it is the arbiter of a MongoDB replica set, which votes and has no data. A set should
-  /// have only one.
-  func isArbiter(_ workload: Workload) -> Bool {
-    variables(of: workload).contains {
-      $0.name == "MONGODB_REPLICA_SET_MODE" && $0.value?.text == "arbiter"
-    }
-  }
-
-  /// Whether its variables, arguments or ConfigMaps name a store for objects, such as S3.
-  func usesObjectStore(_ workload: Workload) -> Bool {
-    // An init container counts if it writes the configuration, not if it only downloads files.
-    let written = Set(
-      workload.template.volumes.filter(\.isEmptyDir).compactMap { $0["name"]?.text })
-    func isConfiguration(_ mount: Node) -> Bool {
-      let name: String = mount["name"]?.text ?? ""
-      return name.holds("conf") && written.contains(name)
-    }
-    let containers = workload.template.containers.filter {
-      $0.runsAlong || $0.volumeMounts.contains(where: isConfiguration)
-    }
-    let isNamed = containers.contains { container in
-      variables(of: container, in: workload).own.contains { variable in
-        let words = variable.name.uppercased().pieces("_")
-        return words.contains { $0.hasPrefix("BUCKET") } || words.first == "S3"
-      }
-        || container.arguments.contains { Self.namesObjectStore($0.text ?? "") }
-    }
-    return isNamed || mountedTexts(of: workload).contains(where: Self.namesObjectStore)
-  }
-
-  private static func namesObjectStore(_ text: String) -> Bool {
-    // The settings of Loki, Tempo, Mimir and Thanos.
-    let signs: [StaticString] = [
-      "s3://", "gs://", "bucketnames:", "bucket_name:", "object_store: s3", "object_store: gcs",
-      "object_store: azure", "object_store: aws", "backend: s3", "backend: gcs", "backend: azure",
-    ]
-    return signs.contains(where: text.holds)
-  }
-
   var longRunningReplicated: [Workload] {
     workloads.filter { $0.isReplicated && $0.isLongRunning && !isParked($0) }
   }

@@ -16,7 +16,7 @@ extension Storage {
     fix: """
       First copy the images elsewhere, because this change replaces the pod. Then mount a \
       PersistentVolumeClaim at the directory in the message, set strategy: {type: Recreate, \
-      rollingUpdate: null}, and push the images again. \(Workloads.patchForRecreate) For more than \
+      rollingUpdate: null}, and push the images again. \(Fix.patchForRecreate) For more than \
       one replica, configure an object store instead.
       """,
     needs: [.manifests],

@@ -201,7 +201,7 @@ extension Storage {
     let isPinned = workload.template.onlyNode != nil || requires("podAffinity", workload)
     if isPinned, !overlapsOnData(workload, cluster) { return .passes }
     var faults = Faults()
-    for disk in workload.template.volumes where !isPinned && Workloads.isDisk(disk) {
+    for disk in workload.template.volumes where !isPinned && disk.isDisk {
       if let failure = contestedDisk(disk, workload, cluster) { faults.add(failure, as: "disk") }
     }
     var unknown = false
@@ -304,7 +304,7 @@ extension Cluster {
       if strategy(of: $0) == nil, Storage.rivalry($0, self) == nil { return false }
       return controller(of: $0).spec["replicas"]?.int != 0
         && $0.template.volumes.contains {
-          $0["persistentVolumeClaim"].given != nil || Workloads.isDisk($0)
+          $0["persistentVolumeClaim"].given != nil || $0.isDisk
         }
         && !isForDevelopment($0.object) && !$0.template.running.allSatisfy(\.rests)
     }

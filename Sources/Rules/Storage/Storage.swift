@@ -1,8 +1,10 @@
+@_exported public import RuleSupport
+
 /// Data outlives pods and moves with them.
-enum Storage: Area {
-  static let id = "storage"
-  static let title = "Storage"
-  static let rules: [Rule] = [
+public enum Storage: Area {
+  public static let id = "storage"
+  public static let title = "Storage"
+  public static let rules: [Rule] = [
     sharedVolumes, existingClasses, existingClaims, noLocalState, persistentRegistry,
     durableChartDatabases,
     durableBrokers,

@@ -1,8 +1,10 @@
+@_exported public import RuleSupport
+
 /// Every connection is encrypted, and both sides are authenticated.
-enum TLS: Area {
-  static let id = "tls"
-  static let title = "TLS, certificates"
-  static let rules: [Rule] = [
+public enum TLS: Area {
+  public static let id = "tls"
+  public static let title = "TLS, certificates"
+  public static let rules: [Rule] = [
     etcdConnection, clientCA, servingCertificate, kubeletClientCertificate, verifiedKubelets,
     minimumVersion, strongCiphers, separateFrontProxyCA, separateEtcdCA, certificatesValid,
     currentBundles, noUnusedCertificates,

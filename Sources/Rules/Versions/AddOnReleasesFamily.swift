@@ -13,7 +13,9 @@ enum AddOnReleases {
 
   static func of(_ container: Container) -> AddOn? {
     guard let image = container.image else { return nil }
-    if let known = all.first(where: { Rules.AddOn.isName($0.image, of: image) }) { return known }
+    if let known = all.first(where: { RuleSupport.AddOn.isName($0.image, of: image) }) {
+      return known
+    }
     guard rebuilt(image) != nil else { return nil }
     // Where one image has all parts, the command tells which one runs.
     let command: String = container.arguments.first?.text ?? ""

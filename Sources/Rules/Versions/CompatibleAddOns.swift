@@ -91,7 +91,7 @@ extension Versions {
       return .notApplicable
     }
     let release = tagged ?? Version(major: 0, minor: 0)
-    let minor = servedMinor(cluster)
+    let minor = cluster.servedMinor
     var name = addOn.successor == nil ? "\(addOn.name) \(release)" : addOn.name
     if tagged == nil { name = "an old release of \(addOn.name)" }
     if let oldest = addOn.oldest, release >= addOn.works, minor < oldest {

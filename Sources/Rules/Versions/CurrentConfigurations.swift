@@ -37,7 +37,7 @@ extension Versions {
       """,
     judging: \.versionedConfigurations
   ) { document, cluster in
-    let minor = servedMinor(cluster)
+    let minor = cluster.servedMinor
     guard let life = APILifecycle.of(document.apiVersion, document.kind, on: minor) else {
       return .passes
     }

@@ -91,7 +91,7 @@ extension Versions {
   ) { object, cluster in
     let found = OldNames.find(in: object).filter {
       ($0.old != OldNames.master || cluster.showsControlPlaneLabel)
-        && ($0.old != OldNames.appArmor || servedMinor(cluster) >= 30)
+        && ($0.old != OldNames.appArmor || cluster.servedMinor >= 30)
     }
     guard let first = found.first else { return .passes }
     if first.new == "spec.ingressClassName", object.spec["ingressClassName"].given != nil {

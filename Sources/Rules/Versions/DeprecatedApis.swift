@@ -28,7 +28,7 @@ extension Versions {
       """,
     judging: \.objects, where: Object.isOfKubernetes
   ) { object, cluster in
-    let minor = Versions.servedMinor(cluster)
+    let minor = cluster.servedMinor
     guard let life = APILifecycle.of(object.apiVersion, object.kind, on: minor) else {
       return .passes
     }

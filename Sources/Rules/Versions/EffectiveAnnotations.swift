@@ -46,7 +46,7 @@ extension Versions {
       """,
     judging: \.workloads
   ) { workload, cluster in
-    let minor = servedMinor(cluster)
+    let minor = cluster.servedMinor
     let template = workload.template
     var found: [(message: String, place: Location)] = []
     for entry in template.node["metadata"]["annotations"].entries {

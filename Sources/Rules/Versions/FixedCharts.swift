@@ -130,7 +130,7 @@ extension Versions {
   ///
   /// github.com/Masterminds/semver, "Checking Version Constraints".
   private static func takesNewMinors(_ text: String) -> Bool {
-    if text == "latest" || Images.movingTags.contains(text) { return true }
+    if text == "latest" || ImageReference.movingTags.contains(text) { return true }
     // A date.
     if text.utf8.count >= 6, text.allSatisfy(\.isNumber) { return false }
     // `>=1.2.0 <1.3.0`

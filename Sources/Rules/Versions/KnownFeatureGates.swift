@@ -84,11 +84,3 @@ extension Versions {
     return verdict(component.refusedGates(in: version)) { "cannot start: it \($0)" }
   }
 }
-
-extension Cluster {
-  /// The version of the kubelet according to its Node object.
-  func version(ofNode kubelet: Component) -> Version? {
-    guard kubelet.program == .kubelet else { return nil }
-    return versionedParts.first { $0.isKubelet && $0.host == kubelet.host }?.version
-  }
-}

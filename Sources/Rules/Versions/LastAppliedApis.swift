@@ -36,7 +36,7 @@ extension Versions {
     judging: \.objects, where: concerns
   ) { object, cluster in
     let key = "kubectl.kubernetes.io/last-applied-configuration"
-    let minor = servedMinor(cluster)
+    let minor = cluster.servedMinor
     guard let node = object.metadata["annotations"][key], let text = node.string,
       let version = apiVersion(in: text), version != object.apiVersion,
       let life = APILifecycle.of(version, object.kind, on: minor), life.removed <= minor

@@ -94,31 +94,7 @@ extension Versions {
     judging: subjects
   ) { reviewed, cluster in
     guard reviewed.refusal == nil else { return reviewed.verdict }
-    return unknownFields(in: reviewed.object, minor: cluster.version?.minor) ?? reviewed.verdict
-  }
-
-  /// The failure of a file that is decoded strictly. Fields of other releases do not count, because the
-  /// reader may have another version than the cluster.
-  static func unknownFields(in file: Object, minor: Int?) -> Verdict? {
-    let isStrict: Bool =
-      switch file.kind {
-      case "KubeSchedulerConfiguration": file.apiVersion.hasSuffix("/v1")
-      case "AuthenticationConfiguration", "AuthorizationConfiguration": true
-      case "EncryptionConfiguration": minor ?? 0 >= 31
-      case "AdmissionConfiguration": minor ?? 0 >= 32
-      default: false
-      }
-    guard isStrict, minor ?? 0 <= 36,
-      let all = FieldWalk.problems(inConfiguration: file, minor: minor)
-    else { return nil }
-    let unknown = all.filter { $0.isUnknown }
-    guard let first = unknown.first else { return nil }
-    return .fails(
-      first.message, at: first.location,
-      related: unknown.dropFirst().prefix(9).map { Related($0.message, at: $0.location) },
-      fix: "Rename, move or remove the field. The component does not start with it.",
-      leading: ["input/known-configuration-fields"]
-    ).covering(places: unknown.map { $0.location })
+    return reviewed.object.unknownFields(minor: cluster.version?.minor) ?? reviewed.verdict
   }
 
   private static func subjects(_ cluster: Cluster) -> [ReviewedObject] {
@@ -155,8 +131,8 @@ extension Versions {
       server.readsLock =
         document.kind != "KubeSchedulerConfiguration" || readsLock(of: document, in: cluster)
       guard let refusals = document.configurationRefusals(by: server) else { return [] }
-      if refusals.isEmpty { return [ReviewedObject(object: document, refusal: nil)] }
-      return refusals.prefix(10).map { ReviewedObject(object: document, refusal: $0) }
+      if refusals.isEmpty { return [ReviewedObject(file: document, refusal: nil)] }
+      return refusals.prefix(10).map { ReviewedObject(file: document, refusal: $0) }
     }
   }
 }

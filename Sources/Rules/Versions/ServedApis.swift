@@ -68,7 +68,7 @@ extension Versions {
       """,
     judging: \.objects, where: Object.isOfKubernetes
   ) { object, cluster in
-    let minor = servedMinor(cluster)
+    let minor = cluster.servedMinor
     guard let life = APILifecycle.of(object.apiVersion, object.kind, on: minor),
       life.removed <= minor
     else { return .passes }
@@ -99,7 +99,7 @@ extension Versions {
   /// Whether it comes straight from `helm template`, and is of a kind for which charts ask
   /// `.Capabilities.APIVersions`. A rendered file may be applied as it is.
   private static func mayBeFallback(_ object: Object) -> Bool {
-    Pods.isFromHelm(object) && ["PodDisruptionBudget", "APIService"].contains(object.kind)
+    object.isFromHelm && ["PodDisruptionBudget", "APIService"].contains(object.kind)
   }
 
   /// Whether another file has the same object in a version that is served.
@@ -114,21 +114,5 @@ extension Versions {
       let life = APILifecycle.of(other.apiVersion, other.kind, on: minor)
       return life.map { $0.removed > minor } ?? true
     }
-  }
-
-  /// The minor version of the cluster; if unknown, the oldest one that is supported today.
-  static func servedMinor(_ cluster: Cluster) -> Int {
-    if let version = cluster.version { return version.minor }
-    let supported = Releases.kubernetes.all.first { release in
-      release.endOfLife.map { cluster.now <= $0 } ?? false
-    }
-    return supported?.version.minor ?? Releases.kubernetes.newest?.minor ?? 0
-  }
-}
-
-extension Object {
-  /// Whether it belongs to an API group of Kubernetes itself.
-  static func isOfKubernetes(_ object: Object, in _: Cluster) -> Bool {
-    !object.group.contains(".") || object.group.hasSuffix(".k8s.io")
   }
 }

@@ -52,7 +52,7 @@ extension Versions {
     judging: \.objectFields
   ) { fields, cluster in
     let running = cluster.version.map { "; this cluster runs \($0.release)" } ?? ""
-    return Input.verdict(on: fields, adding: running) { problem in
+    return fields.verdict(adding: running) { problem in
       switch problem.kind {
       case .since, .until: true
       default: false

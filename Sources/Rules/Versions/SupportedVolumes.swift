@@ -45,11 +45,11 @@ extension Versions {
       """,
     judging: \.volumeHolders
   ) { object, cluster in
-    let minor = servedMinor(cluster)
+    let minor = cluster.servedMinor
     if object.kind == "StorageClass" {
       let provisioner = object.node["provisioner"]
       guard let text = provisioner?.text, text.hasPrefix("kubernetes.io/"),
-        let end = ends[String(text.dropFirst(14))], end <= minor
+        let end = Cluster.volumeEnds[String(text.dropFirst(14))], end <= minor
       else { return .passes }
       return .fails(
         "uses the provisioner \(text), which was removed in Kubernetes 1.\(end)",
@@ -64,7 +64,7 @@ extension Versions {
     var faults = Faults()
     for source in sources {
       for entry in source.entries where !entry.value.isNull {
-        guard let end = ends[entry.key], end <= minor else { continue }
+        guard let end = Cluster.volumeEnds[entry.key], end <= minor else { continue }
         faults.add(
           Verdict.fails(
             "uses a volume of type \(entry.key), which was removed in Kubernetes 1.\(end)",
@@ -76,22 +76,6 @@ extension Versions {
     }
     return faults.verdict ?? .passes
   }
-
-  /// Whether the Kubernetes version of the cluster no longer has the volume type.
-  static func isGone(volume kind: String, in cluster: Cluster) -> Bool {
-    ends[kind].map { $0 <= servedMinor(cluster) } ?? false
-  }
-
-  /// The minor versions that removed the volume plugins without CSI migration.
-  ///
-  /// kubernetes/website `concepts/storage/persistent-volumes.md` (photonPersistentDisk) and
-  /// `volumes.md` (glusterfs, cephfs, rbd); the changelogs of 1.22 (scaleIO) and 1.25 (flocker,
-  /// quobyte, storageos); `pkg/features/kube_features.go` of 1.36, which locks GitRepoVolumeDriver
-  /// to off.
-  private static let ends: [String: Int] = [
-    "photonPersistentDisk": 15, "scaleIO": 22, "scaleio": 22, "flocker": 25, "quobyte": 25,
-    "storageos": 25, "glusterfs": 26, "cephfs": 31, "rbd": 31, "gitRepo": 36,
-  ]
 }
 
 extension Cluster {

@@ -1,8 +1,10 @@
+@_exported public import RuleSupport
+
 /// All versions are supported, and components will start after the next upgrade.
-enum Versions: Area {
-  static let id = "versions"
-  static let title = "Versions"
-  static let rules: [Rule] = [
+public enum Versions: Area {
+  public static let id = "versions"
+  public static let title = "Versions"
+  public static let rules: [Rule] = [
     supported, skew, servedApis, nextApis, servedFields, currentCustomApis, storedVersions,
     currentConfigurations, supportedVolumes, effectiveAnnotations, knownFlags, knownFeatureGates,
     knownAdmissionPlugins,

@@ -95,7 +95,7 @@ extension Workloads {
         faults.add(doubt: .notAssessed(missing: .finalValues))
         continue
       }
-      let name = Quotas.written(resource)
+      let name = resource.asResourceName
       let have = bare.count == 1 ? "has" : "have"
       let failure = Verdict.fails(
         "scales on \(name) utilization, but \(bare.named) \(have) no \(name) request",
@@ -105,7 +105,7 @@ extension Workloads {
       ).mitigated(
         by: cluster.inputs.isAutopilot
           ? "GKE Autopilot sets a default request"
-          : Quotas.setByAutoscaler(workload, cluster, resource: resource))
+          : cluster.setByAutoscaler(workload, resource: resource))
       for container in bare {
         faults.add(failure, as: resource, cause: "\(resource) \(container.name)")
       }

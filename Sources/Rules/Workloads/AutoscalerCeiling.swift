@@ -37,7 +37,7 @@ extension Workloads {
       """,
     judging: \.placement.podGroups, where: concerns
   ) { group, cluster in
-    if let unknown = unknownNodes(cluster) { return unknown }
+    if let unknown = cluster.unknownNodes { return unknown }
     let rooms = cluster.placement.current.rooms(for: group)
     if rooms.isEmpty { return .notApplicable }
     guard let most = group.most, rooms[nil] == nil else {

@@ -97,7 +97,7 @@ extension Workloads {
   ) { autoscaler, cluster in
     let limits = ["minReplicas", "maxReplicas", "minReplicaCount", "maxReplicaCount"]
     let ones = limits.compactMap { autoscaler.spec[$0] }.filter { $0.int == 1 }
-    if ones.contains(where: isMeantToBeAlone) { return .notApplicable }
+    if ones.contains(where: \.forbidsMorePods) { return .notApplicable }
     if cluster.target(of: autoscaler)?.boundsOfPrimary["minReplicas"]?.int ?? 0 > 1 {
       return .passes
     }

@@ -176,7 +176,7 @@ extension Workloads {
       // workloads/operated-quorums reports that these two need each other.
       if count == 2, database.kind == "InnoDBCluster" { return .notApplicable }
       if count > 1 { return onSeveralNodes(database, cluster) }
-      if isMeantToBeAlone(instances) { return .notApplicable }
+      if instances.forbidsMorePods { return .notApplicable }
     }
     if isMariaDB {
       return alone(database, of: "MariaDB", at: instances, fix: fixForMariaDB, cluster)

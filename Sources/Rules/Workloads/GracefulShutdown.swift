@@ -78,16 +78,10 @@ extension Workloads {
     return .passes
   }
 
-  /// The words of an exec hook, after any `sh -c`.
-  static func commandWords(of hook: Node) -> ArraySlice<Substring> {
-    let texts = hook["exec"]["command"].items.compactMap(\.text)
-    return texts.flatMap { $0.pieces(atAnyOf: " ;\n") }.drop { $0 == "-c" || $0.hasSuffix("sh") }
-  }
-
   /// How many seconds a hook sleeps, before it does anything else.
   private static func pause(of hook: Node) -> Int? {
     if let seconds = hook["sleep"]["seconds"]?.int { return seconds }
-    let words = commandWords(of: hook)
+    let words = hook.wordsOfHook
     guard words.first?.lastPiece("/") == "sleep", let time = words.dropFirst().first,
       words.dropFirst(2).first != "&"
     else { return nil }

@@ -42,13 +42,3 @@ struct Brokers {
     location = (pools.first ?? kafka).location
   }
 }
-
-extension Cluster {
-  /// The KafkaNodePools of a Kafka that have a role.
-  func nodePools(of kafka: Object, as role: String) -> [Object] {
-    placement.objects("KafkaNodePool", beside: kafka).filter {
-      $0.labels["strimzi.io/cluster"] == kafka.name
-        && $0.spec["roles"].items.contains { $0.text == role }
-    }
-  }
-}

@@ -79,7 +79,7 @@ extension Workloads {
   ) { group, cluster in
     let placement = cluster.placement.current
     if !placement.nodes(for: group).isEmpty { return .passes }
-    if let unknown = unknownNodes(cluster) { return missingPool(of: group, in: cluster) ?? unknown }
+    if let unknown = cluster.unknownNodes { return missingPool(of: group, in: cluster) ?? unknown }
     let wanted = placement.wantedNodes(for: group)
     if let first = wanted.first {
       let selection = group.selection

@@ -71,7 +71,7 @@ extension Workloads {
   private static func concerns(_ workload: Workload, in cluster: Cluster) -> Bool {
     cluster.keepsSeveral(workload) && cluster.traffic.isServed(workload)
       && workload.spec["volumeClaimTemplates"].items.isEmpty
-      && !workload.template.volumes.contains(where: holdsData)
+      && !workload.template.volumes.contains(where: \.holdsData)
   }
 
   private static func subjects(_ cluster: Cluster) -> [Workload] {

@@ -102,7 +102,7 @@ extension Workloads {
     if quorum.sizes.isEmpty, quorum.usual == nil { return .notApplicable }
     guard let count = quorum.count else { return .notAssessed(missing: .finalValues) }
     if count >= 3 { return .passes }
-    if count == 0 || quorum.sizes.contains(where: isMeantToBeAlone) { return .notApplicable }
+    if count == 0 || quorum.sizes.contains(where: \.forbidsMorePods) { return .notApplicable }
     return .fails(
       "has only \(counted(count, quorum.member))\(quorum.sizes.isEmpty ? " (replicas is not set)" : "")",
       at: quorum.sizes.first?.location, fix: quorum.fix

@@ -65,7 +65,7 @@ extension Workloads {
     for node in sizes {
       guard let size = Quantity(node), size > .zero, size.thousandths < 1_024_000 else { continue }
       return .fails(
-        "has a size limit of \(node?.text ?? ""), which is \(Quotas.bytes(size))",
+        "has a size limit of \(node?.text ?? ""), which is \(size.asTinySize)",
         at: node?.location)
     }
     return .passes

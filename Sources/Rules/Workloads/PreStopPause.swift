@@ -90,7 +90,7 @@ extension Workloads {
       """,
     judging: \.balancedWorkloads
   ) { balanced, cluster in
-    if pauses(balanced.workload) { return .passes }
+    if balanced.workload.pauses { return .passes }
     let hasHook = balanced.workload.template.running.contains {
       $0.node["lifecycle"]["preStop"].given != nil
     }
@@ -107,20 +107,11 @@ extension Workloads {
     let target =
       workload.template.running.count == 1
       ? "the container" : "every container that handles or proxies requests"
-    return Fix("Add \(pause(in: cluster)) to \(target).").adding(
+    return Fix("Add \(cluster.advisedPause) to \(target).").adding(
       seconds < 30
         ? "Raise terminationGracePeriodSeconds to at least 30."
         : "If the application needs its whole grace period to stop, add 10 to terminationGracePeriodSeconds."
     )
-  }
-
-  /// The feature gate PodLifecycleSleepAction is on by default since 1.30.
-  private static func pause(in cluster: Cluster) -> String {
-    let action = "lifecycle.preStop.sleep with seconds: 10"
-    guard let minor = cluster.version?.minor else {
-      return action + " (an exec hook before Kubernetes 1.30)"
-    }
-    return minor < 30 ? "a lifecycle.preStop.exec hook that runs sleep 10" : action
   }
 
   /// cloud.google.com/knowledge, "502 503 errors on external HTTP(s) Load Balancer".
@@ -129,49 +120,6 @@ extension Workloads {
     70, and add lifecycle.preStop.sleep with seconds: 40 to every container that handles requests. \
     Before Kubernetes 1.30, or if there is a hook already, start an exec hook with sleep 40.
     """
-
-  /// What a fix that adds a second pod has to add, so that this rule passes afterwards.
-  static func pauseForSecondPod(of workload: Workload, in cluster: Cluster) -> String? {
-    if pauses(workload) || cluster.outsideSource(of: workload) == nil { return nil }
-    // The API server rejects a sleep that is longer than the grace period.
-    let isShort = workload.template.spec["terminationGracePeriodSeconds"]?.int ?? 30 < 20
-    return
-      "Also add \(pause(in: cluster))"
-      + (isShort ? ", and set terminationGracePeriodSeconds to at least 30." : ".")
-  }
-
-  private static func pauses(_ workload: Workload) -> Bool {
-    let main = workload.mainContainer
-    return workload.template.running.contains { container in
-      // The hook of a helper without ports does not delay the SIGTERM of the server.
-      let mayServe = !container.ports.isEmpty || main?.ports.isEmpty != false
-      return mayServe && container.node["lifecycle"]["preStop"].given.map(keepsListening) == true
-        || (container.arguments + container.environment.compactMap { $0["name"] }).contains {
-          delays($0.text ?? "")
-        }
-    }
-  }
-
-  /// nginx closes its ports as soon as it is told to quit.
-  private static func keepsListening(_ hook: Node) -> Bool {
-    let words = commandWords(of: hook).map { $0.lastPiece("/") }
-    return hook["sleep"]["seconds"]?.int != 0 && words != ["sleep", "0"]
-      && !words.starts(with: ["nginx", "-s", "quit"])
-      && !words.starts(with: ["nginx", "-s", "stop"])
-  }
-
-  /// Whether an option or variable sets how long a program serves after SIGTERM.
-  private static func delays(_ text: String) -> Bool {
-    let name = text.lowercased().pieces(atAnyOf: "-_").joined()
-    if ["=0", "=0s", "=false", "days", "hours"].contains(where: name.hasSuffix) { return false }
-    // A log drain is where logs are sent.
-    if name.holds("drain"), !name.holds("log"), !name.holds("url") { return true }
-    return [
-      "shutdowndelay", "delayshutdown", "preshutdown", "lameduck", "graceperiod",
-      "requestacceptgracetimeout",
-    ]
-    .contains { name.contains($0) }
-  }
 }
 
 /// A workload with several pods that gets requests from outside the cluster.
@@ -184,26 +132,6 @@ struct BalancedWorkload: ObjectSubject {
 }
 
 extension Cluster {
-  /// The Ingress, route or Service that brings the workload requests from outside the cluster.
-  fileprivate func outsideSource(of workload: Workload) -> Object? {
-    let routes = traffic.routesByService
-    for service in services(of: workload) {
-      // A load balancer of Google Cloud sends to the pods of such a Service directly.
-      if service.type == "LoadBalancer"
-        || service.object.annotations["cloud.google.com/neg"]?.holds("exposed_ports") == true
-      {
-        return service.object
-      }
-      if let route = routes[ObjectIdentifier(service.object)]?.last { return route }
-      // The AWS Load Balancer Controller registers the pods at a load balancer that exists already.
-      let binding = placement.objects("TargetGroupBinding", beside: service.object).first {
-        $0.spec["serviceRef"]["name"]?.text == service.name
-      }
-      if let binding { return binding }
-    }
-    return nil
-  }
-
   fileprivate var balancedWorkloads: [BalancedWorkload] {
     longRunningWorkloads.compactMap { workload in
       guard workload.isReplicated, keepsSeveral(workload), NodeAgent.of(workload) == nil else {

@@ -47,7 +47,7 @@ extension Workloads {
     if commands.allSatisfy(\.isEmpty) { return .notApplicable }
     for words in commands where !words.contains(where: { $0.text?.holds("pg_isready") == true }) {
       for word in words {
-        for name in Objects.references(in: Array((word.text ?? "").utf8)) {
+        for name in (word.text ?? "").variableReferences {
           let variable = subject.container.environment.last { $0["name"]?.text == name }
           guard variable["valueFrom"].given != nil else { continue }
           return .fails(

@@ -135,20 +135,6 @@ extension Workloads {
     """
 }
 
-extension ChartRelease {
-  /// `vault.mode` in `templates/_helpers.tpl` of hashicorp/vault-helm.
-  var installsVaultServer: Bool {
-    let part = values["server"]
-    let isExternal = [global, values["injector"]].contains {
-      $0["externalVaultAddr"].node.given != nil
-    }
-    let isOff =
-      part["enabled"].text == "false" || part.isOff
-      || global.isOff && part["enabled"].text != "true"
-    return !isOff && !isExternal
-  }
-}
-
 /// A container, or a release of Vault's chart.
 private struct StartedServer: Subject {
   let title: String

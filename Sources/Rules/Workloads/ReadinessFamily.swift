@@ -27,14 +27,10 @@ extension Workloads {
       """
   }
 
-  /// Server-side apply keeps the default rollingUpdate, which the API server rejects beside Recreate.
-  static let patchForRecreate: String =
-    "With Flux or server-side apply, first set type: Recreate and rollingUpdate: null with kubectl patch."
-
   static let fixForVolumes: Fix = """
     Set strategy: {type: Recreate}, then add a readinessProbe that fails while the container \
     cannot serve requests. With Recreate, the pod is down during each update; without it, updates \
-    can hang on the volume. \(patchForRecreate) See also workloads/shared-data.
+    can hang on the volume. \(Fix.patchForRecreate) See also workloads/shared-data.
     """
 
   /// Pods that find each other through a headless Service would wait for each other to be ready.

@@ -305,7 +305,7 @@ extension Workloads {
       cluster.strategy(of: workload)?.extraPods(for: 1) == 1
     else { return false }
     return workload.template.volumes.contains { volume in
-      if isDisk(volume) { return true }
+      if volume.isDisk { return true }
       guard let name = volume["persistentVolumeClaim"]["claimName"]?.text else { return false }
       guard let claim = cluster.referenced("PersistentVolumeClaim", name, from: workload.object)
       else { return workload.keepsData }

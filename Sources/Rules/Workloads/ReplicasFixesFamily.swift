@@ -35,7 +35,7 @@ extension Workloads {
   ) -> Fix? {
     if case .lasting(let fix) = obstacle { return fix }
     let steps: [String?] = [
-      probeForSecondPod(of: workload, in: cluster), pauseForSecondPod(of: workload, in: cluster),
+      probeForSecondPod(of: workload, in: cluster), cluster.pauseForSecondPod(of: workload),
       portForSecondPod(of: workload),
     ]
     let needed: [String] = steps.compactMap { $0 }
@@ -72,12 +72,9 @@ extension Workloads {
     return "Add a readinessProbe."
   }
 
-  static let budgetForSecondPod =
-    "Add a PodDisruptionBudget with maxUnavailable: 1 and unhealthyPodEvictionPolicy: AlwaysAllow."
-
   /// The API server evicts no pod that two PodDisruptionBudgets select, so `hasBudget` asks for no other.
   static func fixForStateless(hasBudget: Bool, _ podChanges: String? = nil) -> Fix {
-    let budget = hasBudget ? "It already has a PodDisruptionBudget." : budgetForSecondPod
+    let budget = hasBudget ? "It already has a PodDisruptionBudget." : Fix.budgetForSecondPod
     return Fix(
       "If it is stateless and runs no scheduled tasks, set replicas (or minReplicas) to 2 or more, and spread the pods over nodes."
     ).adding(budget).adding(podChanges).adding(

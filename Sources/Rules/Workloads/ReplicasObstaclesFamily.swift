@@ -43,8 +43,7 @@ extension Workloads {
       return .removable(
         "Each Varnish pod has its own cache, so send purges to every pod. Set replicas: 2.")
     }
-    if workload.program?.isCache == true, evictsAnyKey(workload, cluster) || keepsNothing(workload)
-    {
+    if workload.program?.isCache == true, cluster.evictsAnyKey(workload) || keepsNothing(workload) {
       return .lasting(
         """
         Do not just raise replicas: each pod would have its own keys. If its clients keep working \
@@ -116,7 +115,7 @@ extension Workloads {
         """)
     }
     if workload.leaderElectionFlag == true { return .removable(fixForLeaders) }
-    if workload.template.volumes.contains(where: { $0["hostPath"].given != nil && holdsData($0) }) {
+    if workload.template.volumes.contains(where: { $0["hostPath"].given != nil && $0.holdsData }) {
       return .removable(
         "The pod uses files on its node. First check that every node has them, or move them to the image or a shared volume. If it is stateless, then set replicas: 2."
       )
@@ -146,7 +145,7 @@ extension Workloads {
   private static func keepsNothing(_ workload: Workload) -> Bool {
     let words = workload.template.running.flatMap(\.arguments).compactMap(\.text).joined()
     return workload.runs(["redis", "valkey"]) && !workload.carriesDatabase
-      && !workload.hasPersistentVolumes && !workload.template.volumes.contains(where: holdsData)
+      && !workload.hasPersistentVolumes && !workload.template.volumes.contains(where: \.holdsData)
       && !words.holds("appendonly") && !words.holds("noeviction")
   }
 

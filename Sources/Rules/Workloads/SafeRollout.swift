@@ -128,7 +128,7 @@ extension Workloads {
     let hasHostPort = workload.template.running.contains(where: \.hasHostPort)
     if surge == "0" || surge == "0%" || hasHostPort { return false }
     if workload.template.spec["hostNetwork"]?.bool == true { return false }
-    return !workload.template.volumes.contains(where: holdsData)
+    return !workload.template.volumes.contains(where: \.holdsData)
       && mustBeReplicated(workload, cluster)
   }
 

@@ -127,7 +127,7 @@ extension Workloads {
       """,
     judging: \.placement.podGroups, where: concerns
   ) { group, cluster in
-    if let unknown = unknownNodes(cluster) { return unknown }
+    if let unknown = cluster.unknownNodes { return unknown }
     guard let least = group.least else { return .notApplicable }
     let placement = cluster.placement.current
     // workloads/matching-nodes reports pods that no node matches.

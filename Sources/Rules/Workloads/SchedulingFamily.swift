@@ -2,20 +2,6 @@ import Inventory
 import Kubernetes
 import Text
 
-extension Workloads {
-  /// Why the inputs do not show on which nodes pods can run; nil when they do.
-  static func unknownNodes(_ cluster: Cluster) -> Verdict? {
-    if cluster.placement.addsNodes {
-      return .notAssessed(missing: .other("the nodes that the autoscaler can add"))
-    }
-    let isPart = !cluster.isWhole && cluster.nodes.allSatisfy(\.isControlPlane)
-    if isPart || !cluster.placement.knowsItsNodes {
-      return .notAssessed(missing: .nodes)
-    }
-    return nil
-  }
-}
-
 extension SpreadLimit {
   /// The term or constraint in a few words.
   var demand: String {

@@ -103,7 +103,7 @@ extension Workloads {
     case nil: return .notAssessed(missing: .objects("PersistentVolumeClaim"))
     case false?: return .passes
     case true?:
-      let volume = workload.template.volumes.first { holdsOwnData($0, of: workload) }
+      let volume = workload.template.volumes.first { workload.holdsOwnData($0) }
       let outage = workload.stopsFirst ? "during each update" : "during each drain"
       let cause = workload.neverOverlaps ? "its volume and the Recreate strategy" : "its volume"
       return .fails(
@@ -122,7 +122,7 @@ extension Workloads {
     return workload.isReplicated && cluster.declaredReplicas(of: workload) == 1
       && (!workload.keepsData || workload.carriesDatabase)
       && workload.spec["volumeClaimTemplates"].items.isEmpty
-      && workload.template.volumes.contains { holdsOwnData($0, of: workload) }
+      && workload.template.volumes.contains { workload.holdsOwnData($0) }
       && cluster.autoscaler(ofPodsOf: workload) == nil
   }
 }

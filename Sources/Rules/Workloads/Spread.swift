@@ -173,7 +173,7 @@ extension Workloads {
       terms.allSatisfy({ $0["topologyKey"]?.text == "topology.kubernetes.io/zone" }),
       showsAtMostOneZone(cluster)
     {
-      if let unknown = unknownNodes(cluster) { return unknown }
+      if let unknown = cluster.unknownNodes { return unknown }
       if let zone = cluster.nodes.first?.zone {
         return .fails("is spread only across zones, but all nodes are in \(zone)", at: key.location)
       }
@@ -186,7 +186,7 @@ extension Workloads {
     if let key = terms.first?["topologyKey"],
       terms.allSatisfy({ $0["topologyKey"]?.text == "topology.kubernetes.io/region" })
     {
-      if unknownNodes(cluster) != nil { return .notAssessed(missing: .nodes) }
+      if cluster.unknownNodes != nil { return .notAssessed(missing: .nodes) }
       if Set(cluster.nodes.map { $0.labels["topology.kubernetes.io/region"] }).count <= 1 {
         return .fails("is spread only across regions, but all nodes share one", at: key.location)
       }
@@ -277,7 +277,7 @@ extension Workloads {
   private static func showsAtMostOneZone(_ cluster: Cluster) -> Bool {
     if cluster.placement.showsAutoscaler { return false }
     let hasNodes = cluster.isWhole && !cluster.nodes.isEmpty
-    guard hasNodes || unknownNodes(cluster) == nil else { return false }
+    guard hasNodes || cluster.unknownNodes == nil else { return false }
     return Set(cluster.nodes.map(\.zone)).count <= 1
   }
 
@@ -297,14 +297,6 @@ extension PodTemplate {
     let preferred = anti["preferredDuringSchedulingIgnoredDuringExecution"].items
       .compactMap { $0["podAffinityTerm"] }
     return required + preferred + spec["topologySpreadConstraints"].items
-  }
-
-  /// Whether the pods must all run on one node.
-  var sharesOneNode: Bool { onlyNode != nil || !tiesToPods.isEmpty }
-
-  fileprivate var tiesToPods: [Node] {
-    spec["affinity"]["podAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"].items
-      .filter { $0["topologyKey"]?.text == "kubernetes.io/hostname" }
   }
 
   /// Whether two of the pods can never run on one node, because both use the same host port.

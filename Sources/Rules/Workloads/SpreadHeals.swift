@@ -104,7 +104,7 @@ extension Workloads {
       """,
     judging: \.placement.podGroups, where: concerns
   ) { group, cluster in
-    if let unknown = unknownNodes(cluster) { return unknown }
+    if let unknown = cluster.unknownNodes { return unknown }
     guard let replicas = group.least else { return .notApplicable }
     for limit in group.spreadLimits(cluster.placement.current) {
       guard let most = limit.mostInFailure, replicas > most else { continue }

@@ -1,8 +1,10 @@
+@_exported public import RuleSupport
+
 /// Workloads stay available during rollouts, crashes and node failures.
-enum Workloads: Area {
-  static let id = "workloads"
-  static let title = "Workload HA"
-  static let rules: [Rule] = [
+public enum Workloads: Area {
+  public static let id = "workloads"
+  public static let title = "Workload HA"
+  public static let rules: [Rule] = [
     databaseInstances, replicas, standbyReplicas, spareStandbys, productionMode, sharedData,
     onDemandFallback, spread,
     evenSpread,

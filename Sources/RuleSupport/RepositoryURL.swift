@@ -1,36 +1,36 @@
 import Kubernetes
 import Text
-import YAML
+public import YAML
 
 /// The address of a Git or Helm repository, or of a registry, in an object of Flux or Argo CD.
-struct RepositoryURL {
+public struct RepositoryURL {
   private let node: Node?
   private let text: String
   /// The scheme with its colon, the host, and the names in the path.
   private let parts: [Substring]
 
-  init(_ node: Node?) {
+  public init(_ node: Node?) {
     self.node = node
     text = node?.text ?? ""
     parts = text.pieces("/")
   }
 
-  var isHTTPS: Bool { text.hasPrefix("https://") }
+  public var isHTTPS: Bool { text.hasPrefix("https://") }
 
   /// Whether it is plainly that of a Git repository. Longer paths on GitHub lead to files.
-  var isOfGit: Bool {
+  public var isOfGit: Bool {
     text.hasPrefix("git@")
       || isHTTPS && (text.hasSuffix(".git") || parts.count == 4 && parts[1] == "github.com")
   }
 
   /// Whether it is plainly that of a Helm repository.
-  var isOfHelm: Bool {
+  public var isOfHelm: Bool {
     isHTTPS && !isOfGit && parts.count > 1
       && (parts[1].hasSuffix(".github.io") || parts[1].hasPrefix("charts."))
   }
 
   /// The failure if it has more than the address of a repository.
-  var wrongForm: Verdict? {
+  public var wrongForm: Verdict? {
     guard parts.count > 2, let last = parts.last else { return nil }
     // An IPv6 address has colons in its brackets.
     let end = parts[1].hasSuffix("]") ? "" : parts[1].lastPiece("@").lastPiece("]")
@@ -53,16 +53,5 @@ struct RepositoryURL {
       return nil
     }
     return .fails(mistake.0, at: node?.location, fix: mistake.1)
-  }
-}
-
-extension Node? {
-  /// Whether it has a value other than Go's zero value, whatever a template fills in.
-  var isSurelySet: Bool {
-    guard let node = given else { return false }
-    return node.descendants(limit: 200).contains { _, inner in
-      guard !inner.isNull, let text = inner.text else { return false }
-      return text != "" && text != "false" && !(text.hasPrefix("{{") && text.hasSuffix("}}"))
-    }
   }
 }

@@ -1,8 +1,8 @@
-import Inventory
+public import Inventory
 
-extension HA {
+extension Installer {
   /// How to add control-plane hosts with their etcd members, for each installer.
-  static let growth: [Installer: String] = [
+  public static let growth: [Installer: String] = [
     .kops: """
     Create two more control-plane instance groups in other zones, and add them to \
     spec.etcdClusters[].etcdMembers of both main and events. Then run kops update cluster --yes \

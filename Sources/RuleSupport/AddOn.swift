@@ -1,31 +1,31 @@
-import Flags
-import Inventory
-import Kubernetes
+public import Flags
+public import Inventory
+public import Kubernetes
 import Text
 import YAML
 
 /// A well-known add-on whose older releases need what Kubernetes has removed.
-struct AddOn: Sendable {
-  let name: String
+public struct AddOn: Sendable {
+  public let name: String
   /// The ends of the repositories of its images; after `=`, a whole one.
-  let images: [String]
+  public let images: [String]
   /// The first release that works without what was removed.
-  let works: Version
+  public let works: Version
   /// The minor version of Kubernetes that removed it.
-  let since: Int
-  let need: String
+  public let since: Int
+  public let need: String
   /// The oldest minor version of Kubernetes for the releases from `works` on.
-  var oldest: Int?
+  public var oldest: Int?
   /// What replaced it, if it has no release that works.
-  var successor: String?
+  public var successor: String?
   /// Arguments and variables of which one must be there for it to need what was removed.
-  var uses: [String] = []
+  public var uses: [String] = []
   /// The variable with which it works all the same.
   var workaround: String?
   /// Whether it gets no more releases.
-  var isRetired: Bool { name == "ingress-nginx" }
+  public var isRetired: Bool { name == "ingress-nginx" }
 
-  static func of(_ use: WorkloadContainer) -> AddOn? {
+  public static func of(_ use: WorkloadContainer) -> AddOn? {
     guard let image = use.container.image,
       let addOn = known.first(where: { $0.images.contains { isName($0, of: image) } })
     else { return nil }
@@ -39,7 +39,7 @@ struct AddOn: Sendable {
   }
 
   /// Whether the image has the name, perhaps in a mirror: `rancher/mirrored-library-traefik`.
-  static func isName(_ name: String, of image: ImageReference) -> Bool {
+  public static func isName(_ name: String, of image: ImageReference) -> Bool {
     if name.hasPrefix("=") { return image.repository == name.dropFirst() }
     let repository = image.repository
     for known in [repository, image.upstream] where known.hasSuffix(name) {
@@ -50,7 +50,7 @@ struct AddOn: Sendable {
   }
 
   /// The release that the tag tells (`v0.34.1`, `nginx-0.47.0-rancher1`), else that of the label.
-  func release(of use: WorkloadContainer) -> Version? {
+  public func release(of use: WorkloadContainer) -> Version? {
     if successor != nil { return Version(major: 0, minor: 0) }
     if let tag = use.container.image?.tag {
       return Version(tag) ?? Version(tag.drop { !$0.isNumber })

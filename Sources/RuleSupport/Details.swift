@@ -1,11 +1,11 @@
-import Inventory
-import Kubernetes
+public import Inventory
+public import Kubernetes
 import Text
 
 // The forms of `Failure.details` that several rules use.
 extension [String] {
   /// `ports[].name` and `ports[].name#2` for two such fields, wherever they are in their lists.
-  var asDetails: [String] {
+  public var asDetails: [String] {
     var counts: [String: Int] = [:]
     return map { (text: String) -> String in
       var name = ""
@@ -19,13 +19,13 @@ extension [String] {
 
 extension String {
   /// `?` for what cannot be a name or a key: people write the secret itself there by mistake.
-  var ifValidName: String {
+  public var ifValidName: String {
     allSatisfy { $0.isLetter || $0.isNumber || $0 == "-" || $0 == "_" || $0 == "." } ? self : "?"
   }
 
   /// The name of a Secret, which stays the same when kustomize generates it from other data.
   /// Names have no capital letters or underscores, and a long hexadecimal number may be a token.
-  var asSecretName: String {
+  public var asSecretName: String {
     let isNumber: Bool = utf8.count >= 16 && allSatisfy { $0.isHexDigit || $0 == "-" }
     return self != lowercased() || holds("_") || isNumber ? "?" : withoutGeneratedHash.ifValidName
   }
@@ -33,11 +33,11 @@ extension String {
 
 extension TakenCredential {
   /// Its name, without the file or component of `password of app.ini`.
-  var key: String? { name?.pieces(around: " of ").first.map { String($0) } }
+  public var key: String? { name?.pieces(around: " of ").first.map { String($0) } }
 }
 
 extension [TakenCredential] {
-  var details: [String] {
+  public var details: [String] {
     let names: [String] = map { $0.key ?? "unnamed" }
     return names.asDetails
   }
@@ -45,7 +45,7 @@ extension [TakenCredential] {
 
 extension Binding {
   /// `ServiceAccount ops robot in *` for each. A dot stands for the namespace of `owner`, or for none.
-  func details(of holders: [Binding.Subject], for owner: Object) -> [String] {
+  public func details(of holders: [Binding.Subject], for owner: Object) -> [String] {
     func word(_ namespace: String?) -> String {
       namespace == owner.namespace ? "." : namespace ?? "."
     }
@@ -60,7 +60,7 @@ extension Binding {
   }
 
   /// What it grants; `rules` is nil if the role is not in the input.
-  func details(ofRules rules: [PolicyRule]?) -> [String] {
+  public func details(ofRules rules: [PolicyRule]?) -> [String] {
     if roleName == "cluster-admin" { return ["role *", PolicyRule.everyDetail] }
     if let rules { return PolicyRule.details(of: rules) }
     let included: [String] =
@@ -71,7 +71,7 @@ extension Binding {
 
 extension Role {
   /// Who gets the role, and where.
-  func details(ofHolders bindings: [Binding]) -> [String] {
+  public func details(ofHolders bindings: [Binding]) -> [String] {
     bindings.flatMap { $0.details(of: $0.subjects, for: object) }
   }
 }
@@ -81,7 +81,7 @@ extension PolicyRule {
 
   /// `get on core secrets *`: the verb, API group, resource and name of each permission. With more than
   /// 1000, each rule is one detail, so that any change to it is new.
-  static func details(of rules: [PolicyRule]) -> [String] {
+  public static func details(of rules: [PolicyRule]) -> [String] {
     var total = 0
     for rule in rules {
       var count = 1

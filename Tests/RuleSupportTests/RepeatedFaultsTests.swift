@@ -1,7 +1,6 @@
 import Engine
+import RuleSupport
 import Testing
-
-@testable import Rules
 
 @Suite struct RepeatedFaultsTests {
   @Test func aTargetCountsOnce() {

@@ -1,8 +1,8 @@
-import Text
+public import Text
 
 /// The faults of one subject. The first of the most severe ones is reported. Each needs a waiver, and is a
 /// detail for baselines.
-struct Faults {
+public struct Faults {
   private var shown: Verdict?
   private var rankOfShown = 0
   private var parts: [Failure.Part] = []
@@ -11,12 +11,14 @@ struct Faults {
   /// By detail and cause, the rank of each failure so far.
   private var ranks: [String: Int] = [:]
 
-  var verdict: Verdict? { shown?.covering(parts).listing(details.asDetails) }
+  public init() {}
+
+  public var verdict: Verdict? { shown?.covering(parts).listing(details.asDetails) }
 
   /// A failure needs a place of its own, or `fallback`. Other verdicts count only if nothing fails.
   /// Failures with the same detail and `cause`, such as one missing target, count once. The cause is
   /// never shown.
-  mutating func add(
+  public mutating func add(
     _ verdict: Verdict, as detail: String, in container: String? = nil,
     orAt fallback: Location? = nil, cause: String? = nil
   ) {
@@ -40,10 +42,10 @@ struct Faults {
   }
 
   /// For a part that cannot be assessed.
-  mutating func add(doubt: Verdict) { add(doubt, as: "") }
+  public mutating func add(doubt: Verdict) { add(doubt, as: "") }
 
   /// Baselines only count these faults, so a container can be renamed.
-  mutating func add(
+  public mutating func add(
     _ message: String, in container: String, at place: Location, fix: Fix? = nil,
     mitigatedBy reason: String? = nil
   ) {

@@ -1,18 +1,18 @@
 import Inventory
-import Text
+public import Text
 
 /// All workloads or containers of the input as one subject, for advice on which opinions differ: said
 /// once, it informs; said for each of them, it hides what matters.
-struct Habit: Subject {
-  let title: String
-  let location: Location
+public struct Habit: Subject {
+  public let title: String
+  public let location: Location
   private let example: String
   private let lacking: Int
   /// Some of the others that lack it.
   private let others: [Location]
 
   /// The failure names the first that lacks it, and shows others.
-  func verdict(_ words: String) -> Verdict {
+  public func verdict(_ words: String) -> Verdict {
     if lacking == 0 { return .passes }
     return .fails(
       "\(words) (example: \(example))",
@@ -22,7 +22,7 @@ struct Habit: Subject {
   private static let mostOthers = 3
 
   /// None when there is nothing to judge.
-  static func of<S: Subject>(
+  public static func of<S: Subject>(
     _ subjects: [S], _ title: String, at place: (S) -> Location = { $0.location },
     lacking isLacking: (S) -> Bool
   ) -> [Habit] {

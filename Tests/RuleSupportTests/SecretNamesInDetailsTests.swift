@@ -1,6 +1,5 @@
+import RuleSupport
 import Testing
-
-@testable import Rules
 
 @Suite struct SecretNamesInDetailsTests {
   @Test(arguments: [("shop-tls", "shop-tls"), ("my_s3cret", "?"), ("9f8e7d6c5b4a3928", "?")])

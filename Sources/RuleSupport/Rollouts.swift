@@ -1,14 +1,13 @@
-import Inventory
-import Kubernetes
+public import Inventory
+public import Kubernetes
 import Text
 import YAML
 
-extension Workloads {
+extension Cluster {
   /// The verdict on a selector that misses the pods of a Rollout only by labels that kustomize has added
   /// to it; nil for any other selector (argo-rollouts.readthedocs.io, "Kustomize Integration").
-  static func missedRollout(
-    _ rollout: Workload, by selector: Labels, of object: Object, _ cluster: Cluster
-  ) -> Verdict? {
+  public func missedRollout(_ rollout: Workload, by selector: Labels, of object: Object) -> Verdict?
+  {
     guard rollout.kind == "Rollout", object.file.origins != nil, object.file === rollout.object.file
     else { return nil }
     let missed = selector.node.entries.filter { rollout.podLabels[$0.key] != $0.value.text }
@@ -20,7 +19,7 @@ extension Workloads {
       })
     else { return nil }
     // The configuration with which kustomize labels these pods too is usually loaded from a URL.
-    if cluster.hasRemoteConfigurations || cluster.hasRemoteComponents {
+    if hasRemoteConfigurations || hasRemoteComponents {
       return .notAssessed(missing: .finalValues)
     }
     let labels = missed.map(\.key).firstNames
@@ -37,13 +36,11 @@ extension Workloads {
         )
     )
   }
-}
 
-extension Cluster {
   /// Whether it is an Argo Rollout with its own pod template, which is known as the controller gets it.
   /// One without a selector may be a patch. With a configuration from a URL, kustomize may change labels
   /// and replace vars.
-  func isFinalRollout(_ object: Object) -> Bool {
+  public func isFinalRollout(_ object: Object) -> Bool {
     guard object.kind == "Rollout", let pod = object.template, object.spec["selector"].given != nil,
       object.spec["workloadRef"].given == nil
     else { return false }

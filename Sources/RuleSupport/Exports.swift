@@ -1,0 +1,2 @@
+// Every rule is written in its terms.
+@_exported public import Engine

@@ -1,0 +1,27 @@
+import Flags
+import Inventory
+public import Kubernetes
+import Text
+import YAML
+
+extension [String] {
+  /// The first few different names, and how many more there are.
+  public var firstNames: String {
+    var seen: Set<String> = []
+    return filter { seen.insert($0).inserted }.shortList(3)
+  }
+}
+
+extension Quantity {
+  /// `512 bytes`, for less than 1Mi.
+  public var asTinySize: String {
+    if thousandths < 1000 { return "less than one byte" }
+    if thousandths == 1000 { return "one byte" }
+    return thousandths < 1_024_000 ? "\(units) bytes" : "less than 1Mi"
+  }
+}
+
+extension String {
+  /// The resource as messages write it.
+  public var asResourceName: String { self == "cpu" ? "CPU" : self }
+}
