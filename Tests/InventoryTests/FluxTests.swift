@@ -1,6 +1,7 @@
 import Kubernetes
 import Testing
 import Text
+import YAML
 
 @testable import Inventory
 
@@ -169,6 +170,25 @@ import Text
     #expect(found.clusters[""]?.contains("b") == false && found.notes.undeployed.count == 2)
   }
 
+  @Test func generatedVariablesReachNestedKustomizations() {
+    let uses = ", postBuild: {substituteFrom: [{kind: ConfigMap, name: settings}]}"
+    var files = [
+      ("platform/apps.yaml", Self.flux(to: "apps", uses).1),
+      ("apps/a.yaml", Self.map("web-${NAME}")),
+    ]
+    for name in ["prod", "staging"] {
+      let list = """
+        resources: [platform.yaml]
+        configMapGenerator:
+        - {name: settings, literals: [NAME=\(name)], options: {disableNameSuffixHash: true}}
+        """
+      files.append(("clusters/\(name)/kustomization.yaml", list))
+      files.append(("clusters/\(name)/platform.yaml", Self.flux(to: "platform", uses).1))
+    }
+    let found = read(files).clusters.mapValues { $0.filter { $0.hasPrefix("web") } }
+    #expect(found == ["prod": ["web-prod"], "staging": ["web-staging"]])
+  }
+
   @Test func aFluxInstanceLeadsToTheCluster() {
     let found = read([
       (
@@ -219,6 +239,67 @@ import Text
     #expect(read(files + [("sets/apps.yaml", set)]).clusters == ["": ["a", "b", "c"]])
     #expect(cluster?.objects("ConfigMap").compactMap(\.namespace).sorted() == ["a", "b"])
     #expect(cluster?.inputs.deployment.missing.map(\.kind) == [.resourceSet])
+  }
+
+  /// The namespaces of the ConfigMaps that a ResourceSet deploys, where the lines set the namespace.
+  private func namespaces(withTemplate lines: [String]) -> [String] {
+    let set = """
+      apiVersion: fluxcd.controlplane.io/v1
+      kind: ResourceSet
+      metadata: {name: apps}
+      spec:
+        inputs: [{app: a, own: true, needs: [b]}, {app: b, own: "", needs: []}]
+        resourcesTemplate: |
+          ---
+          apiVersion: kustomize.toolkit.fluxcd.io/v1
+          kind: Kustomization
+          metadata:
+            name: << inputs.app >>
+          spec:
+            <<- if inputs.needs >>
+            dependsOn:
+            <<- range $name := inputs.needs >>
+              - name: << $name >>
+            <<- end >>
+            <<- end >>
+            path: ./apps/<< inputs.app >>
+            \(lines.joined(separator: "\n      "))
+      """
+    let files = ["a", "b", "c"].map { ("apps/\($0)/map.yaml", Self.map($0)) }
+    let cluster = clusters(files + [("sets/apps.yaml", set), Self.flux(to: "sets")])[""]
+    return (cluster?.objects("ConfigMap") ?? []).map { "\($0.namespace ?? "")/\($0.name)" }.sorted()
+  }
+
+  @Test(arguments: [
+    ("inputs.own", ["a/a", "shared/b"]), ("(index inputs \"own\")", ["a/a", "shared/b"]),
+    ("not inputs.own", ["b/b", "shared/a"]), ("hasKey inputs \"own\"", ["a/a", "b/b"]),
+    ("inputs.other", ["shared/a", "shared/b"]), ("eq inputs.app \"a\"", []), ("inputs.id", []),
+  ])
+  func theTemplateOfAResourceSetIsDecidedForEachInput(_ condition: String, _ expected: [String]) {
+    let lines = [
+      "<<- if \(condition) >>", "targetNamespace: << inputs.app >>", "<<- else >>",
+      "targetNamespace: shared", "<<- end >>",
+    ]
+    #expect(namespaces(withTemplate: lines) == expected)
+  }
+
+  @Test(arguments: [
+    "postBuild: {substitute: {'<< inputs.id >>': a}}",
+    "postBuild: {substituteFrom: [{kind: ConfigMap, name: '<< inputs.id >>'}]}",
+  ])
+  func aTemplateWithUnknownVariablesDeploysNothing(_ line: String) {
+    #expect(namespaces(withTemplate: [line]) == [])
+  }
+
+  @Test func theValueOfAnInputIsNoTemplate() {
+    let input = Stream(reading: SourceFile(path: "a", text: "{a: << inputs.b >>, b: c}"))
+    let text = ResourceSetTemplate.filled("x/<< inputs.a >>", with: input.documents.first)
+    #expect(text == "x/<< inputs.b >>")
+  }
+
+  @Test(arguments: ["<< end >>", "<< if inputs.own >>", "<< else >>", "<< if", "<< with inputs >>"])
+  func aMalformedTemplateDeploysNothing(_ line: String) {
+    #expect(namespaces(withTemplate: [line]) == [])
   }
 
   @Test func patchesChangeTheComponentsThatFluxAdds() {

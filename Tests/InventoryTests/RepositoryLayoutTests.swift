@@ -200,12 +200,13 @@ import Text
     #expect(found.clusters == ["": judged])
   }
 
-  @Test func fluxDeploysAnArtifactOfAFolder() {
+  @Test(arguments: ["OCIRepository", "'${SOURCE_KIND}'"])
+  func fluxDeploysAnArtifactOfAFolder(_ kind: String) {
     let sync = """
       apiVersion: kustomize.toolkit.fluxcd.io/v1
       kind: Kustomization
       metadata: {name: apps}
-      spec: {path: cloud/apps, sourceRef: {kind: OCIRepository, name: flux-system}}
+      spec: {path: cloud/apps, sourceRef: {kind: \(kind), name: flux-system}}
       """
     let found = read([
       ("k8s/clusters/prod/apps.yaml", sync), ("k8s/cloud/apps/a.yaml", Self.map("a")),

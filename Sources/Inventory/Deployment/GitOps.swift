@@ -36,6 +36,8 @@ final class GitOps {
     var lineage: [String] = []
     /// The paths of the files with the objects that first led to it, the nearest first.
     var owners: [String] = []
+    /// The `builtSources` of the object that deploys it.
+    var sources: [String: Object] = [:]
     var content: FluxContent?
 
     var gitOpsObjects: [GitOpsObject] {
@@ -90,7 +92,9 @@ final class GitOps {
     variables = VariableSources(found.files)
     let disk = DiskTree()
     let named = (found.named.isEmpty ? ["."] : found.named).map { disk.path(of: $0) }
-    tops = [found.repository].compactMap(\.self) + named + Self.parents(of: named)
+    // Where the repository may begin when it cannot be seen: paths in a folder of it name that too.
+    let parents: [String] = named.flatMap { TreePath.folders(above: $0).prefix(4) }
+    tops = [found.repository].compactMap(\.self) + named + parents
     guessedTop = found.repository.flatMap { FileSystem.names(in: $0).contains(".git") ? nil : $0 }
     ignores = SourceIgnore(found.files, below: tops.first ?? "/", in: tree)
     // Flux lets kustomizations read any file of the repository.
@@ -103,19 +107,6 @@ final class GitOps {
     notes.flux = FluxIndex(found.files)
     let objects = found.files.filter(GitOpsObject.mayStand).flatMap(GitOpsObject.read)
     foreignPaths = ForeignPaths(objects, sources: ignores) { !folders($0, below: tops).isEmpty }
-  }
-
-  /// Where the repository may begin when it cannot be seen: paths in a folder of it name that too.
-  private static func parents(of paths: [String]) -> [String] {
-    var parents: [String] = []
-    for path in paths {
-      var parent = path
-      for _ in 0..<4 where parent != "/" {
-        parent = TreePath.parent(parent)
-        parents.append(parent)
-      }
-    }
-    return parents
   }
 
   /// What each start leads to; nil where nothing leads to a folder among the inputs.
@@ -235,7 +226,7 @@ final class GitOps {
       (step.subject, step.destination) = (subject, object.destination(of: folder, at: path))
       if object.hasFolderPerCluster { clustersOfFolders.insert(TreePath.lastPart(folder)) }
       step.mistakes += object.refusedVariables
-      step.namespace = namespace
+      (step.namespace, step.sources) = (namespace, object.builtSources)
       step.labelsOfNamespace = object.labelsOfCreatedNamespace
       step.lineage = lineage.suffix(16) + [subject]
       if !isRead {
@@ -246,7 +237,9 @@ final class GitOps {
       } else if object.object.kind == "Kustomization" {
         step.content = FluxContent(of: step.files)
       }
-      yielded[folder, default: 0] += step.gitOpsObjects.count
+      // A template takes work even if it yields nothing.
+      let templates = step.files.count { $0.bytes.holds("resourcesTemplate:") }
+      yielded[folder, default: 0] += step.gitOpsObjects.count + templates * 200
       step.restoresObjects = object.restoresObjects
       // The templates of a chart have conditions.
       for file in step.files where file.origins == nil && !file.path.holds("templates/") {
@@ -276,7 +269,8 @@ final class GitOps {
       guard var step = steps[key], step.next.isEmpty else { continue }
       let built = VariableSources(step.files)
       for written in step.gitOpsObjects {
-        let object = variables.filled(generated(written), beside: built, after: step.owners)
+        let object = variables.filled(
+          generated(written), beside: built, after: step.owners, using: step.sources)
         needed += object.neededPaths.map { (key, $0) }
         let found = object.paths.map { folders($0, of: object) }
         let hasAny = found.contains { !$0.isEmpty }

@@ -18,6 +18,8 @@ struct GitOpsObject {
   private(set) var variableSources: [String] = []
   /// The names of the variables in those sources that are certainly meant.
   var namesInSources: [String] = []
+  /// Those of the sources that a kustomization builds, which the objects that it deploys may use too.
+  var builtSources: [String: Object] = [:]
 
   /// The same for all objects that make the same changes to what they deploy.
   var changes: [UInt8] {
@@ -28,7 +30,8 @@ struct GitOpsObject {
     let level = labelsOfCreatedNamespace?[PodSecurity.label(.enforce)] ?? ""
     let fields = names.compactMap { finish?.fields[$0] } + [finish?.namespace].compactMap(\.self)
     let variables = finish?.variables?.map { "\($0)=\($1)" }.sorted() ?? []
-    return Canonical.text(fields) + (variables + [level]).joined(separator: "\n").utf8
+    let sources = builtSources.keys.sorted().compactMap { builtSources[$0]?.node["data"] }
+    return Canonical.text(fields + sources) + (variables + [level]).joined(separator: "\n").utf8
   }
 
   /// Whether its controller builds a kustomization even where none is written.
@@ -128,7 +131,8 @@ struct GitOpsObject {
     let source = object.spec["sourceRef"]
     let depth = path.pieces("/").count { $0 != "." }
     if let sync { return sync["kind"]?.string == "OCIRepository" && depth > 0 }
-    return ["OCIRepository", "ExternalArtifact"].contains(source["kind"]?.string)
+    let kind: String = source["kind"]?.string ?? ""
+    return (["OCIRepository", "ExternalArtifact"].contains(kind) || kind.hasPrefix("${"))
       && depth > (source["name"]?.string == "flux-system" ? 0 : 1)
   }
 
@@ -162,47 +166,23 @@ struct GitOpsObject {
     }
   }
 
-  /// The Kustomizations of a ResourceSet, for each of the inputs that are written in it.
-  ///
-  /// https://fluxoperator.dev/docs/crd/resourceset/
-  private static func generated(by owner: Object) -> [GitOpsObject] {
-    let written = owner.spec["inputs"].items
-    let inputs: [[Node.Entry]] = written.isEmpty ? [[]] : written.map(\.entries)
-    return owner.spec["resources"].items.flatMap { node -> [GitOpsObject] in
-      let names = ["patches", "images", "components", "namePrefix", "nameSuffix"]
-      let changes = names.compactMap { node["spec"][$0] }
-      let values: [Node] = changes.flatMap { $0.descendants().map(\.node) }
-      guard node["kind"]?.string == "Kustomization", let version = node["apiVersion"]?.string,
-        // The annotation switches it off for some inputs.
-        node["metadata"]["annotations"]["fluxcd.controlplane.io/reconcile"] == nil,
-        !values.contains(where: { $0.string?.holds("<<") == true }),
-        let template = GitOpsObject(
-          Object(node, apiVersion: version, kind: "Kustomization", in: owner.file))
-      else { return [] }
-      return inputs.compactMap { template.filled(with: $0) }
-    }
-  }
-
-  /// With the values in the place of `<< inputs.NAME >>`; nil if its namespace stays unknown.
-  private func filled(with input: [Node.Entry]) -> GitOpsObject? {
-    func fill(_ template: String) -> String {
-      var text = template.replacing(" | quote >>", with: " >>")
-      for entry in input {
-        guard let value = entry.value.text else { continue }
-        text = text.replacing("<< inputs.\(entry.key) >>", with: value)
-      }
-      return text
-    }
+  /// With the values in the place of `<< inputs.NAME >>`; nil if its namespace or the names of its variables
+  /// stay unknown.
+  func filled(with input: Node?) -> GitOpsObject? {
+    func fill(_ text: String) -> String { ResourceSetTemplate.filled(text, with: input) }
     var copy = self
     copy.key = fill(key)
     copy.paths = paths.map(fill)
+    copy.variableSources = variableSources.map(fill)
+    if copy.variableSources.contains(where: { $0.holds("<<") }) { return nil }
     for (name, value) in finish?.variables ?? [:] {
+      if name.holds("<<") { return nil }
       // A value that is not known stays a placeholder, so that its default does not apply.
       copy.finish?.variables?[name] = fill(value).holds("<<") ? "${\(name)}" : fill(value)
     }
     if let namespace = finish?.namespace?.string, namespace.holds("<<") {
       let name = fill(namespace)
-      guard let entry = input.first(where: { $0.value.text == name }) else { return nil }
+      guard let entry = input.entries.first(where: { $0.value.text == name }) else { return nil }
       copy.finish?.namespace = entry.value
     }
     return copy

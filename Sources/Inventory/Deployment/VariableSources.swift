@@ -24,17 +24,26 @@ struct VariableSources {
   ///
   /// Each cluster of a repository may have a source of the same name. The one that is built together
   /// with the object counts, or else the nearest: to the object, then to the files of its `owners`.
-  func filled(_ object: GitOpsObject, beside built: VariableSources, after owners: [String])
-    -> GitOpsObject
-  {
+  /// A built source that the object above this one has `used` comes before the nearest.
+  func filled(
+    _ object: GitOpsObject, beside built: VariableSources, after owners: [String],
+    using used: [String: Object]
+  ) -> GitOpsObject {
     guard var finish = object.finish, !object.variableSources.isEmpty else { return object }
     var variables: [String: String] = [:]
     var filled = object
     let paths = [object.object.file.path] + owners
     for name in object.variableSources {
       let certain = built.nearest(name, to: object.object, paths)
-      guard let source = certain ?? nearest(name, to: object.object, paths) ?? guess(name, paths)
+      var inherited = used[name]
+      if ![nil, object.object.namespace].contains(inherited?.namespace) { inherited = nil }
+      guard
+        let source = certain ?? inherited ?? nearest(name, to: object.object, paths)
+          ?? guess(name, paths)
       else { continue }
+      if source.kind == "ConfigMap", source.file.origins != nil {
+        filled.builtSources[name] = source
+      }
       for entry in source.node["data"].entries + source.node["stringData"].entries {
         if certain != nil { filled.namesInSources.append(entry.key) }
         let isKnown = source.kind == "ConfigMap" && entry.value.text?.hasPrefix("ENC[") != true
