@@ -1,6 +1,7 @@
 import Engine
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 /// Decides which findings are one level less severe than their rule, and why.
@@ -48,6 +49,13 @@ struct Mitigations {
       judgement.parts.allSatisfy({ cluster.inputs.terraformDefaults.contain($0.location) })
     {
       return "it is only the default of a variable"
+    }
+    // Patches add what is missing and replace values, but keep versions, images and misspelled fields.
+    if rule.urgency.isBroken, !["versions", "images"].contains(rule.area),
+      !rule.id.hasPrefix("input/known-"),
+      judgement.object.map(cluster.inputs.deployment.mayLackChanges) == true
+    {
+      return "a missing file of its kustomization may change it"
     }
     guard let workload = judgement.object.flatMap(Workload.init) else { return failure.mitigation }
     if rule.traits.contains(.runningPods), cluster.isParked(workload) {

@@ -5,6 +5,16 @@ import YAML
 
 // Which kustomizations are judged.
 extension Deployment {
+  static func isKustomization(_ file: SourceFile) -> Bool {
+    // Flux has a kind of the same name, and people keep it in files of this name.
+    // An annotation of Flux may stand in both, and so may a patch for that kind.
+    guard ManifestSigns.isKustomization(file.path) else { return false }
+    return !file.bytes.holds("kustomize.toolkit.fluxcd.io/")
+      || !Stream(reading: file).documents.contains {
+        $0["apiVersion"]?.text?.hasPrefix("kustomize.toolkit.fluxcd.io/") == true
+      }
+  }
+
   /// What a kustomization leads to. Looking at it uses no files.
   func outline(of folder: String) -> Outline? {
     tree.isLooking = true

@@ -80,16 +80,6 @@ final class Deployment {
     notes.showsOnlyExamples = found.deployment.showsOnlyExamples
   }
 
-  static func isKustomization(_ file: SourceFile) -> Bool {
-    // Flux has a kind of the same name, and people keep it in files of this name.
-    // An annotation of Flux may stand in both, and so may a patch for that kind.
-    guard ManifestSigns.isKustomization(file.path) else { return false }
-    return !file.bytes.holds("kustomize.toolkit.fluxcd.io/")
-      || !Stream(reading: file).documents.contains {
-        $0["apiVersion"]?.text?.hasPrefix("kustomize.toolkit.fluxcd.io/") == true
-      }
-  }
-
   private func clusters() -> [ClusterInputs] {
     var files: [(path: String, file: SourceFile)] = found.files.map { (tree.path(of: $0), $0) }
     if !judgesAll { files = withoutSetAside(files) }
@@ -296,6 +286,7 @@ final class Deployment {
   private func root(of folder: String, _ build: Build) -> BuiltRoot? {
     notes.add(build)
     guard let file = tree.kustomization(in: folder) else { return nil }
+    if !build.unfinished.isEmpty { notes.unfinished[file.path] = build.unfinished }
     if FleetOverlays.addsChart(to: folder, in: tree) {
       notes.ineffective.removeAll { $0.place.path == file.path }
     }

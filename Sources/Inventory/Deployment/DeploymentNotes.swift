@@ -128,6 +128,9 @@ public struct DeploymentNotes: Sendable {
   /// Keys and tokens in committed Secrets that nothing deploys. Of several clusters, one has them.
   public var straySecrets: [Note] = []
   public var missing: [Missing] = []
+  /// The objects that lack a patch, by the path of their kustomization. Only those that people apply are
+  /// here: people may have files that are not committed, and a controller does not.
+  var unfinished: [String: Set<Build.Source>] = [:]
   /// The paths of the files whose objects Flux or Argo CD creates again when they are deleted.
   var restoredFiles: Set<String> = []
   /// By the path of a file that is deployed as it is, the GitOps objects that take it.

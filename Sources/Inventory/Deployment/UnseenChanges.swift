@@ -1,3 +1,5 @@
+public import Kubernetes
+import Kustomize
 import Text
 public import YAML
 
@@ -6,6 +8,13 @@ extension DeploymentNotes {
   /// Whether a kustomization, patch or Application has the kind and the name of such an object.
   public func mayPatch(_ kind: StaticString, _ name: StaticString) -> Bool {
     possiblePatches.contains { $0.bytes.holds(name) && $0.bytes.holds(kind) }
+  }
+
+  /// Whether the object was built without a patch or a replacement, because a file is missing.
+  public func mayLackChanges(_ object: Object) -> Bool {
+    guard let sources = unfinished[object.file.path] else { return false }
+    let place = object.metadata["name"]?.location ?? object.location
+    return sources.contains(Build.Source(kind: object.kind, path: place.path))
   }
 
   /// The counts that kustomizations give such a Deployment in `replicas`; nil if a patch may set the number

@@ -19,6 +19,16 @@ public struct Build: Sendable {
   public let mistakes: [BuildError]
   /// Whether no mistake has cost it a file or folder of objects.
   public let hasAllObjects: Bool
+  /// The objects that may lack a patch or a replacement, because a file is missing.
+  public let unfinished: Set<Source>
+
+  /// The objects of one kind that come from one file.
+  public struct Source: Sendable, Hashable {
+    let kind: String
+    let path: String
+
+    public init(kind: String, path: String) { (self.kind, self.path) = (kind, path) }
+  }
 }
 
 /// What is known of an object without reading it again.
@@ -162,7 +172,8 @@ extension Builder {
       remarks: yield.remarks
         + Build.leftovers(in: resources, mayHoldDirectives: writer.bytes.holds("$patch:"))
         + Build.unfollowed(hashed, in: resources) + Build.unfollowedHosts(in: resources),
-      mistakes: yield.mistakes, hasAllObjects: !yield.lacksObjects && !yield.resources.isEmpty)
+      mistakes: yield.mistakes, hasAllObjects: !yield.lacksObjects && !yield.resources.isEmpty,
+      unfinished: yield.unfinished)
   }
 }
 

@@ -45,7 +45,7 @@ struct Layer {
     for path in fields.texts("components") + added.components {
       try attempt(isGathering: true) { (layer) throws(BuildError) in try layer.component(path) }
     }
-    try attempt { (layer) throws(BuildError) in try layer.patch() }
+    try attemptPatch { (layer) throws(BuildError) in try layer.patch() }
     for entry in added.fields?.list("patches") ?? [] {
       isFinish = true
       defer { isFinish = false }
@@ -53,10 +53,15 @@ struct Layer {
     }
     try attempt { (layer) throws(BuildError) in try layer.rename() }
     try attempt { (layer) throws(BuildError) in try layer.label() }
-    try attempt { (layer) throws(BuildError) in try layer.patchJSON() }
+    try attemptPatch { (layer) throws(BuildError) in try layer.patchJSON() }
     try attempt { (layer) throws(BuildError) in try layer.count() }
     try attempt { (layer) throws(BuildError) in try layer.retag() }
+    let before = yield.mistakes.count
     try attempt { (layer) throws(BuildError) in try layer.replace() }
+    // The source of a replacement may be generated from a missing file.
+    if yield.mistakes.count > before, yield.mistakes.contains(where: { $0.missingFile != nil }) {
+      markUnfinished(nil)
+    }
     if builder.notesChanges { noteChanges() }
     try attempt { (layer) throws(BuildError) in try layer.plugins() }
     for variable in fields.list("vars") {
@@ -74,6 +79,27 @@ struct Layer {
       guard builder.passesOverMistakes else { throw error }
       yield.mistakes.append(error)
       if isGathering { yield.lacksObjects = true }
+    }
+  }
+
+  /// The same for patches, whose objects are unfinished if their file is missing.
+  mutating func attemptPatch(
+    of target: Selector? = nil, _ step: (inout Layer) throws(BuildError) -> Void
+  ) throws(BuildError) {
+    try attempt { (layer) throws(BuildError) in
+      do throws(BuildError) {
+        try step(&layer)
+      } catch {
+        if error.missingFile != nil { layer.markUnfinished(target) }
+        throw error
+      }
+    }
+  }
+
+  private mutating func markUnfinished(_ target: Selector?) {
+    for resource in yield.resources where target?.matches(resource) ?? true {
+      let object = BuiltObject(resource)
+      yield.unfinished.insert(Build.Source(kind: object.kind, path: object.place.path))
     }
   }
 

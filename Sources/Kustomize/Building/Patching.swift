@@ -61,7 +61,9 @@ extension Layer {
       throw BuildError("has an empty patch", at: first.place)
     }
     for entry in fields.list("patches") where paths.isEmpty {
-      try attempt { (layer) throws(BuildError) in try layer.patch(entry) }
+      let target =
+        builder.passesOverMistakes ? entry.fields("target").flatMap { try? Selector($0) } : nil
+      try attemptPatch(of: target) { (layer) throws(BuildError) in try layer.patch(entry) }
     }
   }
 

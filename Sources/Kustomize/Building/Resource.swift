@@ -141,6 +141,8 @@ struct Yield: Sendable {
   var mistakes: [BuildError] = []
   /// Whether objects are missing for that reason.
   var lacksObjects = false
+  /// The objects that may lack a change, because a file for it is missing.
+  var unfinished: Set<Build.Source> = []
 
   /// Adds what a base or file yields; objects may not repeat.
   mutating func append(_ other: Yield, at place: Location) throws(BuildError) {
@@ -155,6 +157,7 @@ struct Yield: Sendable {
     remarks += other.remarks
     mistakes += other.mistakes
     lacksObjects = lacksObjects || other.lacksObjects
+    unfinished.formUnion(other.unfinished)
     hasEmptyFiles = hasEmptyFiles || other.hasEmptyFiles
   }
 

@@ -97,7 +97,7 @@ extension DeploymentNotes {
         "\(count) that cannot be built (see \(shown(first.subject))); readable files are audited, but some changes to them may be missing"
       )
     }
-    // The Kustomizations in these templates are not followed.
+    // Not all Kustomizations in these templates are followed.
     let maker = missing.first {
       $0.kind == .gitOpsSet
         || $0.kind == .resourceSet && $0.place.file.bytes.holds("resourcesTemplate:")
