@@ -64,11 +64,17 @@ public final class Fix: Sendable, Equatable, ExpressibleByStringInterpolation {
     return Fix("\(text) \(sentence)", steps, with: installers)
   }
 
+  /// Whether it says itself when to waive the finding.
+  public var suggestsWaiver: Bool { endOfSuggestedWaiver != nil }
+
+  private var endOfSuggestedWaiver: String.Index? {
+    (text.firstRange(of: "waive the finding") ?? text.firstRange(of: "Waive the finding"))?
+      .upperBound
+  }
+
   /// The same fix, which says where to look up how to waive the finding if it suggests that.
   public func explainingWaiver(of rule: String) -> Fix {
-    let phrase =
-      text.firstRange(of: "waive the finding") ?? text.firstRange(of: "Waive the finding")
-    guard let end = phrase?.upperBound else { return self }
+    guard let end = endOfSuggestedWaiver else { return self }
     return Fix(
       "\(text[..<end]) (see kready explain \(rule))\(text[end...])", steps, with: installers)
   }

@@ -150,6 +150,81 @@ import Text
     #expect(found.first?.fix.holds("each pod needs its own node") == true)
   }
 
+  private let claim = """
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: data, namespace: shop}
+    spec: {accessModes: [ReadWriteOnce]}
+    """
+
+  @Test(arguments: [
+    ("patches: [{path: env/size.yaml}]", Severity.medium),
+    ("patchesStrategicMerge: [env/size.yaml]", .medium),
+    ("patches: [{path: env/web.yaml, target: {kind: Deployment}}]", .high),
+    ("secretGenerator: [{name: db, envs: [env/db.env]}]", .high),
+  ])
+  func anIgnoredPatchMayCompleteAnObject(_ entry: String, _ severity: Severity) {
+    let files = [
+      ".gitignore": "env/", "shop/claim.yaml": claim,
+      "shop/kustomization.yaml": "resources: [claim.yaml]\n\(entry)",
+    ]
+    #expect(findings("storage/claim-sizes", files).map(\.severity) == [severity])
+  }
+
+  @Test func anIgnoredPatchCannotCompleteAnObjectOfAnotherBase() {
+    let files = [
+      ".gitignore": "env/", "kustomization.yaml": "resources: [data, web]",
+      "data/claim.yaml": claim, "data/kustomization.yaml": "resources: [claim.yaml]",
+      "web/web.yaml": deployment("web"),
+      "web/kustomization.yaml": "resources: [web.yaml]\npatches: [{path: env/web.yaml}]",
+    ]
+    #expect(findings("storage/claim-sizes", files).map(\.severity) == [.high])
+  }
+
+  @Test func aValueThatIsNotEncodedMayBeAStandIn() {
+    let secret = "{apiVersion: v1, kind: Secret, metadata: {name: a}, data: {key: super-key}}"
+    let fixes = findings("objects/accepted-settings", ["a.yaml": secret]).map(\.fix)
+    #expect(fixes.map { $0.hasPrefix("If the value only stands in") } == [true])
+  }
+
+  @Test(arguments: [("small", Severity.medium), ("large", .high)])
+  func aCopyOfAConfigMapIsLessSevereThanAConflict(_ size: String, _ severity: Severity) {
+    let map = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: shop"
+    let files = [
+      "argo/apps.yaml": """
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: apps}
+      spec: {source: {path: apps}}
+      """,
+      "apps/a.yaml": map + "}, data: {size: small}}",
+      "apps/b.yaml": map + ", labels: {copy: b}}, data: {size: \(size)}}",
+    ]
+    #expect(findings("objects/unique-objects", files).map(\.severity) == [severity])
+  }
+
+  @Test(arguments: [("{}", "db-app"), ("{initdb: {secret: {name: owner}}}", "owner")])
+  func theFixNamesTheSecretOfTheDatabaseOwner(_ bootstrap: String, _ secret: String) {
+    let uses = "envFrom: [{secretRef: {name: db-superuser}}], image:"
+    let files = [
+      "web.yaml": deployment("web").replacing("image:", with: uses),
+      "db.yaml": """
+      apiVersion: postgresql.cnpg.io/v1
+      kind: Cluster
+      metadata: {name: db, namespace: shop}
+      spec: {instances: 2, bootstrap: \(bootstrap)}
+      """,
+    ]
+    let fixes = findings("objects/enabled-superusers", files).map(\.fix)
+    #expect(fixes.map { $0.contains("use the Secret \(secret) ") } == [true])
+  }
+
+  @Test(arguments: ["Remove it.", "Remove it, or waive the finding."])
+  func aQuotedCommentSuggestsTheWaiverOnce(_ text: String) {
+    let advice = Advice(Fix(stringLiteral: text), reason: "Do not scale up")
+    #expect(advice.text.replacing("waive", with: "\n").pieces("\n").count == 2)
+  }
+
   @Test func aChartWithoutDefaultsIsRenderedWithItsCommonValues() {
     let files = [
       "shop/Chart.yaml": "{apiVersion: v2, name: shop}", "shop/values-common.yaml": "a: 1",

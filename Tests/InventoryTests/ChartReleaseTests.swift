@@ -125,11 +125,12 @@ import Text
       cluster.inputs.deployment.commands.first == "helm template release web | kready audit -")
   }
 
-  @Test func aChartIsRenderedWithItsValuesForProduction() {
-    let cluster = read(("web/Chart.yaml", "name: web\n"), ("web/values-prod.yaml", "a: 1\n"))
+  @Test(arguments: ["web/values-prod.yaml", "web/values_prod.yaml"])
+  func aChartIsRenderedWithItsValuesForProduction(_ path: String) {
+    let cluster = read(("web/Chart.yaml", "name: web\n"), (path, "a: 1\n"))
     #expect(
       cluster.inputs.deployment.commands.first
-        == "helm template release web -f web/values-prod.yaml | kready audit -")
+        == "helm template release web -f \(path) | kready audit -")
   }
 
   @Test func credentialsInValuesAreTakenOut() {

@@ -211,7 +211,7 @@ extension CommandTests {
       """, "--all")
   }
 
-  @Test(arguments: ["route-test", "shop"])
+  @Test(arguments: ["route-test", "hello-nginx", "shop"])
   func aRoutedWelcomePageIsAuxiliaryOnlyAsASample(_ name: String) throws {
     for app in [name, "a", "b", "c", "d", "e"] {
       try write(

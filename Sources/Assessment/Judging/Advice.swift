@@ -45,8 +45,9 @@ public struct Advice: Sendable {
         } ?? text
       }
       let quoted = reason.hasSuffix(".") ? reason.dropLast() : reason[...]
-      return
-        "A comment in the file says: “\(quoted)”. If this reason still applies, keep the setting and waive the finding. "
+      let quotation = "A comment in the file says: “\(quoted)”. "
+      if fix.suggestsWaiver, fix.installers.isEmpty { return quotation + text }
+      return quotation + "If this reason still applies, keep the setting and waive the finding. "
         + Self.asAlternative(text)
     }
     let installer = cluster?.installer

@@ -68,7 +68,9 @@ extension Workload {
     } ?? ""
   }
 
-  var isNamedAsSample: Bool { ["test", "example", "demo"].contains(noun) }
+  var isNamedAsSample: Bool {
+    ["test", "example", "demo"].contains(noun) || name.hasPrefix("hello-")
+  }
 
   var isNamedAsWorker: Bool { Self.workers.contains(noun) }
 

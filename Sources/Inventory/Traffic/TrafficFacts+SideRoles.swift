@@ -54,7 +54,7 @@ extension TrafficFacts {
     }
     if workload.servesWelcomePage,
       workload.isNamedAsSample || entrances.allSatisfy({ $0.kind == "Service" }),
-      cluster.longRunningWorkloads.count > 5,
+      cluster.longRunningWorkloads.count + cluster.releases.count > 5,
       !workload.template.containers.contains(where: { cluster.isSetByPipeline($0, of: workload) })
     {
       return .accessory

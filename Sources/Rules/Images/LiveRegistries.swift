@@ -200,8 +200,8 @@ extension Images {
   private static let fixForCharts: Fix = """
     In the chart values, change each image repository from bitnami/ to bitnamilegacy/, including those \
     of enabled parts such as metrics and volumePermissions. Keep the tags, and set \
-    global.security.allowInsecureImages to true. These images are no longer patched, so migrate to a \
-    maintained chart or operator next.
+    global.security.allowInsecureImages to true. These images are no longer patched, which \
+    images/updated-registries reports, so migrate to a maintained chart or operator next.
     """
 
   /// Whether Bitnami has removed its version tags. Two images keep theirs (bitnami/sealed-secrets issue

@@ -13,7 +13,9 @@ extension Input {
       The API server rejects an object that lacks a required field, which often stops a deployment \
       halfway.
       """,
-    fix: Fix(byMessage: "Add the field. If it is already there, fix its indentation."),
+    fix: Fix(
+      byMessage:
+        "Add the field with a value. If it is already there, fill it in or fix its indentation."),
     aliases: ["schema-validation", "kubeconform", "kubesec"],
     examples: """
       # passes

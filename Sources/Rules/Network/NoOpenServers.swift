@@ -93,6 +93,12 @@ extension Network {
       - {name: a, image: ↓"shop/elasticsearch-s3:7.13.2", env: [{name: discovery.type, value: single-node}]}
       """,
     further: """
+      # fails, mitigated
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: ↓"solr:9.9.0"}]
+      # not assessed: the variable suggests a login
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: "solr:9.9.0", env: [{name: SOLR_AUTH_TYPE, value: basic}]}]
       # not applicable: the Ingress only redirects
       -- Ingress --
       metadata.annotations: {nginx.ingress.kubernetes.io/permanent-redirect: "https://shop.example"}
@@ -215,6 +221,10 @@ extension Network {
     remove --web.enable-admin-api, --web.enable-lifecycle and the receiver flags if no tool, agent \
     or configuration reloader needs them.
     """,
+    "solr": """
+    Solr is not designed for untrusted clients. Find out who uses this address. Then remove it, or \
+    admit only known networks. Before you require a login in security.json, give its clients passwords.
+    """,
     "code-server":
       "Set --auth=password with HASHED_PASSWORD from a Secret, or require a login on the route.",
     "headlamp":
@@ -264,9 +274,12 @@ extension Network {
     }
     if ports.isEmpty { return nil }
     return running.first { container in
-      ["argocli", "prometheus", "elasticsearch", "opensearch", "code-server", "headlamp", "redis"]
-        .contains(
-          serverName(of: container))
+      [
+        "argocli", "prometheus", "elasticsearch", "opensearch", "code-server", "headlamp", "redis",
+        "solr",
+      ]
+      .contains(
+        serverName(of: container))
         && ports.allSatisfy { port in
           let target = port.targetPort?.text
           return running.count == 1 || target.map(container.declares) ?? false

@@ -99,6 +99,12 @@ extension Network {
       return Opening(
         "lets anyone read and change its data without a password", container.imageLocation)
     case "elasticsearch", "opensearch": return openingOfSearch(container, variables)
+    // solr.apache.org, "Securing Solr": the login is set in security.json, on disk or in ZooKeeper.
+    case "solr":
+      if mayBeConfiguredElsewhere(solr: container, variables) { return nil }
+      return Opening(
+        "by default lets anyone read and delete its indices", container.imageLocation,
+        mitigation: "a security.json may require a login")
     default: return nil
     }
   }
@@ -110,6 +116,7 @@ extension Network {
     case "elasticsearch", "opensearch":
       variables["xpack.security.enabled"]?.value?.text == "true"
         || !mayBeConfiguredElsewhere(search: container, variables) && !isBeforeEight(container)
+    case "solr": false
     default: true
     }
   }
@@ -150,6 +157,16 @@ extension Network {
     variables.isPartial || !container.arguments.isEmpty
       || container.volumeMounts.contains { $0["mountPath"]?.text?.holds("config") == true }
       || variables.all.contains { $0.name.lowercased().holds("security") }
+  }
+
+  private static func mayBeConfiguredElsewhere(solr container: Container, _ variables: Variables)
+    -> Bool
+  {
+    let texts: [String] =
+      variables.all.map(\.name) + container.arguments.compactMap(\.text)
+      + container.volumeMounts.compactMap { $0["mountPath"]?.text }
+    let signs: [StaticString] = ["auth", "security", "password", "solr_ip_", "exporter"]
+    return variables.isPartial || texts.contains { signs.contains(where: $0.lowercased().holds) }
   }
 
   /// elastic.co, "Enable Elasticsearch security features" (7.3); docs.opensearch.org, "Installation

@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Validation
 import YAML
 
 extension Objects {
@@ -47,13 +48,21 @@ extension Objects {
       """,
     judging: subjects
   ) { reviewed, cluster in
+    let isPlain = reviewed.refusal?.cause == .unencodedSecret
     // Such a Secret often only documents the keys. Flux 1 had an annotation of its own.
-    reviewed.verdict.mitigated(
+    return (isPlain ? reviewed.verdict.advising(fixForPlainText) : reviewed.verdict).mitigated(
       by: cluster.isSkippedByFlux(reviewed.object)
         || reviewed.object.annotations["fluxcd.io/ignore"] == "true"
           && !cluster.inputs.deployment.isGitOps
         ? "an annotation tells Flux not to apply it" : nil)
   }
+
+  /// Once the file is valid, applying it replaces the credential in the cluster.
+  private static let fixForPlainText: Fix = """
+    If the value only stands in for the real one, do not make it valid: keep this Secret out of \
+    what is deployed, and create it in another way. Otherwise, move the key to stringData, and commit \
+    the file only encrypted.
+    """
 
   private static func subjects(_ cluster: Cluster) -> [ReviewedObject] {
     cluster.reviewed(kinds)

@@ -59,9 +59,14 @@ extension Objects {
     else { return .notApplicable }
     let setting = database.spec["enableSuperuserAccess"]
     if setting?.bool == true { return .passes }
+    // The operator creates a Secret for the owner only if the bootstrap names none.
+    let named = database.spec["bootstrap"].entries.compactMap { $0.value["secret"]["name"]?.text }
+    let owner: String = named.first?.asSecretName ?? "\(name)-app"
     return .fails(
       "needs Secret \(reference.name), but Cluster \(name) does not set enableSuperuserAccess: true",
-      related: [Related("the Cluster", at: setting?.location ?? database.location)]
+      related: [Related("the Cluster", at: setting?.location ?? database.location)],
+      fix:
+        "If the database owner's rights are enough, use the Secret \(owner) in every pod that needs this one. Otherwise, set enableSuperuserAccess: true in the Cluster."
     ).relying(on: [setting])
   }
 

@@ -187,8 +187,10 @@ extension Objects {
       ).mitigated(by: "the kustomization cannot be built, so neither replaces the other")
     }
     // Each Kustomization may add labels of its own. Pruning either copy can still delete the object.
+    // The values of a Secret are not kept, but those that SOPS has encrypted have a checksum.
     let isCopy: Bool =
-      first.file !== object.file && object.namespace != nil && object.spec != nil
+      first.file !== object.file && object.namespace != nil
+      && (object.spec != nil || object.kind == "ConfigMap" || object.node["sops"]["mac"] != nil)
       && settings(of: first) == settings(of: object)
     let deployers = [first, object].map { cluster.inputs.deployment.sourcesOfFiles[$0.file.path] }
     let hasOneDeployer =
@@ -200,7 +202,7 @@ extension Objects {
         : "is also defined in \(first.location.path.shownPath), and both files are deployed",
       related: [Related("first definition", at: first.location)],
       fix: hasOneDeployer ? fixForOneDeployer : nil
-    ).mitigated(by: isCopy ? "both definitions have the same spec" : nil)
+    ).mitigated(by: isCopy ? "both definitions have the same content" : nil)
   }
 
   private static let fixForOneDeployer: Fix =
@@ -251,7 +253,10 @@ extension Objects {
   }
 
   private static func settings(of object: Object) -> [[UInt8]?] {
-    [object.spec.map(Canonical.text), object.metadata["annotations"].map(Canonical.text)]
+    let node = object.node
+    return [
+      object.spec, object.metadata["annotations"], node["data"], node["binaryData"], node["sops"],
+    ].map { $0.map(Canonical.text) }
   }
 
   /// Whether two roles differ only in the order of their lists, or in what these repeat.

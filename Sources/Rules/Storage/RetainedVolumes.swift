@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 extension Storage {
@@ -30,6 +31,9 @@ extension Storage {
       -- StorageClass fast --
       provisioner: ebs.csi.aws.com
       reclaimPolicy: ↓Delete
+      # not applicable: the class makes buckets
+      -- StorageClass buckets --
+      provisioner: rook-ceph.ceph.rook.io/bucket
       # not assessed: volumes that are created by hand have their own policy
       -- StorageClass local --
       provisioner: kubernetes.io/no-provisioner
@@ -41,6 +45,10 @@ extension Storage {
       """,
     judging: \.storageClasses
   ) { item, _ in
+    // The classes of Rook and NooBaa for ObjectBucketClaims.
+    if ["bucket", "obc"].contains(item.node["provisioner"]?.text?.lastPiece("/")) {
+      return .notApplicable
+    }
     let policy = item.node["reclaimPolicy"]
     // The API server fills in Delete (pkg/apis/storage/v1/defaults.go).
     let mayBeDefault: Bool = policy?.text == nil || (item.isFromCluster && policy?.text == "Delete")

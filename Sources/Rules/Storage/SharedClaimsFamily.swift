@@ -54,6 +54,22 @@ extension Storage {
         && container.mount(of: "/data") != nil && !savesNothing(container)
   }
 
+  /// Whether the database has its files there, and not only its dumps or scripts.
+  static func isOfDatabase(_ volume: Node, in workload: Workload) -> Bool {
+    let servers: [Substring] = [
+      "mongod", "mysqld", "mariadbd", "postgres", "redis-server", "valkey-server",
+    ]
+    let folders = ["/var/lib/", "/data", "/bitnami", "/usr/share/elasticsearch/data"]
+    return workload.template.running.contains { container in
+      let program = container.node["command"].items.first?.text?.lastPiece("/")
+      return ownsFiles(container) && program.map(servers.contains) ?? true
+        && container.volumeMounts.contains {
+          $0["name"]?.text == volume["name"]?.text
+            && folders.contains(where: ($0["mountPath"]?.text ?? "").hasPrefix)
+        }
+    }
+  }
+
   private static func savesNothing(_ redis: Container) -> Bool {
     let line = redis.arguments.map { $0.text?.isEmpty == false ? $0.text ?? "" : "''" }.joined(
       separator: " ")

@@ -160,6 +160,15 @@ extension Storage {
       spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: ↓data}}]
       """,
     further: """
+      # fails: a second server starts on the same files
+      -- PersistentVolumeClaim data --
+      spec.accessModes: [ReadWriteMany]
+      -- Deployment db --
+      spec.replicas: 1
+      spec.template.spec:
+        containers:
+        - {name: db, image: "mongo:8.0.4", command: [/usr/bin/mongod], volumeMounts: [{name: data, mountPath: /data/db}]}
+        volumes: [{name: data, persistentVolumeClaim: {claimName: ↓data}}]
       # passes: they may be kept on one node
       -- Deployment db --
       spec.strategy: {type: Recreate}
@@ -282,19 +291,6 @@ extension Storage {
     // Only Recreate waits until the old pod has ended.
     return replicas == 1 && cluster.strategy(of: workload)?.isRecreate == false
       && workload.template.running.contains { ownsFiles($0) && !$0.rests }
-  }
-
-  /// Whether the database has its files there, and not only its dumps or scripts.
-  private static func isOfDatabase(_ volume: Node, in workload: Workload) -> Bool {
-    workload.template.running.filter {
-      ownsFiles($0) && $0.node["command"].given == nil
-    }
-    .flatMap(\.volumeMounts)
-    .contains {
-      $0["name"]?.text == volume["name"]?.text
-        && ["/var/lib/", "/data", "/bitnami", "/usr/share/elasticsearch/data"].contains(
-          where: ($0["mountPath"]?.text ?? "").hasPrefix)
-    }
   }
 }
 

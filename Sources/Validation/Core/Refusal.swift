@@ -7,6 +7,8 @@ public struct Refusal: Sendable, Hashable {
   public enum Cause: Sendable {
     /// The value asks a person to fill it in, as `your_host` does.
     case placeholder
+    /// A value in the `data` of a Secret that is plain text.
+    case unencodedSecret
     /// A node port outside the default range, where the flags of the API server are not known.
     case defaultPortRange
     /// The same, where these flags keep the default.

@@ -49,7 +49,9 @@ extension Review {
           if text.contains("~") {
             refuse(entry.value, "must be base64", isSecret: true, cause: .placeholder)
           } else {
-            refuse(entry.value, "must be base64; plain text belongs in stringData", isSecret: true)
+            refuse(
+              entry.value, "must be base64; plain text belongs in stringData", isSecret: true,
+              cause: .unencodedSecret)
           }
         }
       }
