@@ -225,6 +225,56 @@ import Text
     #expect(advice.text.replacing("waive", with: "\n").pieces("\n").count == 2)
   }
 
+  @Test(arguments: [
+    ("add_header A b;", "global-allowed-response-headers"),
+    ("proxy_ssl_name a;", "proxy-ssl-secret"),
+    ("rewrite ^/a /b;", "permanent-redirect"), ("deny all;", "blocks requests"),
+  ])
+  func theFixWarnsAboutEverySnippetOfAnIngress(_ directive: String, _ warning: String) {
+    let ingress = """
+      apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata:
+        name: shop
+        annotations:
+          nginx.ingress.kubernetes.io/configuration-snippet: gzip on;
+          nginx.ingress.kubernetes.io/server-snippet:\u{20}
+      """
+    let warns = [directive, "gzip on;"].map { text in
+      findings("network/no-nginx-snippets", ["a.yaml": ingress + text]).map {
+        $0.fix.contains(warning)
+      }
+    }
+    #expect(warns == [[true], [false]])
+  }
+
+  @Test func aMisspelledSwitchOfTheWebhookIsShown() {
+    let application = """
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: ingress}
+      spec:
+        source:
+          repoURL: https://kubernetes.github.io/ingress-nginx
+          chart: ingress-nginx
+          targetRevision: 4.2.5
+          helm: {valuesObject: {controller: {admissionWebhooks: {enable: false}}}}
+      """
+    let found = findings("versions/patched-ingress-nginx", ["a.yaml": application])
+    #expect(found.flatMap(\.related).map(\.message).contains { $0.holds("ignores this key") })
+  }
+
+  @Test func theCopyWithItsOwnNamespaceIsNamed() {
+    var files = [
+      "base/kustomization.yaml": "resources: [web.yaml]", "base/web.yaml": deployment("web"),
+    ]
+    for name in ["default", "shop"] {
+      files["\(name)/kustomization.yaml"] = "namespace: \(name)\nresources: [../base]"
+    }
+    let subjects = findings("quotas/requests", files).map(\.subject)
+    #expect(subjects == ["shop/Deployment/web (and 1 copy)"])
+  }
+
   @Test func aChartWithoutDefaultsIsRenderedWithItsCommonValues() {
     let files = [
       "shop/Chart.yaml": "{apiVersion: v2, name: shop}", "shop/values-common.yaml": "a: 1",

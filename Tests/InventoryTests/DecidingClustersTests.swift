@@ -55,6 +55,13 @@ import Testing
     #expect(read(files).decisive == ["prod"])
   }
 
+  @Test func anOverlayBetweenProductionAndStagingDoesNotDecide() {
+    let files = ["eu-prod", "us-stage", "eu-prod-us-stage"].flatMap {
+      Self.folder("overlays/\($0)")
+    }
+    #expect(read(files).decisive == ["eu-prod"])
+  }
+
   @Test func eachAccountHasItsOwnCluster() {
     let roots = ["111111111111", "222222222222"].map { Root(title: "\($0)/clusters/prod") }
     let names: [String] = Environments.byAccounts("prod", roots).map { $0.name }

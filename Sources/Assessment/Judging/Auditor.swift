@@ -151,8 +151,10 @@ public enum Auditor {
         worst.count == 1 ? [] : worst.filter { failed[$0].object?.isMarkedForProduction == true }
       let production = marked.count < worst.count ? marked.first : nil
       let real = worst.filter { worst.count == 1 || !isForDevelopment(failed[$0]) }
-      let plain = real.first { failed[$0].object?.isNamedAsTrial != true }
-      let shown: Int = production ?? plain ?? real.first ?? worst[0]
+      let plain = real.filter { failed[$0].object?.isNamedAsTrial != true }
+      // Beside copies with a namespace of their own, that in `default` is often only their base.
+      let placed = plain.first { ![nil, "default"].contains(failed[$0].object?.namespace) }
+      let shown: Int = production ?? placed ?? plain.first ?? real.first ?? worst[0]
       return (all: all, same: same, shown: shown)
     }
     let ordered = groups.filter { !isCopy[$0.shown] } + groups.filter { isCopy[$0.shown] }

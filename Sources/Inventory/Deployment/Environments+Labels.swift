@@ -97,11 +97,16 @@ extension Environments {
     return own.intersection(deployments(production.roots)).count * 2 > own.count
   }
 
-  /// Whether a cluster is called after one for production that it tests, as `prod-test` beside `prod`.
+  /// Whether a cluster is called after one for production that it tests, as `prod-test` beside `prod`, or
+  /// after that and one for staging, as `eu-prod-eu-stage`.
   func testsProduction(_ index: Int) -> Bool {
-    guard let name = clusters[index].name, name.hasSuffix("-test") else { return false }
-    let tested = String(name.dropLast(5))
-    return EnvironmentRank(tested) == .production && clusters.contains { $0.name == tested }
+    guard let name = clusters[index].name else { return false }
+    let names: [String] = clusters.compactMap(\.name)
+    let endings: [String] =
+      ["test"] + names.filter { EnvironmentRank($0) == .staging && $0.holds("stag") }
+    return names.contains { tested in
+      EnvironmentRank(tested) == .production && endings.contains { name == "\(tested)-\($0)" }
+    }
   }
 
   /// The pairs of roots whose folders lie side by side, and each have their own version of several

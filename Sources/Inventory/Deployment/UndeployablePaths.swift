@@ -26,7 +26,7 @@ extension Cluster {
           """
       case .noObject:
         notes[index].fix = """
-          Replace this text with the manifests that the file should have. The whole path is \
+          Replace the content of this file with the manifests that it should have. The whole path is \
           applied as soon as it builds, so preview the changes first (flux diff kustomization, \
           argocd app diff).
           """

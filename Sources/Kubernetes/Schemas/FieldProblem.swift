@@ -114,7 +114,7 @@ extension FieldPlace {
   fileprivate func words(in path: String) -> String {
     switch self {
     case .named(let name): return "did you mean \(name)?"
-    case .repeated: return "the key is repeated: move its fields up one level"
+    case .repeated: return "it is nested in a field of the same name: merge the two"
     case .outdented(let key): return "indent it under \(key)"
     case .above(_, ""): return "it belongs at the top level"
     case .above(let levels, let key):

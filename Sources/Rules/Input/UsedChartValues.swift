@@ -124,7 +124,7 @@ extension Input {
     let values = ChartValues(documents: chart.allValues)
     let areConfigured = names.allSatisfy { values[$0].entries.contains { $0.key != "enabled" } }
     return Verdict.fails(
-      "sets \(keys.firstNames) outside the values of \(names.firstNames), so Helm ignores \(keys.count == 1 ? "it" : "them")",
+      "sets the \(keys.count == 1 ? "key" : "keys") \(keys.firstNames) outside the values of \(names.firstNames), so Helm ignores \(keys.count == 1 ? "it" : "them")",
       at: first.keyLocation
     ).covering(places: unused.map(\.keyLocation)).listing(keys)
       .mitigated(

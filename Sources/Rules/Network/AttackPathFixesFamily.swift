@@ -14,8 +14,8 @@ extension Network {
       ? "change the Service to ClusterIP, drop nodePort and externalTrafficPolicy, and remove it from any Ingress or route"
       : "remove the Service from Ingresses and routes"
     return """
-      \(remedy) If external access is not needed, \(closing). If an admin tool must stay as it is, \
-      check its API clients, add a login or an allowlist, and waive the finding.
+      \(remedy) If external access is not needed, \(closing). If it must stay as it is, \
+      add a login or an allowlist that still admits its clients, and waive the finding.
       """
   }
 

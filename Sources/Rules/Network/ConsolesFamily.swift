@@ -132,15 +132,19 @@ struct RoutedConsole: ObjectSubject {
   var isPrivate: Bool
   var mayBeGuarded: Bool
 
-  init(_ console: WebConsole, route: Object) {
+  init(_ console: WebConsole, route: Object, in cluster: Cluster) {
     (object, self.console, place) = (route, console, nil)
     let entries = route.spec?.descendants(limit: 500).flatMap(\.node.entries) ?? []
     isGuarded = route.admitsOnlyKnownClients
     isPrivate =
       route.isForStaff || Self.isPrivate(class: route.ingressClass, route.annotations)
       || Self.hasPrivateHosts(entries)
+    var keys: [String] = entries.map(\.key) + route.annotations.pairs.map(\.key)
+    if cluster.middlewaresAdmitEveryone(on: route) {
+      keys.removeAll { $0 == "middlewares" || $0 == Object.keyOfMiddlewares }
+    }
     mayBeGuarded =
-      (entries.map(\.key) + route.annotations.pairs.map(\.key)).contains(where: Self.mayCheck)
+      keys.contains(where: Self.mayCheck)
       // A policy engine may add a login to routes with such a label.
       || route.labels.pairs.contains { $0.key.holds("oidc") || $0.key.holds("auth") }
       // OpenShift passes these on to a proxy in the pod.

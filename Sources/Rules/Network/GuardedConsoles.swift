@@ -249,7 +249,7 @@ extension Network {
       guard let console = WebConsole(behind: target, in: cluster),
         seen.insert(route.location).inserted
       else { continue }
-      var routed = RoutedConsole(console, route: route)
+      var routed = RoutedConsole(console, route: route, in: cluster)
       if proxied.contains([console.name, target.namespace]), !namesOwnPort(route) {
         routed.mayBeGuarded = true
       }
@@ -262,7 +262,7 @@ extension Network {
         !admitsKnownAddresses($0["match"]?.text ?? "")
       }.flatMap { $0["services"].items }
       if services.contains(where: { $0["name"]?.text == "api@internal" }) {
-        found.append(RoutedConsole(.traefik, route: route))
+        found.append(RoutedConsole(.traefik, route: route, in: cluster))
       }
     }
     // The chart makes such a route (`templates/ingressroute.yaml`).

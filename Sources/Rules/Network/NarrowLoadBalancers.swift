@@ -180,6 +180,8 @@ extension Network {
     }
     .compactMap { $0["port"]?.int }
     .filter { $0 != number && guarded[$0] == nil && databasePorts[$0] == nil }
+    // rpcbind and mountd belong to NFS, and are no more for the public than it is.
+    .filter { $0 != 111 && $0 != 20048 }
     if others.contains(80) || others.contains(443) { return fixBesideWeb }
     guard let other = others.first else { return nil }
     return Fix(

@@ -18,7 +18,7 @@ extension Network {
       Remove the privilege or permission if the application works without it. If external access \
       is not needed, change the Service to ClusterIP, drop nodePort and externalTrafficPolicy, and \
       remove the Service from Ingresses and routes. If an admin tool must be both privileged and \
-      exposed, check its API clients, add a login or an allowlist, and waive the finding. \
+      exposed, add a login or an allowlist that still admits its clients, and waive the finding. \
       Otherwise, move the privilege or token to an unexposed workload.
       """,
     aliases: ["C-0256", "C-0266"],

@@ -16,11 +16,7 @@ extension Network {
       its service account token.
       """,
     fix: """
-      Replace each snippet with annotations or Gateway API filters, and test its routes. \
-      custom-headers returns 503 unless global-allowed-response-headers lists the headers, and \
-      proxy-ssl-name needs other annotations to work. Move fixed responses and redirects (return) \
-      to the backend. permanent-redirect affects a whole Ingress, so it needs a separate one with \
-      the same tls. Keep an auth-snippet while auth-signin uses its variables. Check that no \
+      Replace each snippet with annotations or Gateway API filters, and test its routes. Check that no \
       Ingress in the cluster still has a snippet, including modsecurity-snippet and snippets added \
       by charts or operators. Then set allow-snippet-annotations: "false" in the controller's \
       ConfigMap. In the chart, set controller.allowSnippetAnnotations: false, without quotes.
@@ -101,9 +97,10 @@ extension Network {
         let value = snippetValue(release), value.text == "true" || isTrueAsText(value, release)
       else { return .passes }
       let why = value.text == "true" ? "" : ", because the chart treats any quoted value as true"
+      let inValues = snippetsInValues(cluster)
       return .fails(
         "allows every Ingress to change the NGINX configuration\(why)", at: value.location,
-        related: snippetsInValues(cluster)
+        related: related(inValues), fix: fix(withPitfallsOf: inValues)
       )
       .mitigated(
         by: rejectsRisks(release)
@@ -113,9 +110,10 @@ extension Network {
       guard let node = object.node["data"]["allow-snippet-annotations"], node.text == "true" else {
         return .passes
       }
+      let inValues = snippetsInValues(cluster)
       return .fails(
         "allows every Ingress to change the NGINX configuration", at: node.location,
-        related: snippetsInValues(cluster))
+        related: related(inValues), fix: fix(withPitfallsOf: inValues))
     }
     let prefix = "nginx.ingress.kubernetes.io/"
     // Nothing replaces this one, and without it the firewall is off: the controller's setting decides.
@@ -129,14 +127,14 @@ extension Network {
       return .fails(
         "has a \(entry.key.dropFirst(prefix.count)), which ingress-nginx rejects with its current Helm values",
         at: entry.value.location, related: [Related("the release", at: release.location)],
-        fix: fix(of: entry.value), whateverValue: true
+        fix: fix(of: snippets.map(\.value)), whateverValue: true
       ).covering(places: places).listing(keys)
     }
     let worst = snippets.first { reachesController($0.value) }
     if let entry = worst ?? snippets.first {
       return .fails(
         "changes the NGINX configuration with \(entry.key.dropFirst(prefix.count))",
-        at: entry.value.location, fix: fix(of: entry.value),
+        at: entry.value.location, fix: fix(of: snippets.map(\.value)),
         whateverValue: true
       ).covering(places: places).listing(keys)
         .mitigated(by: worst == nil ? "it runs no code and reads no files" : nil)
@@ -145,20 +143,22 @@ extension Network {
   }
 
   /// These get no findings of their own, but their Ingresses stop working without the setting.
-  private static func snippetsInValues(_ cluster: Cluster) -> [Related] {
-    var found: [Related] = []
+  private static func snippetsInValues(_ cluster: Cluster) -> [Node] {
+    var found: [Node] = []
     let custom = cluster.objects.filter { $0.isCustomResource && !$0.isChartRelease }
       .compactMap { $0.spec["ingress"] }.map { ChartValues(documents: [$0]) }
     for part in (cluster.chartsWithValues.map(\.values) + custom).flatMap(\.activeParts)
     where found.count < 50 {
       for (key, value) in part.entries
       where key.hasPrefix("nginx.ingress.kubernetes.io/") && key.hasSuffix("-snippet") {
-        if let place = value.node?.location {
-          found.append(Related("a snippet for an Ingress", at: place))
-        }
+        if let snippet = value.node { found.append(snippet) }
       }
     }
     return found
+  }
+
+  private static func related(_ snippets: [Node]) -> [Related] {
+    snippets.map { Related("a snippet for an Ingress", at: $0.location) }
   }
 
   /// The only controller, if it does not allow snippets, as is the default from chart 4.8 on.
@@ -200,16 +200,45 @@ extension Network {
       && release.values["controller"]["config"]["annotations-risk-level"].node == nil
   }
 
-  private static func fix(of snippet: Node) -> Fix? {
+  private static func fix(of snippets: [Node]) -> Fix? {
+    let text: String = snippets.compactMap(\.text).joined(separator: "\n")
     // Headers of CORS only list Authorization.
-    let lines = (snippet.text ?? "").pieces("\n").filter { !$0.holds("Access-Control-") }
+    let lines = text.pieces("\n").filter { !$0.holds("Access-Control-") }
     if lines.contains(where: {
       ["access_by_lua", "auth_request", "Authorization"].contains(where: $0.holds)
     }) {
       return fixForLogins
     }
-    return limitsAccess(snippet) ? fixForLimits : nil
+    if snippets.contains(where: limitsAccess) { return fixForLimits }
+    return fix(withPitfallsOf: snippets)
   }
+
+  private static func fix(withPitfallsOf snippets: [Node]) -> Fix? {
+    let text: String = snippets.compactMap(\.text).joined(separator: "\n")
+    let found = pitfalls.filter { $0.signs.contains(where: text.holds) }
+    return found.isEmpty
+      ? nil : noNginxSnippets.fix.adding(found.map(\.advice).joined(separator: " "))
+  }
+
+  /// What goes wrong with the annotations that replace common directives.
+  private static let pitfalls: [(signs: [StaticString], advice: String)] = [
+    (
+      ["add_header", "more_set_headers"],
+      "If you use the custom-headers annotation, first list the headers in the controller's global-allowed-response-headers, or requests fail with 503."
+    ),
+    (
+      ["proxy_ssl_"],
+      "The proxy-ssl-name annotation takes effect only together with proxy-ssl-secret."
+    ),
+    (
+      ["return ", "rewrite "],
+      "Move fixed responses and redirects to the backend, or give a redirected path its own Ingress with the same tls section: the permanent-redirect annotation applies to all paths of an Ingress."
+    ),
+    (
+      ["set $", "set_by_lua"],
+      "Keep a snippet as long as an annotation such as auth-signin uses its variables."
+    ),
+  ]
 
   private static let fixForLogins: Fix = """
     This snippet is part of authentication, so do not just remove it. First move its checks and \

@@ -43,8 +43,9 @@ extension Network {
       """,
     judging: \.traffic.ingresses
   ) { ingress, cluster in
-    guard let node = ingress.annotations.node["traefik.ingress.kubernetes.io/router.middlewares"]
-    else { return .notApplicable }
+    guard let node = ingress.annotations.node[Object.keyOfMiddlewares] else {
+      return .notApplicable
+    }
     // With this setting, the parts are joined in another way.
     let settings = cluster.releases(ofChart: "traefik").map {
       $0.values[path: "providers.kubernetesCRD.safeNaming"]

@@ -193,7 +193,7 @@ extension Objects {
       return nil
     }
     return Fix(
-      "The AppProject permits \(names.joined(separator: ", ")). If you meant \(names.count == 1 ? "that one" : "one of these") and no other environment runs there, correct the destination. Otherwise, add the namespace to the AppProject."
+      "The AppProject permits \(names.joined(separator: ", ")). If the destination is a mistake, correct it, but first check that no other environment runs in the new namespace. Otherwise, add the namespace to the AppProject."
     )
   }
 

@@ -80,7 +80,7 @@ extension RBAC {
     // argo-cd `server/server.go`: this also turns off the policy.
     if let open = argo.disabledLogin {
       return .fails(
-        "gives full access without a login to every pod and user that can reach it",
+        "requires no login, so every pod and user that can reach it has full access",
         at: open.location,
         fix:
           "Check that you have the admin password, or single sign-on. Then remove server.disable.auth, and restart argocd-server."
@@ -89,7 +89,7 @@ extension RBAC {
     guard let setting = argo.anonymousUsers, setting.text == "true" else { return .passes }
     return argo.judgeDefaultRole { role in
       .fails(
-        "gives \(role.text ?? "") without a login to every pod and user that can reach it",
+        "requires no login, so every pod and user that can reach it has \(role.text ?? "")",
         at: setting.location,
         related: [Related("the default policy", at: role.location)])
     }

@@ -14,10 +14,10 @@ extension RBAC {
       act as any other user.
       """,
     fix: """
-      Keep these verbs for administrators, authenticating proxies and operators that create roles: \
-      make sure that no one else can use the role or create pods in their namespace, and waive the \
-      finding. Otherwise, remove escalate, bind and impersonate, or restrict them with \
-      resourceNames. If they come from "*", list the verbs that are used.
+      If the role is for administrators, an authenticating proxy or an operator that creates roles, \
+      make sure that no one else is bound to it or can create pods in the namespace of its service \
+      account, and waive the finding. Otherwise, remove escalate, bind and impersonate, or restrict \
+      them with resourceNames. If they come from "*", list the verbs that are used.
       """,
     aliases: [
       "CIS 5.1.8", "C-0065", "C-0191", "KSV-0043", "KSV-0050", "CKV_K8S_157", "CKV_K8S_158",

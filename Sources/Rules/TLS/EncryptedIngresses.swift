@@ -172,7 +172,7 @@ extension TLS {
       let spare = names.subtracting(rules.compactMap { $0["host"]?.text }).sorted()
       let hint = nearest(to: host, among: spare).map { " (spec.tls has \($0), which no rule uses)" }
       return .fails(
-        "has no TLS configuration for \(host.isEmpty ? "its rule without a host" : what)\(hint ?? "")",
+        "has no TLS configuration for \(host.isEmpty ? "the rule that matches all hosts" : what)\(hint ?? "")",
         at: first["host"]?.location ?? ingress.location,
         fix: fix(for: ingress, in: cluster)
       ).relying(on: ingress.spec["tls"].items.map { $0["hosts"] })

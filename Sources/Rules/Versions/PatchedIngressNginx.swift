@@ -17,8 +17,8 @@ extension Versions {
       """,
     fix: """
       Upgrade to the latest release (the fix is in 1.11.5 and 1.12.1), then plan a replacement: \
-      ingress-nginx was retired in March 2026. Without Helm, delete the two admission Jobs and \
-      apply the whole manifest, because the new image needs more permissions. Since 1.9, snippets \
+      ingress-nginx was retired in March 2026. If you do not use Helm, delete the two admission \
+      Jobs and apply the whole manifest, because the new image needs more permissions. Since 1.9, snippets \
       are off by default. Version 1.12 also requires annotations-risk-level: Critical for them, \
       validates paths more strictly, and disables metrics by default. Until the upgrade, set \
       controller.admissionWebhooks.enabled to false in the chart, or delete the \
@@ -187,6 +187,9 @@ extension Versions {
     return .fails(
       "\(controller.runs("ingress-nginx", version)), whose admission webhook allows code execution from any pod (CVE-2025-1974)",
       at: controller.place,
+      related: controller.value.misspelledSwitch.map {
+        [Related("the chart ignores this key, because its name is enabled", at: $0)]
+      } ?? [],
       fix: controller.apiObject?.isChartRelease == true
         ? fixForCharts.adding(
           controller.value.hasTagOfChart
@@ -224,6 +227,8 @@ private struct IngressController {
   var hasWebhook = true
   /// Whether a variable may turn the webhook off.
   var mayLackWebhook = false
+  /// Where the values try to turn it off with `enable`.
+  var misspelledSwitch: Location?
   /// Whether the version follows from that of the chart, which may be a range.
   var hasTagOfChart = false
   /// Whether the image has a name of its own, and only its tag tells what it was built from.
@@ -262,6 +267,8 @@ extension Cluster {
         controller.hasTagOfChart = values[path: "controller.image.tag"].node.given == nil
         controller.mayLackWebhook =
           values[path: "controller.admissionWebhooks.enabled"].node.isUnknown
+        controller.misspelledSwitch =
+          values[path: "controller.admissionWebhooks.enable"].node?.location
       }
       controller.lacksCertificate =
         use.container.node["volumeMounts"].given == nil

@@ -53,7 +53,7 @@ import YAML
   @Test(arguments: [
     ("securityContext: {runAsRoot: false}", "securityContext.runAsRoot"),
     ("metadata: {labels: {}}", "containers[0].metadata"),
-    ("resources: {resources: {limits: {}}}", "(the key is repeated: move its fields up one level)"),
+    ("resources: {resources: {limits: {}}}", "of the same name: merge the two)"),
   ])
   func noHintLeadsToAnotherSetting(_ container: String, _ ending: String) {
     #expect(told(pod(container))?.map { $0.hasSuffix(ending) } == [true])
