@@ -1,4 +1,5 @@
 import Testing
+import Text
 
 @testable import Inventory
 
@@ -55,11 +56,14 @@ import Testing
     #expect(read(files).decisive == ["prod"])
   }
 
-  @Test func anOverlayBetweenProductionAndStagingDoesNotDecide() {
+  @Test func anOverlayBetweenProductionAndStagingIsJudgedLikeStaging() {
+    var found = FoundInputs()
     let files = ["eu-prod", "us-stage", "eu-prod-us-stage"].flatMap {
       Self.folder("overlays/\($0)")
     }
-    #expect(read(files).decisive == ["eu-prod"])
+    found.files = files.map { SourceFile(path: $0, text: $1) }
+    let clusters = Deployment.clusters(in: found, judgesAll: false)
+    #expect(clusters.map(\.isBesideProduction) == [false, true, true])
   }
 
   @Test func eachAccountHasItsOwnCluster() {

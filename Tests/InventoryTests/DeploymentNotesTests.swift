@@ -44,7 +44,7 @@ import Text
     #expect(read(parts + [staging]).clusters == ["": ["a", "b"]])
   }
 
-  @Test(arguments: [("alpha", true), ("tt02", false)])
+  @Test(arguments: [("alpha", true), ("prod-test", true), ("tt02", false)])
   func aPreReleaseIsJudgedLikeStaging(_ name: String, _ isBeside: Bool) {
     let text = Self.deployment("web", 1)
     var found = FoundInputs()

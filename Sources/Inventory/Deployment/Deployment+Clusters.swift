@@ -164,9 +164,11 @@ extension Deployment {
         // `virginia` deploys `apps/prod-us`.
         || notes.isGitOps && ranks[index] == .unknown
           && folders.contains { TreePath.lastPart($0).prefix { $0 != "-" }.isCalledProduction }
+      let isTest = environments.testsProduction(index)
       return ClusterInputs(
-        name: cluster.name, isDecisive: isDecisive && !environments.testsProduction(index),
-        isPreRelease: environments.isPreRelease(index) || isLabelledNonProduction(cluster.roots)
+        name: cluster.name, isDecisive: isDecisive && !isTest,
+        isPreRelease: isTest || environments.isPreRelease(index)
+          || isLabelledNonProduction(cluster.roots)
           || ranks.min() == .production && EnvironmentRank.suggestsTests(cluster.name ?? "")
           || ranks.min() == .production && ranks[index] == .unknown && runsAsStaging(cluster.roots),
         found: inputs)
