@@ -44,11 +44,11 @@ struct BuildTests {
     ("resources: [a.yaml, a.yaml]", "has ConfigMap/a twice"),
     (
       "resources: [../b.yaml]",
-      "refers to ../b.yaml, which is outside its folder; kustomize refuses that"
+      "refers to ../b.yaml, which is outside its folder; kustomize reads only files in or below the kustomization's folder"
     ),
     (
       "resources: [../c.yaml]",
-      "refers to ../c.yaml, which does not exist, and is outside its folder; kustomize refuses that"
+      "refers to ../c.yaml, which does not exist; kustomize reads only files in or below the kustomization's folder"
     ),
     ("resources: [.]", "refers to top, which creates a cycle"),
     (

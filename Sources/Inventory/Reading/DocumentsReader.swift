@@ -207,15 +207,24 @@ enum DocumentsReader {
     }
   }
 
-  /// Whether a mistake is the brace of `{app: ${NAME}}`, which envsubst removes, or a line that has only
-  /// `<MORE_ANNOTATIONS>`.
+  /// Whether a mistake is the brace of `{app: ${NAME}}`, which envsubst removes, the end of
+  /// `[AppName]-proxy`, or a line that has only `<MORE_ANNOTATIONS>`.
   private static func isVariable(at place: Location) -> Bool {
     let bytes = place.file.bytes
     if bytes.dropFirst(max(0, place.offset - 1)).starts(with: "${".utf8) { return true }
     let line = ExcerptMaker.line(around: max(0, min(place.offset, bytes.count)), in: bytes)
     let words = String(decoding: bytes[line].prefix(200), as: UTF8.self).pieces(atAnyOf: " \t\r")
+    if words.count == 2, beginsWithBracketedName(words[1]) { return true }
     return words.count == 1 && words[0].hasPrefix("<") && words[0].hasSuffix(">")
       && hasCapitalPlaceholder(words[0])
+  }
+
+  /// `[AppName]-proxy`, but not a pattern such as `[A-Za-z]-.*` or `[Tt]est`.
+  private static func beginsWithBracketedName(_ word: Substring) -> Bool {
+    let name = word.dropFirst().prefix { $0.isLetter }
+    return word.hasPrefix("[") && name.first?.isUppercase == true
+      && name.count(where: \.isLowercase) > 3
+      && ["]-", "]."].contains(where: word[name.endIndex...].hasPrefix)
   }
 
   /// Whether a directive of Terraform opens a block at the start of a line. One that is indented may be

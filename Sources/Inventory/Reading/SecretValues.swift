@@ -41,10 +41,15 @@ extension Redaction {
     objects.filter { $0.kind == "Secret" }.flatMap { object in
       ["data", "stringData"].flatMap { field in
         object.node[field].entries.filter { entry in
-          guard let text = entry.value.string, text.utf8.count <= 20,
+          guard let text = entry.value.string, text.utf8.count <= 32,
             let bytes = field == "data" ? Base64.decode(text.utf8) : Array(text.utf8)
           else { return false }
           let value = String(decoding: bytes, as: UTF8.self)
+          // The defaults of the charts kube-prometheus-stack and harbor, as in the output of helm template.
+          if ["prom-operator", "Harbor12345", "harbor_registry_password"].contains(value) {
+            return LiteralCredential.isKnownDefault(name: entry.key, value: value)
+          }
+          guard text.utf8.count <= 20 else { return false }
           if LiteralCredential.isGuessable(name: entry.key, value: value)
             || repeatsUser(entry, value, in: object.node[field])
           {

@@ -161,9 +161,10 @@ public final class Builder {
     else {
       let isMissing =
         TreePath.join(folder, name.text).map { tree.knows($0) && tree.item(at: $0) == nil } == true
-      let fault = isMissing ? "does not exist, and is outside its folder" : "is outside its folder"
+      let fault = isMissing ? "does not exist" : "is outside its folder"
       throw BuildError(
-        "refers to \(name.text), which \(fault); kustomize refuses that", at: name.place,
+        "refers to \(name.text), which \(fault); kustomize reads only files in or below the kustomization's folder",
+        at: name.place,
         kind: .outsideFolder)
     }
     switch tree.item(at: path) {

@@ -13,7 +13,7 @@ extension Network {
       rule for the server. If either is missing, it times out.
       """,
     fix: """
-      If the workload makes this connection itself, allow it in a NetworkPolicy. Use the pod \
+      If the workload makes this connection itself, allow it in a NetworkPolicy for the server's pods. Use the pod \
       labels and the container port, not the Service port.
       """,
     needs: [.manifests],
@@ -91,7 +91,8 @@ extension Network {
       let rule = direction == .egress ? "its egress to" : "ingress from it to"
       return blocked(
         "connects to \(call.host), but no NetworkPolicy allows \(rule) port \(target) of \(server.name)",
-        direction, of: direction == .egress ? call.client : server, in: cluster
+        direction, of: direction == .egress ? call.client : server, in: cluster,
+        fix: direction == .egress ? fixForClients : nil
       ).mitigated(by: [4317, 4318].contains(call.port) ? "only OpenTelemetry data is lost" : nil)
     }
     let isUnsure =
@@ -99,4 +100,9 @@ extension Network {
       || cluster.traffic.mayBeIsolated(server, .ingress)
     return isUnsure ? .notAssessed(missing: .wholeCluster) : .passes
   }
+
+  private static let fixForClients: Fix = """
+    If the workload makes this connection itself, add an egress rule to a NetworkPolicy for its pods. \
+    Use the server's pod labels and the container port, not the Service port.
+    """
 }

@@ -42,6 +42,8 @@ extension Objects {
       # fails
       -- NetworkPolicy a --
       spec: {podSelector: {}, policyTypes: [↓ingress]}
+      # fails, mitigated: applied over a Service that k3s has created, it only changes the type
+      {apiVersion: v1, kind: Service, metadata: {name: traefik}, spec: ↓{type: ClusterIP}}
       # fails: no range includes these
       -- Service a --
       spec.type: NodePort
@@ -83,6 +85,12 @@ extension Objects {
       """,
     judging: subjects
   ) { reviewed, cluster in
+    if reviewed.refusal?.isMissing == true, reviewed.object.kind == "Service",
+      reviewed.object.spec.entries.map(\.key) == ["type"],
+      reviewed.object.spec["type"]?.text != "ExternalName"
+    {
+      return reviewed.verdict.mitigated(by: "it may only change the type of an existing Service")
+    }
     guard let refusal = reviewed.refusal,
       refusal.cause == .defaultPortRange || refusal.cause == .unchangedPortRange,
       reviewed.object.spec["ports"].items.allSatisfy({ $0["nodePort"]?.int ?? 0 <= 65535 })

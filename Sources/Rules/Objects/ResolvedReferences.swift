@@ -260,10 +260,7 @@ extension Objects {
           Related(
             "the \(reference.kind)", at: other.metadata["namespace"]?.location ?? other.location)
         ],
-        fix: reference.kind == "Role"
-          ? fixForRoles
-          : reference.source.kind == "HorizontalPodAutoscaler"
-            ? fixForAutoscalers : cluster.isKustomized(other) ? fixForMovedObjects : nil
+        fix: fix(for: reference, to: other, in: cluster)
       ).mitigated(
         by: reference.kind == "Gateway" && meant == nil && !cluster.isWhole
           ? "the platform may provide a Gateway with this name" : nil)
@@ -296,24 +293,8 @@ extension Objects {
     return (elsewhere.isEmpty ? cluster.verdict(onAbsentFlux: reference, wanted) : nil) ?? unknown
   }
 
-  private static let fixForAutoscalers: Fix = """
-    If the workload can run with minReplicas to maxReplicas pods, move the autoscaler to the \
-    workload's namespace, where it will override replicas. Otherwise, remove the autoscaler.
-    """
-
   private static let fixForRenamedObjects: Fix = """
     Correct the reference. If the name comes from namePrefix or nameSuffix, kustomize does not \
     update this field: set it with a patch in each overlay, not in the base.
-    """
-
-  private static let fixForRoles: Fix = """
-    A RoleBinding can use only a Role in its own namespace. Set the binding's metadata.namespace \
-    to that of the Role. Create the Role here only if the subjects need its permissions in this \
-    namespace.
-    """
-
-  private static let fixForMovedObjects: Fix = """
-    Use the same namespace in both places. A kustomization's namespace field overrides an object's \
-    own namespace, but not the namespace in this reference.
     """
 }

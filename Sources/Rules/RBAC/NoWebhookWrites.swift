@@ -18,7 +18,8 @@ extension RBAC {
       If the application creates its webhook configurations at runtime, as Kyverno does, it needs \
       the permission: waive the finding. If its \
       manifests include the configurations, remove the create verb, and use resourceNames to limit \
-      update, patch and delete to those configurations.
+      update, patch and delete to those configurations. Use the names that they have in the cluster: \
+      kustomize does not add its namePrefix to these resourceNames.
       """,
     aliases: [
       "CIS 5.1.12", "C-0281", "KSV-0114", "CKV_K8S_155", "control_webhooks",

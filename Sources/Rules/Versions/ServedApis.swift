@@ -58,6 +58,11 @@ extension Versions {
       apiVersion: apiextensions.k8s.io/v1beta1
       kind: CustomResourceDefinition
       metadata: {name: things.example.org, annotations: {cert-manager.io/inject-ca-from: a/b}}
+      # fails: a placeholder may stand for another namespace in each folder
+      -- blog/budget.yaml --
+      {apiVersion: ↓policy/v1beta1, kind: PodDisruptionBudget, metadata: {name: web, namespace: '${NS}'}}
+      -- shop/budget.yaml --
+      {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web, namespace: '${NS}'}}
       # fails, mitigated: it is output of helm template on standard input
       -- <stdin> --
       ---
@@ -106,8 +111,8 @@ extension Versions {
   private static func hasSuccessor(_ object: Object, in cluster: Cluster, _ minor: Int) -> Bool {
     cluster.objects(object.kind, named: object.name).contains { other in
       guard other.file !== object.file, other.namespace == object.namespace,
-        // Without a namespace, two folders can be two applications.
-        object.namespace != nil || object.folder == other.folder
+        // Without a namespace, or with a placeholder for it, two folders can be two applications.
+        object.namespace.map(hasPlaceholder) == false || object.folder == other.folder
           || object.kind == "CustomResourceDefinition",
         other.apiVersion != object.apiVersion, Object.isOfKubernetes(other, in: cluster)
       else { return false }

@@ -182,8 +182,16 @@ extension Versions {
     let isOfRKE = cluster.listedControlPlanes.contains {
       $0.tool == .rke && $0.location.path == running.location.path
     }
+    if cluster.isOpenShift { return withOpenShift }
     return isOfRKE ? withRKE : cluster.installer == .talos ? withTalos : nil
   }
+
+  /// openshift/api, `config/v1/types_cluster_version.go`, `DesiredUpdate`.
+  private static let withOpenShift: Fix = """
+    Upgrade OpenShift one minor version at a time until you reach a supported one. Before each step, \
+    fix the findings of versions/next-apis. Then change the channel, and choose a version that oc adm \
+    upgrade offers. If the ClusterVersion sets desiredUpdate.image, update or remove that too.
+    """
 
   private static let withTerraform: Fix = """
     Check kubectl version first: providers upgrade old clusters automatically, in which case you \

@@ -91,7 +91,7 @@ extension Review {
       "commonName", "uris", "ipAddresses", "emailAddresses", "otherNames", "literalSubject",
     ]
     if let spec = object.spec, spec["issuerRef"] != nil, lacksAll(["dnsNames"] + names, in: spec) {
-      miss("dnsNames", in: spec, "is required without commonName or another name")
+      miss("dnsNames", in: spec, "is required unless commonName or another kind of name is set")
     }
     demand(object.spec["commonName"], "must have at most 64 bytes; use dnsNames instead") {
       $0.utf8.count <= 64

@@ -20,7 +20,9 @@ extension Review {
         return Self.uidLabels.contains(key) ? "uid" : nil
       }
       if LabelSelector(selector)?.matches(generatedLabel) != true {
-        refuse(selector, "may not be set by hand without manualSelector: true")
+        refuse(
+          selector, "must be removed, because Kubernetes generates it unless manualSelector is true"
+        )
       }
     } else if let selector = LabelSelector(spec["selector"]) {
       self.selector(selector.node)
@@ -50,7 +52,9 @@ extension Review {
     for entry in labels.entries {
       guard let text = entry.value.string, !hasCapitalPlaceholder(text) else { continue }
       if Self.uidLabels.contains(entry.key) {
-        refuse(entry.value, "may not be set by hand without manualSelector: true")
+        refuse(
+          entry.value,
+          "must be removed, because Kubernetes generates it unless manualSelector is true")
       } else if Self.nameLabels.contains(entry.key), let name = object.metadata["name"]?.string,
         name != text, TextForm.subdomain.problem(name) == nil
       {

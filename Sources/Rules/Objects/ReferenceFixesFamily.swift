@@ -1,0 +1,33 @@
+import Inventory
+import Kubernetes
+import YAML
+
+extension Objects {
+  /// The fix for a reference whose target is in another namespace; nil for that of the rule.
+  static func fix(for reference: ObjectReference, to target: Object, in cluster: Cluster) -> Fix? {
+    if reference.kind == "Role" { return fixForRoles }
+    if reference.source.kind == "HorizontalPodAutoscaler" { return fixForAutoscalers }
+    if reference.source.template != nil, ["ConfigMap", "Secret"].contains(reference.kind) {
+      return Fix(
+        "A pod can use only a \(reference.kind) in its own namespace. Create a copy there, or move it if nothing else uses it."
+      )
+    }
+    return cluster.isKustomized(target) ? fixForMovedObjects : nil
+  }
+
+  private static let fixForAutoscalers: Fix = """
+    If the workload can run with minReplicas to maxReplicas pods, move the autoscaler to the \
+    workload's namespace, where it will override replicas. Otherwise, remove the autoscaler.
+    """
+
+  private static let fixForRoles: Fix = """
+    A RoleBinding can use only a Role in its own namespace. Set the binding's metadata.namespace \
+    to that of the Role. Create the Role here only if the subjects need its permissions in this \
+    namespace.
+    """
+
+  private static let fixForMovedObjects: Fix = """
+    Use the same namespace in both places. A kustomization's namespace field overrides an object's \
+    own namespace, but not the namespace in this reference.
+    """
+}
