@@ -58,6 +58,7 @@ public struct ReviewedObject: ObjectSubject {
       ).mitigated(by: isByHand ? "it may be filled in before it is applied" : nil)
     }
     var fix: Fix? = refusal.isMissing ? Fix("Set \(refusal.field).") : nil
+    if refusal.cause == .generated { fix = Fix("Remove \(refusal.field).") }
     // A dry run does not reach the controller.
     if !refusal.isMissing, object.kind == "Rollout" {
       fix = Fix(

@@ -23,7 +23,7 @@ import Testing
       apiVersion: v1
       kind: ConfigMap
       metadata:
-        name: [⟨AppName¦A-Z⟩]-proxy
+        name: [⟨AppName¦Production⟩]-proxy
       """)
   }
 

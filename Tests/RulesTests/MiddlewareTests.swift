@@ -23,6 +23,19 @@ import Testing
     """,
   ]
 
+  @Test func aClientCertificateMayGuardIt() throws {
+    try Variants.expectOnlySecondToFail(
+      """
+      network/guarded-consoles
+      apiVersion: traefik.io/v1alpha1
+      kind: IngressRoute
+      metadata: {name: metrics, namespace: shop}
+      spec:
+        routes: [{services: [{name: prometheus-operated}]}]
+        tls: {⟨options: {name: clients}¦secretName: metrics⟩}
+      """)
+  }
+
   @Test(
     arguments: routes,
     [

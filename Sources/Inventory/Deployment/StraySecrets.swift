@@ -37,25 +37,28 @@ extension Deployment {
   private static func leaks(inGeneratorsOf file: SourceFile) -> [DeploymentNotes.Note] {
     let generators = Stream(reading: file).documents.flatMap { $0["secretGenerator"].items }
     return generators.compactMap { generator in
-      let literals: [[UInt8]] = generator["literals"].items.map { Array(($0.text ?? "").utf8) }
-      // The values are still in this file, so the place is a line without one.
-      guard let issuer = literals.lazy.compactMap(IssuedToken.issuer(of:)).first,
-        let name = generator["name"]
-      else { return nil }
-      return .init("Secret/\(name.text ?? "")", message(for: "\(issuer) token"), at: name.location)
+      let values: [(Node, [UInt8])] = generator["literals"].items.map { literal in
+        (literal, Array((literal.text ?? "").drop { $0 != "=" }.dropFirst().utf8))
+      }
+      return generator["name"].flatMap {
+        leak(among: values, of: "Secret/\($0.text ?? "")", at: $0.location)
+      }
     }
   }
 
-  private static func message(for credential: String) -> String {
-    "contains an unencrypted \(credential), in a file that the audit otherwise leaves out"
+  private static func leak(in secret: Object) -> DeploymentNotes.Note? {
+    leak(among: SecretKeys.values(of: secret.node), of: secret.title, at: secret.location)
   }
 
-  private static func leak(in secret: Object) -> DeploymentNotes.Note? {
-    let values = SecretKeys.values(of: secret.node)
+  /// The values are still in the file, so `place` must be a line without one.
+  private static func leak(among values: [(Node, [UInt8])], of title: String, at place: Location)
+    -> DeploymentNotes.Note?
+  {
     let issuer = values.lazy.compactMap { IssuedToken.issuer(of: $1) }.first
     if issuer == nil, SecretKeys.privateKeys(among: values).isEmpty { return nil }
     let what = issuer.map { "\($0) token" } ?? "private key"
-    // The values are still in this file, so the place is a line without one.
-    return .init(secret.title, message(for: what), at: secret.location)
+    return .init(
+      title, "contains an unencrypted \(what), in a file that the audit otherwise leaves out",
+      at: place)
   }
 }

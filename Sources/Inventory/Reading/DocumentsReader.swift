@@ -219,11 +219,10 @@ enum DocumentsReader {
       && hasCapitalPlaceholder(words[0])
   }
 
-  /// `[AppName]-proxy`, but not a pattern such as `[A-Za-z]-.*` or `[Tt]est`.
+  /// `[AppName]-proxy`, but not a text that lacks its quotes, such as `[Production]-Alert`.
   private static func beginsWithBracketedName(_ word: Substring) -> Bool {
     let name = word.dropFirst().prefix { $0.isLetter }
-    return word.hasPrefix("[") && name.first?.isUppercase == true
-      && name.count(where: \.isLowercase) > 3
+    return word.hasPrefix("[") && ["Name", "Namespace"].contains(where: name.hasSuffix)
       && ["]-", "]."].contains(where: word[name.endIndex...].hasPrefix)
   }
 

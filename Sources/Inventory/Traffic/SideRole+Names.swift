@@ -106,7 +106,9 @@ extension Workload {
     // istio/istio, `samples`: Bookinfo and helloworld.
     if !keepsData, program?.repository.holds("istio/examples-") == true { return .accessory }
     if name.hasPrefix("not-available") { return .accessory }
-    if program?.officialName == "nginx", ["-403-", "-404-"].contains(where: name.holds) {
+    if program?.officialName == "nginx", ["-403-", "-404-"].contains(where: name.holds),
+      ["landing", "error", "page"].contains(where: name.holds)
+    {
       return .accessory
     }
     return !keepsData && [noun, name[...], image[...]].contains(where: Self.accessories.contains)

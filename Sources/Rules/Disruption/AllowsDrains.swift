@@ -134,8 +134,8 @@ extension Disruption {
   }
 
   private static let fixForBudgets: Fix = """
-    If the application can run twice, run at least two replicas, spread them over nodes, and make \
-    maxUnavailable: 1 the only limit of the budget. If it cannot, delete the budget. If the budget \
+    If the application can run twice, run at least two replicas, spread them over nodes, and set \
+    maxUnavailable: 1 in the budget, without minAvailable. If it cannot, delete the budget. If the budget \
     protects sessions or jobs on purpose, waive the finding.
     """
 

@@ -102,7 +102,7 @@ extension Disruption {
   }
 
   private static let fixForOneNode: Fix = """
-    The pods are tied to one node, so a PodDisruptionBudget could block draining it. First let the \
+    The pods are tied to one node, where a budget would only block drains. So first let the \
     pods run on other nodes, with storage that those nodes can mount. Then create a budget with \
     maxUnavailable: 1. Set unhealthyPodEvictionPolicy: AlwaysAllow, unless replicas resync data \
     while they are not ready.

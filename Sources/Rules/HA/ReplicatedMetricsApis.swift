@@ -68,13 +68,14 @@ extension HA {
     let hasACME = workload.template.running.flatMap(\.arguments).contains {
       $0.text?.holds(".acme.") == true
     }
+    let keepsFiles = workload.runs(["traefik"]) && workload.hasPersistentVolumes
+    let removal = hasACME ? "Remove any volume for acme.json too." : "Then remove the volume."
     let first =
       isDriver && workload.leaderElectionFlag != true
       ? electionFirst
       : workload.leaderElectionFlag == false
         ? fixWithoutElection
-        : hasACME
-          ? fixForTraefik(hasResolver: true, removal: "Remove any volume for acme.json too.") : nil
+        : hasACME || keepsFiles ? fixForTraefik(hasResolver: hasACME, removal: removal) : nil
     let budget = cluster.budgets(of: workload).isEmpty ? Fix.budgetForSecondPod : nil
     return Verdict.fails(
       "is \(part) and has only one replica", at: place,

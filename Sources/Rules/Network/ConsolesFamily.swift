@@ -147,6 +147,9 @@ struct RoutedConsole: ObjectSubject {
       keys.contains(where: Self.mayCheck)
       // A policy engine may add a login to routes with such a label.
       || route.labels.pairs.contains { $0.key.holds("oidc") || $0.key.holds("auth") }
+      // A TLSOption of Traefik can ask for a client certificate.
+      || route.spec["tls"]["options"].given != nil
+      || route.annotations["traefik.ingress.kubernetes.io/router.tls.options"] != nil
       // OpenShift passes these on to a proxy in the pod.
       || ["reencrypt", "passthrough"].contains(route.spec["tls"]["termination"]?.text)
   }
@@ -235,6 +238,8 @@ extension Cluster {
     ]
     let values = controllerValues.flatMap { part in settings.compactMap { part[$0].node } }
     let data = objects("ConfigMap").flatMap { map in settings.compactMap { map.node["data"][$0] } }
+    let arguments = controllerValues.flatMap { $0["additionalArguments"].items }
+    if arguments.contains(where: { $0.text?.holds("middlewares") == true }) { return true }
     return (values + data).contains { !$0.items.isEmpty || $0.text?.isEmpty == false }
   }
 

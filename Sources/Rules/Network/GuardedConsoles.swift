@@ -234,7 +234,6 @@ extension Network {
     let (route, service) = (values["ingressRoute"]["dashboard"], values["service"])
     let spec = service["spec"]
     return !route["middlewares"].items.isEmpty || route["tls"]["options"].node != nil
-      || values["additionalArguments"].items.contains { $0.text?.holds("middlewares") == true }
       || service.isOff || (service["type"].text ?? spec["type"].text) == "ClusterIP"
       || (service["loadBalancerClass"].node ?? spec["loadBalancerClass"].node) != nil
       || TrafficFacts.isPrivate(address: spec["loadBalancerIP"].text ?? "")

@@ -10,8 +10,6 @@ extension Object {
 extension Cluster {
   /// Whether the input has all the Middlewares of Traefik that a route uses, and none turns clients away.
   func middlewaresAdmitEveryone(on route: Object) -> Bool {
-    let known = objects("Middleware")
-    if known.count > 500 { return false }
     if route.kind == "IngressRoute" {
       let references = route.spec["routes"].items.flatMap { $0["middlewares"].items }
       return admitEveryone(references, from: route, followsChains: true)
@@ -19,7 +17,12 @@ extension Cluster {
     let names = route.annotations[Object.keyOfMiddlewares]?.pieces(atAnyOf: ", \n") ?? []
     return (1...10).contains(names.count)
       && names.allSatisfy { name in
-        let found = known.filter { name == "\($0.namespace ?? "")-\($0.name)@kubernetescrd" }
+        // In `NAMESPACE-NAME@kubernetescrd`, both parts may have hyphens.
+        let words = name.prefix { $0 != "@" }.pieces("-").prefix(20)
+        let found = words.indices.flatMap {
+          objects("Middleware", named: words[$0...].joined(separator: "-"))
+        }
+        .filter { name == "\($0.namespace ?? "")-\($0.name)@kubernetescrd" }
         return found.count == 1 && admitsEveryone(found[0], followsChains: true)
       }
   }
@@ -29,9 +32,8 @@ extension Cluster {
     (1...10).contains(references.count)
       && references.allSatisfy { reference in
         let namespace = reference["namespace"]?.text ?? owner.namespace
-        let found = objects("Middleware").filter {
-          $0.name == reference["name"]?.text && $0.namespace == namespace
-        }
+        let found = objects("Middleware", named: reference["name"]?.text ?? "")
+          .filter { $0.namespace == namespace }
         return found.count == 1 && admitsEveryone(found[0], followsChains: followsChains)
       }
   }

@@ -15,12 +15,7 @@ extension Network {
       (CVE-2021-25742). The snippet becomes part of the controller's configuration and can reveal \
       its service account token.
       """,
-    fix: """
-      Replace each snippet with annotations or Gateway API filters, and test its routes. Check that no \
-      Ingress in the cluster still has a snippet, including modsecurity-snippet and snippets added \
-      by charts or operators. Then set allow-snippet-annotations: "false" in the controller's \
-      ConfigMap. In the chart, set controller.allowSnippetAnnotations: false, without quotes.
-      """,
+    fix: fix(forSnippets: []),
     aliases: [
       "CKV_K8S_152", "CKV_K8S_153", "CKV_K8S_154", "C-0059", "KCV-0093",
       "disallow-ingress-nginx-custom-snippets",
@@ -100,7 +95,7 @@ extension Network {
       let inValues = snippetsInValues(cluster)
       return .fails(
         "allows every Ingress to change the NGINX configuration\(why)", at: value.location,
-        related: related(inValues), fix: fix(withPitfallsOf: inValues)
+        related: related(inValues), fix: fix(forSnippets: inValues)
       )
       .mitigated(
         by: rejectsRisks(release)
@@ -113,7 +108,7 @@ extension Network {
       let inValues = snippetsInValues(cluster)
       return .fails(
         "allows every Ingress to change the NGINX configuration", at: node.location,
-        related: related(inValues), fix: fix(withPitfallsOf: inValues))
+        related: related(inValues), fix: fix(forSnippets: inValues))
     }
     let prefix = "nginx.ingress.kubernetes.io/"
     // Nothing replaces this one, and without it the firewall is off: the controller's setting decides.
@@ -127,14 +122,14 @@ extension Network {
       return .fails(
         "has a \(entry.key.dropFirst(prefix.count)), which ingress-nginx rejects with its current Helm values",
         at: entry.value.location, related: [Related("the release", at: release.location)],
-        fix: fix(of: snippets.map(\.value)), whateverValue: true
+        fix: fix(forSnippets: snippets.map(\.value)), whateverValue: true
       ).covering(places: places).listing(keys)
     }
     let worst = snippets.first { reachesController($0.value) }
     if let entry = worst ?? snippets.first {
       return .fails(
         "changes the NGINX configuration with \(entry.key.dropFirst(prefix.count))",
-        at: entry.value.location, fix: fix(of: snippets.map(\.value)),
+        at: entry.value.location, fix: fix(forSnippets: snippets.map(\.value)),
         whateverValue: true
       ).covering(places: places).listing(keys)
         .mitigated(by: worst == nil ? "it runs no code and reads no files" : nil)
@@ -199,62 +194,6 @@ extension Network {
     return (version.major, version.minor) >= (4, 12)
       && release.values["controller"]["config"]["annotations-risk-level"].node == nil
   }
-
-  private static func fix(of snippets: [Node]) -> Fix? {
-    let text: String = snippets.compactMap(\.text).joined(separator: "\n")
-    // Headers of CORS only list Authorization.
-    let lines = text.pieces("\n").filter { !$0.holds("Access-Control-") }
-    if lines.contains(where: {
-      ["access_by_lua", "auth_request", "Authorization"].contains(where: $0.holds)
-    }) {
-      return fixForLogins
-    }
-    if snippets.contains(where: limitsAccess) { return fixForLimits }
-    return fix(withPitfallsOf: snippets)
-  }
-
-  private static func fix(withPitfallsOf snippets: [Node]) -> Fix? {
-    let text: String = snippets.compactMap(\.text).joined(separator: "\n")
-    let found = pitfalls.filter { $0.signs.contains(where: text.holds) }
-    return found.isEmpty
-      ? nil : noNginxSnippets.fix.adding(found.map(\.advice).joined(separator: " "))
-  }
-
-  /// What goes wrong with the annotations that replace common directives.
-  private static let pitfalls: [(signs: [StaticString], advice: String)] = [
-    (
-      ["add_header", "more_set_headers"],
-      "If you use the custom-headers annotation, first list the headers in the controller's global-allowed-response-headers, or requests fail with 503."
-    ),
-    (
-      ["proxy_ssl_"],
-      "The proxy-ssl-name annotation takes effect only together with proxy-ssl-secret."
-    ),
-    (
-      ["return ", "rewrite "],
-      "Move fixed responses and redirects to the backend, or give a redirected path its own Ingress with the same tls section: the permanent-redirect annotation applies to all paths of an Ingress."
-    ),
-    (
-      ["set $", "set_by_lua"],
-      "Keep a snippet as long as an annotation such as auth-signin uses its variables."
-    ),
-  ]
-
-  private static let fixForLogins: Fix = """
-    This snippet is part of authentication, so do not just remove it. First move its checks and \
-    headers to the application, or to a service configured with auth-url and auth-response-headers.
-    """
-
-  private static func limitsAccess(_ snippet: Node) -> Bool {
-    ["deny ", "return 40", "return 444", "internal;", "auth_"].contains(
-      where: (snippet.text ?? "").holds)
-  }
-
-  private static let fixForLimits: Fix = """
-    This snippet blocks requests, so replace it before you remove it: for example, move the blocked \
-    paths to a second Ingress with whitelist-source-range. Once none of the controller's Ingresses \
-    uses a snippet, set allow-snippet-annotations: "false" in the controller's ConfigMap.
-    """
 
   private static func subjects(_ cluster: Cluster) -> [Object] {
     // The controller often comes from the project's own manifest, with a patch for its ConfigMap.

@@ -43,7 +43,9 @@ extension Objects {
       -- NetworkPolicy a --
       spec: {podSelector: {}, policyTypes: [↓ingress]}
       # fails, mitigated: applied over a Service that k3s has created, it only changes the type
-      {apiVersion: v1, kind: Service, metadata: {name: traefik}, spec: ↓{type: ClusterIP}}
+      {apiVersion: v1, kind: Service, metadata: {name: traefik, namespace: kube-system}, spec: ↓{type: ClusterIP}}
+      # fails
+      {apiVersion: v1, kind: Service, metadata: {name: web, namespace: shop}, spec: ↓{type: ClusterIP}}
       # fails: no range includes these
       -- Service a --
       spec.type: NodePort
@@ -85,11 +87,8 @@ extension Objects {
       """,
     judging: subjects
   ) { reviewed, cluster in
-    if reviewed.refusal?.isMissing == true, reviewed.object.kind == "Service",
-      reviewed.object.spec.entries.map(\.key) == ["type"],
-      reviewed.object.spec["type"]?.text != "ExternalName"
-    {
-      return reviewed.verdict.mitigated(by: "it may only change the type of an existing Service")
+    if reviewed.refusal?.isMissing == true, onlySetsTypeOfAddOn(reviewed.object) {
+      return reviewed.verdict.mitigated(by: "it may only change the type of an add-on's Service")
     }
     guard let refusal = reviewed.refusal,
       refusal.cause == .defaultPortRange || refusal.cause == .unchangedPortRange,
@@ -101,6 +100,13 @@ extension Objects {
       && cluster.apiServers.contains { $0.source != .installer }
     return reviewed.verdict.advising(fixForNodePorts)
       .mitigated(by: isCertain ? nil : signOfWiderRange(refusal, of: reviewed.object, cluster))
+  }
+
+  /// Installers create Services in kube-system, and applying a part of one changes only that part.
+  private static func onlySetsTypeOfAddOn(_ object: Object) -> Bool {
+    object.kind == "Service" && object.namespace == "kube-system"
+      && object.spec.entries.map(\.key) == ["type"] && object.spec["type"]?.text != "ExternalName"
+      && object.node["ports"] == nil && object.node["selector"] == nil
   }
 
   private static let fixForNodePorts: Fix = """

@@ -88,7 +88,8 @@ extension Storage {
   static func surges(_ workload: Workload, _ cluster: Cluster) -> Bool {
     // In this old version, maxUnavailable is 1 by default.
     let isOld =
-      workload.object.apiVersion == "extensions/v1beta1" && workload.spec["strategy"].given == nil
+      workload.object.apiVersion == "extensions/v1beta1"
+      && workload.spec["strategy"]["rollingUpdate"]["maxUnavailable"].given == nil
     return cluster.strategy(of: workload)?.extraPods(for: 1) == 1 && !isOld
   }
 
@@ -122,7 +123,7 @@ extension Storage {
     if cluster.objects("Kustomization", group: "kustomize.toolkit.fluxcd.io").isEmpty {
       return Fix(
         "Set strategy: {type: Recreate, rollingUpdate: null}, which stops the old pod first. "
-          + "With server-side apply, make this change with kubectl patch first.",
+          + "Server-side apply cannot remove rollingUpdate; if you use it, first make this change with kubectl patch.",
         .write("spec.strategy", as: "{type: Recreate, rollingUpdate: null}"))
     }
     let namespace = workload.namespace.map { " -n \($0)" } ?? ""

@@ -188,7 +188,7 @@ extension Versions {
       "\(controller.runs("ingress-nginx", version)), whose admission webhook allows code execution from any pod (CVE-2025-1974)",
       at: controller.place,
       related: controller.value.misspelledSwitch.map {
-        [Related("the chart ignores this key, because its name is enabled", at: $0)]
+        [Related("the chart ignores this key; did you mean enabled?", at: $0)]
       } ?? [],
       fix: controller.apiObject?.isChartRelease == true
         ? fixForCharts.adding(
@@ -267,8 +267,8 @@ extension Cluster {
         controller.hasTagOfChart = values[path: "controller.image.tag"].node.given == nil
         controller.mayLackWebhook =
           values[path: "controller.admissionWebhooks.enabled"].node.isUnknown
-        controller.misspelledSwitch =
-          values[path: "controller.admissionWebhooks.enable"].node?.location
+        let misspelled = values[path: "controller.admissionWebhooks.enable"].node
+        if misspelled?.bool == false { controller.misspelledSwitch = misspelled?.location }
       }
       controller.lacksCertificate =
         use.container.node["volumeMounts"].given == nil

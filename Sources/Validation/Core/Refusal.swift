@@ -9,6 +9,8 @@ public struct Refusal: Sendable, Hashable {
     case placeholder
     /// A value in the `data` of a Secret that is plain text.
     case unencodedSecret
+    /// The API server sets the field itself.
+    case generated
     /// A node port outside the default range, where the flags of the API server are not known.
     case defaultPortRange
     /// The same, where these flags keep the default.
