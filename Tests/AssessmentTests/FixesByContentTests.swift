@@ -58,17 +58,33 @@ import Text
     #expect(fixes("objects/accepted-workloads", job) == ["Remove spec.selector."])
   }
 
-  @Test func eachSnippetThatGuardsARouteIsNamed() {
+  private func fixes(forSnippets first: String, _ second: String) -> [String] {
     let ingress = """
       apiVersion: networking.k8s.io/v1
       kind: Ingress
       metadata:
         name: shop
         annotations:
-          nginx.ingress.kubernetes.io/configuration-snippet: auth_request /login;
-          nginx.ingress.kubernetes.io/server-snippet: location /admin { return 403; }
+          nginx.ingress.kubernetes.io/configuration-snippet: \(first)
+          nginx.ingress.kubernetes.io/server-snippet: \(second)
       """
-    let fix = fixes("network/no-nginx-snippets", ingress).joined()
+    return fixes("network/no-nginx-snippets", ingress)
+  }
+
+  @Test(arguments: [
+    ("add_header A b;", "global-allowed-response-headers"),
+    ("proxy_ssl_name a;", "proxy-ssl-secret"),
+    ("rewrite ^/a /b;", "permanent-redirect"), ("deny all;", "blocks requests"),
+  ])
+  func theFixWarnsAboutEverySnippetOfAnIngress(_ directive: String, _ warning: String) {
+    let warns = [directive, "gzip on;"].map { text in
+      fixes(forSnippets: "gzip on;", text).map { $0.contains(warning) }
+    }
+    #expect(warns == [[true], [false]])
+  }
+
+  @Test func eachSnippetThatGuardsARouteIsNamed() {
+    let fix = fixes(forSnippets: "auth_request /login;", "location /admin { return 403; }").joined()
     #expect(fix.holds("part of authentication") && fix.holds("blocks requests"))
     #expect(!fix.holds("permanent-redirect"))
   }

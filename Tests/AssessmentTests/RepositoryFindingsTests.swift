@@ -225,29 +225,6 @@ import Text
     #expect(advice.text.replacing("waive", with: "\n").pieces("\n").count == 2)
   }
 
-  @Test(arguments: [
-    ("add_header A b;", "global-allowed-response-headers"),
-    ("proxy_ssl_name a;", "proxy-ssl-secret"),
-    ("rewrite ^/a /b;", "permanent-redirect"), ("deny all;", "blocks requests"),
-  ])
-  func theFixWarnsAboutEverySnippetOfAnIngress(_ directive: String, _ warning: String) {
-    let ingress = """
-      apiVersion: networking.k8s.io/v1
-      kind: Ingress
-      metadata:
-        name: shop
-        annotations:
-          nginx.ingress.kubernetes.io/configuration-snippet: gzip on;
-          nginx.ingress.kubernetes.io/server-snippet:\u{20}
-      """
-    let warns = [directive, "gzip on;"].map { text in
-      findings("network/no-nginx-snippets", ["a.yaml": ingress + text]).map {
-        $0.fix.contains(warning)
-      }
-    }
-    #expect(warns == [[true], [false]])
-  }
-
   @Test func aMisspelledSwitchOfTheWebhookIsShown() {
     let application = """
       apiVersion: argoproj.io/v1alpha1
