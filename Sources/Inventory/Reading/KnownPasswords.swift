@@ -5,11 +5,12 @@ extension LiteralCredential {
   /// What stands for each byte of such a password in a Secret, whose values are never kept.
   static let knownFiller = UInt8(ascii: "w")
 
+  /// As the charts kube-prometheus-stack and harbor write them.
+  static let defaultsOfCharts = ["prom-operator", "Harbor12345", "harbor_registry_password"]
+
   // The collection scripts have these three lists too.
-  static let defaultPasswords: [String] = [
-    "default", "password", "admin", "postgres", "root", "guest", "promoperator", "harbor12345",
-    "harborregistrypassword",
-  ]
+  static let defaultPasswords: [String] =
+    ["default", "password", "admin", "postgres", "root", "guest"] + defaultsOfCharts.map(plainForm)
   static let requestsForChange: [String] = [
     "changeme", "changeit", "changethis", "pleasechangeme", "pleasechangethis", "somesecretkey",
     "thismustbechanged", "notasecurekey",
@@ -38,11 +39,15 @@ extension LiteralCredential {
     if value.hasPrefix("REMOVED_DEFAULT") || asksForChange(value) { return true }
     // grafana/grafana, `conf/defaults.ini`: `secret_key`.
     if value == "SW2YcwTIb9zpOOhoPsMm" { return true }
-    let plain = value.lowercased().filter { $0 != "-" && $0 != "_" }
+    let plain = plainForm(of: value)
     // openshift/oauth-proxy, `contrib/sidecar.yaml`: it signs the sessions.
     if plain == "secret", words.suffix(2) == ["cookie", "secret"] { return true }
     guard kind == .password else { return false }
     return defaultPasswords.contains(plain) || plain == words.last
+  }
+
+  private static func plainForm(of password: String) -> String {
+    password.lowercased().filter { $0 != "-" && $0 != "_" }
   }
 
   /// `changeme`, `CHANGE_ME` and `Ple4seCh4ngeMe!`.

@@ -45,8 +45,7 @@ extension Redaction {
             let bytes = field == "data" ? Base64.decode(text.utf8) : Array(text.utf8)
           else { return false }
           let value = String(decoding: bytes, as: UTF8.self)
-          // The defaults of the charts kube-prometheus-stack and harbor, as in the output of helm template.
-          if ["prom-operator", "Harbor12345", "harbor_registry_password"].contains(value) {
+          if LiteralCredential.defaultsOfCharts.contains(value) {
             return LiteralCredential.isKnownDefault(name: entry.key, value: value)
           }
           guard text.utf8.count <= 20 else { return false }

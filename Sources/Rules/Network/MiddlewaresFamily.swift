@@ -38,13 +38,12 @@ extension Cluster {
       }
   }
 
-  /// doc.traefik.io/traefik/middlewares/http/overview. Those that rewrite or redirect a path are left out,
-  /// because they can hide most of a site.
+  /// doc.traefik.io/traefik/middlewares/http/overview. Those that replace, extend or redirect a path are left
+  /// out, because they can hide most of a site.
   private func admitsEveryone(_ middleware: Object, followsChains: Bool) -> Bool {
     let harmless = [
       "buffering", "circuitBreaker", "compress", "contentType", "headers", "inFlightReq",
-      "rateLimit",
-      "redirectScheme", "retry", "stripPrefix", "stripPrefixRegex",
+      "rateLimit", "redirectScheme", "retry", "stripPrefix", "stripPrefixRegex",
     ]
     let entries = middleware.spec.entries
     guard entries.count == 1, let only = entries.first else { return false }
