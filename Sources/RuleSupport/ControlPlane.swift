@@ -29,14 +29,14 @@ extension Cluster {
     }
   }
 
-  /// Without those that Cluster API makes from the topology of a Cluster.
+  /// Without those that Cluster API makes from the topology of a Cluster, and those without machines.
   public var plannedControlPlanes: [Object] {
     let kinds = [
       "KubeadmControlPlane", "RKE2ControlPlane", "KThreesControlPlane", "TalosControlPlane",
     ]
     let own = kinds.flatMap { objects($0, group: "controlplane.cluster.x-k8s.io") }
       .filter { $0.labels["topology.cluster.x-k8s.io/owned"] == nil }
-    return own + objects("Cluster", group: "cluster.x-k8s.io")
+    return own + objects("Cluster", group: "cluster.x-k8s.io").filter { !hasHostedControlPlane($0) }
   }
 
   /// The place where a kubelet's option is set, else the configuration file that could set it, else

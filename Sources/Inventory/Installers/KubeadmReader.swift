@@ -34,7 +34,8 @@ enum KubeadmReader {
     let files = ofFiles(draft)
     let hasInit = files.contains { $0.initial != nil }
     var found: [DescribedComponent] = []
-    for setup in files + draft.objects.compactMap(ofClusterAPI) {
+    let objects = ClusterClasses.withoutUnusedTemplates(draft.objects)
+    for setup in files + objects.compactMap(ofClusterAPI) {
       // `kubeadm join` ignores the other documents of its file (`documentMapToJoinConfiguration`).
       let isWorker =
         hasInit && setup.installer == .kubeadm && setup.initial == nil && setup.join != nil
@@ -44,8 +45,8 @@ enum KubeadmReader {
         found.append(component)
       }
     }
-    found += draft.objects.flatMap(workers)
-    found += draft.objects.compactMap(joiningKubelet)
+    found += objects.flatMap(workers)
+    found += objects.compactMap(joiningKubelet)
     if !files.isEmpty { found += furtherKubelets(draft, beside: files) }
     var patched: Set<String> = []
     for object in draft.objects where object.kind == "ClusterClass" {
