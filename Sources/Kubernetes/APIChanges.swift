@@ -33,8 +33,8 @@ public enum APIChanges {
     "apiextensions.k8s.io CustomResourceDefinition":
       "replace spec.version with spec.versions: [{name: …, served: true, storage: true, schema: …}]; "
       + "move spec.validation, spec.subresources and spec.additionalPrinterColumns into it, and rename "
-      + "JSONPath to jsonPath; set type: object at the root of the schema, and "
-      + "x-kubernetes-preserve-unknown-fields: true in each object without properties or "
+      + "JSONPath to jsonPath; give the root and each field of the schema a type; set "
+      + "x-kubernetes-preserve-unknown-fields: true in each object without "
       + "additionalProperties, except the top-level metadata, because the "
       + "API server deletes fields that the schema does not have; remove preserveUnknownFields",
     "apps DaemonSet": selectors, "apps Deployment": selectors, "apps StatefulSet": selectors,

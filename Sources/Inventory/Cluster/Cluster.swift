@@ -112,7 +112,7 @@ public final class Cluster: Sendable {
   init(_ draft: Draft) {
     read = draft
     inputs = draft.inputs
-    let kinds = CustomKinds(draft.objects)
+    let kinds = CustomKinds(draft.objects, charts: Set(draft.releases.compactMap(\.chart)))
     objectFields = ObjectFields.judged(draft.objects, kinds, minor: draft.version?.minor)
     configurations = draft.configurations + draft.mounted.map(\.document) + draft.serverFiles
     configurationsByKind = Dictionary(grouping: configurations, by: { $0.kind })

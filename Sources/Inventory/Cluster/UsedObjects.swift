@@ -71,7 +71,7 @@ extension Cluster {
       {
         return "the chart \(one.name)"
       }
-      if [.remote, .repository, .unbuilt, .unread].contains(one.kind),
+      if [.remote, .repository, .uncommitted, .unbuilt, .unread].contains(one.kind),
         one.place.path.folder == folder
       {
         return one.place.path.shownPath

@@ -54,10 +54,10 @@ extension Deployment {
     var names = [TreePath.lastPart(path)]
     // A script decrypts `secrets.enc.yaml` to the `secrets.yaml` that is listed.
     let clear = TreePath.lastPart(path).replacing(".enc.", with: ".")
-    if !tree.hasFile(TreePath.parent(path) + "/" + clear) { names.append(" " + clear) }
+    if !tree.hasFile(TreePath.parent(path) + "/" + clear) { names.append(clear) }
     let lists = [tree.kustomization(in: folder)].compactMap(\.self)
     return (lists + decrypters).contains { list in
-      names.contains { list.bytes.firstRange(of: Array($0.utf8)) != nil }
+      names.contains(where: list.names(file:))
     }
   }
 
@@ -231,6 +231,7 @@ extension Deployment {
       return notes.undeployed.append(file.path)
     }
     guard hasGitOps || built.contains(TreePath.parent(path)) else { return plain.append(file) }
+    if !hasGitOps, kustomizesOnlyWorkloads, !isCommentedOut(path) { return plain.append(file) }
     if object.kind == "ArtifactGenerator"
       || objects.allSatisfy({ $0.annotations["config.kubernetes.io/local-config"] == "true" })
       || object.group == "kind.x-k8s.io"
@@ -259,7 +260,7 @@ extension Deployment {
     {
       return
     }
-    let isMentioned = instructions.mention(TreePath.lastPart(path))
+    let isMentioned = instructions.name(file: TreePath.lastPart(path))
     // Texts name encrypted files to say how they are edited.
     if isMentioned, !hasGitOps && object.node["sops"] == nil || isApplied(path) {
       // People apply it themselves.

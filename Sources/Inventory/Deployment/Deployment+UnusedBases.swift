@@ -98,7 +98,13 @@ extension Deployment {
   /// lists most folders beside them, and that nothing else points at.
   func takenOut(of overlays: [String], among folders: [String]) -> Set<String> {
     let children: [String: [String]] = Dictionary(grouping: folders) { TreePath.parent($0) }
-    let candidates = overlays.filter { isTakenOut($0, children) }
+    // `# - ../base/mysql` in an overlay.
+    let commented = tree.commentedOut(in: Set(overlays))
+    let candidates = overlays.filter {
+      isTakenOut($0, children)
+        || commented.contains($0)
+          && ["base", "bases"].contains(TreePath.lastPart(TreePath.parent($0)))
+    }
     if candidates.isEmpty { return [] }
     let tools = found.files.filter {
       GitOpsObject.mayStand(in: $0) || $0.bytes.holds("skaffold/v")
@@ -119,7 +125,7 @@ extension Deployment {
         let name = Array(TreePath.lastPart(folder).utf8)
         if pipelines.contains(where: { $0.bytes.firstRange(of: name) != nil }) { return false }
         return !([parts.joined(separator: "/")] + patterns).contains { path in
-          instructions.mention(path)
+          instructions.deploy(path)
             || (tools + pipelines).contains { $0.bytes.firstRange(of: Array(path.utf8)) != nil }
         }
       })
@@ -190,6 +196,25 @@ extension Deployment {
       } && !reached(from: Array(applied)).contains(folder)
     appliedFileByFile[folder] = answer
     return answer
+  }
+
+  /// Whether most kustomizations list one workload and not the Service beside it: a pipeline uses them to
+  /// set images, and people apply the other files.
+  func listOnlyWorkloads() -> Bool {
+    let lists = found.files.filter(Self.isKustomization)
+    guard (3...200).contains(lists.count) else { return false }
+    let partial = lists.count { list in
+      let folder = TreePath.parent(tree.path(of: list))
+      let resources = listed("resources", in: list, from: folder)
+      guard resources.count == 1, case .file(let only)? = tree.item(at: resources[0]),
+        Manifests.mayRun(only), !only.names(kind: "Service")
+      else { return false }
+      return tree.files(below: folder).contains {
+        TreePath.parent($0.path) == folder && $0.file.names(kind: "Service")
+          && !tree.used.contains($0.path)
+      }
+    }
+    return partial > 2 && partial * 2 > lists.count
   }
 
   /// These kustomizations and all that they build on.

@@ -24,6 +24,7 @@ final class Deployment {
   var setAside: [(path: String, folder: String)] = []
   /// The answers of `isAppliedFileByFile`.
   var appliedFileByFile: [String: Bool] = [:]
+  lazy var kustomizesOnlyWorkloads = listOnlyWorkloads()
 
   static func clusters(in found: FoundInputs, judgesAll: Bool) -> [ClusterInputs] {
     var found = FleetOverlays.applied(to: found)
@@ -271,7 +272,7 @@ final class Deployment {
         build.mistakes.allSatisfy(excuses.isKeptOutside)
       {
         notes.missing.append(
-          .init(kind: .repository, name: error.missingFile ?? "", place: error.place))
+          .init(kind: .uncommitted, name: error.missingFile ?? "", place: error.place))
         return root(of: folder, build)
       }
       unbuilt.append(folder)

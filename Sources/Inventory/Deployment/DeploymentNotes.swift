@@ -49,8 +49,13 @@ public struct DeploymentNotes: Sendable {
       case unbuilt = "incomplete kustomization"
       case plugin = "kustomize plugin"
       case repository = "path outside the input"
+      /// A Secret or the like that is kept out of the repository.
+      case uncommitted = "uncommitted file"
       /// Its folder was built too often for other objects.
       case unread = "unread GitOps path"
+
+      /// Whether only its name is known, and no command brings it.
+      public var isPath: Bool { self == .repository || self == .uncommitted }
 
       /// `remote bases` and so on.
       public var plural: String {
@@ -73,7 +78,7 @@ public struct DeploymentNotes: Sendable {
         case .template: "oc process --local -f FILE -p NAME=VALUE | kready audit -"
         case .remote, .unbuilt: "kustomize build DIR | kready audit -"
         case .plugin: "kustomize build \(DeploymentNotes.pluginOptions)DIR | kready audit -"
-        case .repository: nil
+        case .repository, .uncommitted: nil
         }
       }
     }

@@ -196,7 +196,12 @@ enum EnvironmentFolders {
         let isOwn = name.pieces("-").contains(own)
         // `clusters/staging` needs no twin.
         let isCluster = parent.pieces("/").last == "clusters" && others.contains(name)
-        guard isOwn || isCluster || paired.contains(name) || hasTwin(name, in: siblings) else {
+        // Nor does `overlays/production`.
+        let isOverlay =
+          parent.pieces("/").last == "overlays" && name.isCalledProduction && others.contains(name)
+        guard
+          isOwn || isCluster || isOverlay || paired.contains(name) || hasTwin(name, in: siblings)
+        else {
           continue
         }
         for file in files { isOfOther[file] = !isOwn }

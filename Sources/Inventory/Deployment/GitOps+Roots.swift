@@ -127,7 +127,7 @@ extension GitOps {
           $0.count > deployed[index].count && !$0.isDisjoint(with: deployed[index])
         }
     }
-    let commented = commentedOut(in: Set(steps.values.flatMap(\.folders)))
+    let commented = tree.commentedOut(in: Set(steps.values.flatMap(\.folders)))
     let off = switchedOff(among: starts.map(\.key))
     let homes = homes(of: starts.map(\.key))
     let lists = listsOfClusters(among: starts.map(\.key))
@@ -204,7 +204,9 @@ extension GitOps {
     }
     // Otherwise, these would be judged as files that people apply.
     for (key, _) in starts where commented.contains(key) {
-      guard let step = steps[key], !step.next.isEmpty, isOfApplication(key, step) else { continue }
+      guard let step = steps[key], !step.next.isEmpty,
+        isOfApplication(key, step) || off.contains(key)
+      else { continue }
       if taken.insert(key).inserted { notes.undeployed += step.files.map(\.path) }
     }
     // Any of these may be the one in which Argo CD runs.
@@ -287,7 +289,7 @@ extension GitOps {
       return title
     }
     // Two clusters may deploy the same folder.
-    if title.holds("clusters/"), !folder.holds("/clusters/"),
+    if title.holds("clusters/"), !folder.holds("/clusters/") || folder.hasSuffix("/clusters/base"),
       step.files.allSatisfy(GitOpsObject.areOfFlux)
         || EnvironmentRank(Root(title: title).clusterFolder ?? "") != .unknown
     {

@@ -5,23 +5,6 @@ import YAML
 
 // What the place of a start says about it.
 extension GitOps {
-  /// The paths in the lines that the kustomizations of these folders have commented out:
-  /// `# - ../shop/ks.yaml`.
-  func commentedOut(in folders: Set<String>) -> Set<String> {
-    var paths: Set<String> = []
-    for folder in folders {
-      guard let list = tree.kustomization(in: folder), list.bytes.holds("#") else { continue }
-      for line in String(decoding: list.bytes, as: UTF8.self).pieces("\n") {
-        let words = line.pieces(atAnyOf: " #\r")
-        guard line.drop(while: { $0 == " " }).hasPrefix("#"), words.count > 1, words[0] == "-",
-          let path = TreePath.join(folder, String(words[1]))
-        else { continue }
-        paths.insert(path)
-      }
-    }
-    return paths
-  }
-
   /// Whether a start deploys nothing but what is beside it, deep in the repository, as the object of Flux
   /// for one application does. Another cluster begins higher up.
   func isOfApplication(_ key: String, _ step: Step) -> Bool {
@@ -81,24 +64,22 @@ extension GitOps {
     return folder
   }
 
-  /// The single Applications whose folder a list of several has commented out. What development leaves
+  /// The single Applications whose folder or file a list of several has commented out. What development leaves
   /// out may run in production, and what makes further Applications is how a cluster begins.
   func switchedOff(among keys: [String]) -> Set<String> {
     let folders = keys.filter { $0.hasSuffix("|") }
-    let lists = folders.filter { key in
-      steps[key]?.folders.count ?? 0 > 3 && steps[key]?.next.count ?? 0 > 2
-        && rank(of: key) <= .unknown
-    }
+    let lists = folders.filter { steps[$0]?.next.count ?? 0 > 2 && rank(of: $0) <= .unknown }
     if lists.isEmpty { return [] }
-    let commented = commentedOut(in: Set(lists.map { String($0.dropLast()) }))
+    let commented = tree.commentedOut(in: Set(lists.map { String($0.dropLast()) }))
     if commented.isEmpty { return [] }
     let byHand = applied()
     return Set(
-      folders.filter { key in
-        let folder = String(key.dropLast())
-        return commented.contains(folder) && !byHand.contains(folder)
+      keys.filter { key in
+        let isFolder = key.hasSuffix("|")
+        let path = isFolder ? String(key.dropLast()) : key
+        return commented.contains(path) && !byHand.contains(isFolder ? path : TreePath.parent(key))
           && rank(of: key) != .production
-          && steps[key]?.folders.count == 1 && !makesOthers(key)
+          && steps[key]?.folders.count == (isFolder ? 1 : 0) && !makesOthers(key)
       })
   }
 
@@ -183,5 +164,25 @@ extension GitOps {
       return step.files.contains { $0 === builds[folder]?.text } ? folder : nil
     }
     return Set(deployed)
+  }
+}
+
+extension InputTree {
+  /// The paths in the lines that the kustomizations of these folders have commented out:
+  /// `# - ../shop/ks.yaml`.
+  func commentedOut(in folders: Set<String>) -> Set<String> {
+    var paths: Set<String> = []
+    for folder in folders {
+      guard let list = kustomization(in: folder), list.bytes.holds("#") else { continue }
+      for line in String(decoding: list.bytes, as: UTF8.self).pieces("\n") {
+        let words = line.pieces(atAnyOf: " #\r")
+        let name = words.first == "-" ? words.dropFirst().first : words.count == 1 ? words[0] : nil
+        guard line.drop(while: { $0 == " " }).hasPrefix("#"), let name,
+          words.count > 1 || name.isYAMLFile, let path = TreePath.join(folder, String(name))
+        else { continue }
+        paths.insert(path)
+      }
+    }
+    return paths
   }
 }

@@ -49,14 +49,15 @@ extension GitOpsObject {
 
   /// `overlays/prod in github.com/acme/shop`, if it names a repository.
   func title(ofPath path: String) -> String {
-    if let source = object.spec["sourceRef"]["name"]?.text { return "\(path) in \(source)" }
+    let folder = ["", ".", "./", "/"].contains(path) ? "the top folder of" : "\(path) in"
+    if let source = object.spec["sourceRef"]["name"]?.text { return "\(folder) \(source)" }
     let sources = object.argoSources
     let addresses = Set(sources.filter { $0["path"] != nil }.compactMap { $0["repoURL"]?.text })
     // A query may have a token, and what comes before the host may be a login.
     guard addresses.count == 1, let address = addresses.first, !address.holds("?"),
       !address.holds("#")
     else { return path }
-    return "\(path) in \(address.pieces(around: "://").last?.lastPiece("@") ?? "")"
+    return "\(folder) \(address.pieces(around: "://").last?.lastPiece("@") ?? "")"
   }
 
   /// `finish` with the overrides that are kept in the folder, as Argo CD Image Updater writes them.

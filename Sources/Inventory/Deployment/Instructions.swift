@@ -18,6 +18,7 @@ struct Instructions {
     texts = files.filter { file in
       let path = file.path.lowercased()
       return endings.contains(where: path.hasSuffix) || path.contains(".github/workflows/")
+        || path.contains(".taskfiles/") && path.isYAMLFile
         || Self.isScript(file)
     }
     programs = files.filter { $0.bytes.starts(with: "#!".utf8) }
@@ -117,6 +118,21 @@ struct Instructions {
   /// Whether one of them has the name of the file.
   func mention(_ name: String) -> Bool { Self.occurs(name, in: texts) }
 
+  /// Whether a script has the path, or a text has it in a line that may tell people to deploy it.
+  func deploy(_ path: String) -> Bool {
+    let words: [StaticString] = ["kubectl", "kustomize", "oc ", "cd ", "pply", "eploy", "nstall"]
+    return texts.contains { file in
+      Self.occurs(path, in: [file])
+        && (!file.path.hasSuffix(".md")
+          || Self.commands(in: file).contains {
+            $0.contains(path) && words.contains(where: $0.holds)
+          })
+    }
+  }
+
+  /// Whether one of them has the name of the file, and not only as the end of a longer one.
+  func name(file name: String) -> Bool { texts.contains { $0.names(file: name) } }
+
   /// Whether a program in any language uses the file. Many folders have a `policy.yaml`, so only a name
   /// of three words or more tells.
   func haveProgram(using name: String) -> Bool {
@@ -134,5 +150,22 @@ struct Instructions {
   ) -> Bool {
     let name = Array(name.utf8)
     return files.contains { $0.bytes.firstRange(of: name) != nil && !isKnown($0) }
+  }
+}
+
+extension SourceFile {
+  /// Whether it has the name of a file, and not only as the end of a longer one.
+  func names(file name: String) -> Bool {
+    let name = Array(name.utf8)
+    var rest = bytes[...]
+    while let found = rest.firstRange(of: name) {
+      let before = bytes[..<found.lowerBound].suffix(2).map { Character(Unicode.Scalar($0)) }
+      // A variable may come before a dash: `${APP}-deployment.yaml`.
+      if before.last?.isLetter != true, before.last != "-" || before.first?.isLetter != true {
+        return true
+      }
+      rest = rest[found.upperBound...]
+    }
+    return false
   }
 }

@@ -4,7 +4,7 @@ import Text
 import YAML
 
 extension Deployment {
-  /// The private keys and issued tokens in the committed Secrets and secretGenerators of files that are
+  /// The private keys, issued tokens and generated passwords in the committed Secrets and secretGenerators of files that are
   /// not audited.
   func straySecrets(besides passedOn: [SourceFile]) -> [DeploymentNotes.Note] {
     // A kustomization that is read but not built generates nothing.
@@ -47,7 +47,26 @@ extension Deployment {
   }
 
   private static func leak(in secret: Object) -> DeploymentNotes.Note? {
-    leak(among: SecretKeys.values(of: secret.node), of: secret.title, at: secret.location)
+    let values = SecretKeys.values(of: secret.node)
+    if let note = leak(among: values, of: secret.title, at: secret.location) { return note }
+    let entries = ["data", "stringData"].flatMap { secret.node[$0].entries }
+    let names = Dictionary(entries.map { ($0.value.location, $0.key) }) { first, _ in first }
+    let hasCredential = values.contains { node, bytes in
+      let (name, value) = (names[node.location] ?? "", String(decoding: bytes, as: UTF8.self))
+      return LiteralCredential.isOne(name: name, value: value)
+        && LiteralCredential.looksGenerated(value) && !LiteralCredential.isReference(value)
+    }
+    guard hasCredential else { return nil }
+    var note = DeploymentNotes.Note(
+      secret.title,
+      "contains an unencrypted credential, which anyone with access to the repository can read",
+      at: secret.location,
+      fix: """
+        If the credential is real, change it on the server and in all its clients, because it remains \
+        in Git history. Then encrypt the Secret, or keep it outside the repository.
+        """)
+    note.doubt = "it may be an example"
+    return note
   }
 
   /// The values are still in the file, so `place` must be a line without one.

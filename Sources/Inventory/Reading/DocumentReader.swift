@@ -189,6 +189,8 @@ struct DocumentReader {
   /// Whether it is the configuration of a program that took over the form of Kubernetes' objects,
   /// such as Skaffold: its group is a known one, or one that no API of Kubernetes can have.
   static func isOfAnotherTool(_ object: Object) -> Bool {
+    // Kustomize's own transformers and generators.
+    if object.apiVersion == "builtin" { return true }
     if object.kind == "Kptfile" || groupsOfTools.contains(object.group) { return true }
     if object.apiVersion == "v1alpha1", KindNames.versions(of: object.kind).isEmpty { return true }
     if object.apiVersion == "v1", object.metadata["name"] == nil,

@@ -19,6 +19,15 @@ extension LiteralCredential {
     return length >= 64 && length % 64 == 0 && bytes.count >= length + 18
   }
 
+  /// Whether it is a long run of letters and digits, as programs generate and people do not type.
+  static func looksGenerated(_ value: String) -> Bool {
+    guard (20...400).contains(value.utf8.count), Set(value.utf8).count >= 12,
+      value.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || "+/=_-".contains($0)) })
+    else { return false }
+    let turns = zip(value, value.dropFirst()).count { $0.isNumber != $1.isNumber }
+    return turns >= 5 && !["example", "1234", "abcd"].contains(where: value.lowercased().holds)
+  }
+
   /// Whether the untouched value names a secret in a store, or somebody or something fills it in later.
   static func isReference(_ value: String) -> Bool {
     if SecretReference.namesStore(value) { return true }

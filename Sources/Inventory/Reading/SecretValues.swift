@@ -200,7 +200,7 @@ extension Redaction {
       let text = String(decoding: line, as: UTF8.self)
       let plain = text.drop { $0 == " " || $0 == "\t" || $0 == "-" }
       if plain.isEmpty || "#;[]{}".contains(plain.first ?? "#") { return true }
-      if plain.hasSuffix(":") {
+      if plain.hasSuffix(":") || plain.hasSuffix(" {") && plain.pieces(" ").count == 2 {
         list = plain.lowercased()
         return true
       }
@@ -216,7 +216,11 @@ extension Redaction {
             where: list.holds)
       }
       let name = plain[..<mark.lowerBound].filter { !" \"'".contains($0) }
-      let value = plain[mark.upperBound...].filter { !" \"',".contains($0) }
+      let value = plain[mark.upperBound...].drop { $0 == ">" }.filter { !" \"',".contains($0) }
+      // The name of such a key is on an earlier line, or follows from the format, as in a JWK.
+      if ["value", "data", "d", "k"].contains(name), LiteralCredential.looksGenerated(value) {
+        return false
+      }
       // The logins of Docker and npm, and the keys of rclone and Ceph.
       let names = plain[mark].first == "=" ? ["_auth", "pass", "key"] : ["auth"]
       let isWord = value.utf8.count < 20 && value.allSatisfy { $0.isLetter || "-_".contains($0) }
@@ -229,6 +233,8 @@ extension Redaction {
       let isFilledIn =
         value.hasPrefix("${") && value.hasSuffix("}")
         && value.dropFirst(2).dropLast().allSatisfy { $0.isLetter || $0.isNumber || $0 == "_" }
+      // Dex reads the variable that `secretEnv` names.
+      if isVariable(name.hasSuffix("Env") ? "$" + value : String(value)) { return true }
       return value.isEmpty || isFilledIn || ["placeholder", "unused"].contains(value.lowercased())
         || !LiteralCredential.speaks(name)
     }

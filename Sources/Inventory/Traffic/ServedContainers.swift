@@ -93,6 +93,13 @@ extension TrafficFacts {
     if Self.isForMetrics(service) { return [] }
     let ports = service.ports.filter {
       let target = target(of: $0, in: workload)
+      // A pod without the named port gets no traffic; other rules report it if no pod has it.
+      if target.number == nil, !workload.isReplica,
+        workload.template.running.allSatisfy(\.ports.isEmpty),
+        hasPod(with: $0, behind: service)
+      {
+        return false
+      }
       return !Self.isForUpkeep($0) && target.name != "metrics"
         && !Self.isMetricsPort(target, of: workload)
     }
@@ -111,6 +118,10 @@ extension TrafficFacts {
       && service.type == "ClusterIP" && ports.count == 1
     guard scraped.contains(true), isAgent || cluster.isController(workload) else { return ports }
     return zip(ports, scraped).filter { !$0.1 }.map(\.0)
+  }
+
+  private func hasPod(with port: Node, behind service: Service) -> Bool {
+    cluster.workloads(of: service).prefix(20).contains { target(of: port, in: $0).number != nil }
   }
 
   /// Whether an annotation of the Service or a ServiceMonitor sends Prometheus to the port.

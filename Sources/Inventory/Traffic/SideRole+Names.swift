@@ -72,6 +72,13 @@ extension Workload {
     ["test", "example", "demo"].contains(noun) || name.hasPrefix("hello-")
   }
 
+  /// Whether its image is that of a graphical desktop.
+  var isDesktop: Bool {
+    (program?.baseName ?? "").pieces("-").contains {
+      ["xfce", "lxde", "novnc", "desktop"].contains($0)
+    }
+  }
+
   var isNamedAsWorker: Bool { Self.workers.contains(noun) }
 
   var isNamedForAdministrators: Bool { object.isNamedForAdministrators }
@@ -84,9 +91,9 @@ extension Workload {
   var isBackOfProw: Bool { isOfProw && !["hook", "deck"].contains(program?.baseName) }
 
   /// Whether it helps a tool whose own work is retried: a plugin of Prow, a solver of cert-manager,
-  /// a receiver of Alertmanager, the log collector of a node.
+  /// a receiver of Alertmanager, a log collector.
   var isPartOfTool: Bool {
-    if isDaemon, Self.logCollectors.contains(program?.baseName ?? "") { return true }
+    if Self.logCollectors.contains(program?.baseName ?? "") { return true }
     let flags = template.running.flatMap(\.settings).map(\.name)
     return isBackOfProw || name.hasPrefix("cert-manager-webhook-")
       || program?.baseName.hasPrefix("alertmanager-") == true
@@ -140,7 +147,7 @@ extension Workload {
     "prometheus", "alertmanager", "triage-party", "jenkins", "policy-bot",
   ]
   private static let logCollectors: Set<String> = [
-    "vector", "fluent-bit", "fluentd", "promtail", "filebeat",
+    "vector", "fluent-bit", "fluentd", "promtail", "filebeat", "logstash",
   ]
   private static let toolNamespaces: Set<String> = [
     "monitoring", "observability", "perf-tests", "linkerd-viz", "argocd", "argo-cd",

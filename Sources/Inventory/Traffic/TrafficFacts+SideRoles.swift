@@ -32,7 +32,7 @@ extension TrafficFacts {
     }
     if ["webtop", "code-server", "openvscode-server", "docker-android"].contains(where: {
       workload.program?.baseName.hasPrefix($0) == true
-    }) || workload.program?.baseName.hasSuffix("devenv") == true {
+    }) || workload.program?.baseName.hasSuffix("devenv") == true || workload.isDesktop {
       return .personal
     }
     if entrances.isEmpty, services.contains(where: isHookOfMetacontroller),

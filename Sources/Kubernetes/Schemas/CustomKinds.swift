@@ -12,9 +12,15 @@ public struct CustomKinds: Sendable {
   /// By `example.org/v1 Thing`; several where projects bring different copies.
   private var definitions: [String: [Definition]] = [:]
 
-  public init(_ objects: [Object]) {
+  /// `charts` has the names of the charts that are installed beside the objects.
+  public init(_ objects: [Object], charts: Set<String> = []) {
     for object in objects
     where object.kind == "CustomResourceDefinition" && object.group == "apiextensions.k8s.io" {
+      let project = object.spec["group"]?.text?.prefix { $0 != "." } ?? ""
+      // Such a definition is written by hand, and the chart installs the real one.
+      if charts.contains(String(project)), object.annotations.pairs.isEmpty, !object.isFromCluster {
+        continue
+      }
       read(object)
     }
   }

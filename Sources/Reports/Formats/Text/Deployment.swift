@@ -57,7 +57,7 @@ extension Paper {
     line(" \(ink("NOT JUDGED", .bold))  \(words.joined(separator: ", "))")
     for command in notes.commands { line("             $ \(visible(command))") }
     // No command brings these.
-    for name in Set(grouped[.repository, default: []].map(\.shownName)).sorted().prefix(5) {
+    for name in Set(notes.missing.filter(\.kind.isPath).map(\.shownName)).sorted().prefix(5) {
       line("             \(visible(name))")
     }
     line()
