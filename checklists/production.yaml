@@ -473,6 +473,7 @@ items:
       - rbac/private-admin-kubeconfig
       - rbac/identity-provider
       - observability/grafana-login
+      - observability/grafana-password
       - observability/grafana-auth-proxy
       - observability/redacted-access-logs
       - rbac/argocd-login
@@ -522,6 +523,8 @@ items:
       - images/supported-bases
       - images/same-content
       - images/outside-registry
+      - images/no-installs-at-start
+      - images/pinned-databases
       - images/fixed-tags
       - images/qualified-names
       - images/verified-images

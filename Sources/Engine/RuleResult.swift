@@ -89,5 +89,5 @@ public struct RuleResult: Sendable {
 }
 
 extension Need {
-  static let otherFixes = other("fixes for other findings")
+  static let otherFixes = other("another run after other findings are fixed")
 }

@@ -257,20 +257,24 @@ extension Problem {
 }
 
 extension DeploymentNotes {
-  /// `2 Helm charts; to include one: helm template shop charts/shop | …`
+  /// `2 Helm charts. To audit one: helm template shop charts/shop | …`
   var absent: String? {
     let grouped = Dictionary(grouping: missing, by: \.kind)
     let kinds = Missing.Kind.allCases.filter { grouped[$0] != nil }
     if kinds.isEmpty { return nil }
     let words = kinds.map { kind in
-      counted(Set(grouped[kind, default: []].map(\.name)).count, kind.rawValue, plural: kind.plural)
+      let names = Set(grouped[kind, default: []].map(\.name))
+      let count = counted(names.count, kind.rawValue, plural: kind.plural)
+      guard kind.isPath, let name = names.min(), !name.isEmpty else { return count }
+      return "\(count) (\(names.count > 1 ? "such as " : "")\(name.shownPath))"
     }
     // A chart in the repository can be audited without a cluster.
     let own =
       kinds.first == .chart && !isGitOps ? commands.first { $0.hasPrefix("helm template") } : nil
     let first = (own ?? commands.first).map { command in
-      if command.hasPrefix("kubectl") { return "; to audit what runs: \(command)" }
-      return "; \(kinds.first == .unbuilt ? "once its files exist" : "to include one"): \(command)"
+      if command.hasPrefix("kubectl") { return ". To audit the running cluster: \(command)" }
+      return
+        ". \(kinds.first == .unbuilt ? "Once all files are there" : "To audit one"): \(command)"
     }
     // The values of releases are judged, and so are the manifests that a kustomization does have.
     let part =

@@ -22,7 +22,7 @@ extension String {
     let plain = lowercased().filter(\.isLetter)
     if [
       "clientid", "userid", "adminid", "tenantid", "subscriptionid", "dbname", "databasename",
-      "mountoptions", "bucketname",
+      "mountoptions", "bucketname", "forcepathstyle", "retrymode", "concurrentrequests", "loglevel",
     ]
     .contains(
       where: plain.hasSuffix)

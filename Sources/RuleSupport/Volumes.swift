@@ -94,3 +94,11 @@ extension String {
       || hasPrefix("Data Source=") && pieces(";").first?.hasSuffix(".db") == true
   }
 }
+
+extension Workload {
+  /// The names of the volumes that outlive a pod.
+  public var lastingVolumes: [Node] {
+    spec["volumeClaimTemplates"].items.compactMap { $0["metadata"]["name"] }
+      + template.volumes.filter { $0.holdsData || $0["csi"].given != nil }.compactMap { $0["name"] }
+  }
+}

@@ -40,10 +40,10 @@ import Testing
 
   @Test(arguments: [
     ("POSTGRES_PASSWORD", "ALTER USER", "Grafana"),
-    ("GF_SECURITY_ADMIN_PASSWORD", "Grafana", "brokers"),
+    ("GF_SECURITY_ADMIN_PASSWORD", "Grafana", "Many applications"),
     ("MYSQL_ROOT_PASSWORD", " Also make sure that both 'root'@'%'", "Grafana"),
     ("MYSQL_PASSWORD", "ALTER USER", "root"),
-    ("ADMIN_PASSWORD", "brokers", "ALTER"),
+    ("ADMIN_PASSWORD", "Many applications", "ALTER"),
   ])
   func aPasswordIsChangedWhereItIsStored(_ input: String, _ has: String, _ lacks: String) throws {
     let text = deployment(container: "env: [{name: \(input), value: changeme}]")

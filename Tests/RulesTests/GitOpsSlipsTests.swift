@@ -212,7 +212,7 @@ import Text
     apiVersion: source.toolkit.fluxcd.io/v1
     kind: GitRepository
     metadata: {name: web, namespace: shop}
-    spec: {url: "ssh://git@git.shop.io:⟨22/¦⟩shop/web"}
+    spec: {url: "ssh://git@git.shop.io:⟨22/¦⟩shop/web", secretRef: {name: git}}
 
     objects/usable-sources
     -- a.yaml --

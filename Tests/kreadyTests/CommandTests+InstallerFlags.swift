@@ -158,7 +158,7 @@ extension CommandTests {
     #expect(report.contains("Talos sets this flag itself") == isOfTalos)
   }
 
-  @Test(arguments: ["talosctl gen config with your patches", "; the Talos machine"])
+  @Test(arguments: ["talosctl gen config with your patches", "the Talos machine configuration of"])
   func aTalosPatchNeedsItsMachineConfiguration(_ phrase: String) throws {
     try expectPhraseInSecondVariant(
       """

@@ -47,7 +47,7 @@ extension Auditor {
       return
         "Most manifests are left out, because no Flux or Argo CD object leads to them (--all-files)."
     }
-    let absent = cluster.inputs.deployment.missing.filter { $0.kind != .repository }
+    let absent = cluster.inputs.deployment.missing.filter { !$0.kind.isPath }
     let hasOnlyCharts = cluster.objects.isEmpty && cluster.hosts.isEmpty && !absent.isEmpty
     if !cluster.showsOnlyApplications, !hasOnlyCharts {
       let isManaged = cluster.installer?.isManaged == true
@@ -68,9 +68,9 @@ extension Auditor {
     if workloads.isEmpty {
       let which = cluster.workloads.isEmpty ? "workload" : "workload but Flux itself"
       if !absent.isEmpty {
-        let own = cluster.workloads.isEmpty ? "none" : "only Flux itself"
+        let own = cluster.workloads.isEmpty ? "The workloads" : "Apart from Flux, the workloads"
         return
-          "The workloads come from charts, templates or other repositories; the input contains \(own)."
+          "\(own) are not in the input: they come from charts, templates or other repositories."
       }
       if let custom = cluster.objects.first(where: {
         ["Application", "App"].contains($0.kind) && $0.spec["image"] != nil

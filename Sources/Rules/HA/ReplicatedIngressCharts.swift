@@ -13,7 +13,8 @@ extension HA {
       All external requests go through the ingress controller. The ingress-nginx and Traefik \
       charts run one pod by default, so draining or losing that pod's node takes every site down.
       """,
-    fix: fixForReplicas,
+    fix:
+      "In the release's values, set the number of replicas to 2 or more, and spread the pods over nodes.",
     traits: [.availability],
     examples: """
       # passes
@@ -185,7 +186,9 @@ extension HA {
     {
       return .notApplicable
     }
-    var fix = (isTraefik ? fixForCertificates(release.values) : nil) ?? fixForReplicas
+    var fix =
+      (isTraefik ? fixForCertificates(release.values) : nil)
+      ?? fixForReplicas(at: path, of: release)
     if host.given != nil {
       fix = fix.adding(
         "Before that, make sure that traffic reaches the other nodes, and widen the nodeSelector, which names one node."
@@ -200,11 +203,16 @@ extension HA {
         ? SideRole.forStaff.reason : cluster.limitOfOneNode)
   }
 
-  private static let fixForReplicas: Fix = """
-    In the release's values, set the number of replicas to 2 or more, and spread the pods over \
-    nodes. With host ports, each pod needs its own node, and a rollout needs one spare node. A \
-    load balancer or floating IP must reach all of these nodes.
-    """
+  private static func fixForReplicas(at path: String, of release: ChartRelease) -> Fix {
+    let usesHost = release.activeParts.contains { part in
+      ["hostPort", "hostNetwork"].contains { part[$0].node != nil && part[$0].text != "false" }
+    }
+    return Fix("In the release's values, set \(path) to 2 or more, and spread the pods over nodes.")
+      .adding(
+        usesHost
+          ? "With host ports, each pod needs its own node, and a rollout needs one spare node. A load balancer or floating IP must reach all of these nodes."
+          : nil)
+  }
 
   /// What says how many pods an ingress controller has: a release, an EnvoyProxy or a remote base.
   private struct IngressInstallation: Subject {

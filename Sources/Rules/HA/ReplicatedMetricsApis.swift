@@ -112,7 +112,7 @@ extension HA {
       served. Only then remove the resolver.
       """
     let volume = """
-      Traefik pods cannot share a volume. If it holds the certificates of an ACME resolver, first \
+      Traefik pods cannot share a volume. If the volume holds ACME certificates, first \
       have cert-manager issue them, and check that they are served.
       """
     return Fix(hasResolver ? resolver : volume)

@@ -7,7 +7,6 @@ public enum Images: Area {
   public static let rules: [Rule] = [
     liveRegistries, pinnedTags, validReferences, repositoryPrefixes, digests, pullPolicy,
     existingPullSecrets, supportedBases, sameContent, outsideRegistry, fixedTags, qualifiedNames,
-    verifiedImages,
-    updatedRegistries, releasedBuilds,
+    verifiedImages, updatedRegistries, releasedBuilds, noInstallsAtStart, pinnedDatabases,
   ]
 }

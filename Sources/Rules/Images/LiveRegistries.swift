@@ -187,7 +187,7 @@ extension Images {
   private static let fixForKyverno: Fix = """
     Upgrade to chart 3.5.1 or later, whose cleanup Jobs use another image. Until then, set \
     image.repository to bitnamilegacy/kubectl under policyReportsCleanup, webhooksCleanup and, before \
-    chart 3.3, each of the cleanupJobs; images/updated-registries reports that image as unpatched.
+    chart 3.3, each of the cleanupJobs. That image is no longer patched (see images/updated-registries).
     """
 
   private static let fixForLegacyCharts: Fix = """
@@ -200,8 +200,8 @@ extension Images {
   private static let fixForCharts: Fix = """
     In the chart values, change each image repository from bitnami/ to bitnamilegacy/, including those \
     of enabled parts such as metrics and volumePermissions. Keep the tags, and set \
-    global.security.allowInsecureImages to true. These images are no longer patched, which \
-    images/updated-registries reports, so migrate to a maintained chart or operator next.
+    global.security.allowInsecureImages to true. These images are no longer patched (see \
+    images/updated-registries), so migrate to a maintained chart or operator next.
     """
 
   /// Whether Bitnami has removed its version tags. Two images keep theirs (bitnami/sealed-secrets issue

@@ -15,7 +15,7 @@ extension Input {
       """,
     fix: """
       Remove the first one to keep the current behavior, because the last value is in effect. If \
-      the first was meant to apply, move its entries into the last, and test the change.
+      the first was meant to apply, merge it into the last, and test the change.
       """,
     aliases: ["duplicate-keys"],
     examples: """
@@ -72,6 +72,14 @@ extension Input {
     ).listing(["key " + twin.key.unlessSecret.replacing("***", with: "?")]).mitigated(
       by: twin.losesNothing ? "the second value includes the first" : nil
     ).mitigated(by: losesOnlyNotes(twin) ? "an unnamed containerPort has no effect" : nil)
+      .mitigated(by: isLabelOfWorkload(twin, in: cluster) ? "it is not a label of the pods" : nil)
+  }
+
+  private static func isLabelOfWorkload(_ twin: Stream.DuplicateKey, in cluster: Cluster) -> Bool {
+    twin.firstValue.text != nil
+      && cluster.workloads.prefix(2_000).contains {
+        $0.kind != "Pod" && $0.object.metadata["labels"]?.keyLocation(twin.key) == twin.second
+      }
   }
 
   private static func losesOnlyNotes(_ twin: Stream.DuplicateKey) -> Bool {

@@ -126,12 +126,7 @@ extension Network {
     }
     for port in service.ports {
       guard let number = port["port"]?.int else { continue }
-      // Many programs listen on the port of Prometheus.
-      let workloads = number == 9090 ? cluster.workloads(of: service) : []
-      if !workloads.isEmpty, !workloads.contains(where: { $0.runs(["prometheus", "thanos"]) }) {
-        continue
-      }
-
+      if hasOtherProgram(at: number, of: service, in: cluster) { continue }
       if number == 22, cluster.workloads(of: service).contains(where: offersSSH) { continue }
       let target = port["targetPort"]?.int.flatMap { databasePorts[$0] }
       guard
@@ -242,6 +237,13 @@ extension Network {
     9229: "Node.js debugger", 10255: "kubelet", 44134: "Tiller", 2049: "NFS",
     26379: "Redis Sentinel",
   ]
+
+  /// Many programs listen on the port of Prometheus, and some on the transport port of Elasticsearch.
+  static func hasOtherProgram(at port: Int, of service: Service, in cluster: Cluster) -> Bool {
+    let workloads = port == 9090 || port == 9300 ? cluster.workloads(of: service) : []
+    return !workloads.isEmpty
+      && !workloads.contains { port == 9090 ? $0.runs(["prometheus", "thanos"]) : $0.keepsData }
+  }
 
   /// Ports that nothing else uses, so that they tell of a database behind any other port too.
   static let databasePorts = [

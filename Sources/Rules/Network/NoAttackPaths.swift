@@ -235,7 +235,7 @@ extension Network {
       // A login at an Ingress does not guard the port on the nodes.
       let isNodePort = exposed.entry.spec["type"]?.text == "NodePort"
       return .fails(
-        "\(exposed.exposure), and its token allows \(Power.reaching(words))",
+        "\(exposed.exposure), and its service account is granted \(Power.reaching(words))",
         related: entry + [Related("the binding", at: held.binding.object.location)],
         fix: fixForToken(of: workload, held.power, isNodePort: isNodePort)
           ?? cluster.fixOfBorrowedAccount(workload)

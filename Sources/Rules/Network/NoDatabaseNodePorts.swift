@@ -41,9 +41,12 @@ extension Network {
               serviceTemplate: {metadata: {name: db-public}, spec: {type: ↓NodePort}}
       """,
     judging: \.exposingServices
-  ) { service, _ in
+  ) { service, cluster in
+    let ports = service.ports.filter {
+      !hasOtherProgram(at: $0["port"]?.int ?? 0, of: service, in: cluster)
+    }
     guard
-      let name = service.ports.lazy.compactMap({
+      let name = ports.lazy.compactMap({
         databasePorts[$0["port"]?.int ?? 0] ?? databasePorts[$0["targetPort"]?.int ?? 0]
       }).first ?? (service.getsPortOfPostgres ? "PostgreSQL" : nil)
     else { return .notApplicable }

@@ -3,7 +3,7 @@
 /// Objects are valid and unique, and the objects that they refer to exist.
 public enum Objects: Area {
   public static let id = "objects"
-  public static let title = "Objects"
+  public static let title = "Validity and references"
   public static let rules: [Rule] = [
     knownKinds, uniqueObjects, validNames, ownSelectors, existingSettings,
     existingPriorityClasses, oneDefaultPriorityClass, existingNamespaces, availableApis,

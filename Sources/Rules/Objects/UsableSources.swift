@@ -26,6 +26,12 @@ extension Objects {
         - {repoURL: "https://git.example/shop", ref: values}
       # fails
       -- input.yaml --
+      apiVersion: source.toolkit.fluxcd.io/v1
+      kind: GitRepository
+      metadata: {name: shop}
+      spec: {interval: 1m, url: ↓"ssh://git@git.example.com/shop/web"}
+      # fails
+      -- input.yaml --
       apiVersion: argoproj.io/v1alpha1
       kind: Application
       metadata: {name: web}
@@ -72,6 +78,16 @@ extension Objects {
     let spec = object.applicationSpec
     let address = RepositoryURL(spec["url"])
     if let url = spec["url"], let text = url.text, let schemes = urlSchemes[object.kind] {
+      // fluxcd/pkg, `git/options.go`: "invalid 'ssh' auth option: 'identity' is required".
+      if text.hasPrefix("ssh://"), object.kind == "GitRepository", spec["secretRef"] == nil,
+        address.wrongForm == nil
+      {
+        return .fails(
+          "has an SSH URL, but no secretRef", at: url.location,
+          fix:
+            "Set secretRef to a Secret with identity and known_hosts (flux create secret git). For a public repository, use its https:// URL."
+        )
+      }
       if schemes.contains(where: { text.hasPrefix($0) }) { return address.wrongForm ?? .passes }
       return .fails(
         "has a URL that does not begin with \(schemes.joined(separator: " or "))", at: url.location,

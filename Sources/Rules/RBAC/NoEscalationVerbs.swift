@@ -145,8 +145,13 @@ extension RBAC {
     let subjects = bindings.flatMap(\.subjects)
     let proxies = ["clusterproxy", "auth-proxy", "oidc-proxy", "capsule-proxy"]
     let isCalledProxy =
-      subjects.count == 1 && role.rules.allSatisfy { $0.verbs == ["impersonate"] }
-      && subjects.allSatisfy { $0.isServiceAccount && proxies.contains(where: $0.name.hasSuffix) }
+      (1...2).contains(subjects.count) && role.rules.allSatisfy { $0.verbs == ["impersonate"] }
+      && subjects.allSatisfy { account in
+        // Tailscale's operator has such a proxy built in.
+        account.isServiceAccount
+          && (proxies.contains(where: account.name.hasSuffix)
+            || account.name == "operator" && role.object.name == "tailscale-auth-proxy")
+      }
     return isCalledProxy || areOnlyUsed(bindings, in: cluster, by: \.isAuthenticatingProxy)
       ? "an authenticating proxy needs it to act for its users" : nil
   }

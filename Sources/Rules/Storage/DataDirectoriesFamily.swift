@@ -11,7 +11,7 @@ extension Storage {
     guard let directory = container.image.flatMap(defaultDirectory), workload.isReplicated else {
       return nil
     }
-    let names = lastingVolumes(of: workload).map(\.text)
+    let names = workload.lastingVolumes.map(\.text)
     let lasting = container.volumeMounts.filter { names.contains($0["name"]?.text) }
     guard let first = lasting.first?["mountPath"],
       container.arguments.isEmpty, container.node["workingDir"].given == nil,
@@ -45,7 +45,7 @@ extension Storage {
     guard let program = container.image?.programOfCollection else { return nil }
     let directory =
       "/var/lib/\(program == "postgresql" ? "pgsql" : program == "mariadb" ? "mysql" : program)/data"
-    let names = lastingVolumes(of: workload).map(\.text)
+    let names = workload.lastingVolumes.map(\.text)
     let paths = container.volumeMounts.filter { names.contains($0["name"]?.text) }
       .compactMap { $0["mountPath"] }
     let isUsual = container.arguments.allSatisfy {

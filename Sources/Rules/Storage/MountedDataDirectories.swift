@@ -173,7 +173,7 @@ extension Storage {
       container.node["command"].given == nil || startsServer(container),
       !cluster.isForDevelopment(workload.object)
     else { return .notApplicable }
-    let lasting = lastingVolumes(of: workload).map(\.text)
+    let lasting = workload.lastingVolumes.map(\.text)
     let paths = container.volumeMounts.filter { lasting.contains($0["name"]?.text) }.compactMap {
       $0["mountPath"]
     }
@@ -212,7 +212,7 @@ extension Storage {
       image.isDatabase || image.baseName.hasPrefix("postgres-") && !workload.isExporter,
       container.node["command"].given == nil
     else { return nil }
-    let lasting = lastingVolumes(of: workload).map(\.text)
+    let lasting = workload.lastingVolumes.map(\.text)
     let mounts = container.volumeMounts.filter { lasting.contains($0["name"]?.text) }
     guard let first = mounts.first else { return nil }
     if mounts.allSatisfy({ $0["readOnly"]?.bool == true }),
@@ -254,7 +254,7 @@ extension Storage {
       image.isDatabase || ["redis", "valkey"].contains(image.baseName),
       workload.isReplicated, !workload.isPartial, !subject.container.rests
     else { return nil }
-    let names = lastingVolumes(of: workload)
+    let names = workload.lastingVolumes
     // With a command, it may be a client beside the server.
     let isServer =
       image.isDatabase && subject.container.name == workload.databaseContainer?.name
@@ -266,13 +266,6 @@ extension Storage {
       mount["name"].isUnknown || names.contains { $0.isUnknown || $0.text == mount["name"]?.text }
     }
     return isUsed ? nil : names.first
-  }
-
-  /// The names of the volumes that outlive a pod.
-  static func lastingVolumes(of workload: Workload) -> [Node] {
-    workload.spec["volumeClaimTemplates"].items.compactMap { $0["metadata"]["name"] }
-      + workload.template.volumes.filter { $0.holdsData || $0["csi"].given != nil }
-      .compactMap { $0["name"] }
   }
 
   private static let fixWithoutMount: Fix = """

@@ -88,7 +88,7 @@ extension Storage {
       let store = fileStore(of: subject, in: cluster),
       !cluster.isParked(workload), !cluster.isForDevelopment(workload.object)
     else { return .notApplicable }
-    let lasting = lastingVolumes(of: workload).map(\.text)
+    let lasting = workload.lastingVolumes.map(\.text)
     let paths = container.volumeMounts.filter { lasting.contains($0["name"]?.text) }
       .compactMap { $0["mountPath"]?.text }
     if let folder = store.folder, paths.contains(where: folder.isInside) { return .passes }

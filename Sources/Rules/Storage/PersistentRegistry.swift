@@ -70,7 +70,7 @@ extension Storage {
     let variables = cluster.variables(of: container, in: workload)
     let names = variables.all.map(\.name)
     if names.contains(where: { $0.hasPrefix("REGISTRY_PROXY") }) { return .notApplicable }
-    let lasting = lastingVolumes(of: workload).map(\.text)
+    let lasting = workload.lastingVolumes.map(\.text)
     let folder =
       variables["REGISTRY_STORAGE_FILESYSTEM_ROOTDIRECTORY"].map { $0.value?.text ?? "" }
       ?? "/var/lib/registry"

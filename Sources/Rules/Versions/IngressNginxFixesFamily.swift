@@ -10,6 +10,10 @@ extension Versions {
         hasTagOfChart ? nil : "When you upgrade, remove the image's tag and digest from the values."
       )
       : fixForNginxManifests
+    // The changes of earlier releases are no news.
+    if isChart, hasTagOfChart, version >= Version(major: 1, minor: 12, patch: 0) {
+      return Fix(upgradeOfCharts)
+    }
     // An older controller suggests a cluster that is too old for the latest one.
     if version >= Version(major: 1, minor: 4, patch: 0) { return isChart ? usual : nil }
     return Fix("First check that the new release supports your Kubernetes version.").adding(
@@ -22,7 +26,8 @@ extension Versions {
   static let fixForNginxManifests: Fix = """
     Upgrade to the latest release (the fix is in 1.11.5 and 1.12.1), then plan a replacement: \
     ingress-nginx was retired in March 2026. If you do not use Helm, delete the two admission \
-    Jobs and apply the whole manifest, because the new image needs more permissions. Since 1.9, snippets \
+    Jobs, and update the whole manifest or remote base, because the new image needs more \
+    permissions. Keep your own changes to it. Since 1.9, snippets \
     are off by default. Version 1.12 also requires annotations-risk-level: Critical for them, \
     validates paths more strictly, and disables metrics by default. Until the upgrade, set \
     controller.admissionWebhooks.enabled to false in the chart, or delete the \
@@ -30,11 +35,15 @@ extension Versions {
     --validating-webhook.
     """
 
-  private static let fixForNginxCharts: Fix = """
+  private static let upgradeOfCharts = """
     Upgrade to the latest chart (the fix is in 4.11.5 and 4.12.1), then plan a replacement: \
     ingress-nginx was retired in March 2026. Until the upgrade, set \
-    controller.admissionWebhooks.enabled to false. Since chart 4.8, snippets are off by default. \
-    Chart 4.12 also requires annotations-risk-level: Critical for them, validates paths more \
-    strictly, and disables metrics by default.
+    controller.admissionWebhooks.enabled to false.
     """
+
+  private static let fixForNginxCharts = Fix(upgradeOfCharts).adding(
+    """
+    Since chart 4.8, snippets are off by default. Chart 4.12 also requires annotations-risk-level: \
+    Critical for them, validates paths more strictly, and disables metrics by default.
+    """)
 }

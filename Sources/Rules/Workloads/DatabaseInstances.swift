@@ -275,7 +275,7 @@ extension Workloads {
     """
 
   private static let fixForMariaDB: Fix = """
-    Back up the data, and restore it into a MariaDB with either replication and at least two \
-    replicas, or galera and three replicas. Then point clients to its primary Service.
+    Back up the data, and restore it into a new MariaDB with replication (two or more replicas) \
+    or Galera (three replicas). Then point the clients to the new primary Service.
     """
 }

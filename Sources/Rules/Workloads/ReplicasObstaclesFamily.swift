@@ -90,7 +90,7 @@ extension Workloads {
       !cluster.mountedTexts(of: workload).contains(where: { $0.holds("type: kubernetes") })
     {
       return .removable(
-        "If \(name) keeps its state in memory, first configure a store that all pods share, or logins will fail. Then set replicas: 2."
+        "If \(name) keeps its state in memory, first configure a store that all pods share, or users will be turned away. Then set replicas: 2."
       )
     }
     if let name = fixedAddress(of: workload) {
@@ -137,7 +137,7 @@ extension Workloads {
     {
       return .removable(
         """
-        Both pods could write to the same volume. If the application cannot share its files (an \
+        Two replicas would write to the same volume. If the application cannot share its files (an \
         embedded database cannot) or runs scheduled tasks, waive the finding. Otherwise, set \
         replicas: 2.
         """)
@@ -185,8 +185,9 @@ extension Workloads {
   }
 
   private static let fixForKeycloakCaches: Fix = """
-    First check that Keycloak uses an external database, and that its pods can find each other \
-    (keycloak.org/server/caching), or logins will fail. Then set replicas: 2.
+    Keycloak's pods need an external database, and must be able to connect to each other \
+    (keycloak.org/server/caching), or logins will fail. First set up discovery as your version \
+    needs it, and allow that traffic in any NetworkPolicies. Then set replicas: 2.
     """
 
   private static let fixForOneNode: Fix = """

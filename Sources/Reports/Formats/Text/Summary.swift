@@ -206,8 +206,8 @@ extension Paper {
     if audit.score.coverage < 100, !missing.isEmpty, audit.readiness != .notAudited {
       let needs = missing.prefix(2)
       let names = needs.map { $0.isWholeCluster ? "the rest of the cluster" : $0.input }
-      var text = "\(100 - audit.score.coverage) % of the checks. They need: "
-      text += names.joined(separator: "; ")
+      var text = "\(100 - audit.score.coverage) % of the checks need "
+      text += (names + (missing.count > 2 ? ["other input"] : [])).list("or")
       text =
         text.hasSuffix(")") ? "\(text.dropLast()); --show missing)" : text + " (--show missing)"
       // With charts that are not rendered, much would count as missing.

@@ -1,0 +1,147 @@
+import Testing
+
+@testable import Engine
+
+/// Objects that others in the input replace, or that only look like a problem.
+@Suite struct SupersededInputTests {
+  private static let cluster = """
+    -- cluster.yaml --
+    apiVersion: cluster.x-k8s.io/v1beta2
+    kind: Cluster
+    metadata: {name: main}
+    spec: {topology: {classRef: {name: usual}, controlPlane: {replicas: 1}}}
+    ---
+    apiVersion: cluster.x-k8s.io/v1beta2
+    kind: ClusterClass
+    """
+
+  @Test(arguments: [("usual", "⟨v2¦v1⟩"), ("⟨usual¦other⟩", "v2")])
+  func onlyTheTemplatesOfAClusterCount(_ name: String, _ template: String) throws {
+    try Variants.expectOnlySecondToFail(
+      """
+      apiserver/audit-log
+      \(Self.cluster)
+      metadata: {name: \(name)}
+      spec: {controlPlane: {templateRef: {kind: KubeadmControlPlaneTemplate, name: \(template)}}}
+      ---
+      apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+      kind: KubeadmControlPlaneTemplate
+      metadata: {name: v1}
+      spec: {template: {spec: {kubeadmConfigSpec: {clusterConfiguration: {}}}}}
+      """)
+  }
+
+  @Test func kamajiNeedsNoMachines() throws {
+    try Variants.expectOnlySecondToFail(
+      """
+      ha/three-planned-machines
+      \(Self.cluster)
+      metadata: {name: usual}
+      spec: {controlPlane: {templateRef: {kind: ⟨Kamaji¦Kubeadm⟩ControlPlaneTemplate, name: a}}}
+      """)
+  }
+
+  @Test func aChartReplacesAHandWrittenDefinition() throws {
+    try Variants.expectOnlySecondToFail(
+      """
+      input/field-types
+      -- input.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: main}
+      spec: {chart: {spec: {chart: ⟨things¦other⟩}}}
+      ---
+      apiVersion: apiextensions.k8s.io/v1
+      kind: CustomResourceDefinition
+      metadata: {name: things.things.example.org}
+      spec:
+        group: things.example.org
+        names: {kind: Thing, plural: things}
+        versions:
+        - name: v1
+          served: true
+          schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {size: {type: integer}}}}}}
+      ---
+      apiVersion: things.example.org/v1
+      kind: Thing
+      metadata: {name: a}
+      spec: {size: large}
+      """)
+  }
+
+  @Test func aKeyMayStandBelowItsName() throws {
+    try Variants.expectOnlySecondToFail(
+      """
+      pods/no-secrets-in-files
+      -- secret.yaml --
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: validator}
+      stringData:
+        key.json: |
+          {
+            "priv_key": {
+              "value": "⟨${KEY}¦q7Hx2Lm9Zt4Rw8Vb3Nc6Yd1Kf5Pg0Sj⟩"
+            }
+          }
+      """)
+  }
+
+  @Test func aNamedPortMustExistInThePod() throws {
+    try Variants.expectOnlySecondToFail(
+      """
+      workloads/readiness-probe
+      -- Service --
+      spec.ports: [{port: 80, targetPort: api}]
+      -- Deployment server --
+      spec.template.metadata.labels: {app: web}
+      spec.template.spec.containers:
+      - {name: a, ports: [{name: api, containerPort: 80}], readinessProbe: {tcpSocket: {port: 80}}}
+      -- Deployment helper --
+      spec.template.metadata.labels: {app: web}
+      spec.template.spec.containers: [{name: a, ports: [⟨¦{name: api, containerPort: 80}⟩]}]
+      """)
+  }
+
+  @Test func aLabelOfAWorkloadSelectsNoPods() throws {
+    try Variants.expectOnlySecondToFail(
+      """
+      input/unique-keys mitigated
+      -- web.yaml --
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web, ⟨labels¦annotations⟩: {app: a, app: b}}
+      spec: {template: {spec: {containers: [{name: a}]}}}
+      """)
+  }
+
+  @Test func otherProgramsUseThePortOfElasticsearch() throws {
+    try Variants.expectOnlySecondToFail(
+      """
+      network/no-database-node-ports
+      -- Service --
+      spec.type: NodePort
+      spec.ports: [{port: 9300}]
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, image: "⟨keelhq/keel¦elasticsearch⟩:9.1.0"}]
+      """)
+  }
+
+  @Test(arguments: ["hunter2hunter2", "$2a$10$N9qo8uLOickgx2ZMRZoMye", "$ummer2026"])
+  func aConfigurationMayTakeItsPasswordFromAVariable(_ password: String) throws {
+    try Variants.expectOnlySecondToFail(
+      """
+      pods/no-secrets-in-files
+      -- secret.yaml --
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: pipeline}
+      stringData:
+        logstash.conf: |
+          input {
+            host => "${QUEUE_HOST}"
+            password => "⟨${QUEUE_PASS}¦\(password)⟩"
+          }
+      """)
+  }
+}
