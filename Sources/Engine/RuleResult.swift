@@ -89,5 +89,6 @@ public struct RuleResult: Sendable {
 }
 
 extension Need {
-  static let otherFixes = other("another run after other findings are fixed")
+  /// What a rule lacks that leaves its subject to another one.
+  public static let otherFixes = other("another run after other findings are fixed")
 }

@@ -1,4 +1,5 @@
 import Testing
+import Text
 
 @testable import Inventory
 
@@ -25,6 +26,7 @@ import Testing
 
   @Test(arguments: [
     ("`shop/d` has the proxy.", false), ("Install `shop/d` by hand.", true),
+    ("Apply these:\n- shop/d", true),
   ])
   func aDescriptionOfAFolderDoesNotApplyIt(_ readme: String, _ runs: Bool) {
     var files = [("shop/kustomization.yaml", "resources: [a, b, c]"), ("README.md", readme)]
@@ -35,7 +37,10 @@ import Testing
     #expect(read(files).clusters == ["": ["a", "b", "c"] + (runs ? ["d"] : [])])
   }
 
-  @Test(arguments: [("web-map.yaml", false), ("${APP}-map.yaml", true), ("shop/map.yaml", true)])
+  @Test(arguments: [
+    ("web-map.yaml", false), ("${APP}-map.yaml", true), ("$APP-map.yaml", true),
+    ("shop/map.yaml", true),
+  ])
   func theEndOfALongerNameIsNotThatOfAFile(_ word: String, _ runs: Bool) {
     let files = [
       ("shop/kustomization.yaml", "resources: [web-map.yaml]"), ("README.md", "Edit \(word)."),
@@ -64,6 +69,15 @@ import Testing
       files.append(("base/\(name)/map.yaml", Self.map(name)))
     }
     #expect(read(files).clusters == ["": names])
+  }
+
+  @Test(arguments: [("web", 0), ("'{{ .Release.Name }}'", 1)])
+  func aChartOfPlainManifestsIsRead(_ name: String, _ missing: Int) {
+    let files = [
+      SourceFile(path: "shop/Chart.yaml", text: "name: shop"),
+      SourceFile(path: "shop/templates/web.yaml", text: Self.deployment(name, 1)),
+    ]
+    #expect(LocalCharts.missing(in: files, of: files).count == missing)
   }
 
   @Test func anOverlayForProductionAloneIsNotInDevelopment() {

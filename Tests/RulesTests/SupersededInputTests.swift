@@ -53,16 +53,16 @@ import Testing
       ---
       apiVersion: apiextensions.k8s.io/v1
       kind: CustomResourceDefinition
-      metadata: {name: things.things.example.org}
+      metadata: {name: things.things.argoproj.io}
       spec:
-        group: things.example.org
+        group: things.argoproj.io
         names: {kind: Thing, plural: things}
         versions:
         - name: v1
           served: true
           schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {size: {type: integer}}}}}}
       ---
-      apiVersion: things.example.org/v1
+      apiVersion: things.argoproj.io/v1
       kind: Thing
       metadata: {name: a}
       spec: {size: large}
@@ -115,6 +115,19 @@ import Testing
       """)
   }
 
+  @Test(arguments: [
+    "⟨signing-key-of-the-shop-2026¦qwertyuiopasdfghjklzxcvbnm123456⟩",
+    "⟨%ka.target.name¦%Ka7target9name⟩",
+  ])
+  func namesAndFieldsAreNoKeys(_ value: String) throws {
+    try Variants.expectOnlySecondToFail(
+      """
+      pods/no-literal-credentials
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, env: [{name: JWT_SECRET, value: "\(value)"}]}]
+      """)
+  }
+
   @Test func otherProgramsUseThePortOfElasticsearch() throws {
     try Variants.expectOnlySecondToFail(
       """
@@ -137,11 +150,9 @@ import Testing
       kind: Secret
       metadata: {name: pipeline}
       stringData:
-        logstash.conf: |
-          input {
-            host => "${QUEUE_HOST}"
-            password => "⟨${QUEUE_PASS}¦\(password)⟩"
-          }
+        dex.yaml: |
+          issuer: shop
+          clientSecret: ⟨$SHOP_SECRET¦\(password)⟩
       """)
   }
 }

@@ -70,7 +70,7 @@ extension Auditor {
       if !absent.isEmpty {
         let own = cluster.workloads.isEmpty ? "The workloads" : "Apart from Flux, the workloads"
         return
-          "\(own) are not in the input: they come from charts, templates or other repositories."
+          "\(own) could not be read: they come from unrendered charts, templates or other repositories."
       }
       if let custom = cluster.objects.first(where: {
         ["Application", "App"].contains($0.kind) && $0.spec["image"] != nil
@@ -109,7 +109,7 @@ extension Auditor {
     let elsewhere = max(inCharts, Set(absent.map(\.name)).count, releases(inHelmfilesOf: absent))
     if elsewhere > lasting + (workloads.count - lasting + 1) / 2 {
       return
-        "Most workloads are not in the input: they come from charts, templates or other repositories."
+        "Most workloads could not be read: they come from unrendered charts, templates or other repositories."
     }
     if !cluster.isWhole, cluster.traffic.countOfUnseenServices > max(2, workloads.count) {
       return

@@ -140,7 +140,10 @@ public struct ChartRelease: Sendable {
       let name = name.lowercased()
       return ["image", "tag", "registry", "repository", "admissionwebhooks"].contains(
         where: name.holds)
-        && !["annotations.", "labels.", "nodeselector.", "tolerations"].contains(where: name.holds)
+        && ![
+          "annotations.", "labels.", "nodeselector.", "tolerations", "image.debug", "pullpolicy",
+          "pullsecret",
+        ].contains(where: name.holds)
     }
   }
 

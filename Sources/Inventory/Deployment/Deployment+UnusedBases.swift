@@ -123,10 +123,17 @@ extension Deployment {
         let parts = tree.folders(of: file).suffix(2).map { String($0) }
         let patterns: [String] = parts.dropLast().flatMap { [$0 + "/*", $0 + "/$"] }
         let name = Array(TreePath.lastPart(folder).utf8)
-        if pipelines.contains(where: { $0.bytes.firstRange(of: name) != nil }) { return false }
+        let users = pipelines.filter { $0.bytes.firstRange(of: name) != nil }
+        if users.contains(where: { !$0.path.hasSuffix(".md") })
+          || !users.isEmpty && instructions.deploy(TreePath.lastPart(folder))
+        {
+          return false
+        }
         return !([parts.joined(separator: "/")] + patterns).contains { path in
           instructions.deploy(path)
-            || (tools + pipelines).contains { $0.bytes.firstRange(of: Array(path.utf8)) != nil }
+            || (tools + pipelines.filter { !$0.path.hasSuffix(".md") }).contains {
+              $0.bytes.firstRange(of: Array(path.utf8)) != nil
+            }
         }
       })
   }

@@ -120,13 +120,18 @@ struct Instructions {
 
   /// Whether a script has the path, or a text has it in a line that may tell people to deploy it.
   func deploy(_ path: String) -> Bool {
-    let words: [StaticString] = ["kubectl", "kustomize", "oc ", "cd ", "pply", "eploy", "nstall"]
-    return texts.contains { file in
-      Self.occurs(path, in: [file])
-        && (!file.path.hasSuffix(".md")
-          || Self.commands(in: file).contains {
-            $0.contains(path) && words.contains(where: $0.holds)
-          })
+    let words: [StaticString] = [
+      "kubectl", "kustomize", "oc ", "cd ", "ppl", "eploy", "nstall", "hand",
+    ]
+    return texts.filter { Self.occurs(path, in: [$0]) }.contains { file in
+      if !file.path.hasSuffix(".md") { return true }
+      // The line before a list speaks for its items.
+      var introduction: Substring = ""
+      return Self.commands(in: file).contains { line in
+        let isItem = line.drop { $0 == " " }.first.map { "-*|".contains($0) || $0.isNumber } == true
+        if !isItem { introduction = line }
+        return line.contains(path) && words.contains { line.holds($0) || introduction.holds($0) }
+      }
     }
   }
 
@@ -159,9 +164,12 @@ extension SourceFile {
     let name = Array(name.utf8)
     var rest = bytes[...]
     while let found = rest.firstRange(of: name) {
-      let before = bytes[..<found.lowerBound].suffix(2).map { Character(Unicode.Scalar($0)) }
-      // A variable may come before a dash: `${APP}-deployment.yaml`.
-      if before.last?.isLetter != true, before.last != "-" || before.first?.isLetter != true {
+      let before = bytes[..<found.lowerBound].suffix(40).reversed().map {
+        Character(Unicode.Scalar($0))
+      }
+      let start = before.prefix { $0.isLetter || $0 == "-" || $0 == "_" }
+      // A variable may come before it: `$APP-deployment.yaml`.
+      if !start.contains(where: \.isLetter) || before.dropFirst(start.count).first == "$" {
         return true
       }
       rest = rest[found.upperBound...]

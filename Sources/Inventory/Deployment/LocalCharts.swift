@@ -3,11 +3,12 @@ import Text
 /// Helm charts, helmfiles and other templates among the inputs, whose objects are only known once they are
 /// rendered.
 enum LocalCharts {
-  static func missing(in files: [SourceFile]) -> [DeploymentNotes.Missing] {
+  static func missing(in files: [SourceFile], of all: [SourceFile]) -> [DeploymentNotes.Missing] {
     let charts = files.filter {
       name(of: $0) == "Chart.yaml" && !$0.names("library", after: "type:")
     }
     let folders = Set(charts.map { folder(of: $0.path, up: 1) })
+    let plain = charts.isEmpty ? [] : foldersOfPlainCharts(among: all)
     let values = Set(files.map(\.path).filter { $0.holds("values") })
     return files.compactMap { file in
       let name = name(of: file)
@@ -28,6 +29,9 @@ enum LocalCharts {
       guard name == "Chart.yaml", folders.contains(folder(of: file.path, up: 1)),
         !(file.path.holds("charts/") && folders.contains(folder(of: file.path, up: 3)))
       else { return nil }
+      if plain.contains(folder(of: file.path, up: 1)), !file.bytes.holds("dependencies:") {
+        return nil
+      }
       let path = file.path.shownPath.pieces("/", keepingEmpty: true).dropLast()
       // Helm needs the charts that it depends on beside it, and `-u` downloads them.
       let update = file.bytes.holds("dependencies:") ? "--dependency-update " : ""
@@ -41,6 +45,22 @@ enum LocalCharts {
       return .init(
         kind: .localChart, name: folder(of: file.path, up: 1), place: file.location(),
         rendering: Self.rendering(path.joined(separator: "/"), update, values: own))
+    }
+  }
+
+  /// The charts without subcharts whose templates are all plain manifests, which are read as such.
+  private static func foldersOfPlainCharts(among files: [SourceFile]) -> Set<String> {
+    var (plain, others) = (Set<String>(), Set<String>())
+    for file in files where file.path.holds("/templates/") {
+      let folder = String(file.path.pieces(around: "/templates/").first ?? "")
+      if file.path.isYAMLFile, !file.bytes.holds("{{") {
+        plain.insert(folder)
+      } else if file.path.isYAMLFile || file.path.hasSuffix(".json") {
+        others.insert(folder)
+      }
+    }
+    return plain.subtracting(others).filter { folder in
+      !files.contains { $0.path.hasPrefix(folder + "/charts/") }
     }
   }
 

@@ -18,7 +18,7 @@ enum SetAside {
     "tutorials",
     "dev-env", "devenv", "k8s-local", "local-k8s", "local-gitops",
     "recipe", "recipes", "benchmark", "benchmarks", "quickstart", "quickstarts", "quick-start",
-    "quick-starts", ".jx", ".lighthouse", "versionstream",
+    "quick-starts", "sampleconfig", ".jx", ".lighthouse", "versionstream",
   ]
 
   /// Folders with texts, whose manifests illustrate them.
@@ -181,8 +181,10 @@ enum SetAside {
       let name = folder.lowercased()
       // A host may have any name.
       if parent == "hosts" { return false }
-      // The name of a tenant may end in anything.
-      if name.hasSuffix("-testing"), ["instances", "tenants", "customers"].contains(parent) {
+      // The name of a tenant, or of an application in production, may end in anything.
+      if name.hasSuffix("-testing"),
+        ["instances", "tenants", "customers"].contains(parent) || path.contains(folder + "/prod/")
+      {
         return false
       }
       // These are names of applications too.

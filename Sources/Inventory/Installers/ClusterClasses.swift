@@ -4,7 +4,7 @@ import YAML
 
 /// The ClusterClasses of Cluster API, and the templates that they name.
 enum ClusterClasses {
-  /// The objects without the templates from which no Cluster is made. Templates cannot be changed, so
+  /// The objects without the templates that nothing refers to. Templates cannot be changed, so
   /// earlier versions stay beside the current one. All count unless the input has the class of each Cluster.
   static func withoutUnusedTemplates(_ objects: [Object]) -> [Object] {
     let own = objects.filter { $0.group.hasSuffix("cluster.x-k8s.io") }
@@ -12,7 +12,7 @@ enum ClusterClasses {
     let names = Set(own.compactMap(className))
     guard !names.isEmpty, names.isSubset(of: classes.map(\.name)) else { return objects }
     var used: Set<String> = []
-    for object in own where object.kind != "ClusterClass" || names.contains(object.name) {
+    for object in own {
       for (_, node) in object.spec?.descendants() ?? [] {
         guard let kind = node["kind"]?.text, let name = node["name"] else { continue }
         if name.isUnknown { return objects }

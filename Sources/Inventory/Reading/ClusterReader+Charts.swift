@@ -47,7 +47,7 @@ extension ClusterReader {
         .init(kind: isOfFlux ? .resourceSet : .gitOpsSet, name: object.name, place: object.location)
       )
     }
-    let charts = LocalCharts.missing(in: found.files)
+    let charts = LocalCharts.missing(in: found.files, of: found.allFiles ?? found.files)
     draft.inputs.deployment.missing += DeployedCharts.missing(among: draft.objects, charts: charts)
     draft.inputs.deployment.missing += LocalCharts.withWorkloadsFirst(charts, in: found.files)
     draft.inputs.deployment.missing += scripted.missing

@@ -56,6 +56,12 @@ extension LiteralCredential {
     {
       return true
     }
+    // Falco prints the field `%ka.target.name`.
+    if value.hasPrefix("%"), value.holds("."),
+      value.dropFirst().allSatisfy({ $0.isLowercase || "._)".contains($0) })
+    {
+      return true
+    }
     // PHP reads `$_ENV['NAME']`.
     if value.hasPrefix("$_ENV[") || value.hasPrefix("$_SERVER[") { return true }
     // The name of Django's cookie.

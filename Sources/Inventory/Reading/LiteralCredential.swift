@@ -294,6 +294,8 @@ public enum LiteralCredential {
       ($0 >= 97 && $0 <= 122) || ($0 >= 48 && $0 <= 57) || $0 == 45 || $0 == 46 || $0 == 95
     }
     let digits = bytes.filter { $0 >= 48 && $0 <= 57 }.count
-    return isLabel && digits * 4 < bytes.count
+    // Long names have several words.
+    let isOneRun = bytes.count >= 24 && digits > 0 && !bytes.contains { [45, 46, 95].contains($0) }
+    return isLabel && digits * 4 < bytes.count && !isOneRun
   }
 }

@@ -200,7 +200,7 @@ extension Redaction {
       let text = String(decoding: line, as: UTF8.self)
       let plain = text.drop { $0 == " " || $0 == "\t" || $0 == "-" }
       if plain.isEmpty || "#;[]{}".contains(plain.first ?? "#") { return true }
-      if plain.hasSuffix(":") || plain.hasSuffix(" {") && plain.pieces(" ").count == 2 {
+      if plain.hasSuffix(":") {
         list = plain.lowercased()
         return true
       }
@@ -216,7 +216,7 @@ extension Redaction {
             where: list.holds)
       }
       let name = plain[..<mark.lowerBound].filter { !" \"'".contains($0) }
-      let value = plain[mark.upperBound...].drop { $0 == ">" }.filter { !" \"',".contains($0) }
+      let value = plain[mark.upperBound...].filter { !" \"',".contains($0) }
       // The name of such a key is on an earlier line, or follows from the format, as in a JWK.
       if ["value", "data", "d", "k"].contains(name), LiteralCredential.looksGenerated(value) {
         return false

@@ -75,7 +75,7 @@ extension Workload {
   /// Whether its image is that of a graphical desktop.
   var isDesktop: Bool {
     (program?.baseName ?? "").pieces("-").contains {
-      ["xfce", "lxde", "novnc", "desktop"].contains($0)
+      ["xfce", "lxde", "novnc"].contains($0)
     }
   }
 

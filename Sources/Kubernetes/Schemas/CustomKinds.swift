@@ -1,3 +1,4 @@
+import Text
 import YAML
 
 /// The kinds that CustomResourceDefinitions in the input define.
@@ -16,9 +17,12 @@ public struct CustomKinds: Sendable {
   public init(_ objects: [Object], charts: Set<String> = []) {
     for object in objects
     where object.kind == "CustomResourceDefinition" && object.group == "apiextensions.k8s.io" {
-      let project = object.spec["group"]?.text?.prefix { $0 != "." } ?? ""
-      // Such a definition is written by hand, and the chart installs the real one.
-      if charts.contains(String(project)), object.annotations.pairs.isEmpty, !object.isFromCluster {
+      let group = (object.spec["group"]?.text ?? "").pieces(".", atMost: 2)
+      let isPublic = ["argoproj.io", "k8s.io", "x-k8s.io", "coreos.com"].contains(group.last)
+      // Such a definition is written by hand, and the chart of its project installs the real one.
+      if isPublic, charts.contains(String(group.first ?? "")), object.annotations.pairs.isEmpty,
+        !object.isFromCluster
+      {
         continue
       }
       read(object)

@@ -47,6 +47,14 @@ extension Images {
       -- Deployment --
       spec.template.spec.containers:
       - {name: web, command: [sh, -c, pip install /wheels/app.whl; echo run apk add curl to debug]}
+      # passes: the node gets the package
+      -- DaemonSet --
+      spec.template.spec.containers:
+      - {name: web, command: [nsenter, -t1, -m, sh, -c, apt-get update && apt-get install open-iscsi]}
+      # passes: these lines are only text
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, command: [sh, -c, "echo 'cd; apk add curl'\\ncat <<EOF\\npip install x\\nEOF"]}
       # not applicable: it runs once
       -- Job --
       spec.template.spec.containers: [{name: web, command: [sh, -c, apk add curl]}]
@@ -88,14 +96,22 @@ extension Images {
         let script = words[option...].first { $0.text?.hasPrefix("-") == false }
         if let script { scripts.append((script.text ?? "", script.location)) }
       } else {
-        scripts.append((words.compactMap(\.text).joined(separator: " "), first.location))
+        // Without a shell, there is only one command.
+        let plain = words.compactMap(\.text).prefix { !$0.holds(" ") && !$0.holds("\n") }
+        scripts.append((plain.joined(separator: " "), first.location))
       }
     }
-    if let first = container.arguments.first, !container.volumeMounts.isEmpty {
-      scripts += cluster.scripts(of: container, in: workload).map { ($0, first.location) }
+    let words = container.arguments.compactMap(\.text)
+    if words.contains(where: { $0.holds("nsenter") || $0.holds("chroot") }) { return [] }
+    if let first = container.arguments.first, !container.volumeMounts.isEmpty,
+      words.contains(where: { $0.holds(".sh") })
+    {
+      // Of several files, some may be in other languages.
+      let mounted = cluster.scripts(of: container, in: workload)
+      if mounted.count == 1 { scripts.append((mounted[0], first.location)) }
     }
     return scripts.flatMap { script in
-      PackageInstall.all(in: script.text).filter(\.downloads).map {
+      PackageInstall.all(in: script.text).map {
         StartupInstall(install: $0, container: container, place: script.place)
       }
     }

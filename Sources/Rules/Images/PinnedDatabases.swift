@@ -54,10 +54,15 @@ extension Images {
     guard
       program.hasPrefix("-")
         || [server[...], "docker-entrypoint.sh"].contains(program.lastPiece("/")),
-      container.volumeMounts.contains(where: { lasting.contains($0["name"]?.text) })
+      container.volumeMounts.contains(where: {
+        lasting.contains($0["name"]?.text) && $0["readOnly"]?.bool != true
+      })
     else { return .notApplicable }
     // Tags such as `alpine3.21` and `bookworm` follow the latest version too.
     if image.digest != nil || image.tag?.first?.isNumber == true { return .passes }
+    if image.tag?.contains(where: \.isUppercase) == true {
+      return .notAssessed(missing: .finalValues)
+    }
     return .fails(
       "uses \(image.text) without a version, so a restart can pull a major version that cannot read its data",
       at: container.imageLocation, leading: ["images/pinned-tags", "images/fixed-tags"]

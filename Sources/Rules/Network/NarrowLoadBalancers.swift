@@ -238,11 +238,13 @@ extension Network {
     26379: "Redis Sentinel",
   ]
 
-  /// Many programs listen on the port of Prometheus, and some on the transport port of Elasticsearch.
+  /// Many programs listen on the port of Prometheus, and Keel on the transport port of Elasticsearch.
   static func hasOtherProgram(at port: Int, of service: Service, in cluster: Cluster) -> Bool {
     let workloads = port == 9090 || port == 9300 ? cluster.workloads(of: service) : []
     return !workloads.isEmpty
-      && !workloads.contains { port == 9090 ? $0.runs(["prometheus", "thanos"]) : $0.keepsData }
+      && workloads.allSatisfy {
+        port == 9090 ? !$0.runs(["prometheus", "thanos"]) : $0.runs(["keel"])
+      }
   }
 
   /// Ports that nothing else uses, so that they tell of a database behind any other port too.

@@ -284,7 +284,10 @@ extension Cluster {
 
   /// The Deployment of the same name beside a Service that it would select, if they were in one namespace.
   fileprivate func namesakeElsewhere(of service: Service) -> Workload? {
-    let all = objects("Deployment", named: service.name)
+    let stem = service.name.hasSuffix("-service") ? service.name.dropLast(8) : service.name[...]
+    let all = Set([service.name, String(stem), stem + "-deployment"]).flatMap {
+      objects("Deployment", named: $0)
+    }
     guard all.count == 1, let workload = all.first.flatMap(Workload.init),
       let own = service.namespace, let other = workload.namespace, own != other,
       !hasPlaceholder(own + other), workload.object.sourceFolder == service.object.sourceFolder,

@@ -49,12 +49,13 @@ extension Observability {
     let (container, workload) = (use.container, use.workload)
     let variables = cluster.variables(of: container, in: workload)
     // pods/no-default-passwords judges the value.
-    if variables.all.contains(where: { $0.name.hasPrefix("GF_SECURITY_ADMIN_PASSWORD") }) {
-      return .passes
-    }
+    let passwords = variables.all.filter { $0.name.hasPrefix("GF_SECURITY_ADMIN_PASSWORD") }
+    if passwords.contains(where: { $0.value?.text != "" }) { return .passes }
+    if variables["GF_AUTH_DISABLE_LOGIN"] != nil { return .notApplicable }
     // grafana/grafana, `conf/defaults.ini` and `packaging/docker/run.sh`.
     let settings = [
-      "GF_DATABASE_", "GF_PATHS_", "GF_AUTH_BASIC_", "GF_SECURITY_DISABLE_INITIAL",
+      "GF_DATABASE_", "GF_PATHS_CONFIG", "GF_PATHS_DATA", "GF_PATHS_HOME", "GF_AUTH_BASIC_",
+      "GF_SECURITY_DISABLE_INITIAL",
       "GF_SECURITY_ADMIN_USER",
     ]
     let lasting = workload.lastingVolumes.map(\.text)
@@ -64,7 +65,9 @@ extension Observability {
         || path.hasSuffix(".db") || "/etc/grafana/grafana.ini".isInside(path)
         || "/usr/share/grafana/conf/defaults.ini".isInside(path)
     }
-    guard !hasOwnFiles, !variables.isPartial, container.arguments.isEmpty,
+    // An optional Secret may exist in the cluster.
+    let loadsSecret = container.node["envFrom"].items.contains { $0["secretRef"] != nil }
+    guard !hasOwnFiles, !variables.isPartial, !loadsSecret, container.arguments.isEmpty,
       workload.template.containers.count == 1, container.node["lifecycle"]["postStart"] == nil,
       !variables.all.contains(where: { settings.contains(where: $0.name.hasPrefix) })
     else { return .notAssessed(missing: .other("the password in Grafana's settings or database")) }

@@ -204,10 +204,10 @@ extension Paper {
     let locked = audit.context.inputs.encrypted.count { $0.reason == "git-crypt" }
     let missing = audit.missingInputs
     if audit.score.coverage < 100, !missing.isEmpty, audit.readiness != .notAudited {
-      let needs = missing.prefix(2)
+      let needs = missing.filter { $0 != .otherFixes || missing.count == 1 }.prefix(2)
       let names = needs.map { $0.isWholeCluster ? "the rest of the cluster" : $0.input }
       var text = "\(100 - audit.score.coverage) % of the checks need "
-      text += (names + (missing.count > 2 ? ["other input"] : [])).list("or")
+      text += (names + (missing.count > needs.count ? ["other input"] : [])).list("or")
       text =
         text.hasSuffix(")") ? "\(text.dropLast()); --show missing)" : text + " (--show missing)"
       // With charts that are not rendered, much would count as missing.

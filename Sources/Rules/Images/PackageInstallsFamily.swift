@@ -1,0 +1,81 @@
+import Text
+
+/// A command of a shell script that downloads and installs packages.
+struct PackageInstall {
+  /// Such as `apk add` or `pip install`. It has no arguments, which may contain a token.
+  let command: String
+  /// Whether it runs under a condition, or the script handles its failure.
+  var isConditional = false
+
+  private static let programs: Set<Substring> = [
+    "apk", "apt", "apt-get", "yum", "dnf", "microdnf", "zypper", "pip", "pip3", "npm", "yarn",
+    "pnpm",
+    "gem",
+  ]
+  /// Words that may come before the program.
+  private static let prefixes: Set<Substring> = [
+    "then", "else", "do", "if", "!", "until", "{", "sudo", "env", "exec", "python", "python3", "-m",
+    "uv",
+  ]
+
+  /// Those of a script, in their order; none if it enters its node, where an image does not help.
+  static func all(in script: String) -> [PackageInstall] {
+    guard script.holds(" install") || script.holds(" add ") || script.holds("npm ci"),
+      script.utf8.count < 16_000, !script.holds("nsenter"), !script.holds("chroot")
+    else { return [] }
+    var found: [PackageInstall] = []
+    var depth = 0
+    for statement in code(of: script).pieces(atAnyOf: "\n;") {
+      let first = statement.pieces(atAnyOf: " \t").first ?? ""
+      if ["if", "case", "until", "while"].contains(first) { depth += 1 }
+      if ["fi", "esac", "done"].contains(first) { depth = max(0, depth - 1) }
+      for command in statement.pieces(atAnyOf: "&|()") {
+        guard var install = PackageInstall(command.pieces(atAnyOf: " \t\r")) else { continue }
+        install.isConditional = depth > 0 || statement.holds("||")
+        found.append(install)
+      }
+    }
+    return found
+  }
+
+  /// The script without comments and here-documents, and with `_` for each character between quotes.
+  private static func code(of script: String) -> String {
+    var lines: [Substring] = []
+    var end: Substring?
+    for line in script.withoutComments.replacing("\\\n", with: " ").pieces("\n") {
+      if end != nil {
+        if line.pieces(atAnyOf: " \t\r").first == end { end = nil }
+        continue
+      }
+      lines.append(line)
+      if line.holds("<<"), !line.holds("<<<") {
+        end = line.pieces(around: "<<").last?.pieces(atAnyOf: " -'\"\r").first
+      }
+    }
+    var bytes = Array(lines.joined(separator: "\n").utf8)
+    var (quote, isEscaped): (UInt8?, Bool) = (nil, false)
+    for index in bytes.indices {
+      let byte = bytes[index]
+      if isEscaped || quote != nil { bytes[index] = UInt8(ascii: "_") }
+      if !isEscaped, byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "'") {
+        quote = quote == nil ? byte : quote == byte ? nil : quote
+      }
+      isEscaped = !isEscaped && byte == UInt8(ascii: "\\") && quote != UInt8(ascii: "'")
+    }
+    return String(decoding: bytes, as: UTF8.self)
+  }
+
+  private init?(_ all: [Substring]) {
+    let words = all.drop { Self.prefixes.contains($0) || $0.holds("=") }
+    let operands = words.dropFirst().filter { !$0.hasPrefix("-") }
+    guard let program = words.first?.lastPiece("/"), Self.programs.contains(program),
+      let verb = operands.first, ["install", "add", "ci"].contains(verb),
+      !words.contains(where: ["--no-index", "--offline", "--no-network"].contains)
+    else { return nil }
+    let areLocal = operands.dropFirst().allSatisfy {
+      $0.hasPrefix("/") || $0.hasPrefix(".") || $0.hasSuffix(".whl")
+    }
+    if operands.count > 1, areLocal, !words.contains("-r") { return nil }
+    command = "\(program) \(verb)"
+  }
+}
