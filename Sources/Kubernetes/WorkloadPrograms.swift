@@ -158,7 +158,7 @@ extension Workload {
     "karma", "cmak",
     "kafka-manager", "burrow", "skooner", "otel-lgtm", "swagger-ui", "redoc", "flower", "capacitor",
     "wego-app", "gatekeeper-policy-manager", "kubeview", "hubble-ui", "hubble-relay", "pgweb",
-    "pghero", "headplane", "garage-webui",
+    "pghero", "apisix-dashboard", "headplane", "garage-webui",
     "jaeger-all-in-one", "tempo", "thanos", "loki", "mimir", "opentelemetry-collector",
     "opentelemetry-collector-contrib", "signoz-otel-collector", "proxy-wavefront",
     // They only say that there is nothing.

@@ -128,6 +128,19 @@ import Testing
       """)
   }
 
+  @Test func thePortThatNoSidecarDeclaresIsThatOfTheFirstContainer() throws {
+    try Variants.expectOnlySecondToFail(
+      """
+      workloads/readiness-probe
+      -- Service --
+      spec.ports: [{port: 9000}]
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: app⟨, readinessProbe: {tcpSocket: {port: 9000}}¦⟩}
+      - {name: pushgateway, ports: [{containerPort: 9100}]}
+      """)
+  }
+
   @Test func otherProgramsUseThePortOfElasticsearch() throws {
     try Variants.expectOnlySecondToFail(
       """

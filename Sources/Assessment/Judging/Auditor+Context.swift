@@ -109,7 +109,7 @@ extension Auditor {
     let elsewhere = max(inCharts, Set(absent.map(\.name)).count, releases(inHelmfilesOf: absent))
     if elsewhere > lasting + (workloads.count - lasting + 1) / 2 {
       return
-        "Most workloads could not be read: they come from unrendered charts, templates or other repositories."
+        "Much of the cluster could not be read: it comes from unrendered charts, templates or other repositories."
     }
     if !cluster.isWhole, cluster.traffic.countOfUnseenServices > max(2, workloads.count) {
       return

@@ -271,8 +271,7 @@ final class Deployment {
         let build = try? rescuer.build(folder),
         build.mistakes.allSatisfy(excuses.isKeptOutside)
       {
-        notes.missing.append(
-          .init(kind: .uncommitted, name: error.missingFile ?? "", place: error.place))
+        notes.missing.append(excuses.missing(for: error))
         return root(of: folder, build)
       }
       unbuilt.append(folder)

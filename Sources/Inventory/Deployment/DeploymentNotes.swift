@@ -114,6 +114,8 @@ public struct DeploymentNotes: Sendable {
   var standInForProduction: String?
   /// The name of the only environment, if that is for development or staging.
   public var onlyEnvironment: String?
+  /// That one of the notices which says that the cluster is not for production.
+  public internal(set) var noticeOnEnvironment: String?
   /// The name of the folder below `clusters` from which a GitOps controller deploys it.
   var clusterFolder: String?
   /// The paths of the files that name no environment, and that the first cluster has too.

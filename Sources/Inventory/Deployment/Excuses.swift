@@ -46,6 +46,13 @@ struct Excuses {
     return isForGenerator && isGenerated(file, in: namer) || isInAbsentSubmodule(error)
   }
 
+  /// What is missing, if it `isKeptOutside`.
+  func missing(for error: BuildError) -> DeploymentNotes.Missing {
+    .init(
+      kind: isInAbsentSubmodule(error) ? .repository : .uncommitted, name: error.missingFile ?? "",
+      place: error.place)
+  }
+
   /// Whether the missing file is in a submodule of Git that is not checked out.
   private func isInAbsentSubmodule(_ error: BuildError) -> Bool {
     let namer = namer(of: error)

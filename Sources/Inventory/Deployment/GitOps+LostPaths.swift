@@ -57,6 +57,14 @@ extension GitOps {
       {
         return []
       }
+      // These are not in another repository.
+      let names = Set(lost.map { "\($0.path.object.location.outermost) \($0.path.path)" })
+      notes.missing.removeAll { missing in
+        guard missing.kind == .repository, let path = missing.name.pieces(" ").first else {
+          return false
+        }
+        return names.contains("\(missing.place.outermost) \(path)")
+      }
       return lost.map { ($0.step, $0.path.note) }
     }
   }

@@ -65,7 +65,7 @@ extension Deployment {
         If the credential is real, change it on the server and in all its clients, because it remains \
         in Git history. Then encrypt the Secret, or keep it outside the repository.
         """)
-    note.doubt = "it may be an example"
+    note.doubt = "nothing shows that it is in use"
     return note
   }
 
@@ -73,7 +73,9 @@ extension Deployment {
   private static func leak(among values: [(Node, [UInt8])], of title: String, at place: Location)
     -> DeploymentNotes.Note?
   {
-    let issuer = values.lazy.compactMap { IssuedToken.issuer(of: $1) }.first
+    let issuer =
+      values.lazy.compactMap { IssuedToken.issuer(of: $1) }.first
+      ?? IssuedToken.secretOfAWS(among: values).map { _ in "AWS" }
     if issuer == nil, SecretKeys.privateKeys(among: values).isEmpty { return nil }
     let what = issuer.map { "\($0) token" } ?? "private key"
     return .init(

@@ -104,7 +104,9 @@ public enum ClusterReader {
     draft.inputs.deployment.onlyEnvironment = DevelopmentTools.onlyEnvironment(in: draft).map {
       String($0)
     }
-    draft.inputs.notices += DevelopmentTools.notice(about: draft)
+    let notices = DevelopmentTools.notice(about: draft)
+    draft.inputs.notices += notices
+    draft.inputs.deployment.noticeOnEnvironment = notices.first
     if !options.judgesAllFiles { DumpedObjects.findManaged(in: &draft) }
     return Cluster(draft)
   }

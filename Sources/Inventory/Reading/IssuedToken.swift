@@ -12,6 +12,20 @@ enum IssuedToken {
       .compactMap(issuer(in:)).first
   }
 
+  /// The value that is the secret of an AWS access key, if another one is its ID.
+  static func secretOfAWS<Value>(among values: [(Value, [UInt8])]) -> Value? {
+    let texts = values.map { $1.filter { $0 > 0x20 } }
+    guard
+      texts.contains(where: {
+        $0.count == 20 && $0.starts(with: "AKIA".utf8) && !$0.holds("EXAMPLE")
+      })
+    else { return nil }
+    let index = texts.firstIndex {
+      $0.count == 40 && $0.allSatisfy(Redaction.isBase64) && isRandom($0[...])
+    }
+    return index.map { values[$0].0 }
+  }
+
   /// `vault operator init` prints 33 bytes for each share, or 32 for the only one, in Base64 or in hex.
   static func isUnsealKey(_ bytes: [UInt8]) -> Bool {
     let text = bytes.filter { $0 > 0x20 }

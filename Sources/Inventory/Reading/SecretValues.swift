@@ -171,7 +171,9 @@ extension Redaction {
     let words = LiteralCredential.words(of: key)
     return !words.contains("webhook")
       && (key == "url"
-        || words.contains { ["repository", "repo", "endpoint", "issuer"].contains($0) })
+        || words.contains {
+          ["repository", "repo", "endpoint", "endpoints", "issuer"].contains($0)
+        })
   }
 
   /// Whether it is a URL of words only: without a login, a query or the random part of a webhook.
@@ -235,7 +237,8 @@ extension Redaction {
         && value.dropFirst(2).dropLast().allSatisfy { $0.isLetter || $0.isNumber || $0 == "_" }
       // Dex reads the variable that `secretEnv` names.
       if isVariable(name.hasSuffix("Env") ? "$" + value : String(value)) { return true }
-      return value.isEmpty || isFilledIn || ["placeholder", "unused"].contains(value.lowercased())
+      return value.isEmpty || isFilledIn
+        || ["placeholder", "unused", "{}", "[]", "~", "null"].contains(value.lowercased())
         || !LiteralCredential.speaks(name)
     }
   }

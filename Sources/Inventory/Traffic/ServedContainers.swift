@@ -34,6 +34,16 @@ extension TrafficFacts {
         let server = running.first { ["nginx", "httpd", "apache", "caddy"].contains($0.name) }
         return [WorkloadContainer(container: server ?? first, workload: workload)]
       }
+      // So does the first, if only the others declare ports, and the Service leads to none of these.
+      if let first = running.first, running.count > 1, first.ports.isEmpty, !first.rests,
+        first.role == .main, running.dropFirst().allSatisfy({ !$0.ports.isEmpty }),
+        running.allSatisfy({ $0.readinessProbe == nil }),
+        targets.allSatisfy({ target in
+          Int(target) != nil && !running.contains { $0.declares(target) }
+        })
+      {
+        return [WorkloadContainer(container: first, workload: workload)]
+      }
       return running.filter { container in
         !container.rests
           && targets.contains { target in

@@ -112,7 +112,7 @@ extension Workload {
     }
     // istio/istio, `samples`: Bookinfo and helloworld.
     if !keepsData, program?.repository.holds("istio/examples-") == true { return .accessory }
-    if name.hasPrefix("not-available") { return .accessory }
+    if name.hasPrefix("not-available") || !keepsData && name.hasPrefix("mcp-") { return .accessory }
     if program?.officialName == "nginx", ["-403-", "-404-"].contains(where: name.holds),
       ["landing", "error", "page"].contains(where: name.holds)
     {
@@ -139,7 +139,7 @@ extension Workload {
     "grafana-image-renderer", "longhorn-ui",
     "graphiql", "pushgateway", "pushgateway-proxy", "mock", "mockup", "wiremock", "unleash-server",
     "metabase", "umami", "lhci-server", "redash", "superset", "headscale-ui", "headscale-admin",
-    "wireguard-ui",
+    "wireguard-ui", "rollouts-demo",
     "sonarr", "radarr", "lidarr", "prowlarr", "bazarr", "qbittorrent", "sabnzbd",
   ]
   private static let tools: Set<String> = [

@@ -82,7 +82,7 @@ extension HA {
     if count > 1 { return counts.contains { $0.location.path == base.path } ? .passes : unknown }
     if count < 1 || counts.contains(where: \.forbidsMorePods) { return .notApplicable }
     return .fails(
-      "runs only one ingress controller (replicas is \(counts.isEmpty ? "not set" : "1"))",
+      "installs only one ingress controller pod (replicas is \(counts.isEmpty ? "not set" : "1"))",
       at: counts.first?.location,
       fix: Fix(
         "In the kustomization, set replicas: [{name: \(name), count: 2}], and spread the pods over nodes. With host ports, each pod needs its own node."

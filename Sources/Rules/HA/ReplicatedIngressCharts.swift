@@ -195,7 +195,7 @@ extension HA {
       )
     }
     return .fails(
-      "\(scaler == nil ? "runs only" : "can scale down to") one ingress controller (\(path) is \(written == nil ? "not set" : "1"))",
+      "\(scaler == nil ? "runs only" : "can scale down to") one ingress controller pod (\(path) is \(written == nil ? "not set" : "1"))",
       at: written?.location ?? release.location,
       fix: fix
     ).mitigated(

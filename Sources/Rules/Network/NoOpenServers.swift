@@ -239,7 +239,7 @@ extension Network {
     "headlamp":
       "Remove -unsafe-use-service-account-token so that users log in, or require a login on the route.",
     "redis": """
-    If only pods use Redis, make its Service ClusterIP without nodePort. Otherwise, check that \
+    If only pods use Redis, point them to the Service name, and make its Service ClusterIP without nodePort. Otherwise, check that \
     every client can send a password. Then set --requirepass from a Secret (the image ignores \
     REDIS_PASSWORD), and give the password to all clients and probes at the same time.
     """,

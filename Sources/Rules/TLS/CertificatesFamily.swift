@@ -240,7 +240,7 @@ extension TLS {
         "certificate rotate-ca, as the documentation describes. Do not change the files in server/tls, or the server will not start."
       return Fix(
         """
-        Restarting does not renew a CA. If someone else owns it, ask them for its replacement. \
+        If someone else owns this CA, ask them for its replacement. \
         Otherwise, issue a new CA certificate with the same key and subject, so that the \
         certificates it signed stay valid. Distribute it to every component and kubeconfig that \
         trusts the old one \

@@ -29,7 +29,8 @@ extension Versions {
     Jobs, and update the whole manifest or remote base, because the new image needs more \
     permissions. Keep your own changes to it. Since 1.9, snippets \
     are off by default. Version 1.12 also requires annotations-risk-level: Critical for them, \
-    validates paths more strictly, and disables metrics by default. Until the upgrade, set \
+    rejects regular expressions in paths unless pathType is ImplementationSpecific, and disables \
+    metrics by default. Until the upgrade, set \
     controller.admissionWebhooks.enabled to false in the chart, or delete the \
     ValidatingWebhookConfiguration, the admission Jobs with their roles, and then the argument \
     --validating-webhook.
@@ -44,6 +45,7 @@ extension Versions {
   private static let fixForNginxCharts = Fix(upgradeOfCharts).adding(
     """
     Since chart 4.8, snippets are off by default. Chart 4.12 also requires annotations-risk-level: \
-    Critical for them, validates paths more strictly, and disables metrics by default.
+    Critical for them, rejects regular expressions in paths unless pathType is \
+    ImplementationSpecific, and disables metrics by default.
     """)
 }

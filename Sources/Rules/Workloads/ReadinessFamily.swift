@@ -55,6 +55,11 @@ extension Workloads {
   static func plainFix(for container: Container?) -> Fix {
     let ports: [Node] = container?.ports ?? []
     let isUDP = !ports.isEmpty && ports.allSatisfy { $0["protocol"]?.text == "UDP" }
+    // developer.hashicorp.com/vault/api-docs/system/health
+    if ["vault", "openbao"].contains(container?.image?.baseName) {
+      return
+        "Add a readinessProbe with httpGet on /v1/sys/health?standbyok=true. If you unseal the server through its Service, add &sealedcode=204&uninitcode=204."
+    }
     let other = isUDP ? "exec" : "tcpSocket"
     let fix: Fix = """
       Add a readinessProbe that fails while the container cannot serve requests, such as httpGet on \

@@ -9,6 +9,10 @@ extension Paper {
     title(audit)
     verdict(audit)
     clusters(audit)
+    if let notice = audit.context.inputs.deployment.noticeOnEnvironment {
+      paragraph("Note: \(visible(notice)).", indent: 0)
+      line()
+    }
     let shown = audit.firstProblems
     let fitting = shown.prefix(style.mostProblems ?? shown.count)
     let room = linesOfFix(among: fitting)
@@ -206,7 +210,7 @@ extension Paper {
     if audit.score.coverage < 100, !missing.isEmpty, audit.readiness != .notAudited {
       let needs = missing.filter { $0 != .otherFixes || missing.count == 1 }.prefix(2)
       let names = needs.map { $0.isWholeCluster ? "the rest of the cluster" : $0.input }
-      var text = "\(100 - audit.score.coverage) % of the checks need "
+      var text = "\(100 - audit.score.coverage) % of the checks, which need "
       text += (names + (missing.count > needs.count ? ["other input"] : [])).list("or")
       text =
         text.hasSuffix(")") ? "\(text.dropLast()); --show missing)" : text + " (--show missing)"
@@ -218,7 +222,8 @@ extension Paper {
       }
       row("Not checked", text)
     }
-    for notice in audit.context.inputs.notices { row("Note", notice) }
+    for notice in audit.context.inputs.notices
+    where notice != audit.context.inputs.deployment.noticeOnEnvironment { row("Note", notice) }
     if locked > 0 {
       row("Encrypted", "\(counted(locked, "file")) not audited; run git-crypt unlock first", "-v")
     }
