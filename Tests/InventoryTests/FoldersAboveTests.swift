@@ -33,7 +33,7 @@ import Text
 
   @Test func theFolderOfAChartKeepsItsFirstSlash() {
     let chart = SourceFile(path: "/srv/shop/chart/Chart.yaml", text: "name: shop\n")
-    #expect(LocalCharts.missing(in: [chart], of: [chart]).map(\.name) == ["/srv/shop/chart"])
+    #expect(LocalCharts.missing(in: [chart]).map(\.name) == ["/srv/shop/chart"])
   }
 
   @Test(arguments: [("/srv/patches/shop", "a.yaml", 0), ("/srv/shop", "patches/a.yaml", 1)])

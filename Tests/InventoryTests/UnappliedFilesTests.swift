@@ -1,5 +1,4 @@
 import Testing
-import Text
 
 @testable import Inventory
 
@@ -71,13 +70,15 @@ import Text
     #expect(read(files).clusters == ["": names])
   }
 
-  @Test(arguments: [("web", 0), ("'{{ .Release.Name }}'", 1)])
-  func aChartOfPlainManifestsIsRead(_ name: String, _ missing: Int) {
+  @Test(arguments: [
+    ("templates/NOTES.txt", 0), ("templates/db.tpl", 1), ("requirements.yaml", 1),
+  ])
+  func aChartOfPlainManifestsIsRead(_ other: String, _ missing: Int) {
     let files = [
-      SourceFile(path: "shop/Chart.yaml", text: "name: shop"),
-      SourceFile(path: "shop/templates/web.yaml", text: Self.deployment(name, 1)),
+      ("shop/Chart.yaml", "name: shop"), ("shop/templates/web.yaml", Self.deployment("web", 1)),
+      ("shop/\(other)", "# {{ .Release.Name }}"),
     ]
-    #expect(LocalCharts.missing(in: files, of: files).count == missing)
+    #expect(clusters(files)[""]?.inputs.deployment.missing.count == missing)
   }
 
   @Test func anOverlayForProductionAloneIsNotInDevelopment() {

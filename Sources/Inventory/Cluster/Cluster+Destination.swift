@@ -44,7 +44,12 @@ extension Cluster {
     guard inputs.deployment.isGitOps, inputs.deployment.builds.count == 1,
       isBuiltOrDeployed(object), !object.isIgnoredByFlux
     else { return false }
-    return cache.hasOneDestination.value {
+    return syncsAllToItself
+  }
+
+  /// Whether Flux neither suspends a Kustomization nor sends one to another cluster.
+  public var syncsAllToItself: Bool {
+    cache.hasOneDestination.value {
       !objects("Kustomization").contains {
         $0.spec["kubeConfig"] != nil || $0.spec["suspend"]?.bool == true
       }

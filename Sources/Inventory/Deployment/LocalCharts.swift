@@ -1,14 +1,14 @@
+import Kubernetes
 import Text
 
 /// Helm charts, helmfiles and other templates among the inputs, whose objects are only known once they are
 /// rendered.
 enum LocalCharts {
-  static func missing(in files: [SourceFile], of all: [SourceFile]) -> [DeploymentNotes.Missing] {
+  static func missing(in files: [SourceFile]) -> [DeploymentNotes.Missing] {
     let charts = files.filter {
       name(of: $0) == "Chart.yaml" && !$0.names("library", after: "type:")
     }
     let folders = Set(charts.map { folder(of: $0.path, up: 1) })
-    let plain = charts.isEmpty ? [] : foldersOfPlainCharts(among: all)
     let values = Set(files.map(\.path).filter { $0.holds("values") })
     return files.compactMap { file in
       let name = name(of: file)
@@ -29,9 +29,6 @@ enum LocalCharts {
       guard name == "Chart.yaml", folders.contains(folder(of: file.path, up: 1)),
         !(file.path.holds("charts/") && folders.contains(folder(of: file.path, up: 3)))
       else { return nil }
-      if plain.contains(folder(of: file.path, up: 1)), !file.bytes.holds("dependencies:") {
-        return nil
-      }
       let path = file.path.shownPath.pieces("/", keepingEmpty: true).dropLast()
       // Helm needs the charts that it depends on beside it, and `-u` downloads them.
       let update = file.bytes.holds("dependencies:") ? "--dependency-update " : ""
@@ -48,20 +45,29 @@ enum LocalCharts {
     }
   }
 
-  /// The charts without subcharts whose templates are all plain manifests, which are read as such.
-  private static func foldersOfPlainCharts(among files: [SourceFile]) -> Set<String> {
+  /// The folders of the charts without dependencies whose templates have all been read as manifests.
+  static func plainCharts(among files: [SourceFile], read objects: [Object]) -> Set<String> {
+    let read = Set(objects.lazy.map(\.file.path).filter { $0.holds("/templates/") })
+    if read.isEmpty { return [] }
     var (plain, others) = (Set<String>(), Set<String>())
-    for file in files where file.path.holds("/templates/") {
+    for file in files {
+      let name = name(of: file)
+      if name == "requirements.yaml" || name == "Chart.yaml" && file.bytes.holds("dependencies:") {
+        others.insert(folder(of: file.path, up: 1))
+      }
+      if name == "Chart.yaml" { others.insert(folder(of: file.path, up: 3)) }
+      if name.hasSuffix(".tgz") { others.insert(folder(of: file.path, up: 2)) }
+      guard file.path.holds("/templates/"), !name.hasPrefix("_"), name != "NOTES.txt" else {
+        continue
+      }
       let folder = String(file.path.pieces(around: "/templates/").first ?? "")
-      if file.path.isYAMLFile, !file.bytes.holds("{{") {
+      if read.contains(file.path), !file.bytes.holds("{{") {
         plain.insert(folder)
-      } else if file.path.isYAMLFile || file.path.hasSuffix(".json") {
+      } else {
         others.insert(folder)
       }
     }
-    return plain.subtracting(others).filter { folder in
-      !files.contains { $0.path.hasPrefix(folder + "/charts/") }
-    }
+    return plain.subtracting(others)
   }
 
   /// Reports suggest rendering the first chart, and one without workloads gets no verdict.

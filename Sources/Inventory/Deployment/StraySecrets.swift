@@ -48,7 +48,10 @@ extension Deployment {
 
   private static func leak(in secret: Object) -> DeploymentNotes.Note? {
     let values = SecretKeys.values(of: secret.node)
-    if let note = leak(among: values, of: secret.title, at: secret.location) { return note }
+    let issuer = IssuedToken.secretOfAWS(in: secret.node).map { _ in "AWS" }
+    if let note = leak(among: values, of: secret.title, at: secret.location, issuer: issuer) {
+      return note
+    }
     let entries = ["data", "stringData"].flatMap { secret.node[$0].entries }
     let names = Dictionary(entries.map { ($0.value.location, $0.key) }) { first, _ in first }
     let hasCredential = values.contains { node, bytes in
@@ -70,12 +73,13 @@ extension Deployment {
   }
 
   /// The values are still in the file, so `place` must be a line without one.
-  private static func leak(among values: [(Node, [UInt8])], of title: String, at place: Location)
+  private static func leak(
+    among values: [(Node, [UInt8])], of title: String, at place: Location,
+    issuer known: String? = nil
+  )
     -> DeploymentNotes.Note?
   {
-    let issuer =
-      values.lazy.compactMap { IssuedToken.issuer(of: $1) }.first
-      ?? IssuedToken.secretOfAWS(among: values).map { _ in "AWS" }
+    let issuer = known ?? values.lazy.compactMap { IssuedToken.issuer(of: $1) }.first
     if issuer == nil, SecretKeys.privateKeys(among: values).isEmpty { return nil }
     let what = issuer.map { "\($0) token" } ?? "private key"
     return .init(

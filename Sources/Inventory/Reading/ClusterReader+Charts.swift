@@ -47,7 +47,8 @@ extension ClusterReader {
         .init(kind: isOfFlux ? .resourceSet : .gitOpsSet, name: object.name, place: object.location)
       )
     }
-    let charts = LocalCharts.missing(in: found.files, of: found.allFiles ?? found.files)
+    let plain = LocalCharts.plainCharts(among: found.allFiles ?? found.files, read: draft.objects)
+    let charts = LocalCharts.missing(in: found.files).filter { !plain.contains($0.name) }
     draft.inputs.deployment.missing += DeployedCharts.missing(among: draft.objects, charts: charts)
     draft.inputs.deployment.missing += LocalCharts.withWorkloadsFirst(charts, in: found.files)
     draft.inputs.deployment.missing += scripted.missing

@@ -1,4 +1,5 @@
 import Text
+import YAML
 
 /// Tells by its prefix which service has issued a token.
 enum IssuedToken {
@@ -13,17 +14,20 @@ enum IssuedToken {
   }
 
   /// The value that is the secret of an AWS access key, if another one is its ID.
-  static func secretOfAWS<Value>(among values: [(Value, [UInt8])]) -> Value? {
-    let texts = values.map { $1.filter { $0 > 0x20 } }
-    guard
-      texts.contains(where: {
-        $0.count == 20 && $0.starts(with: "AKIA".utf8) && !$0.holds("EXAMPLE")
-      })
-    else { return nil }
-    let index = texts.firstIndex {
-      $0.count == 40 && $0.allSatisfy(Redaction.isBase64) && isRandom($0[...])
+  static func secretOfAWS(in secret: Node) -> Node? {
+    let entries = ["data", "stringData"].flatMap { secret[$0].entries }
+    let keys = Set(entries.filter { $0.key.lowercased().holds("secret") }.map(\.value.location))
+    if keys.isEmpty { return nil }
+    let values = SecretKeys.values(of: secret).map { ($0, $1.filter { $0 > 0x20 }) }
+    let hasID = values.contains { _, text in
+      text.count == 20 && text.starts(with: "AKIA".utf8) && !text.holds("EXAMPLE")
+        && Set(text).count > 8
     }
-    return index.map { values[$0].0 }
+    return values.first { node, text in
+      hasID && keys.contains(node.location) && text.count == 40
+        && text.allSatisfy(Redaction.isBase64) && isRandom(text[...])
+        && text.contains { (65...90).contains($0) }
+    }?.0
   }
 
   /// `vault operator init` prints 33 bytes for each share, or 32 for the only one, in Base64 or in hex.

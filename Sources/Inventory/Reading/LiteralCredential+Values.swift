@@ -57,7 +57,7 @@ extension LiteralCredential {
       return true
     }
     // Falco prints the field `%ka.target.name`.
-    if value.hasPrefix("%"), value.holds("."),
+    if ["%ka.", "%proc.", "%evt.", "%fd.", "%k8s.", "%user."].contains(where: value.hasPrefix),
       value.dropFirst().allSatisfy({ $0.isLowercase || "._)".contains($0) })
     {
       return true

@@ -295,7 +295,7 @@ public enum LiteralCredential {
     }
     let digits = bytes.filter { $0 >= 48 && $0 <= 57 }.count
     // Long names have several words.
-    let isOneRun = bytes.count >= 24 && digits > 0 && !bytes.contains { [45, 46, 95].contains($0) }
+    let isOneRun = bytes.count >= 24 && digits > 4 && !bytes.contains { [45, 46, 95].contains($0) }
     return isLabel && digits * 4 < bytes.count && !isOneRun
   }
 }

@@ -172,7 +172,7 @@ extension Redaction {
     return !words.contains("webhook")
       && (key == "url"
         || words.contains {
-          ["repository", "repo", "endpoint", "endpoints", "issuer"].contains($0)
+          ["repository", "repo", "endpoint", "issuer"].contains($0)
         })
   }
 

@@ -11,6 +11,11 @@ extension TrafficFacts {
     cluster.cache.servedContainers.value(findServedContainers)
   }
 
+  private static func onlyHasMetrics(_ container: Container) -> Bool {
+    ["exporter", "pushgateway"].contains(
+      where: (container.image?.baseName ?? container.name).hasSuffix)
+  }
+
   private func findServedContainers() -> [WorkloadContainer] {
     cluster.longRunningWorkloads.filter {
       !$0.isExporter && !$0.runs(["prometheus-operator"]) && !cluster.isParked($0)
@@ -34,9 +39,10 @@ extension TrafficFacts {
         let server = running.first { ["nginx", "httpd", "apache", "caddy"].contains($0.name) }
         return [WorkloadContainer(container: server ?? first, workload: workload)]
       }
-      // So does the first, if only the others declare ports, and the Service leads to none of these.
+      // So does the first, if only exporters declare ports, and the Service leads to none of these.
       if let first = running.first, running.count > 1, first.ports.isEmpty, !first.rests,
-        first.role == .main, running.dropFirst().allSatisfy({ !$0.ports.isEmpty }),
+        first.role == .main,
+        running.dropFirst().allSatisfy({ !$0.ports.isEmpty && Self.onlyHasMetrics($0) }),
         running.allSatisfy({ $0.readinessProbe == nil }),
         targets.allSatisfy({ target in
           Int(target) != nil && !running.contains { $0.declares(target) }

@@ -92,7 +92,9 @@ extension Images {
         guard let text = $0.text else { return false }
         return text.hasPrefix("-") && !text.hasPrefix("--") && text.holds("c")
       }
-      if let option, first.text?.hasSuffix("sh") == true || option == 0 {
+      if let option,
+        option == 0 || words[..<option].contains(where: { $0.text?.hasSuffix("sh") == true })
+      {
         let script = words[option...].first { $0.text?.hasPrefix("-") == false }
         if let script { scripts.append((script.text ?? "", script.location)) }
       } else {
@@ -104,7 +106,8 @@ extension Images {
     let words = container.arguments.compactMap(\.text)
     if words.contains(where: { $0.holds("nsenter") || $0.holds("chroot") }) { return [] }
     if let first = container.arguments.first, !container.volumeMounts.isEmpty,
-      words.contains(where: { $0.holds(".sh") })
+      words.contains(where: { $0.holds(".sh") }),
+      !words.contains(where: { $0 == "cp" || $0.hasPrefix("cp ") })
     {
       // Of several files, some may be in other languages.
       let mounted = cluster.scripts(of: container, in: workload)

@@ -14,7 +14,7 @@ struct PackageInstall {
   ]
   /// Words that may come before the program.
   private static let prefixes: Set<Substring> = [
-    "then", "else", "do", "if", "!", "until", "{", "sudo", "env", "exec", "python", "python3", "-m",
+    "then", "else", "do", "if", "!", "until", "{", "sudo", "env", "exec", "-m",
     "uv",
   ]
 
@@ -38,7 +38,8 @@ struct PackageInstall {
     return found
   }
 
-  /// The script without comments and here-documents, and with `_` for each character between quotes.
+  /// The script without comments and here-documents, and with `_` for each character between quotes
+  /// but `/`.
   private static func code(of script: String) -> String {
     var lines: [Substring] = []
     var end: Substring?
@@ -56,7 +57,7 @@ struct PackageInstall {
     var (quote, isEscaped): (UInt8?, Bool) = (nil, false)
     for index in bytes.indices {
       let byte = bytes[index]
-      if isEscaped || quote != nil { bytes[index] = UInt8(ascii: "_") }
+      if isEscaped || quote != nil, byte != UInt8(ascii: "/") { bytes[index] = UInt8(ascii: "_") }
       if !isEscaped, byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "'") {
         quote = quote == nil ? byte : quote == byte ? nil : quote
       }
@@ -66,14 +67,19 @@ struct PackageInstall {
   }
 
   private init?(_ all: [Substring]) {
-    let words = all.drop { Self.prefixes.contains($0) || $0.holds("=") }
-    let operands = words.dropFirst().filter { !$0.hasPrefix("-") }
+    let words = all.drop { Self.prefixes.contains($0) || $0.hasPrefix("python") || $0.holds("=") }
+      .prefix { !$0.holds(">") }
+    // These options have a value.
+    let operands = zip(words, words.dropFirst()).filter {
+      !$1.hasPrefix("-") && !["-o", "--prefix", "--target"].contains($0)
+    }.map(\.1)
     guard let program = words.first?.lastPiece("/"), Self.programs.contains(program),
       let verb = operands.first, ["install", "add", "ci"].contains(verb),
       !words.contains(where: ["--no-index", "--offline", "--no-network"].contains)
     else { return nil }
     let areLocal = operands.dropFirst().allSatisfy {
       $0.hasPrefix("/") || $0.hasPrefix(".") || $0.hasSuffix(".whl")
+        || $0.dropFirst().hasPrefix("/")
     }
     if operands.count > 1, areLocal, !words.contains("-r") { return nil }
     command = "\(program) \(verb)"

@@ -16,7 +16,8 @@ extension Images {
       """,
     fix: """
       Ask the running server for its version, and set the image tag to that version and the same \
-      variant, such as -alpine. Do not use the latest version: it may not read the existing data.
+      variant, such as -alpine. A newer version may not read the existing data, so upgrade in a \
+      separate change.
       """,
     needs: [.manifests],
     examples: """

@@ -39,7 +39,9 @@ extension Network {
     judging: fixedNodePorts
   ) { request, cluster in
     guard let rival = request.rival else { return .passes }
-    let isCertain = cluster.isOneCluster || rival.file === request.object.file
+    let isCertain =
+      cluster.isWhole || rival.file === request.object.file
+      || cluster.isOneCluster && cluster.syncsAllToItself
     // The namespaces may be in different clusters.
     if !isCertain, rival.namespace != request.object.namespace {
       return .notAssessed(missing: .wholeCluster)
@@ -69,8 +71,10 @@ extension Network {
         // Two copies of a Service replace each other, and the API server has accepted those of a dump.
         let isSame =
           owner.name == service.name
-          && (owner.namespace == service.namespace || owner.namespace == nil
-            || service.namespace == nil)
+          && (owner.namespace == service.namespace
+            || [owner.namespace, service.namespace].contains {
+              $0.map { hasPlaceholder($0) } ?? true
+            })
         let isRival = !isSame && !(owner.wasStored && service.object.wasStored)
         requests.append(
           FixedNodePort(object: service.object, port: port, rival: isRival ? owner : nil))

@@ -51,7 +51,9 @@ extension Observability {
     // pods/no-default-passwords judges the value.
     let passwords = variables.all.filter { $0.name.hasPrefix("GF_SECURITY_ADMIN_PASSWORD") }
     if passwords.contains(where: { $0.value?.text != "" }) { return .passes }
-    if variables["GF_AUTH_DISABLE_LOGIN"] != nil { return .notApplicable }
+    if let off = variables["GF_AUTH_DISABLE_LOGIN"], off.value?.text != "false" {
+      return .notApplicable
+    }
     // grafana/grafana, `conf/defaults.ini` and `packaging/docker/run.sh`.
     let settings = [
       "GF_DATABASE_", "GF_PATHS_CONFIG", "GF_PATHS_DATA", "GF_PATHS_HOME", "GF_AUTH_BASIC_",

@@ -73,6 +73,9 @@ extension RBAC {
       {apiVersion: v1, kind: ConfigMap, metadata: {name: argocd-rbac-cm}, data: {policy.default: "role:admin"}}
       # fails: everybody can get an account
       -- ConfigMap argocd-cm --
+      data: {url: "https://argo.example", dex.config: ↓"connectors: [{type: github, config: {clientID: a}}]"}
+      # fails, mitigated
+      -- ConfigMap argocd-cm --
       data: {dex.config: ↓"connectors: [{type: github, config: {clientID: a}}]"}
       # not applicable: only the members of an organization can log in
       -- ConfigMap argocd-cm --
@@ -133,7 +136,12 @@ extension RBAC {
           First grant your administrators their role in policy.csv, and check that you have the admin \
           password. Then set policy.default to "". Also list your organization under orgs in the \
           connector, and approve the OAuth app for it.
-          """, leading: ["rbac/argocd-default-role"])
+          """, leading: ["rbac/argocd-default-role"]
+      )
+      // argo-cd `util/settings/settings.go`, `IsDexConfigured`. The chart sets it by itself.
+      .mitigated(
+        by: argo.object.kind == "ConfigMap" && argo.settings["url"].node == nil
+          ? "single sign-on is off until argocd-cm has a url" : nil)
     }
   }
 

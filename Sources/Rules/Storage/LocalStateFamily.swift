@@ -91,7 +91,7 @@ extension Storage {
 
   private static let fixForRabbitMQ: Fix = """
     Export the definitions and let the queues drain. Then run RabbitMQ as a StatefulSet with \
-    volumeClaimTemplates, and import the definitions. In a Deployment, a volume is not enough: the \
+    volumeClaimTemplates, import the definitions, and delete the old workload. In a Deployment, a volume is not enough: the \
     data directory is named after the pod. To survive drains, run three members with the RabbitMQ \
     Cluster Operator instead.
     """

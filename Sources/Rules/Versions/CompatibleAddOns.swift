@@ -109,8 +109,8 @@ extension Versions {
       fix: addOn.isRetired
         ? """
         Give every Ingress a class: since 1.0, the controller ignores Ingresses without one. \
-        Upgrade the chart or the whole manifest to the latest release that supports the cluster; \
-        CVE-2025-1974 is fixed in 1.11.5 and 1.12.1. Then plan its replacement: \(addOn.name) was \
+        Upgrade the chart or the whole manifest to the latest release that supports the cluster, and \
+        keep the old host ports, nodeSelector and load balancer address. CVE-2025-1974 is fixed in 1.11.5 and 1.12.1. Then plan its replacement: \(addOn.name) was \
         retired in March 2026 and gets no more fixes.
         """
         : "Upgrade to \(better) or later, choosing a release that supports the cluster version. Read the upgrade notes first: storage and network add-ons such as Longhorn must go through every minor version. Apply that release's RBAC roles too."

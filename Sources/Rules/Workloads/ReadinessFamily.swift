@@ -58,7 +58,7 @@ extension Workloads {
     // developer.hashicorp.com/vault/api-docs/system/health
     if ["vault", "openbao"].contains(container?.image?.baseName) {
       return
-        "Add a readinessProbe with httpGet on /v1/sys/health?standbyok=true. If you unseal the server through its Service, add &sealedcode=204&uninitcode=204."
+        "Add a readinessProbe with httpGet on /v1/sys/health?standbyok=true, and scheme: HTTPS unless TLS is disabled. If you unseal the server through its Service, add &sealedcode=204&uninitcode=204."
     }
     let other = isUDP ? "exec" : "tcpSocket"
     let fix: Fix = """
