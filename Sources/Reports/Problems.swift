@@ -265,7 +265,9 @@ extension DeploymentNotes {
     let words = kinds.map { kind in
       let names = Set(grouped[kind, default: []].map(\.name))
       let count = counted(names.count, kind.rawValue, plural: kind.plural)
-      guard kind.isPath, let name = names.min(), !name.isEmpty else { return count }
+      guard kind.isPath, let name = names.min(), name.contains(where: \.isLetter) else {
+        return count
+      }
       return "\(count) (\(names.count > 1 ? "such as " : "")\(name.shownPath))"
     }
     // A chart in the repository can be audited without a cluster.

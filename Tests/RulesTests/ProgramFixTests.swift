@@ -8,7 +8,10 @@ import Testing
     try Variants.failures(of: rule, in: text, isWhole: true).first?.fix?.text ?? ""
   }
 
-  @Test(arguments: [("0.48.1", true, true), ("1.2.0", true, false), ("1.10.1", false, false)])
+  @Test(arguments: [
+    ("0.48.1", true, true), ("1.2.0", true, false), ("1.10.1", true, false),
+    ("1.11.2", false, false),
+  ])
   func oldControllersNeedMoreSteps(_ tag: String, _ isOld: Bool, _ needsClasses: Bool) throws {
     let text = try fix(
       of: "versions/patched-ingress-nginx",

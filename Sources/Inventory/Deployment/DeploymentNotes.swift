@@ -114,7 +114,7 @@ public struct DeploymentNotes: Sendable {
   var standInForProduction: String?
   /// The name of the only environment, if that is for development or staging.
   public var onlyEnvironment: String?
-  /// That one of the notices which says that the cluster is not for production.
+  /// The notice that the cluster is not named as production, or runs on a laptop.
   public internal(set) var noticeOnEnvironment: String?
   /// The name of the folder below `clusters` from which a GitOps controller deploys it.
   var clusterFolder: String?

@@ -64,8 +64,9 @@ extension GitOps {
     return folder
   }
 
-  /// The single Applications whose folder or file a list of several has commented out. What development leaves
-  /// out may run in production, and what makes further Applications is how a cluster begins.
+  /// The single Applications whose folder or file a list of several has commented out. What
+  /// development leaves out may run in production, and what makes further Applications is how a cluster
+  /// begins.
   func switchedOff(among keys: [String]) -> Set<String> {
     let folders = keys.filter { $0.hasSuffix("|") }
     let lists = folders.filter { steps[$0]?.next.count ?? 0 > 2 && rank(of: $0) <= .unknown }

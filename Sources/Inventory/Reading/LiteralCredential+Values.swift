@@ -104,6 +104,6 @@ extension LiteralCredential {
       return true
     }
     let isMasked = Set(value.utf8).count == 1 && "*xX".contains(value.first ?? "-")
-    return isMasked
+    return isMasked || value.hasSuffix("********")
   }
 }

@@ -47,7 +47,12 @@ enum NamedValues {
             !isNameByte($0) && $0 != UInt8(ascii: ".")
           }
           .map(" ([".utf8.contains) == true
-        if !isMember, !isArgument, !isPassedOn, !isReplaced, !isExpression,
+        // And Lua's `token = header:match(…)`.
+        let call = bytes[value].prefix { isNameByte($0) || $0 == UInt8(ascii: ":") }
+        let isMethod =
+          bytes[value.lowerBound - 1] == 0x20 && call.contains(UInt8(ascii: ":"))
+          && bytes[call.endIndex...].starts(with: "(\"".utf8)
+        if !isMember, !isMethod, !isArgument, !isPassedOn, !isReplaced, !isExpression,
           !isVariable(value, in: bytes, from: range.lowerBound)
         {
           found.append(NamedValue(name: name, value: value))

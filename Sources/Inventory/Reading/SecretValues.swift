@@ -171,9 +171,7 @@ extension Redaction {
     let words = LiteralCredential.words(of: key)
     return !words.contains("webhook")
       && (key == "url"
-        || words.contains {
-          ["repository", "repo", "endpoint", "issuer"].contains($0)
-        })
+        || words.contains { ["repository", "repo", "endpoint", "issuer"].contains($0) })
   }
 
   /// Whether it is a URL of words only: without a login, a query or the random part of a webhook.

@@ -69,7 +69,7 @@ extension Workload {
   }
 
   var isNamedAsSample: Bool {
-    ["test", "example", "demo"].contains(noun) || name.hasPrefix("hello-")
+    ["test", "example", "demo"].contains(noun) || name.hasPrefix("hello-") || name == "test-service"
   }
 
   /// Whether its image is that of a graphical desktop.
@@ -144,7 +144,7 @@ extension Workload {
   ]
   private static let tools: Set<String> = [
     "argocd", "argocli", "keel", "gcsweb", "boskos", "parca", "librenms", "backstage", "atlantis",
-    "prometheus", "alertmanager", "triage-party", "jenkins", "policy-bot",
+    "prometheus", "alertmanager", "triage-party", "jenkins", "policy-bot", "sonarqube", "trivy",
   ]
   private static let logCollectors: Set<String> = [
     "vector", "fluent-bit", "fluentd", "promtail", "filebeat", "logstash",

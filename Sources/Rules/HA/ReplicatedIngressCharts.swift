@@ -164,7 +164,7 @@ extension HA {
     if pods.isOff || cluster.isForDevelopment(release.object) { return .notApplicable }
     // The chart of Traefik 1 has `replicas` at the top.
     guard release.showsAllValues, !pods["kind"].node.isUnknown,
-      release.values["replicas"].node == nil
+      release.values["replicas"].node == nil, !(isTraefik && release.isOlder(than: "2.0"))
     else { return .notAssessed(missing: .other("the rendered chart")) }
     let host = (isTraefik ? release.values : pods)["nodeSelector"]["kubernetes.io/hostname"].node
     if pods["kind"].text ?? "Deployment" != "Deployment" {

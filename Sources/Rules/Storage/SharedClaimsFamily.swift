@@ -122,7 +122,7 @@ extension Storage {
     }
     if cluster.objects("Kustomization", group: "kustomize.toolkit.fluxcd.io").isEmpty {
       return Fix(
-        "Set strategy: {type: Recreate, rollingUpdate: null}, which stops the old pod first. "
+        "Set strategy: {type: Recreate, rollingUpdate: null}, which stops the old pod first, so updates cause downtime. "
           + "Server-side apply cannot remove rollingUpdate; if you use it, first make this change with kubectl patch.",
         .write("spec.strategy", as: "{type: Recreate, rollingUpdate: null}"))
     }

@@ -4,7 +4,7 @@ import Flags
 extension Versions {
   static func fix(forNginx version: Version, isChart: Bool, hasTagOfChart: Bool) -> Fix {
     // An older controller suggests a cluster that is too old for the latest one.
-    let isOld = version < Version(major: 1, minor: 4, patch: 0)
+    let isOld = version < Version(major: 1, minor: 11, patch: 0)
     let upgrade = isChart ? upgradeOfNginxCharts : upgradeOfNginxManifests
     let start = isOld ? "First check that the new release supports your Kubernetes version. " : ""
     let classes =

@@ -90,7 +90,7 @@ extension Workloads {
       !cluster.mountedTexts(of: workload).contains(where: { $0.holds("type: kubernetes") })
     {
       return .removable(
-        "If \(name) keeps its state in memory, first configure a store that all pods share, or users will be turned away. Then set replicas: 2."
+        "If \(name) keeps its state in memory, first configure a store that all pods share, or logins and challenges will fail. Then set replicas: 2."
       )
     }
     if let name = fixedAddress(of: workload) {

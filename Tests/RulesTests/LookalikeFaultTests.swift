@@ -2,8 +2,8 @@ import Testing
 
 @testable import Engine
 
-/// Objects that others in the input replace, or that only look like a problem.
-@Suite struct SupersededInputTests {
+/// Each test has an input that only looks like a fault, and a neighbour that is one.
+@Suite struct LookalikeFaultTests {
   private static let cluster = """
     -- cluster.yaml --
     apiVersion: cluster.x-k8s.io/v1beta2
@@ -138,6 +138,21 @@ import Testing
       spec.template.spec.containers:
       - {name: app⟨, readinessProbe: {tcpSocket: {port: 9000}}¦⟩}
       - {name: pushgateway, ports: [{containerPort: 9100}]}
+      """)
+  }
+
+  @Test(arguments: [#"header:match("Bearer")"#, "hvs.************"])
+  func codeAndMasksAreNoTokens(_ value: String) throws {
+    try Variants.expectOnlySecondToFail(
+      """
+      pods/no-credentials-in-config-maps
+      -- map.yaml --
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: {name: gateway}
+      data:
+        check.lua: |
+          token = ⟨\(value)¦Qm7vT2xK9aLp4ZrW8cYh⟩
       """)
   }
 
