@@ -260,7 +260,7 @@ extension Deployment {
     {
       return
     }
-    let isMentioned = instructions.name(file: TreePath.lastPart(path))
+    let isMentioned = instructions.mentionFile(named: TreePath.lastPart(path))
     // Texts name encrypted files to say how they are edited.
     if isMentioned, !hasGitOps && object.node["sops"] == nil || isApplied(path) {
       // People apply it themselves.

@@ -121,7 +121,7 @@ struct Instructions {
   /// Whether a script has the path, or a text has it in a line that may tell people to deploy it.
   func deploy(_ path: String) -> Bool {
     let words: [StaticString] = [
-      "kubectl", "kustomize", "oc ", "cd ", "ppl", "eploy", "nstall", "hand",
+      "kubectl", "kustomize", "oc ", "cd ", "apply", "applied", "deploy", "install", "by hand",
     ]
     return texts.filter { Self.occurs(path, in: [$0]) }.contains { file in
       if !file.path.hasSuffix(".md") { return true }
@@ -130,13 +130,14 @@ struct Instructions {
       return Self.commands(in: file).contains { line in
         let isItem = line.drop { $0 == " " }.first.map { "-*|".contains($0) || $0.isNumber } == true
         if !isItem { introduction = line }
-        return line.contains(path) && words.contains { line.holds($0) || introduction.holds($0) }
+        return line.contains(path)
+          && words.contains(where: "\(introduction) \(line)".lowercased().holds)
       }
     }
   }
 
   /// Whether one of them has the name of the file, and not only as the end of a longer one.
-  func name(file name: String) -> Bool { texts.contains { $0.names(file: name) } }
+  func mentionFile(named name: String) -> Bool { texts.contains { $0.names(file: name) } }
 
   /// Whether a program in any language uses the file. Many folders have a `policy.yaml`, so only a name
   /// of three words or more tells.

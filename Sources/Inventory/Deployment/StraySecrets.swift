@@ -4,8 +4,8 @@ import Text
 import YAML
 
 extension Deployment {
-  /// The private keys, issued tokens and generated passwords in the committed Secrets and secretGenerators of files that are
-  /// not audited.
+  /// The private keys, issued tokens and generated passwords in the committed Secrets and secretGenerators
+  /// of files that are not audited.
   func straySecrets(besides passedOn: [SourceFile]) -> [DeploymentNotes.Note] {
     // A kustomization that is read but not built generates nothing.
     let audited = passedOn.filter { $0.origins != nil || !Self.generatesSecrets($0) }

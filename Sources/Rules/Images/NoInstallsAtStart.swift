@@ -43,6 +43,13 @@ extension Images {
       spec.template.spec.volumes: [{name: a, configMap: {name: scripts}}]
       spec.template.spec.containers:
       - {name: web, command: [↓sh, /scripts/start.sh], volumeMounts: [{name: a, mountPath: /scripts}]}
+      # not assessed: either file may be the one for the shell
+      -- ConfigMap scripts --
+      data: {start.sh: apk add curl, app.py: print(1)}
+      -- Deployment --
+      spec.template.spec.volumes: [{name: a, configMap: {name: scripts}}]
+      spec.template.spec.containers:
+      - {name: web, command: [sh, /s/start.sh, /s/app.py], volumeMounts: [{name: a, mountPath: /s}]}
       # passes: the packages are in the image, and the other command is only printed
       -- Deployment --
       spec.template.spec.containers:
@@ -62,61 +69,77 @@ extension Images {
     judging: \.linuxPodSpecs
   ) { workload, cluster in
     guard workload.isLongRunning || workload.kind == "CronJob" else { return .notApplicable }
-    let found = workload.template.containers.flatMap { installs(of: $0, in: workload, cluster) }
+    let scripts = workload.template.containers.flatMap {
+      startScripts(of: $0, in: workload, cluster)
+    }
+    let found = scripts.filter(\.isReadable).flatMap { script in
+      PackageInstall.all(in: script.text).map { (install: $0, script: script) }
+    }
     guard let first = found.first(where: { !$0.install.isConditional }) ?? found.first else {
-      return .passes
+      return scripts.allSatisfy(\.isReadable)
+        ? .passes : .notAssessed(missing: .other("a manual review of the start scripts"))
     }
     let when = workload.isLongRunning ? "when it starts" : "in each job"
     return .fails(
-      "runs \(first.install.command) in \([first.container].named) \(when)", at: first.place
+      "runs \(first.install.command) in \([first.script.container].named) \(when)",
+      at: first.script.place
     )
     .mitigated(by: first.install.isConditional ? "the script can skip it or handle a failure" : nil)
     .mitigated(by: workload.isLongRunning ? nil : "a failure affects only one run")
   }
 
-  private struct StartupInstall {
-    let install: PackageInstall
+  /// A text that a container runs when it starts, and that may install packages.
+  private struct StartScript {
+    let text: String
     let container: Container
     let place: Location
+    var isShell = true
+
+    var isReadable: Bool { isShell && text.utf8.count < 16_000 }
   }
 
-  private static func installs(of container: Container, in workload: Workload, _ cluster: Cluster)
-    -> [StartupInstall]
+  /// None if the container enters its node: an image does not help with the node's packages.
+  private static func startScripts(
+    of container: Container, in workload: Workload, _ cluster: Cluster
+  )
+    -> [StartScript]
   {
-    var scripts: [(text: String, place: Location)] = []
     let hook = container.node["lifecycle"]["postStart"]["exec"]["command"].items
-    for words in [container.arguments, hook] {
-      guard let first = words.first else { continue }
-      // A shell runs the word after -c, which may be combined with other options.
-      let option = words.dropLast().firstIndex {
-        guard let text = $0.text else { return false }
-        return text.hasPrefix("-") && !text.hasPrefix("--") && text.holds("c")
-      }
-      if let option,
-        option == 0 || words[..<option].contains(where: { $0.text?.hasSuffix("sh") == true })
-      {
-        let script = words[option...].first { $0.text?.hasPrefix("-") == false }
-        if let script { scripts.append((script.text ?? "", script.location)) }
-      } else {
-        // Without a shell, there is only one command.
-        let plain = words.compactMap(\.text).prefix { !$0.holds(" ") && !$0.holds("\n") }
-        scripts.append((plain.joined(separator: " "), first.location))
-      }
-    }
+    var scripts = [container.arguments, hook].compactMap { script(in: $0, of: container) }
     let words = container.arguments.compactMap(\.text)
-    if words.contains(where: { $0.holds("nsenter") || $0.holds("chroot") }) { return [] }
-    if let first = container.arguments.first, !container.volumeMounts.isEmpty,
-      words.contains(where: { $0.holds(".sh") }),
+    if let first = container.arguments.first, words.contains(where: { $0.holds(".sh") }),
       !words.contains(where: { $0 == "cp" || $0.hasPrefix("cp ") })
     {
       // Of several files, some may be in other languages.
       let mounted = cluster.scripts(of: container, in: workload)
-      if mounted.count == 1 { scripts.append((mounted[0], first.location)) }
-    }
-    return scripts.flatMap { script in
-      PackageInstall.all(in: script.text).map {
-        StartupInstall(install: $0, container: container, place: script.place)
+      scripts += mounted.map {
+        StartScript(
+          text: $0, container: container, place: first.location, isShell: mounted.count == 1)
       }
+    }
+    scripts.removeAll { !PackageInstall.mayStand(in: $0.text) }
+    let entersNode = (words + scripts.map(\.text)).contains {
+      $0.holds("nsenter") || $0.holds("chroot")
+    }
+    return entersNode ? [] : scripts
+  }
+
+  /// The word after a shell's -c, which may be combined with other options, or else the command itself.
+  private static func script(in words: [Node], of container: Container) -> StartScript? {
+    guard let first = words.first else { return nil }
+    let option = words.dropLast().firstIndex {
+      guard let text = $0.text else { return false }
+      return text.hasPrefix("-") && !text.hasPrefix("--") && text.holds("c")
+    }
+    guard let option,
+      option == 0 || words[..<option].contains(where: { $0.text?.hasSuffix("sh") == true })
+    else {
+      let plain = words.compactMap(\.text).prefix { !$0.holds(" ") && !$0.holds("\n") }
+      return StartScript(
+        text: plain.joined(separator: " "), container: container, place: first.location)
+    }
+    return words[option...].first { $0.text?.hasPrefix("-") == false }.map {
+      StartScript(text: $0.text ?? "", container: container, place: $0.location)
     }
   }
 }

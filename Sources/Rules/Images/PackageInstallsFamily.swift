@@ -18,11 +18,13 @@ struct PackageInstall {
     "uv",
   ]
 
-  /// Those of a script, in their order; none if it enters its node, where an image does not help.
+  /// false if the text certainly has none.
+  static func mayStand(in text: String) -> Bool {
+    text.holds(" install") || text.holds(" add ") || text.holds("npm ci")
+  }
+
+  /// Those of a script, in their order.
   static func all(in script: String) -> [PackageInstall] {
-    guard script.holds(" install") || script.holds(" add ") || script.holds("npm ci"),
-      script.utf8.count < 16_000, !script.holds("nsenter"), !script.holds("chroot")
-    else { return [] }
     var found: [PackageInstall] = []
     var depth = 0
     for statement in code(of: script).pieces(atAnyOf: "\n;") {
