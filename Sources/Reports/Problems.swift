@@ -265,6 +265,9 @@ extension DeploymentNotes {
     let words = kinds.map { kind in
       let names = Set(grouped[kind, default: []].map(\.name))
       let count = counted(names.count, kind.rawValue, plural: kind.plural)
+      if kind == .unbuilt, let first = grouped[kind]?.first {
+        return "\(count) (see \(first.place.path.shownPath))"
+      }
       guard kind.isPath, let name = names.min(), name.contains(where: \.isLetter) else {
         return count
       }

@@ -26,6 +26,7 @@ extension String {
     let parts = pieces(around: " (")
     // Not the parenthesis of `$(NAME)`.
     let hasNote = hasSuffix(")") && parts.count > 1 && parts.last?.utf8.contains(0x28) == false
-    return hasNote ? "\(dropLast()); \(note))" : "\(self) (\(note))"
+    return hasNote
+      ? "\(dropLast()); \(note.dropFirst(note.hasPrefix("and ") ? 4 : 0)))" : "\(self) (\(note))"
   }
 }

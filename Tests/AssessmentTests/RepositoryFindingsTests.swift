@@ -184,7 +184,7 @@ import Text
   @Test func aValueThatIsNotEncodedMayBeAStandIn() {
     let secret = "{apiVersion: v1, kind: Secret, metadata: {name: a}, data: {key: super-key}}"
     let fixes = findings("objects/accepted-settings", ["a.yaml": secret]).map(\.fix)
-    #expect(fixes.map { $0.hasPrefix("If the value only stands in") } == [true])
+    #expect(fixes.map { $0.hasPrefix("If the value is a placeholder") } == [true])
   }
 
   @Test(arguments: [("small", Severity.medium), ("large", .high)])

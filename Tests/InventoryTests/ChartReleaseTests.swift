@@ -102,7 +102,9 @@ import Text
       command(spec + "}")
         == "helm template web b --repo https://a.example --version 1.0.0 | kready audit -")
     // Helm cannot read values in the object.
-    #expect(command(spec + ", values: {a: 1}}") == "kubectl get all -A -o yaml | kready audit -")
+    #expect(
+      command(spec + ", values: {a: 1}}")
+        == "kubectl get all,ing,pdb,pvc -A -o yaml | kready audit -")
   }
 
   @Test(arguments: [("GitRepository", ""), ("HelmRepository", ", valuesFiles: [values-prod.yaml]")])
@@ -114,7 +116,7 @@ import Text
     )
     let spec = "{chart: {spec: {chart: b, sourceRef: {kind: \(kind), name: a}\(more)}}}"
     let commands = read(release(spec), source).inputs.deployment.commands
-    #expect(commands.first == "kubectl get all -A -o yaml | kready audit -")
+    #expect(commands.first == "kubectl get all,ing,pdb,pvc -A -o yaml | kready audit -")
   }
 
   @Test func aChartWithWorkloadsIsSuggestedFirst() {

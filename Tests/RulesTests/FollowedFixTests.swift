@@ -96,7 +96,7 @@ import Text
       volumes: [{name: a, nfs: {server: nas, path: /a, readOnly: \(volumeReads)}}]
       """
     let text = try fix("workloads/replicas", pod: pod)
-    #expect(text.contains("the same volume") == !(mountReads || volumeReads))
+    #expect(text.contains("the same writable volume") == !(mountReads || volumeReads))
   }
 
   @Test(arguments: ["web:1", "varnish:7"], ["", ", readinessProbe: {tcpSocket: {port: 80}}"])

@@ -102,6 +102,18 @@ extension CommandTests {
     try expectPhraseInSecondVariant(text, "--all")
   }
 
+  @Test func aRoleHasNoSpec() throws {
+    try expectPhraseInSecondVariant(
+      """
+      move its fields to the top level
+      -- all.yaml
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: Role
+      metadata: {name: reader, namespace: bank}
+      spec: {⟨grants¦rules⟩: [{apiGroups: [""], resources: [pods], verbs: [get]}]}
+      """)
+  }
+
   @Test func aSecondFixComesWithItsMessage() throws {
     try expectPhraseInSecondVariant(
       """
@@ -110,7 +122,7 @@ extension CommandTests {
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
       metadata: {name: reader, namespace: bank}
-      spec: {rules: [{apiGroups: [""], resources: [pods], verbs: [get]}]}
+      spec: {grants: [{apiGroups: [""], resources: [pods], verbs: [get]}]}
       ---
       apiVersion: v1
       kind: Pod

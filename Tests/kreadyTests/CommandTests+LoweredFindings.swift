@@ -6,7 +6,7 @@ extension CommandTests {
   @Test func oneControlPlaneHostIsNotCriticalInAHomeLab() throws {
     try expectPhraseInSecondVariant(
       """
-      critical
+      critical:
       -- README.md
       # ⟨homelab¦Shop⟩
       -- talconfig.yaml

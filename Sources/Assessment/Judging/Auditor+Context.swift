@@ -76,13 +76,13 @@ extension Auditor {
         ["Application", "App"].contains($0.kind) && $0.spec["image"] != nil
       }) {
         return
-          "The input contains no \(which): an operator creates them from its \(custom.kind) objects. Audit what runs (kubectl get all -A -o yaml | kready audit -)."
+          "The input contains no \(which): an operator creates them from its \(custom.kind) objects. Audit what runs (kubectl get all,ing,pdb,pvc -A -o yaml | kready audit -)."
       }
       if cluster.objects.contains(where: {
         $0.group == "kappctrl.k14s.io" || $0.kind == "PackageInstall"
       }) {
         return
-          "The input contains no \(which): Carvel creates them from App and PackageInstall objects. Audit what runs (kubectl get all -A -o yaml | kready audit -)."
+          "The input contains no \(which): Carvel creates them from App and PackageInstall objects. Audit what runs (kubectl get all,ing,pdb,pvc -A -o yaml | kready audit -)."
       }
       let advice =
         unreached > 0 && !cluster.workloads.isEmpty
@@ -113,7 +113,7 @@ extension Auditor {
     }
     if !cluster.isWhole, cluster.traffic.countOfUnseenServices > max(2, workloads.count) {
       return
-        "Most workloads are not in the input: the routes lead to Services that are missing from it."
+        "Most workloads seem to be missing: many Ingresses or routes point to Services that are not in the input."
     }
     let scalable = workloads.filter { $0.declaredReplicas != nil }
     if scalable.count(where: cluster.isParked) > max(2, scalable.count * 3 / 4) {

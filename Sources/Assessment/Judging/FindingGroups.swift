@@ -11,7 +11,10 @@ enum FindingGroups {
   ///   `same` waiver or none.
   static func of(_ failed: [Judgement], _ waivers: [Waiver?]) -> [(all: [Int], same: [Int])] {
     // One patch can set a value in different applications.
-    let copies = sameOrigins(failed).flatMap { split(Array($0)) { failed[$0].baseObject } }
+    let copies = sameOrigins(failed).flatMap { range in
+      let isBuilt = failed[range].contains(where: \.isBuilt)
+      return split(Array(range)) { isBuilt ? failed[$0].baseObject : nil }
+    }
     return copies.flatMap { all in split(all) { waivers[$0]?.location.outermost }.map { (all, $0) }
     }
   }
@@ -26,7 +29,7 @@ enum FindingGroups {
   private static func sameOrigins(_ judgements: [Judgement]) -> [Range<Int>] {
     var ranges: [Range<Int>] = []
     for (index, judgement) in judgements.enumerated() {
-      if let last = ranges.last, judgement.object?.file.origins != nil {
+      if let last = ranges.last, judgement.isBuilt || judgements[last.lowerBound].isBuilt {
         let (place, other) = (
           judgement.location.outermost, judgements[last.lowerBound].location.outermost
         )
@@ -56,8 +59,8 @@ enum FindingGroups {
 }
 
 extension Judgement {
-  /// Where the object is written that kustomize built this one from; nil if it is not built.
-  fileprivate var baseObject: Location? {
-    object?.file.origins == nil ? nil : object?.node["kind"]?.location.outermost
-  }
+  fileprivate var isBuilt: Bool { object?.file.origins != nil }
+
+  /// Where the object is written, or that from which kustomize built it.
+  fileprivate var baseObject: Location? { object?.node["kind"]?.location.outermost }
 }

@@ -12,7 +12,7 @@ public struct Headline: Sendable {
     guard inputs.isOfTerraform else {
       return """
         The input contains nothing that kready can audit. Name a folder with manifests or host \
-        files, or query a running cluster: kubectl get all -A -o yaml | kready audit -
+        files, or query a running cluster: kubectl get all,ing,pdb,pvc -A -o yaml | kready audit -
         """
     }
     return """

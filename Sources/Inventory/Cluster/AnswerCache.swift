@@ -73,6 +73,7 @@ final class AnswerCache: Sendable {
   let hasOtherTraefik = Once<Bool>()
   let hasUnreadSources = Once<Bool>()
   let rivals = Once<Set<ObjectIdentifier>>()
+  let claimUsers = Once<Set<ObjectIdentifier>>()
   let rollouts = Once<[String: [Object]]>()
   let canaries = Once<[ObjectIdentifier: Workload]>()
   let recovery = Once<Recovery>()

@@ -104,7 +104,13 @@ extension Deployment {
       own.sharedFiles = sharedFiles(of: index)
       own.hasOtherClusters = ranks.count > 1
       own.absentSubmodules = found.deployment.absentSubmodules
-      own.undeployable = cluster.roots.flatMap(\.mistakes)
+      own.undeployable = cluster.roots.flatMap { root in
+        // All clusters get a root whose folder names none.
+        let isShared =
+          ranks[index] >= .staging && ranks[first] == .production
+          && environments.clusters[first].roots.contains { $0.key == root.key }
+        return root.mistakes.filter { !isShared || EnvironmentRank($0.subject) != .production }
+      }
       // No root has these, so the names of the object and its path tell the environment.
       for note in notes.undeployable {
         let owner = ranks.firstIndex(of: EnvironmentRank("\(note.subject) \(note.message)"))

@@ -33,13 +33,6 @@ extension Deployment {
       ["backup", "backups"].contains(folder.lastPiece("/"))
       || name.pieces(atAnyOf: "-_.").dropLast().last == "backup"
     if isBackup, file.bytes.holds(" uid: ") { return true }
-    // The configuration of a component is not an object.
-    if file.bytes.holds(".config.k8s.io/"), Manifests.onlyObjects(in: file).isEmpty,
-      isCommentedOut(path),
-      !instructions.mention(String(name))
-    {
-      return true
-    }
     // The templates of a chart are deployed without a list.
     let isBelowList =
       built.contains(folder) || built.contains(above) && !tree.hasFile(above + "/Chart.yaml")
@@ -50,7 +43,7 @@ extension Deployment {
   }
 
   /// Whether a kustomization names a file, if only in a comment, or a generator such as KSOPS does.
-  private func isNamed(_ path: String, below folder: String) -> Bool {
+  func isNamed(_ path: String, below folder: String) -> Bool {
     var names = [TreePath.lastPart(path)]
     // A script decrypts `secrets.enc.yaml` to the `secrets.yaml` that is listed.
     let clear = TreePath.lastPart(path).replacing(".enc.", with: ".")
@@ -97,7 +90,7 @@ extension Deployment {
 
   /// The folder whose kustomization would list a file: its own, or the one above if that lists other
   /// files of the folder.
-  private func lister(of path: String, among built: Set<String>) -> String? {
+  func lister(of path: String, among built: Set<String>) -> String? {
     let folder = TreePath.parent(path)
     if tree.kustomization(in: folder) != nil { return built.contains(folder) ? folder : nil }
     guard
@@ -203,7 +196,15 @@ extension Deployment {
       return
     }
     let objects = Manifests.onlyObjects(in: file)
-    if hasGitOps, isLeftOver(file, path, built) { return notes.undeployed.append(file.path) }
+    // The configuration of a component and a Kustomization of Flux are not among these objects.
+    let isUnusedConfiguration =
+      objects.isEmpty && !judgesAll
+      && (file.bytes.holds(".config.k8s.io/") || GitOpsObject.mayStand(in: file))
+      && !tree.used.contains(path)
+      && isCommentedOut(path) && !instructions.mention(TreePath.lastPart(path))
+    if isUnusedConfiguration || hasGitOps && isLeftOver(file, path, built) {
+      return notes.undeployed.append(file.path)
+    }
     guard let object = objects.first, !isObserved(object, in: file) else {
       return plain.append(file)
     }
@@ -230,7 +231,7 @@ extension Deployment {
     if !hasGitOps, !judgesAll, isSpareCopy(path, built) {
       return notes.undeployed.append(file.path)
     }
-    guard hasGitOps || built.contains(TreePath.parent(path)) else { return plain.append(file) }
+    guard hasGitOps || isBesideListedFiles(path, built) else { return plain.append(file) }
     if !hasGitOps, kustomizesOnlyWorkloads, !isCommentedOut(path) { return plain.append(file) }
     if object.kind == "ArtifactGenerator"
       || objects.allSatisfy({ $0.annotations["config.kubernetes.io/local-config"] == "true" })
@@ -260,7 +261,7 @@ extension Deployment {
     {
       return
     }
-    let isMentioned = instructions.mentionFile(named: TreePath.lastPart(path))
+    let isMentioned = instructions.mention(file, in: tree)
     // Texts name encrypted files to say how they are edited.
     if isMentioned, !hasGitOps && object.node["sops"] == nil || isApplied(path) {
       // People apply it themselves.

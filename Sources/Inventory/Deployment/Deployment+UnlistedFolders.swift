@@ -22,6 +22,12 @@ extension Deployment {
     }
   }
 
+  /// Whether a file is in the folder of a kustomization, or in one below of which that names only other files.
+  func isBesideListedFiles(_ path: String, _ built: Set<String>) -> Bool {
+    built.contains(TreePath.parent(path))
+      || lister(of: path, among: built).map { !isNamed(path, below: $0) } == true
+  }
+
   /// Whether a template for GitOps objects, such as one for each pull request, names the folder.
   private func isPathOfTemplate(_ folder: String) -> Bool {
     let end = Array("\(folder.pieces("/").suffix(3).joined(separator: "/"))\n".utf8)

@@ -184,6 +184,11 @@ final class Deployment {
     for (path, folder) in setAside
     where !tree.used.contains(path) && deployed?.contains(path) != true {
       notes.setAside[folder, default: 0] += 1
+      if notes.firstSetAside == nil, case .file(let file)? = tree.item(at: path),
+        !tree.innerPart(of: file.path).hasPrefix(folder + "/")
+      {
+        notes.firstSetAside = file.path
+      }
     }
     // A controller deploys what is committed.
     if deployed == nil {

@@ -72,7 +72,7 @@ public struct DeploymentNotes: Sendable {
         switch self {
         // The values of a release are in its object, where Helm does not find them.
         case .chart, .generator, .resourceSet, .gitOpsSet, .tasks, .resources, .unread:
-          "kubectl get all -A -o yaml | kready audit -"
+          "kubectl get all,ing,pdb,pvc -A -o yaml | kready audit -"
         case .localChart: "helm template NAME CHART -f values.yaml | kready audit -"
         case .helmfile: "helmfile template | kready audit -"
         case .template: "oc process --local -f FILE -p NAME=VALUE | kready audit -"
@@ -188,6 +188,8 @@ public struct DeploymentNotes: Sendable {
   public var undeployed: [String] = []
   /// Files in folders that by convention hold nothing that runs, by the name of the folder.
   public var setAside: [String: Int] = [:]
+  /// The path of one of them, if the name of its folder does not lead to it.
+  public var firstSetAside: String?
   /// Those of these names that stand for a kind of file and not for a folder, as `sample` does for
   /// `app.yaml.sample`.
   public var kindsSetAside: Set<String> = []
@@ -288,31 +290,6 @@ extension DeploymentNotes {
     }
     ineffective += build.remarks.filter { $0.kind != .unfollowedName }.map {
       Note($0.place.path, $0.message, at: $0.place, fix: Self.fixes[$0.kind])
-    }
-  }
-}
-
-extension DeploymentNotes.Note {
-  init(_ mistake: BuildError) {
-    self.init(mistake.place.path, mistake.message, at: mistake.place, fix: mistake.fix)
-    kind = mistake.kind
-  }
-}
-
-extension DeploymentNotes.Missing {
-  /// What a kustomization would bring, if what it needs were in the repository.
-  init(excused error: BuildError) {
-    self.init(
-      kind: Excuses.kind(of: error), name: error.place.path, place: error.place,
-      rendering: DeploymentNotes.building(at: error.place))
-  }
-}
-
-extension Build {
-  /// These differ from one environment to the next, as the names do.
-  var unfollowedNames: [DeploymentNotes.Note] {
-    remarks.filter { $0.kind == .unfollowedName }.map {
-      .init($0.place.path, $0.message, at: $0.place)
     }
   }
 }

@@ -204,7 +204,12 @@ extension Environments {
     for start in isInOne ? [1, 0] : [0] {
       let named = parts.map { $0.dropFirst(start).first { EnvironmentRank($0) != .unknown } }
       if named.count(where: { $0 != nil }) * 2 > titles.count {
-        return zip(named, titles).map { $0 ?? ($1.isEmpty ? "." : $1) }
+        let folders = roots.map(\.clusterFolder)
+        return roots.indices.map { index in
+          let isOwn = folders.count { $0 == folders[index] } == 1 && !named.contains(folders[index])
+          return named[index] ?? (isOwn ? folders[index] : nil)
+            ?? (titles[index].isEmpty ? "." : titles[index])
+        }
       }
     }
     // `shop/env/eu1` beside `shop/env/prod`, and `blog/env/prod` too.

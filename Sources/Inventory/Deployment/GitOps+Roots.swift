@@ -109,6 +109,20 @@ extension GitOps {
           && !moved.contains { Self.hasSource($0, besides: sources) }
       }
     }
+    // A spare copy of one object of a much larger tree is no cluster.
+    func isStrayCopy(_ index: Int) -> Bool {
+      guard reached[index].count == 2, !hasSync[index], ranks[index] == .unknown,
+        !deployed[index].isEmpty, !starts[index].title.holds("clusters/"),
+        let copy = steps[reached[index][1]], let subject = copy.subject
+      else { return false }
+      return starts.indices.contains { other in
+        reached[other].count > 5 && ranks[other] <= .unknown && !isLeftOut(other)
+          && reached[other].contains { key in
+            steps[key]?.subject == subject && steps[key]?.destination == copy.destination
+              && steps[key]?.objects.count == copy.objects.count
+          }
+      }
+    }
     // A kustomization that only lists files of its folder, all of which another start deploys.
     func isBypassed(_ index: Int) -> Bool {
       guard let step = steps[starts[index].key], step.folders.count == 1 else { return false }
@@ -136,6 +150,9 @@ extension GitOps {
     var roots: [Deployment.BuiltRoot] = []
     // The mistakes of files whose objects lead to nothing at all.
     var lost: [DeploymentNotes.Note] = []
+    let hasEnvironments = starts.contains {
+      EnvironmentRank(Root(title: $0.title).clusterFolder ?? "") != .unknown
+    }
     let namesClusters = starts.indices.contains { index in
       ranks[index] <= .unknown
         && reached[index].contains {
@@ -166,7 +183,7 @@ extension GitOps {
       {
         continue
       }
-      if isLeftBehind(index) {
+      if isLeftBehind(index) || isStrayCopy(index) {
         notes.variants += step.files.map(\.path)
         continue
       }
@@ -178,7 +195,7 @@ extension GitOps {
         listed[TreePath.parent(start.title), default: []] += reached[index].compactMap { steps[$0] }
         continue
       }
-      let title = title(of: step, start.title)
+      let title = title(of: step, start.title, hasEnvironmentsAsClusters: hasEnvironments)
       let clusters = Dictionary(grouping: reached[index].compactMap { steps[$0] }) {
         $0.destination ?? GitOpsObject.ownCluster
       }
@@ -284,14 +301,14 @@ extension GitOps {
   }
 
   /// `clusters/prod` for the files of Flux in it.
-  private func title(of step: Step, _ title: String) -> String {
+  private func title(of step: Step, _ title: String, hasEnvironmentsAsClusters: Bool) -> String {
     guard let folder = step.next.first?.pieces("|").first, title.isYAMLFile else {
       return title
     }
     // Two clusters may deploy the same folder.
     if title.holds("clusters/"), !folder.holds("/clusters/") || folder.hasSuffix("/clusters/base"),
       step.files.allSatisfy(GitOpsObject.areOfFlux)
-        || EnvironmentRank(Root(title: title).clusterFolder ?? "") != .unknown
+        || hasEnvironmentsAsClusters
     {
       return TreePath.parent(title)
     }

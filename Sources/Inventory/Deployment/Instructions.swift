@@ -136,8 +136,18 @@ struct Instructions {
     }
   }
 
-  /// Whether one of them has the name of the file, and not only as the end of a longer one.
-  func mentionFile(named name: String) -> Bool { texts.contains { $0.names(file: name) } }
+  /// Whether one of them has the name of the file, and not only as the end of a longer one. A README
+  /// beside another file of that name means that one, unless it names the folder too.
+  func mention(_ file: SourceFile, in tree: InputTree) -> Bool {
+    let name = String(file.path.lastPiece("/"))
+    return texts.contains { text in
+      guard text.names(file: name) else { return false }
+      let (folder, own) = (TreePath.parent(tree.path(of: text)), tree.path(of: file))
+      return !text.path.hasSuffix(".md") || own.isInside(folder)
+        || !tree.hasFile("\(folder)/\(name)")
+        || Self.occurs(TreePath.lastPart(TreePath.parent(own)), in: [text])
+    }
+  }
 
   /// Whether a program in any language uses the file. Many folders have a `policy.yaml`, so only a name
   /// of three words or more tells.

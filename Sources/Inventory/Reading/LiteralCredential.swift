@@ -79,6 +79,8 @@ public enum LiteralCredential {
     // Everybody may log in to a demonstration.
     // The same goes for a box of Vagrant (developer.hashicorp.com/vagrant/docs/boxes/base).
     case .password:
+      // `secretKeyPassword: secret-key-password` names a key of a Secret.
+      if words.starts(with: ["secret", "key"]), words == Self.words(of: value) { return false }
       // The `proxy_pass` of nginx has an address.
       if words == ["proxy", "pass"], Int(value.lastPiece(":")) != nil, value.holds(":") {
         return false
@@ -246,10 +248,14 @@ public enum LiteralCredential {
     {
       return false
     }
+    // Ruby: `@user.reset_token`
+    if value.hasPrefix("@"), value.holds("."), value.holds("_"), speaks(value) { return false }
     // `getenv("A")`, `settings.password`, `a[0]`
     let word = value.utf8.prefix { isNameByte($0) || $0 == UInt8(ascii: ".") }
     let next = value.utf8.dropFirst(word.count).first
     if let next, "([".utf8.contains(next), !word.isEmpty { return false }
+    // `login(token: session_token)`
+    if next == UInt8(ascii: ")"), value.holds("_"), speaks(value) { return false }
     if next == nil || next == UInt8(ascii: ")"), let text = String(word), text.contains(".") {
       // Terraform: `random_password.db.result`, `var.db`.
       let steps = text.pieces(".")

@@ -173,6 +173,22 @@ extension Cluster {
     }.contains(ObjectIdentifier(workload.object))
   }
 
+  /// Whether several long-running workloads mount the claim.
+  public func hasSeveralUsers(_ claim: Object) -> Bool {
+    cache.claimUsers.value {
+      var counts: [ObjectIdentifier: Set<String>] = [:]
+      for user in longRunningWorkloads where user.declaredReplicas != 0 && user.kind != "Pod" {
+        for volume in user.unreplacedVolumes {
+          guard let name = volume["persistentVolumeClaim"]["claimName"]?.text,
+            let used = referenced("PersistentVolumeClaim", name, from: user.object)
+          else { continue }
+          counts[ObjectIdentifier(used), default: []].insert(user.name)
+        }
+      }
+      return Set(counts.filter { $1.count > 1 }.keys)
+    }.contains(ObjectIdentifier(claim))
+  }
+
   /// Whether it keeps pods with claims running, and says nothing about their nodes.
   private static func runsOnAnyNode(_ workload: Workload) -> Bool {
     let spec = workload.template.spec

@@ -69,14 +69,18 @@ extension Workload {
   }
 
   var isNamedAsSample: Bool {
-    ["test", "example", "demo"].contains(noun) || name.hasPrefix("hello-") || name == "test-service"
+    ["test", "example", "demo"].contains(noun) || name.hasPrefix("hello-")
+      || ["test-service", "demo-app"].contains(name)
   }
 
-  /// Whether its image is that of a graphical desktop.
-  var isDesktop: Bool {
-    (program?.baseName ?? "").pieces("-").contains {
-      ["xfce", "lxde", "novnc"].contains($0)
-    }
+  /// Whether it is a graphical desktop, an editor or a notebook, whose session lives in one pod.
+  public var isPersonal: Bool {
+    let image = program?.baseName ?? ""
+    return ["webtop", "code-server", "openvscode-server", "docker-android"].contains(
+      where: image.hasPrefix) || image.hasSuffix("devenv")
+      || image.pieces("-").contains { ["xfce", "lxde", "novnc"].contains($0) }
+      || image.hasSuffix("-notebook") && program?.repository.holds("jupyter") == true
+      || ["jupyter", "jupyterlab", "jupyternb", "jupyter-lab", "jupyter-notebook"].contains(name)
   }
 
   var isNamedAsWorker: Bool { Self.workers.contains(noun) }
@@ -97,6 +101,8 @@ extension Workload {
     let flags = template.running.flatMap(\.settings).map(\.name)
     return isBackOfProw || name.hasPrefix("cert-manager-webhook-")
       || program?.baseName.hasPrefix("alertmanager-") == true
+      || name.hasPrefix("alertmanager-")
+        && ["bridge", "webhook", "relay", "adapter"].contains(noun)
       || ["argocd", "argocli", "ghproxy"].contains(program?.baseName ?? "")
       || flags.contains { $0 == "github-endpoint" }
         && flags.contains { $0.hasPrefix("github-") && $0.hasSuffix("-path") }
@@ -112,7 +118,11 @@ extension Workload {
     }
     // istio/istio, `samples`: Bookinfo and helloworld.
     if !keepsData, program?.repository.holds("istio/examples-") == true { return .accessory }
-    if name.hasPrefix("not-available") || !keepsData && name.hasPrefix("mcp-") { return .accessory }
+    if name.hasPrefix("not-available")
+      || !keepsData && ["mcp-", "mock-"].contains(where: name.hasPrefix)
+    {
+      return .accessory
+    }
     if program?.officialName == "nginx", ["-403-", "-404-"].contains(where: name.holds),
       ["landing", "error", "page"].contains(where: name.holds)
     {
@@ -145,6 +155,7 @@ extension Workload {
   private static let tools: Set<String> = [
     "argocd", "argocli", "keel", "gcsweb", "boskos", "parca", "librenms", "backstage", "atlantis",
     "prometheus", "alertmanager", "triage-party", "jenkins", "policy-bot", "sonarqube", "trivy",
+    "buildkit",
   ]
   private static let logCollectors: Set<String> = [
     "vector", "fluent-bit", "fluentd", "promtail", "filebeat", "logstash",

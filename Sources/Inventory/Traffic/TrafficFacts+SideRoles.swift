@@ -30,10 +30,13 @@ extension TrafficFacts {
     if isInternal, workload.isPartOfTool || services.contains(where: interceptsEvents) {
       return .tooling
     }
-    if ["webtop", "code-server", "openvscode-server", "docker-android"].contains(where: {
-      workload.program?.baseName.hasPrefix($0) == true
-    }) || workload.program?.baseName.hasSuffix("devenv") == true || workload.isDesktop {
-      return .personal
+    if workload.isPersonal { return .personal }
+    // Alertmanager retries its notifications.
+    if entrances.isEmpty, !workload.keepsData, !clients.isEmpty,
+      clients.allSatisfy({ $0.kind == "ConfigMap" && $0.name.holds("alertmanager") }),
+      !["smtp", "mail", "postfix", "proxy"].contains(where: workload.name.holds)
+    {
+      return .tooling
     }
     if entrances.isEmpty, services.contains(where: isHookOfMetacontroller),
       !services.contains(where: { isCalled($0, beside: workload) })
@@ -61,7 +64,8 @@ extension TrafficFacts {
     }
     if workload.servesWelcomePage,
       workload.isNamedAsSample || entrances.allSatisfy({ $0.kind == "Service" }),
-      cluster.longRunningWorkloads.count + cluster.releases.count > 5,
+      cluster.longRunningWorkloads.count + cluster.releases.count
+        > (workload.isNamedAsSample ? 2 : 5),
       !workload.template.containers.contains(where: { cluster.isSetByPipeline($0, of: workload) })
     {
       return .accessory

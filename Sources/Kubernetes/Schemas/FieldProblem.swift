@@ -44,7 +44,7 @@ public enum FieldPlace: Sendable, Equatable {
   case named(String)
   /// So many levels up, in the object under the key.
   case above(levels: Int, key: String)
-  /// It repeats the key that it stands under.
+  /// It repeats the key that it stands under, or only wraps fields that belong beside it.
   case repeated
   /// In the field before it, which has this name.
   case outdented(String)
@@ -114,6 +114,7 @@ extension FieldPlace {
   fileprivate func words(in path: String) -> String {
     switch self {
     case .named(let name): return "did you mean \(name)?"
+    case .repeated where path.isEmpty: return "move its fields to the top level"
     case .repeated: return "it is nested in a field of the same name: merge the two"
     case .outdented(let key): return "indent it under \(key)"
     case .above(_, ""): return "it belongs at the top level"

@@ -45,6 +45,12 @@ struct PlaceFinder {
     {
       return .repeated
     }
+    // A Role or a ConfigMap that is written like a Deployment.
+    if name == "spec", type == root, case let inner = node[name].entries, !inner.isEmpty,
+      inner.allSatisfy({ free.contains($0.key) })
+    {
+      return .repeated
+    }
     // Three edits turn runAsRoot into runAsGroup, and mountPath into hostPath.
     let similar = nearest(to: name, among: free).flatMap { other -> String? in
       let isNear = editDistance(Array(name.utf8), Array(other.utf8)) < 3

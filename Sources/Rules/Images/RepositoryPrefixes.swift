@@ -66,7 +66,7 @@ extension Images {
     for repo in open {
       let start: String = repo.text ?? ""
       faults.add(
-        Verdict.fails("allows every image that starts with \(start)", at: repo.location), as: start)
+        Verdict.fails("allows \(start), and so also \(start)-evil", at: repo.location), as: start)
     }
     return faults.verdict ?? .passes
   }

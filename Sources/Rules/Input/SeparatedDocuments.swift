@@ -62,8 +62,13 @@ extension Input {
     let isMixed = cluster.inputs.duplicateKeys.contains {
       $0.second == spec?.keyLocation || $0.first == spec?.keyLocation
     }
+    let lost = cluster.inputs.duplicateKeys.first {
+      $0.key == "metadata" && $0.first.path == twin.first.path
+        && twin.first.offset <= $0.first.offset && $0.first.offset < twin.second.offset
+    }
+    let name = lost?.firstValue["name"]?.text.map { "the object \($0), which" } ?? "an object that"
     return .fails(
-      "contains an object that is never created, because the next one replaces it",
+      "contains \(name) is never created, because the next one replaces it",
       related: [Related("the lost object", at: twin.first)],
       leading: [
         "input/field-types", "input/known-fields", "input/required-fields",

@@ -72,6 +72,7 @@ extension Input {
     ).listing(["key " + twin.key.unlessSecret.replacing("***", with: "?")]).mitigated(
       by: twin.losesNothing ? "the second value includes the first" : nil
     ).mitigated(by: losesOnlyNotes(twin) ? "an unnamed containerPort has no effect" : nil)
+      .mitigated(by: losesOnlyDefault(twin) ? "sync wave 0 is the default" : nil)
       .mitigated(by: isLabelOfWorkload(twin, in: cluster) ? "it is not a label of the pods" : nil)
   }
 
@@ -80,6 +81,11 @@ extension Input {
       && cluster.workloads.prefix(2_000).contains {
         $0.kind != "Pod" && $0.object.metadata["labels"]?.keyLocation(twin.key) == twin.second
       }
+  }
+
+  private static func losesOnlyDefault(_ twin: Stream.DuplicateKey) -> Bool {
+    twin.firstValue.entries.count == 1
+      && twin.firstValue["argocd.argoproj.io/sync-wave"]?.text == "0"
   }
 
   private static func losesOnlyNotes(_ twin: Stream.DuplicateKey) -> Bool {

@@ -110,7 +110,8 @@ extension Input {
       if let path = source["path"], path.text?.hasPrefix("/") == true, source["chart"].given == nil
       {
         return .fails(
-          "has an absolute path, but it must be relative to the repository", at: path.location,
+          "sets path to \(path.text ?? ""), but it must be relative to the repository",
+          at: path.location,
           fix: "Remove the leading slash. For the repository root, write path: .")
       }
       if let path = source["path"], path.text?.isYAMLFile == true, source["chart"].given == nil {

@@ -34,7 +34,7 @@ public enum Network: Area {
     narrowDenyRules,
     pooledAddresses,
     assignedAddresses,
-    uniqueBalancerAddresses, uniqueNodePorts,
+    uniqueBalancerAddresses, uniqueNodePorts, privateAdminApis,
     calledDatabases,
   ]
 }

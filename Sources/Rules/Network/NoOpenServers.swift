@@ -210,7 +210,7 @@ extension Network {
           ? "a NetworkPolicy limits its clients" : nil)
   }
 
-  private static func hasLimitedClients(_ exposed: ExposedWorkload, in cluster: Cluster) -> Bool {
+  static func hasLimitedClients(_ exposed: ExposedWorkload, in cluster: Cluster) -> Bool {
     let reach = cluster.traffic.networkReach(of: exposed.workload)
     if reach.limits(.ingress).isEmpty { return false }
     return exposed.service.ports.contains { (port: Node) -> Bool in

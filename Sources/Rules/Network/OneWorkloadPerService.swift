@@ -136,7 +136,9 @@ extension Network {
     guard let meant = selected.first(where: { $0.name == service.name }),
       let other = selected.first(where: { other in
         !other.name.contains(meant.name) && other.program?.baseName != meant.program?.baseName
-          && (cluster.isWhole || other.object.folder == meant.object.folder)
+          && (cluster.isWhole || other.object.folder == meant.object.folder
+            || other.namespace != nil && other.namespace == meant.namespace
+              && other.object.folder.folder == meant.object.folder.folder)
           && isOwnApplication(other, beside: meant, in: cluster)
       })
     else { return .passes }

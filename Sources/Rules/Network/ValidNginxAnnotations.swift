@@ -1,3 +1,4 @@
+import Flags
 import Inventory
 import Kubernetes
 import Text
@@ -27,6 +28,9 @@ extension Network {
       # fails
       -- Ingress --
       metadata.annotations: {nginx.ingress.kubernetes.io/proxy-read-timeout: ↓120s}
+      # fails: the quotation marks are part of the value
+      -- Ingress --
+      metadata.annotations: {nginx.ingress.kubernetes.io/enable-cors: ↓“true”}
       # fails
       -- Ingress --
       metadata.annotations: {nginx.ingress.kubernetes.io/whitelist-source-range: ↓10.0.0.0/33}
@@ -86,6 +90,9 @@ extension Network {
       let isValid =
         text.pieces(",").allSatisfy { CIDR($0) != nil || IPAddress($0) != nil }
       return isValid ? nil : "comma-separated addresses and ranges"
+    case "enable-cors", "ssl-redirect", "force-ssl-redirect", "ssl-passthrough", "use-regex",
+      "canary":
+      return GoValue.bool(text) == nil && !hasPlaceholder(text) ? "true or false" : nil
     default: return nil
     }
   }

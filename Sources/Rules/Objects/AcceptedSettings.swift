@@ -59,8 +59,8 @@ extension Objects {
 
   /// Once the file is valid, applying it replaces the credential in the cluster.
   private static let fixForPlainText: Fix = """
-    If the value only stands in for the real one, do not make it valid: keep this Secret out of \
-    what is deployed, and create it in another way. Otherwise, move the key to stringData, and commit \
+    If the value is a placeholder, do not deploy this Secret, because it would replace the real \
+    one. Otherwise, move the key to stringData, and commit \
     the file only encrypted.
     """
 

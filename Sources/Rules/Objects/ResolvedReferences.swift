@@ -7,7 +7,7 @@ extension Objects {
   static let resolvedReferences = Rule(
     "objects/resolved-references",
     title: "References point to existing objects",
-    problem: "Reference to a missing object",
+    problem: "Refers to a missing object",
     severity: .high,
     why: """
       Kubernetes accepts references to objects that do not exist. The pod stays Pending, the route \

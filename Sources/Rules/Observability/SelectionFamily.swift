@@ -34,7 +34,7 @@ extension Observability {
     let loader = loaders.first
     let selector = loader?.spec["\(field)Selector"]
     return .fails(
-      "is not selected by any Prometheus",
+      "has no effect, because no Prometheus selects it",
       at: object.labels.node?.location,
       related: loader.map { [Related("\(field)Selector", at: selector?.location ?? $0.location)] }
         ?? []
@@ -51,7 +51,7 @@ extension Observability {
       return .notAssessed(missing: .other("the Prometheus chart's objects"))
     }
     return .fails(
-      "is not selected by kube-prometheus-stack's Prometheus",
+      "has no effect, because kube-prometheus-stack's Prometheus does not select it",
       at: object.labels.node?.location,
       related: [Related("the release", at: stack.location)],
       fix: Fix(

@@ -119,11 +119,11 @@ extension RBAC {
       ? "Helm deletes the role after its hook" : nil
   }
 
-  /// Kyverno, Crossplane and the operators of KubeVirt create their webhook configurations when they run.
+  /// These programs create their webhook configurations when they run, or fill in their rules.
   private static func registersItself(_ bindings: [Binding]) -> String? {
     bindings.flatMap(\.subjects).allSatisfy {
       $0.isServiceAccount
-        && ($0.name.hasPrefix("kyverno")
+        && (["kyverno", "tekton-triggers-", "openebs-"].contains(where: $0.name.hasPrefix)
           || ["kubevirt-operator", "cdi-operator", "crossplane"].contains($0.name))
     } ? "the application registers its own webhooks" : nil
   }

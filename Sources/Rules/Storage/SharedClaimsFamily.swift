@@ -93,13 +93,17 @@ extension Storage {
     return cluster.strategy(of: workload)?.extraPods(for: 1) == 1 && !isOld
   }
 
-  static func fixOfStrategy(_ workload: Workload, _ cluster: Cluster) -> Fix {
+  static func fixOfStrategy(_ workload: Workload, _ cluster: Cluster, claim: Object? = nil) -> Fix {
     let isProbed = workload.template.running.contains { $0.readinessProbe != nil }
     var fix = fixOfRecreate(workload, cluster)
     // The new pod may get another node, while the other workload keeps the volume attached.
     if cluster.sharesAttachedClaim(workload) {
       fix = Fix("Another workload mounts the claim too, so fix that first.").adding(
         sharedClaimFix.text
+      ).adding(fix.text)
+    } else if let claim, cluster.hasSeveralUsers(claim) {
+      fix = Fix(
+        "Another workload keeps the volume attached to its node, so first give this pod a required podAffinity to that workload."
       ).adding(fix.text)
     }
     return fix.adding(

@@ -263,7 +263,8 @@ extension Storage {
             doubt == nil
               ? "can \(harm) during a rolling update, because the old pod is still using PVC \(name)"
               : "shares claim \(name) between two pods during a rolling update, which works only on one node",
-            at: reference.location, related: related, fix: fixOfStrategy(workload, cluster),
+            at: reference.location, related: related,
+            fix: fixOfStrategy(workload, cluster, claim: claim),
             leading: doubt == nil ? ["workloads/readiness-probe"] : []
           ).relying(on: [strategy.node])
             .mitigated(by: doubt)

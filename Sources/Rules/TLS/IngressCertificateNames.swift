@@ -32,6 +32,14 @@ extension TLS {
       spec.tls:
       - hosts: [↓shop.example.com]
         secretName: shop-tls
+      # fails, mitigated: clients see the certificate of Cloudflare
+      -- Ingress shop --
+      spec.tls: [{hosts: [↓shop.example.com], secretName: shop-tls}]
+      -- ConfigMap tunnel --
+      data: {a.yaml: "ingress:\\n- hostname: shop.example.com\\n  originRequest: {noTLSVerify: true}"}
+      -- Deployment tunnel --
+      spec.template.spec.volumes: [{name: a, configMap: {name: tunnel}}]
+      spec.template.spec.containers: [{name: a, image: "cloudflare/cloudflared:2025.9.1"}]
       # fails: cert-manager issues the certificate
       -- Ingress shop --
       spec.tls:
@@ -73,7 +81,7 @@ extension TLS {
         tls: {secretName: shop-tls}
       """,
     judging: \.ingressCertificates
-  ) { use, _ in
+  ) { use, cluster in
     let missing = use.hosts.filter { !use.names($0.name) }
     guard let first = missing.first else { return .passes }
     let certain: [ServedHost] = missing.filter { !hasPlaceholder($0.name) }
@@ -92,7 +100,23 @@ extension TLS {
         ? "Copy the hosts from the rules into the tls entry; the certificate already contains them."
         : fix
     ).mitigated(by: isOfEntry ? "the certificate covers the hosts that the Ingress serves" : nil)
+      .mitigated(
+        by: missing.allSatisfy { isTunnelled($0.name, in: cluster) }
+          ? "Cloudflare serves the host with its own certificate" : nil
+      )
+      .mitigated(by: cluster.isForDevelopment(use.ingress) ? "it is not in production" : nil)
       .listing(certain.map(\.name)).covering(places: certain.map(\.location))
+  }
+
+  /// Whether cloudflared forwards the host, and does not expect its name in the certificate.
+  private static func isTunnelled(_ host: String, in cluster: Cluster) -> Bool {
+    let tunnels = cluster.workloads.filter { $0.runs(["cloudflared"]) }
+    return tunnels.flatMap(cluster.mountedTexts).contains { text in
+      text.pieces(around: "- hostname: ").dropFirst().contains { rule in
+        rule.pieces(atAnyOf: " \r\n\"'").first == host[...]
+          && (rule.holds("noTLSVerify: true") || rule.holds("originServerName:"))
+      }
+    }
   }
 }
 

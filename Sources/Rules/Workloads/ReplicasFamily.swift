@@ -63,11 +63,20 @@ extension Workloads {
     {
       return "two pods of a chat bot may each answer every message"
     }
+    if keepsConnections(workload) { return "its clients must all connect to the same pod" }
     let writesToNode = writtenVolumes(of: workload).contains { isBound($0, of: workload) }
     let hasOwnData =
       !workload.spec["volumeClaimTemplates"].items.isEmpty || cluster.usesSQLite(workload)
     if hasOwnData || writesToNode { return "a stateful application may not support a second pod" }
     return workload.neverOverlaps ? "Recreate suggests that two pods must not run at once" : nil
+  }
+
+  /// Whether it is a game server for Steam, or relays webhooks to the clients of its own pod.
+  static func keepsConnections(_ workload: Workload) -> Bool {
+    workload.runs(["gosmee", "smee.io"])
+      || workload.template.running.flatMap(\.ports).contains {
+        $0["protocol"]?.text == "UDP" && (27015...27030).contains($0["containerPort"]?.int ?? 0)
+      }
   }
 
   /// The volumes to which a running container may write more than logs.

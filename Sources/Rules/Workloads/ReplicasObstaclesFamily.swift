@@ -73,6 +73,11 @@ extension Workloads {
         "Do not raise replicas: Synapse has exactly one main process. Move load to its workers, and waive the finding."
       )
     }
+    if workload.isPersonal || keepsConnections(workload) {
+      return .lasting(
+        "Do not raise replicas: each pod would have its own sessions in memory. If the downtime is acceptable, waive the finding."
+      )
+    }
     if let data = obstacle(inDataOf: workload) { return data }
     if cluster.mountedTexts(of: workload).contains(where: {
       $0.holds("k8s_cluster:") || $0.holds("k8sobjects:")
@@ -137,7 +142,7 @@ extension Workloads {
     {
       return .removable(
         """
-        Two replicas would write to the same volume. If the application cannot share its files (an \
+        Two replicas would mount the same writable volume. If the application cannot share its files (an \
         embedded database cannot) or runs scheduled tasks, waive the finding. Otherwise, set \
         replicas: 2.
         """)

@@ -11,7 +11,12 @@ extension Paper {
     let names = all.map { columns(visible($0.context.environment ?? "")) }
     // The other columns take 56.
     let longest = min(names.max() ?? 0, max(width - 56, 12))
-    line(ink(" CLUSTERS", .bold) + ink("    this report covers the first one", .faint))
+    // `prod` and `dev` may be namespaces of one cluster.
+    let areEnvironments = all.allSatisfy {
+      EnvironmentRank($0.context.environment ?? "") != .unknown
+    }
+    let heading = areEnvironments ? " ENVIRONMENTS" : " CLUSTERS"
+    line(ink(heading, .bold) + ink("    this report covers the first one", .faint))
     for each in all {
       var name: String = visible(each.context.environment ?? "")
       // `--cluster` needs the whole name.
@@ -128,9 +133,12 @@ extension DeploymentNotes {
       texts.append("\(count)\(naming(first, of: variants)), \(reason)")
     }
     if !setAside.isEmpty {
-      let count = counted(setAside.values.reduce(0, +), "manifest")
+      let total = setAside.values.reduce(0, +)
+      let (count, isOne) = (counted(total, "manifest"), total == 1)
       let folders = placesSetAside.map { $0.hasSuffix("/") ? $0 : "\($0) files" }
-      texts.append("\(count) in \(folders.joined(separator: ", ")) (--all-files)")
+      // Many folders can have such a name.
+      let example = firstSetAside.map { naming($0, of: isOne ? [$0] : []) } ?? ""
+      texts.append("\(count) in \(folders.joined(separator: ", "))\(example) (--all-files)")
     }
     return texts
   }

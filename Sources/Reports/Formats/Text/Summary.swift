@@ -62,9 +62,12 @@ extension Paper {
       pieces.append(("score \(score)", .bold))
     }
     if blocking > 0 {
+      // The last line counts findings.
+      let findings = audit.blockingProblems.reduce(0) { $0 + $1.findings.count }
+      let parts = findings > blocking ? " (\(findings) findings)" : ""
       pieces.append(
         (
-          "\(counted(blocking, "problem")) \(blocking == 1 ? "blocks" : "block") go-live",
+          "\(counted(blocking, "problem"))\(parts) \(blocking == 1 ? "blocks" : "block") go-live",
           audit.readiness.ink
         ))
     }
@@ -88,9 +91,11 @@ extension Paper {
   private mutating func heading(_ problem: Problem, number: Int) {
     // Without colours, nothing else tells these problems from the high ones.
     let (sentence, name) = (problem.sentence(below: style.root), problem.severity.rawValue)
-    let isSaid = problem.severity == .high || sentence.contains("lowered to \(name),")
+    let isHigh = problem.severity == .high
+    let short = sentence.replacing(
+      "lowered to \(name),", with: isHigh ? "lowered from critical" : "lowered")
     paragraph(
-      visible(isSaid ? sentence : "\(name): \(sentence)"), indent: 4,
+      visible(isHigh ? short : "\(name): \(short)"), indent: 4,
       lead: ink(fitted("\(number)", 2, .right), problem.severity.ink) + "  ")
     if let consequence = problem.consequence { paragraph(consequence, indent: 4) }
   }
