@@ -22,10 +22,11 @@ extension Deployment {
     }
   }
 
-  /// Whether a file is in the folder of a kustomization, or in one below of which that names only other files.
+  /// Whether a file is in the folder of a kustomization, or in one below it of which only other
+  /// files are listed, and nothing applies the rest.
   func isBesideListedFiles(_ path: String, _ built: Set<String>) -> Bool {
     built.contains(TreePath.parent(path))
-      || lister(of: path, among: built).map { !isNamed(path, below: $0) } == true
+      || lister(of: path, among: built).map { !isNamed(path, below: $0) && !isAppliedFileByFile($0) } == true
   }
 
   /// Whether a template for GitOps objects, such as one for each pull request, names the folder.

@@ -94,7 +94,8 @@ extension Network {
       let isJob =
         ["Job", "CronJob"].contains(workload.kind)
         && !workload.template.running.contains { $0.readinessProbe != nil }
-      return (isJob || !workload.template.running.flatMap(\.ports).isEmpty)
+      return (isJob || !workload.template.running.flatMap(\.ports).isEmpty
+        || cluster.services(of: workload).contains { $0.name == workload.name })
         && cluster.declaredReplicas(of: workload) != 0
         // Pods of two revisions of one Deployment have different controllers.
         && !workload.isReplica
