@@ -32,6 +32,32 @@ extension HA {
       metadata: {name: ingress}
       spec:
         chart: {spec: {chart: ↓ingress-nginx}}
+      # fails, mitigated: users come through a VPN
+      -- release.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: ingress}
+      spec:
+        chart: {spec: {chart: ↓traefik}}
+        values: {service: {type: ClusterIP}}
+      -- Ingress --
+      spec.ingressClassName: tailscale
+      # fails, mitigated: the other release has the public address
+      -- release.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: staff}
+      spec:
+        chart: {spec: {chart: ↓ingress-nginx}}
+        postRenderers: []
+        values: {controller: {service: {external: {enabled: false}, internal: {enabled: true}}}}
+      ---
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: public}
+      spec: {chart: {spec: {chart: ingress-nginx}}, values: {controller: {replicaCount: 2}}}
+      """,
+    further: """
       # fails
       -- release.yaml --
       apiVersion: helm.toolkit.fluxcd.io/v2
@@ -64,16 +90,6 @@ extension HA {
       spec:
         chart: {spec: {chart: traefik}}
         valuesFrom: [{kind: Secret, name: traefik}]
-      # fails, mitigated: users come through a VPN
-      -- release.yaml --
-      apiVersion: helm.toolkit.fluxcd.io/v2
-      kind: HelmRelease
-      metadata: {name: ingress}
-      spec:
-        chart: {spec: {chart: ↓traefik}}
-        values: {service: {type: ClusterIP}}
-      -- Ingress --
-      spec.ingressClassName: tailscale
       # fails: a tunnel may lead to it
       -- release.yaml --
       apiVersion: helm.toolkit.fluxcd.io/v2
@@ -129,20 +145,6 @@ extension HA {
       metadata: {name: ingress}
       spec:
         chart: {spec: {chart: ↓charts/ingress-nginx-4.12.1.tgz}}
-      # fails, mitigated: the other release has the public address
-      -- release.yaml --
-      apiVersion: helm.toolkit.fluxcd.io/v2
-      kind: HelmRelease
-      metadata: {name: staff}
-      spec:
-        chart: {spec: {chart: ↓ingress-nginx}}
-        postRenderers: []
-        values: {controller: {service: {external: {enabled: false}, internal: {enabled: true}}}}
-      ---
-      apiVersion: helm.toolkit.fluxcd.io/v2
-      kind: HelmRelease
-      metadata: {name: public}
-      spec: {chart: {spec: {chart: ingress-nginx}}, values: {controller: {replicaCount: 2}}}
       # fails: the DaemonSet selects one node
       -- release.yaml --
       apiVersion: helm.toolkit.fluxcd.io/v2

@@ -28,6 +28,34 @@ extension Input {
       spec.template.spec.containers:
       - name: web
         env: [↓{value: b}]
+      # fails, mitigated: it adds to the Deployment of a chart
+      -- web.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: web, namespace: shop}
+      spec: {interval: 1h, chartRef: {kind: OCIRepository, name: web}}
+      ---
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web-api, namespace: shop}
+      spec:
+        selector: {matchLabels: {app: web}}
+        template:
+          spec: ↓{nodeSelector: {pool: web}}
+      # fails, mitigated: Argo CD applies it as a part of an object
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: a, annotations: {argocd.argoproj.io/sync-options: "ServerSideApply=true,Validate=false"}}
+      spec: ↓{template: {spec: {containers: [{name: a}]}}}
+      # fails, mitigated: it may be for kubectl patch
+      -- overlays/dev/affinity.yaml --
+      apiVersion: apps/v1
+      kind: DaemonSet
+      metadata: {name: agent}
+      spec:
+        ↓template: {spec: {nodeSelector: {kubernetes.io/os: linux}}}
+      """,
+    further: """
       # fails
       -- Deployment --
       spec.template.spec.containers:
@@ -103,25 +131,6 @@ extension Input {
         ↓template:
           metadata: {labels: {app: web}}
           spec: {containers: [{name: web, image: "registry.example/web:1.4"}]}
-      # fails, mitigated: it adds to the Deployment of a chart
-      -- web.yaml --
-      apiVersion: helm.toolkit.fluxcd.io/v2
-      kind: HelmRelease
-      metadata: {name: web, namespace: shop}
-      spec: {interval: 1h, chartRef: {kind: OCIRepository, name: web}}
-      ---
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata: {name: web-api, namespace: shop}
-      spec:
-        selector: {matchLabels: {app: web}}
-        template:
-          spec: ↓{nodeSelector: {pool: web}}
-      # fails, mitigated: Argo CD applies it as a part of an object
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata: {name: a, annotations: {argocd.argoproj.io/sync-options: "ServerSideApply=true,Validate=false"}}
-      spec: ↓{template: {spec: {containers: [{name: a}]}}}
       # passes: it is from a dump without uids
       apiVersion: v1
       kind: PersistentVolumeClaim
@@ -148,13 +157,6 @@ extension Input {
       kind: HelmRelease
       metadata: {name: db}
       spec: {chartRef: ↓{kind: OCIRepository, name: db}}
-      # fails, mitigated: it may be for kubectl patch
-      -- overlays/dev/affinity.yaml --
-      apiVersion: apps/v1
-      kind: DaemonSet
-      metadata: {name: agent}
-      spec:
-        ↓template: {spec: {nodeSelector: {kubernetes.io/os: linux}}}
       """,
     judging: \.objectFields
   ) { fields, cluster in

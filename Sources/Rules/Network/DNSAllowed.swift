@@ -27,14 +27,21 @@ extension Network {
       spec.egress: [{to: [{podSelector: {matchLabels: {app: db}}}]}]
       -- NetworkPolicy dns --
       spec: {podSelector: {}, egress: [{ports: [{port: 53, protocol: UDP}]}]}
-      # passes
-      -- NetworkPolicy egress --
-      spec: {podSelector: {}, policyTypes: [Egress], egress: [{}]}
       # fails
       -- Deployment --
       -- NetworkPolicy ↓egress --
       spec.podSelector.matchLabels: {app: web}
       spec.egress: [{to: [{podSelector: {matchLabels: {app: db}}}]}]
+      # fails, mitigated: a podSelector alone is for the namespace of the policy
+      -- NetworkPolicy dns --
+      spec.egress:
+      - ports: [{port: 53, protocol: UDP}]
+        to: ↓[{podSelector: {matchLabels: {k8s-app: kube-dns}}}]
+      """,
+    further: """
+      # passes
+      -- NetworkPolicy egress --
+      spec: {podSelector: {}, policyTypes: [Egress], egress: [{}]}
       # fails: the plugin's policy is for other pods
       -- Deployment --
       -- NetworkPolicy ↓egress --
@@ -120,11 +127,6 @@ extension Network {
       spec.ports: [{port: 53, protocol: UDP}]
       -- NetworkPolicy dns --
       spec.egress: [{ports: ↓[{port: 5353, protocol: UDP}]}]
-      # fails, mitigated: a podSelector alone is for the namespace of the policy
-      -- NetworkPolicy dns --
-      spec.egress:
-      - ports: [{port: 53, protocol: UDP}]
-        to: ↓[{podSelector: {matchLabels: {k8s-app: kube-dns}}}]
       # not assessed: the pods may ask the cache on their node, which no selector matches
       -- DaemonSet kube-system/node-local-dns --
       spec.template.spec:

@@ -38,6 +38,22 @@ extension Network {
       -- Service --
       spec.type: LoadBalancer
       spec.ports: [{port: 80}]
+      # fails, mitigated: only an internal gateway leads to it
+      -- Service --
+      spec.ports: [{port: 80}]
+      -- Deployment ↓web --
+      spec.template.spec.containers: [{name: web, securityContext: {privileged: true}}]
+      -- HTTPRoute --
+      spec: {parentRefs: [{name: internal}], rules: [{backendRefs: [{name: web, port: 80}]}]}
+      # fails, mitigated: its load balancer has a private address
+      -- Deployment ↓web --
+      spec.template.spec.containers: [{name: web, securityContext: {privileged: true}}]
+      -- Service --
+      spec.type: LoadBalancer
+      spec.loadBalancerIP: 10.0.9.10
+      spec.ports: [{port: 80}]
+      """,
+    further: """
       # not applicable: not exposed
       -- Deployment --
       spec.template.spec.containers:
@@ -120,22 +136,6 @@ extension Network {
       kind: IngressRoute
       metadata: {name: web, namespace: shop}
       spec: {routes: [{middlewares: [{name: forward-auth}], services: [{name: web, port: 80}]}]}
-      # fails, mitigated: only an internal gateway leads to it
-      -- Service --
-      spec.ports: [{port: 80}]
-      -- Deployment ↓web --
-      spec.template.spec.containers: [{name: web, securityContext: {privileged: true}}]
-      -- HTTPRoute --
-      spec: {parentRefs: [{name: internal}], rules: [{backendRefs: [{name: web, port: 80}]}]}
-      # fails, mitigated: its load balancer has a private address
-      -- Deployment ↓web --
-      spec.template.spec.containers: [{name: web, securityContext: {privileged: true}}]
-      -- Service --
-      spec.type: LoadBalancer
-      spec.loadBalancerIP: 10.0.9.10
-      spec.ports: [{port: 80}]
-      """,
-    further: """
       # fails: an Ingress leads to it too
       -- Deployment ↓web --
       spec.template.spec.containers: [{name: web, securityContext: {privileged: true}}]

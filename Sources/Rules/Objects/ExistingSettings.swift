@@ -27,13 +27,6 @@ extension Objects {
       spec.template.spec.containers:
       - name: web
         envFrom: [{configMapRef: {name: a}}]
-      # passes
-      -- ConfigMap a --
-      data: {level: info}
-      -- Deployment --
-      spec.template.spec.containers:
-      - name: web
-        env: [{name: A, valueFrom: {configMapKeyRef: {name: a, key: level}}}]
       # fails
       -- ConfigMap a --
       data: {level: info}
@@ -41,6 +34,22 @@ extension Objects {
       spec.template.spec.containers:
       - name: web
         env: [{name: A, valueFrom: {configMapKeyRef: {name: a, key: ↓colour}}}]
+      # fails, mitigated: the Secret has nearly this key
+      -- Secret db --
+      stringData: {username: web}
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        env: [{name: A, valueFrom: {secretKeyRef: {name: db, key: ↓usrename}}}]
+      """,
+    further: """
+      # passes
+      -- ConfigMap a --
+      data: {level: info}
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        env: [{name: A, valueFrom: {configMapKeyRef: {name: a, key: level}}}]
       # fails, complete
       -- Deployment --
       spec.template.spec.containers:
@@ -117,15 +126,6 @@ extension Objects {
       spec.template.spec.containers:
       - name: web
         env: [{name: A, valueFrom: {secretKeyRef: {name: db, key: login}}}]
-      # fails, mitigated: the Secret has nearly this key
-      -- Secret db --
-      stringData: {username: web}
-      -- Deployment --
-      spec.template.spec.containers:
-      - name: web
-        env: [{name: A, valueFrom: {secretKeyRef: {name: db, key: ↓usrename}}}]
-      """,
-    further: """
       # passes: a Secret in clear may be a placeholder
       -- Secret db --
       stringData: {username: web}

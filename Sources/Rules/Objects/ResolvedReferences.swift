@@ -30,6 +30,57 @@ extension Objects {
       spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: ↓web-data-pvc}}]
       spec.template.spec.containers:
       - name: web
+      # fails, mitigated: the Service is in a namespace in which no Ingress can use it
+      -- services/web.yaml --
+      {apiVersion: v1, kind: Service, metadata: {name: web, namespace: shop-prod}}
+      -- ingresses/web.yaml --
+      apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata: {name: web, namespace: shop-production}
+      spec: {defaultBackend: {service: {name: ↓web, port: {number: 80}}}}
+      # fails, mitigated: nothing leads to the Service after which the route is named
+      -- Service --
+      spec.ports: [{port: 80}]
+      -- HTTPRoute web --
+      spec.rules: [{backendRefs: [{name: ↓orders, port: 80}]}]
+      # fails, mitigated: the other container uses the Secret
+      -- input.yaml --
+      {apiVersion: bitnami.com/v1alpha1, kind: SealedSecret, metadata: {name: github-token, namespace: shop}}
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: a, envFrom: [{secretRef: {name: github-token}}]}
+      - {name: b, envFrom: [{secretRef: {name: ↓github-tokne}}]}
+      # fails, mitigated: the other backend is the Service
+      -- Service orders --
+      spec.ports: [{port: 80}]
+      -- HTTPRoute web --
+      spec.rules: [{backendRefs: [{name: orders, port: 80}, {name: ↓odrers, port: 80}]}]
+      # fails, mitigated: the name is not that of the chart
+      -- ServiceAccount orders --
+      -- input.yaml --
+      {apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: {name: redis, namespace: shop}, spec: {}}
+      -- Deployment --
+      spec.template.spec.serviceAccountName: ↓odrers
+      # fails, mitigated: the store is one of the namespace
+      -- secrets.yaml --
+      {apiVersion: external-secrets.io/v1, kind: SecretStore, metadata: {name: vault, namespace: shop}}
+      ---
+      apiVersion: external-secrets.io/v1
+      kind: ExternalSecret
+      metadata: {name: db, namespace: shop}
+      spec: {secretStoreRef: {kind: ClusterSecretStore, name: ↓vault}}
+      # fails, mitigated: the archive for the recovery has nearly the name of the one for backups
+      -- db.yaml --
+      {apiVersion: barmancloud.cnpg.io/v1, kind: ObjectStore, metadata: {name: shop-db-store}}
+      ---
+      apiVersion: postgresql.cnpg.io/v1
+      kind: Cluster
+      metadata: {name: db}
+      spec:
+        plugins: [{parameters: {barmanObjectName: shop-db-store}}]
+        externalClusters: [{name: old, plugin: {parameters: {barmanObjectName: ↓shop-db}}}]
+      """,
+    further: """
       # not assessed: it may be created elsewhere
       -- Deployment --
       spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: uploads}}]
@@ -119,56 +170,17 @@ extension Objects {
       kind: HTTPRoute
       metadata: {name: web, namespace: shop}
       spec: {parentRefs: [{name: ↓public, namespace: kube-system}]}
-      # fails, mitigated: the Service is in a namespace in which no Ingress can use it
-      -- services/web.yaml --
-      {apiVersion: v1, kind: Service, metadata: {name: web, namespace: shop-prod}}
-      -- ingresses/web.yaml --
-      apiVersion: networking.k8s.io/v1
-      kind: Ingress
-      metadata: {name: web, namespace: shop-production}
-      spec: {defaultBackend: {service: {name: ↓web, port: {number: 80}}}}
-      # fails, mitigated: nothing leads to the Service after which the route is named
-      -- Service --
-      spec.ports: [{port: 80}]
-      -- HTTPRoute web --
-      spec.rules: [{backendRefs: [{name: ↓orders, port: 80}]}]
       # not assessed: that Service has another port
       -- Service --
       spec.ports: [{port: 9090}]
       -- HTTPRoute web --
       spec.rules: [{backendRefs: [{name: orders, port: 80}]}]
-      # fails, mitigated: the other container uses the Secret
-      -- input.yaml --
-      {apiVersion: bitnami.com/v1alpha1, kind: SealedSecret, metadata: {name: github-token, namespace: shop}}
-      -- Deployment --
-      spec.template.spec.containers:
-      - {name: a, envFrom: [{secretRef: {name: github-token}}]}
-      - {name: b, envFrom: [{secretRef: {name: ↓github-tokne}}]}
-      # fails, mitigated: the other backend is the Service
-      -- Service orders --
-      spec.ports: [{port: 80}]
-      -- HTTPRoute web --
-      spec.rules: [{backendRefs: [{name: orders, port: 80}, {name: ↓odrers, port: 80}]}]
-      # fails, mitigated: the name is not that of the chart
-      -- ServiceAccount orders --
-      -- input.yaml --
-      {apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: {name: redis, namespace: shop}, spec: {}}
-      -- Deployment --
-      spec.template.spec.serviceAccountName: ↓odrers
       # not assessed: the name is that of the release
       -- ServiceAccount my-redis-users --
       -- input.yaml --
       {apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: {name: redis, namespace: shop}, spec: {}}
       -- Deployment --
       spec.template.spec.serviceAccountName: my-redis-user
-      # fails, mitigated: the store is one of the namespace
-      -- secrets.yaml --
-      {apiVersion: external-secrets.io/v1, kind: SecretStore, metadata: {name: vault, namespace: shop}}
-      ---
-      apiVersion: external-secrets.io/v1
-      kind: ExternalSecret
-      metadata: {name: db, namespace: shop}
-      spec: {secretStoreRef: {kind: ClusterSecretStore, name: ↓vault}}
       # fails: Flux begins here, and no file has the dependency
       -- flux/all.yaml --
       apiVersion: kustomize.toolkit.fluxcd.io/v1
@@ -181,16 +193,6 @@ extension Objects {
       -- RoleBinding --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: ↓web}
       subjects: [{kind: ServiceAccount, name: reader, namespace: shop}]
-      # fails, mitigated: the archive for the recovery has nearly the name of the one for backups
-      -- db.yaml --
-      {apiVersion: barmancloud.cnpg.io/v1, kind: ObjectStore, metadata: {name: shop-db-store}}
-      ---
-      apiVersion: postgresql.cnpg.io/v1
-      kind: Cluster
-      metadata: {name: db}
-      spec:
-        plugins: [{parameters: {barmanObjectName: shop-db-store}}]
-        externalClusters: [{name: old, plugin: {parameters: {barmanObjectName: ↓shop-db}}}]
       """,
     judging: \.judgedReferences
   ) { reference, cluster in

@@ -31,6 +31,28 @@ extension RBAC {
       -- ClusterRoleBinding team --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit}
       subjects: [{kind: Group, name: developers}]
+      # fails, mitigated: one namespace may read nodes
+      -- ClusterRole nodes --
+      rules: [{apiGroups: [""], resources: [nodes], verbs: [list]}]
+      -- ClusterRoleBinding nodes --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: nodes}
+      subjects: [{kind: Group, name: ↓"system:serviceaccounts:runners"}]
+      # fails, mitigated: all may read one namespace
+      -- RoleBinding --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
+      subjects: [{kind: Group, name: ↓"system:authenticated"}]
+      # fails, mitigated: the names of Crossplane's service accounts change with each version
+      -- ClusterRole labels --
+      rules: [{apiGroups: [""], resources: [nodes], verbs: [patch]}]
+      -- ClusterRoleBinding labels --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: labels}
+      subjects: [{kind: Group, name: ↓"system:serviceaccounts:crossplane-system"}]
+      # fails, mitigated
+      -- RoleBinding shop/pods --
+      roleRef: {kind: ClusterRole, name: admin}
+      subjects: [{kind: Group, name: ↓"system:serviceaccounts:shop"}]
+      """,
+    further: """
       # fails
       -- ClusterRoleBinding team --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
@@ -108,22 +130,6 @@ extension RBAC {
       -- RoleBinding shop/keys --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: keys}
       subjects: [{kind: Group, name: system:authenticated}]
-      # fails, mitigated: one namespace may read nodes
-      -- ClusterRole nodes --
-      rules: [{apiGroups: [""], resources: [nodes], verbs: [list]}]
-      -- ClusterRoleBinding nodes --
-      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: nodes}
-      subjects: [{kind: Group, name: ↓"system:serviceaccounts:runners"}]
-      # fails, mitigated: all may read one namespace
-      -- RoleBinding --
-      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
-      subjects: [{kind: Group, name: ↓"system:authenticated"}]
-      # fails, mitigated: the names of Crossplane's service accounts change with each version
-      -- ClusterRole labels --
-      rules: [{apiGroups: [""], resources: [nodes], verbs: [patch]}]
-      -- ClusterRoleBinding labels --
-      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: labels}
-      subjects: [{kind: Group, name: ↓"system:serviceaccounts:crossplane-system"}]
       # fails: the second namespace is not that of a controller
       -- ClusterRole --
       rules: [{apiGroups: [""], resources: [nodes], verbs: [patch]}]
@@ -131,10 +137,6 @@ extension RBAC {
       subjects:
       - {kind: Group, name: ↓"system:serviceaccounts:crossplane-system"}
       - {kind: Group, name: "system:serviceaccounts:shop"}
-      # fails, mitigated
-      -- RoleBinding shop/pods --
-      roleRef: {kind: ClusterRole, name: admin}
-      subjects: [{kind: Group, name: ↓"system:serviceaccounts:shop"}]
       # fails: the role gets its rules from another one
       -- ClusterRole --
       aggregationRule.clusterRoleSelectors: [{matchLabels: {everybody: "true"}}]

@@ -34,6 +34,17 @@ extension Storage {
       spec.template.spec:
         containers: [{name: db, image: "docker.io/library/postgres:17.2"}]
         volumes: [↓{name: data, emptyDir: {}}]
+      # fails, mitigated: each replica has a database of its own
+      -- Deployment ↓web --
+      spec.replicas: 2
+      spec.template.spec.containers:
+      - {name: web, image: "registry.example/web:1.0", ports: [{containerPort: 8080}]}
+      - {name: db, image: "docker.io/library/postgres:17.6"}
+      # fails, mitigated: Redis may be a cache, although it saves its data
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: "redis:8", args: [↓--appendonly, "yes"]}]
+      """,
+    further: """
       # fails: 27017 is the port of MongoDB
       -- Deployment ↓db --
       spec.template.spec.containers:
@@ -97,12 +108,6 @@ extension Storage {
       # passes: the router of MongoDB holds no data
       -- Deployment --
       spec.template.spec.containers: [{name: a, image: "mongo:8", command: [mongos]}]
-      # fails, mitigated: each replica has a database of its own
-      -- Deployment ↓web --
-      spec.replicas: 2
-      spec.template.spec.containers:
-      - {name: web, image: "registry.example/web:1.0", ports: [{containerPort: 8080}]}
-      - {name: db, image: "docker.io/library/postgres:17.6"}
       # passes: as a gateway, MinIO keeps its data in another store
       -- Deployment --
       spec.template.spec.containers: [{name: a, image: "minio/minio:1", args: [gateway, azure]}]
@@ -135,9 +140,6 @@ extension Storage {
       # fails: to other programs, the variable means something else
       -- Deployment ↓web --
       spec.template.spec.containers: [{name: a, image: "docker-mysql:8", env: [{name: PROXY, value: "true"}]}]
-      # fails, mitigated: Redis may be a cache, although it saves its data
-      -- Deployment --
-      spec.template.spec.containers: [{name: a, image: "redis:8", args: [↓--appendonly, "yes"]}]
       """,
     judging: \.longRunningReplicated
   ) { workload, cluster in

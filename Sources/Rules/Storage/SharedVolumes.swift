@@ -36,6 +36,23 @@ extension Storage {
       spec.template.spec:
         containers: [{name: db, image: "docker.io/library/postgres:17.2"}]
         volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+      # fails, mitigated: k3s comes with Traefik and local-path
+      -- Deployment db --
+      spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: ↓data}}]
+      -- traefik.yaml --
+      {apiVersion: helm.cattle.io/v1, kind: HelmChartConfig, metadata: {name: traefik}}
+      # fails, mitigated, complete: both pods run on the only node
+      -- Deployment db --
+      spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: ↓data}}]
+      -- Node w-1 --
+      # fails, mitigated: two workloads need the volume, whose class is unknown
+      -- Deployment db --
+      spec.strategy: {type: Recreate}
+      spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+      -- StatefulSet search --
+      spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: ↓data}}]
+      """,
+    further: """
       # passes
       -- PersistentVolumeClaim data --
       spec.accessModes: [ReadWriteMany]
@@ -137,29 +154,12 @@ extension Storage {
       spec.replicas: 1
       spec.strategy: {rollingUpdate: {maxSurge: 0}}
       spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
-      # fails, mitigated: k3s comes with Traefik and local-path
-      -- Deployment db --
-      spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: ↓data}}]
-      -- traefik.yaml --
-      {apiVersion: helm.cattle.io/v1, kind: HelmChartConfig, metadata: {name: traefik}}
-      # fails, mitigated, complete: both pods run on the only node
-      -- Deployment db --
-      spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: ↓data}}]
-      -- Node w-1 --
       # fails: the driver of ZFS mounts a volume only once
       -- Deployment db --
       spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: ↓data}}]
       -- StorageClass pool --
       metadata.annotations: {storageclass.kubernetes.io/is-default-class: "true"}
       provisioner: zfs.csi.openebs.io
-      # fails, mitigated: two workloads need the volume, whose class is unknown
-      -- Deployment db --
-      spec.strategy: {type: Recreate}
-      spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
-      -- StatefulSet search --
-      spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: ↓data}}]
-      """,
-    further: """
       # fails: a second server starts on the same files
       -- PersistentVolumeClaim data --
       spec.accessModes: [ReadWriteMany]

@@ -23,6 +23,17 @@ extension TLS {
       -- Ingress shop --
       spec.tls: [{hosts: [shop.example.com], secretName: shop-tls}]
       spec.rules: [{host: shop.example.com}]
+      # fails
+      -- Ingress shop --
+      spec.rules:
+      - host: ↓shop.example.com
+      # fails, mitigated: traffic may be arriving through a tunnel
+      -- Ingress --
+      spec: {rules: [{host: ↓shop.example.com}]}
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: "cloudflare/cloudflared:2025.8.1", args: [tunnel, run]}]
+      """,
+    further: """
       # passes: a tls entry without hosts applies to all of them
       -- Ingress shop --
       spec.tls: [{secretName: wildcard}]
@@ -33,10 +44,6 @@ extension TLS {
         alb.ingress.kubernetes.io/certificate-arn: arn:aws:acm:eu-1:1:certificate/1
       spec.ingressClassName: alb
       spec.rules: [{host: shop.example.com}]
-      # fails
-      -- Ingress shop --
-      spec.rules:
-      - host: ↓shop.example.com
       # not applicable
       -- Ingress shop --
       spec.rules: [{host: localhost}]
@@ -93,11 +100,6 @@ extension TLS {
         ingressClassName: nginx
         tls: [{hosts: [a.example.com]}]
         rules: [{host: a.example.com, http: {paths: [{backend: {service: {name: kong-proxy}}}]}}]
-      # fails, mitigated: traffic may be arriving through a tunnel
-      -- Ingress --
-      spec: {rules: [{host: ↓shop.example.com}]}
-      -- Deployment --
-      spec.template.spec.containers: [{name: a, image: "cloudflare/cloudflared:2025.8.1", args: [tunnel, run]}]
       # fails: the load balancer has a certificate, but no port for it
       -- Ingress --
       metadata.annotations:
