@@ -41,7 +41,8 @@ public enum APIChanges {
     "certificates.k8s.io CertificateSigningRequest":
       "set signerName and usages, which are now required",
     "extensions DaemonSet": selectors + "; remove spec.templateGeneration" + updates,
-    "extensions Deployment": selectors + "; remove spec.rollbackTo if it is set",
+    "extensions Deployment": selectors + "; remove spec.rollbackTo if it is set; "
+      + "a single pod with a ReadWriteOnce volume needs strategy Recreate, because maxUnavailable no longer defaults to 1",
     "extensions Ingress": ingresses, "networking.k8s.io Ingress": ingresses,
     "extensions PodSecurityPolicy": podSecurity,
     "flowcontrol.apiserver.k8s.io PriorityLevelConfiguration":

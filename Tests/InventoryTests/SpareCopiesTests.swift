@@ -58,4 +58,25 @@ import Testing
     ]
     #expect(read(files).notes.undeployed == paths)
   }
+
+  @Test(arguments: [("", ["charts/old/Chart.yaml"]), ("helm install old charts/old", [])])
+  func aChartThatNothingNamesIsLeftOut(_ readme: String, _ paths: [String]) {
+    var files = [("README.md", readme)]
+    for name in ["web", "mail", "old"] {
+      let dependency = "[{name: redis, version: 18.0.0, repository: 'https://charts.example'}]"
+      files.append(("charts/\(name)/Chart.yaml", "name: \(name)\ndependencies: \(dependency)"))
+      if name != "old" {
+        files.append(("apps/\(name).yaml", Self.application(name, "charts/\(name)")))
+      }
+    }
+    #expect(clusters(files)[""]?.inputs.deployment.undeployed == paths)
+  }
+
+  @Test func aScriptMayApplyTheWholeFolder() {
+    let files = [
+      ("kustomization.yaml", "resources: [web/map.yaml]"), ("web/map.yaml", Self.map("a")),
+      ("web/extra.yaml", Self.map("b")), ("deploy.sh", "kubectl apply -f web/"),
+    ]
+    #expect(read(files).clusters == ["": ["a", "b"]])
+  }
 }

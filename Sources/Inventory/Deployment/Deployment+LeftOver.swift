@@ -231,7 +231,7 @@ extension Deployment {
     if !hasGitOps, !judgesAll, isSpareCopy(path, built) {
       return notes.undeployed.append(file.path)
     }
-    guard hasGitOps || isBesideListedFiles(path, built) else { return plain.append(file) }
+    guard hasGitOps || isBesideListedFiles(file, path, built) else { return plain.append(file) }
     if !hasGitOps, kustomizesOnlyWorkloads, !isCommentedOut(path) { return plain.append(file) }
     if object.kind == "ArtifactGenerator"
       || objects.allSatisfy({ $0.annotations["config.kubernetes.io/local-config"] == "true" })

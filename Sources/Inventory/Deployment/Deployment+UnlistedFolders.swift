@@ -24,9 +24,15 @@ extension Deployment {
 
   /// Whether a file is in the folder of a kustomization, or in one below it of which only other
   /// files are listed, and nothing applies the rest.
-  func isBesideListedFiles(_ path: String, _ built: Set<String>) -> Bool {
-    built.contains(TreePath.parent(path))
-      || lister(of: path, among: built).map { !isNamed(path, below: $0) && !isAppliedFileByFile($0) } == true
+  func isBesideListedFiles(_ file: SourceFile, _ path: String, _ built: Set<String>) -> Bool {
+    let folder = TreePath.parent(path)
+    if built.contains(folder) { return true }
+    // A committed Secret is a leak whether it is applied or not.
+    if judgesAll || file.names(kind: "Secret") { return false }
+    return lister(of: path, among: built).map {
+      !isNamed(path, below: $0) && !isAppliedFileByFile($0)
+        && !instructions.apply(TreePath.lastPart(folder))
+    } == true
   }
 
   /// Whether a template for GitOps objects, such as one for each pull request, names the folder.

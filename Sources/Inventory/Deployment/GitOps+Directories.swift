@@ -15,8 +15,8 @@ extension GitOps {
         at: place,
         fix: """
           To run kustomize, remove directory and set path to the folder of a kustomization that lists \
-          everything. To apply plain manifests, add the kustomizations to directory.exclude. First \
-          see what will change (argocd app diff).
+          everything. To apply plain manifests, name only these in directory.include, so that no \
+          base or patch is applied. First see what will change (argocd app diff).
           """)
     }
     guard object.object.argoSources.allSatisfy(\.followsMainBranch),

@@ -57,6 +57,10 @@ extension ClusterReader {
     let others: [ChartRelease] = draft.releases + draft.kustomizedCharts
     draft.chartDefaults = ChartRelease.defaults(of: local, besides: others)
     draft.passedValues = ChartRelease.passedValues(to: local, besides: others + draft.chartDefaults)
-    draft.releases += ChartRelease.dependencies(of: local, among: found.files)
+    let unused = ChartFolder.unused(among: local, in: found)
+    draft.inputs.deployment.undeployed += unused.sorted().map { $0 + "Chart.yaml" }
+    draft.releases += ChartRelease.dependencies(
+      of: local.filter { !unused.contains($0.folder) }, among: found.files)
+    draft.inputs.deployment.straySecrets += TemplateSecrets.notes(in: local, of: found)
   }
 }

@@ -183,7 +183,7 @@ public enum LiteralCredential {
     let before = words[words.count - 2]
     let kinds = [
       "api", "secret", "access", "private", "encryption", "signing", "master", "auth", "service",
-      "routing", "preshared", "jwt", "mailgun", "sendgrid", "openai",
+      "routing", "fernet", "preshared", "jwt", "mailgun", "sendgrid", "openai",
     ]
     return kinds.contains(before) || words == ["app", "key"] ? .key : nil
   }
@@ -248,14 +248,16 @@ public enum LiteralCredential {
     {
       return false
     }
-    // Ruby: `@user.reset_token`
-    if value.hasPrefix("@"), value.holds("."), value.holds("_"), speaks(value) { return false }
+    // Ruby's `@user.reset_token`, and the end of `login(token: session_token)`.
+    if value.hasPrefix("@") && value.holds(".") || value.hasSuffix(")"), value.holds("_"),
+      value.allSatisfy({ $0.isLowercase || "@._)".contains($0) }), speaks(value)
+    {
+      return false
+    }
     // `getenv("A")`, `settings.password`, `a[0]`
     let word = value.utf8.prefix { isNameByte($0) || $0 == UInt8(ascii: ".") }
     let next = value.utf8.dropFirst(word.count).first
     if let next, "([".utf8.contains(next), !word.isEmpty { return false }
-    // `login(token: session_token)`
-    if next == UInt8(ascii: ")"), value.holds("_"), speaks(value) { return false }
     if next == nil || next == UInt8(ascii: ")"), let text = String(word), text.contains(".") {
       // Terraform: `random_password.db.result`, `var.db`.
       let steps = text.pieces(".")

@@ -119,7 +119,7 @@ extension Workload {
     // istio/istio, `samples`: Bookinfo and helloworld.
     if !keepsData, program?.repository.holds("istio/examples-") == true { return .accessory }
     if name.hasPrefix("not-available")
-      || !keepsData && ["mcp-", "mock-"].contains(where: name.hasPrefix)
+      || !keepsData && name.hasPrefix("mcp-")
     {
       return .accessory
     }

@@ -83,6 +83,7 @@ extension TrafficFacts {
     }
     if workload.keepsData || isNeeded { return isMinor(workload) ? .minor : nil }
     if entrances.isEmpty, workload.isNamedAsWorker { return .background }
+    if entrances.isEmpty, workload.name.hasPrefix("mock-") { return .accessory }
     if entrances.isEmpty, isMinor(workload) { return .minor }
     let ways = entrances + services.flatMap(routesThroughAliases)
     return !ways.isEmpty && ways.allSatisfy(\.isForStaff) && hasOpenEntrance ? .forStaff : nil

@@ -209,11 +209,13 @@ extension HA {
     let usesHost = release.activeParts.contains { part in
       ["hostPort", "hostNetwork"].contains { part[$0].node != nil && part[$0].text != "false" }
     }
-    return Fix("In the release's values, set \(path) to 2 or more, and spread the pods over nodes.")
-      .adding(
-        usesHost
-          ? "With host ports, each pod needs its own node, and a rollout needs one spare node. A load balancer or floating IP must reach all of these nodes."
-          : nil)
+    return Fix(
+      "In the release's values, set \(path) to 2 or more, and spread the pods over nodes. Check that any nodeSelector matches at least two nodes."
+    )
+    .adding(
+      usesHost
+        ? "With host ports, each pod needs its own node, and a rollout needs one spare node. A load balancer or floating IP must reach all of these nodes."
+        : nil)
   }
 
   /// What says how many pods an ingress controller has: a release, an EnvoyProxy or a remote base.

@@ -132,6 +132,15 @@ extension Images {
       kind: Application
       metadata: {name: a}
       spec: {source: {chart: thanos, repoURL: "https://charts.bitnami.com/bitnami", targetRevision: ↓15.7.0}}
+      # fails
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, image: ↓"jboss/keycloak:16.1.1"}]
+      # fails
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, image: ↓vault}]
+      # passes
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, image: "vault:1.13.3"}]
       """,
     judging: \.imageUses
   ) { use, cluster in
@@ -153,9 +162,10 @@ extension Images {
       }
     return .fails(
       "uses \(image.text), but \(flaw)", at: use.container.imageLocation,
-      fix: hasLostTags(image)
-        ? (isOfKyverno ? fixForKyverno : adviceOnBitnami(for: use))
-        : image.baseName == "kube-rbac-proxy" ? fixForProxies : nil
+      fix: fixForWithdrawn(image)
+        ?? (hasLostTags(image)
+          ? (isOfKyverno ? fixForKyverno : adviceOnBitnami(for: use))
+          : image.baseName == "kube-rbac-proxy" ? fixForProxies : nil)
     ).mitigated(by: doubt(aboutJob: use.workload.object, in: cluster))
   }
 
@@ -184,6 +194,16 @@ extension Images {
     return fixForBitnami.adding(hasData ? "Test the migration with a copy of the data first." : nil)
   }
 
+  private static func fixForWithdrawn(_ image: ImageReference) -> Fix? {
+    if image.repository == "jboss/keycloak" {
+      return
+        "Use quay.io/keycloak/keycloak with the version that runs now. From 17 on, its variables and paths differ."
+    }
+    return image.officialName == nil
+      ? nil
+      : "Set the tag of the version that runs now. Newer versions of Vault and Consul are in hashicorp/vault and hashicorp/consul."
+  }
+
   private static let fixForKyverno: Fix = """
     Upgrade to chart 3.5.1 or later, whose cleanup Jobs use another image. Until then, set \
     image.repository to bitnamilegacy/kubectl under policyReportsCleanup, webhooksCleanup and, before \
@@ -198,7 +218,7 @@ extension Images {
 
   /// bitnami/charts issues 35164 and 36530.
   private static let fixForCharts: Fix = """
-    In the chart values, change each image repository from bitnami/ to bitnamilegacy/, including those \
+    In the chart values, set image.repository to bitnamilegacy/ instead of bitnami/, and likewise the images \
     of enabled parts such as metrics and volumePermissions. Keep the tags, and set \
     global.security.allowInsecureImages to true. These images are no longer patched (see \
     images/updated-registries), so migrate to a maintained chart or operator next.
@@ -251,6 +271,14 @@ extension Images {
       // Charts take the tag of a version where the values have none.
       let tag = image.tag ?? (use.isOfChart ? "a version" : "latest")
       return tag == "latest" ? nil : "Bitnami removed its version tags in 2025"
+    // testcontainers/testcontainers-python issue 483
+    case "docker.io" where image.repository == "jboss/keycloak" && now.date >= "2024-03-12":
+      return "this repository was removed from Docker Hub"
+    // docker-library/official-images pull 14940; hashicorp/consul issue 17916; elastic/logstash-docker issue 81
+    case "docker.io"
+    where ["vault", "consul", "elasticsearch", "kibana", "logstash"].contains(image.officialName)
+      && image.digest == nil && (image.tag ?? (use.isOfChart ? "" : "latest")) == "latest":
+      return "this image has no tag latest"
     case "gcr.io" where project == "kubebuilder" && now.date >= "2025-03-18":
       // The date that kubernetes-sigs/kubebuilder discussion 3907 announced.
       return "gcr.io/kubebuilder no longer hosts images"

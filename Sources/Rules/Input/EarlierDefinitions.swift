@@ -7,7 +7,7 @@ extension Input {
   static let earlierDefinitions = Rule(
     "input/earlier-definitions",
     title: "Flux installs a chart before the custom resources that it defines",
-    problem: "Custom resource is applied before its kind is defined",
+    problem: "Chart is applied together with its custom resources",
     severity: .medium,
     why: """
       Flux checks all objects of a Kustomization before it applies them. In a new cluster, the \

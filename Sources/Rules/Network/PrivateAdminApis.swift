@@ -15,8 +15,9 @@ extension Network {
       """,
     fix: """
       Find out which tools use the API from outside the cluster, and give them kubectl \
-      port-forward or a route with a login. Then offer the port only in a ClusterIP Service. Change \
-      the credentials that the server stores.
+      port-forward or a route with a login. Then offer the port only in a ClusterIP Service; if that \
+      is a new one, point the clients in the cluster to it first. Change the credentials that the \
+      server stores.
       """,
     examples: """
       -- Deployment --
@@ -48,6 +49,12 @@ extension Network {
       -- Ingress --
       metadata.annotations: {konghq.com/plugins: key}
       spec.defaultBackend.service: {name: web, port: {number: 8001}}
+      # not assessed: only one path is routed
+      -- Service --
+      spec.ports: [{port: 8001}]
+      -- Ingress --
+      spec.rules:
+      - http: {paths: [{path: /metrics, pathType: Exact, backend: {service: {name: web, port: {number: 8001}}}}]}
       # not applicable: it listens only inside the pod
       -- Deployment --
       spec.template.spec.containers:
@@ -133,13 +140,13 @@ extension Network {
           || routed.contains { $0 == port["port"]?.text || $0 != nil && $0 == port["name"]?.text })
     }
     guard let open else { return .passes }
-    var settings: [String] = variables.all.map(\.name) + cluster.mountedTexts(of: workload)
+    var settings: [String] = variables.all.filter { $0.value?.text != "off" }.map(\.name)
+    settings += cluster.mountedTexts(of: workload)
     settings += workload.template.containers.flatMap(\.arguments).compactMap(\.text)
     let signs: [StaticString] = [
       "KONG_ENFORCE_RBAC", "KONG_NGINX_ADMIN_", "nginx-conf", "Authorizations", "Addresses.API",
     ]
     if settings.contains(where: { signs.contains(where: $0.holds) }) || variables.isPartial
-      || exposed.service.object.annotations["konghq.com/plugins"] != nil
       || hasLimitedClients(exposed, in: cluster)
     {
       return mayHaveLogin
@@ -147,7 +154,12 @@ extension Network {
     if entry.kind != "Service" {
       let route = RoutedConsole(.traefik, route: entry, in: cluster)
       // The ports of other routes than Ingresses are not read.
-      if route.mayBeGuarded || cluster.mayGuardAllRoutes
+      let paths = entry.spec["rules"].items.flatMap { $0["http"]["paths"].items }
+      // A path such as /metrics may be all that is routed, unless it is rewritten.
+      let isPartial =
+        !paths.isEmpty && !paths.contains { ["/", "/*", "/api", nil].contains($0["path"]?.text) }
+      if route.mayBeGuarded || cluster.mayGuardAllRoutes || isPartial
+        || exposed.service.object.annotations["konghq.com/plugins"] != nil
         || entry.kind != "Ingress" && ports.count > 1
       {
         return mayHaveLogin
@@ -162,12 +174,16 @@ extension Network {
   /// Kong/charts, `charts/kong/values.yaml`
   private static func adminAPI(ofKong release: ChartRelease) -> Verdict? {
     let (values, admin) = (release.values, release.values["admin"])
-    guard let enabled = admin["enabled"].node, enabled.bool == true else { return nil }
+    guard let enabled = admin["enabled"].node, enabled.bool == true,
+      !values["deployment"]["kong"].isOff,
+      !admin["tls"].isOff || admin["http"]["enabled"].node?.bool == true
+    else { return nil }
     let type = admin["type"].text ?? "NodePort"
     let hasIngress = admin["ingress"]["enabled"].node?.bool == true
     if type == "ClusterIP", !hasIngress { return release.showsAllValues ? .passes : mayHaveLogin }
     let guards = [
-      "admin.tls.client.caBundle", "admin.tls.client.secretName", "env.admin_listen",
+      "admin.tls.client.caBundle", "admin.tls.client.secretName",
+      "env.nginx_admin_ssl_verify_client",
       "enterprise.rbac.enabled", "env.enforce_rbac",
       "ingressController.adminApi.tls.client.enabled",
     ]
@@ -175,10 +191,14 @@ extension Network {
     let isRouteOpen = hasIngress && !route.isGuarded && !route.isPrivate && !route.mayBeGuarded
     let isServiceOpen =
       type == "NodePort"
-      || type == "LoadBalancer" && admin["loadBalancerSourceRanges"].items.isEmpty
+      || type == "LoadBalancer"
+        && admin["loadBalancerSourceRanges"].items.allSatisfy { $0.text == "0.0.0.0/0" }
         && !arePrivate(admin["annotations"].node)
     guard release.showsAllValues, isRouteOpen || isServiceOpen,
-      guards.allSatisfy({ [nil, "", "false"].contains(values[path: $0].text) })
+      guards.allSatisfy({ [nil, "", "false", "off"].contains(values[path: $0].text) }),
+      (admin["addresses"].items + [values["env"]["admin_listen"]]).allSatisfy({
+        $0.node == nil || $0.text?.holds("0.0.0.0") == true
+      })
     else { return mayHaveLogin }
     let way = isServiceOpen ? "a \(type) Service" : "an Ingress"
     return .fails(

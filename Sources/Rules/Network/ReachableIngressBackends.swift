@@ -67,10 +67,6 @@ extension Network {
       -- NetworkPolicy --
       spec.ingress:
       - from: [{podSelector: {}}]
-      # fails, complete: nothing may connect, whichever the controller is
-      -- no Deployment ingress/traefik --
-      -- NetworkPolicy --
-      spec: {podSelector: {}, policyTypes: [Ingress]}
       # not assessed: with most network plugins, selectors do not match pods with hostNetwork
       -- Deployment ingress/traefik --
       spec.template.spec.hostNetwork: true
@@ -133,17 +129,15 @@ extension Network {
           faults.add(doubt: otherPolicies)
           continue
         }
-        // A default deny policy without any rule for the port keeps out every controller.
-        let isClosed = openings.isEmpty && isolating.contains(where: deniesAllIngress)
-        guard cluster.isWhole || isClosed || workload.object.folder == routed.object.folder else {
+        guard cluster.isWhole || workload.object.folder == routed.object.folder else {
           faults.add(doubt: .notAssessed(missing: .wholeCluster))
           continue
         }
-        guard let source = controllers.first?.title ?? (isClosed ? "any client" : nil) else {
+        guard let controller = controllers.first else {
           faults.add(doubt: .notAssessed(missing: .other("the ingress controller's workload")))
           continue
         }
-        let rule = "port \(target.shown) from \(source)"
+        let rule = "port \(target.shown) from \(controller.title)"
         faults.add(
           Verdict.fails(
             "cannot reach \(workload.title): no NetworkPolicy allows \(rule)",
@@ -163,11 +157,6 @@ extension Network {
     let hasPods = routed.backends.contains { !cluster.workloads(of: $0.0).isEmpty }
     return hasPods
       ? .passes : cluster.isWhole ? .notApplicable : .notAssessed(missing: .wholeCluster)
-  }
-
-  private static func deniesAllIngress(_ policy: Object) -> Bool {
-    LabelSelector(policy.spec["podSelector"])?.isEmpty != false
-      && policy.spec["ingress"].items.isEmpty
   }
 
   /// The failure if no controller may connect to a port, wherever that is.

@@ -54,7 +54,9 @@ extension Network {
     let prefix = "nginx.ingress.kubernetes.io/"
     let entries = ingress.annotations.node.entries.filter { $0.key.hasPrefix(prefix) }
     var unknown: [Node.Entry] = []
-    for entry in entries {
+    // Only the first fault is reported, and that of a switch matters least.
+    let switches = entries.filter { nginxSwitches.contains($0.key.lastPiece("/")) }
+    for entry in entries.filter({ !nginxSwitches.contains($0.key.lastPiece("/")) }) + switches {
       let name = String(entry.key.dropFirst(prefix.count))
       if !knownNginxNames.contains(name) {
         guard let meant = nginxNames.first(where: { areOneEditApart($0, name[...]) }) else {
@@ -90,8 +92,7 @@ extension Network {
       let isValid =
         text.pieces(",").allSatisfy { CIDR($0) != nil || IPAddress($0) != nil }
       return isValid ? nil : "comma-separated addresses and ranges"
-    case "enable-cors", "ssl-redirect", "force-ssl-redirect", "ssl-passthrough", "use-regex",
-      "canary":
+    case _ where nginxSwitches.contains(name[...]):
       return GoValue.bool(text) == nil && !hasPlaceholder(text) ? "true or false" : nil
     default: return nil
     }
@@ -112,6 +113,10 @@ extension Network {
         : "Look up the setting in the documentation of your controller's version; many settings exist only in its ConfigMap. If the annotation is not listed there, replace or delete it."
     ).mitigated(by: protection == nil ? "an old version or a fork may read it" : nil)
   }
+
+  private static let nginxSwitches: Set<Substring> = [
+    "enable-cors", "ssl-redirect", "force-ssl-redirect", "ssl-passthrough", "use-regex", "canary",
+  ]
 
   private static let knownNginxNames = Set(nginxNames.map { String($0) })
 

@@ -27,7 +27,7 @@ extension Objects {
     """
 
   private static let fixForMovedObjects: Fix = """
-    Use the same namespace in both places. A kustomization's namespace field overrides an object's \
+    Use the same namespace in both places, or leave it out of a reference that defaults to its own. A kustomization's namespace field overrides an object's \
     own namespace, but not the namespace in this reference.
     """
 }

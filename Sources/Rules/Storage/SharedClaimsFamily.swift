@@ -101,9 +101,11 @@ extension Storage {
       fix = Fix("Another workload mounts the claim too, so fix that first.").adding(
         sharedClaimFix.text
       ).adding(fix.text)
-    } else if let claim, cluster.hasSeveralUsers(claim) {
+    } else if let claim, cluster.hasSeveralUsers(claim),
+      claim.spec["accessModes"].items.contains(where: { $0.text == "ReadWriteOnce" })
+    {
       fix = Fix(
-        "Another workload keeps the volume attached to its node, so first give this pod a required podAffinity to that workload."
+        "Another workload keeps the volume attached to its node, so first give the pods of both a common label and a required podAffinity to that label."
       ).adding(fix.text)
     }
     return fix.adding(

@@ -101,22 +101,11 @@ extension TLS {
         : fix
     ).mitigated(by: isOfEntry ? "the certificate covers the hosts that the Ingress serves" : nil)
       .mitigated(
-        by: missing.allSatisfy { isTunnelled($0.name, in: cluster) }
+        by: missing.allSatisfy { use.tunnelled.contains($0.name) }
           ? "Cloudflare serves the host with its own certificate" : nil
       )
       .mitigated(by: cluster.isForDevelopment(use.ingress) ? "it is not in production" : nil)
       .listing(certain.map(\.name)).covering(places: certain.map(\.location))
-  }
-
-  /// Whether cloudflared forwards the host, and does not expect its name in the certificate.
-  private static func isTunnelled(_ host: String, in cluster: Cluster) -> Bool {
-    let tunnels = cluster.workloads.filter { $0.runs(["cloudflared"]) }
-    return tunnels.flatMap(cluster.mountedTexts).contains { text in
-      text.pieces(around: "- hostname: ").dropFirst().contains { rule in
-        rule.pieces(atAnyOf: " \r\n\"'").first == host[...]
-          && (rule.holds("noTLSVerify: true") || rule.holds("originServerName:"))
-      }
-    }
   }
 }
 
@@ -131,6 +120,8 @@ private struct IngressCertificate: Subject {
   let ingress: Object
   let hosts: [ServedHost]
   let certificate: Location
+  /// The hosts that cloudflared forwards without checking the certificate.
+  let tunnelled: Set<String>
   /// Whether the certificate is valid for a host.
   let names: @Sendable (String) -> Bool
 
@@ -147,6 +138,7 @@ extension Cluster {
       $0.spec["secretName"]?.text ?? ""
     }
     var found: [IngressCertificate] = []
+    let tunnelled = unverifiedHostsOfTunnels
     func add(_ owner: Object, _ secretName: Node?, _ hosts: [ServedHost]) {
       guard let name = secretName?.text, !hosts.isEmpty else { return }
       if let secret = referenced("Secret", name, from: owner) {
@@ -154,7 +146,9 @@ extension Cluster {
           .filter { $0.location.path == secret.file.path }
         guard let leaf = own?.first else { return }
         return found.append(
-          IngressCertificate(ingress: owner, hosts: hosts, certificate: leaf.location) {
+          IngressCertificate(
+            ingress: owner, hosts: hosts, certificate: leaf.location, tunnelled: tunnelled
+          ) {
             $0.hasPrefix("*") || leaf.certificate.names($0)
           })
       }
@@ -162,7 +156,9 @@ extension Cluster {
       // Overlays can each have their own Certificate of this name.
       guard order.count == 1, let order = order.first else { return }
       found.append(
-        IngressCertificate(ingress: owner, hosts: hosts, certificate: order.location) {
+        IngressCertificate(
+          ingress: owner, hosts: hosts, certificate: order.location, tunnelled: tunnelled
+        ) {
           Self.orders(order, $0)
         })
     }
@@ -222,6 +218,15 @@ extension Cluster {
       add(route, secret, own)
     }
     return found
+  }
+
+  private var unverifiedHostsOfTunnels: Set<String> {
+    let texts = workloads.filter { $0.runs(["cloudflared"]) }.flatMap(mountedTexts)
+    let rules = texts.flatMap { $0.pieces(around: "- hostname: ").dropFirst() }
+    return Set(
+      rules.filter { $0.holds("noTLSVerify: true") }.map {
+        String($0.pieces(atAnyOf: " \r\n\"'").first ?? "")
+      })
   }
 
   /// The names in `` Host(`shop.example.com`) ``.

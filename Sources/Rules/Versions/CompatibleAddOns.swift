@@ -113,7 +113,7 @@ extension Versions {
         keep the old host ports, nodeSelector and load balancer address. CVE-2025-1974 is fixed in 1.11.5 and 1.12.1. Then plan its replacement: \(addOn.name) was \
         retired in March 2026 and gets no more fixes.
         """
-        : "Upgrade to \(better) or later, choosing a release that supports the cluster version. Read the upgrade notes first: storage and network add-ons such as Longhorn must go through every minor version. Apply that release's RBAC roles too."
+        : "Upgrade to \(better) or later, choosing a release that supports the cluster version. Read the upgrade notes first: some projects do not let you skip minor versions. Apply that release's RBAC roles too."
     ).mitigated(by: olderCluster(than: addOn.since, cluster)).mitigated(
       by: cluster.version == nil && use.workload.object.wasStored
         ? "the cluster that runs it may be older" : nil)

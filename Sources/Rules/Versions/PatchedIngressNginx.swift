@@ -176,10 +176,16 @@ extension Versions {
     if isFixed || !controller.value.hasWebhook { return .passes }
     if controller.value.mayLackWebhook { return .notAssessed(missing: .finalValues) }
     return .fails(
-      "\(controller.runs("ingress-nginx", version)), whose admission webhook allows code execution from any pod (CVE-2025-1974)",
+      "\(controller.runs("ingress-nginx", version)), whose admission webhook allows code execution from any pod (CVE-2025-1974)"
+        + (controller.value.misspelledSwitch == nil
+          ? "" : "; the value that should turn the webhook off is misspelled or misplaced"),
       at: controller.place,
       related: controller.value.misspelledSwitch.map {
-        [Related("the chart ignores this key; did you mean enabled?", at: $0)]
+        [
+          Related(
+            "the chart ignores this key; did you mean controller.admissionWebhooks.enabled?", at: $0
+          )
+        ]
       } ?? [],
       fix: fix(
         forNginx: version, isChart: controller.apiObject?.isChartRelease == true,
@@ -209,7 +215,7 @@ private struct IngressController {
   var hasWebhook = true
   /// Whether a variable may turn the webhook off.
   var mayLackWebhook = false
-  /// Where the values try to turn it off with `enable`.
+  /// Where the values try to turn it off with `enable`, or outside `controller`.
   var misspelledSwitch: Location?
   /// Whether the version follows from that of the chart, which may be a range.
   var hasTagOfChart = false
@@ -249,7 +255,9 @@ extension Cluster {
         controller.hasTagOfChart = values[path: "controller.image.tag"].node.given == nil
         controller.mayLackWebhook =
           values[path: "controller.admissionWebhooks.enabled"].node.isUnknown
-        let misspelled = values[path: "controller.admissionWebhooks.enable"].node
+        let misspelled =
+          values[path: "controller.admissionWebhooks.enable"].node
+          ?? values[path: "admissionWebhooks.enabled"].node
         if misspelled?.bool == false { controller.misspelledSwitch = misspelled?.location }
       }
       controller.lacksCertificate =

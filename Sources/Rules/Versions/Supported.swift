@@ -210,7 +210,8 @@ extension Versions {
   private static let withTalos: Fix = """
     Upgrade Kubernetes one minor version at a time with talosctl upgrade-k8s. Before each step, \
     fix the findings of versions/next-apis and versions/starts-after-upgrade, and check the \
-    Talos support matrix: if your release does not support the next version, upgrade Talos first.
+    Talos support matrix: if your release does not support the next version, upgrade Talos first. \
+    After each step, update the version in your configuration files.
     """
 }
 

@@ -101,7 +101,8 @@ extension Workloads {
         return .notAssessed(missing: .other("the image's command"))
       }
       return .fails(
-        "has no args, so its image defaults to -dev", at: subject.container.imageLocation,
+        "runs in development mode, which is the image's default without args",
+        at: subject.container.imageLocation,
         fix: fixesForServers[program],
         leading: ["workloads/replicas", "workloads/standby-replicas"])
     }
