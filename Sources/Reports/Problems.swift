@@ -234,11 +234,11 @@ extension Problem {
     return isTelling ? "For example, \(first.sentence(below: root))" : nil
   }
 
-  /// `Consequence: One zone holds the etcd quorum and 2 more.`
+  /// `Related finding: One zone holds the etcd quorum and 2 more.`
   var consequence: String? {
     guard let effect = effects.first else { return nil }
     let more = effects.count > 1 ? " and \(effects.count - 1) more" : ""
-    return "Consequence: \(effect.problem)\(more)."
+    return "Related finding: \(effect.problem)\(more)."
   }
 
   /// The first place, and how many more there are: ` and 3 more places`.

@@ -22,30 +22,28 @@ import Testing
       """)
   }
 
-  @Test func aServiceMaySelectAnApplicationInTheNextFolder() throws {
-    func application(_ name: String, in namespace: String) -> String {
+  @Test func theMembersOfAReplicaSetAreEachOthersReplicas() throws {
+    let members = [("a", "one"), ("b", "one"), ("c", "⟨one¦two⟩")].map { name, set in
       """
-      -- \(name)/all.yaml --
       apiVersion: apps/v1
       kind: Deployment
-      metadata: {name: \(name), namespace: \(namespace)}
+      metadata: {name: store\(name)}
       spec:
-        selector: {matchLabels: {app: worker}}
+        selector: {matchLabels: {app: \(name)}}
         template:
-          metadata: {labels: {app: worker}}
-          spec: {containers: [{name: a, image: "shop/\(name):1", ports: [{containerPort: 80}]}]}
+          metadata: {labels: {app: \(name)}}
+          spec:
+            containers:
+            - {name: a, image: "mongo:8", args: [--replSet, \(set)], volumeMounts: [{name: a, mountPath: /data/db}]}
+            volumes: [{name: a, persistentVolumeClaim: {claimName: \(name)}}]
       ---
       apiVersion: v1
       kind: Service
-      metadata: {name: \(name), namespace: shop}
-      spec: {selector: {app: worker}, ports: [{port: 80}]}
+      metadata: {name: store\(name)}
+      spec: {selector: {app: \(name)}, ports: [{port: 27017}]}
       """
     }
     try Variants.expectOnlySecondToFail(
-      """
-      network/one-workload-per-service
-      \(application("mail", in: "shop"))
-      \(application("print", in: "⟨bank¦shop⟩"))
-      """)
+      "workloads/replicas\n-- input.yaml --\n\(members.joined(separator: "\n---\n"))"[...])
   }
 }

@@ -1,12 +1,18 @@
+import Kubernetes
 import Text
 
 /// Finds the values that the Secret templates of charts have in plain text, which needs no rendering.
 enum TemplateSecrets {
   /// One note for each committed template with a credential.
-  static func notes(in charts: [ChartFolder], of found: FoundInputs) -> [DeploymentNotes.Note] {
+  static func notes(in charts: [ChartFolder], of found: FoundInputs, besides objects: [Object])
+    -> [DeploymentNotes.Note]
+  {
+    if charts.isEmpty { return [] }
+    // A template that is valid YAML is judged like any Secret.
+    let read = Set(objects.filter { $0.kind == "Secret" }.map(\.file.path))
     let notes = charts.flatMap(\.templates).filter { file in
       file.names(kind: "Secret") && file.bytes.holds("{{") && !file.path.holds("/templates/tests/")
-        && SetAside.folder(of: file, named: found.named) == nil
+        && !read.contains(file.path) && SetAside.folder(of: file, named: found.named) == nil
     }.compactMap(note)
     let committed = found.committed(among: Set(notes.map(\.place.path)))
     return notes.filter { committed.contains($0.place.path) }
@@ -29,6 +35,7 @@ enum TemplateSecrets {
         let plain = section == "data:" ? Base64.decode(words[0].utf8) : Array(words[0].utf8)
       else { continue }
       let (name, value) = (String(parts[0]), String(decoding: plain, as: UTF8.self))
+      if value.lowercased().hasPrefix("change") { continue }
       let issuer = IssuedToken.issuer(of: plain)
       guard
         issuer != nil

@@ -313,5 +313,6 @@ extension Deployment {
     }
     notes.unlisted.append(note)
     if judgesAll, !areBuilt { plain.append(file) }
+    if !judgesAll, !hasGitOps { notes.undeployed.append(file.path) }
   }
 }

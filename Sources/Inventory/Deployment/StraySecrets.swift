@@ -68,7 +68,7 @@ extension Deployment {
         If the credential is real, change it on the server and in all its clients, because it remains \
         in Git history. Then encrypt the Secret, or keep it outside the repository.
         """)
-    note.doubt = "nothing shows that it is in use"
+    note.doubt = "no kustomization or GitOps object deploys it"
     return note
   }
 

@@ -61,6 +61,7 @@ extension ClusterReader {
     draft.inputs.deployment.undeployed += unused.sorted().map { $0 + "Chart.yaml" }
     draft.releases += ChartRelease.dependencies(
       of: local.filter { !unused.contains($0.folder) }, among: found.files)
-    draft.inputs.deployment.straySecrets += TemplateSecrets.notes(in: local, of: found)
+    draft.inputs.deployment.straySecrets += TemplateSecrets.notes(
+      in: local, of: found, besides: draft.objects)
   }
 }

@@ -250,7 +250,7 @@ public enum LiteralCredential {
     }
     // Ruby's `@user.reset_token`, and the end of `login(token: session_token)`.
     if value.hasPrefix("@") && value.holds(".") || value.hasSuffix(")"), value.holds("_"),
-      value.allSatisfy({ $0.isLowercase || "@._)".contains($0) }), speaks(value)
+      value.allSatisfy({ $0.isLowercase || "@._:()".contains($0) }), speaks(value)
     {
       return false
     }

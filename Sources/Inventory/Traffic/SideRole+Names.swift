@@ -116,8 +116,9 @@ extension Workload {
     {
       return .tooling
     }
-    // istio/istio, `samples`: Bookinfo and helloworld.
-    if !keepsData, program?.repository.holds("istio/examples-") == true { return .accessory }
+    // The samples in the documentation of Istio and Kubernetes.
+    let samples: [StaticString] = ["istio/examples-", "e2e-test-images/", "hpa-example"]
+    if !keepsData, samples.contains(where: (program?.repository ?? "").holds) { return .accessory }
     if name.hasPrefix("not-available")
       || !keepsData && name.hasPrefix("mcp-")
     {
@@ -155,7 +156,7 @@ extension Workload {
   private static let tools: Set<String> = [
     "argocd", "argocli", "keel", "gcsweb", "boskos", "parca", "librenms", "backstage", "atlantis",
     "prometheus", "alertmanager", "triage-party", "jenkins", "policy-bot", "sonarqube", "trivy",
-    "buildkit",
+    "buildkit", "argo-events",
   ]
   private static let logCollectors: Set<String> = [
     "vector", "fluent-bit", "fluentd", "promtail", "filebeat", "logstash",

@@ -7,6 +7,9 @@ extension Cluster {
   /// `zookeeper-3` do: they are each other's replicas.
   public func isNumberedMember(_ workload: Workload) -> Bool {
     func group(_ workload: Workload) -> String? {
+      if let set = Self.replicaSet(ofMongoDB: workload) {
+        return "\(workload.namespace ?? "") \(set)"
+      }
       let number = workload.name.lastPiece("-")
       guard number.utf8.count < 3, Int(number) != nil else { return nil }
       let image = workload.program?.repository ?? ""
@@ -19,6 +22,15 @@ extension Cluster {
       }
     }
     return members[own, default: []].count > 2
+  }
+
+  /// The value of `--replSet`, which makes members of workloads with any names.
+  private static func replicaSet(ofMongoDB workload: Workload) -> String? {
+    guard workload.program?.baseName == "mongo", let server = workload.databaseContainer else {
+      return nil
+    }
+    let words = server.plainWords.flatMap { $0.text.pieces("=") }
+    return words.drop { $0 != "--replSet" }.dropFirst().first.map(String.init)
   }
 
   /// Whether the workload always has at least two pods.

@@ -179,7 +179,12 @@ struct PlaceFinder {
   private func elsewhere(_ name: String) -> FieldPlace? {
     let owners = table.types.indices.filter { table.field($0, named: name) != nil }
     guard !owners.isEmpty, owners.count <= 12 else { return nil }
-    return below(name, from: root, depth: 7).map { .elsewhere($0) }
+    // Claim templates cannot be changed, and what is stray in a pod is rarely meant for them.
+    return below(name, from: root, depth: 7).flatMap {
+      $0.holds("volumeClaimTemplates")
+        && !trail.steps.contains { $0.key.holds("volumeClaimTemplates") }
+        ? nil : .elsewhere($0)
+    }
   }
 
   private func target(_ code: FieldCode) -> (type: Int, suffix: String)? {

@@ -218,7 +218,7 @@ extension Images {
 
   /// bitnami/charts issues 35164 and 36530.
   private static let fixForCharts: Fix = """
-    In the chart values, set image.repository to bitnamilegacy/ instead of bitnami/, and likewise the images \
+    In the chart values, set image.repository to bitnamilegacy/NAME in place of bitnami/NAME, and likewise the images \
     of enabled parts such as metrics and volumePermissions. Keep the tags, and set \
     global.security.allowInsecureImages to true. These images are no longer patched (see \
     images/updated-registries), so migrate to a maintained chart or operator next.

@@ -85,7 +85,10 @@ extension Input {
     places.sort { $0.place.offset < $1.place.offset }
     guard let first = places.first else { return .passes }
     return .fails(
-      first.message, at: first.place,
+      places.count == 1
+        ? first.message
+        : first.message.noting("and \(counted(places.count - 1, "more unquoted value"))"),
+      at: first.place,
       related: places.dropFirst().map { Related("another unquoted value", at: $0.place) },
       fix: isSubstituted(first.place) ? fixForFlux : nil
     ).covering(places: places.map { $0.place }).mitigated(

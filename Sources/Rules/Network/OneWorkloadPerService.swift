@@ -94,8 +94,7 @@ extension Network {
       let isJob =
         ["Job", "CronJob"].contains(workload.kind)
         && !workload.template.running.contains { $0.readinessProbe != nil }
-      return (isJob || !workload.template.running.flatMap(\.ports).isEmpty
-        || cluster.services(of: workload).contains { $0.name == workload.name })
+      return (isJob || !workload.template.running.flatMap(\.ports).isEmpty)
         && cluster.declaredReplicas(of: workload) != 0
         // Pods of two revisions of one Deployment have different controllers.
         && !workload.isReplica
@@ -137,9 +136,7 @@ extension Network {
     guard let meant = selected.first(where: { $0.name == service.name }),
       let other = selected.first(where: { other in
         !other.name.contains(meant.name) && other.program?.baseName != meant.program?.baseName
-          && (cluster.isWhole || other.object.folder == meant.object.folder
-            || other.namespace != nil && other.namespace == meant.namespace
-              && other.object.folder.folder == meant.object.folder.folder)
+          && (cluster.isWhole || other.object.folder == meant.object.folder)
           && isOwnApplication(other, beside: meant, in: cluster)
       })
     else { return .passes }

@@ -7,7 +7,7 @@ extension Objects {
   static let resolvedReferences = Rule(
     "objects/resolved-references",
     title: "References point to existing objects",
-    problem: "Refers to a missing object",
+    problem: "Objects with a broken reference",
     severity: .high,
     why: """
       Kubernetes accepts references to objects that do not exist. The pod stays Pending, the route \

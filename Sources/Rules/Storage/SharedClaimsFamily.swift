@@ -47,11 +47,14 @@ extension Storage {
   }
 
   /// Redis does not lock its files: the new server loads them before the old one has saved.
+  /// Kubo locks them.
   static func ownsFiles(_ container: Container) -> Bool {
     container.image?.isDatabase == true || container.keepsDatabaseFiles
       || ["redis", "redis-stack", "redis-stack-server", "valkey"].contains(
         container.image?.baseName)
         && container.mount(of: "/data") != nil && !savesNothing(container)
+      || ["kubo", "go-ipfs"].contains(container.image?.baseName)
+        && container.mount(of: "/data/ipfs") != nil
   }
 
   /// Whether the database has its files there, and not only its dumps or scripts.

@@ -63,7 +63,7 @@ extension Paper {
     }
     if blocking > 0 {
       // The last line counts findings.
-      let findings = audit.blockingProblems.reduce(0) { $0 + $1.findings.count }
+      let findings = audit.openCounts.filter { $0.key >= audit.leastBlocking }.values.reduce(0, +)
       let parts = findings > blocking ? " (\(findings) findings)" : ""
       pieces.append(
         (
