@@ -37,6 +37,7 @@ public enum APIChanges {
       + "x-kubernetes-preserve-unknown-fields: true in each object without "
       + "additionalProperties, except the top-level metadata, because the "
       + "API server deletes fields that the schema does not have; remove preserveUnknownFields",
+    "apps ReplicaSet": selectors, "extensions ReplicaSet": selectors,
     "apps DaemonSet": selectors, "apps Deployment": selectors, "apps StatefulSet": selectors,
     "certificates.k8s.io CertificateSigningRequest":
       "set signerName and usages, which are now required",

@@ -20,6 +20,27 @@ import Testing
     #expect(found.notes.variants == ["notes/a.yaml"])
   }
 
+  @Test func aCopyWithChangesOfItsOwnIsJudged() {
+    let copy = """
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: a}
+      spec: {source: {path: parts/a, kustomize: {namePrefix: edge-}}}
+      """
+    #expect(
+      read(Self.tree(besides: ("edge/a.yaml", copy))).clusters.values.joined().contains("edge-a"))
+  }
+
+  @Test func aDeployedOverlayForTestsIsNotLeftOut() {
+    let found = read([
+      ("argocd/web.yaml", Self.application("web", "web/test")),
+      ("argocd/shop.yaml", Self.application("shop", "shop")), ("shop/map.yaml", Self.map("b")),
+      ("web/test/kustomization.yaml", "resources: [map.yaml]"),
+      ("web/test/map.yaml", Self.map("a")),
+    ])
+    #expect(found.clusters.values.joined().contains("a") && found.notes.setAside.isEmpty)
+  }
+
   @Test func theSameApplicationInTheFolderOfAClusterIsOne() {
     let copy = ("clusters/edge/a.yaml", Self.application("a", "parts/a"))
     #expect(read(Self.tree(besides: copy)).clusters.count == 2)
@@ -37,15 +58,6 @@ import Testing
     #expect(read(files).clusters == ["": runs ? ["a", "b", "c"] : ["a", "c"]])
   }
 
-  @Test(arguments: [("web/map.yaml", ["a"]), ("map.yaml", ["a", "b"])])
-  func aListOfTheFilesOfAFolderIsComplete(_ listed: String, _ names: [String]) {
-    let files = [
-      ("shop/kustomization.yaml", "resources: [\(listed)]"), ("shop/\(listed)", Self.map("a")),
-      ("shop/web/extra.yaml", Self.map("b")),
-    ]
-    #expect(read(files).clusters == ["": names])
-  }
-
   @Test(arguments: [("# - scheduler.yaml", ["shop/scheduler.yaml"]), ("", [])])
   func aConfigurationInACommentIsLeftOut(_ line: String, _ paths: [String]) {
     let files = [
@@ -59,9 +71,12 @@ import Testing
     #expect(read(files).notes.undeployed == paths)
   }
 
-  @Test(arguments: [("", ["charts/old/Chart.yaml"]), ("helm install old charts/old", [])])
-  func aChartThatNothingNamesIsLeftOut(_ readme: String, _ paths: [String]) {
-    var files = [("README.md", readme)]
+  @Test(arguments: [
+    ("README.md", "", ["charts/old/Chart.yaml"]), ("README.md", "helm install old charts/old", []),
+    ("install.sh", "for d in charts/*/", []), ("charts/old/README.md", "helm install a .", []),
+  ])
+  func aChartThatNothingNamesIsLeftOut(_ path: String, _ text: String, _ paths: [String]) {
+    var files = [(path, text)]
     for name in ["web", "mail", "old"] {
       let dependency = "[{name: redis, version: 18.0.0, repository: 'https://charts.example'}]"
       files.append(("charts/\(name)/Chart.yaml", "name: \(name)\ndependencies: \(dependency)"))
@@ -70,13 +85,5 @@ import Testing
       }
     }
     #expect(clusters(files)[""]?.inputs.deployment.undeployed == paths)
-  }
-
-  @Test func aScriptMayApplyTheWholeFolder() {
-    let files = [
-      ("kustomization.yaml", "resources: [web/map.yaml]"), ("web/map.yaml", Self.map("a")),
-      ("web/extra.yaml", Self.map("b")), ("deploy.sh", "kubectl apply -f web/"),
-    ]
-    #expect(read(files).clusters == ["": ["a", "b"]])
   }
 }

@@ -48,7 +48,9 @@ import Testing
       pod: "securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}",
       container: "securityContext: {allowPrivilegeEscalation: false}")
     #expect(
-      text == "For every container, set capabilities: {drop: [ALL]}. Test it outside production.")
+      text
+        == "For every container, set capabilities: {drop: [ALL]}. Test the change outside production."
+    )
   }
 
   @Test(arguments: [

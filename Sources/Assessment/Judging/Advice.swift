@@ -168,7 +168,7 @@ public struct Advice: Sendable {
         ? "in kubeadmConfigSpec.files (with contentFrom.secret, if it holds a key)"
         : "on each control-plane host"
       cautions.append(
-        "The API server starts only if the file is \(place), and in its pki folder or in apiServer.extraVolumes."
+        "The API server starts only if the file is \(place), and is either in the pki folder or mounted through apiServer.extraVolumes."
       )
     }
     return cautions

@@ -13,6 +13,8 @@ struct Leads {
   private var places: Set<Location> = []
   /// The objects with an image that no node can pull any more.
   private var withLostImages: Set<ObjectIdentifier> = []
+  /// The databases whose next pod may pull another major version.
+  private var withoutVersions: Set<ObjectIdentifier> = []
   /// The databases that lose their data with their pod.
   private var withoutVolumes: Set<ObjectIdentifier> = []
   /// The places where the findings of a general rule would repeat others, by the id of that rule.
@@ -32,6 +34,7 @@ struct Leads {
         return Set(failed.compactMap(\.object).map(ObjectIdentifier.init))
       }
       if result.rule.id == Self.ruleOfLostImages { withLostImages = failing(orMitigated: true) }
+      if result.rule.id == Self.ruleOfVersions { withoutVersions = failing(orMitigated: false) }
       if result.rule.id == Self.ruleOfLostData { withoutVolumes = failing(orMitigated: false) }
       for judgement in result.judgements {
         guard let failure = judgement.failure,
@@ -61,6 +64,7 @@ struct Leads {
   }
 
   private static let ruleOfLostImages = "images/live-registries"
+  private static let ruleOfVersions = "images/pinned-databases"
   private static let ruleOfLostData = "storage/no-local-state"
 
   /// The warning for a fix that replaces a pod which then cannot start, or has lost its data. A rolling
@@ -73,6 +77,9 @@ struct Leads {
     if withoutVolumes.contains(ObjectIdentifier(object)), rule.id != Self.ruleOfLostData {
       warnings.append(
         "Also fix \(Self.ruleOfLostData), and back up first: a new pod may start without the data.")
+    }
+    if withoutVersions.contains(ObjectIdentifier(object)), rule.area != "images" {
+      warnings.append("Pin the image in the same change, or the new pod may not read the data.")
     }
     if withLostImages.contains(ObjectIdentifier(object)), rule.id != Self.ruleOfLostImages,
       Workload(object).map(Self.stopsForChanges) ?? object.isChartRelease

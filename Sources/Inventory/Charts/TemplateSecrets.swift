@@ -20,6 +20,7 @@ enum TemplateSecrets {
 
   private static func note(on file: SourceFile) -> DeploymentNotes.Note? {
     var (isSecret, section, offset) = (false, "", 0)
+    var doubtful: DeploymentNotes.Note?
     for bytes in file.bytes.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false) {
       defer { offset += bytes.count + 1 }
       let line = String(decoding: bytes.prefix { $0 != UInt8(ascii: "\r") }, as: UTF8.self)
@@ -39,21 +40,22 @@ enum TemplateSecrets {
       let issuer = IssuedToken.issuer(of: plain)
       guard
         issuer != nil
-          || LiteralCredential.isOne(name: name.holds("assword") ? "password" : name, value: value)
+          || LiteralCredential.isOne(
+            name: name.holds("{{") && name.holds("assword") ? "password" : name, value: value)
       else { continue }
-      // The place is in a copy of the file that has only its line breaks.
-      let breaks = file.bytes[..<offset].filter { $0 == UInt8(ascii: "\n") }
+      if issuer == nil, doubtful != nil { continue }
       var note = DeploymentNotes.Note(
         file.path.shownPath,
         "is a Secret template with an unencrypted \(issuer.map { "\($0) token" } ?? "credential")",
-        at: SourceFile(path: file.path, bytes: Array(breaks)).location(at: breaks.count),
+        at: file.blankLine(at: offset),
         fix: """
           If the credential is real, change it on the server and in all its clients, because it remains \
           in Git history. Then take it from a value that is not committed, or from an ExternalSecret.
           """)
-      if issuer == nil { note.doubt = "it may be a placeholder" }
-      return note
+      if issuer != nil { return note }
+      note.doubt = "it may be a placeholder"
+      doubtful = note
     }
-    return nil
+    return doubtful
   }
 }

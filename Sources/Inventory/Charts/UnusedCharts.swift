@@ -2,7 +2,7 @@ import Text
 import YAML
 
 extension ChartFolder {
-  /// The folders of the charts with dependencies that no other file names, where GitOps objects name
+  /// The folders of the charts with dependencies that nothing names or installs, where GitOps objects name
   /// most charts. Empty if a generator chooses folders or files by a pattern.
   static func unused(among charts: [ChartFolder], in found: FoundInputs) -> Set<String> {
     let doubtful = charts.filter { $0.installation == nil && $0.definition["dependencies"] != nil }
@@ -16,9 +16,14 @@ extension ChartFolder {
     else { return [] }
     func isNamed(_ chart: ChartFolder) -> Bool {
       let name = Array(chart.folder.dropLast().lastPiece("/").utf8)
+      let loop = Array("\(chart.folder.dropLast().folder.lastPiece("/"))/*".utf8)
       return name.isEmpty
-        || files.contains {
-          !$0.path.hasPrefix(chart.folder) && $0.bytes.firstRange(of: name) != nil
+        || files.contains { file in
+          guard file.path.hasPrefix(chart.folder) else {
+            return [name, loop].contains { file.bytes.firstRange(of: $0) != nil }
+          }
+          return file.path.hasSuffix("/fleet.yaml") || file.bytes.holds("helm install")
+            || file.bytes.holds("helm upgrade")
         }
     }
     let unnamed = doubtful.filter { !isNamed($0) }

@@ -43,7 +43,7 @@ extension Deployment {
   }
 
   /// Whether a kustomization names a file, if only in a comment, or a generator such as KSOPS does.
-  func isNamed(_ path: String, below folder: String) -> Bool {
+  private func isNamed(_ path: String, below folder: String) -> Bool {
     var names = [TreePath.lastPart(path)]
     // A script decrypts `secrets.enc.yaml` to the `secrets.yaml` that is listed.
     let clear = TreePath.lastPart(path).replacing(".enc.", with: ".")
@@ -90,7 +90,7 @@ extension Deployment {
 
   /// The folder whose kustomization would list a file: its own, or the one above if that lists other
   /// files of the folder.
-  func lister(of path: String, among built: Set<String>) -> String? {
+  private func lister(of path: String, among built: Set<String>) -> String? {
     let folder = TreePath.parent(path)
     if tree.kustomization(in: folder) != nil { return built.contains(folder) ? folder : nil }
     guard
@@ -231,7 +231,7 @@ extension Deployment {
     if !hasGitOps, !judgesAll, isSpareCopy(path, built) {
       return notes.undeployed.append(file.path)
     }
-    guard hasGitOps || isBesideListedFiles(file, path, built) else { return plain.append(file) }
+    guard hasGitOps || built.contains(TreePath.parent(path)) else { return plain.append(file) }
     if !hasGitOps, kustomizesOnlyWorkloads, !isCommentedOut(path) { return plain.append(file) }
     if object.kind == "ArtifactGenerator"
       || objects.allSatisfy({ $0.annotations["config.kubernetes.io/local-config"] == "true" })

@@ -22,19 +22,6 @@ extension Deployment {
     }
   }
 
-  /// Whether a file is in the folder of a kustomization, or in one below it of which only other
-  /// files are listed, and nothing applies the rest.
-  func isBesideListedFiles(_ file: SourceFile, _ path: String, _ built: Set<String>) -> Bool {
-    let folder = TreePath.parent(path)
-    if built.contains(folder) { return true }
-    // A committed Secret is a leak whether it is applied or not.
-    if judgesAll || file.names(kind: "Secret") { return false }
-    return lister(of: path, among: built).map {
-      !isNamed(path, below: $0) && !isAppliedFileByFile($0)
-        && !instructions.apply(TreePath.lastPart(folder))
-    } == true
-  }
-
   /// Whether a template for GitOps objects, such as one for each pull request, names the folder.
   private func isPathOfTemplate(_ folder: String) -> Bool {
     let end = Array("\(folder.pieces("/").suffix(3).joined(separator: "/"))\n".utf8)

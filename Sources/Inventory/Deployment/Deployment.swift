@@ -182,7 +182,9 @@ final class Deployment {
       besides: plain + environments.clusters.flatMap(\.roots).flatMap(\.files))
     // Whatever its name, what something deploys is not left out.
     for (path, folder) in setAside
-    where !tree.used.contains(path) && deployed?.contains(path) != true {
+    where !tree.used.contains(path) && deployed?.contains(path) != true
+      && !(ManifestSigns.isKustomization(path) && built.contains(TreePath.parent(path)))
+    {
       notes.setAside[folder, default: 0] += 1
       if notes.firstSetAside == nil, case .file(let file)? = tree.item(at: path),
         !tree.innerPart(of: file.path).hasPrefix(folder + "/")

@@ -260,7 +260,7 @@ extension DeploymentNotes {
   private static let fixes: [BuildRemark.Kind: String] = [
     .unusedImage: """
     If the entry should apply, first set its tag to the version that runs now, because it may be \
-    out of date. Then correct its name, or move it to the kustomization that has the image. If that one \
+    out of date. Then correct the name, or move the entry to the kustomization that uses the image. If that kustomization \
     already sets the image, delete this entry, unless a script edits it or adds resources.
     """,
     .lostPatch:

@@ -28,7 +28,7 @@ extension GitOps {
         "needs the \(isFile ? "file" : "folder") \(path), which is not in the repository",
         at: node.location,
         fix:
-          "Commit the missing folder, or correct the path; do not point it at another environment. Before you delete the object instead, check whether that prunes what it deployed."
+          "Commit the missing folder, or correct the path; do not point it at another environment. If you delete the object instead, first check whether its deployed resources would be pruned."
       )
     }
   }

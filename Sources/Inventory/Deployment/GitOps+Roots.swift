@@ -115,11 +115,14 @@ extension GitOps {
         !deployed[index].isEmpty, !starts[index].title.holds("clusters/"),
         let copy = steps[reached[index][1]], let subject = copy.subject
       else { return false }
+      // Steps have the same key if their objects make the same changes.
+      let isPlain = steps[starts[index].key]?.files.contains(where: Self.changesBuilds) == false
       return starts.indices.contains { other in
         reached[other].count > 5 && ranks[other] <= .unknown && !isLeftOut(other)
           && reached[other].contains { key in
             steps[key]?.subject == subject && steps[key]?.destination == copy.destination
-              && steps[key]?.objects.count == copy.objects.count
+              && (key == reached[index][1]
+                || isPlain && steps[key]?.objects.count == copy.objects.count)
           }
       }
     }
@@ -298,21 +301,5 @@ extension GitOps {
       levels.append(next.filter { seen.insert($0).inserted })
     }
     return levels
-  }
-
-  /// `clusters/prod` for the files of Flux in it.
-  private func title(of step: Step, _ title: String, hasEnvironmentsAsClusters: Bool) -> String {
-    guard let folder = step.next.first?.pieces("|").first, title.isYAMLFile else {
-      return title
-    }
-    // Two clusters may deploy the same folder.
-    if title.holds("clusters/"), !folder.holds("/clusters/") || folder.hasSuffix("/clusters/base"),
-      step.files.allSatisfy(GitOpsObject.areOfFlux)
-        || hasEnvironmentsAsClusters
-    {
-      return TreePath.parent(title)
-    }
-    return tops.first { folder.hasPrefix($0 + "/") }.map { String(folder.dropFirst($0.count + 1)) }
-      ?? title
   }
 }

@@ -48,6 +48,14 @@ extension GitOps {
       }
   }
 
+  /// Whether the GitOps objects in a file may deploy something else than their folders build.
+  static func changesBuilds(_ file: SourceFile) -> Bool {
+    let keys: [StaticString] = [
+      "kustomize:", "helm:", "patches", "images:", "components:", "postBuild:",
+    ]
+    return keys.contains(where: file.bytes.holds)
+  }
+
   /// Whether the names of its objects have to be filled in before it can be applied.
   func isForm(_ step: Step) -> Bool {
     step.files.flatMap(GitOpsObject.read).contains { hasPlaceholder($0.object.name) }
@@ -82,6 +90,22 @@ extension GitOps {
           && rank(of: key) != .production
           && steps[key]?.folders.count == (isFolder ? 1 : 0) && !makesOthers(key)
       })
+  }
+
+  /// `clusters/prod` for the files of Flux in it.
+  func title(of step: Step, _ title: String, hasEnvironmentsAsClusters: Bool) -> String {
+    guard let folder = step.next.first?.pieces("|").first, title.isYAMLFile else {
+      return title
+    }
+    // Two clusters may deploy the same folder.
+    if title.holds("clusters/"), !folder.holds("/clusters/") || folder.hasSuffix("/clusters/base"),
+      step.files.allSatisfy(GitOpsObject.areOfFlux)
+        || hasEnvironmentsAsClusters
+    {
+      return TreePath.parent(title)
+    }
+    return tops.first { folder.hasPrefix($0 + "/") }.map { String(folder.dropFirst($0.count + 1)) }
+      ?? title
   }
 
   /// The name of the repository says nothing about a start.

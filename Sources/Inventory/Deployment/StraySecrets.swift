@@ -48,7 +48,7 @@ extension Deployment {
 
   private static func leak(in secret: Object) -> DeploymentNotes.Note? {
     let values = SecretKeys.values(of: secret.node)
-    let issuer = IssuedToken.secretOfAWS(in: secret.node).map { _ in "AWS" }
+    let issuer = IssuedToken.unmarked(in: secret.node)?.issuer
     if let note = leak(among: values, of: secret.title, at: secret.location, issuer: issuer) {
       return note
     }

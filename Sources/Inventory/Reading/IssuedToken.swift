@@ -13,8 +13,23 @@ enum IssuedToken {
       .compactMap(issuer(in:)).first
   }
 
+  /// The value of a Secret that has no prefix, but whose name or neighbour tells who has issued it.
+  static func unmarked(in secret: Node) -> (value: Node, issuer: String)? {
+    if let value = secretOfAWS(in: secret) { return (value, "AWS") }
+    guard secret["metadata"]["name"]?.text?.holds("cloudflare") == true else { return nil }
+    let entries = ["data", "stringData"].flatMap { secret[$0].entries }
+    let tokens = Set(entries.filter { $0.key.lowercased().holds("token") }.map(\.value.location))
+    return SecretKeys.values(of: secret).first { node, bytes in
+      let text = bytes.filter { $0 > 0x20 }
+      return tokens.contains(node.location) && text.count == 40 && isRandom(text[...])
+        && text.contains { (65...90).contains($0) } && text.contains { (97...122).contains($0) }
+        && text.allSatisfy { LiteralCredential.isNameByte($0) || $0 == UInt8(ascii: "-") }
+        && !LiteralCredential.isPlainlyNone(String(decoding: text, as: UTF8.self))
+    }.map { ($0.0, "Cloudflare") }
+  }
+
   /// The value that is the secret of an AWS access key, if another one is its ID.
-  static func secretOfAWS(in secret: Node) -> Node? {
+  private static func secretOfAWS(in secret: Node) -> Node? {
     let entries = ["data", "stringData"].flatMap { secret[$0].entries }
     let keys = Set(entries.filter { $0.key.lowercased().holds("secret") }.map(\.value.location))
     if keys.isEmpty { return nil }

@@ -243,6 +243,8 @@ public enum LiteralCredential {
     // `token: {error.code}` in a format string.
     let inner = value.utf8.dropFirst().drop { isNameByte($0) || $0 == UInt8(ascii: ".") }
     if value.hasPrefix("{"), inner.allSatisfy("}\")".utf8.contains) { return false }
+    // The output of a command.
+    if value.hasPrefix("`"), value.dropFirst().allSatisfy({ $0.isLowercase }) { return false }
     // A tag of YAML, and where nsswitch.conf looks for users.
     if value.hasPrefix("!") || name == "passwd" && ["files", "compat", "db", "sss"].contains(lower)
     {

@@ -151,7 +151,9 @@ public struct SecretTraits: Sendable {
         }
         privateKeys.formUnion(SecretKeys.privateKeys(among: values).map(place))
         for (value, bytes) in values { issuers[place(value)] = IssuedToken.issuer(of: bytes) }
-        if let key = IssuedToken.secretOfAWS(in: object.node) { issuers[place(key)] = "AWS" }
+        if let (key, issuer) = IssuedToken.unmarked(in: object.node) {
+          issuers[place(key)] = issuer
+        }
         if object.node["metadata"]["name"]?.text?.holds("unseal") == true {
           for (value, bytes) in values where IssuedToken.isUnsealKey(bytes) {
             unsealKeys.insert(place(value))

@@ -103,7 +103,8 @@ extension Workload {
       || program?.baseName.hasPrefix("alertmanager-") == true
       || name.hasPrefix("alertmanager-")
         && ["bridge", "webhook", "relay", "adapter"].contains(noun)
-      || ["argocd", "argocli", "ghproxy"].contains(program?.baseName ?? "")
+      || ["argocd", "argocli", "argo-events", "buildkit", "ghproxy"].contains(
+        program?.baseName ?? "")
       || flags.contains { $0 == "github-endpoint" }
         && flags.contains { $0.hasPrefix("github-") && $0.hasSuffix("-path") }
   }
@@ -120,7 +121,7 @@ extension Workload {
     let samples: [StaticString] = ["istio/examples-", "e2e-test-images/", "hpa-example"]
     if !keepsData, samples.contains(where: (program?.repository ?? "").holds) { return .accessory }
     if name.hasPrefix("not-available")
-      || !keepsData && name.hasPrefix("mcp-")
+      || !keepsData && ["mcp-", "console-plugin-"].contains(where: name.hasPrefix)
     {
       return .accessory
     }
@@ -156,7 +157,6 @@ extension Workload {
   private static let tools: Set<String> = [
     "argocd", "argocli", "keel", "gcsweb", "boskos", "parca", "librenms", "backstage", "atlantis",
     "prometheus", "alertmanager", "triage-party", "jenkins", "policy-bot", "sonarqube", "trivy",
-    "buildkit", "argo-events",
   ]
   private static let logCollectors: Set<String> = [
     "vector", "fluent-bit", "fluentd", "promtail", "filebeat", "logstash",

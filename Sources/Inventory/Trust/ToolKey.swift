@@ -35,7 +35,14 @@ public struct ToolKey: Sendable {
       return nil
     }
     guard let place else { return nil }
-    let breaks = bytes[..<place].filter { $0 == UInt8(ascii: "\n") }
-    location = SourceFile(path: file.path, bytes: Array(breaks)).location(at: breaks.count)
+    location = file.blankLine(at: place)
+  }
+}
+
+extension SourceFile {
+  /// The line of an offset, in a copy of the file that has only its line breaks, and so no secrets.
+  func blankLine(at offset: Int) -> Location {
+    let breaks = bytes.prefix(offset).filter { $0 == UInt8(ascii: "\n") }
+    return SourceFile(path: path, bytes: Array(breaks)).location(at: breaks.count)
   }
 }

@@ -8,7 +8,8 @@ extension Cluster {
   public func isNumberedMember(_ workload: Workload) -> Bool {
     func group(_ workload: Workload) -> String? {
       if let set = Self.replicaSet(ofMongoDB: workload) {
-        return "\(workload.namespace ?? "") \(set)"
+        // Independent servers often each have a set `rs0`.
+        return "\(workload.namespace ?? "") \(set) \(workload.name.filter { !$0.isNumber })"
       }
       let number = workload.name.lastPiece("-")
       guard number.utf8.count < 3, Int(number) != nil else { return nil }
@@ -24,7 +25,7 @@ extension Cluster {
     return members[own, default: []].count > 2
   }
 
-  /// The value of `--replSet`, which makes members of workloads with any names.
+  /// The value of `--replSet`, with which `store1` and `store2` are members too.
   private static func replicaSet(ofMongoDB workload: Workload) -> String? {
     guard workload.program?.baseName == "mongo", let server = workload.databaseContainer else {
       return nil

@@ -75,7 +75,9 @@ extension Paper {
       line("    kready.dev/waive.\(name): \"\(until)REASON\"")
       paragraph("Or add a comment on or above the reported line, or above the object:", indent: 2)
       line("    # kready:waive \(rule.id) \(until)REASON")
-      paragraph("A comment on a container or list entry waives only that one.", indent: 2)
+      paragraph(
+        "A comment on a container or list entry applies only to that container or entry.", indent: 2
+      )
       paragraph("Or add an entry to the --waivers file:", indent: 2)
     }
     line("    - rule: \(rule.id)")

@@ -28,7 +28,7 @@ extension APIServer {
         // before they know no ControlPlane (kops pkg/apis/kops/v1alpha2/conversion.go, issue 15264).
         // Every release mounts this directory (docs/cluster_spec.md, "Audit Logging").
         .kops: """
-        Add an audit policy to the Cluster's spec.fileAssets, without roles and with path: \
+        Add an audit policy to the Cluster's spec.fileAssets. Omit the roles field, and set path: \
         /srv/kubernetes/kube-apiserver/audit/policy-config.yaml. In spec.kubeAPIServer, set \
         auditPolicyFile to that path, auditLogPath to /var/log/kube-apiserver-audit.log, \
         auditLogMaxAge: 30, auditLogMaxBackups: 10 and auditLogMaxSize: 100. To use a webhook \

@@ -147,6 +147,13 @@ extension Images {
     guard let image = use.container.image, let flaw = flaw(of: use, image, at: cluster.now) else {
       return .passing(unlessUnknown: use.container.image?.repository)
     }
+    // An image of such a name may be built locally.
+    if image.officialName != nil,
+      use.container.node["imagePullPolicy"]?.text == "Never"
+        || cluster.isRewritten(image, of: use.workload.object)
+    {
+      return .notApplicable
+    }
     // Other charts may take `latest`, which still exists.
     if use.isOfChart, image.tag == nil, hasLostTags(image),
       !cluster.chartsWithValues.contains(where: {
@@ -199,9 +206,11 @@ extension Images {
       return
         "Use quay.io/keycloak/keycloak with the version that runs now. From 17 on, its variables and paths differ."
     }
-    return image.officialName == nil
-      ? nil
-      : "Set the tag of the version that runs now. Newer versions of Vault and Consul are in hashicorp/vault and hashicorp/consul."
+    guard let name = image.officialName else { return nil }
+    return Fix("Set the tag of the version that runs now.").adding(
+      ["vault", "consul"].contains(name)
+        ? "In development mode, a new pod has no data, so copy it out first. Newer versions are in hashicorp/\(name)."
+        : nil)
   }
 
   private static let fixForKyverno: Fix = """
@@ -213,13 +222,13 @@ extension Images {
   private static let fixForLegacyCharts: Fix = """
     Migrate to a chart or operator whose images are still patched. Its values and volumes differ, \
     so test the migration with a copy of the data first, and keep the old volumes until it is done. \
-    Give a database a replica and backups.
+    For a database, set up a replica and backups.
     """
 
   /// bitnami/charts issues 35164 and 36530.
   private static let fixForCharts: Fix = """
-    In the chart values, set image.repository to bitnamilegacy/NAME in place of bitnami/NAME, and likewise the images \
-    of enabled parts such as metrics and volumePermissions. Keep the tags, and set \
+    In the chart values, change image.repository from bitnami/NAME to bitnamilegacy/NAME. Do the same for the images \
+    of enabled components, such as metrics and volumePermissions. Keep the tags, and set \
     global.security.allowInsecureImages to true. These images are no longer patched (see \
     images/updated-registries), so migrate to a maintained chart or operator next.
     """

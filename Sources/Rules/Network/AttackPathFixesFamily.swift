@@ -14,7 +14,7 @@ extension Network {
       ? "change the Service to ClusterIP, drop nodePort and externalTrafficPolicy, and remove it from any Ingress or route"
       : "remove the Service from Ingresses and routes"
     return """
-      \(remedy) If external access is not needed, \(closing). If it must stay as it is, \
+      \(remedy) If external access is not needed, \(closing). If the workload must stay as it is, \
       add a login or an allowlist that still admits its clients, and waive the finding.
       """
   }

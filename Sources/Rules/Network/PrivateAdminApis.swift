@@ -153,13 +153,16 @@ extension Network {
     }
     if entry.kind != "Service" {
       let route = RoutedConsole(.traefik, route: entry, in: cluster)
-      // The ports of other routes than Ingresses are not read.
       let paths = entry.spec["rules"].items.flatMap { $0["http"]["paths"].items }
       // A path such as /metrics may be all that is routed, unless it is rewritten.
       let isPartial =
         !paths.isEmpty && !paths.contains { ["/", "/*", "/api", nil].contains($0["path"]?.text) }
+        && !entry.annotations.pairs.contains {
+          $0.key.holds("rewrite") || $0.key.holds("strip-path")
+        }
       if route.mayBeGuarded || cluster.mayGuardAllRoutes || isPartial
         || exposed.service.object.annotations["konghq.com/plugins"] != nil
+        // The ports of other routes than Ingresses are not read.
         || entry.kind != "Ingress" && ports.count > 1
       {
         return mayHaveLogin

@@ -19,7 +19,7 @@ extension RBAC {
       is an operator that serves all namespaces, keep the permission, let only administrators \
       create pods in its namespace, and waive the finding. Otherwise, remove the permission from \
       the role, and grant it with a Role and a RoleBinding in each namespace that needs it. Do not \
-      put these in a kustomization that sets namespace, because it would overwrite their \
+      put these objects in a kustomization that sets the namespace field, because it would overwrite their \
       namespaces.
       """,
     aliases: ["C-0267", "C-0272", "RBAC010"],
@@ -202,9 +202,9 @@ extension RBAC {
       : "add nodes/pods\(clause). Then"
     return """
       Scrape any metrics directly from the kubelets (port 10250), with the nodes/metrics or \
-      nodes/stats permission. Test this, because their certificates are self-signed by default. If \
+      nodes/stats permission. Test this, because kubelet certificates are self-signed by default. If \
       the application also lists a kubelet's pods, \(step) remove nodes/proxy from the role. \
-      Requests to /api/v1/nodes/NAME/proxy, such as for node logs, then fail.
+      Without it, requests to /api/v1/nodes/NAME/proxy (for example, for node logs) fail.
       """
   }
 

@@ -91,7 +91,7 @@ extension Versions {
     let upgrade =
       object.group.hasSuffix("fluxcd.io")
       ? "upgrade it first (follow Flux's upgrade procedure, which includes flux migrate)"
-      : "upgrade it first, if possible to a release that serves both versions"
+      : "upgrade first, preferably to a release that serves both versions"
     return Fix(
       "If the installed release does not serve the new API version yet, \(upgrade). \(steps.joined(separator: ", "))\(last).",
       .write("apiVersion", as: end.replacement))

@@ -27,7 +27,7 @@ extension Versions {
     controller.admissionWebhooks.enabled to false in the chart, or delete the \
     ValidatingWebhookConfiguration, the admission Jobs with their roles, and then the argument \
     --validating-webhook. To upgrade without Helm, delete the two admission Jobs, and update the whole \
-    manifest or remote base, because the new image needs more permissions. Keep your own changes to it.
+    manifest or remote base, because the new image needs more permissions. Keep your own changes to the manifest.
     """
 
   private static let upgradeOfNginxCharts = """

@@ -63,7 +63,7 @@ extension Workloads {
     let other = isUDP ? "exec" : "tcpSocket"
     let fix: Fix = """
       Add a readinessProbe that fails while the container cannot serve requests, such as httpGet on \
-      a health endpoint, or \(other) if it has none.
+      a health endpoint, or \(other) if there is no such endpoint.
       """
     if let container, container.livenessProbe == nil { return fix }
     return fix.adding(

@@ -86,7 +86,11 @@ extension Workloads {
         "Two collectors would each report the whole cluster. First move the k8s_cluster and k8sobjects receivers to a separate collector, or waive the finding."
       )
     }
-    if workload.runs(["eclipse-mosquitto", "emqx"]) { return .lasting(fixForDatabases) }
+    if workload.runs(["eclipse-mosquitto", "emqx"])
+      || workload.template.running.contains(where: { $0.declares("2049") })
+    {
+      return .lasting(fixForDatabases)
+    }
     if cluster.usesSQLite(workload) {
       return .removable(
         "First move the data from SQLite to a database server. Then set replicas: 2.")
@@ -252,7 +256,7 @@ extension Workloads {
   }
 
   private static let fixForDatabases: Fix = """
-    Do not just raise replicas: each pod would have its own data. Set up replication with \
+    Do not just raise replicas: two such servers cannot share their data. Set up replication with \
     automatic failover; use an operator if the application has one, and turn on its backups. If \
     the downtime is acceptable, waive the finding.
     """
