@@ -100,7 +100,7 @@ import Text
     let text =
       Self.service + Self.deployment("web", "{name: a, image: minio/minio, args: [\(mode)]}")
     let fix = try Judged.failure("workloads/replicas", text).fix
-    #expect((fix?.text.holds("share their data") != true) == isStateless)
+    #expect((fix?.text.holds("replicate their data") != true) == isStateless)
   }
 
   @Test func aRegistryOfSchemasNeedsItsOwnAddress() throws {

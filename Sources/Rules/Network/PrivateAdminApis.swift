@@ -170,7 +170,7 @@ extension Network {
     }
     let name = isKong ? "Kong's Admin API" : "Kubo's RPC API"
     return Verdict.fails(
-      "exposes \(name) in \(workload.name) without a login", at: open.location
+      "exposes \(name) without a login", at: open.location
     ).mitigated(by: exposed.mitigation)
   }
 

@@ -256,7 +256,7 @@ extension Workloads {
   }
 
   private static let fixForDatabases: Fix = """
-    Do not just raise replicas: two such servers cannot share their data. Set up replication with \
+    Do not just raise replicas: the pods would not replicate their data. Set up replication with \
     automatic failover; use an operator if the application has one, and turn on its backups. If \
     the downtime is acceptable, waive the finding.
     """
