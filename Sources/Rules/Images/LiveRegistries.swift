@@ -169,10 +169,8 @@ extension Images {
       }
     return .fails(
       "uses \(image.text), but \(flaw)", at: use.container.imageLocation,
-      fix: fixForWithdrawn(image)
-        ?? (hasLostTags(image)
-          ? (isOfKyverno ? fixForKyverno : adviceOnBitnami(for: use))
-          : image.baseName == "kube-rbac-proxy" ? fixForProxies : nil)
+      fix: hasLostTags(image)
+        ? (isOfKyverno ? fixForKyverno : adviceOnBitnami(for: use)) : fixForWithdrawn(image)
     ).mitigated(by: doubt(aboutJob: use.workload.object, in: cluster))
   }
 
@@ -202,6 +200,7 @@ extension Images {
   }
 
   private static func fixForWithdrawn(_ image: ImageReference) -> Fix? {
+    if image.baseName == "kube-rbac-proxy" { return fixForProxies }
     if image.repository == "jboss/keycloak" {
       return
         "Use quay.io/keycloak/keycloak with the version that runs now. From 17 on, its variables and paths differ."

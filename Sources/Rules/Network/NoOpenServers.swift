@@ -196,7 +196,7 @@ extension Network {
         ?? opening(ofBroker: server, in: exposed.workload, cluster)
     else {
       return showsLogin(server, with: variables)
-        ? .passes : .notAssessed(missing: .other("a manual review of the server's login"))
+        ? .passes : mayHaveLogin
     }
     return .fails(
       "\(exposed.exposure) and \(opening.message)", at: opening.location,

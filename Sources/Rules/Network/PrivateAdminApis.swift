@@ -100,7 +100,7 @@ extension Network {
     let verdict: Verdict
   }
 
-  private static let mayHaveLogin = Verdict.notAssessed(
+  static let mayHaveLogin = Verdict.notAssessed(
     missing: .other("a manual review of the server's login"))
 
   @Sendable private static func adminAPIs(_ cluster: Cluster) -> [AdminAPI] {
@@ -152,6 +152,7 @@ extension Network {
       return mayHaveLogin
     }
     if entry.kind != "Service" {
+      // What guards a route does not depend on the console behind it.
       let route = RoutedConsole(.traefik, route: entry, in: cluster)
       let paths = entry.spec["rules"].items.flatMap { $0["http"]["paths"].items }
       // A path such as /metrics may be all that is routed, unless it is rewritten.

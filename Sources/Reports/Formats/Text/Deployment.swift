@@ -91,8 +91,8 @@ extension DeploymentNotes {
       path.isEmpty || path == root || path == "."
         ? "the top folder" : path.shownPath.path(below: root)
     }
-    func naming(_ first: String, of all: [String]) -> String {
-      (all.count == 1 ? ": " : ", such as ") + shown(first)
+    func naming(_ first: String, of count: Int) -> String {
+      (count == 1 ? ": " : ", such as ") + shown(first)
     }
     var texts: [String] = []
     let refused = refused.filter { !$0.isBuilt }
@@ -117,7 +117,7 @@ extension DeploymentNotes {
     }
     if let first = undeployed.first {
       let count = counted(undeployed.count, "manifest")
-      texts.append("\(count) \(unused)\(naming(first, of: undeployed)) (--all-files)")
+      texts.append("\(count) \(unused)\(naming(first, of: undeployed.count)) (--all-files)")
     }
     if let first = variants.first {
       let count = counted(variants.count, "variant")
@@ -130,14 +130,14 @@ extension DeploymentNotes {
         overlaysOfFleet.contains(first)
         ? "which Fleet applies only to other clusters"
         : "which repeats objects of \(judged) (\(rest)\(audit))"
-      texts.append("\(count)\(naming(first, of: variants)), \(reason)")
+      texts.append("\(count)\(naming(first, of: variants.count)), \(reason)")
     }
     if !setAside.isEmpty {
       let total = setAside.values.reduce(0, +)
-      let (count, isOne) = (counted(total, "manifest"), total == 1)
+      let count = counted(total, "manifest")
       let folders = placesSetAside.map { $0.hasSuffix("/") ? $0 : "\($0) files" }
       // Many folders can have such a name.
-      let example = firstSetAside.map { naming($0, of: isOne ? [$0] : []) } ?? ""
+      let example = firstSetAside.map { naming($0, of: total) } ?? ""
       texts.append("\(count) in \(folders.joined(separator: ", "))\(example) (--all-files)")
     }
     return texts
