@@ -57,7 +57,9 @@ public final class Container: Sendable {
   /// Its name in a sentence. The steps of workflows may have none.
   public var mention: String { name.isEmpty ? "a container" : name }
   /// `container web`, or only `container` if it has no name.
-  public var phrase: String { name.isEmpty ? "container" : "container \(name)" }
+  public var phrase: String {
+    name.isEmpty || name == "container" ? "container" : "container \(name)"
+  }
   public var imageLocation: Location { node["image"]?.location ?? node.location }
 
   /// Whether it runs for as long as the pod does.

@@ -227,7 +227,7 @@ extension Container {
     // What it prints first is no work.
     let words = arguments.compactMap(\.text).flatMap { $0.pieces(atAnyOf: ";\n") }
       .filter { !($0.hasPrefix("echo ") && !$0.contains(where: "$`>|&".contains)) }
-      .flatMap { $0.pieces(atAnyOf: " ()") }
+      .flatMap { $0.pieces(atAnyOf: " ()\"'") }
     return words.contains("sleep")
       && words.allSatisfy { word in Self.idleWords.contains(word) || word.first?.isNumber == true }
   }
@@ -267,7 +267,8 @@ extension Container {
 
   private static let idleWords: Set<Substring> = [
     "sh", "/bin/sh", "bash", "/bin/bash", "-c", "while", "true", ":", "do", "done", "sleep",
-    "infinity", "inf", "exec", "--", "trap", "TERM", "INT", "&", "wait",
+    "infinity", "inf", "exec", "--", "trap", "TERM", "INT", "&", "wait", "exit", "kill", "PID=$!",
+    "$PID", "$!",
   ]
 }
 

@@ -132,7 +132,7 @@ extension Problem {
       Set(findings.map { $0.object?.kind }).count > 1
       && ["versions", "objects"].contains(rule.area)
     return findings.map { finding in
-      let isQualified = hasSeveral && finding.object?.namespace != nil
+      let isQualified = hasSeveral && finding.object?.namespace?.holds("${") == false
       let read = isQualified ? finding.nameInNamespace : finding.shortName(below: root)
       let name = read.withPlaceholdersAsWritten
       guard hasKinds, let kind = finding.object?.kind else { return name }
@@ -176,7 +176,7 @@ extension Problem {
       groups[0] = (shorter.advice, longer.exact + shorter.exact, longer.alike + shorter.alike)
       groups[1] = (longer.advice.reworded(more), longer.exact + longer.alike, Names())
     } else if groups.count > 1,
-      let short = groups[1].advice.text(after: groups[0].advice, "Apply the fix above.")
+      let short = groups[1].advice.text(after: groups[0].advice, "Same steps as above.")
     {
       groups[1].advice = groups[1].advice.reworded(short)
     }
@@ -201,7 +201,7 @@ extension Problem {
       let (sentence, more) = (finding.sentence(below: root), findings.count - 1)
       if more == 0 { return sentence }
       let files = Set(findings.map(\.location.path)).count
-      let rest = counted(more, "similar finding") + (files > 1 ? "; \(files) files in all" : "")
+      let rest = counted(more, "similar finding") + (files > 2 ? ", in \(files) files" : "")
       var others = Names()
       for other in findings.dropFirst() {
         if other.message != finding.message { return sentence.noting("and \(rest)") }
@@ -234,11 +234,11 @@ extension Problem {
     return isTelling ? "For example, \(first.sentence(below: root))" : nil
   }
 
-  /// `Related finding: One zone holds the etcd quorum and 2 more.`
+  /// `This also causes: One zone holds the etcd quorum (and 2 more findings).`
   var consequence: String? {
     guard let effect = effects.first else { return nil }
-    let more = effects.count > 1 ? " and \(effects.count - 1) more" : ""
-    return "Related finding: \(effect.problem)\(more)."
+    let more = effects.count > 1 ? " (and \(counted(effects.count - 1, "more finding")))" : ""
+    return "This also causes: \(effect.problem)\(more)."
   }
 
   /// The first place, and how many more there are: ` and 3 more places`.

@@ -242,7 +242,7 @@ import Text
     #expect(found.clusters == ["": ["a"]])
   }
 
-  @Test func onlyAnArchiveAtTheTopIsLeftOut() {
+  @Test func aServiceCalledArchiveIsAudited() {
     let found = read([
       ("archive/a.yaml", Self.map("a")), ("services/archive/b.yaml", Self.map("b")),
     ])

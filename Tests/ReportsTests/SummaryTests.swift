@@ -89,13 +89,13 @@ import Text
     let later = [
       finding("a", fix: "Scale it. Test it."), finding("b", fix: "Scale it. Also wait. Test it."),
     ]
-    #expect(words(later).contains("→ a: Scale it. Test it. → b: Apply the fix above. Also wait. "))
+    #expect(words(later).contains("→ a: Scale it. Test it. → b: Same steps as above. Also wait. "))
   }
 
   @Test func onlySentencesAtTheEndAreToldSeparately() {
     let fix = Self.steps.prefix(2).joined(separator: " ")
     let findings = [finding("a", fix: fix), finding("b", fix: fix + " Mind the disk.")]
-    #expect(words(findings).contains("→ b: Apply the fix above. Mind the disk."))
+    #expect(words(findings).contains("→ b: Same steps as above. Mind the disk."))
     var style = Style()
     (style.width, style.showsAll) = (120, true)
     #expect(
@@ -116,7 +116,7 @@ import Text
       finding("a", fix: "Scale it. Also wait. Test it."),
       finding("b", fix: "Scale it. \(step) Also wait. Test it."),
     ]
-    #expect(words(findings).contains("→ b: Apply the fix above. Also add a probe. ") == isAlone)
+    #expect(words(findings).contains("→ b: Same steps as above. Also add a probe. ") == isAlone)
     #expect(words(findings).contains("Scale it. \(step)") != isAlone)
   }
 
@@ -153,7 +153,7 @@ import Text
   @Test func aFixIsNotRepeatedForAnotherComment() {
     let findings = ["a", "b"].map { finding($0, fix: "It says: “for \($0)”. Remove it.") }
     #expect(
-      words(findings).contains("“for a”. Remove it. → b: It says: “for b”. Apply the fix above. "))
+      words(findings).contains("“for a”. Remove it. → b: It says: “for b”. Same steps as above. "))
   }
 
   @Test func oneWrongPortOfSeveralClientsIsNamed() throws {

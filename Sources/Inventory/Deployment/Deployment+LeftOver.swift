@@ -43,7 +43,7 @@ extension Deployment {
   }
 
   /// Whether a kustomization names a file, if only in a comment, or a generator such as KSOPS does.
-  private func isNamed(_ path: String, below folder: String) -> Bool {
+  func isNamed(_ path: String, below folder: String) -> Bool {
     var names = [TreePath.lastPart(path)]
     // A script decrypts `secrets.enc.yaml` to the `secrets.yaml` that is listed.
     let clear = TreePath.lastPart(path).replacing(".enc.", with: ".")
@@ -135,7 +135,7 @@ extension Deployment {
   }
 
   /// Whether a command applies the file, and not one of its name in another folder.
-  private func isApplied(_ path: String) -> Bool {
+  func isApplied(_ path: String) -> Bool {
     let name = TreePath.lastPart(path)
     let starts: [String] = [" ", "./", "}/", "\(TreePath.parent(path).lastPiece("/"))/"]
     return starts.contains { instructions.apply("\($0)\(name)") }
@@ -175,15 +175,6 @@ extension Deployment {
       } && !(isInPatches ? isApplied(path) : instructions.mention(TreePath.lastPart(path)))
   }
 
-  /// Whether a file came with a copy of another project, from which a kustomization takes others.
-  private func isSpareCopy(_ path: String, _ built: Set<String>) -> Bool {
-    TreePath.folders(above: path).contains { folder in
-      let above = TreePath.parent(folder)
-      return folder.hasSuffix("/upstream") && built.contains(above)
-        && tree.kustomization(in: above)?.bytes.holds("upstream/") == true
-    } && !isApplied(path)
-  }
-
   /// Decides on a file that no build has taken.
   func sort(
     _ file: SourceFile, _ path: String, _ built: Set<String>, _ hasGitOps: Bool,
@@ -202,7 +193,10 @@ extension Deployment {
       && (file.bytes.holds(".config.k8s.io/") || GitOpsObject.mayStand(in: file))
       && !tree.used.contains(path)
       && isCommentedOut(path) && !instructions.mention(TreePath.lastPart(path))
-    if isUnusedConfiguration || hasGitOps && isLeftOver(file, path, built) {
+    if isUnusedConfiguration
+      || hasGitOps && (isLeftOver(file, path, built) || isUnlistedSync(file, path, built))
+      || !judgesAll && isRenderedRelease(file, path, built)
+    {
       return notes.undeployed.append(file.path)
     }
     guard let object = objects.first, !isObserved(object, in: file) else {

@@ -20,6 +20,7 @@ extension Deployment {
       grouping: files.filter { $0.path.hasSuffix("_test.go") || isTestOfPolicies($0.file) }
     ) { TreePath.parent($0.path) }
     let ofKind = foldersOfKind(among: files)
+    let archives = archives(among: files)
     let stock = ClusterFolders.stockInventories(in: found)
     for (path, file) in files where !stock.contains(where: { file.path.hasPrefix($0) }) {
       let old = releases.parent(ofOlder: file.path).map { parent in
@@ -35,7 +36,8 @@ extension Deployment {
             ? test.file.bytes.firstRange(of: name) != nil : isFixture(file, of: test.file)
         }
         if isRead || compared.contains(folder) || SetAside.isForTests(file) { return "test" }
-        return ofKind.contains(folder) ? TreePath.lastPart(folder) : nil
+        return ofKind.contains(folder) || archives.contains(folder)
+          ? TreePath.lastPart(folder) : nil
       }
       guard
         let reason = old ?? SetAside.folder(of: file, named: found.named) ?? reasonByContent(),
@@ -88,6 +90,19 @@ extension Deployment {
     let (whole, bases) = withoutBases(kept, of: aside)
     setAside = aside + bases
     return whole
+  }
+
+  /// The folders called `archive` that lie beside manifests. An application of that name has it in its
+  /// objects too.
+  private func archives(among files: [(path: String, file: SourceFile)]) -> Set<String> {
+    let inside = files.filter { tree.folders(of: $0.file).last == "archive" }
+    if inside.isEmpty { return [] }
+    let named = inside.filter { $0.file.bytes.holds("archive") || Self.isKustomization($0.file) }
+    let withManifests = Set(
+      files.filter { Manifests.mayStand(in: $0.file) }.map { TreePath.parent($0.path) })
+    return Set(inside.map { TreePath.parent($0.path) })
+      .subtracting(named.map { TreePath.parent($0.path) })
+      .filter { withManifests.contains(TreePath.parent($0)) }
   }
 
   /// Whether it is a test for Kyverno or Chainsaw in a folder for tests or policies. Elsewhere, it may
@@ -165,7 +180,7 @@ extension Deployment {
 
   /// Whether a kustomization puts together many parts of the repository: even as an example, it says
   /// how they are installed.
-  private func joinsMany(_ folder: String) -> Bool {
+  func joinsMany(_ folder: String) -> Bool {
     guard let outline = outline(of: folder) else { return false }
     return outline.folders.count { !$0.hasPrefix(folder + "/") } >= 5
   }

@@ -5,9 +5,17 @@ import YAML
 
 // A folder `base` with many kustomizations is a library: what no overlay takes from it does not run.
 extension Deployment {
+  /// Those of `overlays` that do not run, where no GitOps object says which do.
+  func unusedOverlays(_ overlays: [String], among folders: [String]) -> Set<String> {
+    unusedBases(among: overlays, of: folders).union(takenOut(of: overlays, among: folders))
+      .union(renderedBases(among: overlays)).union(unusedProviders(among: overlays))
+      .union(bypassedBases(among: overlays)).union(unusedUpstreams(among: overlays))
+      .union(unfinishedBases(among: overlays))
+  }
+
   /// Those of `overlays` that lie in a library, of which the real overlays use more than half, and that
   /// no instruction applies.
-  func unusedBases(among overlays: [String], of folders: [String]) -> Set<String> {
+  private func unusedBases(among overlays: [String], of folders: [String]) -> Set<String> {
     func library(of folder: String) -> Substring? {
       let name = folder.pieces("/").dropLast().last { $0 == "base" || $0 == "bases" }
       return name.map { folder[..<$0.endIndex] }
@@ -23,9 +31,47 @@ extension Deployment {
       })
   }
 
+  /// Those of `overlays` that came with the copy of another project in a folder `upstream`, if the
+  /// repository's own overlays build on several such copies: they are options that it does not use.
+  private func unusedUpstreams(among overlays: [String]) -> [String] {
+    func copy(of folder: String) -> Substring? {
+      folder.holds("/upstream/") ? folder.pieces(around: "/upstream/").first : nil
+    }
+    let options = overlays.filter { copy(of: $0) != nil && !applied.contains($0) }
+    if options.isEmpty { return [] }
+    let used = reached(from: overlays.filter { copy(of: $0) == nil })
+    return Set(used.compactMap(copy)).count > 2 ? options : []
+  }
+
+  /// Those of `overlays` that lack overlays of their own and cannot be built. Their mistakes are noted.
+  private func unfinishedBases(among overlays: [String]) -> [String] {
+    overlays.filter(lacksOverlays).filter { folder in
+      do throws(BuildError) {
+        _ = try builder.build(folder)
+        return false
+      } catch {
+        // A pipeline may add a file, and older releases may build it.
+        guard error.missingFile == nil, !error.isOfNewerReleases else { return false }
+        var note = DeploymentNotes.Note(error)
+        note.doubt = "no overlay uses this base"
+        notes.refused.append(note)
+        return true
+      }
+    }
+  }
+
+  /// Whether it is called `base` and has no overlay, although nearly all other bases have some.
+  private func lacksOverlays(_ folder: String) -> Bool {
+    guard TreePath.lastPart(folder) == "base", !applied.contains(folder) else { return false }
+    let application = TreePath.parent(folder)
+    let all = tree.folders(in: TreePath.parent(application)).filter { tree.hasFolder($0 + "/base") }
+    let lone = all.filter { tree.folders(in: $0).count == 1 }
+    return lone.contains(application) && lone.count * 10 <= all.count
+  }
+
   /// Those of `overlays` that are called `base` and only list folders, most of which production lists
   /// itself: it leaves out the others on purpose.
-  func bypassedBases(among overlays: [String]) -> [String] {
+  private func bypassedBases(among overlays: [String]) -> [String] {
     let bases = overlays.filter { TreePath.lastPart($0) == "base" && !applied.contains($0) }
     if bases.isEmpty { return [] }
     let used = reached(from: overlays.filter { $0.lastPiece("/").isCalledProduction })
@@ -41,7 +87,7 @@ extension Deployment {
 
   /// Those of `overlays` that are called `base`, while a folder `prod` beside them has all their objects
   /// as plain manifests: a pipeline has built these with overlays from elsewhere.
-  func renderedBases(among overlays: [String]) -> Set<String> {
+  private func renderedBases(among overlays: [String]) -> Set<String> {
     let bases = overlays.filter { TreePath.lastPart($0) == "base" && !applied.contains($0) }
     if bases.isEmpty { return [] }
     let byFolder = Dictionary(grouping: found.files) { TreePath.parent(tree.path(of: $0)) }
@@ -68,7 +114,7 @@ extension Deployment {
 
   /// Those of `overlays` that are called after a cloud, as `aws` is, while production builds on the one
   /// for another cloud beside them: they are bases too.
-  func unusedProviders(among overlays: [String]) -> Set<String> {
+  private func unusedProviders(among overlays: [String]) -> Set<String> {
     func firstWord(_ folder: String) -> Substring { folder.lastPiece("/").prefix { $0 != "-" } }
     func isProvider(_ folder: String) -> Bool {
       ["aws", "eks", "gcp", "gke", "azure", "aks"].contains(firstWord(folder))
@@ -96,7 +142,7 @@ extension Deployment {
 
   /// Those of `overlays` that the kustomization above has commented out, or does not list although it
   /// lists most folders beside them, and that nothing else points at.
-  func takenOut(of overlays: [String], among folders: [String]) -> Set<String> {
+  private func takenOut(of overlays: [String], among folders: [String]) -> Set<String> {
     let children: [String: [String]] = Dictionary(grouping: folders) { TreePath.parent($0) }
     // `# - ../base/mysql` in an overlay.
     let commented = tree.commentedOut(in: Set(overlays))

@@ -38,7 +38,7 @@ final class Deployment {
       && !found.files.contains { file in
         isKustomization(file) || SetAside.folder(of: file, named: found.named) != nil
           || GitOpsObject.mayStand(in: file) || SetAside.isExpected(file.path)
-          || SetAside.configuresKind(file)
+          || SetAside.configuresKind(file) || file.path.holds("/archive/")
           || file.path.hasSuffix("-test.yaml") && file.names(kind: "Test")
       }
     if isPlain { Pipelines(found, Instructions(found.files)).record(in: &found.deployment) }
@@ -114,12 +114,7 @@ final class Deployment {
       }
     }
     if deployed == nil {
-      let unused: Set<String> =
-        judgesAll
-        ? []
-        : unusedBases(among: overlays, of: folders).union(takenOut(of: overlays, among: folders))
-          .union(renderedBases(among: overlays)).union(unusedProviders(among: overlays))
-          .union(bypassedBases(among: overlays))
+      let unused: Set<String> = judgesAll ? [] : unusedOverlays(overlays, among: folders)
       leaveOut(unused, from: &files, besides: overlays)
       let all = overlays.filter { !unused.contains($0) }.flatMap { buildWholeOrParts($0) }
       roots = withoutBundles(judgesAll ? all : withoutTests(all))
@@ -302,7 +297,8 @@ final class Deployment {
     return BuiltRoot(
       root: Root(
         title: TreePath.parent(file.path), files: [text], objects: Set(build.objects),
-        unfollowed: build.unfollowedNames, isApplied: applied.contains(folder)),
+        unfollowed: build.unfollowedNames, isApplied: applied.contains(folder),
+        isWholeExample: folder.hasSuffix("/example") && joinsMany(folder)),
       folders: build.folders)
   }
 

@@ -17,6 +17,8 @@ struct Root {
   var cluster: String?
   /// Whether a script or an instruction applies its folder.
   var isApplied = false
+  /// Whether it is called an example, but puts together many parts of the repository.
+  var isWholeExample = false
 
   /// By the file, the namespaces to which Argo CD deploys it; nil for each that is unknown.
   var namespaces: [ObjectIdentifier: Set<String?>] = [:]
@@ -107,6 +109,7 @@ extension Root {
     let words = title.lowercased().pieces { !$0.isLetter }
     // The name of the repository, such as `shop.dev`, can give all of them the same rank.
     let own = EnvironmentRank(TreePath.lastPart(title))
+    if isWholeExample { return (.unknown, .unknown, 0, -objects.count, title) }
     return (EnvironmentRank(title), own, words.contains("ha") ? 0 : 1, -objects.count, title)
   }
 

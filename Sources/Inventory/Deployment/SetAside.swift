@@ -190,6 +190,7 @@ enum SetAside {
       // These are names of applications too.
       if ["recipe", "recipes", "snippets", "vendor"].contains(name),
         ["apps", "applications", "namespaces"].contains(parent)
+          || name == "snippets" && parent?.holds("nginx") == true
       {
         return false
       }
@@ -199,7 +200,7 @@ enum SetAside {
           && (texts.contains(name) || isDemo(name) || isRetired(name) || isOfKindOfTests(name))
         || endings.contains(where: name.hasSuffix) && name != "ab-testing"
         || isScaffold(name) || isOfEndToEndTests(name)
-        || parent == nil && ["playground", "archive"].contains(name)
+        || parent == nil && ["playground", "archive", "debug"].contains(name)
         || parent == "kind" && name.hasSuffix("-test") || parent == "config" && name == "kind"
     }
     if let name = folder?.0 {

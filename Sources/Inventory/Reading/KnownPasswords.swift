@@ -8,6 +8,13 @@ extension LiteralCredential {
   /// As the charts kube-prometheus-stack and harbor write them.
   static let defaultsOfCharts = ["prom-operator", "Harbor12345", "harbor_registry_password"]
 
+  /// The hashes of `password` in the example configuration of Dex, and of `12341234` in the manifests of
+  /// Kubeflow.
+  static let publishedHashes: [String] = [
+    "$2a$10$2b2cU8CPhOTaGrs1HRQuAueS7JTT5ZHsHSzYiFPm1leZck7Mc8T4W",
+    "$2y$12$4K/VkmDd1q1Orb3xAt82zu8gk7Ad6ReFR4LCP9UeYE90NLiN9Df72",
+  ]
+
   // The collection scripts have these three lists too.
   static let defaultPasswords: [String] =
     ["default", "password", "admin", "postgres", "root", "guest"] + defaultsOfCharts.map(plainForm)
@@ -25,6 +32,7 @@ extension LiteralCredential {
   /// Whether the untouched password is one that programs and examples come with. Nobody can leak it,
   /// because everybody knows it.
   static func isKnownDefault(name: String, value: String) -> Bool {
+    if value.hasPrefix("$2"), publishedHashes.contains(value) { return true }
     let words = words(of: withoutQualifier(name))
     // Most tokens come from another party, so there `changeme` is a gap to fill.
     guard let kind = kind(of: words),
@@ -83,17 +91,30 @@ extension LiteralCredential {
     // Without a login, Kiali has no sessions to sign (kiali/kiali, `ValidateSigningKey`).
     let signsNothing = text.holds("login_token") && Kiali.isAnonymous(text)
     let bytes = value.location.file.bytes
-    return NamedValues.found(in: bytes, Redaction.content(of: value.location)).filter { found in
-      if signsNothing, found.name == "signing_key" { return false }
-      let written = String(decoding: bytes[found.value], as: UTF8.self)
-      // `"password": "Password"` is a translation.
-      return isKnownDefault(name: found.name, value: written)
-        && (found.name.hasPrefix("-") || found.name == ClientPassword.mysql.nameOfPassword
-          || !found.name.lowercased().hasSuffix(written.lowercased()))
-    }.map {
-      TakenCredential(
-        name: $0.name, location: value.location.file.location(at: $0.value.lowerBound))
-    }
+    return publishedHashes(in: value)
+      + NamedValues.found(in: bytes, Redaction.content(of: value.location)).filter { found in
+        if signsNothing, found.name == "signing_key" { return false }
+        let written = String(decoding: bytes[found.value], as: UTF8.self)
+        // `"password": "Password"` is a translation.
+        return isKnownDefault(name: found.name, value: written)
+          && (found.name.hasPrefix("-") || found.name == ClientPassword.mysql.nameOfPassword
+            || !found.name.lowercased().hasSuffix(written.lowercased()))
+      }.map {
+        TakenCredential(
+          name: $0.name, location: value.location.file.location(at: $0.value.lowerBound))
+      }
+  }
+
+  /// Those in the lines of a configuration of Dex that has its password database enabled.
+  private static func publishedHashes(in value: Node) -> [TakenCredential] {
+    guard let text = value.text, text.holds("staticPasswords"),
+      !text.holds("enablePasswordDB: false")
+    else { return [] }
+    let lines = text.pieces("\n").map { $0.prefix { $0 != "#" } }
+    let file = value.location.file
+    return publishedHashes.filter { hash in lines.contains { $0.contains(hash) } }.compactMap {
+      file.bytes[Redaction.content(of: value.location)].firstRange(of: Array($0.utf8))
+    }.map { TakenCredential(name: "staticPasswords", location: file.location(at: $0.lowerBound)) }
   }
 
   /// The same for long options in scripts, and for mysql and redis-cli, whose options do not say that they

@@ -41,10 +41,11 @@ extension Redaction {
     objects.filter { $0.kind == "Secret" }.flatMap { object in
       ["data", "stringData"].flatMap { field in
         object.node[field].entries.filter { entry in
-          guard let text = entry.value.string, text.utf8.count <= 32,
+          guard let text = entry.value.string, text.utf8.count <= 80,
             let bytes = field == "data" ? Base64.decode(text.utf8) : Array(text.utf8)
           else { return false }
           let value = String(decoding: bytes, as: UTF8.self)
+          if LiteralCredential.publishedHashes.contains(value) { return true }
           if LiteralCredential.defaultsOfCharts.contains(value) {
             return LiteralCredential.isKnownDefault(name: entry.key, value: value)
           }

@@ -38,6 +38,10 @@ extension TrafficFacts {
     {
       return .tooling
     }
+    // Secrets keep their values while External Secrets cannot refresh them.
+    if entrances.isEmpty, workload.program?.repository == "1password/connect-api" {
+      return .tooling
+    }
     if entrances.isEmpty, services.contains(where: isHookOfMetacontroller),
       !services.contains(where: { isCalled($0, beside: workload) })
     {

@@ -115,7 +115,9 @@ extension FieldPlace {
     switch self {
     case .named(let name): return "did you mean \(name)?"
     case .repeated where path.isEmpty: return "move its fields to the top level"
-    case .repeated: return "it is nested in a field of the same name: merge the two"
+    case .repeated:
+      return
+        "it is nested in a field of the same name: keep only the outer one, with the values that you want"
     case .outdented(let key): return "indent it under \(key)"
     case .above(_, ""): return "it belongs at the top level"
     case .above(let levels, let key):

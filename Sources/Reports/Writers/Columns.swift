@@ -47,7 +47,7 @@ func wrapped(_ text: String, _ width: Int) -> [String] {
   var lines: [String] = []
   var line = ""
   var used = 0
-  for word in text.pieces(atAnyOf: " \n") {
+  for word in unbreakableParts(of: text) {
     let taken = columns(word)
     if used > 0, used + 1 + taken > width {
       lines.append(line)
@@ -63,4 +63,20 @@ func wrapped(_ text: String, _ width: Int) -> [String] {
   }
   if used > 0 { lines.append(line) }
   return lines
+}
+
+/// The words of a text. A short placeholder such as `{{ namespace }}/web` counts as one.
+private func unbreakableParts(of text: String) -> [Substring] {
+  var parts: [Substring] = []
+  for word in text.pieces(atAnyOf: " \n") {
+    if word.hasPrefix("}}"), parts.dropLast().last?.hasSuffix("{{") == true,
+      case let whole = (parts.suffix(2) + [word]).joined(separator: " "), whole.utf8.count < 50
+    {
+      parts.removeLast(2)
+      parts.append(whole[...])
+    } else {
+      parts.append(word)
+    }
+  }
+  return parts
 }

@@ -13,7 +13,8 @@ extension Input {
       Without a --- line, two objects form one document with duplicate keys, and the second \
       replaces the first. The first object is never created, and no error is reported.
       """,
-    fix: "Insert a --- line above the second object. Check the first: it will now be created.",
+    fix:
+      "Insert a --- line above the second object, or uncomment it. Check the first object: it will now be created.",
     examples: """
       # passes
       -- two.yaml --

@@ -18,6 +18,8 @@ struct WebConsole {
   var ports: [Int?] = []
   /// Charts, with the path of the Ingress in their values.
   var ingresses: [(chart: String, path: String)] = []
+  /// Whether it can ask for a login, with options and variables that have `auth` in their names.
+  var hasOptionalLogin = false
 
   static let traefik = WebConsole(
     name: "the Traefik dashboard", power: "read all routes and middlewares", image: "",
@@ -56,6 +58,21 @@ struct WebConsole {
       name: "Kafdrop", power: "read all messages", image: "kafdrop", services: [], ports: [9000]),
     WebConsole(
       name: "Kafka UI", power: "read all messages", image: "kafka-ui", services: [], ports: [8080]),
+    // grafana.com/docs/loki, "Manage authentication": `auth_enabled` only separates tenants.
+    WebConsole(
+      name: "Loki", power: "read or write logs", image: "loki", services: [], ports: [3100]),
+    WebConsole(
+      name: "Ollama", power: "run, download and delete models", image: "ollama", services: [],
+      ports: [11434]),
+    WebConsole(
+      name: "Flower", power: "read the arguments of all tasks", image: "flower", services: [],
+      ports: [5555], hasOptionalLogin: true),
+    WebConsole(
+      name: "Mailpit", power: "read all mail", image: "mailpit", services: [], ports: [8025],
+      hasOptionalLogin: true),
+    WebConsole(
+      name: "MailHog", power: "read all mail", image: "mailhog", services: [], ports: [8025],
+      hasOptionalLogin: true),
     WebConsole(
       name: "the Tekton Dashboard", power: "read the logs of all pipelines", image: "",
       services: ["tekton-dashboard"]),
@@ -87,6 +104,11 @@ extension WebConsole {
       guard texts.contains(where: Kiali.isAnonymous) else { return nil }
     }
     if known.image == "kafka-ui", containers.contains(where: Self.mayConfigureLogin) { return nil }
+    if known.hasOptionalLogin, let workload,
+      containers.contains(where: { cluster.mayConfigure("auth", of: $0, in: workload) })
+    {
+      return nil
+    }
     self = known
   }
 

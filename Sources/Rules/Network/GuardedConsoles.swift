@@ -1,3 +1,4 @@
+import Flags
 import Inventory
 import Kubernetes
 import Text
@@ -10,7 +11,7 @@ extension Network {
     problem: "Console is exposed without a login",
     severity: .medium,
     why: """
-      Longhorn, Alertmanager, Prometheus, Hubble, Kafdrop, Kafka UI and the Tekton and Traefik \
+      Longhorn, Alertmanager, Prometheus, Loki, Hubble, Kafdrop, Kafka UI and the Tekton and Traefik \
       dashboards require no login by default. Anyone who can reach the route can use them. These files do not \
       show firewalls or logins outside the cluster.
       """,
@@ -169,6 +170,18 @@ extension Network {
       -- Service --
       spec.type: ↓LoadBalancer
       spec.ports: [{port: 80, targetPort: 5540}]
+      # fails
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, image: "mher/flower:2.0"}]
+      -- Service --
+      spec.type: ↓LoadBalancer
+      spec.ports: [{port: 5555}]
+      # not applicable
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, image: "mher/flower:2.0", env: [{name: FLOWER_BASIC_AUTH}]}]
+      -- Service --
+      spec.type: LoadBalancer
+      spec.ports: [{port: 5555}]
       # fails: Kiali's login is turned off
       -- ConfigMap kiali --
       data: {config.yaml: "auth:\\n  strategy: anonymous"}
@@ -268,7 +281,9 @@ extension Network {
     for release in cluster.releases(ofChart: "traefik") {
       let route = release.values["ingressRoute"]["dashboard"]
       let entrances = route["entryPoints"].items
-      guard route["enabled"].node?.bool == true,
+      // traefik/traefik-helm-chart#1111
+      let isOnByDefault = (release.exactVersion?.major).map((10..<29).contains) == true
+      guard route["enabled"].node?.bool ?? (isOnByDefault && release.showsAllValues),
         release.values["api"]["dashboard"].node?.bool != false,
         let open = entrances.first(where: { ["web", "websecure"].contains($0.text) })?.node,
         route["matchRule"].text?.holds("ClientIP(") != true

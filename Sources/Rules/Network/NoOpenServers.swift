@@ -13,7 +13,8 @@ extension Network {
       Anyone who can connect to an Argo server in auth mode server can run containers with its \
       permissions, and attackers scan for such servers (GHSA-rc7p-gmvh-xfx2). Anyone can delete \
       data through the Prometheus admin API, or in an unauthenticated Elasticsearch. Without a \
-      login, code-server exposes a shell, and Headlamp can expose its service account's permissions.
+      login, code-server exposes a shell, and Headlamp can expose its service account's permissions. \
+      An image registry, mongo-express and Redis Commander let anyone change their data.
       """,
     fix: """
       Enable authentication, such as --auth-mode=sso for the Argo server, or disable the admin \
@@ -185,10 +186,32 @@ extension Network {
       -- Service --
       spec.type: NodePort
       spec.ports: [{port: 6379}]
+      # fails
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: ↓"registry:3.0.0"}]
+      # not assessed
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: "registry:3.0.0", env: [{name: REGISTRY_AUTH, value: htpasswd}]}]
+      # not assessed: the file may require a login
+      -- Deployment --
+      spec.template.spec.volumes: [{name: a, configMap: {name: registry}}]
+      spec.template.spec.containers:
+      - {name: a, image: "registry:3.0.0", volumeMounts: [{name: a, mountPath: /etc/distribution}]}
+      # not applicable: another program of that name
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: "ghcr.io/shop/registry:1.0"}]
+      # fails: this variable is about the database
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: a, image: ↓"mongo-express:1.0.2", env: [{name: ME_CONFIG_MONGODB_AUTH_DATABASE, value: a}]}
+      # fails
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: ↓"ghcr.io/joeferner/redis-commander:0.9.0"}]
       """,
     judging: openedServers
   ) { exposed, cluster in
     guard let server = server(of: exposed) else { return .notApplicable }
+    if let tool = OpenTool(server) { return tool.verdict(on: server, of: exposed, in: cluster) }
     if refusesAnonymous(broker: server, in: exposed.workload, cluster) { return .passes }
     let variables = cluster.variables(of: server, in: exposed.workload)
     guard
@@ -219,43 +242,6 @@ extension Network {
     }
   }
 
-  private static let fixesForServers: [String: Fix] = [
-    "prometheus": """
-    Give each client outside the cluster a password, then require it in front of Prometheus. Or \
-    remove --web.enable-admin-api, --web.enable-lifecycle and the receiver flags if no tool, agent \
-    or configuration reloader needs them.
-    """,
-    "solr": """
-    Solr is not designed for untrusted clients. Find out who uses this address. Then remove it, or \
-    admit only known networks. Before you require a login in security.json, give its clients passwords.
-    """,
-    "eclipse-mosquitto": """
-    Create a password for each client with mosquitto_passwd, also for those that already send a user \
-    name. Mount the file from a Secret, and set password_file. Once all clients send their password, \
-    set allow_anonymous false. With per_listener_settings true, set both under every listener.
-    """,
-    "code-server":
-      "Set --auth=password with HASHED_PASSWORD from a Secret, or require a login on the route.",
-    "headlamp":
-      "Remove -unsafe-use-service-account-token so that users log in, or require a login on the route.",
-    "redis": """
-    If only pods use Redis, point them to the Service name, and make its Service ClusterIP without nodePort. Otherwise, check that \
-    every client can send a password. Then set --requirepass from a Secret (the image ignores \
-    REDIS_PASSWORD), and give the password to all clients and probes at the same time.
-    """,
-    "argocli":
-      """
-    Remove --auth-mode=server, and set --auth-mode=client, or --auth-mode=sso after you \
-    configure sso in workflow-controller-configmap. Until then, remove the server from \
-    Ingresses and routes.
-    """,
-  ]
-
-  private static let fixForSearch: Fix = """
-    Find out who uses this route. Then remove it, or require authentication there. Before you \
-    enable the server's own security, give its nodes certificates and its clients passwords.
-    """
-
   @Sendable
   private static func openedServers(_ cluster: Cluster) -> [ExposedWorkload] {
     var seen: Set<Location> = []
@@ -283,12 +269,14 @@ extension Network {
     }
     if ports.isEmpty { return nil }
     return running.first { container in
-      [
-        "argocli", "prometheus", "elasticsearch", "opensearch", "code-server", "headlamp", "redis",
-        "solr", "eclipse-mosquitto",
-      ]
-      .contains(
-        serverName(of: container))
+      let isKnown =
+        [
+          "argocli", "prometheus", "elasticsearch", "opensearch", "code-server", "headlamp",
+          "redis",
+          "solr", "eclipse-mosquitto",
+        ]
+        .contains(serverName(of: container)) || OpenTool(container) != nil
+      return isKnown
         && ports.allSatisfy { port in
           let target = port.targetPort?.text
           return running.count == 1 || target.map(container.declares) ?? false

@@ -120,9 +120,11 @@ extension Quotas {
     let sizes = MemorySize.all(in: subject.container, variables) + redisSizes(subject, in: cluster)
     guard let least = sizes.min(by: { $0.bytes < $1.bytes })
     else { return .notApplicable }
-    if Quantity(thousandths: Int128(least.bytes) * 1000) < limit { return .passes }
+    let size = Quantity(thousandths: Int128(least.bytes) * 1000)
+    if size < limit { return .passes }
+    let relation = limit < size ? "exceeds" : "leaves no headroom under"
     return .fails(
-      "sets \(least.text), which leaves no headroom under its memory limit of \(limit)",
+      "sets \(least.text), which \(relation) its memory limit of \(limit)",
       at: least.location,
       related: subject.container.resources["limits"]["memory"].map {
         [Related("the memory limit", at: $0.location)]

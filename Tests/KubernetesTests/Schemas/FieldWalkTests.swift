@@ -53,7 +53,10 @@ import YAML
   @Test(arguments: [
     ("securityContext: {runAsRoot: false}", "securityContext.runAsRoot"),
     ("metadata: {labels: {}}", "containers[0].metadata"),
-    ("resources: {resources: {limits: {}}}", "of the same name: merge the two)"),
+    (
+      "resources: {resources: {limits: {}}}",
+      "of the same name: keep only the outer one, with the values that you want)"
+    ),
   ])
   func noHintLeadsToAnotherSetting(_ container: String, _ ending: String) {
     #expect(told(pod(container))?.map { $0.hasSuffix(ending) } == [true])

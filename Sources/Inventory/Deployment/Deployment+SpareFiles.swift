@@ -1,0 +1,43 @@
+import Kubernetes
+import Kustomize
+import Text
+import YAML
+
+// Files that lie beside what is deployed, and are no part of it.
+extension Deployment {
+  /// Whether a file came with a copy of another project, from which a kustomization takes others.
+  func isSpareCopy(_ path: String, _ built: Set<String>) -> Bool {
+    TreePath.folders(above: path).contains { folder in
+      let above = TreePath.parent(folder)
+      return folder.hasSuffix("/upstream") && built.contains(above)
+        && tree.kustomization(in: above)?.bytes.holds("upstream/") == true
+    } && !isApplied(path)
+  }
+
+  /// Whether a file has only Kustomizations of Flux, and the kustomization of its folder does not list it.
+  func isUnlistedSync(_ file: SourceFile, _ path: String, _ built: Set<String>) -> Bool {
+    let folder = TreePath.parent(path)
+    guard built.contains(folder), tree.kustomization(in: folder) != nil, !tree.used.contains(path),
+      file.names(kind: "Kustomization"), !isNamed(path, below: folder)
+    else { return false }
+    let objects = GitOpsObject.read(file).map(\.object)
+    return !objects.isEmpty && objects.count == Stream(reading: file).documents.count
+      && objects.allSatisfy { $0.kind == "Kustomization" && $0.name != "flux-system" }
+      && !instructions.mention(TreePath.lastPart(path))
+  }
+
+  /// Whether a file is the output of `helm template` for a HelmRelease that the kustomization above its
+  /// folder lists: Flux renders the chart itself.
+  func isRenderedRelease(_ file: SourceFile, _ path: String, _ built: Set<String>) -> Bool {
+    let folder = TreePath.parent(path)
+    let above = TreePath.parent(folder)
+    guard ["---\n# Source: ", "# Source: "].contains(where: { file.bytes.starts(with: $0.utf8) }),
+      ["manifests", "rendered"].contains(folder.lastPiece("/")), built.contains(above),
+      let list = tree.kustomization(in: above), !isApplied(path)
+    else { return false }
+    return listed("resources", in: list, from: above).contains {
+      guard case .file(let resource)? = tree.item(at: $0) else { return false }
+      return resource.names(kind: "HelmRelease")
+    }
+  }
+}

@@ -1,0 +1,93 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+/// A tool that gives full access to its data unless a login is configured.
+struct OpenTool {
+  /// The repositories of its image.
+  let images: [String]
+  /// What the names of all settings for a login have in common.
+  let signs: [String]
+  /// As it reads after "accepts external requests and".
+  let message: String
+  let fix: Fix
+
+  /// Sources: distribution.github.io, "Configuring a registry"; the READMEs of mongo-express-docker and
+  /// redis-commander.
+  static let all = [
+    OpenTool(
+      images: ["registry", "distribution/distribution"],
+      signs: ["auth", "registry_proxy", "readonly"],
+      message: "lets anyone overwrite its images without a login",
+      fix: """
+        Give every pipeline that pushes a password, and every pod that pulls an imagePullSecret. Only \
+        then require a login (REGISTRY_AUTH=htpasswd), which needs TLS on the server or its route. \
+        Until then, limit the address to your nodes and pipelines.
+        """),
+    OpenTool(
+      images: ["mongo-express"], signs: ["basicauth_", "oidc"],
+      message: "lets anyone change the database, with no login or the default one",
+      fix: """
+        Remove the route or external address, and use kubectl port-forward. Or set \
+        ME_CONFIG_BASICAUTH=true, with ME_CONFIG_BASICAUTH_USERNAME and ME_CONFIG_BASICAUTH_PASSWORD \
+        from a Secret.
+        """),
+    OpenTool(
+      images: ["rediscommander/redis-commander", "joeferner/redis-commander"],
+      signs: ["http_user", "http_password", "http-", "sso", "node_config"],
+      message: "lets anyone read and change the data in Redis without a login",
+      fix: """
+        Remove the route or external address, and use kubectl port-forward. Or set HTTP_USER and \
+        HTTP_PASSWORD from a Secret.
+        """),
+  ]
+}
+
+extension OpenTool {
+  init?(_ container: Container) {
+    guard let image = container.image,
+      let tool = Self.all.first(where: { $0.images.contains(image.officialName ?? image.upstream) })
+    else { return nil }
+    self = tool
+  }
+
+  /// Not assessed if a setting may ask for a login.
+  func verdict(on container: Container, of exposed: ExposedWorkload, in cluster: Cluster) -> Verdict
+  {
+    if signs.contains(where: { cluster.mayConfigure($0, of: container, in: exposed.workload) }) {
+      return Network.mayHaveLogin
+    }
+    if exposed.entry.kind != "Service" {
+      let route = RoutedConsole(.traefik, route: exposed.entry, in: cluster)
+      if route.mayBeGuarded || route.isPrivate || cluster.mayGuardAllRoutes {
+        return Network.mayHaveLogin
+      }
+    }
+    return Verdict.fails(
+      "\(exposed.exposure) and \(message)", at: container.imageLocation,
+      related: [Related("the \(exposed.entry.kind) that exposes it", at: exposed.entry.location)],
+      fix: fix
+    ).mitigated(by: exposed.mitigation)
+      .mitigated(by: cluster.inputs.isHomeLab ? "the README describes a home lab" : nil)
+      .mitigated(
+        by: Network.hasLimitedClients(exposed, in: cluster) && exposed.entry.kind == "Service"
+          ? "a NetworkPolicy limits its clients" : nil)
+  }
+}
+
+extension Cluster {
+  /// Whether a variable or an argument of the container has the word, in any case, or a source that is not
+  /// read may have it: `envFrom`, a script, or a file from a ConfigMap or Secret.
+  func mayConfigure(_ word: String, of container: Container, in workload: Workload) -> Bool {
+    let variables = variables(of: container, in: workload)
+    let texts: [String] = variables.all.map(\.name) + container.arguments.compactMap(\.text)
+    let mounted: [String?] = container.volumeMounts.map { $0["name"]?.text }
+    return variables.isPartial
+      || texts.contains { $0.lowercased().contains(word) || $0.holds(".sh") || $0.holds("--conf") }
+      || workload.template.volumes.contains { volume in
+        mounted.contains(volume["name"]?.text)
+          && ["configMap", "secret", "projected", "csi"].contains { volume[$0] != nil }
+      }
+  }
+}

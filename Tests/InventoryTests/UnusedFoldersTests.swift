@@ -1,0 +1,83 @@
+import Testing
+
+@testable import Inventory
+
+/// What only lies beside the deployed files is left out, and its lookalikes are not.
+@Suite struct UnusedFoldersTests: ReadsRepository {
+  private static func base(_ folder: String, _ name: String, _ more: String = "") -> [(
+    String, String
+  )] {
+    [
+      ("\(folder)/kustomization.yaml", "resources: [map.yaml]\n" + more),
+      ("\(folder)/map.yaml", map(name)),
+    ]
+  }
+
+  @Test(arguments: [("old", ["web"]), ("archive-settings", ["archive-settings", "web"])])
+  func anArchiveBesideManifestsIsLeftOut(_ name: String, _ audited: [String]) {
+    let found = read([("shop/web.yaml", Self.map("web")), ("shop/archive/a.yaml", Self.map(name))])
+    #expect(found.clusters == ["": audited])
+  }
+
+  @Test(arguments: [("nginx-gateway", ["a", "web"]), ("notes", ["web"])])
+  func snippetsOfNginxRun(_ parent: String, _ audited: [String]) {
+    let found = read([("web.yaml", Self.map("web")), ("\(parent)/snippets/a.yaml", Self.map("a"))])
+    #expect(found.clusters == ["": audited])
+  }
+
+  @Test(arguments: [(3, false), (2, true)])
+  func optionsOfUpstreamCopiesAreLeftOut(_ copies: Int, _ isAudited: Bool) {
+    var files = Self.base("app0/upstream/options/ui", "ui")
+    for index in 0..<copies {
+      files += Self.base("app\(index)/upstream/base", "app\(index)")
+      files.append(("app\(index)/own/kustomization.yaml", "resources: [../upstream/base]"))
+    }
+    #expect(read(files).clusters.values.joined().contains("ui") == isAudited)
+  }
+
+  @Test(arguments: [false, true])
+  func aBaseWithoutOverlaysIsLeftOutOnlyIfItCannotBeBuilt(_ isBroken: Bool) {
+    var files = Self.base("dns/base", "dns", isBroken ? "patches: [{path: patch.yaml}]" : "")
+    if isBroken { files.append(("dns/base/patch.yaml", Self.map("other"))) }
+    for index in 0..<9 {
+      files += Self.base("app\(index)/base", "app\(index)")
+      files.append(("app\(index)/overlays/prod/kustomization.yaml", "resources: [../../base]"))
+    }
+    let found = read(files)
+    #expect(found.clusters.values.joined().contains("dns") == !isBroken)
+    #expect(found.notes.refused.map(\.doubt) == (isBroken ? ["no overlay uses this base"] : []))
+  }
+
+  @Test func anExampleThatInstallsEverythingBeatsASingleVariant() {
+    let names = ["a", "b", "c", "d", "e"]
+    var files = names.flatMap { Self.base("parts/\($0)", $0) }
+    files.append(
+      ("example/kustomization.yaml", "resources:\n" + names.map { "- ../parts/\($0)\n" }.joined()))
+    files.append(("parts/alone/kustomization.yaml", "resources: [../a, ../b]"))
+    #expect(read(files).clusters == ["": names])
+  }
+
+  @Test(arguments: [("HelmRelease", false), ("HelmRepository", true)])
+  func theRenderedCopyOfAReleaseIsLeftOut(_ kind: String, _ isAudited: Bool) {
+    let found = read([
+      ("shop/kustomization.yaml", "resources: [release.yaml]"),
+      (
+        "shop/release.yaml",
+        "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: \(kind)\nmetadata: {name: a}"
+      ),
+      ("shop/manifests/map.yaml", "---\n# Source: shop/templates/map.yaml\n" + Self.map("a")),
+    ])
+    #expect(found.clusters.values.joined().contains("a") == isAudited)
+  }
+
+  @Test func anUnlistedKustomizationOfFluxIsLeftOut() {
+    let found = read(
+      [
+        Self.flux(to: "cluster"), ("cluster/kustomization.yaml", "resources: [shop.yaml]"),
+        ("cluster/shop.yaml", Self.flux(to: "shop").1),
+        ("cluster/blog.yaml", Self.flux(to: "blog").1),
+      ] + Self.base("shop", "shop") + Self.base("blog", "blog"))
+    #expect(found.clusters == ["": ["shop"]])
+    #expect(found.notes.undeployed == ["cluster/blog.yaml"])
+  }
+}
