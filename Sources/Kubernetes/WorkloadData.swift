@@ -104,6 +104,7 @@ extension Container {
     // A client may be given the password too, with the address of the server.
     let variables = environment.compactMap { $0["name"]?.text }
     return variables.contains(where: Self.dataPrograms.contains) && !ports.isEmpty
+      && !settings.contains { $0.name.holds("mysql") && $0.name.hasSuffix("host") }
       && !variables.contains(
         where: [
           "MYSQL_HOST", "MARIADB_HOST", "DB_HOST", "MONGO_HOST", "DATABASE_HOST", "MONGO_URL",

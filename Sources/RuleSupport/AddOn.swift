@@ -38,15 +38,17 @@ public struct AddOn: Sendable {
     return isUsed ? addOn : nil
   }
 
-  /// Whether the image has the name, perhaps in a mirror: `rancher/mirrored-library-traefik`.
+  /// Whether the image has the name, perhaps in a mirror: `rancher/mirrored-library-traefik`, or
+  /// `shop/ingress-nginx-controller` for `ingress-nginx/controller`.
   public static func isName(_ name: String, of image: ImageReference) -> Bool {
     if name.hasPrefix("=") { return image.repository == name.dropFirst() }
     let repository = image.repository
     for known in [repository, image.upstream] where known.hasSuffix(name) {
       if known == name || known.hasSuffix("/\(name)") { return true }
     }
-    return repository.holds("mirrored-")
-      && "-\(image.baseName)".hasSuffix("-\(name.replacing("/", with: "-"))")
+    let flat = name.replacing("/", with: "-")
+    return image.baseName == flat
+      || repository.holds("mirrored-") && "-\(image.baseName)".hasSuffix("-\(flat)")
   }
 
   /// The release that the tag tells (`v0.34.1`, `nginx-0.47.0-rancher1`), else that of the label.

@@ -57,17 +57,22 @@ import Testing
     #expect(read(files).clusters == ["": names])
   }
 
-  @Test(arguments: [("HelmRelease", false), ("HelmRepository", true)])
-  func theRenderedCopyOfAReleaseIsLeftOut(_ kind: String, _ isAudited: Bool) {
+  @Test func aReadmeMayNameAFolderFromTheTop() {
+    let found = read(
+      [
+        ("argocd/shop.yaml", Self.application("shop", "shop")),
+        ("infra/gitops/README.md", "Run `kubectl apply -k infra/gitops/start`."),
+      ] + Self.base("shop", "shop") + Self.base("infra/gitops/start", "start"))
+    #expect(found.clusters == ["": ["shop", "start"]])
+  }
+
+  @Test(arguments: [("shop", 0), ("blog", 1)])
+  func hologitBringsTheFilesOfAMappedFolder(_ mapped: String, _ refusals: Int) {
     let found = read([
-      ("shop/kustomization.yaml", "resources: [release.yaml]"),
-      (
-        "shop/release.yaml",
-        "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: \(kind)\nmetadata: {name: a}"
-      ),
-      ("shop/manifests/map.yaml", "---\n# Source: shop/templates/map.yaml\n" + Self.map("a")),
+      ("shop/kustomization.yaml", "resources: [manifests/web.yaml]"),
+      (".holo/branches/release/\(mapped)/manifests.toml", "[holomapping]"),
     ])
-    #expect(found.clusters.values.joined().contains("a") == isAudited)
+    #expect(found.notes.refused.count == refusals)
   }
 
   @Test func anUnlistedKustomizationOfFluxIsLeftOut() {

@@ -1,3 +1,4 @@
+import Flags
 import Kubernetes
 import Text
 import YAML
@@ -86,14 +87,17 @@ struct HelmInstallation {
     return own
   }
 
-  /// nil unless the input has the values that win over the others, and it may be for production.
+  /// nil unless it may be for production, and the input has the values that win over the others.
+  /// Of a command without files of values, only an exact version is judged.
   var release: ChartRelease? {
     let known: [Node] = values.reversed().prefix { $0 != nil }.reversed().compactMap(\.self)
-    guard let chart, let last = known.last, last.isMapping,
+    let last: Node? = known.last.flatMap { $0.isMapping ? $0 : nil }
+    let isPinned = Self.literal(version).flatMap(KnownChart.exact) != nil
+    guard let chart, last != nil || isPinned && values.isEmpty && terraform == nil,
       EnvironmentRank(String(namespace ?? "")) <= .unknown,
       let object = ChartRelease.standIn(
         "Release", of: "cli.helm.sh/v3", named: Self.literal(name) ?? chart,
-        in: Self.literal(namespace), at: last.entries.first?.keyLocation ?? last.location)
+        in: Self.literal(namespace), at: last.entries.first?.keyLocation ?? last?.location ?? place)
     else { return nil }
     let changes: [Node?] = settings.prefix(64).map(document)
     let isPartial = known.count < values.count
@@ -104,7 +108,8 @@ struct HelmInstallation {
       version: Self.literal(version).flatMap { node("\"\($0)\"", at: terraform?.placeOfVersion) },
       choosesVersion: terraform?.takesNewestVersion == true,
       documents: known + changes.compactMap(\.self) + (terraform?.assignments ?? []),
-      hasOtherValues: isPartial || changes.count < settings.count || changes.contains { $0 == nil }
+      hasOtherValues: isPartial || last == nil || changes.count < settings.count
+        || changes.contains { $0 == nil }
         || open.contains(where: Self.isUnknownSwitch),
       hasUnknownValues: isPartial
         || ChartRelease.mayDecide(

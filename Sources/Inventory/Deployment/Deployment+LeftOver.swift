@@ -195,7 +195,6 @@ extension Deployment {
       && isCommentedOut(path) && !instructions.mention(TreePath.lastPart(path))
     if isUnusedConfiguration
       || hasGitOps && (isLeftOver(file, path, built) || isUnlistedSync(file, path, built))
-      || !judgesAll && isRenderedRelease(file, path, built)
     {
       return notes.undeployed.append(file.path)
     }

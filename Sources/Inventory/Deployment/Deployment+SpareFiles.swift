@@ -25,19 +25,4 @@ extension Deployment {
       && objects.allSatisfy { $0.kind == "Kustomization" && $0.name != "flux-system" }
       && !instructions.mention(TreePath.lastPart(path))
   }
-
-  /// Whether a file is the output of `helm template` for a HelmRelease that the kustomization above its
-  /// folder lists: Flux renders the chart itself.
-  func isRenderedRelease(_ file: SourceFile, _ path: String, _ built: Set<String>) -> Bool {
-    let folder = TreePath.parent(path)
-    let above = TreePath.parent(folder)
-    guard ["---\n# Source: ", "# Source: "].contains(where: { file.bytes.starts(with: $0.utf8) }),
-      ["manifests", "rendered"].contains(folder.lastPiece("/")), built.contains(above),
-      let list = tree.kustomization(in: above), !isApplied(path)
-    else { return false }
-    return listed("resources", in: list, from: above).contains {
-      guard case .file(let resource)? = tree.item(at: $0) else { return false }
-      return resource.names(kind: "HelmRelease")
-    }
-  }
 }

@@ -15,7 +15,7 @@ struct Excuses {
     if let file = error.missingFile, Self.isRemote(file) || isGenerated(file, in: folder) {
       return true
     }
-    if isInAbsentSubmodule(error) { return true }
+    if isInAbsentSubmodule(error) || isOfHologit(error) { return true }
     if let plain = error.plainFolder, isGenerated("kustomization.yaml", in: plain) { return true }
     // A plugin of Argo CD writes the output of `helm template` there.
     if let file = error.missingFile,
@@ -26,6 +26,19 @@ struct Excuses {
       return true
     }
     return getsObjectsFromOutside(folder)
+  }
+
+  /// Whether hologit copies files from other repositories into the folder: it has a mapping at the same
+  /// path below `.holo/branches/NAME`.
+  private func isOfHologit(_ error: BuildError) -> Bool {
+    guard error.missingFile != nil else { return false }
+    let folder = namer(of: error)
+    return TreePath.folders(above: folder).contains { top in
+      let own = top == "/" ? "" : top
+      return tree.folders(in: own + "/.holo/branches").contains {
+        tree.hasFolder($0 + folder.dropFirst(own.count))
+      }
+    }
   }
 
   /// The folder of the file that has the error.

@@ -29,7 +29,17 @@ struct KubectlCommand {
   }
 
   func paths(_ written: [Substring]) -> [String] {
-    written.flatMap { path in folders.compactMap { TreePath.join($0, String(path)) } }
+    written.flatMap { path in
+      (folders + tops(of: path)).compactMap { TreePath.join($0, String(path)) }
+    }
+  }
+
+  /// A text in `infra/gitops` that names `infra/gitops/base` means it from the folder above `infra`.
+  private func tops(of path: Substring) -> [String] {
+    guard let own = folders.first, path.holds("/"), !path.hasPrefix("/") else { return [] }
+    return TreePath.folders(above: own).prefix(8).filter {
+      TreePath.join($0, String(path))?.hasPrefix(own + "/") == true
+    }
   }
 
   /// Each command of a pipe keeps the files read so far, so without a limit memory grows quadratically.

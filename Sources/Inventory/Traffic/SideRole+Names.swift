@@ -83,6 +83,13 @@ extension Workload {
       || ["jupyter", "jupyterlab", "jupyternb", "jupyter-lab", "jupyter-notebook"].contains(name)
   }
 
+  /// Whether it is a database for time series in the namespace or the folder of a tool.
+  var storesMetricsOfTools: Bool {
+    program?.baseName == "influxdb"
+      && (Self.toolNamespaces.contains(namespace ?? "")
+        || object.sourceFolder.lastPiece("/").hasPrefix("grafana"))
+  }
+
   var isNamedAsWorker: Bool { Self.workers.contains(noun) }
 
   var isNamedForAdministrators: Bool { object.isNamedForAdministrators }

@@ -40,7 +40,7 @@ extension TrafficFacts {
     }
     // Secrets keep their values while External Secrets cannot refresh them.
     if entrances.isEmpty, workload.program?.repository == "1password/connect-api" {
-      return .tooling
+      return .accessory
     }
     if entrances.isEmpty, services.contains(where: isHookOfMetacontroller),
       !services.contains(where: { isCalled($0, beside: workload) })
@@ -193,6 +193,7 @@ extension TrafficFacts {
     ]
     let isOfTool =
       tools.contains(object.namespace?[...]) || tools.contains(object.name.pieces("-").first)
+      || Workload(object)?.storesMetricsOfTools == true
     return (isOfTool || servesOnlyStaff(object)) && hasApplication ? .dataOfTool : nil
   }
 

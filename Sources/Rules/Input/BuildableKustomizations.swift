@@ -13,8 +13,7 @@ extension Input {
       updated.
       """,
     fix: """
-      Run kubectl kustomize on the folder, and fix the errors until it builds. Each listed folder \
-      needs a kustomization.yaml, and each patch must match a resource by kind, name and namespace.
+      Fix this error, then run kubectl kustomize on the folder, because it may hide others.
       """,
     examples: """
       # passes

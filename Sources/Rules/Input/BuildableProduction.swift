@@ -34,8 +34,7 @@ extension Input {
   }
 
   private static let fixForOverlays: Fix = """
-    Run kubectl kustomize on the overlay, and fix the errors until it builds. Each listed folder \
-    needs a kustomization.yaml, and each patch must match a resource by kind, name and namespace.
+    Fix this error, then run kubectl kustomize on the overlay, because it may hide others.
     """
 }
 

@@ -7,13 +7,14 @@ extension Network {
   static let routeParents = Rule(
     "network/route-parents",
     title: "Gateway API routes refer to existing Gateways that accept them",
-    problem: "Gateway does not exist or rejects the route",
+    problem: "No Gateway listener accepts the route",
     severity: .high, urgency: .broken,
     why: """
       A route is stored but never served if its Gateway or listener does not exist or does not \
       accept routes from its namespace.
       """,
-    fix: "Correct the route's parentRefs or the listener's allowedRoutes.",
+    fix:
+      "Correct the route's parentRefs or the listener's allowedRoutes. Remove the route if it is not needed.",
     aliases: ["C-0302", "NET014", "NET015", "NET014..NET017"],
     examples: """
       -- Gateway --

@@ -55,8 +55,12 @@ extension Objects {
     let refusals = object.metadataRefusals(by: Server(minor: cluster.version?.minor)).filter {
       !cluster.isReplacedByScript($0.location, asMarker: true)
     }
+    // `name: NAME # kpt-set: ${name}` in a package that is not configured yet.
+    let areOpen = refusals.allSatisfy {
+      $0.isOfPlaceholder || $0.location.commentBeside?.holds("kpt-set") == true
+    }
     return refusals.verdict.mitigated(
-      by: refusals.allSatisfy(\.isOfPlaceholder) && !cluster.inputs.deployment.isGitOps
+      by: areOpen && !cluster.inputs.deployment.isGitOps
         ? "it may be filled in before it is applied" : nil)
   }
 

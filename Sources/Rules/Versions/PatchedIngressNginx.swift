@@ -136,11 +136,14 @@ extension Versions {
       cat <<EOF
       kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.7.0/deploy/static/provider/do/deploy.yaml
       EOF
-      # not applicable: Helm has taken over
+      # passes: Helm has taken over
       -- install.sh --
       kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.7.0/deploy/static/provider/do/deploy.yaml
       -- upgrade.sh --
       helm upgrade --install ingress-nginx ingress-nginx/ingress-nginx --version 4.13.0
+      # fails: the command has no file of values
+      -- install.sh --
+      ↓helm upgrade --install ingress-nginx ingress-nginx/ingress-nginx --version 4.2.1
       # fails: no version in the range has the fix
       apiVersion: argoproj.io/v1alpha1
       kind: Application

@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 import YAML
 
 // The fixes for a missing readiness probe, where adding one is not enough.
@@ -15,7 +16,7 @@ extension Workloads {
       let target = targets.first ?? nil, !declared.contains(target)
     {
       return Fix(
-        "Add a readinessProbe that fails while the container cannot serve requests. First check which port the application listens on: the Service targets \(target), but the container declares another one."
+        "Add a readinessProbe that fails while the container cannot serve requests. First check which port the application listens on: the Service targets \(target), but the container declares \(declared.compactMap { $0.map(String.init) }.shortList(3))."
       )
     }
     guard subject.container.ports.isEmpty, subject.workload.template.running.count > 1 else {
@@ -30,7 +31,7 @@ extension Workloads {
   static let fixForVolumes: Fix = """
     Set strategy: {type: Recreate}, then add a readinessProbe that fails while the container \
     cannot serve requests. With Recreate, the pod is down during each update; without it, updates \
-    can hang on the volume. \(Fix.patchForRecreate) See also workloads/shared-data.
+    can hang on the volume. \(Fix.patchForRecreate)
     """
 
   /// Pods that find each other through a headless Service would wait for each other to be ready.

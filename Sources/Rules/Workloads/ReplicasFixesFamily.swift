@@ -65,7 +65,8 @@ extension Workloads {
 
   /// Without a probe, a pod that is starting takes requests that the other one could serve.
   private static func probeForSecondPod(of workload: Workload, in cluster: Cluster) -> String? {
-    guard !workload.template.isPartial,
+    // Istio fills in a container with the image `auto`, and gives it a probe.
+    guard !workload.template.isPartial, workload.program?.text != "auto",
       workload.template.running.allSatisfy({ $0.readinessProbe == nil && $0.startupProbe == nil }),
       mustBeReplicated(workload, cluster)
     else { return nil }

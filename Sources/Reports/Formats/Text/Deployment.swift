@@ -99,7 +99,7 @@ extension DeploymentNotes {
     if let first = refused.first {
       let count = counted(Set(refused.map(\.subject)).count, "kustomization")
       texts.append(
-        "\(count) that cannot be built (see \(shown(first.subject))); readable files are audited, but some changes to them may be missing"
+        "\(count) that cannot be built (see \(shown(first.subject))); the manifests are audited, but some patches may not be applied"
       )
     }
     // Not all Kustomizations in these templates are followed.

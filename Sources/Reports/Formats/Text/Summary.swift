@@ -14,6 +14,14 @@ extension Paper {
       line()
     }
     let shown = audit.firstProblems
+    if audit.context.kubernetesVersion == nil,
+      shown.contains(where: { $0.rule.id == "versions/served-apis" })
+    {
+      paragraph(
+        "Note: the input does not show the cluster's version, so kready assumes a supported one. For an older cluster, pass --kubernetes-version.",
+        indent: 0)
+      line()
+    }
     let fitting = shown.prefix(style.mostProblems ?? shown.count)
     let room = linesOfFix(among: fitting)
     var isShortened = false
