@@ -58,7 +58,8 @@ public final class Container: Sendable {
   public var mention: String { name.isEmpty ? "a container" : name }
   /// `container web`, or only `container` if it has no name.
   public var phrase: String {
-    name.isEmpty || name == "container" ? "container" : "container \(name)"
+    name.isEmpty || name == "container"
+      ? "container" : "container \(name.withPlaceholdersAsWritten)"
   }
   public var imageLocation: Location { node["image"]?.location ?? node.location }
 

@@ -19,6 +19,15 @@ import Testing
     #expect(found.clusters == ["": audited])
   }
 
+  @Test(arguments: ["debug", "shop/archive"])
+  func whatAScriptAppliesIsAudited(_ folder: String) {
+    let found = read([
+      ("shop/web.yaml", Self.map("web")), ("\(folder)/a.yaml", Self.map("a")),
+      ("deploy.sh", "kubectl apply -f \(folder)/"),
+    ])
+    #expect(found.clusters == ["": ["a", "web"]])
+  }
+
   @Test(arguments: [("nginx-gateway", ["a", "web"]), ("notes", ["web"])])
   func snippetsOfNginxRun(_ parent: String, _ audited: [String]) {
     let found = read([("web.yaml", Self.map("web")), ("\(parent)/snippets/a.yaml", Self.map("a"))])
@@ -36,7 +45,7 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func aBaseWithoutOverlaysIsLeftOutOnlyIfItCannotBeBuilt(_ isBroken: Bool) {
+  func anErrorInABaseWithoutOverlaysIsDoubtful(_ isBroken: Bool) {
     var files = Self.base("dns/base", "dns", isBroken ? "patches: [{path: patch.yaml}]" : "")
     if isBroken { files.append(("dns/base/patch.yaml", Self.map("other"))) }
     for index in 0..<9 {
@@ -44,7 +53,7 @@ import Testing
       files.append(("app\(index)/overlays/prod/kustomization.yaml", "resources: [../../base]"))
     }
     let found = read(files)
-    #expect(found.clusters.values.joined().contains("dns") == !isBroken)
+    #expect(found.clusters.values.joined().contains("dns"))
     #expect(found.notes.refused.map(\.doubt) == (isBroken ? ["no overlay uses this base"] : []))
   }
 

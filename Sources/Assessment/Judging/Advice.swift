@@ -162,7 +162,8 @@ public struct Advice: Sendable {
       let owner = installer == .juju ? "the charm's" : "kubeadm's"
       cautions.append("Keep NodeRestriction in the list, because your list replaces \(owner).")
     }
-    if isKubeadm, namesNewFile(fix) {
+    // The machines that Cluster API makes lack what people have copied to the old ones.
+    if isKubeadm, namesNewFile(fix), installer == .clusterAPI || !fix.text.holds("extraVolumes") {
       let place =
         installer == .clusterAPI
         ? "in kubeadmConfigSpec.files (with contentFrom.secret, if it holds a key)"
@@ -180,7 +181,7 @@ public struct Advice: Sendable {
       "audit-policy-file", "etcd-cafile",
       "admission-control-config-file",
     ]
-    return !fix.text.holds("extraVolumes") && flags.contains { fix.steps.contains(.set($0)) }
+    return flags.contains { fix.steps.contains(.set($0)) }
   }
 }
 

@@ -177,7 +177,10 @@ struct HelmCommand {
       let name = word.prefix { $0 != "=" }
       if !word.hasPrefix("-") {
         arguments.append(word)
-      } else if name != word || Self.switches.contains(name) || rest.first?.hasPrefix("-") == true {
+      } else if name != word || Self.switches.contains(name)
+        // `-f -` reads standard input.
+        || rest.first?.hasPrefix("-") == true && rest.first != "-"
+      {
         flags.append((name, word.dropFirst(name.count + 1)))
       } else {
         flags.append((name, rest.popFirst() ?? ""))

@@ -54,6 +54,7 @@ struct ScriptedReleases {
       // Beside GitOps objects, commands tell how the cluster began.
       if !isDump, !found.deployment.isGitOps || tool == .terraform,
         paths.allSatisfy({ Self.isForProduction($0, in: found) }),
+        !Self.mayBeOutdated(installation, of: chart, in: found),
         let release = installation.reconciled(with: others.prefix(64))?.release
       {
         let key = "\(installation.identity) \(installation.namespace ?? "") \(paths)"
@@ -75,6 +76,22 @@ struct ScriptedReleases {
     }
     for file in isDump ? [] : terraform?.filesWithWorkloads ?? [] {
       missing.append(.init(kind: .resources, name: file.path, place: file.location()))
+    }
+  }
+
+  /// Whether a command has no values, and belongs to a migration or installs what manifests have too.
+  private static func mayBeOutdated(
+    _ installation: HelmInstallation, of chart: String, in found: FoundInputs
+  ) -> Bool {
+    guard installation.values.isEmpty, installation.version != nil else { return false }
+    if SetAside.part(of: installation.place.path, below: found.named).holds("migrat") {
+      return true
+    }
+    return found.files.contains { file in
+      Manifests.mayRun(file) && file.bytes.firstRange(of: Array(chart.utf8)) != nil
+        && Manifests.onlyObjects(in: file).contains {
+          $0.template != nil && $0.name.hasPrefix(chart)
+        }
     }
   }
 

@@ -21,6 +21,7 @@ extension Deployment {
     ) { TreePath.parent($0.path) }
     let ofKind = foldersOfKind(among: files)
     let archives = archives(among: files)
+    lazy var scripted: Set<String> = instructions.appliedFiles(in: tree)
     let stock = ClusterFolders.stockInventories(in: found)
     for (path, file) in files where !stock.contains(where: { file.path.hasPrefix($0) }) {
       let old = releases.parent(ofOlder: file.path).map { parent in
@@ -41,6 +42,7 @@ extension Deployment {
       }
       guard
         let reason = old ?? SetAside.folder(of: file, named: found.named) ?? reasonByContent(),
+        !(["archive", "debug"].contains(reason) && !scripted.isDisjoint(with: [path, folder])),
         // Many of them show what can be chosen.
         !(reason.hasPrefix("example") && joining.contains(folder) && joining.count < 3),
         // Evidence for people may lie beside the texts, and so may what users install.
@@ -97,7 +99,7 @@ extension Deployment {
   private func archives(among files: [(path: String, file: SourceFile)]) -> Set<String> {
     let inside = files.filter { tree.folders(of: $0.file).last == "archive" }
     if inside.isEmpty { return [] }
-    let named = inside.filter { $0.file.bytes.holds("archive") || Self.isKustomization($0.file) }
+    let named = inside.filter { $0.file.bytes.holds("archiv") || Self.isKustomization($0.file) }
     let withManifests = Set(
       files.filter { Manifests.mayStand(in: $0.file) }.map { TreePath.parent($0.path) })
     return Set(inside.map { TreePath.parent($0.path) })

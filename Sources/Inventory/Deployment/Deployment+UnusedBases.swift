@@ -10,7 +10,6 @@ extension Deployment {
     unusedBases(among: overlays, of: folders).union(takenOut(of: overlays, among: folders))
       .union(renderedBases(among: overlays)).union(unusedProviders(among: overlays))
       .union(bypassedBases(among: overlays)).union(unusedUpstreams(among: overlays))
-      .union(unfinishedBases(among: overlays))
   }
 
   /// Those of `overlays` that lie in a library, of which the real overlays use more than half, and that
@@ -32,41 +31,18 @@ extension Deployment {
   }
 
   /// Those of `overlays` that came with the copy of another project in a folder `upstream`, if the
-  /// repository's own overlays build on several such copies: they are options that it does not use.
+  /// repository's own overlays build on it and on others: they are options that it does not use.
   private func unusedUpstreams(among overlays: [String]) -> [String] {
     func copy(of folder: String) -> Substring? {
       folder.holds("/upstream/") ? folder.pieces(around: "/upstream/").first : nil
     }
-    let options = overlays.filter { copy(of: $0) != nil && !applied.contains($0) }
-    if options.isEmpty { return [] }
-    let used = reached(from: overlays.filter { copy(of: $0) == nil })
-    return Set(used.compactMap(copy)).count > 2 ? options : []
-  }
-
-  /// Those of `overlays` that lack overlays of their own and cannot be built. Their mistakes are noted.
-  private func unfinishedBases(among overlays: [String]) -> [String] {
-    overlays.filter(lacksOverlays).filter { folder in
-      do throws(BuildError) {
-        _ = try builder.build(folder)
-        return false
-      } catch {
-        // A pipeline may add a file, and older releases may build it.
-        guard error.missingFile == nil, !error.isOfNewerReleases else { return false }
-        var note = DeploymentNotes.Note(error)
-        note.doubt = "no overlay uses this base"
-        notes.refused.append(note)
-        return true
-      }
+    let options = overlays.filter {
+      copy(of: $0) != nil && !applied.contains($0)
+        && EnvironmentRank(TreePath.lastPart($0)) != .production
     }
-  }
-
-  /// Whether it is called `base` and has no overlay, although nearly all other bases have some.
-  private func lacksOverlays(_ folder: String) -> Bool {
-    guard TreePath.lastPart(folder) == "base", !applied.contains(folder) else { return false }
-    let application = TreePath.parent(folder)
-    let all = tree.folders(in: TreePath.parent(application)).filter { tree.hasFolder($0 + "/base") }
-    let lone = all.filter { tree.folders(in: $0).count == 1 }
-    return lone.contains(application) && lone.count * 10 <= all.count
+    if options.isEmpty { return [] }
+    let used = Set(reached(from: overlays.filter { copy(of: $0) == nil }).compactMap(copy))
+    return used.count > 2 ? options.filter { copy(of: $0).map(used.contains) == true } : []
   }
 
   /// Those of `overlays` that are called `base` and only list folders, most of which production lists

@@ -102,7 +102,19 @@ struct Excuses {
     let ranks = folders.map { EnvironmentRank(String($0)) }
     if ranks.contains(.production) { return nil }
     if ranks.contains(.development) { return "it is for development" }
+    if lacksOverlays(folder) { return "no overlay uses this base" }
     return folders.contains("components") ? "it may be an option that nothing uses" : nil
+  }
+
+  /// Whether it is called `base` and has no overlay, although nearly all other bases have some. A
+  /// controller that builds it shows that it is used.
+  private func lacksOverlays(_ folder: String) -> Bool {
+    guard TreePath.lastPart(folder) == "base", let instructions else { return false }
+    let application = TreePath.parent(folder)
+    let all = tree.folders(in: TreePath.parent(application)).filter { tree.hasFolder($0 + "/base") }
+    let lone = all.filter { tree.folders(in: $0).count == 1 }
+    return lone.contains(application) && lone.count * 10 <= all.count
+      && !instructions.deploy(TreePath.lastPart(application) + "/base")
   }
 
   /// Whether there is a `web.yaml.tpl` for the missing `web.yaml`.

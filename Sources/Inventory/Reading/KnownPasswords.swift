@@ -107,10 +107,9 @@ extension LiteralCredential {
 
   /// Those in the lines of a configuration of Dex that has its password database enabled.
   private static func publishedHashes(in value: Node) -> [TakenCredential] {
-    guard let text = value.text, text.holds("staticPasswords"),
-      !text.holds("enablePasswordDB: false")
-    else { return [] }
+    guard let text = value.text, text.holds("staticPasswords") else { return [] }
     let lines = text.pieces("\n").map { $0.prefix { $0 != "#" } }
+    if lines.contains(where: { $0.holds("enablePasswordDB: false") }) { return [] }
     let file = value.location.file
     return publishedHashes.filter { hash in lines.contains { $0.contains(hash) } }.compactMap {
       file.bytes[Redaction.content(of: value.location)].firstRange(of: Array($0.utf8))

@@ -18,8 +18,9 @@ struct WebConsole {
   var ports: [Int?] = []
   /// Charts, with the path of the Ingress in their values.
   var ingresses: [(chart: String, path: String)] = []
-  /// Whether it can ask for a login, with options and variables that have `auth` in their names.
-  var hasOptionalLogin = false
+  /// Parts of the names of its options for a login. Unless it is nil, the Service must also
+  /// lead to one of `ports`: these programs run as sidecars, or share their name with others.
+  var loginOptions: [String]?
 
   static let traefik = WebConsole(
     name: "the Traefik dashboard", power: "read all routes and middlewares", image: "",
@@ -60,19 +61,20 @@ struct WebConsole {
       name: "Kafka UI", power: "read all messages", image: "kafka-ui", services: [], ports: [8080]),
     // grafana.com/docs/loki, "Manage authentication": `auth_enabled` only separates tenants.
     WebConsole(
-      name: "Loki", power: "read or write logs", image: "loki", services: [], ports: [3100]),
+      name: "Loki", power: "read or write logs", image: "loki", services: [], ports: [3100],
+      loginOptions: []),
     WebConsole(
       name: "Ollama", power: "run, download and delete models", image: "ollama", services: [],
-      ports: [11434]),
+      ports: [11434], loginOptions: []),
     WebConsole(
       name: "Flower", power: "read the arguments of all tasks", image: "flower", services: [],
-      ports: [5555], hasOptionalLogin: true),
+      ports: [5555], loginOptions: ["auth"]),
     WebConsole(
       name: "Mailpit", power: "read all mail", image: "mailpit", services: [], ports: [8025],
-      hasOptionalLogin: true),
+      loginOptions: ["ui_auth", "ui-auth"]),
     WebConsole(
       name: "MailHog", power: "read all mail", image: "mailhog", services: [], ports: [8025],
-      hasOptionalLogin: true),
+      loginOptions: ["auth"]),
     WebConsole(
       name: "the Tekton Dashboard", power: "read the logs of all pipelines", image: "",
       services: ["tekton-dashboard"]),
@@ -104,10 +106,12 @@ extension WebConsole {
       guard texts.contains(where: Kiali.isAnonymous) else { return nil }
     }
     if known.image == "kafka-ui", containers.contains(where: Self.mayConfigureLogin) { return nil }
-    if known.hasOptionalLogin, let workload,
-      containers.contains(where: { cluster.mayConfigure("auth", of: $0, in: workload) })
-    {
-      return nil
+    if let options = known.loginOptions, let workload, let service {
+      let targets = service.ports.map { cluster.traffic.target(of: $0, in: workload).number }
+      guard targets.contains(where: known.ports.contains),
+        options.isEmpty
+          || !containers.contains(where: { cluster.mayConfigure(options, of: $0, in: workload) })
+      else { return nil }
     }
     self = known
   }
@@ -165,8 +169,13 @@ struct RoutedConsole: ObjectSubject {
     if cluster.middlewaresAdmitEveryone(on: route) {
       keys.removeAll { $0 == "middlewares" || $0 == Object.keyOfMiddlewares }
     }
+    let paths: [String?] = entries.filter { $0.key == "path" }.map {
+      ($0.value["value"] ?? $0.value).text
+    }
     mayBeGuarded =
       keys.contains(where: Self.mayCheck)
+      || !paths.isEmpty
+        && paths.allSatisfy { ["/ready", "/healthz", "/-/ready", "/-/healthy"].contains($0) }
       // A policy engine may add a login to routes with such a label.
       || route.labels.pairs.contains { $0.key.holds("oidc") || $0.key.holds("auth") }
       // A TLSOption of Traefik can ask for a client certificate.

@@ -187,26 +187,47 @@ extension Network {
       spec.type: NodePort
       spec.ports: [{port: 6379}]
       # fails
+      -- Service --
+      spec.ports: [{port: 2746, targetPort: 5000}]
       -- Deployment --
-      spec.template.spec.containers: [{name: a, image: ↓"registry:3.0.0"}]
+      spec.template.spec.containers:
+      - {name: a, image: ↓"registry:3.0.0"}
+      # not assessed: this is the port for debugging
+      -- Service --
+      spec.ports: [{port: 2746, targetPort: 5001}]
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: a, image: "registry:3.0.0"}
       # not assessed
+      -- Service --
+      spec.ports: [{port: 2746, targetPort: 5000}]
       -- Deployment --
-      spec.template.spec.containers: [{name: a, image: "registry:3.0.0", env: [{name: REGISTRY_AUTH, value: htpasswd}]}]
+      spec.template.spec.containers:
+      - {name: a, image: "registry:3.0.0", env: [{name: REGISTRY_AUTH, value: htpasswd}]}
       # not assessed: the file may require a login
+      -- Service --
+      spec.ports: [{port: 2746, targetPort: 5000}]
       -- Deployment --
-      spec.template.spec.volumes: [{name: a, configMap: {name: registry}}]
       spec.template.spec.containers:
       - {name: a, image: "registry:3.0.0", volumeMounts: [{name: a, mountPath: /etc/distribution}]}
       # not applicable: another program of that name
+      -- Service --
+      spec.ports: [{port: 2746, targetPort: 5000}]
       -- Deployment --
-      spec.template.spec.containers: [{name: a, image: "ghcr.io/shop/registry:1.0"}]
+      spec.template.spec.containers:
+      - {name: a, image: "ghcr.io/shop/registry:1.0"}
       # fails: this variable is about the database
+      -- Service --
+      spec.ports: [{port: 2746, targetPort: 8081}]
       -- Deployment --
       spec.template.spec.containers:
       - {name: a, image: ↓"mongo-express:1.0.2", env: [{name: ME_CONFIG_MONGODB_AUTH_DATABASE, value: a}]}
       # fails
+      -- Service --
+      spec.ports: [{port: 2746, targetPort: 8081}]
       -- Deployment --
-      spec.template.spec.containers: [{name: a, image: ↓"ghcr.io/joeferner/redis-commander:0.9.0"}]
+      spec.template.spec.containers:
+      - {name: a, image: ↓"ghcr.io/joeferner/redis-commander:0.9.0"}
       """,
     judging: openedServers
   ) { exposed, cluster in

@@ -7,7 +7,8 @@ import YAML
 struct OpenTool {
   /// The repositories of its image.
   let images: [String]
-  /// What the names of all settings for a login have in common.
+  let port: Int
+  /// Parts of the names of the settings that can require a login or forbid changes.
   let signs: [String]
   /// As it reads after "accepts external requests and".
   let message: String
@@ -18,7 +19,8 @@ struct OpenTool {
   static let all = [
     OpenTool(
       images: ["registry", "distribution/distribution"],
-      signs: ["auth", "registry_proxy", "readonly"],
+      port: 5000,
+      signs: ["auth", "registry_proxy", "maintenance", "clientcas", "configuration_path"],
       message: "lets anyone overwrite its images without a login",
       fix: """
         Give every pipeline that pushes a password, and every pod that pulls an imagePullSecret. Only \
@@ -26,7 +28,7 @@ struct OpenTool {
         Until then, limit the address to your nodes and pipelines.
         """),
     OpenTool(
-      images: ["mongo-express"], signs: ["basicauth_", "oidc"],
+      images: ["mongo-express"], port: 8081, signs: ["basicauth_", "oidc", "readonly"],
       message: "lets anyone change the database, with no login or the default one",
       fix: """
         Remove the route or external address, and use kubectl port-forward. Or set \
@@ -35,7 +37,10 @@ struct OpenTool {
         """),
     OpenTool(
       images: ["rediscommander/redis-commander", "joeferner/redis-commander"],
-      signs: ["http_user", "http_password", "http-", "sso", "node_config"],
+      port: 8081,
+      signs: [
+        "read_only", "read-only", "http_user", "http_password", "http-", "sso", "node_config",
+      ],
       message: "lets anyone read and change the data in Redis without a login",
       fix: """
         Remove the route or external address, and use kubectl port-forward. Or set HTTP_USER and \
@@ -55,7 +60,15 @@ extension OpenTool {
   /// Not assessed if a setting may ask for a login.
   func verdict(on container: Container, of exposed: ExposedWorkload, in cluster: Cluster) -> Verdict
   {
-    if signs.contains(where: { cluster.mayConfigure($0, of: container, in: exposed.workload) }) {
+    let targets = exposed.service.ports.map {
+      cluster.traffic.target(of: $0, in: exposed.workload).number
+    }
+    let matches = exposed.entry.spec["rules"].items.flatMap { $0["matches"].items }
+    let onlyReads =
+      !matches.isEmpty && matches.allSatisfy { ["GET", "HEAD"].contains($0["method"]?.text) }
+    if !targets.contains(port) || onlyReads
+      || cluster.mayConfigure(signs, of: container, in: exposed.workload)
+    {
       return Network.mayHaveLogin
     }
     if exposed.entry.kind != "Service" {
@@ -77,17 +90,18 @@ extension OpenTool {
 }
 
 extension Cluster {
-  /// Whether a variable or an argument of the container has the word, in any case, or a source that is not
-  /// read may have it: `envFrom`, a script, or a file from a ConfigMap or Secret.
-  func mayConfigure(_ word: String, of container: Container, in workload: Workload) -> Bool {
+  /// Whether a variable or an argument of the container has one of the words, in any case, or a source
+  /// that is not read may have it: `envFrom`, a script, or a file of settings.
+  func mayConfigure(_ words: [String], of container: Container, in workload: Workload) -> Bool {
     let variables = variables(of: container, in: workload)
     let texts: [String] = variables.all.map(\.name) + container.arguments.compactMap(\.text)
-    let mounted: [String?] = container.volumeMounts.map { $0["name"]?.text }
-    return variables.isPartial
-      || texts.contains { $0.lowercased().contains(word) || $0.holds(".sh") || $0.holds("--conf") }
-      || workload.template.volumes.contains { volume in
-        mounted.contains(volume["name"]?.text)
-          && ["configMap", "secret", "projected", "csi"].contains { volume[$0] != nil }
+    let signs: [String] = words + [".sh", "--conf", ".yml", ".yaml"]
+    return variables.isPartial || texts.contains { signs.contains(where: $0.lowercased().contains) }
+      || container.volumeMounts.contains { mount in
+        let volume = workload.template.volume(named: mount["name"]?.text)
+        let path: String = mount["mountPath"]?.text ?? ""
+        return path.hasPrefix("/etc/") || path.holds("config")
+          || ["configMap", "secret", "projected", "csi"].contains { volume[$0] != nil }
       }
   }
 }

@@ -144,6 +144,14 @@ extension Versions {
       # fails: the command has no file of values
       -- install.sh --
       ↓helm upgrade --install ingress-nginx ingress-nginx/ingress-nginx --version 4.2.1
+      # passes: the manifests have a newer one
+      -- install.sh --
+      helm upgrade --install ingress-nginx ingress-nginx/ingress-nginx --version 4.2.1
+      -- Deployment ingress-nginx-controller --
+      spec.template.spec.containers: [{name: a, image: "registry.k8s.io/ingress-nginx/controller:v1.13.3"}]
+      # not applicable: the values come from standard input
+      -- install.sh --
+      envsubst < values | helm upgrade --install ingress-nginx ingress-nginx/ingress-nginx --version 4.2.1 -f -
       # fails: no version in the range has the fix
       apiVersion: argoproj.io/v1alpha1
       kind: Application

@@ -17,7 +17,8 @@ extension Versions {
     fix: Fix(
       """
       Upgrade one minor version at a time until you reach a supported one. Before each step, fix the \
-      findings of versions/next-apis and versions/starts-after-upgrade.
+      findings of versions/next-apis and versions/starts-after-upgrade, and check that your add-ons \
+      support the next version.
       """, [],
       with: [
         .kops: """

@@ -33,6 +33,10 @@ extension Workloads {
       -- Deployment --
       spec.template.spec.containers:
       - {name: a, image: "hashicorp/vault:1.20.4", args: [server, ↓-dev]}
+      # fails
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: a, image: "bitnami/keycloak:26.3.3", env: [{name: KEYCLOAK_PRODUCTION, value: ↓"false"}]}
       # not assessed: the image decides how it starts
       -- Deployment --
       spec.template.spec.containers:
@@ -93,6 +97,18 @@ extension Workloads {
     else { return .notApplicable }
     let arguments = subject.container.arguments
     if arguments.isEmpty {
+      // bitnami/containers, `keycloak/run.sh`
+      if subject.container.image?.repository.holds("bitnami") == true,
+        let flag = cluster.variables(of: subject.container, in: subject.workload)[
+          "KEYCLOAK_PRODUCTION"]?.value,
+        ["true", "false"].contains(flag.text)
+      {
+        return flag.text == "true"
+          ? .passes
+          : .fails(
+            "runs in development mode (KEYCLOAK_PRODUCTION is false)", at: flag.location,
+            fix: fixForBitnami)
+      }
       // The CMD of both Dockerfiles.
       guard
         ["hashicorp/vault", "hashicorp/consul"].contains(subject.container.image?.upstream)
@@ -132,6 +148,12 @@ extension Workloads {
   private static let fixForVault: Fix = """
     Copy the data out before any restart, which deletes it. Then run server -config=FILE instead of \
     -dev, with persistent storage and a listener. Initialize and unseal it, and write the data back.
+    """
+
+  private static let fixForBitnami: Fix = """
+    Set KC_HOSTNAME, and either a certificate or, behind a proxy, KC_HTTP_ENABLED=true and \
+    KC_PROXY_HEADERS=xforwarded. Then set KEYCLOAK_PRODUCTION to true; without these settings, \
+    Keycloak does not start.
     """
 
   private static let fixForTemporal: Fix = """

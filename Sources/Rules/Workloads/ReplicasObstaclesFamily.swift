@@ -257,7 +257,7 @@ extension Workloads {
 
   private static let fixForDatabases: Fix = """
     Do not just raise replicas: the pods would not replicate their data. Set up replication with \
-    automatic failover; use an operator if the application has one, and turn on its backups. If \
-    the downtime is acceptable, waive the finding.
+    automatic failover; use an operator if the application has one, and turn on its backups. Copy \
+    the data before you switch the clients. If the downtime is acceptable, waive the finding.
     """
 }

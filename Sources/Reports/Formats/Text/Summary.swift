@@ -179,6 +179,10 @@ extension Paper {
     // Rules of other areas judge volumes and backups too.
     for finding in audit.findings where finding.severity >= .medium {
       let kind = finding.object?.kind ?? ""
+      // A route to a Service that does not exist is a broken reference too.
+      if finding.rule.id.hasSuffix("-backends"), kind.hasSuffix("Route") || kind == "Ingress" {
+        unproven.insert("objects")
+      }
       if kind.hasPrefix("PersistentVolume") || ["CephCluster", "Volume"].contains(kind) {
         unproven.insert("storage")
       }
