@@ -102,7 +102,12 @@ extension Finding {
 
   /// The shortest name that tells the subject from the others of a problem.
   fileprivate func shortName(below root: String?) -> String {
-    if let object, !isAboutFile { return object.name.isEmpty ? object.kind : object.name }
+    if let object, !isAboutFile {
+      // A name that ends so is the start of generated ones.
+      return object.name.isEmpty
+        ? object.kind
+        : object.name + (object.name.hasSuffix("-") && rule.area != "objects" ? "*" : "")
+    }
     guard let host = shownHost else { return shownSubject.path(below: root) }
     // The name without its domain, but the whole of an address.
     return host.first?.isLetter == true ? String(host.prefix { $0 != "." }) : host

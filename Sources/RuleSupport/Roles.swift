@@ -18,6 +18,14 @@ extension [PolicyRule] {
       if rule.apiGroups.contains(where: { hasPlaceholder($0) }) { continue }
       let meant = rule.resources.map { written -> (name: String, group: String)? in
         let lower = written.lowercased()
+        // kubectl takes `workflows.argoproj.io`, but no resource has a dot in its name.
+        if case let name = lower.prefix(while: \.isLetter),
+          lower.dropFirst(name.count).hasPrefix("."),
+          !name.isEmpty, !lower.holds("/")
+        {
+          let group = String(lower.dropFirst(name.count + 1))
+          return contains { $0.covers(String(name), in: group) } ? nil : (String(name), group)
+        }
         let (kind, part) = (String(lower.prefix { $0 != "/" }), lower.drop { $0 != "/" })
         let plural =
           PolicyRule.usualGroups[kind] == nil ? kind + (kind.hasSuffix("s") ? "es" : "s") : kind

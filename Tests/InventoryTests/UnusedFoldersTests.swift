@@ -28,6 +28,16 @@ import Testing
     #expect(found.clusters == ["": ["a", "web"]])
   }
 
+  @Test(arguments: [("manager", ["manager"]), ("web", ["minio", "web"])])
+  func theDependenciesOfAnOperatorAreForTests(_ part: String, _ audited: [String]) {
+    let found = read(
+      [
+        ("config/default/kustomization.yaml", "resources: [../\(part)]"),
+        ("config/dependencies/minio.yaml", Self.map("minio")),
+      ] + Self.base("config/\(part)", part))
+    #expect(found.clusters == ["": audited])
+  }
+
   @Test(arguments: [("nginx-gateway", ["a", "web"]), ("notes", ["web"])])
   func snippetsOfNginxRun(_ parent: String, _ audited: [String]) {
     let found = read([("web.yaml", Self.map("web")), ("\(parent)/snippets/a.yaml", Self.map("a"))])

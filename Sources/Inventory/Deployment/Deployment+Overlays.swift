@@ -202,6 +202,9 @@ extension Deployment {
   func withoutBundles(_ roots: [BuiltRoot]) -> [BuiltRoot] {
     func isBundle(_ root: BuiltRoot) -> Bool {
       root.root.objects.contains { $0.kind == "ClusterServiceVersion" }
+        // The SDK writes that object only with the first bundle.
+        || root.root.title.hasSuffix("config/manifests")
+          && root.folders.contains { $0.hasSuffix("/config/samples") }
     }
     let kept = roots.filter { !isBundle($0) }
     if kept.count == roots.count { return roots }

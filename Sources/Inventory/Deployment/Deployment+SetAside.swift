@@ -20,7 +20,7 @@ extension Deployment {
       grouping: files.filter { $0.path.hasSuffix("_test.go") || isTestOfPolicies($0.file) }
     ) { TreePath.parent($0.path) }
     let ofKind = foldersOfKind(among: files)
-    let archives = archives(among: files)
+    let spare = spareFolders(among: files)
     lazy var scripted: Set<String> = instructions.appliedFiles(in: tree)
     let stock = ClusterFolders.stockInventories(in: found)
     for (path, file) in files where !stock.contains(where: { file.path.hasPrefix($0) }) {
@@ -37,12 +37,13 @@ extension Deployment {
             ? test.file.bytes.firstRange(of: name) != nil : isFixture(file, of: test.file)
         }
         if isRead || compared.contains(folder) || SetAside.isForTests(file) { return "test" }
-        return ofKind.contains(folder) || archives.contains(folder)
-          ? TreePath.lastPart(folder) : nil
+        let home = ofKind.contains(folder) ? folder : spare.first { path.isInside($0) }
+        return home.map(TreePath.lastPart)
       }
       guard
         let reason = old ?? SetAside.folder(of: file, named: found.named) ?? reasonByContent(),
-        !(["archive", "debug"].contains(reason) && !scripted.isDisjoint(with: [path, folder])),
+        !(["archive", "debug", "dependencies"].contains(reason)
+          && !scripted.isDisjoint(with: [path, folder])),
         // Many of them show what can be chosen.
         !(reason.hasPrefix("example") && joining.contains(folder) && joining.count < 3),
         // Evidence for people may lie beside the texts, and so may what users install.
@@ -92,19 +93,6 @@ extension Deployment {
     let (whole, bases) = withoutBases(kept, of: aside)
     setAside = aside + bases
     return whole
-  }
-
-  /// The folders called `archive` that lie beside manifests. An application of that name has it in its
-  /// objects too.
-  private func archives(among files: [(path: String, file: SourceFile)]) -> Set<String> {
-    let inside = files.filter { tree.folders(of: $0.file).last == "archive" }
-    if inside.isEmpty { return [] }
-    let named = inside.filter { $0.file.bytes.holds("archiv") || Self.isKustomization($0.file) }
-    let withManifests = Set(
-      files.filter { Manifests.mayStand(in: $0.file) }.map { TreePath.parent($0.path) })
-    return Set(inside.map { TreePath.parent($0.path) })
-      .subtracting(named.map { TreePath.parent($0.path) })
-      .filter { withManifests.contains(TreePath.parent($0)) }
   }
 
   /// Whether it is a test for Kyverno or Chainsaw in a folder for tests or policies. Elsewhere, it may

@@ -14,6 +14,32 @@ extension Deployment {
     } && !isApplied(path)
   }
 
+  /// The folders whose name says that they do not run, but which need a second sign for that.
+  func spareFolders(among files: [(path: String, file: SourceFile)]) -> [String] {
+    var inArchives: [String: [SourceFile]] = [:]
+    var ofOperators: Set<String> = []
+    for (path, file) in files
+    where path.holds("/archive/") && tree.folders(of: file).contains("archive") {
+      guard let above = path.pieces(around: "/archive/").dropLast().last else { continue }
+      if Manifests.mayStand(in: file) { inArchives[above + "/archive", default: []].append(file) }
+    }
+    // Kubebuilder installs `config/default`; the servers beside it are for tests and trials.
+    for (path, _) in files where path.hasSuffix("/config/default/kustomization.yaml") {
+      let config = TreePath.parent(TreePath.parent(path))
+      if tree.hasFolder(config + "/manager") { ofOperators.insert(config + "/dependencies") }
+    }
+    // An application called `archive` has that name in its objects too, and is not beside manifests.
+    let archives = inArchives.filter { folder, inside in
+      let isBeside = files.contains {
+        TreePath.parent($0.path) == TreePath.parent(folder) && Manifests.mayStand(in: $0.file)
+      }
+      return (isBeside || Set(inside.map(\.path.folder)).count > 4)
+        && tree.kustomization(in: folder) == nil
+        && !inside.flatMap(Manifests.onlyObjects).contains { $0.title.holds("archiv") }
+    }
+    return ofOperators.union(archives.keys).sorted()
+  }
+
   /// Whether a file has only Kustomizations of Flux, and the kustomization of its folder does not list it.
   func isUnlistedSync(_ file: SourceFile, _ path: String, _ built: Set<String>) -> Bool {
     let folder = TreePath.parent(path)

@@ -18,7 +18,8 @@ enum SetAside {
     "tutorials",
     "dev-env", "devenv", "k8s-local", "local-k8s", "local-gitops",
     "recipe", "recipes", "benchmark", "benchmarks", "quickstart", "quickstarts", "quick-start",
-    "quick-starts", "sampleconfig", ".jx", ".lighthouse", "versionstream",
+    "quick-starts", "sampleconfig", ".jx", ".lighthouse", ".tekton", "local-setup", "trash",
+    "trashbox", "versionstream",
   ]
 
   /// Folders with texts, whose manifests illustrate them.
@@ -194,6 +195,8 @@ enum SetAside {
       {
         return false
       }
+      // Helm installs all templates of a chart.
+      if parent == "templates", isDemo(name) { return false }
       // A/B testing is a way to release.
       return names.contains(name) && !isCluster(name, below: parent)
         || !(parent.map(parents.contains) ?? false)

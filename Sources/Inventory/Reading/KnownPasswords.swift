@@ -50,6 +50,8 @@ extension LiteralCredential {
     let plain = plainForm(of: value)
     // openshift/oauth-proxy, `contrib/sidecar.yaml`: it signs the sessions.
     if plain == "secret", words.suffix(2) == ["cookie", "secret"] { return true }
+    // The examples of Grafana's operator.
+    if value == "secret", words == ["admin", "password"] { return true }
     guard kind == .password else { return false }
     return defaultPasswords.contains(plain) || plain == words.last
   }

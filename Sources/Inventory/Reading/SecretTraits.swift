@@ -29,7 +29,7 @@ public struct SecretTraits: Sendable {
   /// Whether the value of a Secret is a share of the key that unseals Vault or OpenBao.
   public func isUnsealKey(_ value: Node) -> Bool { unsealKeys.contains(value.location) }
 
-  /// Whether the value of a Secret is a program that does not speak of credentials.
+  /// Whether the value of a Secret is a program or a file of settings that does not speak of credentials.
   public func isScript(_ value: Node) -> Bool { scripts.contains(value.location) }
 
   /// Whether the value of a Secret only asks to be replaced, as `CHANGEME` does.
@@ -92,16 +92,27 @@ public struct SecretTraits: Sendable {
       ? requests.map(\.0) : []
   }
 
+  /// Whether it is like a file of YAML or properties, and has no word that could be random.
+  private static func isSettings(_ bytes: [UInt8]) -> Bool {
+    guard bytes.count < 100_000 else { return false }
+    let text = String(decoding: bytes, as: UTF8.self)
+    let name = text.prefix { $0.isLowercase || ".-".contains($0) }
+    let isProperty = name.holds(".") && text.dropFirst(name.count).hasPrefix("=")
+    guard isProperty || text.pieces("\n").count(where: { $0.holds(": ") }) > 3 else { return false }
+    return text.pieces { !$0.isLetter && !$0.isNumber }.allSatisfy { word in
+      word.count < 24 && (word.count < 7 || word.allSatisfy(\.isLetter))
+    }
+  }
+
   private static func isScript(_ bytes: [UInt8]) -> Bool {
     let isProgram =
       bytes.drop { $0 <= 0x20 }.starts(with: "#!/".utf8)
       || bytes.holds("\nimport ") || bytes.starts(with: "import ".utf8)
-    guard isProgram, textualSecrets(bytes).isEmpty else { return false }
+    guard isProgram || isSettings(bytes), textualSecrets(bytes).isEmpty else { return false }
     // There are too many ways to pass a password to tell a value from a reference.
     let signs: [StaticString] = [
       "pass", "pwd", "secret", "token", "key", "cred", "auth", "login", "identified", " -p", " -u",
-      " -a",
-      "://",
+      " -a", isProgram ? "://" : "@",
     ]
     return !signs.contains(where: String(decoding: bytes, as: UTF8.self).lowercased().holds)
   }

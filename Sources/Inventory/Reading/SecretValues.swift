@@ -65,10 +65,11 @@ extension Redaction {
 
   /// Whether a password is the same as the user name that belongs to it.
   private static func repeatsUser(_ entry: Node.Entry, _ value: String, in values: Node?) -> Bool {
-    guard entry.key.lowercased().hasSuffix("password"), !value.isEmpty,
+    guard let ending = ["password", "_pass"].first(where: entry.key.lowercased().hasSuffix),
+      !value.isEmpty,
       value.allSatisfy(\.isLowercase), LiteralCredential.isOne(name: entry.key, value: value)
     else { return false }
-    let start = String(entry.key.dropLast("password".count))
+    let start = String(entry.key.dropLast(ending.count(where: \.isLetter)))
     return ["user", "username", "USER", "USERNAME"].contains {
       values[start + $0]?.text == entry.value.text
     }

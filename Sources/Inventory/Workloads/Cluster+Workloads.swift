@@ -23,8 +23,11 @@ extension Cluster {
     if isWhole || objects.isEmpty && releases.isEmpty && inputs.deployment.missing.isEmpty {
       return false
     }
-    // A cloud controller manager is installed like any other add-on.
-    let hasComponents = hostedComponents.contains { $0.program != .cloudControllerManager }
+    // A cloud controller manager is installed like any other add-on, and applications run an etcd of
+    // their own. That of a control plane is among `etcdClusters`.
+    let hasComponents = hostedComponents.contains {
+      $0.program != .cloudControllerManager && $0.program != .etcd
+    }
     if hasComponents || !etcdClusters.isEmpty, !hasOnlySomeOptions { return false }
     guard kubeconfigs.allSatisfy({ $0.host == nil }),
       certificates.allSatisfy({ $0.host == nil && !($0.source == .file && isOfCluster($0)) })

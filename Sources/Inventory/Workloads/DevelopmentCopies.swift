@@ -50,7 +50,10 @@ struct DevelopmentCopies: Sendable {
     images = Set(unmarked.filter { !Self.hasStage($0) }.compactMap(Self.image))
     stems = Set(objects.compactMap { Self.stem(of: $0, before: ["prod", "production"]) })
     fileStems = Set(objects.compactMap { Self.fileStem(of: $0, before: ["prod", "production"]) })
-    isMostlyProduction = unmarked.count * 2 > objects.count
+    // Beside `planet` and `planet-dev`, `seattle-dev` is for developers too.
+    isMostlyProduction =
+      unmarked.count * 2 > objects.count
+      || folders.values.joined().filter { $0.holds("-") }.contains(where: hasTwin)
     originals = Set(unmarked.map(Self.source))
     for object in plainTwins(among: objects) + copiesForTilt(among: unmarked) {
       answers[ObjectIdentifier(object)] = true

@@ -26,7 +26,7 @@ extension Network {
     """,
     "argocli":
       """
-    Remove --auth-mode=server, and set --auth-mode=client, or --auth-mode=sso after you \
+    Remove any --auth-mode=server, and set --auth-mode=client, or --auth-mode=sso after you \
     configure sso in workflow-controller-configmap. Until then, remove the server from \
     Ingresses and routes.
     """,

@@ -31,6 +31,9 @@ extension RBAC {
       rules: [↓{apiGroups: [v1], resources: [pods], verbs: [get]}]
       # fails
       -- Role --
+      rules: [↓{apiGroups: [""], resources: [workflows.argoproj.io], verbs: [get]}]
+      # fails
+      -- Role --
       rules: [↓{apiGroups: [""], resources: [secret], verbs: [get]}]
       # fails
       -- Role --

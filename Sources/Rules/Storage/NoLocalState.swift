@@ -43,6 +43,13 @@ extension Storage {
       # fails, mitigated: Redis may be a cache, although it saves its data
       -- Deployment --
       spec.template.spec.containers: [{name: a, image: "redis:8", args: [↓--appendonly, "yes"]}]
+      # fails, mitigated: the index is downloaded at each start
+      -- Deployment --
+      spec.template.spec.volumes: [↓{name: data, emptyDir: {}}]
+      spec.template.spec.initContainers:
+      - {name: load, env: [{name: INDEX_ARTIFACT_URL}], volumeMounts: [{name: data, mountPath: /data}]}
+      spec.template.spec.containers:
+      - {name: db, image: "solr:9.9.0", volumeMounts: [{name: data, mountPath: /var/solr/data}]}
       """,
     further: """
       # fails: 27017 is the port of MongoDB
@@ -187,7 +194,8 @@ extension Storage {
         leading: second
       ).covering(running.filter { $0.image?.isDatabase == true }.parts).mitigated(
         by: isScratch(workload, in: cluster)
-          ? "each replica has its own database, apparently for temporary data" : nil)
+          ? "each replica has its own database, apparently for temporary data"
+          : isLoadedAtStart(workload) ? "an init container seems to download its data" : nil)
     }
     if let container = running.first(where: \.servesDatabase) {
       return .fails(
@@ -227,6 +235,19 @@ extension Storage {
   /// Whether each of several replicas has a database beside its application.
   private static func isScratch(_ workload: Workload, in cluster: Cluster) -> Bool {
     workload.kind == "Deployment" && workload.carriesDatabase && cluster.keepsSeveral(workload)
+  }
+
+  /// Whether an init container gets the URL of an artifact or a dump, and shares the data volume.
+  private static func isLoadedAtStart(_ workload: Workload) -> Bool {
+    let data: [String?] = (workload.databaseContainer?.volumeMounts ?? []).filter {
+      $0["mountPath"]?.text?.hasSuffix("data") == true
+    }.map { $0["name"]?.text }
+    return workload.template.containers.contains { container in
+      !container.runsAlong && container.volumeMounts.contains { data.contains($0["name"]?.text) }
+        && container.environment.contains {
+          ["ARTIFACT_URL", "DUMP_URL"].contains(where: ($0["name"]?.text ?? "").hasSuffix)
+        }
+    }
   }
 
   /// The volume with the data, if a name tells which one this is.

@@ -62,7 +62,10 @@ extension Storage {
     let servers: [Substring] = [
       "mongod", "mysqld", "mariadbd", "postgres", "redis-server", "valkey-server",
     ]
-    let folders = ["/var/lib/", "/data", "/bitnami", "/usr/share/elasticsearch/data"]
+    let folders = [
+      "/var/lib/", "/data", "/bitnami", "/usr/share/elasticsearch/data",
+      "/usr/share/opensearch/data",
+    ]
     return workload.template.running.contains { container in
       let program = container.node["command"].items.first?.text?.lastPiece("/")
       return ownsFiles(container) && program.map(servers.contains) ?? true

@@ -235,7 +235,7 @@ extension Storage {
         }
         faults.add(
           Verdict.fails(
-            "starts a second server on PVC \(name) during each rolling update, which can get stuck or corrupt the data",
+            "starts a second server on PVC \(name) during each rolling update, so the update can hang or corrupt the data",
             at: reference.location, fix: fixOfStrategy(workload, cluster)
           ).relying(on: [strategy.node]), as: "claim \(name)", cause: name)
         continue

@@ -107,7 +107,10 @@ extension Workloads {
         "Both pods would announce the same address. First set \(name) to status.podIP with a fieldRef. Then set replicas: 2."
       )
     }
-    if workload.runs(["keycloak"]) || workload.name == "keycloak" {
+    if workload.runs(["keycloak"]) || workload.name == "keycloak"
+      || workload.mainContainer?.environment.contains(where: { $0["name"]?.text == "KC_DB" })
+        == true
+    {
       return .removable(fixForKeycloakCaches)
     }
     if workload.name.holds("eureka"), !workload.name.holds("client") {

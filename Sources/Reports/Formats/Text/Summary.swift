@@ -14,11 +14,11 @@ extension Paper {
       line()
     }
     let shown = audit.firstProblems
-    if audit.context.kubernetesVersion == nil,
+    if audit.context.kubernetesVersion == nil, audit.context.inputs.terraformVersions.isEmpty,
       shown.contains(where: { $0.rule.id == "versions/served-apis" })
     {
       paragraph(
-        "Note: the input does not show the cluster's version, so kready assumes a supported one. For an older cluster, pass --kubernetes-version.",
+        "Note: this cluster's version is not known, so kready assumes a supported one. For an older cluster, pass --kubernetes-version.",
         indent: 0)
       line()
     }
@@ -225,7 +225,9 @@ extension Paper {
     let locked = audit.context.inputs.encrypted.count { $0.reason == "git-crypt" }
     let missing = audit.missingInputs
     if audit.score.coverage < 100, !missing.isEmpty, audit.readiness != .notAudited {
-      let needs = missing.filter { $0 != .otherFixes || missing.count == 1 }.prefix(2)
+      var needs = missing.filter { $0 != .otherFixes || missing.count == 1 }.prefix(2)
+      // A list inside a list is hard to read.
+      if needs.last?.input.holds(",") == true { needs = needs.prefix(1) }
       let names = needs.map { $0.isWholeCluster ? "the rest of the cluster" : $0.input }
       var text = "\(100 - audit.score.coverage) % of the checks, which need "
       let all = names + (missing.count > needs.count ? ["other input"] : [])
