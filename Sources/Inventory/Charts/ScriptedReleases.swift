@@ -40,6 +40,7 @@ struct ScriptedReleases {
     }
     all = Self.withoutRepeats(ofReadmesIn: all)
     let commands = Dictionary(grouping: all.filter(\.0.isOfCommands).map(\.1), by: \.identity)
+    lazy var running: Set<String> = Self.workloads(in: found.files)
     var seen: Set<String> = []
     var unread: [(chart: String, place: Location)] = []
     for (tool, installation) in all {
@@ -54,7 +55,9 @@ struct ScriptedReleases {
       // Beside GitOps objects, commands tell how the cluster began.
       if !isDump, !found.deployment.isGitOps || tool == .terraform,
         paths.allSatisfy({ Self.isForProduction($0, in: found) }),
-        !Self.mayBeOutdated(installation, of: chart, in: found),
+        // A command without values may be out of date.
+        !installation.values.isEmpty || installation.version == nil
+          || !Self.isOfMigration(installation.place, in: found) && !running.contains(chart),
         let release = installation.reconciled(with: others.prefix(64))?.release
       {
         let key = "\(installation.identity) \(installation.namespace ?? "") \(paths)"
@@ -79,19 +82,16 @@ struct ScriptedReleases {
     }
   }
 
-  /// Whether a command has no values, and belongs to a migration or installs what manifests have too.
-  private static func mayBeOutdated(
-    _ installation: HelmInstallation, of chart: String, in found: FoundInputs
-  ) -> Bool {
-    guard installation.values.isEmpty, installation.version != nil else { return false }
-    if SetAside.part(of: installation.place.path, below: found.named).holds("migrat") {
-      return true
-    }
-    return found.files.contains { file in
-      Manifests.mayRun(file) && file.bytes.firstRange(of: Array(chart.utf8)) != nil
-        && Manifests.onlyObjects(in: file).contains {
-          $0.template != nil && $0.name.hasPrefix(chart)
-        }
+  /// The names of the workloads among the manifests, without an ending `-controller`.
+  private static func workloads(in files: [SourceFile]) -> Set<String> {
+    let objects = files.filter(Manifests.mayRun).flatMap(Manifests.onlyObjects)
+    return Set(
+      objects.filter { $0.template != nil }.map { $0.name.replacing("-controller", with: "") })
+  }
+
+  private static func isOfMigration(_ place: Location, in found: FoundInputs) -> Bool {
+    SetAside.part(of: place.path, below: found.named).pieces { !$0.isLetter }.contains {
+      $0.hasPrefix("migrat")
     }
   }
 

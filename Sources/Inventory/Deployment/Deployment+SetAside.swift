@@ -22,6 +22,13 @@ extension Deployment {
     let ofKind = foldersOfKind(among: files)
     let spare = spareFolders(among: files)
     lazy var scripted: Set<String> = instructions.appliedFiles(in: tree)
+    lazy var recurses: Bool =
+      instructions.mention("apply -R") || instructions.mention("--recursive")
+    func isScripted(_ path: String) -> Bool {
+      let folder = TreePath.parent(path)
+      return scripted.contains(path) || scripted.contains(folder) || applied.contains(folder)
+        || recurses && scripted.contains(where: path.isInside)
+    }
     let stock = ClusterFolders.stockInventories(in: found)
     for (path, file) in files where !stock.contains(where: { file.path.hasPrefix($0) }) {
       let old = releases.parent(ofOlder: file.path).map { parent in
@@ -42,8 +49,7 @@ extension Deployment {
       }
       guard
         let reason = old ?? SetAside.folder(of: file, named: found.named) ?? reasonByContent(),
-        !(["archive", "debug", "dependencies"].contains(reason)
-          && !scripted.isDisjoint(with: [path, folder])),
+        !(["archive", "debug", "dependencies", "trash"].contains(reason) && isScripted(path)),
         // Many of them show what can be chosen.
         !(reason.hasPrefix("example") && joining.contains(folder) && joining.count < 3),
         // Evidence for people may lie beside the texts, and so may what users install.

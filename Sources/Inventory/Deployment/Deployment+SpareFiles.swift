@@ -34,7 +34,7 @@ extension Deployment {
         TreePath.parent($0.path) == TreePath.parent(folder) && Manifests.mayStand(in: $0.file)
       }
       return (isBeside || Set(inside.map(\.path.folder)).count > 4)
-        && tree.kustomization(in: folder) == nil
+        && tree.kustomization(in: folder) == nil && !tree.hasFolder(folder + "/prod")
         && !inside.flatMap(Manifests.onlyObjects).contains { $0.title.holds("archiv") }
     }
     return ofOperators.union(archives.keys).sorted()

@@ -99,8 +99,11 @@ public struct SecretTraits: Sendable {
     let name = text.prefix { $0.isLowercase || ".-".contains($0) }
     let isProperty = name.holds(".") && text.dropFirst(name.count).hasPrefix("=")
     guard isProperty || text.pieces("\n").count(where: { $0.holds(": ") }) > 3 else { return false }
-    return text.pieces { !$0.isLetter && !$0.isNumber }.allSatisfy { word in
-      word.count < 24 && (word.count < 7 || word.allSatisfy(\.isLetter))
+    if ["psk", "jwt", "sign", "salt", "pw:"].contains(where: text.lowercased().holds) {
+      return false
+    }
+    return text.pieces(atAnyOf: " \n=:/.,[]\"'").allSatisfy { word in
+      word.count < 24 && !(word.count > 8 && word.contains(where: \.isNumber))
     }
   }
 

@@ -107,8 +107,7 @@ extension WebConsole {
     }
     if known.image == "kafka-ui", containers.contains(where: Self.mayConfigureLogin) { return nil }
     if let options = known.loginOptions, let workload, let service {
-      let targets = service.ports.map { cluster.traffic.target(of: $0, in: workload).number }
-      guard targets.contains(where: known.ports.contains),
+      guard cluster.service(service, leadsTo: known.ports, of: workload),
         options.isEmpty
           || !containers.contains(where: { cluster.mayConfigure(options, of: $0, in: workload) })
       else { return nil }

@@ -20,7 +20,10 @@ struct OpenTool {
     OpenTool(
       images: ["registry", "distribution/distribution"],
       port: 5000,
-      signs: ["auth", "registry_proxy", "maintenance", "clientcas", "configuration_path"],
+      signs: [
+        "auth", "registry_proxy", "maintenance_readonly", "storage_maintenance=", "clientcas",
+        "configuration_path",
+      ],
       message: "lets anyone overwrite its images without a login",
       fix: """
         Give every pipeline that pushes a password, and every pod that pulls an imagePullSecret. Only \
@@ -60,13 +63,10 @@ extension OpenTool {
   /// Not assessed if a setting may ask for a login.
   func verdict(on container: Container, of exposed: ExposedWorkload, in cluster: Cluster) -> Verdict
   {
-    let targets = exposed.service.ports.map {
-      cluster.traffic.target(of: $0, in: exposed.workload).number
-    }
     let matches = exposed.entry.spec["rules"].items.flatMap { $0["matches"].items }
     let onlyReads =
       !matches.isEmpty && matches.allSatisfy { ["GET", "HEAD"].contains($0["method"]?.text) }
-    if !targets.contains(port) || onlyReads
+    if !cluster.service(exposed.service, leadsTo: [port], of: exposed.workload) || onlyReads
       || cluster.mayConfigure(signs, of: container, in: exposed.workload)
     {
       return Network.mayHaveLogin
@@ -90,17 +90,32 @@ extension OpenTool {
 }
 
 extension Cluster {
+  /// Whether a Service leads to one of these default ports, or to the port that replaces it.
+  func service(_ service: Service, leadsTo ports: [Int?], of workload: Workload) -> Bool {
+    let address = variables(of: workload).last {
+      ["REGISTRY_HTTP_ADDR", "OLLAMA_HOST"].contains($0.name)
+    }?.value?.text
+    let own: Int? =
+      workload.template.running.count == 1 ? address.flatMap { Int($0.lastPiece(":")) } : nil
+    return service.ports.contains {
+      (own.map { [$0] } ?? ports).contains(traffic.target(of: $0, in: workload).number)
+    }
+  }
+
   /// Whether a variable or an argument of the container has one of the words, in any case, or a source
   /// that is not read may have it: `envFrom`, a script, or a file of settings.
   func mayConfigure(_ words: [String], of container: Container, in workload: Workload) -> Bool {
     let variables = variables(of: container, in: workload)
-    let texts: [String] = variables.all.map(\.name) + container.arguments.compactMap(\.text)
+    let texts: [String] =
+      variables.all.filter { $0.value?.text != "false" }.map { $0.name + "=" }
+      + container.arguments.compactMap(\.text)
     let signs: [String] = words + [".sh", "--conf", ".yml", ".yaml"]
     return variables.isPartial || texts.contains { signs.contains(where: $0.lowercased().contains) }
       || container.volumeMounts.contains { mount in
         let volume = workload.template.volume(named: mount["name"]?.text)
         let path: String = mount["mountPath"]?.text ?? ""
-        return path.hasPrefix("/etc/") || path.holds("config")
+        return path.hasPrefix("/etc/") && !["time", "/ssl"].contains(where: path.holds)
+          || path.holds("config")
           || ["configMap", "secret", "projected", "csi"].contains { volume[$0] != nil }
       }
   }
