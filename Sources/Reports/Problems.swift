@@ -62,8 +62,12 @@ extension Location {
 extension Finding {
   /// `shop/Deployment/web has only one replica`. If the subject is a file, it is named by `path`.
   func sentence(naming path: String, below root: String? = nil) -> String {
-    let message = message(below: root)
-    return (isAboutFile ? path : shownSubject) + separator + message
+    let message = message(below: root).withPlaceholdersAsWritten
+    // Some containers are called just that.
+    let subject =
+      shownSubject.hasSuffix(" container container")
+      ? String(shownSubject.dropLast(" container".count)) : shownSubject
+    return (isAboutFile ? path : subject) + separator + message
   }
 
   /// Other files are named from `root`, as the place of the finding is.

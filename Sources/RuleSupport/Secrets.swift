@@ -22,7 +22,8 @@ extension String {
     let plain = lowercased().filter(\.isLetter)
     if [
       "clientid", "userid", "adminid", "tenantid", "subscriptionid", "dbname", "databasename",
-      "mountoptions", "bucketname", "forcepathstyle", "retrymode", "concurrentrequests", "loglevel",
+      "mountoptions", "knownhosts", "bucketname", "forcepathstyle", "retrymode",
+      "concurrentrequests", "loglevel",
     ]
     .contains(
       where: plain.hasSuffix)

@@ -98,7 +98,8 @@ public enum LiteralCredential {
         return false
       }
       if isAnonymousToken(value) { return false }
-      if isPublic(value) { return false }
+      // The `--auth-token` of etcd has options.
+      if isPublic(value) || value.hasPrefix("jwt,") { return false }
       // That of Laravel encrypts; others only name an application.
       if words == ["app", "key"] { return value.hasPrefix("base64:") && value.utf8.count > 40 }
       // Somebody has cut off the rest.

@@ -166,7 +166,8 @@ extension Workload {
     "prometheus", "alertmanager", "triage-party", "jenkins", "policy-bot", "sonarqube", "trivy",
   ]
   private static let logCollectors: Set<String> = [
-    "vector", "fluent-bit", "fluentd", "promtail", "filebeat", "logstash",
+    "vector", "fluent-bit", "fluentd", "promtail", "filebeat", "logstash", "otelcontribcol",
+    "opentelemetry-collector", "opentelemetry-collector-contrib",
   ]
   private static let toolNamespaces: Set<String> = [
     "monitoring", "observability", "perf-tests", "linkerd-viz", "argocd", "argo-cd",

@@ -74,7 +74,7 @@ extension Input {
     if own.first?.printableField.lowercased().hasSuffix("extraargs") == true {
       result = result.advising(fixForArguments)
     }
-    return result.mitigated(by: "kubeadm fails, but running components do not")
+    return result.mitigated(by: "only the next kubeadm command with this file fails")
   }
 
   /// kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4

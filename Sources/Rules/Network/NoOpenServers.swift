@@ -14,7 +14,7 @@ extension Network {
       permissions, and attackers scan for such servers (GHSA-rc7p-gmvh-xfx2). Anyone can delete \
       data through the Prometheus admin API, or in an unauthenticated Elasticsearch. Without a \
       login, code-server exposes a shell, and Headlamp can expose its service account's permissions. \
-      An image registry, mongo-express and Redis Commander let anyone change their data.
+      An image registry, Qdrant, mongo-express and Redis Commander let anyone change their data.
       """,
     fix: """
       Enable authentication, such as --auth-mode=sso for the Argo server, or disable the admin \
@@ -210,6 +210,11 @@ extension Network {
       -- Deployment --
       spec.template.spec.containers:
       - {name: a, image: "registry:3.0.0", volumeMounts: [{name: a, mountPath: /etc/distribution}]}
+      # fails
+      -- Service --
+      spec.ports: [{port: 2746, targetPort: 6333}]
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: ↓"qdrant/qdrant:v1.15.0"}]
       # not applicable: another program of that name
       -- Service --
       spec.ports: [{port: 2746, targetPort: 5000}]

@@ -17,6 +17,14 @@ struct OpenTool {
   /// Sources: distribution.github.io, "Configuring a registry"; the READMEs of mongo-express-docker and
   /// redis-commander.
   static let all = [
+    // qdrant.tech, "Security"
+    OpenTool(
+      images: ["qdrant/qdrant"], port: 6333, signs: ["api_key", "verify_https_client"],
+      message: "lets anyone read and delete its collections without an API key",
+      fix: """
+        Give all clients an API key. Then set QDRANT__SERVICE__API_KEY to it from a Secret. If only \
+        pods use Qdrant, remove the route or external address instead.
+        """),
     OpenTool(
       images: ["registry", "distribution/distribution"],
       port: 5000,

@@ -11,7 +11,8 @@ extension Objects {
     severity: .high,
     why: """
       The command is not parsed by a shell: its whole first item, spaces included, is the \
-      executable name. After sh -c, only the next item is the script.
+      executable name. After sh -c, only the next item is the script. A command also replaces the \
+      image's entrypoint.
       """,
     fix: """
       Write each word as a separate list item, or use [sh, -c, "the whole command line"].
@@ -53,17 +54,32 @@ extension Objects {
     further: """
       # fails
       -- Deployment --
+      spec.template.spec.containers: [{name: a, image: "postgres:17", command: [↓postgres, -c, ssl=on]}]
+      # passes
+      -- Deployment --
+      spec.template.spec.securityContext: {runAsUser: 999}
+      spec.template.spec.containers: [{name: a, image: "postgres:17", command: [postgres, -c, ssl=on]}]
+      # fails
+      -- Deployment --
       spec.template.spec.containers: [{name: a, livenessProbe: {exec: {command: [ps, aux, ↓"|", grep, web]}}}]
       # passes
       -- Deployment --
       spec.template.spec.containers: [{name: a, command: [python, a.py, --delimiter, "|", a.csv]}]
       """,
     judging: containersWithCommands
-  ) { subject, _ in
+  ) { subject, cluster in
     let container = subject.container
     let commands = commands(of: container)
     let option = unsplitOption(of: container)
     if commands.isEmpty && option == nil || subject.workload.isForWindows { return .notApplicable }
+    if let program = postgresAsRoot(subject), !cluster.isMadeForOpenShift {
+      return .fails(
+        "replaces the image's entrypoint with postgres, which refuses to run as root",
+        at: program.location,
+        fix:
+          "Move the items of command to args. The entrypoint then creates the database if there is none, and switches to the user postgres."
+      )
+    }
     for words in commands {
       guard let program = words[0].text, !program.holds("\\"), !program.holds(".exe") else {
         continue
@@ -123,6 +139,19 @@ extension Objects {
       hooks["preStop"],
     ]
     return ([own] + handlers.map { $0["exec"]["command"].items }).filter { !$0.isEmpty }
+  }
+
+  /// The official image starts as root (docker-library/postgres, `docker-entrypoint.sh`).
+  private static func postgresAsRoot(_ subject: WorkloadContainer) -> Node? {
+    let contexts = [subject.container.node, subject.workload.template.spec].map {
+      $0["securityContext"]
+    }
+    guard subject.container.image?.officialName == "postgres", !subject.isPartial,
+      contexts.allSatisfy({ $0["runAsUser"] == nil && $0["runAsNonRoot"] == nil }),
+      let program = subject.container.node["command"].items.first, program.text == "postgres",
+      !subject.container.arguments.contains(where: { $0.text == "--version" })
+    else { return nil }
+    return program
   }
 
   /// A bar between two commands. After an option, it may be a separator.

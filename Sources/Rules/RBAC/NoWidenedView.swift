@@ -13,7 +13,8 @@ extension RBAC {
       aggregate-to-view or aggregate-to-edit, although no binding shows this. The view role must \
       not read Secrets or change anything, and edit must not grant permissions to others.
       """,
-    fix: "Remove the label, or move the rule to a separate role that you bind explicitly.",
+    fix:
+      "First bind the role directly to those who need it, then remove the label. Or move only this rule to a separate role.",
     needs: [.roles],
     examples: """
       # fails

@@ -39,6 +39,13 @@ extension TLS {
       clusters:
       - name: prod
         cluster: {server: ↓http://10.0.0.10:8080}
+      # fails, mitigated: it names the receiver of the audit log
+      -- hosts/cp-1/audit-webhook.yaml --
+      apiVersion: v1
+      kind: Config
+      clusters:
+      - name: audit
+        cluster: {server: ↓http://10.0.0.20:8081}
       """,
     judging: \.kubeconfigs
   ) { kubeconfig, _ in
@@ -46,8 +53,17 @@ extension TLS {
     for cluster in kubeconfig.clusters where cluster.server.hasPrefix("http://") {
       // A proxy on the same machine, such as kubectl proxy, uses TLS from there on.
       if URLHost.isLoopback(URLHost.of(cluster.server) ?? "") { continue }
+      // The API server reads the addresses of its webhooks from files of this format.
+      let isOfWebhook = cluster.serverLocation.path.lastPiece("/").holds("webhook")
       faults.add(
-        Verdict.fails("connects to \(cluster.server) without TLS", at: cluster.serverLocation),
+        Verdict.fails(
+          "connects to \(cluster.server) without TLS", at: cluster.serverLocation,
+          fix: isOfWebhook
+            ? "Serve the webhook over HTTPS first. Then change server to its https:// URL, and add its CA as certificate-authority-data."
+            : nil
+        ).mitigated(
+          by: isOfWebhook && kubeconfig.users.isEmpty
+            ? "it sends no credentials to this webhook" : nil),
         as: "cluster \(cluster.name)")
     }
     if let failure = faults.verdict { return failure }

@@ -226,7 +226,7 @@ extension Workloads {
     }
     let condition = sharesFiles ? ", if two pods can share the application's files," : ""
     return Fix(
-      "Each pod would have its own database or cache (container \(names)). Move it to a separate workload, and then\(condition) set replicas: 2."
+      "Each pod would have its own database or cache (container \(names)). Move that container to a separate workload, and then\(condition) set replicas: 2."
     )
   }
 

@@ -218,7 +218,10 @@ extension Paper {
     for (name, text) in decisions(audit) { row(name, text, "--all") }
     let owners = audit.owners
     if !owners.isEmpty { row("Owners", owners, "--group-by owner") }
-    if let absent = audit.context.inputs.deployment.absent { row("Not judged", absent, "--all") }
+    if let absent = audit.context.inputs.deployment.absent {
+      // A hint after a command would look like a part of it.
+      row("Not judged", absent, absent.hasSuffix("audit -") ? "" : "--all")
+    }
     for text in audit.context.inputs.deployment.textsOnLeftOut(below: style.root) {
       row("Left out", text)
     }
