@@ -54,6 +54,17 @@ import Testing
     #expect(read(files).clusters.values.joined().contains("ui") == isAudited)
   }
 
+  @Test func aCopyIsAuditedIfTheOverlayForItIsBroken() {
+    var files = Self.base("shop/upstream/base", "shop")
+    files.append(("shop/own/kustomization.yaml", "resources: [../upstream/gone]"))
+    files.append(("shop/upstream/gone/README.md", "Moved."))
+    for index in 0..<3 {
+      files += Self.base("app\(index)/upstream/base", "app\(index)")
+      files.append(("app\(index)/own/kustomization.yaml", "resources: [../upstream/base]"))
+    }
+    #expect(read(files).clusters.values.joined().contains("shop"))
+  }
+
   @Test(arguments: [false, true])
   func anErrorInABaseWithoutOverlaysIsDoubtful(_ isBroken: Bool) {
     var files = Self.base("dns/base", "dns", isBroken ? "patches: [{path: patch.yaml}]" : "")

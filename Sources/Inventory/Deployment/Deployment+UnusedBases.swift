@@ -41,7 +41,10 @@ extension Deployment {
         && EnvironmentRank(TreePath.lastPart($0)) != .production
     }
     if options.isEmpty { return [] }
-    let used = Set(reached(from: overlays.filter { copy(of: $0) == nil }).compactMap(copy))
+    let bases = reached(from: overlays.filter { copy(of: $0) == nil })
+    // Where an overlay names a folder that is gone, nothing tells which part of the copy runs.
+    let used = Set(bases.compactMap(copy))
+      .subtracting(bases.filter { tree.kustomization(in: $0) == nil }.compactMap(copy))
     return used.count > 2 ? options.filter { copy(of: $0).map(used.contains) == true } : []
   }
 
