@@ -110,12 +110,18 @@ extension Quotas {
       -- Deployment --
       spec.template.spec.containers:
       - {name: web, envFrom: [{configMapRef: {name: java}}], resources: {limits: {memory: 1Gi}}}
+      # not applicable: the unit of the limit is the mistake
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, command: [java, -Xmx512m], resources: {limits: {memory: 1536m}}}
       """,
     judging: \.runningContainers
   ) { subject, cluster in
     guard let limit = subject.container.limit("memory"), limit.thousandths > 0 else {
       return .notApplicable
     }
+    // quotas/valid-quantities reports a limit in thousandths of a byte, such as 1536m.
+    if limit.thousandths < 1_000_000, "\(limit)".hasSuffix("m") { return .notApplicable }
     let variables = cluster.variables(of: subject.container, in: subject.workload)
     let sizes = MemorySize.all(in: subject.container, variables) + redisSizes(subject, in: cluster)
     guard let least = sizes.min(by: { $0.bytes < $1.bytes })
