@@ -80,7 +80,7 @@ extension Network {
     let others = ingress.annotations.pairs.map(\.key).filter { !$0.hasPrefix("nginx.ingress.") }
     // The Ingresses of a group share a load balancer and its limits.
     if others.contains(where: {
-      RoutedConsole.mayCheck($0) || $0.holds("waf") || $0.hasSuffix("/group.name")
+      RouteProtection.mayCheck($0) || $0.holds("waf") || $0.hasSuffix("/group.name")
     }) {
       return .notAssessed(missing: .other("a manual review of the Ingress's other restrictions"))
     }

@@ -1,4 +1,3 @@
-import Flags
 import Inventory
 import Kubernetes
 import Text
@@ -195,9 +194,9 @@ extension Network {
       """,
     judging: routedConsoles
   ) { routed, cluster in
-    if routed.isGuarded { return .passes }
-    if routed.isPrivate { return .notApplicable }
-    if routed.mayBeGuarded {
+    if routed.protection.isGuarded { return .passes }
+    if routed.protection.isPrivate { return .notApplicable }
+    if routed.protection.mayBeGuarded {
       return .notAssessed(missing: .other("what the proxy in front of the console checks"))
     }
     return .fails(
@@ -231,84 +230,5 @@ extension Network {
           controller["hostPort"]["enabled"],
         ].contains { $0.node?.bool == true }
       }
-  }
-
-  /// Whether the route leads past any sidecar, to the port of Prometheus or Alertmanager itself.
-  private static func namesOwnPort(_ route: Object) -> Bool {
-    let entries = route.spec?.descendants(limit: 500).flatMap(\.node.entries) ?? []
-    return entries.contains {
-      ["port", "number", "servicePort"].contains($0.key)
-        && ["9090", "9093"].contains($0.value.text)
-    }
-  }
-
-  /// Whether the values of Traefik may ask for a login, or keep its Service from the internet.
-  private static func mayGuardDashboard(_ values: ChartValues) -> Bool {
-    let (route, service) = (values["ingressRoute"]["dashboard"], values["service"])
-    let spec = service["spec"]
-    return !route["middlewares"].items.isEmpty || route["tls"]["options"].node != nil
-      || service.isOff || (service["type"].text ?? spec["type"].text) == "ClusterIP"
-      || (service["loadBalancerClass"].node ?? spec["loadBalancerClass"].node) != nil
-      || TrafficFacts.isPrivate(address: spec["loadBalancerIP"].text ?? "")
-  }
-
-  private static func routedConsoles(_ cluster: Cluster) -> [RoutedConsole] {
-    var found: [RoutedConsole] = []
-    var seen: Set<Location> = []
-    let proxied = WebConsole.behindSidecars(in: cluster)
-    for target in cluster.traffic.routeTargets {
-      let route = target.route
-      guard let console = WebConsole(behind: target, in: cluster),
-        seen.insert(route.location).inserted
-      else { continue }
-      var routed = RoutedConsole(console, route: route, in: cluster)
-      if proxied.contains([console.name, target.namespace]), !namesOwnPort(route) {
-        routed.mayBeGuarded = true
-      }
-      found.append(routed)
-    }
-    // doc.traefik.io, "API & Dashboard". The entry point `traefik` is not exposed by default.
-    for route in cluster.objects("IngressRoute")
-    where route.spec["entryPoints"].items.map(\.text) != ["traefik"] {
-      let services = route.spec["routes"].items.filter {
-        !admitsKnownAddresses($0["match"]?.text ?? "")
-      }.flatMap { $0["services"].items }
-      if services.contains(where: { $0["name"]?.text == "api@internal" }) {
-        found.append(RoutedConsole(.traefik, route: route, in: cluster))
-      }
-    }
-    // The chart makes such a route (`templates/ingressroute.yaml`).
-    for release in cluster.releases(ofChart: "traefik") {
-      let route = release.values["ingressRoute"]["dashboard"]
-      let entrances = route["entryPoints"].items
-      // traefik/traefik-helm-chart#1111
-      let isOnByDefault = (release.exactVersion?.major).map((10..<29).contains) == true
-      guard route["enabled"].node?.bool ?? (isOnByDefault && release.showsAllValues),
-        release.values["api"]["dashboard"].node?.bool != false,
-        let open = entrances.first(where: { ["web", "websecure"].contains($0.text) })?.node,
-        route["matchRule"].text?.holds("ClientIP(") != true
-      else { continue }
-      var routed = RoutedConsole(.traefik, route, of: release, at: open.location)
-      if mayGuardDashboard(release.values) { routed.mayBeGuarded = true }
-      found.append(routed)
-    }
-    for console in WebConsole.all {
-      for (chart, path) in console.ingresses {
-        for release in cluster.releases(ofChart: chart) {
-          let ingress = release.values[path: path]
-          let keys = path.pieces(".")
-          guard let enabled = ingress["enabled"].node, enabled.bool == true,
-            !keys.indices.contains(where: {
-              release.values[path: keys[...$0].joined(separator: ".")].isOff
-            })
-          else { continue }
-          found.append(RoutedConsole(console, ingress, of: release, at: enabled.location))
-        }
-      }
-    }
-    if !found.isEmpty, cluster.mayGuardAllRoutes {
-      for index in found.indices { found[index].mayBeGuarded = true }
-    }
-    return found + insecureDashboards(cluster) + balancedConsoles(cluster)
   }
 }

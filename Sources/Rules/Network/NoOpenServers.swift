@@ -1,7 +1,6 @@
 import Inventory
 import Kubernetes
 import Text
-import YAML
 
 extension Network {
   static let noOpenServers = Rule(
@@ -236,35 +235,16 @@ extension Network {
       """,
     judging: openedServers
   ) { exposed, cluster in
-    guard let server = server(of: exposed) else { return .notApplicable }
-    if let tool = OpenTool(server) { return tool.verdict(on: server, of: exposed, in: cluster) }
-    if refusesAnonymous(broker: server, in: exposed.workload, cluster) { return .passes }
-    let variables = cluster.variables(of: server, in: exposed.workload)
-    guard
-      let opening = opening(of: server, with: variables)
-        ?? opening(ofBroker: server, in: exposed.workload, cluster)
-    else {
-      return showsLogin(server, with: variables)
-        ? .passes : mayHaveLogin
-    }
-    return .fails(
-      "\(exposed.exposure) and \(opening.message)", at: opening.location,
-      related: [Related("the \(exposed.entry.kind) that exposes it", at: exposed.entry.location)],
-      fix: fixesForServers[server.image?.baseName ?? ""] ?? fixForSearch
-    ).mitigated(by: exposed.mitigation)
-      .mitigated(by: opening.mitigation)
-      .mitigated(
-        by: ["redis", "eclipse-mosquitto"].contains(server.image?.baseName)
-          && hasLimitedClients(exposed, in: cluster)
-          ? "a NetworkPolicy limits its clients" : nil)
-  }
-
-  static func hasLimitedClients(_ exposed: ExposedWorkload, in cluster: Cluster) -> Bool {
-    let reach = cluster.traffic.networkReach(of: exposed.workload)
-    if reach.limits(.ingress).isEmpty { return false }
-    return exposed.service.ports.contains { (port: Node) -> Bool in
-      let target = cluster.traffic.target(of: port, in: exposed.workload)
-      return !reach.openings(.ingress).contains { $0.admitsEveryAddress && $0.allows(target) }
+    guard let server = ExposedServer(exposed, in: cluster) else { return .notApplicable }
+    switch server.known.access(server) {
+    case .closed: return .passes
+    case .unknown: return mayHaveLogin
+    case .open(let message, let location, let mitigation):
+      return .fails(
+        "\(exposed.exposure) and \(message)", at: location,
+        related: [Related("the \(exposed.entry.kind) that exposes it", at: exposed.entry.location)],
+        fix: server.known.fix
+      ).mitigated(by: exposed.mitigation).mitigated(by: mitigation)
     }
   }
 
@@ -272,10 +252,10 @@ extension Network {
   private static func openedServers(_ cluster: Cluster) -> [ExposedWorkload] {
     var seen: Set<Location> = []
     return cluster.exposures.filter { exposed in
-      guard let name = server(of: exposed).flatMap(serverName(of:)) else { return false }
+      guard let name = ExposedServer(exposed, in: cluster)?.known.images.first else { return false }
       let isDirect = exposed.entry.kind == "Service"
       // network/narrow-load-balancers reports the public load balancers of databases.
-      if name == "redis" || name.hasSuffix("search"), isDirect,
+      if name == "redis" || name == "elasticsearch", isDirect,
         exposed.service.type == "LoadBalancer", !exposed.isInternal
       {
         return false
@@ -283,30 +263,6 @@ extension Network {
       // Routes for HTTP do not lead to Redis.
       if name == "redis", !isDirect { return false }
       return seen.insert(exposed.location).inserted
-    }
-  }
-
-  /// The server to which every port of the Service leads but those for metrics, not a proxy beside it.
-  private static func server(of exposed: ExposedWorkload) -> Container? {
-    let running = exposed.workload.template.running
-    let exporters = running.filter { $0.image?.baseName.hasSuffix("exporter") == true }
-    let ports = exposed.service.ports.filter { port in
-      !exporters.contains { $0.declares(port.targetPort?.text ?? "") }
-    }
-    if ports.isEmpty { return nil }
-    return running.first { container in
-      let isKnown =
-        [
-          "argocli", "prometheus", "elasticsearch", "opensearch", "code-server", "headlamp",
-          "redis",
-          "solr", "eclipse-mosquitto",
-        ]
-        .contains(serverName(of: container)) || OpenTool(container) != nil
-      return isKnown
-        && ports.allSatisfy { port in
-          let target = port.targetPort?.text
-          return running.count == 1 || target.map(container.declares) ?? false
-        }
     }
   }
 }

@@ -3,249 +3,240 @@ import Kubernetes
 import Text
 import YAML
 
-// The settings with which well-known servers obey anyone.
-extension Network {
-  /// What lets strangers give commands to a program, and where it is set.
-  struct Opening {
-    let message: String
-    let location: Location?
-    let mitigation: String?
-
-    init(_ message: String, _ location: Location?, mitigation: String? = nil) {
-      (self.message, self.location, self.mitigation) = (message, location, mitigation)
-    }
+/// A well-known server that obeys anyone with some of its settings, or by default.
+struct KnownServer {
+  enum Access {
+    case closed
+    /// A file or a setting that is not read may require a login.
+    case unknown
+    /// The message reads after "accepts external requests and".
+    case open(String, at: Location?, mitigation: String? = nil)
   }
 
-  static func serverName(of container: Container) -> String? {
-    isOwnElasticsearch(container) ? "elasticsearch" : container.image?.baseName
-  }
+  /// The last part of its image's name. Where other programs share that, the whole repository, with
+  /// `library/` for an official image.
+  let images: [String]
+  let access: @Sendable (ExposedServer) -> Access
+  let fix: Fix
 
-  /// Whether the image has a name of its own, but the version and the variables of an old Elasticsearch.
-  private static func isOwnElasticsearch(_ container: Container) -> Bool {
-    guard let name = container.image?.baseName, name != "elasticsearch", name.holds("elasticsearch")
-    else { return false }
-    return isBeforeEight(container)
-      && container.environment.contains { $0["name"]?.text == "discovery.type" }
-  }
+  static let all = [
+    KnownServer(
+      images: ["argocli"], access: { $0.accessToArgo },
+      fix: """
+        Remove any --auth-mode=server, and set --auth-mode=client, or --auth-mode=sso after you \
+        configure sso in workflow-controller-configmap. Until then, remove the server from \
+        Ingresses and routes.
+        """),
+    KnownServer(
+      images: ["prometheus"], access: { $0.accessToPrometheus },
+      fix: """
+        Give each client outside the cluster a password, then require it in front of Prometheus. Or \
+        remove --web.enable-admin-api, --web.enable-lifecycle and the receiver flags if no tool, agent \
+        or configuration reloader needs them.
+        """),
+    KnownServer(
+      images: ["code-server"], access: { $0.accessToCodeServer },
+      fix:
+        "Set --auth=password with HASHED_PASSWORD from a Secret, or require a login on the route."),
+    KnownServer(
+      images: ["headlamp"], access: { $0.accessToHeadlamp },
+      fix: """
+        Remove -unsafe-use-service-account-token so that users log in, or require a login on the route.
+        """),
+    KnownServer(
+      images: ["redis"], access: { $0.accessToRedis },
+      fix: """
+        If only pods use Redis, point them to the Service name, and make its Service ClusterIP without \
+        nodePort. Otherwise, check that every client can send a password. Then set --requirepass from a \
+        Secret (the image ignores REDIS_PASSWORD), and give the password to all clients and probes at \
+        the same time.
+        """),
+    KnownServer(
+      images: ["elasticsearch", "opensearch"], access: { $0.accessToSearch },
+      fix: """
+        Find out who uses this route. Then remove it, or require authentication there. Before you \
+        enable the server's own security, give its nodes certificates and its clients passwords.
+        """),
+    KnownServer(
+      images: ["solr"], access: { $0.accessToSolr },
+      fix: """
+        Solr is not designed for untrusted clients. Find out who uses this address. Then remove it, or \
+        admit only known networks. Before you require a login in security.json, give its clients passwords.
+        """),
+    KnownServer(
+      images: ["eclipse-mosquitto"], access: { $0.accessToMosquitto },
+      fix: """
+        Create a password for each client with mosquitto_passwd, also for those that already send a user \
+        name. Mount the file from a Secret, and set password_file. Once all clients send their password, \
+        set allow_anonymous false. With per_listener_settings true, set both under every listener.
+        """),
+    // qdrant.tech, "Security"
+    KnownServer(
+      images: ["qdrant/qdrant"],
+      access: {
+        $0.open(
+          "lets anyone read and delete its collections without an API key", onPort: 6333,
+          unless: ["api_key", "verify_https_client"])
+      },
+      fix: """
+        Give all clients an API key. Then set QDRANT__SERVICE__API_KEY to it from a Secret. If only \
+        pods use Qdrant, remove the route or external address instead.
+        """),
+    // distribution.github.io, "Configuring a registry"
+    KnownServer(
+      images: ["library/registry", "distribution/distribution"],
+      access: {
+        $0.open(
+          "lets anyone overwrite its images without a login", onPort: 5000,
+          unless: [
+            "auth", "registry_proxy", "maintenance_readonly", "storage_maintenance=", "clientcas",
+            "configuration_path",
+          ])
+      },
+      fix: """
+        Give every pipeline that pushes a password, and every pod that pulls an imagePullSecret. Only \
+        then require a login (REGISTRY_AUTH=htpasswd), which needs TLS on the server or its route. \
+        Until then, limit the address to your nodes and pipelines.
+        """),
+    // mongo-express/mongo-express-docker, README
+    KnownServer(
+      images: ["library/mongo-express"],
+      access: {
+        $0.open(
+          "lets anyone change the database, with no login or the default one", onPort: 8081,
+          unless: ["basicauth_", "oidc", "readonly"])
+      },
+      fix: """
+        Remove the route or external address, and use kubectl port-forward. Or set \
+        ME_CONFIG_BASICAUTH=true, with ME_CONFIG_BASICAUTH_USERNAME and ME_CONFIG_BASICAUTH_PASSWORD \
+        from a Secret.
+        """),
+    // joeferner/redis-commander, README
+    KnownServer(
+      images: ["rediscommander/redis-commander", "joeferner/redis-commander"],
+      access: {
+        $0.open(
+          "lets anyone read and change the data in Redis without a login", onPort: 8081,
+          unless: [
+            "read_only", "read-only", "http_user", "http_password", "http-", "sso", "node_config",
+          ])
+      },
+      fix: """
+        Remove the route or external address, and use kubectl port-forward. Or set HTTP_USER and \
+        HTTP_PASSWORD from a Secret.
+        """),
+  ]
+}
 
-  private static func isBeforeEight(_ container: Container) -> Bool {
-    ["6.", "7."].contains { container.image?.tag?.hasPrefix($0) == true }
-  }
-
-  static func opening(of container: Container, with variables: Variables) -> Opening? {
-    let words = container.arguments
-    switch serverName(of: container) {
-    case "argocli":
-      let words = container.plainWords
-      guard words.contains(where: { $0.text == "server" }) else { return nil }
-      for (index, word) in words.enumerated() {
-        let text = word.text
-        guard text.hasPrefix("--auth-mode") else { continue }
-        let next = index + 1 < words.count ? words[index + 1].text : nil
-        let mode = text == "--auth-mode" ? next : String(text.dropFirst("--auth-mode=".count))
-        if mode == "server" {
-          return Opening("requires no login (auth mode server)", word.node.location)
-        }
-      }
-      // argo-workflows, docs/argo-server-auth-mode.md
-      let isSet = words.contains { $0.text.hasPrefix("--auth-mode") || $0.text.hasPrefix("$") }
-      let isOld = ["2.", "v2."].contains { container.image?.tag?.hasPrefix($0) == true }
-      return isOld && !isSet
-        ? Opening("requires no login (the default before 3.0)", container.imageLocation)
-        : nil
-    case "prometheus":
-      func flag(_ name: Substring) -> Node? {
-        words.first { ($0.text ?? "").pieces(atAnyOf: " \n").contains(name) }
-      }
-      // That file can ask for a password or a certificate.
-      if words.contains(where: { $0.text?.holds("--web.config.file") == true }) { return nil }
-      return flag("--web.enable-admin-api").map {
-        Opening("lets anyone delete its data", $0.location)
-      }
-        // prometheus.io/docs/prometheus/latest/querying/api/#remote-write-receiver
-        ?? (flag("--web.enable-remote-write-receiver") ?? flag("--web.enable-otlp-receiver")).map {
-          Opening(
-            "lets anyone write metrics, which can fill its memory", $0.location,
-            mitigation: "clients cannot delete stored data")
-        }
-        // prometheus.io/docs/prometheus/latest/management_api
-        ?? flag("--web.enable-lifecycle").map {
-          Opening(
-            "lets anyone stop it with /-/quit", $0.location,
-            mitigation: "the kubelet restarts it")
-        }
-    // coder/code-server, docs/guide.md
-    case "code-server":
-      let pair = zip(words, words.dropFirst()).first {
-        $0.0.text == "--auth" && $0.1.text == "none"
-      }
-      let joined = words.first {
-        ($0.text ?? "").pieces("\n").contains { line in
-          ["--auth=none", "--auth none"].contains(where: line.prefix { $0 != "#" }.holds)
-        }
-      }
-      return (pair?.1 ?? joined).map {
-        Opening("gives anyone a shell (--auth none)", $0.location)
-      }
-    // kubernetes-sigs/headlamp, charts/headlamp/values.yaml
-    case "headlamp":
-      let flag = "-unsafe-use-service-account-token"
-      return words.first { [flag, flag + "=true"].contains(where: ($0.text ?? "").hasSuffix) }.map {
-        Opening("gives anyone its service account's permissions", $0.location)
-      }
-    // The official image switches protected mode off (redis/docker-library-redis, Dockerfile).
-    case "redis":
-      if isClosedRedis(container) || mayBeConfiguredElsewhere(redis: container) { return nil }
-      return Opening(
-        "lets anyone read and change its data without a password", container.imageLocation)
-    case "elasticsearch", "opensearch": return openingOfSearch(container, variables)
-    // solr.apache.org, "Securing Solr": the login is set in security.json, on disk or in ZooKeeper.
-    case "solr":
-      if mayBeConfiguredElsewhere(solr: container, variables) { return nil }
-      return Opening(
-        "by default lets anyone read and delete its indices", container.imageLocation,
-        mitigation: "a security.json may require a login")
-    default: return nil
-    }
-  }
-
-  /// Whether the settings that a server without an opening has in the input prove that it has none.
-  static func showsLogin(_ container: Container, with variables: Variables) -> Bool {
-    switch serverName(of: container) {
-    case "redis": isClosedRedis(container)
-    case "elasticsearch", "opensearch":
-      variables["xpack.security.enabled"]?.value?.text == "true"
-        || !mayBeConfiguredElsewhere(search: container, variables) && !isBeforeEight(container)
-    case "solr", "eclipse-mosquitto": false
-    default: true
-    }
-  }
-
-  /// The options in a Mosquitto's configuration file, and where the file is; nil if it is not in the input.
-  private static func settings(
-    ofBroker container: Container, in workload: Workload, _ cluster: Cluster
-  )
-    -> (lines: [[Substring]], location: Location)?
-  {
-    guard serverName(of: container) == "eclipse-mosquitto" else { return nil }
-    // eclipse-mosquitto/mosquitto, docker/2.0-openssl
-    let named = container.plainWords.first { $0.text.hasSuffix(".conf") }
-    if let named, named.text == "/mosquitto-no-auth.conf" {
-      return ([["listener", "1883"], ["allow_anonymous", "true"]], named.node.location)
-    }
-    let path: String = named?.text ?? "/mosquitto/config/mosquitto.conf"
-    let files = cluster.mountedEntries(of: container, in: workload)
-    guard let file = files.first(where: { $0.path == path })?.value, let text = file.text else {
-      return nil
-    }
-    let lines = text.pieces("\n").map { $0.pieces(atAnyOf: " \t\r") }
-    return lines.contains { ["include_dir", "listener_allow_anonymous"].contains($0.first) }
-      ? nil : (lines, file.location)
-  }
-
-  static func refusesAnonymous(broker: Container, in workload: Workload, _ cluster: Cluster) -> Bool
-  {
-    let lines = settings(ofBroker: broker, in: workload, cluster)?.lines ?? []
-    return lines.contains(["allow_anonymous", "false"])
-      && !lines.contains(["allow_anonymous", "true"])
-      && !lines.contains(["per_listener_settings", "true"])
-  }
-
-  /// mosquitto.conf(5), "Authentication". nil if anything may limit anonymous clients, or only some
-  /// listeners may admit them.
-  static func opening(ofBroker container: Container, in workload: Workload, _ cluster: Cluster)
-    -> Opening?
-  {
-    guard let (lines, location) = settings(ofBroker: container, in: workload, cluster) else {
-      return nil
-    }
-    let listeners = lines.filter { $0.first == "listener" }
-    let needed = lines.contains(["per_listener_settings", "true"]) ? listeners.count : 1
-    let isLimited = lines.contains { line in
-      ["acl_file", "plugin", "auth_plugin", "global_plugin", "psk_hint", "bind_address"].contains(
-        line.first)
-        || line == ["require_certificate", "true"] || line == ["allow_anonymous", "false"]
-    }
-    guard !isLimited, listeners.contains(where: { $0.count == 2 || $0.last == "0.0.0.0" }),
-      lines.count(where: { $0 == ["allow_anonymous", "true"] }) >= needed
+extension KnownServer {
+  init?(_ container: Container) {
+    guard let image = container.image else { return nil }
+    let name: String = container.isCustomElasticsearch ? "elasticsearch" : image.baseName
+    let repository: String = image.officialName.map { "library/" + $0 } ?? image.upstream
+    guard
+      let known = Self.all.first(where: { $0.images.contains { $0 == name || $0 == repository } })
     else { return nil }
-    return Opening(
-      "lets anyone read and publish all MQTT messages (allow_anonymous true)", location)
+    self = known
   }
+}
 
-  private static func isClosedRedis(_ container: Container) -> Bool {
-    let words = container.arguments
-    let all = words.flatMap {
-      $0.text?.isEmpty == true ? ["''"] : ($0.text ?? "$").pieces(atAnyOf: " \n")
+/// A known server that can be reached from outside the cluster.
+struct ExposedServer {
+  let known: KnownServer
+  let container: Container
+  let exposed: ExposedWorkload
+  let cluster: Cluster
+
+  /// The server to which every port of the Service leads but those for metrics, not a proxy beside it.
+  init?(_ exposed: ExposedWorkload, in cluster: Cluster) {
+    let running = exposed.workload.template.running
+    let exporters = running.filter { $0.image?.baseName.hasSuffix("exporter") == true }
+    let targets: [String?] = exposed.service.ports.map { $0.targetPort?.text }.filter { target in
+      !exporters.contains { $0.declares(target ?? "") }
     }
-    func values(of flag: Substring) -> ArraySlice<Substring> {
-      all.drop { $0 != flag }.dropFirst().prefix { !$0.hasPrefix("--") }
+    if targets.isEmpty { return nil }
+    for container in running {
+      guard let known = KnownServer(container),
+        running.count == 1 || targets.allSatisfy({ $0.map(container.declares) ?? false })
+      else { continue }
+      (self.known, self.container, self.exposed, self.cluster) = (
+        known, container, exposed, cluster
+      )
+      return
     }
-    let addresses = values(of: "--bind")
-    return container.rests
-      || values(of: "--requirepass").first.map { $0 != "''" && $0 != "\"\"" } == true
-      || values(of: "--protected-mode").first.map { $0 != "no" && $0 != "false" } == true
-      || !addresses.isEmpty
-        && addresses.allSatisfy {
-          URLHost.isLoopback(String($0.dropFirst($0.hasPrefix("-") ? 1 : 0)))
-        }
+    return nil
   }
 
-  private static func mayBeConfiguredElsewhere(redis container: Container) -> Bool {
-    let signs: [StaticString] = [
-      "pass", "acl", "--user", ".conf", ".sh", "$", "tls", "mode yes", "include", "sentinel",
-      "/data/",
-    ]
-    return container.image?.officialName != "redis"
-      || container.node["lifecycle"]["postStart"].given != nil
-      || container.arguments.contains { signs.contains(where: ($0.text ?? "$").lowercased().holds) }
-      || container.volumeMounts.contains { $0["mountPath"]?.text?.plainPath != "/data" }
+  var variables: Variables { cluster.variables(of: container, in: exposed.workload) }
+
+  var limitByPolicy: String? {
+    exposed.hasLimitedClients(in: cluster) ? "a NetworkPolicy limits its clients" : nil
   }
 
-  /// Whether a file, another variable or an argument may decide about the login.
-  private static func mayBeConfiguredElsewhere(search container: Container, _ variables: Variables)
-    -> Bool
+  /// For a server that is open by default. `signs` are parts of the names of the settings that can
+  /// require a login or forbid changes.
+  fileprivate func open(_ message: String, onPort port: Int, unless signs: [String])
+    -> KnownServer.Access
   {
-    variables.isPartial || !container.arguments.isEmpty
-      || container.volumeMounts.contains { $0["mountPath"]?.text?.holds("config") == true }
-      || variables.all.contains { $0.name.lowercased().holds("security") }
+    let entry = exposed.entry
+    let matches = entry.spec["rules"].items.flatMap { $0["matches"].items }
+    let onlyReads =
+      !matches.isEmpty && matches.allSatisfy { ["GET", "HEAD"].contains($0["method"]?.text) }
+    guard !onlyReads, cluster.service(exposed.service, leadsTo: [port], of: exposed.workload),
+      !cluster.mayConfigure(signs, of: container, in: exposed.workload)
+    else { return .unknown }
+    let isDirect = entry.kind == "Service"
+    if !isDirect {
+      let route = RouteProtection(entry, in: cluster)
+      if route.mayBeGuarded || route.isPrivate || cluster.mayGuardAllRoutes { return .unknown }
+    }
+    return .open(
+      message, at: container.imageLocation,
+      mitigation: cluster.inputs.isHomeLab
+        ? "the README describes a home lab" : isDirect ? limitByPolicy : nil)
+  }
+}
+
+extension ExposedWorkload {
+  /// Whether a NetworkPolicy keeps some addresses from a port of the Service.
+  func hasLimitedClients(in cluster: Cluster) -> Bool {
+    let reach = cluster.traffic.networkReach(of: workload)
+    if reach.limits(.ingress).isEmpty { return false }
+    return service.ports.contains { (port: Node) -> Bool in
+      let target = cluster.traffic.target(of: port, in: workload)
+      return !reach.openings(.ingress).contains { $0.admitsEveryAddress && $0.allows(target) }
+    }
+  }
+}
+
+extension Cluster {
+  /// Whether a Service leads to one of these default ports, or to the port that replaces it.
+  func service(_ service: Service, leadsTo ports: [Int?], of workload: Workload) -> Bool {
+    let address = variables(of: workload).last {
+      ["REGISTRY_HTTP_ADDR", "OLLAMA_HOST"].contains($0.name)
+    }?.value?.text
+    let own: Int? =
+      workload.template.running.count == 1 ? address.flatMap { Int($0.lastPiece(":")) } : nil
+    return service.ports.contains {
+      (own.map { [$0] } ?? ports).contains(traffic.target(of: $0, in: workload).number)
+    }
   }
 
-  private static func mayBeConfiguredElsewhere(solr container: Container, _ variables: Variables)
-    -> Bool
-  {
+  /// Whether a variable or an argument of the container has one of the words, in any case, or a source
+  /// that is not read may have it: `envFrom`, a script, or a file of settings.
+  func mayConfigure(_ words: [String], of container: Container, in workload: Workload) -> Bool {
+    let variables = variables(of: container, in: workload)
     let texts: [String] =
-      variables.all.map(\.name) + container.arguments.compactMap(\.text)
-      + container.volumeMounts.compactMap { $0["mountPath"]?.text }
-    let signs: [StaticString] = ["auth", "security", "password", "solr_ip_", "exporter"]
-    return variables.isPartial || texts.contains { signs.contains(where: $0.lowercased().holds) }
-  }
-
-  /// elastic.co, "Enable Elasticsearch security features" (7.3); docs.opensearch.org, "Installation
-  /// quickstart".
-  private static func openingOfSearch(_ container: Container, _ variables: Variables) -> Opening? {
-    func value(_ name: String) -> Node? { variables[name]?.value }
-    let message = "lets anyone read and delete its indices"
-    let doubt: String? =
-      isOwnElasticsearch(container) ? "its custom image may require a login" : nil
-    let switches = ["DISABLE_SECURITY_PLUGIN", "plugins.security.disabled"].compactMap(value)
-    if let off = switches.first(where: { $0.text == "true" }) {
-      return Opening(message, off.location, mitigation: doubt)
-    }
-    if let on = value("xpack.security.enabled") {
-      return on.text == "false" ? Opening(message, on.location, mitigation: doubt) : nil
-    }
-    let repository = "/" + (container.image?.repository ?? "")
-    let isOfficial =
-      repository == "/elasticsearch"
-      || ["/library/elasticsearch", "/elasticsearch/elasticsearch"].contains(
-        where: repository.hasSuffix)
-    guard isOfficial || doubt != nil, isBeforeEight(container),
-      !mayBeConfiguredElsewhere(search: container, variables)
-    else { return nil }
-    return Opening(
-      "\(message), the default with the free license before 8.0", container.imageLocation,
-      mitigation: doubt
-    )
+      variables.all.filter { $0.value?.text != "false" }.map { $0.name + "=" }
+      + container.arguments.compactMap(\.text)
+    let signs: [String] = words + [".sh", "--conf", ".yml", ".yaml"]
+    return variables.isPartial || texts.contains { signs.contains(where: $0.lowercased().contains) }
+      || container.volumeMounts.contains { mount in
+        let volume = workload.template.volume(named: mount["name"]?.text)
+        let path: String = mount["mountPath"]?.text ?? ""
+        return path.hasPrefix("/etc/") && !["time", "/ssl"].contains(where: path.holds)
+          || path.holds("config")
+          || ["configMap", "secret", "projected", "csi"].contains { volume[$0] != nil }
+      }
   }
 }

@@ -147,13 +147,12 @@ extension Network {
       "KONG_ENFORCE_RBAC", "KONG_NGINX_ADMIN_", "nginx-conf", "Authorizations", "Addresses.API",
     ]
     if settings.contains(where: { signs.contains(where: $0.holds) }) || variables.isPartial
-      || hasLimitedClients(exposed, in: cluster)
+      || exposed.hasLimitedClients(in: cluster)
     {
       return mayHaveLogin
     }
     if entry.kind != "Service" {
-      // What guards a route does not depend on the console behind it.
-      let route = RoutedConsole(.traefik, route: entry, in: cluster)
+      let route = RouteProtection(entry, in: cluster)
       let paths = entry.spec["rules"].items.flatMap { $0["http"]["paths"].items }
       // A path such as /metrics may be all that is routed, unless it is rewritten.
       let isPartial =
@@ -191,7 +190,7 @@ extension Network {
       "enterprise.rbac.enabled", "env.enforce_rbac",
       "ingressController.adminApi.tls.client.enabled",
     ]
-    let route = RoutedConsole(.traefik, admin["ingress"], of: release, at: enabled.location)
+    let route = RouteProtection(admin["ingress"], of: release)
     let isRouteOpen = hasIngress && !route.isGuarded && !route.isPrivate && !route.mayBeGuarded
     let isServiceOpen =
       type == "NodePort"
