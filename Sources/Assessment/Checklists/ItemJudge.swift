@@ -6,7 +6,15 @@ import Text
 /// if all its rules and all the evidence that it asks for do; so does each part of an item that
 /// joins others.
 struct ItemJudge {
-  let outcomes: [String: RuleResult]
+  /// A result is large and several items name it, so they share one copy.
+  private final class Outcome {
+    let result: RuleResult
+    let status: RuleResult.Status
+
+    init(_ result: RuleResult) { (self.result, status) = (result, result.status) }
+  }
+
+  private let outcomes: [String: Outcome]
   let records: [String: [EvidenceRecord]]
   let now: Timestamp
   let hasUnreadableFiles: Bool
@@ -14,7 +22,7 @@ struct ItemJudge {
   let showsOnlyApplications: Bool
 
   init(outcomes: [RuleResult], cluster: Cluster) {
-    self.outcomes = Dictionary(outcomes.map { ($0.rule.id, $0) }) { first, _ in first }
+    self.outcomes = Dictionary(outcomes.map { ($0.rule.id, Outcome($0)) }) { first, _ in first }
     records = Dictionary(grouping: cluster.evidence) { $0.item.lowercased() }
     now = cluster.now
     hasUnreadableFiles = cluster.inputs.unreadable.contains {
@@ -57,20 +65,20 @@ struct ItemJudge {
   }
 
   private func answer(_ part: ChecklistItem) -> Answer {
-    var decided: [RuleResult] = []
+    var decided: [Outcome] = []
     decided.reserveCapacity(part.rules.count)
     for rule in part.rules { if let outcome = outcomes[rule] { decided.append(outcome) } }
     // Recommendations can pass, but never fail an item or leave it open.
-    let binding = decided.lazy.filter { $0.rule.severity > .info }
+    let binding = decided.lazy.filter { $0.result.rule.severity > .info }
     if binding.contains(where: { $0.status == .failed }) {
       return Answer(id: part.id, status: .failed)
     }
     if binding.isEmpty, let first = decided.first(where: { $0.status == .failed }) {
       return Answer(
         id: part.id, status: .notAssessed,
-        reasons: ["recommended, but not followed: \(first.rule.id)"])
+        reasons: ["recommended, but not followed: \(first.result.rule.id)"])
     }
-    var unproved: [RuleResult] = []
+    var unproved: [Outcome] = []
     for id in part.proofs {
       if let own = outcomes[id], own.status != .passed { unproved.append(own) }
     }
@@ -84,8 +92,8 @@ struct ItemJudge {
       missing = ["rules that this audit did not run"]
     } else {
       // An item speaks of all objects, so those that passed do not answer for the others.
-      for outcome in binding where outcome.status == .notAssessed || outcome.unassessed > 0 {
-        for input in outcome.missing.lazy.map(\.input) where !missing.contains(input) {
+      for outcome in binding where outcome.status == .notAssessed || outcome.result.unassessed > 0 {
+        for input in outcome.result.missing.lazy.map(\.input) where !missing.contains(input) {
           missing.append(input)
         }
       }
@@ -95,11 +103,11 @@ struct ItemJudge {
     if applies || showsOnlyApplications, missing.isEmpty,
       let proof = unproved.first(where: { isPartlyProved || !isKnownNotToApply($0) })
     {
-      missing = ["input that proves it (see kready explain \(proof.rule.id))"]
+      missing = ["input that proves it (see kready explain \(proof.result.rule.id))"]
     }
     // Such a file may contain what a rule would report.
     if missing.isEmpty, hasUnreadableFiles,
-      decided.contains(where: { $0.rule.needs.contains(.manifests) })
+      decided.contains(where: { $0.result.rule.needs.contains(.manifests) })
     {
       missing = [Need.readableFiles.input]
     }
@@ -118,8 +126,8 @@ struct ItemJudge {
   }
 
   /// Only an input with all objects shows that a rule about workloads applies to none of them.
-  private func isKnownNotToApply(_ outcome: RuleResult) -> Bool {
-    isWhole && outcome.status == .notApplicable && outcome.rule.needs.contains(.manifests)
+  private func isKnownNotToApply(_ outcome: Outcome) -> Bool {
+    isWhole && outcome.status == .notApplicable && outcome.result.rule.needs.contains(.manifests)
   }
 
   /// The answer of the records for a part; nil if it has no records.

@@ -109,7 +109,7 @@ extension Auditor {
     let elsewhere = max(inCharts, Set(absent.map(\.name)).count, releases(inHelmfilesOf: absent))
     if elsewhere > lasting + (workloads.count - lasting + 1) / 2 {
       return
-        "Much of the cluster could not be read: it comes from unrendered charts, templates or other repositories."
+        "Most workloads seem to come from charts, templates or other repositories, which were not checked."
     }
     if !cluster.isWhole, cluster.traffic.countOfUnseenServices > max(2, workloads.count) {
       return

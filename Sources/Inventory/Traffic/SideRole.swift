@@ -28,7 +28,7 @@ public enum SideRole: Sendable {
     switch self {
     case .background: "it seems to be a background worker"
     case .accessory: "it seems to be an auxiliary service"
-    case .tooling: "it builds, deploys or monitors applications"
+    case .tooling: "it seems to be a CI, GitOps or monitoring tool"
     case .dataOfTool: "it seems to be the database of an internal tool"
     case .administration: "it seems to be a tool for administrators"
     case .personal: "it seems to be one person's desktop or editor"

@@ -59,5 +59,6 @@ extension Objects {
 
   private static func isWrittenCustomResource(_ object: Object, in _: Cluster) -> Bool {
     object.group.holds(".") && !object.isFromCluster
+      && !KindNames.isKnown(object.apiVersion, object.kind)
   }
 }
