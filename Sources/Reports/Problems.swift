@@ -184,6 +184,10 @@ extension Problem {
       let (longer, shorter) = (groups[0], groups[1])
       groups[0] = (shorter.advice, longer.exact + shorter.exact, longer.alike + shorter.alike)
       groups[1] = (longer.advice.reworded(more), longer.exact + longer.alike, Names())
+    } else if groups.count > 1, let more = groups[1].advice.adds(to: groups[0].advice) {
+      let (shorter, longer) = (groups[0], groups[1])
+      groups[0] = (shorter.advice, shorter.exact + longer.exact, shorter.alike + longer.alike)
+      groups[1] = (longer.advice.reworded(more), longer.exact + longer.alike, Names())
     } else if groups.count > 1,
       let short = groups[1].advice.text(after: groups[0].advice, "Same steps as above.")
     {

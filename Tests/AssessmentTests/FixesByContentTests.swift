@@ -74,7 +74,7 @@ import Text
   @Test(arguments: [
     ("add_header A b;", "global-allowed-response-headers"),
     ("proxy_ssl_name a;", "proxy-ssl-secret"),
-    ("rewrite ^/a /b;", "permanent-redirect"), ("deny all;", "blocks requests"),
+    ("rewrite ^/a /b;", "permanent-redirect"), ("deny all;", "blocks paths"),
   ])
   func theFixWarnsAboutEverySnippetOfAnIngress(_ directive: String, _ warning: String) {
     let warns = [directive, "gzip on;"].map { text in
@@ -85,7 +85,7 @@ import Text
 
   @Test func eachSnippetThatGuardsARouteIsNamed() {
     let fix = fixes(forSnippets: "auth_request /login;", "location /admin { return 403; }").joined()
-    #expect(fix.holds("part of authentication") && fix.holds("blocks requests"))
+    #expect(fix.holds("part of authentication") && fix.holds("blocks paths"))
     #expect(!fix.holds("permanent-redirect"))
   }
 }

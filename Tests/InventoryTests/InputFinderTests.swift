@@ -87,6 +87,23 @@ import Text
     }
   }
 
+  @Test(arguments: [
+    ("homelab_gitops", "", true), ("k3s-home-lab", "# Cluster\n", true),
+    ("homelab-dashboard", "", false), ("gitops", "", false),
+    ("homelab", "It runs the shop in production.\n", false),
+  ])
+  func theRemoteNamesAHomeLab(name: String, readme: String, isHomeLab: Bool) throws {
+    let files = [
+      ".git/config": "[remote \"origin\"]\n\turl = https://example.com/ann/\(name).git\n",
+      "README.md": readme, "a.yaml": "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}",
+    ]
+    try inFolder(files) { folder in
+      let options = ReadingOptions(now: Timestamp(seconds: 0))
+      let cluster = ClusterReader.read(read(folder).0, options: options)
+      #expect((cluster.inputs.signOfHomeLab != nil) == isHomeLab)
+    }
+  }
+
   @Test func secretsInUTF16AreRemoved() throws {
     let text = "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\ndata: {password: aHVudGVyMg==}\n"
     let units = text.utf8.flatMap { byte -> [UInt8] in [byte, 0] }

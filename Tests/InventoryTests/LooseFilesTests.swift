@@ -255,6 +255,7 @@ import Text
     ("README.md", "# Nursing Home Operations\n", false),
     ("README.md", "# Cluster\nManifests for my home lab.\n", true),
     ("README.md", "# Cluster\nWelcome to my home Kubernetes setup!\n", true),
+    ("README.md", "# Apps\nKubernetes manifests for a homelab cluster.\n", true),
     ("README.md", "# A wiki for homelabs\n", false),
     ("README.md", "# home-cluster\n", true),
     ("README.md", "# Attic\nThis is my personal homelab.\n", true),
@@ -267,7 +268,8 @@ import Text
     ("README.md", String(repeating: "<img src=logo.svg>\n", count: 99) + "# Homelab\n", true),
   ])
   func onlyTheReadmeAtTheTopDescribesAHomeLab(path: String, text: String, isHomeLab: Bool) {
-    #expect(clusters([(path, text), ("a.yaml", Self.map("a"))])[""]?.inputs.isHomeLab == isHomeLab)
+    let sign = clusters([(path, text), ("a.yaml", Self.map("a"))])[""]?.inputs.signOfHomeLab
+    #expect((sign != nil) == isHomeLab)
   }
 
   @Test(arguments: [

@@ -43,6 +43,29 @@ import Text
     #expect(try role("StatefulSet", "board-db", image: "postgres", beside: "adminer") == nil)
   }
 
+  @Test(arguments: [("cloudflare/cloudflared", nil), ("shop/courier", SideRole.minor)])
+  func whatATunnelLeadsToIsNotMinor(_ image: String, _ expected: SideRole?) throws {
+    let others = """
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: edge, namespace: shop}
+      spec:
+        template:
+          spec: {containers: [{name: a, image: \(image), args: [tunnel, --url, "http://app1"]}]}
+      ---
+      apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata: {name: web, namespace: shop}
+      spec: {defaultBackend: {service: {name: app0, port: {number: 80}}}}
+      """
+    let text = ((0..<30).map { served("Deployment", "app\($0)", image: "a") } + [others])
+      .joined(separator: "---\n")
+    let cluster = ClusterReader.read(
+      [SourceFile(path: "a.yaml", text: text)], options: ReadingOptions(now: Timestamp(seconds: 0)))
+    let target = try #require(cluster.workloads.first { $0.name == "app1" })
+    #expect(cluster.traffic.sideRole(of: target) == expected)
+  }
+
   @Test(arguments: [(0, SideRole.unused), (1, nil)])
   func aWorkloadWhoseClientHasNoPodsIsUnused(_ replicas: Int, _ expected: SideRole?) throws {
     let client = """

@@ -89,19 +89,21 @@ import Text
     let later = [
       finding("a", fix: "Scale it. Test it."), finding("b", fix: "Scale it. Also wait. Test it."),
     ]
-    #expect(words(later).contains("→ a: Scale it. Test it. → b: Same steps as above. Also wait. "))
+    #expect(words(later).contains("a, b → Scale it. Test it. → b: Also wait. "))
   }
 
   @Test func onlySentencesAtTheEndAreToldSeparately() {
     let fix = Self.steps.prefix(2).joined(separator: " ")
     let findings = [finding("a", fix: fix), finding("b", fix: fix + " Mind the disk.")]
-    #expect(words(findings).contains("→ b: Same steps as above. Mind the disk."))
+    #expect(words(findings).contains("procedure. → b: Mind the disk."))
     var style = Style()
     (style.width, style.showsAll) = (120, true)
     #expect(
       Format.text.report(MadeAudit.audit(findings), style).contains(
         "shop/Deployment/b: Do the same as for shop/Deployment/a. Mind the disk."))
-    #expect(!words([findings[0], finding("b", fix: "Back it up. " + fix)]).contains("fix above"))
+    #expect(
+      !words([findings[0], finding("b", fix: "Back it up. " + fix)]).contains(
+        "→ b: Back it up. a.yaml"))
   }
 
   @Test func findingsAtOnePlaceNameNoOtherPlaces() {
@@ -116,7 +118,7 @@ import Text
       finding("a", fix: "Scale it. Also wait. Test it."),
       finding("b", fix: "Scale it. \(step) Also wait. Test it."),
     ]
-    #expect(words(findings).contains("→ b: Same steps as above. Also add a probe. ") == isAlone)
+    #expect(words(findings).contains("→ b: Also add a probe. ") == isAlone)
     #expect(words(findings).contains("Scale it. \(step)") != isAlone)
   }
 

@@ -51,6 +51,18 @@ import Testing
     }
   }
 
+  @Test func privilegedJobsOfGitLab() throws {
+    try expectOnlySecondFails("pods/no-privileged", "# privileged = true", "privileged = true") {
+      release("gitlab-runner", "runners: {config: \"[runners.kubernetes]\\n\($0)\"}")
+    }
+  }
+
+  @Test func aPasswordThatSaysItIsUnused() throws {
+    try expectOnlySecondFails("pods/no-credentials-in-values", "unused", "k3Vx9QzL72mPw8Rt") {
+      release("shop", "url: \"amqp://unused:\($0)@queue\"")
+    }
+  }
+
   @Test func aRedirectInTheFlagsOfTraefik() throws {
     try expectOnlySecondFails(
       "tls/encrypted-ingresses", "--entryPoints.web.http.redirections.entryPoint.to=websecure",

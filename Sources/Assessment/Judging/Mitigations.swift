@@ -38,8 +38,10 @@ struct Mitigations {
       return "it is only an example"
     }
     // Lost data hurts at home too.
-    if rule.traits.contains(.availability), rule.area != "storage", cluster.inputs.isHomeLab {
-      return "the README describes a home lab"
+    if rule.traits.contains(.availability), rule.area != "storage",
+      let sign = cluster.inputs.signOfHomeLab
+    {
+      return sign
     }
     if rule.traits.contains(.runningPods), judgement.object?.isFinishedRun == true {
       return "it has finished"
@@ -58,7 +60,11 @@ struct Mitigations {
       return "a missing file of its kustomization may change it"
     }
     guard let workload = judgement.object.flatMap(Workload.init) else { return failure.mitigation }
-    if rule.traits.contains(.runningPods), cluster.isParked(workload) {
+    let isOfOperation =
+      [.medium, .low].contains(rule.severity) && Self.ofOperation.contains(rule.area)
+    if rule.traits.contains(.runningPods) || isOfOperation && rule.severity == .medium,
+      cluster.isParked(workload)
+    {
       return "it is scaled to zero"
     }
     if rule.severity >= .medium, workload.hasFinished,
@@ -66,9 +72,7 @@ struct Mitigations {
     {
       return "it has finished"
     }
-    if [.medium, .low].contains(rule.severity), Self.ofOperation.contains(rule.area),
-      let reason = workload.incidentalPurpose
-    {
+    if isOfOperation, let reason = workload.incidentalPurpose {
       return reason
     }
     return failure.mitigation

@@ -113,6 +113,17 @@ extension AccessFacts {
     return proxy
   }
 
+  /// The permission to create pods in all namespaces, which can run as any service account
+  /// (kubernetes.io, "Role Based Access Control Good Practices").
+  public func podCreation(by workload: Workload) -> HeldPower? {
+    for binding in bindings(reaching: workload)
+    where binding.isClusterWide && isMeant(binding, for: workload) {
+      guard let grant = powers(of: binding)[.podCreation] else { continue }
+      return HeldPower(power: .podCreation, binding: binding, role: role(of: binding), grant: grant)
+    }
+    return nil
+  }
+
   /// A rule that creates tokens only for named service accounts, of which one has cluster-admin.
   private func tokenOfAdministrator(in role: Role, for workload: Workload) -> RoleGrant? {
     for rule in role.rules

@@ -50,13 +50,15 @@ public struct PrivilegedRelease: Sendable {
   public let contexts: [Context]
   /// The value for which the chart of GitHub's runners adds a privileged Docker daemon.
   public let dockerMode: Location?
+  /// The configuration of a GitLab Runner, if it starts the pods of its jobs in privileged mode.
+  public let privilegedJobs: Location?
   /// The volumes with a socket of the container runtime, unless the chart is that of a node agent.
   public let runtimeSockets: [HostVolume]
   /// Without that of node agents. Empty if the values ask for privileged mode, which gives more.
   public let access: [(kind: Access, location: Location)]
 
   /// Whether the values ask for a privileged container that is not a node agent.
-  public var hasContainers: Bool { !contexts.isEmpty || dockerMode != nil }
+  public var hasContainers: Bool { !contexts.isEmpty || dockerMode != nil || privilegedJobs != nil }
 
   /// nil if the values have no such setting.
   init?(_ release: ChartRelease) {
@@ -64,11 +66,26 @@ public struct PrivilegedRelease: Sendable {
     let mode = release.values[path: "containerMode.type"].node
     dockerMode =
       release.isOfRunners && mode?.text == "dind" ? mode?.location : nil
+    privilegedJobs = Self.privilegedJobs(of: release)
     runtimeSockets = Self.sockets(of: release)
     access = parts.isEmpty ? Self.nodeAccess(of: release) : []
-    if parts.isEmpty, dockerMode == nil, runtimeSockets.isEmpty, access.isEmpty { return nil }
+    if parts.isEmpty, dockerMode == nil, privilegedJobs == nil, runtimeSockets.isEmpty,
+      access.isEmpty
+    {
+      return nil
+    }
     self.release = release
     contexts = parts.compactMap { Self.context($0, of: release) }
+  }
+
+  /// docs.gitlab.com, "Kubernetes executor"
+  private static func privilegedJobs(of release: ChartRelease) -> Location? {
+    guard release.chart == "gitlab-runner", let config = release.values[path: "runners.config"].node
+    else { return nil }
+    let isSet = (config.text ?? "").pieces("\n").contains {
+      $0.prefix { $0 != "#" }.pieces(atAnyOf: " \t\r=") == ["privileged", "true"]
+    }
+    return isSet ? config.location : nil
   }
 
   private static func sockets(of release: ChartRelease) -> [HostVolume] {

@@ -86,8 +86,8 @@ public struct Inputs: Sendable {
   public var deployment = DeploymentNotes()
   /// The places of certificates in a repository to which nothing refers.
   public var unusedCertificates: Set<Location> = []
-  /// Whether the README says that the cluster runs at somebody's home.
-  public var isHomeLab = false
+  /// What shows that the cluster runs at somebody's home, as it reads after "because".
+  public var signOfHomeLab: String?
   /// Whether the README or several other files say that the cluster has one node.
   var isOneMachine = false
   /// The objects of a dump that the provider of the cluster manages.

@@ -6,7 +6,7 @@ struct Readme {
     "homelab", "home lab", "home-lab", "home-ops", "home cluster", "home-cluster",
     "home kubernetes", "home-kubernetes",
   ]
-  private static let distributions: Set<Substring> = [
+  fileprivate static let distributions: Set<Substring> = [
     "k3s", "k0s", "rke2", "talos", "microk8s", "kubeadm", "kubernetes", "k8s", "cluster",
   ]
 
@@ -50,13 +50,17 @@ struct Readme {
       return !title.holds("production") && !head.holds("in production")
         && !lines.contains { $0.hasPrefix("production") }
     }
-    return !head.holds("production")
+    let owned: [StaticString] = [
+      " for my ", "welcome to my ", " is my home", " is my personal home", "manifests for a home",
+      "configuration for a home",
+    ]
+    return !speaksOfProduction
       && lines.contains { line in
-        (line.holds(" for my ") || line.holds("welcome to my ") || line.holds(" is my home")
-          || line.holds(" is my personal home"))
-          && Self.homeLabs.contains(where: line.holds)
+        owned.contains(where: line.holds) && Self.homeLabs.contains(where: line.holds)
       }
   }
+
+  var speaksOfProduction: Bool { head.holds("production") || head.holds("customer") }
 
   /// "K3s Home Operations" and "Kubernetes at Home", but no title with other words.
   private static func isAtHome(_ title: Substring) -> Bool {
@@ -114,5 +118,21 @@ struct Readme {
 
   private static func words(of text: Substring) -> [Substring] {
     text.pieces(atAnyOf: " \t\r\n-*_`.,;:()[]/|")
+  }
+}
+
+extension FoundInputs {
+  /// Whether the folder is the clone of a repository with a name such as `homelab-gitops`. One with
+  /// other words, such as `homelab-dashboard`, may be a program for home labs.
+  var isNamedAsHomeLab: Bool {
+    guard named.count == 1, let top = named.first,
+      let name = GitCheckout(Array(top.utf8)).origin?.last
+    else { return false }
+    let words = name.replacing("home-lab", with: "homelab").pieces(atAnyOf: "-_.")
+    let others: Set<Substring> = [
+      "homelab", "my", "gitops", "ops", "infra", "infrastructure", "config", "manifests", "flux",
+      "argocd",
+    ]
+    return words.contains("homelab") && others.union(Readme.distributions).isSuperset(of: words)
   }
 }

@@ -26,7 +26,8 @@ extension Cluster {
           """
       case .noObject:
         notes[index].fix = """
-          Replace the content of this file with the manifests that it should have. The whole path is \
+          kustomize cannot build the folder. Put the missing manifests into this file, or remove it \
+          from the kustomization. The whole path is \
           applied as soon as it builds, so preview the changes first (flux diff kustomization, \
           argocd app diff).
           """

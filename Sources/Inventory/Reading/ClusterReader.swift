@@ -56,7 +56,11 @@ public enum ClusterReader {
     let terraform = TerraformProject(in: found)
     draft.inputs.add(terraform, of: found)
     let readme = Readme(in: found)
-    draft.inputs.isHomeLab = readme?.describesHomeLab == true
+    draft.inputs.signOfHomeLab =
+      readme?.describesHomeLab == true
+      ? "the README describes a home lab"
+      : found.isNamedAsHomeLab && readme?.speaksOfProduction != true
+        ? "the repository is named as a home lab" : nil
     draft.inputs.isOneMachine =
       readme?.describesOneNode == true || draft.configurations.contains(where: NodeRemarks.isAlone)
       || found.speaksOfOneNode && !found.deployment.hasOtherClusters

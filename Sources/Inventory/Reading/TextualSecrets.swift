@@ -131,7 +131,8 @@ private func userInformation(_ bytes: [UInt8], from start: Int) -> Range<Int>? {
     switch bytes[at] {
     case UInt8(ascii: "@"):
       // `rtsp://user:pass@camera-ip` is an example; `user:password@db` may be in use.
-      if bytes[start..<at].elementsEqual("user:pass".utf8)
+      if ["user:pass", "unused:unused"].contains(where: { bytes[start..<at].elementsEqual($0.utf8) }
+      )
         || matches(bytes, start, "username:password@host:port")
       {
         return nil

@@ -26,15 +26,19 @@ struct GitCheckout {
   /// Whether the work tree has all files of a commit of the repository with this URL.
   func isClone(of url: String) -> Bool {
     if Self.contents(of: own + "/info/sparse-checkout".utf8) != nil { return false }
-    let wanted = Self.address(url[...])
+    return origin == Self.address(url[...])
+  }
+
+  /// The host and the names in the URL of the remote `origin`, in lower case.
+  var origin: [Substring]? {
     var isOfOrigin = false
     for line in String(decoding: configuration, as: UTF8.self).pieces("\n") {
       let words = line.pieces(atAnyOf: " \t\r=")
       // Other remotes may be the templates from which it was made.
       if words.first?.hasPrefix("[") == true { isOfOrigin = words == ["[remote", "\"origin\"]"] }
-      if isOfOrigin, words.count == 2, words[0] == "url" { return Self.address(words[1]) == wanted }
+      if isOfOrigin, words.count == 2, words[0] == "url" { return Self.address(words[1]) }
     }
-    return false
+    return nil
   }
 
   /// `main` or `master`, if one of them is checked out.

@@ -176,7 +176,7 @@ extension TrafficFacts {
   }
 
   /// RFC 1918, RFC 6598 and RFC 4193.
-  private static let privateNetworks = [
+  static let privateNetworks = [
     "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "fc00::/7",
   ].compactMap { CIDR($0) }
 

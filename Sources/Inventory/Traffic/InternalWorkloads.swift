@@ -12,7 +12,9 @@ extension TrafficFacts {
   /// Whether it is one of many workloads, only other pods can reach it, and nothing says that it has to
   /// stay up: neither its own settings, nor its data, nor a client with several replicas.
   func isMinor(_ workload: Workload) -> Bool {
-    guard hasOpenEntrance, hasManyApplications, !isValued(workload), !listensOnNode(workload) else {
+    guard hasOpenEntrance, hasManyApplications, !isValued(workload), !listensOnNode(workload),
+      !workload.isTunnel
+    else {
       return false
     }
     return cluster.services(of: workload).allSatisfy { service in
@@ -66,8 +68,9 @@ extension TrafficFacts {
 
   /// What such a proxy names gets requests from outside, too.
   private func isRoutedProxy(_ workload: Workload) -> Bool {
-    workload.runs(["envoy", "haproxy", "varnish", "nginx", "nginx-unprivileged", "caddy"])
-      && cluster.services(of: workload).contains { !entrances(of: $0).isEmpty }
+    workload.isTunnel
+      || workload.runs(["envoy", "haproxy", "varnish", "nginx", "nginx-unprivileged", "caddy"])
+        && cluster.services(of: workload).contains { !entrances(of: $0).isEmpty }
   }
 
   /// Whether clients can reach it at the address of its node.
@@ -127,5 +130,13 @@ extension TrafficFacts {
     }
     // `http://web.shop:80/login`
     return Set(texts.flatMap { $0.pieces(atAnyOf: ":/.").prefix(2) })
+  }
+}
+
+extension Workload {
+  /// Whether it only fetches requests from the internet for other workloads.
+  fileprivate var isTunnel: Bool {
+    template.running.count == 1 && runs(["cloudflared"])
+      && template.running.flatMap(\.plainWords).contains { $0.text == "tunnel" }
   }
 }

@@ -276,6 +276,10 @@ extension TrafficFacts {
   private func mayHoldPods(_ block: Node?) -> Bool {
     guard let range = block["cidr"]?.text.flatMap({ CIDR($0) }) else { return true }
     let pods = addressRanges.filter { $0.role == .pods }
-    return pods.isEmpty || hasOwnAddressPools || pods.contains { $0.network.overlaps(range) }
+    if pods.contains(where: { $0.network.overlaps(range) }) { return true }
+    if !pods.isEmpty, !hasOwnAddressPools { return false }
+    // Pods have global addresses in IPv6, and GKE can give them a large public range in IPv4.
+    return range.length < 24 || block["cidr"]?.text?.holds(":") == true
+      || Self.privateNetworks.contains { $0.overlaps(range) }
   }
 }

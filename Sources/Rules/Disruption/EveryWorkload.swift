@@ -15,7 +15,7 @@ extension Disruption {
       """,
     // With the name of the workload, it would get the patches of kustomize that select by name alone.
     fix: """
-      Create a PodDisruptionBudget whose name ends in -pdb. Give it maxUnavailable: 1 and a selector \
+      Create a PodDisruptionBudget, such as NAME-pdb, with maxUnavailable: 1 and a selector \
       that matches the pods. Set unhealthyPodEvictionPolicy: AlwaysAllow, unless replicas resync data \
       while they are not ready.
       """,

@@ -226,7 +226,8 @@ extension Images {
 
   /// bitnami/charts issues 35164 and 36530.
   private static let fixForCharts: Fix = """
-    In the chart values, replace bitnami with bitnamilegacy in image.repository (or in image.registry, if it stands there). Do the same for the images \
+    In the chart values, set image.repository to bitnamilegacy/NAME; if image.registry ends in \
+    /bitnami, change that instead. Do the same for the images \
     of enabled components, such as metrics and volumePermissions. Keep the tags, and set \
     global.security.allowInsecureImages to true. These images are no longer patched (see \
     images/updated-registries), so migrate to a maintained chart or operator next.

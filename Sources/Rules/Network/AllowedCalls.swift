@@ -53,6 +53,16 @@ extension Network {
       metadata: {name: closed, namespace: shop}
       spec: {podSelector: {}, policyTypes: [Ingress]}
       """,
+    further: """
+      # fails: no pod has such an address
+      -- NetworkPolicy --
+      spec.policyTypes: [Egress]
+      spec.egress: [{ports: [{port: 53, protocol: UDP}]}, {to: [{ipBlock: {cidr: 203.0.113.0/24}}]}]
+      # passes: pods may have these
+      -- NetworkPolicy --
+      spec.policyTypes: [Egress]
+      spec.egress: [{ports: [{port: 53, protocol: UDP}]}, {to: [{ipBlock: {cidr: 10.4.0.0/24}}]}]
+      """,
     judging: \.traffic.calls
   ) { call, cluster in
     guard !call.isShared, call.services.count == 1, let service = call.services.first else {

@@ -121,6 +121,16 @@ extension Network {
           helm:
             valuesObject:
               ingressRoute: {dashboard: {enabled: true, entryPoints: [↓websecure]}}
+      # fails: before version 29, the chart makes the route by default
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: traefik}
+      spec:
+        source:
+          repoURL: https://traefik.github.io/charts
+          chart: traefik
+          targetRevision: 28.3.0
+          helm: {valuesObject: {ingressRoute: {dashboard: {entryPoints: [↓websecure]}}}}
       # not applicable: the entry point traefik is not exposed
       apiVersion: argoproj.io/v1alpha1
       kind: Application
@@ -207,7 +217,7 @@ extension Network {
           ? "Remove the port from this Service, and reach the dashboard with kubectl port-forward."
           : "Find out who uses this address. Then limit it with loadBalancerSourceRanges, or make the Service ClusterIP and use kubectl port-forward."
         : nil
-    ).mitigated(by: cluster.inputs.isHomeLab ? "the README describes a home lab" : nil)
+    ).mitigated(by: cluster.inputs.signOfHomeLab)
       .mitigated(
         by: cluster.traffic.hasOnlyPrivatePools && !hasControllerOnNodes(cluster)
           ? "MetalLB has only private addresses" : nil)

@@ -54,6 +54,16 @@ extension Network {
       spec.ports: [{port: 80}]
       """,
     further: """
+      # fails: a pod in kube-system can run as any of its service accounts
+      -- Deployment ↓web --
+      spec.template.spec.serviceAccountName: watcher
+      -- Service --
+      spec.type: LoadBalancer
+      spec.ports: [{port: 80}]
+      -- ServiceAccount watcher --
+      -- ClusterRole --
+      rules: [{apiGroups: [batch], resources: [jobs], verbs: [create]}]
+      -- ClusterRoleBinding --
       # not applicable: not exposed
       -- Deployment --
       spec.template.spec.containers:
@@ -226,7 +236,7 @@ extension Network {
       failure(of: $0).mitigated(by: "the privileged container only sleeps")
     }
     if cluster.access.mountsToken(workload) == true,
-      let held = cluster.access.takeover(by: workload)
+      let held = cluster.access.takeover(by: workload) ?? cluster.access.podCreation(by: workload)
     {
       if held.power == .impersonation, workload.isAuthenticatingProxy {
         return idle ?? .notApplicable
@@ -265,7 +275,7 @@ extension Network {
       if let path = volume["hostPath"]["path"] { all.append(path.detailOfHostPath) }
     }
     guard cluster.access.mountsToken(workload) == true,
-      let held = cluster.access.takeover(by: workload)
+      let held = cluster.access.takeover(by: workload) ?? cluster.access.podCreation(by: workload)
     else { return all }
     all.append("token " + held.power.rawValue)
     for binding in cluster.access.bindings(reaching: workload) where binding.isClusterWide {

@@ -13,7 +13,7 @@ extension Network {
       permissions, and attackers scan for such servers (GHSA-rc7p-gmvh-xfx2). Anyone can delete \
       data through the Prometheus admin API, or in an unauthenticated Elasticsearch. Without a \
       login, code-server exposes a shell, and Headlamp can expose its service account's permissions. \
-      An image registry, Qdrant, mongo-express and Redis Commander let anyone change their data.
+      An image registry, Prefect, Qdrant, mongo-express and Redis Commander let anyone change their data.
       """,
     fix: """
       Enable authentication, such as --auth-mode=sso for the Argo server, or disable the admin \
@@ -214,6 +214,11 @@ extension Network {
       spec.ports: [{port: 2746, targetPort: 6333}]
       -- Deployment --
       spec.template.spec.containers: [{name: a, image: ↓"qdrant/qdrant:v1.15.0"}]
+      # fails
+      -- Service --
+      spec.ports: [{port: 2746, targetPort: 4200}]
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: ↓"prefecthq/prefect:3.4.0-python3.12"}]
       # not applicable: another program of that name
       -- Service --
       spec.ports: [{port: 2746, targetPort: 5000}]

@@ -72,7 +72,7 @@ struct KnownServer {
         """),
     // qdrant.tech, "Security"
     KnownServer(
-      images: ["qdrant/qdrant"],
+      images: ["qdrant"],
       access: {
         $0.open(
           "lets anyone read and delete its collections without an API key", onPort: 6333,
@@ -110,6 +110,19 @@ struct KnownServer {
         Remove the route or external address, and use kubectl port-forward. Or set \
         ME_CONFIG_BASICAUTH=true, with ME_CONFIG_BASICAUTH_USERNAME and ME_CONFIG_BASICAUTH_PASSWORD \
         from a Secret.
+        """),
+    // docs.prefect.io, "How to secure a self-hosted Prefect server"
+    KnownServer(
+      images: ["prefecthq/prefect"],
+      access: {
+        $0.open(
+          "lets anyone run code on its workers without a login", onPort: 4200,
+          unless: ["auth_string"])
+      },
+      fix: """
+        Give all workers and clients a user:password in PREFECT_API_AUTH_STRING from a Secret. Then set \
+        PREFECT_SERVER_API_AUTH_STRING on the server to the same value. Prefect 2 has no login, so \
+        require one on its route.
         """),
     // joeferner/redis-commander, README
     KnownServer(
@@ -192,8 +205,7 @@ struct ExposedServer {
     }
     return .open(
       message, at: container.imageLocation,
-      mitigation: cluster.inputs.isHomeLab
-        ? "the README describes a home lab" : isDirect ? limitByPolicy : nil)
+      mitigation: cluster.inputs.signOfHomeLab ?? (isDirect ? limitByPolicy : nil))
   }
 }
 

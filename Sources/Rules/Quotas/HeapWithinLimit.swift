@@ -143,8 +143,8 @@ extension Quotas {
   }
 
   private static let fixForRedis: Fix = """
-    Raise the memory limit to about 130% of maxmemory, to leave room for overhead. Lower maxmemory \
-    instead only if the data fits: a full Redis rejects writes or evicts keys.
+    If the data fits, or Redis is only a cache with an eviction policy, lower maxmemory to 75% of \
+    the limit. Otherwise, check that the nodes have room, and raise the limit to 130% of maxmemory.
     """
 
   // Only for options that Java gets as they are: start scripts would add an -Xmx of their own.

@@ -175,8 +175,8 @@ extension RBAC {
         ? "it lists only a few administrators" : nil
     )
     .mitigated(
-      by: cluster.inputs.isHomeLab && subjects.count == 1 && isPerson(subject)
-        ? "it lists one person, and the README describes a home lab" : nil
+      by: subjects.count == 1 && isPerson(subject)
+        ? cluster.inputs.signOfHomeLab.map { "it lists one person, and \($0)" } : nil
     )
     .mitigated(
       by: subjects.allSatisfy { isUsedByController($0, cluster) }

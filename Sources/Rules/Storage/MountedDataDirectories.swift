@@ -16,8 +16,8 @@ extension Storage {
       """,
     fix: """
       Dump the database first, because this change restarts it without its data. Then mount the \
-      volume at the directory in the message, with a subPath such as data, and restore the dump. \
-      Set fsGroup if the pod does not start as root.
+      volume at the directory that the database writes to, and restore the dump. Keep the mount's \
+      subPath, or add one such as data. Set fsGroup if the pod does not start as root.
       """,
     needs: [.manifests],
     examples: """
@@ -275,7 +275,7 @@ extension Storage {
 
   private static let fixWithDataVariable: Fix = """
     Dump the database first, because this change restarts it without its data. Then mount the volume at \
-    the directory in the message, make sure that PGDATA points to a subdirectory of it, and \
+    the directory that the database writes to, make sure that PGDATA points to a subdirectory of it, and \
     restore the dump.
     """
 }

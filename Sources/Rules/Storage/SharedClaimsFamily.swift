@@ -115,7 +115,8 @@ extension Storage {
       ).adding(fix.text)
     }
     return fix.adding(
-      isProbed || !cluster.traffic.isServed(workload) ? nil : "Also add a readinessProbe.")
+      isProbed || !cluster.traffic.isServed(workload)
+        ? nil : "Also add a readinessProbe, so that the new pod gets no requests while it starts.")
   }
 
   /// Flux applies on the server, where a null removes nothing, and the API server refuses Recreate beside
@@ -130,7 +131,7 @@ extension Storage {
     }
     if workload.kind == "DeploymentConfig" {
       return
-        "Set strategy.type: Recreate, which stops the old pod first, and move any hooks from rollingParams to recreateParams."
+        "Set strategy.type: Recreate, which stops the old pod first, so updates cause downtime. Move any hooks from rollingParams to recreateParams."
     }
     if cluster.objects("Kustomization", group: "kustomize.toolkit.fluxcd.io").isEmpty {
       return Fix(
@@ -141,8 +142,8 @@ extension Storage {
     let namespace = workload.namespace.map { " -n \($0)" } ?? ""
     return Fix(
       """
-      Set strategy: {type: Recreate}, which stops the old pod first. Flux cannot remove the \
-      existing rollingUpdate, so before you push the change, run kubectl\(namespace) patch \
+      Set strategy: {type: Recreate}, which stops the old pod first, so updates cause downtime. \
+      Flux cannot remove the existing rollingUpdate, so before you push the change, run kubectl\(namespace) patch \
       deployment \(workload.name) -p \
       '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'.
       """)

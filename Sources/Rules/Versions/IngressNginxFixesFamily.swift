@@ -23,10 +23,10 @@ extension Versions {
 
   private static let upgradeOfNginxManifests = """
     Upgrade to the latest release (the fix is in 1.11.5 and 1.12.1), then plan a replacement: \
-    ingress-nginx was retired in March 2026. Until the upgrade, turn off the webhook: set \
-    controller.admissionWebhooks.enabled to false in the chart, or delete the \
-    ValidatingWebhookConfiguration, the admission Jobs with their roles, and then the argument \
-    --validating-webhook. To upgrade without Helm, delete the two admission Jobs, and update the whole \
+    ingress-nginx was retired in March 2026. Until the upgrade, turn off the webhook. In the chart, set \
+    controller.admissionWebhooks.enabled to false. Without Helm, delete the \
+    ValidatingWebhookConfiguration and the admission Jobs with their roles. Then remove the \
+    controller's argument --validating-webhook. To upgrade without Helm, delete the two admission Jobs, and update the whole \
     manifest or remote base, because the new image needs more permissions. Keep your own changes to the manifest.
     """
 

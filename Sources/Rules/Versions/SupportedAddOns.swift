@@ -138,7 +138,7 @@ extension Versions {
       "\(use.runs(addOn.name, version)), which reached end of life \(time)",
       at: use.place,
       fix: Fix(
-        "Upgrade \(addOn.name) to a release newer than \(ended ?? version.release.description); if that needs a newer Kubernetes, alternate between add-on and cluster upgrades. Read the upgrade notes of each minor version "
+        "Upgrade \(addOn.name) to a supported release (newer than \(ended ?? version.release.description)). If that needs a newer Kubernetes, alternate between add-on and cluster upgrades. Read the upgrade notes of each minor version "
           + "in between, because many add-ons cannot skip versions. Update the chart or the whole manifest, not only the images."
       ).adding(caution(about: addOn.name, version)))
   }
