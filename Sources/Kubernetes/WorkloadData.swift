@@ -168,7 +168,8 @@ extension ImageReference {
 
   private static let databases: Set<String> = [
     "postgres", "postgresql", "mysql", "mariadb", "mongo", "mongodb", "cassandra", "scylla",
-    "elasticsearch", "opensearch", "etcd", "zookeeper", "kafka", "cp-kafka", "rabbitmq",
+    "elasticsearch", "opensearch", "etcd", "zookeeper", "cp-zookeeper", "kafka", "cp-kafka",
+    "rabbitmq",
     "influxdb", "heapster-influxdb-amd64", "couchdb", "couchbase", "cockroach", "clickhouse-server",
     "neo4j", "minio", "solr", "typesense",
     "percona-server", "percona-xtradb-cluster", "timescaledb", "postgis", "mssql", "rethinkdb",

@@ -97,7 +97,7 @@ extension Location {
       // What stands above YAML that is commented out is about that.
       if !text.isEmpty, isCode(words) { break }
       if !words.drop(while: { $0 == 0x20 }).starts(with: "kready:".utf8) {
-        text = Array(words) + text
+        text = Array(words) + (isBetweenSentences(words, text) ? ".".utf8 : "".utf8) + text
       }
       end = max(0, start - 1)
       let isStart = text.first { $0 > 0x20 }.map { (0x41...0x5A).contains($0) } ?? false
@@ -105,6 +105,17 @@ extension Location {
       if count >= mostLines, isStart { break }
     }
     return whole.isEmpty ? nil : checked(whole[...])
+  }
+
+  /// Whether a line lacks its full stop: the next one begins with a word that only starts sentences.
+  private static func isBetweenSentences(_ line: ArraySlice<UInt8>, _ next: [UInt8]) -> Bool {
+    guard let last = line.last, last == UInt8(ascii: ")") || (0x61...0x7A).contains(last) else {
+      return false
+    }
+    let start = next.drop { $0 == 0x20 }
+    return ["The ", "This ", "It ", "We ", "NOTE", "Note:", "WARNING"].contains {
+      start.starts(with: $0.utf8)
+    }
   }
 
   /// Whether it looks like `- name: A`, or like an indented `value: b`; `ref: URL` is part of a remark.

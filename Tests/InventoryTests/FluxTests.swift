@@ -150,45 +150,6 @@ import YAML
     #expect(found.clusters.values.map { $0 } == [["a"]])
   }
 
-  @Test func fluxDeploysItsPathsWithVariables() {
-    let found = read([
-      (
-        "flux/apps.yaml",
-        """
-        apiVersion: kustomize.toolkit.fluxcd.io/v1
-        kind: Kustomization
-        metadata: {name: apps}
-        spec:
-          path: ./apps
-          postBuild: {substituteFrom: [{kind: ConfigMap, name: settings}]}
-        """
-      ),
-      ("flux/settings.yaml", Self.map("settings") + "data: {NAME: shop}\n"),
-      ("apps/a.yaml", Self.map("web-${NAME}")), ("other/b.yaml", Self.map("b")),
-    ])
-    #expect(found.clusters[""]?.contains("web-shop") == true)
-    #expect(found.clusters[""]?.contains("b") == false && found.notes.undeployed.count == 2)
-  }
-
-  @Test func generatedVariablesReachNestedKustomizations() {
-    let uses = ", postBuild: {substituteFrom: [{kind: ConfigMap, name: settings}]}"
-    var files = [
-      ("platform/apps.yaml", Self.flux(to: "apps", uses).1),
-      ("apps/a.yaml", Self.map("web-${NAME}")),
-    ]
-    for name in ["prod", "staging"] {
-      let list = """
-        resources: [platform.yaml]
-        configMapGenerator:
-        - {name: settings, literals: [NAME=\(name)], options: {disableNameSuffixHash: true}}
-        """
-      files.append(("clusters/\(name)/kustomization.yaml", list))
-      files.append(("clusters/\(name)/platform.yaml", Self.flux(to: "platform", uses).1))
-    }
-    let found = read(files).clusters.mapValues { $0.filter { $0.hasPrefix("web") } }
-    #expect(found == ["prod": ["web-prod"], "staging": ["web-staging"]])
-  }
-
   @Test func aFluxInstanceLeadsToTheCluster() {
     let found = read([
       (

@@ -103,7 +103,14 @@ public struct Advice: Sendable {
         "The provider undoes changes to this object, so use the settings that it offers for this add-on."
     }
     if let key = keyOfDependency(in: judgement, rule, cluster) {
-      return "In this chart, nest the values under the key \(key)."
+      let hasGlobal = (judgement.failure?.fix ?? rule.fix).text.holds(" global.")
+      return
+        "In this chart, nest the values under the key \(key)\(hasGlobal ? ", except those under global" : "")."
+    }
+    if let sops = judgement.object?.node["sops"], sops["mac"] != nil,
+      sops["mac_only_encrypted"]?.bool != true, rule.area == "input"
+    {
+      return "Edit the file with sops, which cannot decrypt it after a change by hand."
     }
     // docs.k3s.io/installation/packaged-components
     if let object = judgement.object, object.namespace == "kube-system", object.template != nil,

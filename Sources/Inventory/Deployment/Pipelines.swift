@@ -150,7 +150,12 @@ final class Pipelines {
     var found: Set<String> = []
     for file in scripts where file.bytes.holds("set image") {
       guard mayDeployProduction(file) else { continue }
-      let commands = lines(of: file).filter { $0.text.holds("kubectl") && !$0.text.holds("#") }
+      let commands = lines(of: file).filter { line in
+        line.text.holds("kubectl") && !line.text.holds("#")
+          // It only prints the command.
+          && !(line.text.drop(while: \.isWhitespace).hasPrefix("echo ") && !line.text.holds("|")
+            && !line.text.holds("&&") && !line.text.holds(";"))
+      }
       let nearest = max(commands.map(\.job).min() ?? .unknown, .unknown)
       for (line, job) in commands {
         // What only the job for staging sets stays as it is in production.

@@ -118,7 +118,10 @@ enum SetAside {
   }
 
   private static let sampleEndings =
-    [".sample", ".example", ".dist", "sample.ini", "example.ini"]
+    [
+      ".sample", ".example", ".dist", ".yml-template", ".yaml-template", "sample.ini",
+      "example.ini",
+    ]
     + [".example", "-example", "_example", ".sample", "-sample"].flatMap {
       [$0 + ".yaml", $0 + ".yml"]
     }

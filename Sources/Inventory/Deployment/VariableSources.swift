@@ -44,9 +44,20 @@ struct VariableSources {
       if source.kind == "ConfigMap", source.file.origins != nil {
         filled.builtSources[name] = source
       }
+      // Nothing tells which of these is meant.
+      let rivals: [Object] =
+        certain != nil || inherited != nil
+        ? []
+        : sources[name, default: []].prefix(100).filter {
+          $0.namespace == source.namespace && !Self.isFarther($0, than: source, from: paths)
+        }
       for entry in source.node["data"].entries + source.node["stringData"].entries {
         if certain != nil { filled.namesInSources.append(entry.key) }
-        let isKnown = source.kind == "ConfigMap" && entry.value.text?.hasPrefix("ENC[") != true
+        let isKnown =
+          source.kind == "ConfigMap" && entry.value.text?.hasPrefix("ENC[") != true
+          && rivals.allSatisfy {
+            [nil, entry.value.text].contains($0.node["data"][entry.key]?.text)
+          }
         variables[entry.key] = isKnown ? entry.value.text : "${\(entry.key)}"
       }
     }
@@ -72,9 +83,13 @@ struct VariableSources {
   }
 
   /// Whether one source shares fewer folders than the other with the first path that tells them apart.
+  /// Leading folders count first, then any, such as `prod` in `clusters/prod` and `overlays/prod`.
   private static func isFarther(_ one: Object, than other: Object, from paths: [String]) -> Bool {
     func shared(_ source: Object) -> [Int] {
-      paths.map { zip(source.file.path.pieces("/"), $0.pieces("/")).prefix { $0 == $1 }.count }
+      let own = source.file.path.pieces("/")
+      let others: [[Substring]] = paths.map { $0.pieces("/") }
+      return others.map { zip(own, $0).prefix { $0 == $1 }.count }
+        + others.map { Set($0.dropLast()).intersection(own.dropLast()).count }
     }
     return shared(one).lexicographicallyPrecedes(shared(other))
   }

@@ -225,7 +225,7 @@ private func isReference(_ text: ArraySlice<UInt8>) -> Bool {
   // `https://user:token@host` in instructions.
   if SecretReference.isPath(text) || SecretReference.begins(text)
     || text.elementsEqual("token".utf8)
-    || text.elementsEqual("TOKEN".utf8)
+    || text.elementsEqual("TOKEN".utf8) || text.starts(with: "REPLACE_WITH_".utf8)
   {
     return true
   }

@@ -142,7 +142,7 @@ extension TrafficFacts {
   }
 
   /// Whether Flux or Argo CD puts the object into a known namespace of the one cluster of the input.
-  private func isSynced(_ object: Object) -> Bool {
+  public func isSynced(_ object: Object) -> Bool {
     cluster.isOneCluster && object.namespace != nil
       && cluster.goesToOnlyDestination(object)
   }

@@ -27,7 +27,7 @@ extension Build {
     return remarks
   }
 
-  /// Variables that call a Service as it was named before a prefix or suffix.
+  /// Variables and commands that call a Service as it was named before a prefix or suffix.
   static func unfollowedHosts(in resources: [Resource]) -> [BuildRemark] {
     let services = resources.filter { $0.identity.type.kind == "Service" }
     var renamed: [Substring: String] = [:]
@@ -35,28 +35,49 @@ extension Build {
     for service in services { renamed[service.identity.name[...]] = nil }
     if renamed.isEmpty { return [] }
     return resources.flatMap { resource in
-      variables(of: resource).compactMap { name, value in
-        guard let host = host(in: value.text ?? "", named: name), let new = renamed[host] else {
-          return nil
+      addresses(in: resource).compactMap { use, host, place in
+        renamed[host].map {
+          BuildRemark(
+            kind: .unfollowedName,
+            message: "\(use) the host \(host), but kustomize renames that Service to \($0)",
+            place: place)
         }
-        return BuildRemark(
-          kind: .unfollowedName,
-          message: "sets \(name) to the host \(host), but kustomize renames that Service to \(new)",
-          place: value.place)
       }
     }
   }
 
-  private static func variables(of resource: Resource) -> [(name: String, value: Value)] {
+  /// The hosts in variables, and in the URLs of commands. `use` reads before "the host".
+  private static func addresses(in resource: Resource) -> [(use: String, host: Substring, Location)]
+  {
+    let spec = resource.object["spec"]
+    let pod = (spec?["jobTemplate"]?["spec"] ?? spec)?["template"]?["spec"]
+    let containers = (pod?["initContainers"]?.items ?? []) + (pod?["containers"]?.items ?? [])
+    var variables: [(name: String, value: Value)] = []
     if resource.identity.type.kind == "ConfigMap",
       case .mapping(let fields)? = resource.object["data"]?.content
     {
-      return fields.map { ($0.key, $0.value) }
+      variables = fields.map { ($0.key, $0.value) }
     }
-    let containers = resource.object["spec"]?["template"]?["spec"]?["containers"]?.items ?? []
-    return containers.flatMap { $0["env"]?.items ?? [] }.compactMap { variable in
-      variable["value"].map { (variable["name"]?.text ?? "", $0) }
+    var found: [(use: String, host: Substring, Location)] = []
+    for container in containers {
+      for variable in container["env"]?.items ?? [] {
+        if let value = variable["value"] { variables.append((variable["name"]?.text ?? "", value)) }
+      }
+      for word in (container["command"]?.items ?? []) + (container["args"]?.items ?? []) {
+        let lines = (word.text ?? "").pieces("\n").filter { $0.holds("curl ") || $0.holds("wget ") }
+        let parts = lines.flatMap { $0.prefix { $0 != "#" }.pieces(atAnyOf: " \t\"'") }
+        var seen: Set<Substring> = []
+        for url in parts where url.hasPrefix("http://") || url.hasPrefix("https://") {
+          guard let host = host(in: String(url), named: ""), seen.insert(host).inserted else {
+            continue
+          }
+          found.append(("runs a command that calls", host, word.place))
+        }
+      }
     }
+    return variables.compactMap { name, value in
+      host(in: value.text ?? "", named: name).map { ("sets \(name) to", $0, value.place) }
+    } + found
   }
 
   /// `db` of `postgres://shop@db:5432/shop`, and of `db:5432` in a variable such as `DB_HOST`.

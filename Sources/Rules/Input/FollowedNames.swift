@@ -57,6 +57,22 @@ extension Input {
       -- settings.yaml --
       {apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {DB_HOST: ↓db, DB_USER: db}}
       """,
+    further: """
+      # fails
+      -- kustomization.yaml --
+      nameSuffix: -prod
+      resources: [web.yaml, job.yaml]
+      -- web.yaml --
+      {apiVersion: v1, kind: Service, metadata: {name: web}}
+      -- job.yaml --
+      apiVersion: batch/v1
+      kind: CronJob
+      metadata: {name: nightly}
+      spec:
+        jobTemplate:
+          spec:
+            template: {spec: {containers: [{name: a, command: [sh, -c, ↓"curl -f http://web/jobs"]}]}}
+      """,
     judging: \.unfollowedNames
   ) { remark, _ in
     remark.message.map { .fails($0) } ?? .passes

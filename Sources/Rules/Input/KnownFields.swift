@@ -12,7 +12,7 @@ extension Input {
       An unknown field has no effect: kubectl and server-side apply reject it, and most other \
       clients drop it without a warning.
       """,
-    fix: Fix(byMessage: "Rename or move the field as the message suggests, or remove it."),
+    fix: Fix(byMessage: "Correct the field's name or position, or remove the field."),
     aliases: ["schema-validation", "kubeconform", "kubesec"],
     examples: """
       # passes
@@ -247,6 +247,6 @@ extension Input {
 
   private static let fixForLostSetting = Fix(
     byMessage:
-      "Rename or move the field as the message suggests. Test the change, because the setting will take effect for the first time."
+      "Correct the field's name or position. Test the change, because the setting has had no effect so far."
   )
 }

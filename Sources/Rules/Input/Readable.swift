@@ -78,7 +78,9 @@ extension Input {
       $0.doubt == nil && $0.place.path == input.location.path
         && $0.place.offset == input.location.offset
     }
-    let more = input.others.isEmpty ? "" : ", and \(counted(input.others.count, "more mistake"))"
+    let more =
+      input.others.isEmpty
+      ? "" : " (and \(counted(input.others.count, "more mistake")) in the file)"
     return .fails(
       mistake + more, related: input.others.prefix(9).map { Related($0.message, at: $0.location) },
       fix: input.location.file.bytes.isEmpty ? unopened : input.fix

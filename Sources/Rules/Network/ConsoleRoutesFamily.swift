@@ -95,29 +95,40 @@ extension Network {
 
   /// With `--api.insecure`, Traefik serves its dashboard at the entry point `traefik`.
   private static func insecureDashboards(_ cluster: Cluster) -> [RoutedConsole] {
-    cluster.services.compactMap { service in
-      guard service.type == "NodePort" || service.type == "LoadBalancer" else { return nil }
-      let server = cluster.workloads(of: service).flatMap(\.template.running).first { container in
+    var found: [RoutedConsole] = []
+    for workload in cluster.workloads {
+      let server = workload.template.running.first { container in
         container.image?.baseName == "traefik"
           && container.arguments.contains {
             GoValue.bool(of: "--api.insecure", in: $0.text?.lowercased()) == true
           }
       }
-      guard let server else { return nil }
+      guard let server else { continue }
       let address: String? = server.settings.last {
         $0.name.lowercased() == "entrypoints.traefik.address"
       }?.value.lowercased()
       let number = address.map { String($0.lastPiece(":").prefix(while: \.isNumber)) } ?? "8080"
-      let own = server.ports.first { $0["containerPort"]?.text == number }?["name"]?.text ?? number
-      guard
-        let port = service.ports.first(where: {
-          [number, own].contains($0.targetPort?.text)
-        })
-      else { return nil }
-      return RoutedConsole(
-        object: service.object, console: .traefik, place: port.location,
-        protection: RouteProtection(service, in: cluster))
+      let own = server.ports.first { $0["containerPort"]?.text == number }
+      for service in cluster.services(of: workload)
+      where ["NodePort", "LoadBalancer"].contains(service.type) {
+        let names = [number, own["name"]?.text ?? number]
+        guard let port = service.ports.first(where: { names.contains($0.targetPort?.text ?? "") }),
+          !found.contains(where: { $0.object === service.object })
+        else { continue }
+        found.append(
+          RoutedConsole(
+            object: service.object, console: .traefik, place: port.location,
+            protection: RouteProtection(service, in: cluster)))
+      }
+      if let port = own["hostPort"], port.int ?? 0 > 0, own["hostIP"].given == nil,
+        address?.hasPrefix("127.") != true
+      {
+        found.append(
+          RoutedConsole(
+            object: workload.object, console: .traefik, place: port.location, protection: .none))
+      }
     }
+    return found
   }
 
   /// Those with a load balancer of their own.

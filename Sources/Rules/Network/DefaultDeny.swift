@@ -13,10 +13,7 @@ extension Network {
       Without a default-deny policy, a single compromised pod can connect to every database and \
       internal endpoint in the cluster.
       """,
-    fix: """
-      Find out which connections the pods need. Then apply a NetworkPolicy with podSelector: {} \
-      and policyTypes: [Ingress] together with policies that allow these connections.
-      """,
+    fix: fixForDenial,
     aliases: [
       "CIS 5.3.2", "netpols", "configure_network_policies_namespaces", "network-policy-deny-all",
       "add-network-policy", "C-0206", "C-0049", "C-0054", "C-0260", "C-0030", "CKV2_K8S_6",
@@ -129,12 +126,29 @@ extension Network {
     guard cluster.isWhole || !namespace.networkPolicies.isEmpty else {
       return .notAssessed(missing: .wholeCluster)
     }
-    return namespace.networkPolicies.isEmpty
-      ? .fails("has no NetworkPolicy that limits ingress to its pods").missing(
-        "NetworkPolicy", in: namespace.name)
-      : .fails("has no NetworkPolicy that selects all pods and denies ingress by default").missing(
-        "NetworkPolicy", in: namespace.name)
+    let lack =
+      namespace.networkPolicies.isEmpty
+      ? "limits ingress to its pods" : "selects all pods and denies ingress by default"
+    let solves = (cluster.objects("Issuer") + cluster.objects("ClusterIssuer")).prefix(50).contains
+    {
+      $0.spec["acme"]["solvers"].items.contains { $0["http01"] != nil }
+    }
+    return .fails(
+      "has no NetworkPolicy that \(lack)", fix: solves ? fixForDenial.adding(aboutSolvers) : nil
+    )
+    .missing("NetworkPolicy", in: namespace.name)
   }
+
+  private static let fixForDenial: Fix = """
+    Find out which connections the pods need. Then apply a NetworkPolicy with podSelector: {} \
+    and policyTypes: [Ingress] together with policies that allow these connections.
+    """
+
+  /// cert-manager.io, "Best Practice", network requirements.
+  private static let aboutSolvers = """
+    To renew certificates, the ingress controller must also reach port 8089 of pods with the label \
+    acme.cert-manager.io/http01-solver.
+    """
 
   /// Whether the policies together isolate the pods of every workload.
   private static func isolatesEachWorkload(_ namespace: NamespaceView, in cluster: Cluster) -> Bool

@@ -48,12 +48,24 @@ extension Cluster {
         entry === service.object && service.type == "LoadBalancer"
         && entry.spec["externalIPs"].items.isEmpty
       let isInternal: Bool = entry.isForStaff || isOnlyBalancer && traffic.isPrivate(service)
-      for workload in workloads(of: service) {
+      for workload in workloads(of: service) where hasPort(of: service, workload) {
         all.append(
           ExposedWorkload(
             workload: workload, service: service, entry: entry, isInternal: isInternal))
       }
     }
     return all.filter { !$0.isInternal } + all.filter { $0.isInternal }
+  }
+
+  /// A Service sends nothing to pods that have none of its named target ports. Pods without any port
+  /// may get theirs from a patch.
+  private func hasPort(of service: Service, _ workload: Workload) -> Bool {
+    service.ports.isEmpty || workload.template.running.allSatisfy(\.ports.isEmpty)
+      || service.ports.contains { port in
+        let target = traffic.target(of: port, in: workload)
+        return target.number != nil || target.name.map { $0.isEmpty || hasPlaceholder($0) } != false
+      }
+      // Another workload has the port, or else a webhook may add a container that has it.
+      || workloads(of: service).count == 1
   }
 }

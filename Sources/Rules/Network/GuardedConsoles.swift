@@ -191,6 +191,10 @@ extension Network {
       -- Service --
       spec.type: LoadBalancer
       spec.ports: [{port: 5555}]
+      # fails
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, image: "traefik:v3.3.6", args: [--api.insecure], ports: [{containerPort: 8080, hostPort: ↓8080}]}
       # fails: Kiali's login is turned off
       -- ConfigMap kiali --
       data: {config.yaml: "auth:\\n  strategy: anonymous"}
@@ -216,7 +220,8 @@ extension Network {
         ? routed.console.name == WebConsole.traefik.name
           ? "Remove the port from this Service, and reach the dashboard with kubectl port-forward."
           : "Find out who uses this address. Then limit it with loadBalancerSourceRanges, or make the Service ClusterIP and use kubectl port-forward."
-        : nil
+        : routed.object.template == nil
+          ? nil : "Remove this hostPort, and reach the dashboard with kubectl port-forward."
     ).mitigated(by: cluster.inputs.signOfHomeLab)
       .mitigated(
         by: cluster.traffic.hasOnlyPrivatePools && !hasControllerOnNodes(cluster)

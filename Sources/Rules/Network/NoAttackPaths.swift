@@ -54,6 +54,16 @@ extension Network {
       spec.ports: [{port: 80}]
       """,
     further: """
+      # passes: the Service selects the agent too, which lacks its port
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, ports: [{name: http, containerPort: 80}]}]
+      -- Deployment agent --
+      spec.template.metadata.labels: {app: web}
+      spec.template.spec.containers:
+      - {name: a, securityContext: {privileged: true}, ports: [{name: hook, containerPort: 9443}]}
+      -- Service --
+      spec.type: NodePort
+      spec.ports: [{port: 80, targetPort: http}]
       # fails: a pod in kube-system can run as any of its service accounts
       -- Deployment ↓web --
       spec.template.spec.serviceAccountName: watcher

@@ -11,6 +11,10 @@ struct RouteProtection {
   var isPrivate: Bool
   /// It has a filter or setting that may check requests.
   var mayBeGuarded: Bool
+}
+
+extension RouteProtection {
+  static let none = RouteProtection(isGuarded: false, isPrivate: false, mayBeGuarded: false)
 
   init(_ route: Object, in cluster: Cluster) {
     let entries = route.spec?.descendants(limit: 500).flatMap(\.node.entries) ?? []

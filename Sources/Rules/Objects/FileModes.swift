@@ -14,8 +14,8 @@ extension Objects {
       With the default mode, 0644, they are not executable.
       """,
     fix: """
-      Set the volume's defaultMode to 0444, or to 0555 for scripts. If the application rejects \
-      world-readable files, set fsGroup in the pod's securityContext instead.
+      Set the volume's defaultMode to 0444, or to 0555 for scripts. For private keys, which many \
+      programs reject if anyone can read them, set fsGroup in the pod's securityContext instead.
       """,
     needs: [.manifests],
     examples: """

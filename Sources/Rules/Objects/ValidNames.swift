@@ -14,7 +14,7 @@ extension Objects {
     why: "The API server rejects an object with invalid metadata.",
     fix: Fix(
       byMessage: """
-        Add or correct the name, namespace, label, annotation or finalizer, and the references and selectors that use it.
+        Correct this value, and all references and selectors that use it.
         """),
     aliases: ["label-values", "container-port-name-format"],
     examples: """

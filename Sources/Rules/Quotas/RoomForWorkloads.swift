@@ -196,7 +196,10 @@ extension Quotas {
       related: users.prefix(9).map {
         Related("\($0.title) needs \($0.amount) of \(first.key)", at: $0.location)
       },
-      fix: fix(for: exceeded.map(\.key)), leading: ["quotas/spare-quota"]
+      fix: fix(
+        for: exceeded.map(\.key),
+        onlyInRollouts: exceeded.allSatisfy { $0.text.holds("a rollout of") }),
+      leading: ["quotas/spare-quota"]
     ).mitigated(by: exceeded.allSatisfy(\.onlyLimitsScaling) ? "they fit \(minimum)" : nil)
   }
 
@@ -209,8 +212,14 @@ extension Quotas {
     let onlyLimitsScaling: Bool
   }
 
-  private static func fix(for keys: [String]) -> Fix {
-    let raise = "Raise \(keys.joined(separator: ", ")) in the quota"
+  private static func fix(for keys: [String], onlyInRollouts: Bool) -> Fix {
+    let raise = "Raise \(keys.list("and")) in the quota"
+    if onlyInRollouts {
+      return Fix(
+        raise
+          + ", or lower the workload's maxSurge. With maxSurge: 0, set maxUnavailable: 1; a single replica is then down during each update."
+      )
+    }
     let ofPods = keys.filter { key in
       ["pods", "count/pods", "cpu", "memory", "ephemeral-storage"].contains(key)
         || key.hasPrefix("limits.") || key.hasPrefix("requests.") && key != "requests.storage"

@@ -7,7 +7,7 @@ extension Storage {
   static let sharedVolumes = Rule(
     "storage/shared-volumes",
     title: "ReadWriteOnce volumes are used by one pod at a time",
-    problem: "Updates or replicas can hang on a ReadWriteOnce volume",
+    problem: "Two pods need the same ReadWriteOnce volume",
     severity: .high, urgency: .irreversible,
     why: """
       A ReadWriteOnce volume attaches to one node, so a second pod on another node waits for it \

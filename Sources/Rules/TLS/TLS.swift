@@ -17,7 +17,8 @@ public enum TLS: Area {
     noEmbeddedPasswords, encryptedIngresses, ingressCertificateNames, shortLivedLeaves,
     frontProxyNames, rootCAFile, signingDuration, readableBundles, readableSecrets,
     renewableCertificates, mountedRenewals,
-    noKeysInConfigurations, suitableIssuers, matchingSecretKeys, verifiedNodeMetrics, trustedSigner,
+    noKeysInConfigurations, suitableIssuers, reachableSolvers, matchingSecretKeys,
+    verifiedNodeMetrics, trustedSigner,
     noCommittedKeys, noCommittedKeyFiles, pairedKeys, allowedPeers, issuerSecrets,
     acmeAccounts,
   ]

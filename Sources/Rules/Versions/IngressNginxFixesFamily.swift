@@ -2,10 +2,12 @@ import Flags
 
 // How to get from each release of ingress-nginx to one with the fix for CVE-2025-1974.
 extension Versions {
-  static func fix(forNginx version: Version, isChart: Bool, hasTagOfChart: Bool) -> Fix {
+  static func fix(forNginx version: Version, isChart: Bool, hasTagOfChart: Bool, isFromHelm: Bool)
+    -> Fix
+  {
     // An older controller suggests a cluster that is too old for the latest one.
     let isOld = version < Version(major: 1, minor: 11, patch: 0)
-    let upgrade = isChart ? upgradeOfNginxCharts : upgradeOfNginxManifests
+    let upgrade = isChart || isFromHelm ? upgradeOfNginxCharts : upgradeOfNginxManifests
     let start = isOld ? "First check that the new release supports your Kubernetes version. " : ""
     let classes =
       "Since 1.0, Ingresses without a class are ignored, so set ingressClassName in each, or --watch-ingress-without-class=true. "
@@ -23,10 +25,9 @@ extension Versions {
 
   private static let upgradeOfNginxManifests = """
     Upgrade to the latest release (the fix is in 1.11.5 and 1.12.1), then plan a replacement: \
-    ingress-nginx was retired in March 2026. Until the upgrade, turn off the webhook. In the chart, set \
-    controller.admissionWebhooks.enabled to false. Without Helm, delete the \
-    ValidatingWebhookConfiguration and the admission Jobs with their roles. Then remove the \
-    controller's argument --validating-webhook. To upgrade without Helm, delete the two admission Jobs, and update the whole \
+    ingress-nginx was retired in March 2026. Until the upgrade, delete the \
+    ValidatingWebhookConfiguration and the admission Jobs with their roles, and then remove the \
+    controller's argument --validating-webhook. To upgrade, delete the two admission Jobs, and update the whole \
     manifest or remote base, because the new image needs more permissions. Keep your own changes to the manifest.
     """
 

@@ -200,7 +200,8 @@ extension Versions {
       } ?? [],
       fix: fix(
         forNginx: version, isChart: controller.apiObject?.isChartRelease == true,
-        hasTagOfChart: controller.value.hasTagOfChart)
+        hasTagOfChart: controller.value.hasTagOfChart,
+        isFromHelm: controller.apiObject?.annotations["meta.helm.sh/release-name"] != nil)
     ).mitigated(by: controller.value.isCustom ? "a custom build may have the patch" : nil)
       .mitigated(
         by: controller.value.lacksCertificate

@@ -77,7 +77,7 @@ extension Workloads {
   static func fixForStateless(hasBudget: Bool, _ podChanges: String? = nil) -> Fix {
     let budget = hasBudget ? "It already has a PodDisruptionBudget." : Fix.budgetForSecondPod
     return Fix(
-      "If it is stateless and runs no scheduled tasks, set replicas (or minReplicas) to 2 or more, and spread the pods over nodes."
+      "If the workload is stateless and runs no scheduled tasks, set replicas (or minReplicas) to 2 or more, and spread the pods over nodes."
     ).adding(budget).adding(podChanges).adding(
       """
       If it has state or scheduled tasks, first move these out of the pod, or waive the finding.

@@ -112,7 +112,7 @@ extension Workloads {
 
   private static let fixForPatchedReplicas = Fix(
     """
-    Do not just delete this value: the base's replica count would then apply. If the base sets replicas, also \
+    If you only delete the overlay's replicas, the count of the base applies. If the base sets replicas, also \
     remove it with the patch {op: remove, path: /spec/replicas}.
     """
   ).adding(fixForWrittenReplicas.text)

@@ -234,7 +234,9 @@ extension Paper {
       let names = needs.map { $0.isWholeCluster ? "the rest of the cluster" : $0.input }
       var text = "\(100 - audit.score.coverage) % of the checks, which need "
       let all = names + (missing.count > needs.count ? ["other input"] : [])
-      text += all.contains { $0.holds(",") } ? all.joined(separator: "; or ") : all.list("or")
+      text +=
+        all.contains { $0.holds(",") || $0.holds(" or ") }
+        ? all.joined(separator: "; or ") : all.list("or")
       text =
         text.hasSuffix(")") ? "\(text.dropLast()); --show missing)" : text + " (--show missing)"
       // With charts that are not rendered, much would count as missing.
