@@ -38,17 +38,19 @@ extension APIServer {
       - level: Request
         verbs: [get, list, watch]
       - level: Metadata
-      # passes: only the response contains the token
-      -- Policy --
-      rules:
-      - level: Request
-        resources: [{group: "", resources: [serviceaccounts/token]}]
-      - level: Metadata
       # fails
       -- Policy --
       rules:
       - ↓level: Request
         resources: [{group: "", resources: [secrets, pods]}]
+      - level: Metadata
+      """,
+    further: """
+      # passes: only the response contains the token
+      -- Policy --
+      rules:
+      - level: Request
+        resources: [{group: "", resources: [serviceaccounts/token]}]
       - level: Metadata
       # fails
       -- Policy --

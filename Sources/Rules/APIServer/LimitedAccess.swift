@@ -34,20 +34,6 @@ extension APIServer {
       metadata: {name: prod.example.com}
       spec:
         kubernetesApiAccess: [↓0.0.0.0/0]
-      # fails
-      apiVersion: kops.k8s.io/v1alpha2
-      kind: Cluster
-      metadata: {name: prod.example.com}
-      spec:
-        kubernetesApiAccess: [↓0.0.0.0/0]
-        sshAccess: [0.0.0.0/0]
-      # fails
-      apiVersion: kops.k8s.io/v1alpha2
-      kind: Cluster
-      metadata: {name: prod.example.com}
-      spec:
-        kubernetesApiAccess: [203.0.113.0/24]
-        sshAccess: [↓"::/0"]
       # fails, mitigated: the hosts have no public addresses
       apiVersion: kops.k8s.io/v1alpha2
       kind: Cluster
@@ -62,6 +48,22 @@ extension APIServer {
       spec:
         kubernetesApiAccess: [0.0.0.0/0]
         api: {loadBalancer: {type: Internal}}
+      """,
+    further: """
+      # fails
+      apiVersion: kops.k8s.io/v1alpha2
+      kind: Cluster
+      metadata: {name: prod.example.com}
+      spec:
+        kubernetesApiAccess: [↓0.0.0.0/0]
+        sshAccess: [0.0.0.0/0]
+      # fails
+      apiVersion: kops.k8s.io/v1alpha2
+      kind: Cluster
+      metadata: {name: prod.example.com}
+      spec:
+        kubernetesApiAccess: [203.0.113.0/24]
+        sshAccess: [↓"::/0"]
       """,
     judging: \.kopsClusters
   ) { cluster, inputs in

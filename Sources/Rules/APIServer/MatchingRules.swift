@@ -29,6 +29,8 @@ extension APIServer {
       # fails
       -- ValidatingAdmissionPolicy no-root --
       spec: {matchConstraints: {resourceRules: [↓{apiGroups: [""], resources: [pod]}]}}
+      """,
+    further: """
       # fails
       -- Policy --
       rules: [{level: Request, resources: [↓{resources: [deployments]}]}]

@@ -45,6 +45,8 @@ extension APIServer {
         priorityLevelConfiguration: {name: agents}
         rules:
         - subjects: [{kind: ServiceAccount, serviceAccount: {name: watcher, namespace: shop}}]
+      """,
+    further: """
       # passes
       -- DaemonSet agent --
       # not assessed

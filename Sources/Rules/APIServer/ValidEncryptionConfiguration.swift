@@ -44,36 +44,18 @@ extension APIServer {
       resources:
       - resources: [secrets]
         providers: [{aescbc: {keys: [{name: a, secret: c2l4dGVlbi1ieXRlcy4uLg==}]}}]
-      # passes
-      -- EncryptionConfiguration --
-      resources:
-      - resources: [secrets]
-        providers:
-        - aescbc: {keys: [{name: a, secret: "${KEY}"}]}
       # fails
       -- EncryptionConfiguration --
       resources:
       - resources: [secrets]
         providers:
         - aescbc: {keys: [{name: key1, secret: ↓QWxsS2V5c0FyZVRha2VuT3V0V2h=}]}
-      # fails
-      -- EncryptionConfiguration --
-      resources:
-      - resources: [secrets]
-        providers:
-        - secretbox: {keys: [{name: key1, secret: ↓QWxsS2V5c0FyZVRha2VuT3==}]}
       # fails: not a path, but a key that begins with a slash
       -- EncryptionConfiguration --
       resources:
       - resources: [secrets]
         providers:
         - secretbox: {keys: [{name: key1, secret: ↓/WxsS2V5c0FyZVRha2VuT3==}]}
-      # fails
-      -- EncryptionConfiguration --
-      resources:
-      - resources: [secrets]
-        providers:
-        - aesgcm: ↓{keys: }
       # fails
       -- EncryptionConfiguration --
       resources:
@@ -92,6 +74,24 @@ extension APIServer {
       c2l4dGVlbi1ieXRlcy4uLg==}]}
       """,
     further: """
+      # passes
+      -- EncryptionConfiguration --
+      resources:
+      - resources: [secrets]
+        providers:
+        - aescbc: {keys: [{name: a, secret: "${KEY}"}]}
+      # fails
+      -- EncryptionConfiguration --
+      resources:
+      - resources: [secrets]
+        providers:
+        - secretbox: {keys: [{name: key1, secret: ↓QWxsS2V5c0FyZVRha2VuT3==}]}
+      # fails
+      -- EncryptionConfiguration --
+      resources:
+      - resources: [secrets]
+        providers:
+        - aesgcm: ↓{keys: }
       # fails
       -- EncryptionConfiguration --
       resources:

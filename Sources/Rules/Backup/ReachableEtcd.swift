@@ -30,15 +30,6 @@ extension Backup {
       spec.jobTemplate.spec.template.spec:
         nodeSelector: {node-role.kubernetes.io/control-plane: ""}
         containers: [{name: save, command: [etcdctl, "--endpoints=127.0.0.1:2379", snapshot, save, /b]}]
-      # fails
-      -- CronJob ↓save --
-      spec.jobTemplate.spec.template.spec:
-        hostNetwork: true
-        containers: [{name: save, command: [etcdctl, "--endpoints=127.0.0.1:2379", snapshot, save, /b]}]
-      # fails
-      -- CronJob ↓save --
-      spec.jobTemplate.spec.template.spec:
-        containers: [{name: save, command: [etcdctl, "--endpoints=[::1]:2379", snapshot, save, /b]}]
       # fails: every node runs Linux
       -- CronJob ↓save --
       spec.jobTemplate.spec.template.spec:
@@ -51,6 +42,17 @@ extension Backup {
         hostNetwork: true
         affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1}]}}
         containers: [{name: save, command: [etcdctl, "--endpoints=127.0.0.1:2379", snapshot, save, /b]}]
+      """,
+    further: """
+      # fails
+      -- CronJob ↓save --
+      spec.jobTemplate.spec.template.spec:
+        hostNetwork: true
+        containers: [{name: save, command: [etcdctl, "--endpoints=127.0.0.1:2379", snapshot, save, /b]}]
+      # fails
+      -- CronJob ↓save --
+      spec.jobTemplate.spec.template.spec:
+        containers: [{name: save, command: [etcdctl, "--endpoints=[::1]:2379", snapshot, save, /b]}]
       """,
     judging: \.backups.snapshotJobs
   ) { job, cluster in

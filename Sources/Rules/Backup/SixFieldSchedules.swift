@@ -24,18 +24,20 @@ extension Backup {
       kind: ScheduledBackup
       metadata: {name: db, namespace: shop}
       spec: {schedule: "0 0 2 * * *", cluster: {name: db}}
-      # passes
-      -- backup.yaml --
-      apiVersion: postgresql.cnpg.io/v1
-      kind: ScheduledBackup
-      metadata: {name: db, namespace: shop}
-      spec: {schedule: "@daily", cluster: {name: db}}
       # fails
       -- backup.yaml --
       apiVersion: postgresql.cnpg.io/v1
       kind: ScheduledBackup
       metadata: {name: db, namespace: shop}
       spec: {schedule: ↓"0 2 * * *", cluster: {name: db}}
+      """,
+    further: """
+      # passes
+      -- backup.yaml --
+      apiVersion: postgresql.cnpg.io/v1
+      kind: ScheduledBackup
+      metadata: {name: db, namespace: shop}
+      spec: {schedule: "@daily", cluster: {name: db}}
       # passes: it begins with the seconds, and leaves out the day of the week
       -- backup.yaml --
       apiVersion: postgresql.cnpg.io/v1

@@ -29,19 +29,21 @@ extension Controllers {
       # fails
       cp-1$ kube-controller-manager ↓--node-monitor-grace-period=15s
       # fails
-      cp-1$ kube-controller-manager ↓--node-monitor-grace-period=10m
-      # fails: the grace period is 40s or 50s by default
-      cp-1$ kube-controller-manager ↓--node-monitor-period=60s
-      # fails
       cp-1$ kube-controller-manager ↓--node-monitor-grace-period=20s
       -- KubeletConfiguration --
       nodeStatusUpdateFrequency: 10s
+      # not applicable
+      cp-1$ kube-controller-manager --leader-elect=true
+      """,
+    further: """
+      # fails
+      cp-1$ kube-controller-manager ↓--node-monitor-grace-period=10m
+      # fails: the grace period is 40s or 50s by default
+      cp-1$ kube-controller-manager ↓--node-monitor-period=60s
       # passes: large clusters use long intervals for both
       cp-1$ kube-controller-manager --node-monitor-grace-period=5m
       -- KubeletConfiguration --
       nodeStatusUpdateFrequency: 1m
-      # not applicable
-      cp-1$ kube-controller-manager --leader-elect=true
       # passes: the lease is still renewed every 10s
       cp-1$ kube-controller-manager --node-monitor-grace-period=40s
       -- KubeletConfiguration --

@@ -24,30 +24,10 @@ extension Disruption {
       -- Deployment --
       -- PodDisruptionBudget --
       spec.maxUnavailable: 1
-      # passes
-      -- Deployment --
-      spec.replicas: 2
-      -- PodDisruptionBudget --
-      spec.minAvailable: 50%
       # fails
       -- Deployment --
       -- PodDisruptionBudget --
       spec.maxUnavailable: ↓0
-      # fails
-      -- Deployment --
-      spec.replicas: 2
-      -- PodDisruptionBudget --
-      spec.minAvailable: ↓2
-      # fails: 51% of 2 pods is rounded up to 2
-      -- Deployment --
-      spec.replicas: 2
-      -- PodDisruptionBudget --
-      spec.minAvailable: ↓51%
-      # fails
-      -- Deployment --
-      spec.replicas: 1
-      -- PodDisruptionBudget --
-      spec.minAvailable: ↓1
       # fails: the autoscaler can scale down to 2
       -- Deployment --
       spec.replicas: 5
@@ -56,9 +36,6 @@ extension Disruption {
       -- HorizontalPodAutoscaler --
       spec.minReplicas: 2
       spec.maxReplicas: 9
-      # fails
-      -- PodDisruptionBudget --
-      spec.minAvailable: ↓100%
       # passes: the kustomization runs two replicas
       -- kustomization.yaml --
       resources: [shop.yaml]
@@ -80,6 +57,35 @@ extension Disruption {
       spec:
         selector: {matchLabels: {app: web}}
         minAvailable: 1
+      # fails, mitigated: it is for jobs or sessions, and selects no workload of the input
+      -- PodDisruptionBudget jobs --
+      spec.maxUnavailable: ↓0
+      spec.selector: {matchLabels: {created-by: ci}}
+      """,
+    further: """
+      # passes
+      -- Deployment --
+      spec.replicas: 2
+      -- PodDisruptionBudget --
+      spec.minAvailable: 50%
+      # fails
+      -- Deployment --
+      spec.replicas: 2
+      -- PodDisruptionBudget --
+      spec.minAvailable: ↓2
+      # fails: 51% of 2 pods is rounded up to 2
+      -- Deployment --
+      spec.replicas: 2
+      -- PodDisruptionBudget --
+      spec.minAvailable: ↓51%
+      # fails
+      -- Deployment --
+      spec.replicas: 1
+      -- PodDisruptionBudget --
+      spec.minAvailable: ↓1
+      # fails
+      -- PodDisruptionBudget --
+      spec.minAvailable: ↓100%
       # not applicable: the workload is not in the input
       -- PodDisruptionBudget --
       spec.minAvailable: 1
@@ -88,10 +94,6 @@ extension Disruption {
       spec.replicas: 0
       -- PodDisruptionBudget --
       spec.minAvailable: 1
-      # fails, mitigated: it is for jobs or sessions, and selects no workload of the input
-      -- PodDisruptionBudget jobs --
-      spec.maxUnavailable: ↓0
-      spec.selector: {matchLabels: {created-by: ci}}
       """,
     judging: \.coverages
   ) { coverage, cluster in

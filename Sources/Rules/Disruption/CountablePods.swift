@@ -26,18 +26,6 @@ extension Disruption {
       # fails
       -- PodDisruptionBudget --
       spec.maxUnavailable: ↓1
-      # fails
-      -- PodDisruptionBudget --
-      spec.minAvailable: ↓50%
-      # not applicable
-      -- no Pod --
-      -- Deployment --
-      -- PodDisruptionBudget --
-      spec.maxUnavailable: 1
-      # not applicable: the budget does not select the pod
-      -- Pod --
-      -- PodDisruptionBudget --
-      spec.maxUnavailable: 1
       # fails, mitigated: the pods of a Job are there only for a time
       -- no Pod --
       -- Job --
@@ -50,6 +38,20 @@ extension Disruption {
       -- DaemonSet --
       -- PodDisruptionBudget --
       spec.maxUnavailable: ↓1
+      """,
+    further: """
+      # fails
+      -- PodDisruptionBudget --
+      spec.minAvailable: ↓50%
+      # not applicable
+      -- no Pod --
+      -- Deployment --
+      -- PodDisruptionBudget --
+      spec.maxUnavailable: 1
+      # not applicable: the budget does not select the pod
+      -- Pod --
+      -- PodDisruptionBudget --
+      spec.maxUnavailable: 1
       # not applicable: a drain does not evict the pods of a DaemonSet
       -- no Pod --
       -- DaemonSet --

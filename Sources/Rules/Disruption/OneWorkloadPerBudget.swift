@@ -33,6 +33,8 @@ extension Disruption {
       -- PodDisruptionBudget front --
       spec.minAvailable: ↓2
       spec.selector: {matchLabels: {tier: front}}
+      """,
+    further: """
       # fails
       -- Deployment --
       spec.replicas: 2

@@ -34,6 +34,8 @@ extension Etcd {
       -- etcdctl/status.txt --
       https://10.0.1.11:2379, a1, 3.6.14, 20 MB, true, false, 4, 904000, 904000,
       ↓https://10.0.2.11:2379, a2, 3.6.14, 20 MB, false, false, 4, 890000, 890000,
+      """,
+    further: """
       # fails: 14000 committed entries are not applied
       -- etcdctl/status.txt --
       ↓https://10.0.1.11:2379, a1, 3.6.14, 20 MB, true, false, 4, 904000, 890000,

@@ -25,14 +25,16 @@ extension Etcd {
       # fails
       etcd-1$ etcd --name=etcd-1 \
       ↓--initial-cluster=etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380
+      # fails
+      etcd-1$ etcd --name=etcd-1 ↓--feature-gates=InitialCorruptCheck=false \
+      --initial-cluster=etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380
+      """,
+    further: """
       # passes
       etcd-1$ etcd --name=etcd-1 --experimental-initial-corrupt-check=true \
       --initial-cluster=etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380
       # passes
       etcd-1$ etcd --name=etcd-1 --experimental-corrupt-check-time=4h \
-      --initial-cluster=etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380
-      # fails
-      etcd-1$ etcd --name=etcd-1 ↓--feature-gates=InitialCorruptCheck=false \
       --initial-cluster=etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380
       # not applicable: a single member has nothing to compare with
       etcd-1$ etcd --name=etcd-1

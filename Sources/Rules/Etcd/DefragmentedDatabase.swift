@@ -25,6 +25,11 @@ extension Etcd {
       -- etcdctl/status.txt --
       ↓https://10.0.1.11:2379, a1, 3.6.14, 3.6.0, 1.2 GB, 0.4 GB, 67%, 8.6 GB, true, false, 4, \
       900, 900, , , false
+      # not assessed: the size in use is not known
+      -- etcdctl/endpoint-status.txt --
+      https://10.0.1.11:2379, a1, 3.6.14, 20 MB, true, false, 4, 900, 900,
+      """,
+    further: """
       # fails: a large file that is almost empty
       -- etcdctl/status.txt --
       ↓https://10.0.1.11:2379, a1, 3.6.14, 3.6.0, 1.2 GB, 60 MB, 95%, 8.6 GB, true, false, 4, \
@@ -33,9 +38,6 @@ extension Etcd {
       -- etcdctl/status.txt --
       https://10.0.1.11:2379, a1, 3.6.14, 3.6.0, 90 MB, 20 MB, 78%, 8.6 GB, true, false, 4, 900, \
       900, , , false
-      # not assessed: the size in use is not known
-      -- etcdctl/endpoint-status.txt --
-      https://10.0.1.11:2379, a1, 3.6.14, 20 MB, true, false, 4, 900, 900,
       """,
     judging: \.etcd.seenMembers
   ) { member, _ in

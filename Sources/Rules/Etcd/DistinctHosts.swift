@@ -35,6 +35,8 @@ extension Etcd {
       - kind: host
         name: ↓esx-1
         members: [etcd-1, etcd-2]
+      """,
+    further: """
       # passes
       etcd-{1..3}$ etcd --name=etcd-# --initial-cluster=\
       etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380,etcd-3=https://etcd-3:2380

@@ -32,16 +32,18 @@ extension Etcd {
       # fails
       etcd-1$ etcd --name=etcd-1 ↓--listen-peer-urls=http://10.0.1.11:2380 \
       --initial-cluster=etcd-1=http://10.0.1.11:2380,etcd-2=http://10.0.2.11:2380
+      # not applicable: all members are on one host
+      -- ps.txt --
+      etcd --name=a --listen-peer-urls=http://127.0.0.1:2380 \
+      --initial-cluster=a=http://127.0.0.1:2380,b=http://127.0.0.1:12380
+      """,
+    further: """
       # fails
       etcd-1$ etcd --name=etcd-1 --listen-peer-urls=https://10.0.1.11:2380 \
       ↓--initial-advertise-peer-urls=http://10.0.1.11:2380 \
       --initial-cluster=etcd-1=https://10.0.1.11:2380,etcd-2=https://10.0.2.11:2380
       # fails: the member list has http:// URLs
       etcd-1$ ↓etcd --name=a --initial-cluster=a=http://10.0.1.11:2380,b=http://10.0.2.11:2380
-      # not applicable: all members are on one host
-      -- ps.txt --
-      etcd --name=a --listen-peer-urls=http://127.0.0.1:2380 \
-      --initial-cluster=a=http://127.0.0.1:2380,b=http://127.0.0.1:12380
       # not applicable: a single member has no peers
       etcd-1$ etcd --name=etcd-1 --listen-peer-urls=http://10.0.1.11:2380
       """,

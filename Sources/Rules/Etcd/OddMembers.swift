@@ -21,6 +21,8 @@ extension Etcd {
       etcd-1$ etcd --name=etcd-1 ↓--initial-cluster=\
       etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380,etcd-3=https://etcd-3:2380,\
       etcd-4=https://etcd-4:2380
+      """,
+    further: """
       # fails
       etcd-1$ etcd --name=etcd-1 ↓--initial-cluster=\
       etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380,etcd-3=https://etcd-3:2380,\

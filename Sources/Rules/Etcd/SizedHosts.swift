@@ -26,6 +26,8 @@ extension Etcd {
       # fails
       -- Node etcd-1 --
       status.capacity: {memory: ↓1014756Ki, ephemeral-storage: 20145724Ki}
+      """,
+    further: """
       # fails
       -- Node etcd-1 --
       status.capacity: {memory: 8Gi, ephemeral-storage: ↓5242880Ki}

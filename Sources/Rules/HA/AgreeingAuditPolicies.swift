@@ -32,6 +32,8 @@ extension HA {
       ↓apiVersion: audit.k8s.io/v1
       kind: Policy
       rules: [{level: None}]
+      """,
+    further: """
       # fails: only one API server has a policy
       -- no hosts/cp-1/audit.yaml --
       -- no cp-{1..2}$ kube-apiserver --

@@ -28,6 +28,8 @@ extension HA {
       # fails
       -- hosts/cp-2/etc/kubernetes/pki/ca.crt --
       ↓<replaced-authority.crt>
+      """,
+    further: """
       # passes: the order of the certificates does not matter
       -- hosts/cp-1/etc/kubernetes/pki/ca.crt --
       <authority.crt>

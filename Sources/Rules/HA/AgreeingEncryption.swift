@@ -47,32 +47,9 @@ extension HA {
       - resources: [secrets]
         providers:
         - aescbc: {keys: [{name: key-2, secret: c2VjcmV0}]}
-      # fails: the order of the keys is different
-      -- hosts/cp-1/enc.yaml --
-      apiVersion: apiserver.config.k8s.io/v1
-      kind: EncryptionConfiguration
-      resources:
-      - resources: [secrets]
-        providers:
-        - aescbc: {keys: [{name: key-1, secret: c2VjcmV0}, {name: key-2, secret: c2VjcmV0}]}
-      -- hosts/cp-2/enc.yaml --
-      ↓apiVersion: apiserver.config.k8s.io/v1
-      kind: EncryptionConfiguration
-      resources:
-      - resources: [secrets]
-        providers:
-        - aescbc: {keys: [{name: key-2, secret: c2VjcmV0}, {name: key-1, secret: c2VjcmV0}]}
       # fails: only some API servers encrypt Secrets
       cp-{1..2}$ kube-apiserver --encryption-provider-config=/enc.yaml
       cp-3$ ↓kube-apiserver --secure-port=6443
-      # not assessed: the files are missing
-      -- no hosts/cp-1/enc.yaml --
-      -- no cp-{1..2}$ kube-apiserver --
-      cp-1$ kube-apiserver --encryption-provider-config=/enc.yaml
-      cp-2$ kube-apiserver --encryption-provider-config=/encryption.yaml
-      # not applicable: a single API server
-      -- no cp-{1..2}$ kube-apiserver --
-      cp-1$ kube-apiserver --v=2
       # fails: the same name for two keys
       -- hosts/cp-1/enc.yaml --
       apiVersion: apiserver.config.k8s.io/v1
@@ -96,6 +73,31 @@ extension HA {
       - resources: [secrets]
         providers:
         - aescbc: {keys: [{name: key-1, secret: c2VjcmV0}, {name: key-2, secret: c2VjcmV0}]}
+      """,
+    further: """
+      # fails: the order of the keys is different
+      -- hosts/cp-1/enc.yaml --
+      apiVersion: apiserver.config.k8s.io/v1
+      kind: EncryptionConfiguration
+      resources:
+      - resources: [secrets]
+        providers:
+        - aescbc: {keys: [{name: key-1, secret: c2VjcmV0}, {name: key-2, secret: c2VjcmV0}]}
+      -- hosts/cp-2/enc.yaml --
+      ↓apiVersion: apiserver.config.k8s.io/v1
+      kind: EncryptionConfiguration
+      resources:
+      - resources: [secrets]
+        providers:
+        - aescbc: {keys: [{name: key-2, secret: c2VjcmV0}, {name: key-1, secret: c2VjcmV0}]}
+      # not assessed: the files are missing
+      -- no hosts/cp-1/enc.yaml --
+      -- no cp-{1..2}$ kube-apiserver --
+      cp-1$ kube-apiserver --encryption-provider-config=/enc.yaml
+      cp-2$ kube-apiserver --encryption-provider-config=/encryption.yaml
+      # not applicable: a single API server
+      -- no cp-{1..2}$ kube-apiserver --
+      cp-1$ kube-apiserver --v=2
       """,
     judging: \.sharedEncryption
   ) { shared, cluster in

@@ -40,6 +40,8 @@ extension HA {
       metadata.ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: coredns-7c9, uid: a, controller: true}]
       spec.nodeName: ↓w-2
       status.phase: Running
+      """,
+    further: """
       # not applicable: workloads/running-apart reports pods on one node
       -- Pod kube-system/coredns-7c9-b --
       metadata.labels: {k8s-app: kube-dns}

@@ -47,6 +47,8 @@ extension HA {
         virtual_ipaddress { 10.0.0.10/24 }
         track_script { up }
       }
+      """,
+    further: """
       # fails
       -- hosts/lb-2/etc/keepalived/keepalived.conf --
       vrrp_instance API {

@@ -34,18 +34,8 @@ extension HA {
       -- Node w-{1..2} --
       # passes
       cp-{1..3}$ kube-apiserver --secure-port=6443
-      # fails
-      -- Node ↓cp-1 --
-      metadata.labels: {node-role.kubernetes.io/control-plane: ""}
-      -- Node cp-2 --
-      metadata.labels: {node-role.kubernetes.io/control-plane: ""}
-      # fails
-      cp-1$ ↓kube-apiserver --secure-port=6443
-      cp-2$ kube-apiserver --secure-port=6443
       # fails, complete
       cp-1$ ↓kube-apiserver --etcd-servers=https://127.0.0.1:2379
-      # not assessed: other hosts may be missing from the inputs
-      cp-1$ kube-apiserver --etcd-servers=https://127.0.0.1:2379
       # fails: the inventory names all hosts
       -- inventory.ini --
       [kube_control_plane]
@@ -59,6 +49,18 @@ extension HA {
       clusterName: shop
       endpoint: https://10.0.1.10:6443
       nodes: [{hostname: cp, ipAddress: "10.0.1.11, 10.0.1.12,10.0.1.13", controlPlane: true, ignoreHostname: true}]
+      """,
+    further: """
+      # fails
+      -- Node ↓cp-1 --
+      metadata.labels: {node-role.kubernetes.io/control-plane: ""}
+      -- Node cp-2 --
+      metadata.labels: {node-role.kubernetes.io/control-plane: ""}
+      # fails
+      cp-1$ ↓kube-apiserver --secure-port=6443
+      cp-2$ kube-apiserver --secure-port=6443
+      # not assessed: other hosts may be missing from the inputs
+      cp-1$ kube-apiserver --etcd-servers=https://127.0.0.1:2379
       """,
     judging: \.controlPlane
   ) { _, cluster in

@@ -29,26 +29,28 @@ extension HA {
       kind: KubeadmControlPlane
       metadata: {name: shop}
       spec: {replicas: 3}
-      # fails: a cluster of a ClusterClass
-      apiVersion: cluster.x-k8s.io/v1beta2
-      kind: Cluster
-      metadata: {name: shop}
-      spec: {topology: {controlPlane: {replicas: ↓1}}}
       # not assessed: clusterctl fills in the number
       apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: KubeadmControlPlane
       metadata: {name: shop}
       spec: {replicas: "${CONTROL_PLANE_MACHINE_COUNT}"}
-      # not applicable: the provider runs the control plane
-      apiVersion: cluster.x-k8s.io/v1beta2
-      kind: Cluster
-      metadata: {name: shop}
-      spec: {topology: {controlPlane: {}}}
       # fails, mitigated: a ClusterClass with two replicas may run a hosted control plane
       apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata: {name: shop}
       spec: {topology: {controlPlane: {replicas: ↓2}}}
+      """,
+    further: """
+      # fails: a cluster of a ClusterClass
+      apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Cluster
+      metadata: {name: shop}
+      spec: {topology: {controlPlane: {replicas: ↓1}}}
+      # not applicable: the provider runs the control plane
+      apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Cluster
+      metadata: {name: shop}
+      spec: {topology: {controlPlane: {}}}
       """,
     judging: \.plannedControlPlanes
   ) { object, _ in

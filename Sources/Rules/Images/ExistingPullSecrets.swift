@@ -30,23 +30,6 @@ extension Images {
       type: Opaque
       -- Deployment --
       spec.template.spec.imagePullSecrets: [{name: ↓regcred}]
-      # not assessed, complete: a tool may add the type and the data
-      -- Secret regcred --
-      -- Deployment --
-      spec.template.spec.imagePullSecrets: [{name: regcred}]
-      # fails, complete
-      -- Secret other --
-      type: Opaque
-      -- Deployment --
-      spec.template.spec.imagePullSecrets: [{name: ↓regcred}]
-      # not assessed, complete: exports often contain no Secrets
-      -- Deployment --
-      spec.template.spec.imagePullSecrets: [{name: regcred}]
-      # not assessed
-      -- Secret other --
-      type: Opaque
-      -- Deployment --
-      spec.template.spec.imagePullSecrets: [{name: regcred}]
       # passes, complete: the operator creates the Secret
       apiVersion: external-secrets.io/v1
       kind: ExternalSecret
@@ -70,8 +53,6 @@ extension Images {
         - name: web
           env: [{name: USER, valueFrom: {secretKeyRef: {name: cloud, key: username}}}]
         imagePullSecrets: [{name: cloud}]
-      # not applicable
-      -- Deployment --
       # fails, mitigated: another Secret is valid
       -- Secret old --
       type: Opaque
@@ -79,6 +60,27 @@ extension Images {
       type: kubernetes.io/dockerconfigjson
       -- Deployment --
       spec.template.spec.imagePullSecrets: [{name: ↓old}, {name: regcred}]
+      """,
+    further: """
+      # not assessed, complete: a tool may add the type and the data
+      -- Secret regcred --
+      -- Deployment --
+      spec.template.spec.imagePullSecrets: [{name: regcred}]
+      # fails, complete
+      -- Secret other --
+      type: Opaque
+      -- Deployment --
+      spec.template.spec.imagePullSecrets: [{name: ↓regcred}]
+      # not assessed, complete: exports often contain no Secrets
+      -- Deployment --
+      spec.template.spec.imagePullSecrets: [{name: regcred}]
+      # not assessed
+      -- Secret other --
+      type: Opaque
+      -- Deployment --
+      spec.template.spec.imagePullSecrets: [{name: regcred}]
+      # not applicable
+      -- Deployment --
       """,
     judging: \.workloads
   ) { workload, cluster in

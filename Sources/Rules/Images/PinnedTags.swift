@@ -40,16 +40,6 @@ extension Images {
       spec.template.spec.containers:
       - name: web
         image: ↓web
-      # fails
-      -- Deployment --
-      spec.template.spec.containers:
-      - name: web
-        image: ↓registry.example:5000/web
-      # fails
-      -- Deployment --
-      spec.template.spec.containers:
-      - name: web
-        image: ↓registry.example/web:latest
       # fails: each build of the branch has this tag
       -- Deployment --
       spec.template.spec.containers:
@@ -72,23 +62,11 @@ extension Images {
       spec:
         values:
           image: {repository: registry.example/web, tag: ↓latest}
-      # not applicable: the chart has a tag of its own
-      apiVersion: helm.toolkit.fluxcd.io/v2
-      kind: HelmRelease
-      metadata: {name: web}
-      spec:
-        values:
-          image: {repository: registry.example/web}
       # not applicable
       -- Deployment --
       spec.template.spec.containers:
       - name: web
         image: ko://example.com/web
-      # not applicable
-      -- Deployment --
-      spec.template.spec.containers:
-      - name: web
-        image: $(WEB_IMAGE)
       # not applicable: OpenShift sets the image when the image stream changes
       -- Deployment --
       metadata.annotations:
@@ -126,6 +104,28 @@ extension Images {
       kubectl set image -n "$NAMESPACE" deployment/web app="registry.example/web:$SHA"
       """,
     further: """
+      # fails
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        image: ↓registry.example:5000/web
+      # fails
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        image: ↓registry.example/web:latest
+      # not applicable: the chart has a tag of its own
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: web}
+      spec:
+        values:
+          image: {repository: registry.example/web}
+      # not applicable
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        image: $(WEB_IMAGE)
       # fails: the script is for another workload
       -- Deployment web --
       spec.template.spec.containers: [{name: app, image: ↓"registry.example/web:latest"}]

@@ -44,6 +44,16 @@ extension Images {
       status.containerStatuses:
       - {name: web, image: "web:1.4", imageID: \
       ↓"web@sha256:bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb"}
+      # passes: the pods name different images
+      -- Pod b --
+      metadata.labels: {pod-template-hash: "1"}
+      metadata.ownerReferences: [{kind: ReplicaSet, name: web, uid: "7"}]
+      spec.containers:
+      - name: web
+        image: web:1.5
+      status.containerStatuses: [{name: web, imageID: "web@sha256:bbbb"}]
+      """,
+    further: """
       # passes: another template hash means a rollout
       -- Pod a --
       metadata.ownerReferences: [{kind: ReplicaSet, name: web, uid: "7"}]
@@ -62,14 +72,6 @@ extension Images {
       status.containerStatuses:
       - {name: web, image: "web:1.4", imageID: \
       "web@sha256:bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb"}
-      # passes: the pods name different images
-      -- Pod b --
-      metadata.labels: {pod-template-hash: "1"}
-      metadata.ownerReferences: [{kind: ReplicaSet, name: web, uid: "7"}]
-      spec.containers:
-      - name: web
-        image: web:1.5
-      status.containerStatuses: [{name: web, imageID: "web@sha256:bbbb"}]
       # not applicable: the pod has no status
       -- no Pod a --
       -- Pod --

@@ -40,14 +40,6 @@ extension Input {
       kind: Pod
       metadata: {name: shop}
       spec: {containers: [{name: web, image: web}]}
-      # passes: a submodule of Git is not checked out
-      -- .gitmodules --
-      [submodule "secrets"]
-        path = secrets
-      -- app/kustomization.yaml --
-      resources: [shop.yaml, ../secrets/db]
-      -- app/shop.yaml --
-      {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
       # fails, mitigated: the submodule is checked out, and does not have the file
       -- .gitmodules --
       [submodule "secrets"]
@@ -71,11 +63,6 @@ extension Input {
       nameReference: [{kind: Secret, ↓name: db}]
       -- shop.yaml --
       {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
-      # fails: the file has been renamed
-      -- kustomization.yaml --
-      resources: [↓resources.yaml]
-      -- shop.yaml --
-      {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
       # fails: a file with nearly this name is there
       -- kustomization.yaml --
       resources: [↓shop.yml]
@@ -88,6 +75,21 @@ extension Input {
       resources: [shop.yaml]
       openapi: {path: ↓schema.json}
       -- base/shop.yaml --
+      {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
+      """,
+    further: """
+      # passes: a submodule of Git is not checked out
+      -- .gitmodules --
+      [submodule "secrets"]
+        path = secrets
+      -- app/kustomization.yaml --
+      resources: [shop.yaml, ../secrets/db]
+      -- app/shop.yaml --
+      {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
+      # fails: the file has been renamed
+      -- kustomization.yaml --
+      resources: [↓resources.yaml]
+      -- shop.yaml --
       {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
       """,
     judging: \.builtKustomizations

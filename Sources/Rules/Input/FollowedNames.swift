@@ -38,16 +38,6 @@ extension Input {
       kind: Shop
       metadata: {name: shop}
       spec: {configMapName: ↓settings}
-      # passes: the name does not change
-      -- kustomization.yaml --
-      resources: [shop.yaml]
-      configMapGenerator:
-      - {name: settings, literals: [level=info], options: {disableNameSuffixHash: true}}
-      -- shop.yaml --
-      apiVersion: shop.example.org/v1
-      kind: Shop
-      metadata: {name: shop}
-      spec: {configMapName: settings}
       # fails: the Service gets a prefix
       -- kustomization.yaml --
       namePrefix: prod-
@@ -58,6 +48,16 @@ extension Input {
       {apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {DB_HOST: ↓db, DB_USER: db}}
       """,
     further: """
+      # passes: the name does not change
+      -- kustomization.yaml --
+      resources: [shop.yaml]
+      configMapGenerator:
+      - {name: settings, literals: [level=info], options: {disableNameSuffixHash: true}}
+      -- shop.yaml --
+      apiVersion: shop.example.org/v1
+      kind: Shop
+      metadata: {name: shop}
+      spec: {configMapName: settings}
       # fails
       -- kustomization.yaml --
       nameSuffix: -prod

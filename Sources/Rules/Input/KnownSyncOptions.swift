@@ -47,6 +47,8 @@ extension Input {
       # fails
       -- ConfigMap --
       metadata.annotations: {argocd.argoproj.io/sync-options: ↓"Delete=false,prune=false"}
+      """,
+    further: """
       # passes: it would change nothing
       -- web.yaml --
       apiVersion: argoproj.io/v1alpha1

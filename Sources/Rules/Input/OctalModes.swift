@@ -23,18 +23,20 @@ extension Input {
       # passes
       -- Pod --
       spec.volumes: [{name: a, secret: {secretName: a, defaultMode: 0400}}]
-      # passes: 420 is 0644
-      -- Pod --
-      spec.volumes: [{name: a, secret: {secretName: a, defaultMode: 420}}]
-      # not applicable
-      -- Pod --
-      spec.volumes: [{name: a, secret: {secretName: a}}]
       # fails
       -- Pod --
       spec.volumes: [{name: a, secret: {secretName: a, defaultMode: ↓400}}]
       # fails
       -- Pod --
       spec.volumes: [{name: a, configMap: {name: a, items: [{key: a, path: a, mode: ↓440}]}}]
+      """,
+    further: """
+      # passes: 420 is 0644
+      -- Pod --
+      spec.volumes: [{name: a, secret: {secretName: a, defaultMode: 420}}]
+      # not applicable
+      -- Pod --
+      spec.volumes: [{name: a, secret: {secretName: a}}]
       # passes: the API server rejects it
       -- Pod --
       spec.volumes: [{name: a, configMap: {name: a, items: [{key: a, path: a, mode: 755}]}}]

@@ -42,12 +42,6 @@ extension Input {
       kind: Kustomization
       metadata: {name: ↓apps, namespace: flux-system}
       spec: {path: ./apps, postBuild: {substitute: {zone: example.com}}}
-      # fails
-      -- flux/apps.yaml --
-      apiVersion: kustomize.toolkit.fluxcd.io/v1
-      kind: Kustomization
-      metadata: {name: ↓apps, namespace: flux-system}
-      spec: {path: ./apps}
       # not assessed: a Secret may have the variable
       -- flux/apps.yaml --
       apiVersion: kustomize.toolkit.fluxcd.io/v1
@@ -78,17 +72,6 @@ extension Input {
       kind: Kustomization
       metadata: {name: ↓apps, namespace: flux-system}
       spec: {path: ./apps, postBuild: {substitute: {zone: example.com}}}
-      # fails: the ConfigMap does not have it
-      -- flux/apps.yaml --
-      apiVersion: kustomize.toolkit.fluxcd.io/v1
-      kind: Kustomization
-      metadata: {name: ↓apps, namespace: flux-system}
-      spec: {path: ./apps, postBuild: {substituteFrom: [{kind: ConfigMap, name: values}]}}
-      ---
-      apiVersion: v1
-      kind: ConfigMap
-      metadata: {name: values, namespace: flux-system}
-      data: {zone: example.com}
       # not assessed: a webhook adds variables
       -- flux/apps.yaml --
       apiVersion: kustomize.toolkit.fluxcd.io/v1
@@ -100,6 +83,25 @@ extension Input {
       kind: HelmRelease
       metadata: {name: webhook, namespace: flux-system}
       spec: {chart: {spec: {chart: kustomize-mutating-webhook}}}
+      """,
+    further: """
+      # fails
+      -- flux/apps.yaml --
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: ↓apps, namespace: flux-system}
+      spec: {path: ./apps}
+      # fails: the ConfigMap does not have it
+      -- flux/apps.yaml --
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: ↓apps, namespace: flux-system}
+      spec: {path: ./apps, postBuild: {substituteFrom: [{kind: ConfigMap, name: values}]}}
+      ---
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: {name: values, namespace: flux-system}
+      data: {zone: example.com}
       """,
     judging: \.fluxKustomizations
   ) { kustomization, cluster in

@@ -31,12 +31,6 @@ extension Input {
       metadata: {name: charts, namespace: shop}
       spec: {url: "https://charts.example", interval: ↓1d}
       # fails
-      -- source.yaml --
-      apiVersion: source.toolkit.fluxcd.io/v1
-      kind: HelmRepository
-      metadata: {name: charts, namespace: shop}
-      spec: {url: "https://charts.example", interval: ↓"600"}
-      # fails
       -- secret.yaml --
       apiVersion: external-secrets.io/v1
       kind: ExternalSecret
@@ -44,6 +38,14 @@ extension Input {
       spec: {refreshInterval: ↓7d}
       # fails
       {apiVersion: cert-manager.io/v1, kind: Certificate, metadata: {name: a}, spec: {duration: ↓90d}}
+      """,
+    further: """
+      # fails
+      -- source.yaml --
+      apiVersion: source.toolkit.fluxcd.io/v1
+      kind: HelmRepository
+      metadata: {name: charts, namespace: shop}
+      spec: {url: "https://charts.example", interval: ↓"600"}
       # passes: it is never refreshed
       -- secret.yaml --
       apiVersion: external-secrets.io/v1

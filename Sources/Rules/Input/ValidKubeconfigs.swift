@@ -42,13 +42,6 @@ extension Input {
       clusters:
       - name: prod
         cluster: {server: ↓443}
-      # fails: the bracket is not closed
-      -- hosts/cp-1/admin.conf --
-      apiVersion: v1
-      kind: Config
-      clusters:
-      - name: prod
-        cluster: {server: ↓"https://[fd00::10:6443"}
       # fails
       -- hosts/cp-1/admin.conf --
       apiVersion: v1
@@ -66,6 +59,15 @@ extension Input {
       users:
       - name: admin
         user: {token: ↓[a]}
+      """,
+    further: """
+      # fails: the bracket is not closed
+      -- hosts/cp-1/admin.conf --
+      apiVersion: v1
+      kind: Config
+      clusters:
+      - name: prod
+        cluster: {server: ↓"https://[fd00::10:6443"}
       # fails
       {apiVersion: v1, kind: Config, clusters: ↓{prod: {}}, users: []}
       # not applicable: an excerpt in documentation

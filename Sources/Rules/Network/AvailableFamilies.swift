@@ -33,6 +33,20 @@ extension Network {
       -- Service --
       spec.ipFamilies: ↓[IPv6]
       spec.ports: [{port: 80}]
+      # fails: every listed family has to exist
+      cp-1$ kube-apiserver --service-cluster-ip-range=10.96.0.0/12
+      -- Service --
+      spec.ipFamilyPolicy: PreferDualStack
+      spec.ipFamilies: ↓[IPv4, IPv6]
+      # not applicable: headless and without a selector
+      cp-1$ kube-apiserver --service-cluster-ip-range=10.96.0.0/12
+      -- input.yaml --
+      apiVersion: v1
+      kind: Service
+      metadata: {name: kubelet, namespace: kube-system}
+      spec: {clusterIP: None, ipFamilyPolicy: RequireDualStack}
+      """,
+    further: """
       # not applicable
       cp-1$ kube-apiserver --service-cluster-ip-range=10.96.0.0/12
       -- Service --
@@ -46,18 +60,6 @@ extension Network {
       cp-1$ kube-apiserver --service-cluster-ip-range=10.96.0.0/12
       -- Service --
       spec.ports: [{port: 80}]
-      # fails: every listed family has to exist
-      cp-1$ kube-apiserver --service-cluster-ip-range=10.96.0.0/12
-      -- Service --
-      spec.ipFamilyPolicy: PreferDualStack
-      spec.ipFamilies: ↓[IPv4, IPv6]
-      # not applicable: headless and without a selector
-      cp-1$ kube-apiserver --service-cluster-ip-range=10.96.0.0/12
-      -- input.yaml --
-      apiVersion: v1
-      kind: Service
-      metadata: {name: kubelet, namespace: kube-system}
-      spec: {clusterIP: None, ipFamilyPolicy: RequireDualStack}
       """,
     judging: \.servicesWithFamilies
   ) { subject, _ in

@@ -35,17 +35,6 @@ extension Network {
       spec.template.spec.containers:
       - name: web
         env: [{name: ORDERS_URL, value: ↓"http://order.bank.svc.cluster.local"}]
-      # not assessed
-      -- Deployment --
-      spec.template.spec.containers:
-      - name: web
-        env: [{name: ORDERS_URL, value: "http://orders"}]
-      # fails, complete
-      -- Service orders --
-      spec.ports: [{port: 80}]
-      -- Deployment --
-      spec.template.spec.containers:
-      - {name: web, env: [{name: ORDERS_URL, value: ↓"http://order"}]}
       # fails, mitigated: the Service beside the client is in another namespace
       -- flux/root.yaml --
       apiVersion: kustomize.toolkit.fluxcd.io/v1
@@ -62,6 +51,19 @@ extension Network {
       kind: Pod
       metadata: {name: web, namespace: shop}
       spec: {containers: [{name: web, env: [{name: DB_HOST, value: ↓db.blog.svc.cluster.local}]}]}
+      """,
+    further: """
+      # not assessed
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        env: [{name: ORDERS_URL, value: "http://orders"}]
+      # fails, complete
+      -- Service orders --
+      spec.ports: [{port: 80}]
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, env: [{name: ORDERS_URL, value: ↓"http://order"}]}
       """,
     judging: \.traffic.calls
   ) { call, cluster in

@@ -31,14 +31,6 @@ extension Network {
           - path: /
             pathType: Prefix
             backend: {service: {name: web, port: {number: 80}}}
-      # passes
-      -- Ingress --
-      spec.rules:
-      - http:
-          paths:
-          - path: /
-            pathType: Prefix
-            backend: {service: {name: web, port: {name: http}}}
       # fails
       -- Ingress --
       spec.rules:
@@ -66,15 +58,6 @@ extension Network {
           - path: /
             pathType: Prefix
             backend: {service: {name: ↓wbe, port: {number: 80}}}
-      # not assessed: the Service may exist elsewhere
-      -- no Service --
-      -- Ingress --
-      spec.rules:
-      - http:
-          paths:
-          - path: /
-            pathType: Prefix
-            backend: {service: {name: web, port: {number: 80}}}
       # passes: ingress-nginx also takes the target port
       -- Service --
       spec.ports: [{port: 80, targetPort: 8000}]
@@ -114,6 +97,25 @@ extension Network {
       spec.defaultBackend.service: {name: web, port: {number: ↓8443}}
       spec.rules:
       - {host: a.example, http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}}
+      """,
+    further: """
+      # passes
+      -- Ingress --
+      spec.rules:
+      - http:
+          paths:
+          - path: /
+            pathType: Prefix
+            backend: {service: {name: web, port: {name: http}}}
+      # not assessed: the Service may exist elsewhere
+      -- no Service --
+      -- Ingress --
+      spec.rules:
+      - http:
+          paths:
+          - path: /
+            pathType: Prefix
+            backend: {service: {name: web, port: {number: 80}}}
       """,
     judging: \.traffic.ingresses
   ) { ingress, cluster in

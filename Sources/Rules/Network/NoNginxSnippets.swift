@@ -40,20 +40,6 @@ extension Network {
       # fails
       -- ConfigMap controller --
       data: {allow-snippet-annotations: ↓'true'}
-      # passes
-      -- ConfigMap controller --
-      data: {allow-snippet-annotations: 'false'}
-      # fails: the chart writes the ConfigMap from this value
-      apiVersion: helm.toolkit.fluxcd.io/v2
-      kind: HelmRelease
-      metadata: {name: ingress}
-      spec:
-        chart: {spec: {chart: ingress-nginx, version: 4.14.1}}
-        values:
-          controller: {allowSnippetAnnotations: ↓true}
-      # passes: not of ingress-nginx
-      -- Ingress --
-      metadata.annotations: {example.com/configuration-snippet: 'deny all;'}
       # not applicable: it turns the firewall on
       -- Ingress --
       metadata.annotations: {nginx.ingress.kubernetes.io/modsecurity-snippet: SecRuleEngine On}
@@ -84,6 +70,22 @@ extension Network {
       kind: HelmRelease
       metadata: {name: ingress}
       spec: {chart: {spec: {chart: ingress-nginx, version: 4.13.0, sourceRef: {kind: HelmRepository, name: a}}}}
+      """,
+    further: """
+      # passes
+      -- ConfigMap controller --
+      data: {allow-snippet-annotations: 'false'}
+      # fails: the chart writes the ConfigMap from this value
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: ingress}
+      spec:
+        chart: {spec: {chart: ingress-nginx, version: 4.14.1}}
+        values:
+          controller: {allowSnippetAnnotations: ↓true}
+      # passes: not of ingress-nginx
+      -- Ingress --
+      metadata.annotations: {example.com/configuration-snippet: 'deny all;'}
       """,
     judging: subjects
   ) { object, cluster in

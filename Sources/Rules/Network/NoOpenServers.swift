@@ -37,15 +37,6 @@ extension Network {
       -- Deployment --
       spec.template.spec.containers:
       - {name: a, image: ↓"docker.io/argoproj/argocli:v2.12.5", args: [server]}
-      # fails
-      -- Deployment --
-      spec.template.spec.containers:
-      - {name: a, image: "quay.io/prometheus/prometheus:v3.5.0", args: [↓--web.enable-admin-api]}
-      # not applicable: nobody outside can reach it
-      -- no Ingress --
-      -- Deployment --
-      spec.template.spec.containers:
-      - {name: a, image: "quay.io/argoproj/argocli:v3.7.2", args: [server, --auth-mode=server]}
       # not applicable: the Service leads to a proxy that asks for a login
       -- Service --
       spec.ports: [{port: 443, targetPort: 8443}]
@@ -77,12 +68,6 @@ extension Network {
       -- Deployment --
       spec.template.spec.containers:
       - {name: a, image: "quay.io/prometheus/prometheus:v3.5.0", args: [↓--web.enable-lifecycle]}
-      # fails: security is off by default before Elasticsearch 8
-      -- Deployment --
-      spec.template.spec.containers: [{name: a, image: ↓"elasticsearch:7.17.28"}]
-      # passes
-      -- Deployment --
-      spec.template.spec.containers: [{name: a, image: "elasticsearch:8.19.4"}]
       # fails
       -- Deployment --
       spec.template.spec.containers:
@@ -93,6 +78,21 @@ extension Network {
       - {name: a, image: ↓"shop/elasticsearch-s3:7.13.2", env: [{name: discovery.type, value: single-node}]}
       """,
     further: """
+      # fails
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: a, image: "quay.io/prometheus/prometheus:v3.5.0", args: [↓--web.enable-admin-api]}
+      # not applicable: nobody outside can reach it
+      -- no Ingress --
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: a, image: "quay.io/argoproj/argocli:v3.7.2", args: [server, --auth-mode=server]}
+      # fails: security is off by default before Elasticsearch 8
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: ↓"elasticsearch:7.17.28"}]
+      # passes
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: "elasticsearch:8.19.4"}]
       # fails, mitigated
       -- Deployment --
       spec.template.spec.containers: [{name: a, image: ↓"solr:9.9.0"}]

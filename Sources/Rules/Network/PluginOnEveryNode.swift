@@ -27,11 +27,6 @@ extension Network {
       spec.template.spec:
         tolerations: [{operator: Exists}]
         containers: [{name: kube-proxy, image: "registry.k8s.io/kube-proxy:v1.34.1"}]
-      # passes
-      -- DaemonSet kube-system/kube-proxy --
-      spec.template.spec:
-        tolerations: [{key: gpu, operator: Exists}]
-        containers: [{name: kube-proxy, image: "registry.k8s.io/kube-proxy:v1.34.1"}]
       # fails
       -- DaemonSet kube-system/↓kube-proxy --
       spec.template.spec:
@@ -42,12 +37,6 @@ extension Network {
       spec.template.spec:
         nodeSelector: {pool: small}
         containers: [{name: kube-proxy, image: "registry.k8s.io/kube-proxy:v1.34.1"}]
-      # passes
-      -- Node --
-      -- DaemonSet kube-system/kube-proxy --
-      spec.template.spec:
-        nodeSelector: {kubernetes.io/os: linux}
-        containers: [{name: kube-proxy, image: "registry.k8s.io/kube-proxy:v1.34.1"}]
       # passes: Calico replaces kube-proxy
       -- DaemonSet kube-system/kube-proxy --
       spec.template.spec:
@@ -57,6 +46,19 @@ extension Network {
       spec.template.spec:
         tolerations: [{operator: Exists}]
         containers: [{name: node, image: "calico/node:v3.30.0"}]
+      """,
+    further: """
+      # passes
+      -- DaemonSet kube-system/kube-proxy --
+      spec.template.spec:
+        tolerations: [{key: gpu, operator: Exists}]
+        containers: [{name: kube-proxy, image: "registry.k8s.io/kube-proxy:v1.34.1"}]
+      # passes
+      -- Node --
+      -- DaemonSet kube-system/kube-proxy --
+      spec.template.spec:
+        nodeSelector: {kubernetes.io/os: linux}
+        containers: [{name: kube-proxy, image: "registry.k8s.io/kube-proxy:v1.34.1"}]
       # not applicable
       """,
     judging: \.networkDaemons

@@ -45,6 +45,8 @@ extension Network {
       kind: VirtualService
       metadata: {name: web, namespace: shop}
       spec: {hosts: [web], http: [{route: [{destination: {host: web, subset: stable}}]}]}
+      """,
+    further: """
       # not assessed
       -- Service --
       -- mesh.yaml --

@@ -38,16 +38,6 @@ extension Network {
         http:
         - {route: [{destination: {host: web}}]}
         - ↓{match: [{uri: {prefix: /api}}], route: [{destination: {host: api}}]}
-      # fails
-      -- web.yaml --
-      apiVersion: networking.istio.io/v1
-      kind: VirtualService
-      metadata: {name: web, namespace: shop}
-      spec:
-        hosts: [shop.example]
-        http:
-        - {match: [{uri: {prefix: /}}], route: [{destination: {host: api}}]}
-        - ↓{match: [{uri: {prefix: /api}}], route: [{destination: {host: api}}]}
       # passes: the first is only for one port
       -- web.yaml --
       apiVersion: networking.istio.io/v1
@@ -58,6 +48,18 @@ extension Network {
         http:
         - {match: [{uri: {prefix: /}, port: 8443}], route: [{destination: {host: api}}]}
         - {match: [{uri: {prefix: /api}}], route: [{destination: {host: api}}]}
+      """,
+    further: """
+      # fails
+      -- web.yaml --
+      apiVersion: networking.istio.io/v1
+      kind: VirtualService
+      metadata: {name: web, namespace: shop}
+      spec:
+        hosts: [shop.example]
+        http:
+        - {match: [{uri: {prefix: /}}], route: [{destination: {host: api}}]}
+        - ↓{match: [{uri: {prefix: /api}}], route: [{destination: {host: api}}]}
       """,
     judging: \.virtualServices
   ) { service, _ in

@@ -26,15 +26,6 @@ extension Network {
       # fails, complete
       -- HTTPRoute --
       spec.rules: [{backendRefs: [{name: ↓wbe, port: 80}]}]
-      # not assessed
-      -- no Service --
-      -- HTTPRoute --
-      spec.rules: [{backendRefs: [{name: web, port: 80}]}]
-      # fails, complete: no ReferenceGrant
-      -- HTTPRoute --
-      spec.rules: [{backendRefs: [{name: ↓db, namespace: bank, port: 80}]}]
-      -- Service bank/db --
-      spec.ports: [{port: 80}]
       # passes, complete
       -- HTTPRoute --
       spec.rules: [{backendRefs: [{name: db, namespace: bank, port: 80}]}]
@@ -54,16 +45,6 @@ extension Network {
       apiVersion: kibana.k8s.elastic.co/v1
       kind: Kibana
       metadata: {name: logs, namespace: shop}
-      # fails: the ReferenceGrant belongs in the namespace of the Service
-      -- HTTPRoute --
-      spec.rules: [{backendRefs: [{name: ↓db, namespace: bank, port: 80}]}]
-      -- input.yaml --
-      apiVersion: gateway.networking.k8s.io/v1beta1
-      kind: ReferenceGrant
-      metadata: {name: shop, namespace: shop}
-      spec:
-        from: [{group: gateway.networking.k8s.io, kind: HTTPRoute, namespace: shop}]
-        to: [{group: "", kind: Service}]
       # fails, mitigated: the grant is for another namespace
       -- grant.yaml --
       apiVersion: gateway.networking.k8s.io/v1beta1
@@ -97,6 +78,27 @@ extension Network {
       spec: {from: [{kind: HTTPRoute, namespace: shop}], to: [{kind: Service, name: other}]}
       -- HTTPRoute --
       spec.rules: [{backendRefs: [{name: ↓api, namespace: bank, port: 80}]}]
+      """,
+    further: """
+      # not assessed
+      -- no Service --
+      -- HTTPRoute --
+      spec.rules: [{backendRefs: [{name: web, port: 80}]}]
+      # fails, complete: no ReferenceGrant
+      -- HTTPRoute --
+      spec.rules: [{backendRefs: [{name: ↓db, namespace: bank, port: 80}]}]
+      -- Service bank/db --
+      spec.ports: [{port: 80}]
+      # fails: the ReferenceGrant belongs in the namespace of the Service
+      -- HTTPRoute --
+      spec.rules: [{backendRefs: [{name: ↓db, namespace: bank, port: 80}]}]
+      -- input.yaml --
+      apiVersion: gateway.networking.k8s.io/v1beta1
+      kind: ReferenceGrant
+      metadata: {name: shop, namespace: shop}
+      spec:
+        from: [{group: gateway.networking.k8s.io, kind: HTTPRoute, namespace: shop}]
+        to: [{group: "", kind: Service}]
       """,
     judging: \.gatewayRoutes
   ) { route, cluster in

@@ -26,18 +26,20 @@ extension Network {
       # passes
       -- pool.yaml --
       {apiVersion: metallb.io/v1beta1, kind: IPAddressPool, metadata: {name: a}, spec: {addresses: [10.0.1.200-10.0.1.250]}}
-      # fails
-      -- pool.yaml --
-      {apiVersion: metallb.io/v1beta1, kind: IPAddressPool, metadata: {name: a}, spec: {addresses: [↓10.0.1.9-10.0.1.99]}}
-      # passes: a single address is shared with the node on purpose
-      -- pool.yaml --
-      {apiVersion: metallb.io/v1beta1, kind: IPAddressPool, metadata: {name: a}, spec: {addresses: [10.0.1.21/32]}}
       # fails, mitigated: the pool has autoAssign: false
       -- pool.yaml --
       apiVersion: metallb.io/v1beta1
       kind: IPAddressPool
       metadata: {name: a}
       spec: {autoAssign: false, addresses: [↓10.0.1.0/24]}
+      """,
+    further: """
+      # fails
+      -- pool.yaml --
+      {apiVersion: metallb.io/v1beta1, kind: IPAddressPool, metadata: {name: a}, spec: {addresses: [↓10.0.1.9-10.0.1.99]}}
+      # passes: a single address is shared with the node on purpose
+      -- pool.yaml --
+      {apiVersion: metallb.io/v1beta1, kind: IPAddressPool, metadata: {name: a}, spec: {addresses: [10.0.1.21/32]}}
       """,
     judging: \.addressPools
   ) { pool, cluster in

@@ -40,11 +40,6 @@ extension Network {
       -- Service web-0 --
       spec.selector: {app: web, statefulset.kubernetes.io/pod-name: web-0}
       spec.ports: [{port: 80}]
-      # passes: one member of a StatefulSet
-      -- StatefulSet db --
-      -- Service db-0 --
-      spec.selector: {statefulset.kubernetes.io/pod-name: db-0}
-      spec.ports: [{port: 5432}]
       # not applicable
       -- Service db --
       spec.type: ExternalName
@@ -55,12 +50,6 @@ extension Network {
       kind: Service
       metadata: {name: manual, namespace: shop}
       spec: {ports: [{port: 80}]}
-      # not assessed: an operator may create the pods
-      -- Service kafka --
-      spec.selector: {strimzi.io/name: kafka}
-      spec.ports: [{port: 9092}]
-      -- input.yaml --
-      {apiVersion: kafka.strimzi.io/v1, kind: Kafka, metadata: {name: kafka}}
       # fails, mitigated
       -- Service --
       spec.selector: ↓{app: wbe}
@@ -97,6 +86,17 @@ extension Network {
       spec.defaultBackend.service: {name: web2, port: {number: 80}}
       """,
     further: """
+      # passes: one member of a StatefulSet
+      -- StatefulSet db --
+      -- Service db-0 --
+      spec.selector: {statefulset.kubernetes.io/pod-name: db-0}
+      spec.ports: [{port: 5432}]
+      # not assessed: an operator may create the pods
+      -- Service kafka --
+      spec.selector: {strimzi.io/name: kafka}
+      spec.ports: [{port: 9092}]
+      -- input.yaml --
+      {apiVersion: kafka.strimzi.io/v1, kind: Kafka, metadata: {name: kafka}}
       # fails: a typo, although another Service reaches the pods
       -- Deployment --
       spec.template.metadata.labels: {app: storefront}

@@ -38,6 +38,14 @@ extension Network {
             kubernetes cluster.local
             forward . /etc/resolv.conf
         }
+      # not applicable
+      -- ConfigMap kube-system/other --
+      data.Corefile: |
+        .:53 {
+            cache
+        }
+      """,
+    further: """
       # fails
       -- ConfigMap kube-system/coredns --
       data.Corefile: ↓|
@@ -63,12 +71,6 @@ extension Network {
             ready
             kubernetes cluster.local
             # cache 30
-        }
-      # not applicable
-      -- ConfigMap kube-system/other --
-      data.Corefile: |
-        .:53 {
-            cache
         }
       """,
     judging: \.corefiles

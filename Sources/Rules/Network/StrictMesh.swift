@@ -33,6 +33,8 @@ extension Network {
       kind: PeerAuthentication
       metadata: {name: default, namespace: shop}
       spec: {mtls: {mode: ↓DISABLE}}
+      """,
+    further: """
       # passes: exceptions for single ports are allowed
       apiVersion: security.istio.io/v1
       kind: PeerAuthentication

@@ -52,6 +52,8 @@ extension Network {
         parentRefs: [{name: public}]
         hostnames: [↓shop.example]
         rules: [{matches: [{path: {value: /}}], backendRefs: [{name: api, port: 80}]}]
+      """,
+    further: """
       # passes: both lead to the same Service
       -- routes.yaml --
       apiVersion: gateway.networking.k8s.io/v1

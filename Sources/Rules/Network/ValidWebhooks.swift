@@ -27,15 +27,23 @@ extension Network {
         sideEffects: None
         admissionReviewVersions: [v1]
         clientConfig: {service: {name: guard, namespace: shop}}
-      # not assessed: input/required-fields reports missing fields
-      -- ValidatingWebhookConfiguration --
-      webhooks:
-      - name: guard.example.com
       # fails
       -- ValidatingWebhookConfiguration --
       webhooks:
       - name: guard.example.com
         sideEffects: ↓Some
+      # not applicable: v1beta1 is not as strict
+      apiVersion: admissionregistration.k8s.io/v1beta1
+      kind: ValidatingWebhookConfiguration
+      metadata: {name: guard}
+      webhooks:
+      - {name: guard.example.com, timeoutSeconds: 60}
+      """,
+    further: """
+      # not assessed: input/required-fields reports missing fields
+      -- ValidatingWebhookConfiguration --
+      webhooks:
+      - name: guard.example.com
       # fails
       -- ValidatingWebhookConfiguration --
       webhooks:
@@ -45,12 +53,6 @@ extension Network {
       -- ValidatingWebhookConfiguration --
       webhooks:
       - name: ↓guard
-      # not applicable: v1beta1 is not as strict
-      apiVersion: admissionregistration.k8s.io/v1beta1
-      kind: ValidatingWebhookConfiguration
-      metadata: {name: guard}
-      webhooks:
-      - {name: guard.example.com, timeoutSeconds: 60}
       """,
     judging: reviewedConfigurations
   ) { reviewed, _ in reviewed.verdict }

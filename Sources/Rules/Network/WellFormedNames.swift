@@ -41,6 +41,8 @@ extension Network {
       data: {ORDERS_URL: "http://orders.shop.cluster.local"}
       -- Deployment web-{1..2} --
       spec.template.spec.containers: [{name: web, envFrom: [{configMapRef: {name: common}}]}]
+      """,
+    further: """
       # fails
       -- Deployment --
       spec.template.spec.containers:

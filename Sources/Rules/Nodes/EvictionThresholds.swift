@@ -36,32 +36,12 @@ extension Nodes {
         nodefs.available: 10%
         nodefs.inodesFree: 5%
         imagefs.available: 15%
-      # passes
-      -- KubeletConfiguration --
-      # passes
-      -- KubeletConfiguration --
-      evictionHard: {imagefs.available: 20%}
-      mergeDefaultEvictionSettings: true
       # fails
       -- KubeletConfiguration --
       evictionHard:
         imagefs.available: ↓5%
-      # fails
-      -- KubeletConfiguration --
-      evictionHard:
-        nodefs.available: 10%
-        memory.available: ↓0%
-      # fails
-      w-1$ kubelet ↓--eviction-hard=nodefs.available<10%,memory.available<0%
       # not assessed
       w-1$ kubelet --config=/var/lib/kubelet/config.yaml
-      # fails
-      -- KubeletConfiguration --
-      evictionHard: {nodefs.available: 10%, memory.available: ↓200m}
-      # fails: 100% turns the threshold off, and no default replaces it
-      -- KubeletConfiguration --
-      evictionHard: {memory.available: ↓100%}
-      mergeDefaultEvictionSettings: true
       # fails: an empty map replaces the defaults, too
       -- KubeletConfiguration --
       maxPods: 110
@@ -74,6 +54,28 @@ extension Nodes {
       # fails, mitigated: the default of k3s
       -- hosts/w-1/etc/rancher/k3s/config.yaml --
       ↓server: https://api.example:6443
+      """,
+    further: """
+      # passes
+      -- KubeletConfiguration --
+      # passes
+      -- KubeletConfiguration --
+      evictionHard: {imagefs.available: 20%}
+      mergeDefaultEvictionSettings: true
+      # fails
+      -- KubeletConfiguration --
+      evictionHard:
+        nodefs.available: 10%
+        memory.available: ↓0%
+      # fails
+      w-1$ kubelet ↓--eviction-hard=nodefs.available<10%,memory.available<0%
+      # fails
+      -- KubeletConfiguration --
+      evictionHard: {nodefs.available: 10%, memory.available: ↓200m}
+      # fails: 100% turns the threshold off, and no default replaces it
+      -- KubeletConfiguration --
+      evictionHard: {memory.available: ↓100%}
+      mergeDefaultEvictionSettings: true
       """,
     judging: \.kubelets
   ) { kubelet, cluster in

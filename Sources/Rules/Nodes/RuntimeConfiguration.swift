@@ -31,12 +31,6 @@ extension Nodes {
       [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc.options]
       ↓SystemdCgroup = false
       # fails
-      -- hosts/w-1/etc/containerd/config.toml --
-      ↓disabled_plugins = ["cri"]
-      # passes
-      -- hosts/w-1/etc/containerd/config.toml --
-      disabled_plugins = [] # ["cri"]
-      # fails
       -- Node w-1 --
       status.nodeInfo: {containerRuntimeVersion: "containerd://2.1.4"}
       w-1$ kubelet ↓--container-runtime-endpoint=unix:///var/run/crio/crio.sock
@@ -46,16 +40,24 @@ extension Nodes {
       -- hosts/w-1/etc/containerd/config.toml --
       ↓version = 2
       imports = []
+      # fails
+      -- hosts/w-1/etc/containerd/config.toml --
+      config_path = "/etc/containerd/certs.d"
+      ↓[plugins."io.containerd.grpc.v1.cri".registry.mirrors."docker.io"]
+      """,
+    further: """
+      # fails
+      -- hosts/w-1/etc/containerd/config.toml --
+      ↓disabled_plugins = ["cri"]
+      # passes
+      -- hosts/w-1/etc/containerd/config.toml --
+      disabled_plugins = [] # ["cri"]
       # fails: no version
       -- Node w-1 --
       status.nodeInfo: {containerRuntimeVersion: "containerd://1.7.27"}
       -- hosts/w-1/etc/containerd/config.toml --
       ↓[plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc.options]
       SystemdCgroup = true
-      # fails
-      -- hosts/w-1/etc/containerd/config.toml --
-      config_path = "/etc/containerd/certs.d"
-      ↓[plugins."io.containerd.grpc.v1.cri".registry.mirrors."docker.io"]
       """,
     judging: \.kubelets
   ) { kubelet, cluster in

@@ -28,11 +28,6 @@ extension Nodes {
       status.nodeInfo:
         containerRuntimeVersion: containerd://2.3.2
         kubeletVersion: v1.35.2
-      # passes
-      -- Node --
-      status.nodeInfo:
-        containerRuntimeVersion: cri-o://1.35.1
-        kubeletVersion: v1.35.2
       # fails
       -- Node --
       status.nodeInfo:
@@ -43,6 +38,13 @@ extension Nodes {
       status.nodeInfo:
         containerRuntimeVersion: ↓docker://20.10.24
         kubeletVersion: v1.23.17
+      """,
+    further: """
+      # passes
+      -- Node --
+      status.nodeInfo:
+        containerRuntimeVersion: cri-o://1.35.1
+        kubeletVersion: v1.35.2
       # fails
       -- Node --
       status.nodeInfo:

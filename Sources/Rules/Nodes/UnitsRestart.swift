@@ -32,23 +32,10 @@ extension Nodes {
       ↓[Service]
       ExecStart=/usr/bin/kubelet
       RestartSec=5
-      # fails
-      -- hosts/w-1/etc/systemd/system/kubelet.service --
-      [Service]
-      ExecStart=/usr/bin/kubelet
-      Restart=↓no
       # passes: a drop-in file sets Restart
       -- hosts/w-1/etc/systemd/system/kubelet.service --
       [Service]
       ExecStart=/usr/bin/kubelet
-      -- hosts/w-1/etc/systemd/system/kubelet.service.d/10-restart.conf --
-      [Service]
-      Restart=always
-      # passes: the drop-in file overrides the unit
-      -- hosts/w-1/etc/systemd/system/kubelet.service --
-      [Service]
-      ExecStart=/usr/bin/kubelet
-      Restart=no
       -- hosts/w-1/etc/systemd/system/kubelet.service.d/10-restart.conf --
       [Service]
       Restart=always
@@ -62,6 +49,21 @@ extension Nodes {
       [Service]
       ExecStart=/usr/bin/kubelet
       Restart=↓on-abnormal
+      """,
+    further: """
+      # fails
+      -- hosts/w-1/etc/systemd/system/kubelet.service --
+      [Service]
+      ExecStart=/usr/bin/kubelet
+      Restart=↓no
+      # passes: the drop-in file overrides the unit
+      -- hosts/w-1/etc/systemd/system/kubelet.service --
+      [Service]
+      ExecStart=/usr/bin/kubelet
+      Restart=no
+      -- hosts/w-1/etc/systemd/system/kubelet.service.d/10-restart.conf --
+      [Service]
+      Restart=always
       """,
     judging: \.serviceUnits
   ) { service, cluster in

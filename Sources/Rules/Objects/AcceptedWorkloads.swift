@@ -86,13 +86,6 @@ extension Objects {
       spec:
         selector: null
         template: {spec: {containers: [{name: web, image: "web:1"}]}}
-      # passes: the API server fills in an empty selector
-      apiVersion: batch/v1
-      kind: Job
-      metadata: {name: migrate}
-      spec:
-        selector: {}
-        template: {spec: {restartPolicy: Never, containers: [{name: a, image: "a:1"}]}}
       # fails: the name of a port
       -- Deployment --
       spec.template.spec.containers:
@@ -112,6 +105,15 @@ extension Objects {
       apiVersion: v1
       kind: Pod
       metadata: {name: kube-scheduler, annotations: {prometheus.io/scrape: "true"}}
+      """,
+    further: """
+      # passes: the API server fills in an empty selector
+      apiVersion: batch/v1
+      kind: Job
+      metadata: {name: migrate}
+      spec:
+        selector: {}
+        template: {spec: {restartPolicy: Never, containers: [{name: a, image: "a:1"}]}}
       # fails: no pipeline sets it
       -- Deployment --
       spec.template.spec.containers: [{name: web, image: ↓""}]

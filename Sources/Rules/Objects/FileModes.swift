@@ -40,6 +40,8 @@ extension Objects {
       - name: web
         command: [↓/etc/web/start.sh]
         volumeMounts: [{name: conf, mountPath: /etc/web}]
+      """,
+    further: """
       # passes
       -- Deployment --
       spec.template.spec.volumes: [{name: conf, configMap: {name: web}}]

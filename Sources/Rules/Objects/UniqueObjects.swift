@@ -24,17 +24,11 @@ extension Objects {
       spec.ports: [{port: 80}]
       -- Service b --
       spec.ports: [{port: 80}]
-      # passes
-      -- ConfigMap a --
-      -- ConfigMap b/a --
       # fails
       -- ConfigMap a --
       data: {size: small}
       -- ConfigMap ↓a --
       data: {size: large}
-      # passes: the same text twice changes nothing
-      -- ConfigMap a --
-      -- ConfigMap a --
       # passes: variants for different environments can be in several files
       -- Service a --
       spec.ports: [{port: 80}]
@@ -47,16 +41,6 @@ extension Objects {
         ports: [{port: 80}]
       # not applicable: the API server generates the rest of the name
       {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {generateName: a-}}
-      # fails: Argo CD deploys both files
-      -- argo/apps.yaml --
-      apiVersion: argoproj.io/v1alpha1
-      kind: Application
-      metadata: {name: apps}
-      spec: {source: {path: apps}}
-      -- apps/a.yaml --
-      {apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: shop}, data: {size: small}}
-      -- apps/b.yaml --
-      {apiVersion: v1, kind: ConfigMap, metadata: {name: ↓a, namespace: shop}, data: {size: large}}
       # fails: one Application takes both subfolders
       -- argo/apps.yaml --
       apiVersion: argoproj.io/v1alpha1
@@ -77,16 +61,6 @@ extension Objects {
       {apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: shop}, data: {size: small}}
       -- apps/wiki/a.yaml --
       {apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: shop}, data: {size: large}}
-      # fails: the folder was copied, and the name stayed
-      -- argo/apps.yaml --
-      apiVersion: argoproj.io/v1alpha1
-      kind: Application
-      metadata: {name: apps}
-      spec: {source: {path: apps, directory: {recurse: true}}}
-      -- apps/mail/a.yaml --
-      {apiVersion: v1, kind: ConfigMap, metadata: {name: mail, namespace: shop}, data: {size: small}}
-      -- apps/wiki/a.yaml --
-      {apiVersion: v1, kind: ConfigMap, metadata: {name: ↓mail, namespace: shop}, data: {size: large}}
       # fails, mitigated: only the labels of the copy differ
       -- argo/apps.yaml --
       apiVersion: argoproj.io/v1alpha1
@@ -99,6 +73,32 @@ extension Objects {
       {apiVersion: v1, kind: Service, metadata: {name: ↓a, namespace: shop}, spec: {ports: [{port: 80}]}}
       """,
     further: """
+      # passes
+      -- ConfigMap a --
+      -- ConfigMap b/a --
+      # passes: the same text twice changes nothing
+      -- ConfigMap a --
+      -- ConfigMap a --
+      # fails: Argo CD deploys both files
+      -- argo/apps.yaml --
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: apps}
+      spec: {source: {path: apps}}
+      -- apps/a.yaml --
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: shop}, data: {size: small}}
+      -- apps/b.yaml --
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: ↓a, namespace: shop}, data: {size: large}}
+      # fails: the folder was copied, and the name stayed
+      -- argo/apps.yaml --
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: apps}
+      spec: {source: {path: apps, directory: {recurse: true}}}
+      -- apps/mail/a.yaml --
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: mail, namespace: shop}, data: {size: small}}
+      -- apps/wiki/a.yaml --
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: ↓mail, namespace: shop}, data: {size: large}}
       # fails: Flux deploys both to one namespace
       -- clusters/berlin/sync.yaml --
       apiVersion: kustomize.toolkit.fluxcd.io/v1

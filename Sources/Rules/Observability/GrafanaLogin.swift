@@ -54,17 +54,6 @@ extension Observability {
           [auth.anonymous]
           enabled = false
           org_role = Admin
-      # fails: the chart writes grafana.ini from these values
-      apiVersion: helm.toolkit.fluxcd.io/v2
-      kind: HelmRelease
-      metadata: {name: grafana, namespace: monitoring}
-      spec:
-        values:
-          grafana.ini:
-            auth.anonymous: {enabled: true, org_role: ↓Admin}
-      # not applicable: the default is a login
-      -- Deployment grafana --
-      spec.template.spec.containers: [{name: grafana, image: "grafana/grafana:12.2.0"}]
       # fails: the variables come from a ConfigMap
       -- ConfigMap grafana --
       data: {GF_AUTH_ANONYMOUS_ENABLED: "true", GF_AUTH_ANONYMOUS_ORG_ROLE: ↓Admin}
@@ -118,6 +107,19 @@ extension Observability {
       kind: SecurityPolicy
       metadata: {name: login, namespace: shop}
       spec: {targetRef: {kind: HTTPRoute, name: board}, basicAuth: {users: {name: staff}}}
+      """,
+    further: """
+      # fails: the chart writes grafana.ini from these values
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: grafana, namespace: monitoring}
+      spec:
+        values:
+          grafana.ini:
+            auth.anonymous: {enabled: true, org_role: ↓Admin}
+      # not applicable: the default is a login
+      -- Deployment grafana --
+      spec.template.spec.containers: [{name: grafana, image: "grafana/grafana:12.2.0"}]
       """,
     judging: \.grafanaSettings, where: mentionsAnonymousUsers
   ) { grafana, _ in

@@ -21,10 +21,6 @@ extension Quotas {
       # passes
       -- Deployment --
       -- Node --
-      # not applicable: manifests alone do not show the size of a cluster
-      -- Deployment --
-      # not assessed, complete: every cluster has nodes
-      -- Deployment --
       # not assessed: there may be more nodes
       -- Deployment --
       spec.replicas: 250
@@ -33,6 +29,12 @@ extension Quotas {
       # fails, complete
       -- ↓Deployment --
       spec.replicas: 160000
+      """,
+    further: """
+      # not applicable: manifests alone do not show the size of a cluster
+      -- Deployment --
+      # not assessed, complete: every cluster has nodes
+      -- Deployment --
       # fails, complete
       -- ↓Deployment --
       spec.replicas: 250

@@ -33,6 +33,8 @@ extension Quotas {
       spec.template.spec.containers:
       - name: web
         resources: {requests: {nvidia.com/gpu: ↓1}}
+      """,
+    further: """
       # fails
       -- Deployment --
       spec.template.spec.containers:

@@ -26,21 +26,23 @@ extension Quotas {
         - name: web
           volumeMounts: [{name: fast, mountPath: /fast}]
           resources: {limits: {memory: 128Mi}}
-      # passes
-      -- Deployment --
-      spec.template.spec:
-        volumes:
-        - name: fast
-          emptyDir: {sizeLimit: 64Mi, medium: Memory}
-        containers:
-        - name: web
-          volumeMounts: [{name: fast, mountPath: /fast}]
       # fails
       -- Deployment --
       spec.template.spec:
         volumes:
         - name: fast
           emptyDir: ↓{medium: Memory}
+        containers:
+        - name: web
+          volumeMounts: [{name: fast, mountPath: /fast}]
+      """,
+    further: """
+      # passes
+      -- Deployment --
+      spec.template.spec:
+        volumes:
+        - name: fast
+          emptyDir: {sizeLimit: 64Mi, medium: Memory}
         containers:
         - name: web
           volumeMounts: [{name: fast, mountPath: /fast}]

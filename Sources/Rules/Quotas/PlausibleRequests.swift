@@ -20,16 +20,18 @@ extension Quotas {
       spec.template.spec.containers:
       - name: web
         resources: {requests: {cpu: 100m, memory: 512Mi}}
-      # passes: it asks for nothing
-      -- Deployment --
-      spec.template.spec.containers:
-      - name: web
-        resources: {requests: {memory: 0}}
       # fails
       -- Deployment --
       spec.template.spec.containers:
       - name: web
         resources: {requests: {memory: ↓512m}}
+      """,
+    further: """
+      # passes: it asks for nothing
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        resources: {requests: {memory: 0}}
       # fails
       -- Deployment --
       spec.template.spec.containers:

@@ -34,16 +34,25 @@ extension Quotas {
       spec.template.spec.containers:
       - name: web
         resources: {requests: {cpu: 100m, memory: 128Mi}}
-      # passes: the request defaults to the limit
-      -- Deployment --
-      spec.template.spec.containers:
-      - name: web
-        resources: {limits: {cpu: 100m, memory: 128Mi}}
       # passes
       -- Deployment --
       -- LimitRange bounds --
       spec.limits:
       - {type: Container, defaultRequest: {cpu: 50m, memory: 64Mi}}
+      # fails
+      -- Deployment ↓web --
+      # fails, mitigated: the pods get requests when they are created
+      -- Deployment ↓web --
+      spec.template.spec.containers: [{name: web}]
+      -- VerticalPodAutoscaler --
+      spec.targetRef: {kind: Deployment, name: web}
+      """,
+    further: """
+      # passes: the request defaults to the limit
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        resources: {limits: {cpu: 100m, memory: 128Mi}}
       # passes: the requests are set for the whole pod
       -- Deployment --
       spec.template.spec.resources: {requests: {cpu: 100m, memory: 128Mi}}
@@ -54,16 +63,9 @@ extension Quotas {
         resources: {requests: {cpu: 100m, memory: 128MB}}
       # fails
       -- Deployment ↓web --
-      # fails
-      -- Deployment ↓web --
       spec.template.spec.containers:
       - name: web
         resources: {requests: {cpu: 100m}}
-      # fails, mitigated: the pods get requests when they are created
-      -- Deployment ↓web --
-      spec.template.spec.containers: [{name: web}]
-      -- VerticalPodAutoscaler --
-      spec.targetRef: {kind: Deployment, name: web}
       # fails
       -- Deployment --
       spec.template.spec.containers: [{name: web, resources: {requests: {cpu: ↓0, memory: 128Mi}}}]

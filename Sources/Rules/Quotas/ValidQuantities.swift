@@ -21,16 +21,23 @@ extension Quotas {
       spec.template.spec.containers:
       - name: web
         resources: {requests: {cpu: 0.5, memory: 134217728}, limits: {cpu: 1e3}}
-      # passes
-      -- Deployment --
-      spec.template.spec.containers:
-      - name: web
-        resources: {requests: {cpu: 0, memory: 0}}
       # fails
       -- Deployment --
       spec.template.spec.containers:
       - name: web
         resources: {limits: {memory: ↓512m}}
+      # fails, mitigated
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        resources: {limits: {memory: ↓Mi}}
+      """,
+    further: """
+      # passes
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        resources: {requests: {cpu: 0, memory: 0}}
       # fails
       -- Deployment --
       spec.template.spec.containers:
@@ -51,11 +58,6 @@ extension Quotas {
       spec.template.spec.containers:
       - name: web
         resources: {requests: {cpu: ↓"500 m"}}
-      # fails, mitigated
-      -- Deployment --
-      spec.template.spec.containers:
-      - name: web
-        resources: {limits: {memory: ↓Mi}}
       # not applicable
       -- Deployment --
       """,

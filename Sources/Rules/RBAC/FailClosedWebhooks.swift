@@ -43,6 +43,8 @@ extension RBAC {
         webhook:
           failurePolicy: ↓NoOpinion
       - {type: RBAC, name: rbac}
+      """,
+    further: """
       # fails
       apiVersion: apiserver.config.k8s.io/v1
       kind: AuthorizationConfiguration

@@ -27,10 +27,6 @@ extension RBAC {
       -- RoleBinding kube-system/team --
       roleRef: {kind: ClusterRole, name: edit}
       subjects: [{kind: Group, name: ↓developers}]
-      # fails
-      -- ClusterRoleBinding team --
-      roleRef: {kind: ClusterRole, name: edit}
-      subjects: [{kind: Group, name: ↓developers}]
       # passes: the containers of a Job cannot be changed
       -- Role kube-system/jobs --
       rules: [{apiGroups: [batch], resources: [jobs], verbs: [patch]}]
@@ -65,13 +61,6 @@ extension RBAC {
       -- ClusterRoleBinding team --
       roleRef: {kind: ClusterRole, name: edit}
       subjects: [{kind: Group, name: sre}, {kind: Group, name: ↓developers}]
-      # fails: the administrator only has the same name
-      -- ClusterRoleBinding all --
-      roleRef: {kind: ClusterRole, name: cluster-admin}
-      subjects: [{kind: ServiceAccount, name: developers, namespace: ci}]
-      -- ClusterRoleBinding team --
-      roleRef: {kind: ClusterRole, name: edit}
-      subjects: [{kind: Group, name: ↓developers}]
       # fails, mitigated: the account of a pipeline
       -- ClusterRoleBinding team --
       roleRef: {kind: ClusterRole, name: edit}
@@ -80,6 +69,19 @@ extension RBAC {
       -- RoleBinding kube-system/team --
       roleRef: {kind: ClusterRole, name: developer}
       subjects: [{kind: Group, name: developers}]
+      """,
+    further: """
+      # fails
+      -- ClusterRoleBinding team --
+      roleRef: {kind: ClusterRole, name: edit}
+      subjects: [{kind: Group, name: ↓developers}]
+      # fails: the administrator only has the same name
+      -- ClusterRoleBinding all --
+      roleRef: {kind: ClusterRole, name: cluster-admin}
+      subjects: [{kind: ServiceAccount, name: developers, namespace: ci}]
+      -- ClusterRoleBinding team --
+      roleRef: {kind: ClusterRole, name: edit}
+      subjects: [{kind: Group, name: ↓developers}]
       """,
     judging: \.access.ownBindings
   ) { binding, cluster in

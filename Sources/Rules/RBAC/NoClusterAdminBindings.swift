@@ -45,20 +45,10 @@ extension RBAC {
       -- ClusterRoleBinding team --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
       subjects: [{kind: Group, name: "okta:common/administrator"}]
-      # fails: a second group has it
-      -- ClusterRoleBinding team --
-      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
-      subjects: [{kind: Group, name: ↓shop-admins}, {kind: Group, name: cluster-admins}]
       # passes: kubeadm creates it for the kubeconfig of the administrator
       -- ClusterRoleBinding kubeadm:cluster-admins --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
       subjects: [{kind: Group, name: "kubeadm:cluster-admins"}]
-      # fails
-      -- ClusterRoleBinding team --
-      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
-      subjects:
-      - kind: User
-        name: ↓alice
       # fails: only the name is that of a default binding
       -- ClusterRoleBinding system:node-proxier --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
@@ -95,10 +85,6 @@ extension RBAC {
       kind: HelmRelease
       metadata: {name: platform, namespace: shop}
       spec: {serviceAccountName: platform}
-      # fails: Kubernetes defines no such group
-      -- ClusterRoleBinding team --
-      roleRef: {kind: ClusterRole, name: cluster-admin}
-      subjects: [{kind: Group, name: ↓"system:developers"}]
       # not applicable: EKS installs its add-ons with it
       -- ClusterRoleBinding eks:addon-cluster-admin --
       roleRef: {kind: ClusterRole, name: cluster-admin}
@@ -128,6 +114,22 @@ extension RBAC {
       subjects: [{kind: ServiceAccount, name: ↓upgrades, namespace: nodes}]
       -- plan.yaml --
       {apiVersion: upgrade.cattle.io/v1, kind: Plan, metadata: {name: k3s, namespace: nodes}, spec: {serviceAccountName: upgrades}}
+      """,
+    further: """
+      # fails: a second group has it
+      -- ClusterRoleBinding team --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
+      subjects: [{kind: Group, name: ↓shop-admins}, {kind: Group, name: cluster-admins}]
+      # fails
+      -- ClusterRoleBinding team --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
+      subjects:
+      - kind: User
+        name: ↓alice
+      # fails: Kubernetes defines no such group
+      -- ClusterRoleBinding team --
+      roleRef: {kind: ClusterRole, name: cluster-admin}
+      subjects: [{kind: Group, name: ↓"system:developers"}]
       """,
     judging: \.adminGrants
   ) { grant, cluster in

@@ -66,12 +66,6 @@ extension RBAC {
       - apiGroups: [databases.example.org]
         resources: ["*"]
         verbs: ["*"]
-      # not applicable: rbac/limited-deployers covers GitOps controllers
-      -- ClusterRole argocd-application-controller --
-      rules:
-      - apiGroups: ["*"]
-        resources: ["*"]
-        verbs: ["*"]
       # not applicable: Kubernetes creates this role
       -- ClusterRole cluster-admin --
       metadata.labels: {kubernetes.io/bootstrapping: rbac-defaults}
@@ -106,9 +100,6 @@ extension RBAC {
       -- RoleBinding all --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: all}
       subjects: [{kind: ServiceAccount, name: deployer, namespace: shop}]
-      # not applicable: a copy of a default role
-      -- ClusterRole cluster-admin --
-      rules: [{apiGroups: ["*"], resources: ["*"], verbs: ["*"]}]
       # fails, mitigated: it is bound only in one namespace
       -- ClusterRole --
       rules:
@@ -130,6 +121,17 @@ extension RBAC {
       kind: ClusterRoleBinding
       metadata: {name: tool}
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
+      """,
+    further: """
+      # not applicable: rbac/limited-deployers covers GitOps controllers
+      -- ClusterRole argocd-application-controller --
+      rules:
+      - apiGroups: ["*"]
+        resources: ["*"]
+        verbs: ["*"]
+      # not applicable: a copy of a default role
+      -- ClusterRole cluster-admin --
+      rules: [{apiGroups: ["*"], resources: ["*"], verbs: ["*"]}]
       """,
     judging: \.access.ownRoles
   ) { role, cluster in

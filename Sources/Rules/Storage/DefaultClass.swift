@@ -32,6 +32,8 @@ extension Storage {
       -- StorageClass ↓slow --
       metadata.annotations: {storageclass.kubernetes.io/is-default-class: "true"}
       provisioner: ebs.csi.aws.com
+      """,
+    further: """
       # fails, complete
       -- StorageClass ↓slow --
       provisioner: x.example

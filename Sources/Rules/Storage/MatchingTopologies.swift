@@ -40,6 +40,8 @@ extension Storage {
       -- StorageClass fast --
       allowedTopologies:
       - matchLabelExpressions: [{key: ↓topology.kubernetes.io/zone, values: [a]}]
+      """,
+    further: """
       # fails, complete: no node is in this zone
       -- StorageClass fast --
       allowedTopologies:

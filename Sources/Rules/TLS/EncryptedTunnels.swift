@@ -51,6 +51,8 @@ extension TLS {
         connection:
           proxyProtocol: HTTPConnect
           transport: {tcp: {url: ↓"http://10.0.0.9:8131"}}
+      """,
+    further: """
       # fails
       -- hosts/cp-1/etc/kubernetes/egress.yaml --
       apiVersion: apiserver.k8s.io/v1beta1

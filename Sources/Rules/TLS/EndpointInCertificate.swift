@@ -56,22 +56,9 @@ extension TLS {
       --service-cluster-ip-range=10.100.0.0/16
       -- hosts/cp-1/etc/kubernetes/pki/apiserver.crt --
       ↓<server.crt>
-      # fails: components on the same host use this address
-      -- hosts/cp-1/etc/kubernetes/pki/apiserver.crt --
-      ↓<server.crt>
-      -- hosts/cp-1/admin.conf --
-      apiVersion: v1
-      kind: Config
-      clusters:
-      - name: prod
-        cluster: {server: https://127.0.0.1:6443}
       # not applicable
       -- hosts/cp-1/etc/kubernetes/pki/ca.crt --
       <authority.crt>
-      # passes
-      cp-1$ kube-apiserver --tls-cert-file=/pki/apiserver.crt --advertise-address=10.0.1.11
-      -- hosts/cp-1/pki/apiserver.crt --
-      <server.crt>
       # fails, mitigated: clients of the endpoints, such as Prometheus, use this address
       cp-1$ kube-apiserver --tls-cert-file=/pki/apiserver.crt --advertise-address=10.0.1.99
       -- hosts/cp-1/pki/apiserver.crt --
@@ -88,6 +75,21 @@ extension TLS {
       ↓<server-without-endpoint.crt>
       -- ClusterConfiguration --
       controlPlaneEndpoint: api.example.internal:6443
+      """,
+    further: """
+      # fails: components on the same host use this address
+      -- hosts/cp-1/etc/kubernetes/pki/apiserver.crt --
+      ↓<server.crt>
+      -- hosts/cp-1/admin.conf --
+      apiVersion: v1
+      kind: Config
+      clusters:
+      - name: prod
+        cluster: {server: https://127.0.0.1:6443}
+      # passes
+      cp-1$ kube-apiserver --tls-cert-file=/pki/apiserver.crt --advertise-address=10.0.1.11
+      -- hosts/cp-1/pki/apiserver.crt --
+      <server.crt>
       """,
     judging: \.trust.apiServerCertificates
   ) { subject, cluster in

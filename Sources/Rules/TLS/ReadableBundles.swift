@@ -35,6 +35,13 @@ extension TLS {
       webhooks:
       - name: guard.example.com
         clientConfig: {caBundle: ↓aGVsbG8=}
+      # not applicable
+      -- ValidatingWebhookConfiguration guard --
+      webhooks:
+      - name: guard.example.com
+        clientConfig: {service: {name: guard, namespace: guard}}
+      """,
+    further: """
       # not applicable: a placeholder
       -- ValidatingWebhookConfiguration guard --
       webhooks:
@@ -45,11 +52,6 @@ extension TLS {
       webhooks:
       - name: guard.example.com
         clientConfig: {caBundle: Cg==}
-      # not applicable
-      -- ValidatingWebhookConfiguration guard --
-      webhooks:
-      - name: guard.example.com
-        clientConfig: {service: {name: guard, namespace: guard}}
       """,
     judging: \.bundles
   ) { bundle, _ in

@@ -43,16 +43,18 @@ extension TLS {
       -- Certificate api --
       spec.issuerRef: {name: letsencrypt, kind: ClusterIssuer}
       spec.secretName: ↓web-tls
-      # fails: the renewal failed
-      -- Certificate api --
-      status:
-        notAfter: "2026-12-01T00:00:00Z"
-        renewalTime: ↓"2026-11-01T00:00:00Z"
-        lastFailureTime: "2026-11-19T00:00:00Z"
       # fails, mitigated: more than a month is left
       -- Certificate api --
       status:
         notAfter: "2027-02-01T00:00:00Z"
+        renewalTime: ↓"2026-11-01T00:00:00Z"
+        lastFailureTime: "2026-11-19T00:00:00Z"
+      """,
+    further: """
+      # fails: the renewal failed
+      -- Certificate api --
+      status:
+        notAfter: "2026-12-01T00:00:00Z"
         renewalTime: ↓"2026-11-01T00:00:00Z"
         lastFailureTime: "2026-11-19T00:00:00Z"
       # passes: the status may be older than the renewal

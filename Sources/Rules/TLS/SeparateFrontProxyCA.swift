@@ -33,6 +33,8 @@ extension TLS {
       <narrow-root.crt>
       # fails
       cp-1$ kube-apiserver --client-ca-file=/pki/ca.crt ↓--requestheader-client-ca-file=/pki/ca.crt
+      """,
+    further: """
       # fails: two files with the same certificate
       cp-1$ kube-apiserver --client-ca-file=/pki/ca.crt \
       ↓--requestheader-client-ca-file=/pki/front-proxy-ca.crt

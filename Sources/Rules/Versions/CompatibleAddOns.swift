@@ -52,6 +52,15 @@ extension Versions {
       spec.template.spec.containers:
       - name: controller
         image: registry.k8s.io/ingress-nginx/controller:v1.13.3
+      # fails: charts before 4.0 have a controller before 1.0
+      -- release.yaml --
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: ingress}
+      spec:
+        source: {chart: ingress-nginx, targetRevision: ↓3.35.0}
+      """,
+    further: """
       # passes: the cluster still serves what it needs
       -- Node --
       status.nodeInfo.kubeletVersion: v1.21.14
@@ -68,13 +77,6 @@ extension Versions {
         image: ↓registry.k8s.io/ingress-nginx/controller:v1.3.1
       # not applicable
       -- Deployment --
-      # fails: charts before 4.0 have a controller before 1.0
-      -- release.yaml --
-      apiVersion: argoproj.io/v1alpha1
-      kind: Application
-      metadata: {name: ingress}
-      spec:
-        source: {chart: ingress-nginx, targetRevision: ↓3.35.0}
       # passes
       -- release.yaml --
       apiVersion: argoproj.io/v1alpha1

@@ -32,14 +32,6 @@ extension Versions {
         command:
         - kube-apiserver
         - --enable-admission-plugins=NodeRestriction,PodSecurity
-      # passes
-      -- Pod kube-system/kube-apiserver --
-      spec.containers:
-      - name: kube-apiserver
-        image: registry.k8s.io/kube-apiserver:v1.23.17
-        command:
-        - kube-apiserver
-        - --enable-admission-plugins=NodeRestriction,PodSecurityPolicy
       # fails
       -- Pod kube-system/kube-apiserver --
       spec.containers:
@@ -52,17 +44,27 @@ extension Versions {
       -- Pod kube-system/kube-apiserver --
       spec.containers:
       - name: kube-apiserver
-        image: registry.k8s.io/kube-apiserver:v1.30.14
-        command: [kube-apiserver, ↓--enable-admission-plugins=SecurityContextDeny]
-      # fails
-      -- Pod kube-system/kube-apiserver --
-      spec.containers:
-      - name: kube-apiserver
         image: registry.k8s.io/kube-apiserver:v1.36.4
         command:
         - kube-apiserver
         - --enable-admission-plugins=LimitRanger
         - ↓--disable-admission-plugins=LimitRanger
+      """,
+    further: """
+      # passes
+      -- Pod kube-system/kube-apiserver --
+      spec.containers:
+      - name: kube-apiserver
+        image: registry.k8s.io/kube-apiserver:v1.23.17
+        command:
+        - kube-apiserver
+        - --enable-admission-plugins=NodeRestriction,PodSecurityPolicy
+      # fails
+      -- Pod kube-system/kube-apiserver --
+      spec.containers:
+      - name: kube-apiserver
+        image: registry.k8s.io/kube-apiserver:v1.30.14
+        command: [kube-apiserver, ↓--enable-admission-plugins=SecurityContextDeny]
       # not assessed
       cp-1$ kube-apiserver --enable-admission-plugins=PodSecurityPolicy
       # not applicable

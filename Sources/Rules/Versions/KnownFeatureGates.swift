@@ -43,12 +43,6 @@ extension Versions {
         image: registry.k8s.io/kube-apiserver:v1.36.4
         command: [kube-apiserver, ↓--feature-gates=ServerSideApply=true]
       # fails
-      -- Pod kube-system/kube-apiserver --
-      spec.containers:
-      - name: kube-apiserver
-        image: registry.k8s.io/kube-apiserver:v1.29.0
-        command: [kube-apiserver, ↓--feature-gates=MutatingAdmissionPolicy=true]
-      # fails
       -- KubeletConfiguration --
       featureGates.NodeSwap: ↓false
       -- Node --
@@ -64,6 +58,14 @@ extension Versions {
       featureGates.TopologyManagerPolicyOptions: false
       -- Node --
       status.nodeInfo.kubeletVersion: v1.34.3
+      """,
+    further: """
+      # fails
+      -- Pod kube-system/kube-apiserver --
+      spec.containers:
+      - name: kube-apiserver
+        image: registry.k8s.io/kube-apiserver:v1.29.0
+        command: [kube-apiserver, ↓--feature-gates=MutatingAdmissionPolicy=true]
       # not assessed
       cp-1$ kube-apiserver --feature-gates=A=true
       # not applicable

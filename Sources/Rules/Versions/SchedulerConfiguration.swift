@@ -32,6 +32,8 @@ extension Versions {
       apiVersion: ↓kubescheduler.config.k8s.io/v1beta2
       kind: KubeSchedulerConfiguration
       leaderElection: {leaderElect: true}
+      """,
+    further: """
       # not assessed
       -- hosts/cp-1/etc/kubernetes/scheduler.yaml --
       apiVersion: kubescheduler.config.k8s.io/v1beta2

@@ -41,6 +41,12 @@ extension Versions {
         storage: true
         schema: {openAPIV3Schema: {type: object}}
       status.storedVersions: [↓v1beta1, v1]
+      # not applicable
+      apiVersion: example.org/v1
+      kind: Thing
+      metadata: {name: a, namespace: shop}
+      """,
+    further: """
       # passes: the kind is retired
       -- CustomResourceDefinition things.example.org --
       spec.group: example.org
@@ -52,10 +58,6 @@ extension Versions {
         storage: true
         schema: {openAPIV3Schema: {type: object}}
       status.storedVersions: [v1]
-      # not applicable
-      apiVersion: example.org/v1
-      kind: Thing
-      metadata: {name: a, namespace: shop}
       # not applicable: a manifest does not show what is stored
       -- CustomResourceDefinition --
       spec.group: example.org

@@ -46,20 +46,6 @@ extension Versions {
         command: [kube-apiserver]
       -- Node --
       status.nodeInfo.kubeletVersion: v1.35.7
-      # fails
-      -- Pod kube-system/kube-apiserver --
-      spec.containers:
-      - name: kube-apiserver
-        image: registry.k8s.io/kube-apiserver:v1.29.15
-        command: [↓kube-apiserver]
-      # fails
-      -- Pod kube-system/kube-apiserver --
-      spec.containers:
-      - name: kube-apiserver
-        image: registry.k8s.io/kube-apiserver:v1.36.4
-        command: [kube-apiserver]
-      -- Node --
-      status.nodeInfo.kubeletVersion: ↓v1.33.13
       # passes: OpenShift 4.18 gets fixes for longer than Kubernetes 1.31
       apiVersion: config.openshift.io/v1
       kind: ClusterVersion
@@ -70,9 +56,6 @@ extension Versions {
       kind: ClusterVersion
       metadata: {name: version}
       spec: {desiredUpdate: {version: ↓4.9.21}}
-      # not assessed
-      -- Node --
-      status.nodeInfo.kubeletVersion: v1.99.0
       # fails: the cluster is never ahead of its channel
       apiVersion: config.openshift.io/v1
       kind: ClusterVersion
@@ -82,10 +65,6 @@ extension Versions {
       apiVersion: eksctl.io/v1alpha5
       kind: ClusterConfig
       metadata: {name: shop, version: ↓"1.21"}
-      # passes
-      apiVersion: eksctl.io/v1alpha5
-      kind: ClusterConfig
-      metadata: {name: shop, version: "1.36"}
       # fails: a cluster of a ClusterClass
       apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
@@ -114,6 +93,29 @@ extension Versions {
       kind: Plan
       metadata: {name: server, namespace: system-upgrade}
       spec: {channel: ↓"https://update.k3s.io/v1-release/channels/v1.25", upgrade: {image: rancher/k3s-upgrade}}
+      """,
+    further: """
+      # fails
+      -- Pod kube-system/kube-apiserver --
+      spec.containers:
+      - name: kube-apiserver
+        image: registry.k8s.io/kube-apiserver:v1.29.15
+        command: [↓kube-apiserver]
+      # fails
+      -- Pod kube-system/kube-apiserver --
+      spec.containers:
+      - name: kube-apiserver
+        image: registry.k8s.io/kube-apiserver:v1.36.4
+        command: [kube-apiserver]
+      -- Node --
+      status.nodeInfo.kubeletVersion: ↓v1.33.13
+      # not assessed
+      -- Node --
+      status.nodeInfo.kubeletVersion: v1.99.0
+      # passes
+      apiVersion: eksctl.io/v1alpha5
+      kind: ClusterConfig
+      metadata: {name: shop, version: "1.36"}
       """,
     judging: minorsToSupport
   ) { running, cluster in

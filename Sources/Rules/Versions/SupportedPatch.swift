@@ -21,18 +21,20 @@ extension Versions {
       - name: kube-apiserver
         image: registry.k8s.io/kube-apiserver:v1.36.4
         command: [kube-apiserver]
-      # passes
-      -- Pod kube-system/kube-apiserver --
-      spec.containers:
-      - name: kube-apiserver
-        image: registry.k8s.io/kube-apiserver:v1.36.2
-        command: [kube-apiserver]
       # fails
       -- Pod kube-system/kube-apiserver --
       spec.containers:
       - name: kube-apiserver
         image: registry.k8s.io/kube-apiserver:v1.35.1
         command: [↓kube-apiserver]
+      """,
+    further: """
+      # passes
+      -- Pod kube-system/kube-apiserver --
+      spec.containers:
+      - name: kube-apiserver
+        image: registry.k8s.io/kube-apiserver:v1.36.2
+        command: [kube-apiserver]
       # not applicable: versions/supported reports it
       -- Pod kube-system/kube-apiserver --
       spec.containers:

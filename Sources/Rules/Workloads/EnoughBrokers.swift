@@ -40,6 +40,8 @@ extension Workloads {
       kind: Kafka
       metadata: {name: events, namespace: shop}
       spec: {kafka: {listeners: [], config: {default.replication.factor: ↓3}}}
+      """,
+    further: """
       # fails
       -- kafka.yaml --
       apiVersion: kafka.strimzi.io/v1beta2

@@ -46,6 +46,8 @@ extension Workloads {
       kind: Job
       metadata: {name: migrate, namespace: shop}
       spec: {ttlSecondsAfterFinished: ↓600, template: {spec: {containers: [{name: a, image: "shop:1.0"}]}}}
+      """,
+    further: """
       # not applicable: Argo CD syncs only after a commit
       -- flux/jobs.yaml --
       apiVersion: argoproj.io/v1alpha1

@@ -32,13 +32,18 @@ extension Workloads {
       - ↓key: node.kubernetes.io/unreachable
         operator: Exists
         effect: NoExecute
+      # passes: a failed node gets the taint unreachable, not not-ready
+      -- Deployment --
+      spec.template.spec.tolerations: [{key: node.kubernetes.io/not-ready, operator: Exists}]
+      # not applicable: the pods of a DaemonSet belong to their node
+      -- DaemonSet --
+      spec.template.spec.tolerations: [{operator: Exists}]
+      """,
+    further: """
       # fails
       -- Deployment --
       spec.template.spec.tolerations:
       - ↓operator: Exists
-      # passes: a failed node gets the taint unreachable, not not-ready
-      -- Deployment --
-      spec.template.spec.tolerations: [{key: node.kubernetes.io/not-ready, operator: Exists}]
       # passes: the first toleration that matches counts
       -- Deployment --
       spec.template.spec.tolerations:
@@ -47,9 +52,6 @@ extension Workloads {
       # passes: NoSchedule does not affect running pods
       -- Deployment --
       spec.template.spec.tolerations: [{operator: Exists, effect: NoSchedule}]
-      # not applicable: the pods of a DaemonSet belong to their node
-      -- DaemonSet --
-      spec.template.spec.tolerations: [{operator: Exists}]
       """,
     judging: \.longRunningWorkloads, where: concerns
   ) { workload, _ in

@@ -29,6 +29,24 @@ extension Workloads {
       - name: web
         ports: [{name: http, containerPort: 8080}]
         readinessProbe: {httpGet: {path: /ready, port: ↓web}}
+      # fails, mitigated: only the liveness probe names the port, so that it does nothing
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        livenessProbe: {tcpSocket: {port: ↓health}}
+      # fails, mitigated: a probe that is meant to fail after two hours
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        ports: [{containerPort: 8080}]
+        livenessProbe: {tcpSocket: {port: ↓80}, initialDelaySeconds: 7200}
+      -- Service --
+      spec.ports: [{port: 80, targetPort: 8080}]
+      # fails, mitigated: nothing waits for a job to be ready
+      -- Job --
+      spec.template.spec.containers: [{name: a, startupProbe: {httpGet: {port: ↓http}}}]
+      """,
+    further: """
       # passes: a port number does not have to be declared
       -- Deployment --
       spec.template.spec.containers:
@@ -49,22 +67,6 @@ extension Workloads {
       - name: web
         ports: [{containerPort: 8080}]
         livenessProbe: {tcpSocket: {port: ↓80}}
-      # fails, mitigated: only the liveness probe names the port, so that it does nothing
-      -- Deployment --
-      spec.template.spec.containers:
-      - name: web
-        livenessProbe: {tcpSocket: {port: ↓health}}
-      # fails, mitigated: a probe that is meant to fail after two hours
-      -- Deployment --
-      spec.template.spec.containers:
-      - name: web
-        ports: [{containerPort: 8080}]
-        livenessProbe: {tcpSocket: {port: ↓80}, initialDelaySeconds: 7200}
-      -- Service --
-      spec.ports: [{port: 80, targetPort: 8080}]
-      # fails, mitigated: nothing waits for a job to be ready
-      -- Job --
-      spec.template.spec.containers: [{name: a, startupProbe: {httpGet: {port: ↓http}}}]
       """,
     judging: \.runningContainers, where: concerns
   ) { subject, cluster in

@@ -48,6 +48,8 @@ extension Workloads {
       spec:
         ignoreDifferences: [{group: apps, kind: Deployment, name: web, jsonPointers: [/spec/replicas]}]
         syncPolicy: {syncOptions: [RespectIgnoreDifferences=true]}
+      """,
+    further: """
       # passes: an apply never removes pods
       -- Deployment --
       spec.replicas: 5

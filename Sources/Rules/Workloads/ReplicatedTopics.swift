@@ -34,24 +34,12 @@ extension Workloads {
       kind: Kafka
       metadata: {name: events, namespace: shop}
       spec: {kafka: {replicas: 3, config: {default.replication.factor: ↓1}}}
-      # fails: the default is one replica
-      -- kafka.yaml --
-      apiVersion: kafka.strimzi.io/v1beta2
-      kind: Kafka
-      metadata: {name: ↓events, namespace: shop}
-      spec: {kafka: {replicas: 3, config: {}}}
       # fails
       -- kafka.yaml --
       apiVersion: kafka.strimzi.io/v1beta2
       kind: Kafka
       metadata: {name: events, namespace: shop}
       spec: {kafka: {replicas: 3, config: {default.replication.factor: 3, offsets.topic.replication.factor: ↓1}}}
-      # fails: every replica has to confirm a write
-      -- kafka.yaml --
-      apiVersion: kafka.strimzi.io/v1beta2
-      kind: Kafka
-      metadata: {name: events, namespace: shop}
-      spec: {kafka: {replicas: 3, config: {default.replication.factor: 3, min.insync.replicas: ↓3}}}
       # fails
       -- kafka.yaml --
       apiVersion: kafka.strimzi.io/v1beta2
@@ -63,6 +51,32 @@ extension Workloads {
       kind: KafkaTopic
       metadata: {name: orders, namespace: shop, labels: {strimzi.io/cluster: events}}
       spec: {replicas: ↓1}
+      # fails, mitigated: topics are created only on request, which can name a factor
+      -- kafka.yaml --
+      apiVersion: kafka.strimzi.io/v1beta2
+      kind: Kafka
+      metadata: {name: ↓events, namespace: shop}
+      spec: {kafka: {replicas: 3, config: {auto.create.topics.enable: false}}}
+      # fails: transactions need two in-sync replicas by default
+      -- kafka.yaml --
+      apiVersion: kafka.strimzi.io/v1beta2
+      kind: Kafka
+      metadata: {name: events, namespace: shop}
+      spec: {kafka: {replicas: 2, config: {transaction.state.log.replication.factor: ↓2}}}
+      """,
+    further: """
+      # fails: the default is one replica
+      -- kafka.yaml --
+      apiVersion: kafka.strimzi.io/v1beta2
+      kind: Kafka
+      metadata: {name: ↓events, namespace: shop}
+      spec: {kafka: {replicas: 3, config: {}}}
+      # fails: every replica has to confirm a write
+      -- kafka.yaml --
+      apiVersion: kafka.strimzi.io/v1beta2
+      kind: Kafka
+      metadata: {name: events, namespace: shop}
+      spec: {kafka: {replicas: 3, config: {default.replication.factor: 3, min.insync.replicas: ↓3}}}
       # passes: the topic has a minimum of its own
       -- kafka.yaml --
       apiVersion: kafka.strimzi.io/v1beta2
@@ -74,24 +88,12 @@ extension Workloads {
       kind: KafkaTopic
       metadata: {name: orders, namespace: shop, labels: {strimzi.io/cluster: events}}
       spec: {replicas: 2, config: {min.insync.replicas: 1}}
-      # fails, mitigated: topics are created only on request, which can name a factor
-      -- kafka.yaml --
-      apiVersion: kafka.strimzi.io/v1beta2
-      kind: Kafka
-      metadata: {name: ↓events, namespace: shop}
-      spec: {kafka: {replicas: 3, config: {auto.create.topics.enable: false}}}
       # fails: one broker cannot replicate
       -- kafka.yaml --
       apiVersion: kafka.strimzi.io/v1beta2
       kind: Kafka
       metadata: {name: ↓events, namespace: shop}
       spec: {kafka: {replicas: 1, config: {}}}
-      # fails: transactions need two in-sync replicas by default
-      -- kafka.yaml --
-      apiVersion: kafka.strimzi.io/v1beta2
-      kind: Kafka
-      metadata: {name: events, namespace: shop}
-      spec: {kafka: {replicas: 2, config: {transaction.state.log.replication.factor: ↓2}}}
       """,
     judging: kafkaObjects
   ) { subject, cluster in

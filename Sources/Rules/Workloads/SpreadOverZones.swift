@@ -39,6 +39,8 @@ extension Workloads {
         maxSkew: 1
         whenUnsatisfiable: ScheduleAnyway
         labelSelector: {matchLabels: {app: web}}
+      """,
+    further: """
       # not applicable: workloads/spread covers workloads without any constraint
       -- Deployment --
       spec.replicas: 2

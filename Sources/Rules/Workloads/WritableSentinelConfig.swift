@@ -38,6 +38,8 @@ extension Workloads {
           image: redis:7.4
           args: [redis-server, ↓/etc/redis/sentinel.conf, --sentinel]
           volumeMounts: [{name: config, mountPath: /etc/redis}]
+      """,
+    further: """
       # not applicable: the server itself starts with a read-only file
       -- StatefulSet redis --
       spec.template.spec:
