@@ -563,7 +563,7 @@ items:
       - network/open-service-ports
       - network/reachable-webhooks
       - network/reachable-ingress-backends
-      - tls/reachable-solvers
+      - network/reachable-solvers
       - network/matching-peers
       - network/no-allow-all
       - network/joined-peers

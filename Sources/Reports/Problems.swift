@@ -292,7 +292,7 @@ extension DeploymentNotes {
     let first = (own ?? commands.first).map { command in
       if command.hasPrefix("kubectl") { return ". To audit the running cluster: \(command)" }
       return
-        ". \(kinds.first == .unbuilt ? "Once all files are there" : "To audit one"): \(command)"
+        ". \(kinds.first == .unbuilt ? "Once all files are there" : missing.count == 1 ? "To audit it" : "To audit one"): \(command)"
     }
     // The values of releases are judged, and so are the manifests that a kustomization does have.
     let part =

@@ -49,7 +49,9 @@ import Text
 
   @Test func aWaiverInTheBaseHoldsForAllCopies() {
     #expect(
-      states(audit(["blue", "green"], waivedIn: "base")) == ["blue/Pod/web (and 1 copy) waived"])
+      states(audit(["blue", "green"], waivedIn: "base")) == [
+        "blue/Pod/web (and 1 more like it) waived"
+      ])
   }
 
   @Test func onlyCopiesAtOtherPlacesAreRelated() {

@@ -249,7 +249,7 @@ import Text
       files["\(name)/kustomization.yaml"] = "namespace: \(name)\nresources: [../base]"
     }
     let subjects = findings("quotas/requests", files).map(\.subject)
-    #expect(subjects == ["shop/Deployment/web (and 1 copy)"])
+    #expect(subjects == ["shop/Deployment/web (and 1 more like it)"])
   }
 
   @Test func aChartWithoutDefaultsIsRenderedWithItsCommonValues() {

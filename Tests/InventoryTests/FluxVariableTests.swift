@@ -27,7 +27,7 @@ import YAML
     #expect(found.clusters[""]?.contains("b") == false && found.notes.undeployed.count == 2)
   }
 
-  @Test(arguments: [("prod", "web-prod"), ("live", "web-${NAME}")])
+  @Test(arguments: [("prod", "web-prod"), ("production", "web-prod"), ("blue", "web-${NAME}")])
   func variablesComeFromTheOverlayOfTheSameName(_ cluster: String, _ expected: String) {
     let uses = ", postBuild: {substituteFrom: [{kind: ConfigMap, name: settings}]}"
     var files = [

@@ -256,6 +256,8 @@ import Text
     ("README.md", "# Cluster\nManifests for my home lab.\n", true),
     ("README.md", "# Cluster\nWelcome to my home Kubernetes setup!\n", true),
     ("README.md", "# Apps\nKubernetes manifests for a homelab cluster.\n", true),
+    ("README.md", "# Ops\nGitOps repo for a k3s homelab cluster. It runs Flux.\n", true),
+    ("README.md", "# Shop\nThese are not manifests for a homelab.\n", false),
     ("README.md", "# A wiki for homelabs\n", false),
     ("README.md", "# home-cluster\n", true),
     ("README.md", "# Attic\nThis is my personal homelab.\n", true),

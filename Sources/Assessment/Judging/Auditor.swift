@@ -167,7 +167,7 @@ public enum Auditor {
         same.count > 1 && judgement.object?.file.origins != nil
         && judgement.object?.namespace != nil
       let count = isBuilt ? Set(same.map { failed[$0].subject }).count : same.count
-      let more = count > 1 ? " (and \(counted(count - 1, "copy", plural: "copies")))" : ""
+      let more = count > 1 ? " (and \(count - 1) more like it)" : ""
       let change = lower.severity < rule.severity ? "lowered to " : ""
       let note =
         reasons[shown].map { "\(change)\(lower.severity.rawValue), because \($0)" }

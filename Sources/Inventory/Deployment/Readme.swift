@@ -51,13 +51,24 @@ struct Readme {
         && !lines.contains { $0.hasPrefix("production") }
     }
     let owned: [StaticString] = [
-      " for my ", "welcome to my ", " is my home", " is my personal home", "manifests for a home",
-      "configuration for a home",
+      " for my ", "welcome to my ", " is my home", " is my personal home",
     ]
-    return !speaksOfProduction
-      && lines.contains { line in
+    if speaksOfProduction { return false }
+    let first = lines.first { $0.first?.isLetter == true }?.pieces(around: ". ").first
+    return Self.introducesHomeLab(first ?? "")
+      || lines.contains { line in
         owned.contains(where: line.holds) && Self.homeLabs.contains(where: line.holds)
       }
+  }
+
+  /// "GitOps repo for a k3s homelab cluster", but not "A dashboard for a homelab".
+  private static func introducesHomeLab(_ sentence: Substring) -> Bool {
+    let parts = sentence.pieces(around: " for a ")
+    guard parts.count == 2, homeLabs.contains(where: parts[1].holds) else { return false }
+    let subjects: Set<Substring> = [
+      "manifests", "configuration", "repo", "repository", "gitops", "flux", "fluxcd", "and",
+    ]
+    return subjects.union(distributions).isSuperset(of: words(of: parts[0]))
   }
 
   var speaksOfProduction: Bool { head.holds("production") || head.holds("customer") }

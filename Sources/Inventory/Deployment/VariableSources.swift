@@ -7,9 +7,20 @@ import YAML
 struct VariableSources {
   /// By `Kind/name`.
   private var sources: [String: [Object]] = [:]
+  /// The paths that Flux Kustomizations name, without leading dots.
+  private var folders: Set<String> = []
 
   init(_ files: [SourceFile]) {
     guard files.contains(where: { $0.bytes.holds("substituteFrom") }) else { return }
+    for file in files
+    where file.bytes.holds("kustomize.toolkit.fluxcd.io/")
+      && !file.names(kind: "CustomResourceDefinition")
+    {
+      for document in Stream(reading: file).documents {
+        let parts = (document["spec"]["path"]?.text ?? "").pieces("/").drop { $0.hasSuffix(".") }
+        if !parts.isEmpty { folders.insert(parts.joined(separator: "/")) }
+      }
+    }
     for file in files where file.names(kind: "ConfigMap") || file.names(kind: "Secret") {
       for each in Stream(reading: file).documents.flatMap({ ListedObject.read($0).objects })
       where each.kind == "ConfigMap" || each.kind == "Secret" {
@@ -49,7 +60,7 @@ struct VariableSources {
         certain != nil || inherited != nil
         ? []
         : sources[name, default: []].prefix(100).filter {
-          $0.namespace == source.namespace && !Self.isFarther($0, than: source, from: paths)
+          $0.namespace == source.namespace && !isFarther($0, than: source, from: paths)
         }
       for entry in source.node["data"].entries + source.node["stringData"].entries {
         if certain != nil { filled.namesInSources.append(entry.key) }
@@ -73,25 +84,39 @@ struct VariableSources {
         // Secrets are often made by hand, so that the only one here may be that of another cluster.
         && (source.kind != "Secret"
           || [nil, cluster].contains(Root(title: source.file.path).clusterFolder))
-    }.max { Self.isFarther($0, than: $1, from: paths) }
+    }.max { isFarther($0, than: $1, from: paths) }
   }
 
   /// A file may name another namespace than the one that it is deployed to.
   private func guess(_ name: String, _ paths: [String]) -> Object? {
     guard name.hasPrefix("ConfigMap/") else { return nil }
-    return sources[name]?.max { Self.isFarther($0, than: $1, from: paths) }
+    return sources[name]?.max { isFarther($0, than: $1, from: paths) }
   }
 
   /// Whether one source shares fewer folders than the other with the first path that tells them apart.
-  /// Leading folders count first, then any, such as `prod` in `clusters/prod` and `overlays/prod`.
-  private static func isFarther(_ one: Object, than other: Object, from paths: [String]) -> Bool {
+  /// Leading folders count first, then any, such as `prod` in `clusters/prod` and `overlays/prod`,
+  /// then the environment, and whether Flux deploys the source at all.
+  private func isFarther(_ one: Object, than other: Object, from paths: [String]) -> Bool {
     func shared(_ source: Object) -> [Int] {
       let own = source.file.path.pieces("/")
       let others: [[Substring]] = paths.map { $0.pieces("/") }
-      return others.map { zip(own, $0).prefix { $0 == $1 }.count }
+      let leading: [Int] = others.map { zip(own, $0).prefix { $0 == $1 }.count }
+      let sameRank: [Int] = zip(others, leading).map { other, count in
+        let ranks = [own, other].map { EnvironmentRank($0.dropFirst(count).joined(separator: "/")) }
+        return ranks[0] == ranks[1] ? 1 : 0
+      }
+      return leading
         + others.map { Set($0.dropLast()).intersection(own.dropLast()).count }
+        + sameRank
+        + [isDeployed(own.suffix(16)) ? 1 : 0]
     }
     return shared(one).lexicographicallyPrecedes(shared(other))
+  }
+
+  private func isDeployed(_ path: ArraySlice<Substring>) -> Bool {
+    path.indices.contains { end in
+      path[..<end].indices.contains { folders.contains(path[$0..<end].joined(separator: "/")) }
+    }
   }
 }
 

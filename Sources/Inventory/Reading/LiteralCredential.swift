@@ -175,6 +175,12 @@ public enum LiteralCredential {
     if words.contains("amplitude"), words.joined().hasSuffix("amplitudeapikey") { return nil }
     // Rails derives all its keys from it.
     if words.suffix(3) == ["secret", "key", "base"] { return .key }
+    // `passwordSecretKey` names a key of a Secret.
+    if words.suffix(2) == ["secret", "key"],
+      ["password", "username"].contains(words.dropLast(2).last)
+    {
+      return nil
+    }
     // `input_cost_per_token`
     if words.dropLast().last == "per" { return nil }
     if ["token", "secret", "apikey", "secretkey", "clientsecret", "accesskey"].contains(last) {

@@ -135,7 +135,9 @@ extension Cluster {
       !inputs.deployment.replacedSecrets.contains(where: { name.hasPrefix($0.name) })
     else { return nil }
     let isEncrypted = Encryption.tool(of: object.node) != nil
-    guard isEncrypted || keys.contains(where: { Likeness.isSlip($0, key) }) else { return nil }
+    guard isEncrypted || keys.count > 1 || keys.contains(where: { Likeness.isSlip($0, key) }) else {
+      return nil
+    }
     return (object, keys, isEncrypted)
   }
 

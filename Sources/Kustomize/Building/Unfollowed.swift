@@ -46,7 +46,7 @@ extension Build {
     }
   }
 
-  /// The hosts in variables, and in the URLs of commands. `use` reads before "the host".
+  /// The hosts in variables, and in commands. `use` reads before "the host".
   private static func addresses(in resource: Resource) -> [(use: String, host: Substring, Location)]
   {
     let spec = resource.object["spec"]
@@ -64,13 +64,8 @@ extension Build {
         if let value = variable["value"] { variables.append((variable["name"]?.text ?? "", value)) }
       }
       for word in (container["command"]?.items ?? []) + (container["args"]?.items ?? []) {
-        let lines = (word.text ?? "").pieces("\n").filter { $0.holds("curl ") || $0.holds("wget ") }
-        let parts = lines.flatMap { $0.prefix { $0 != "#" }.pieces(atAnyOf: " \t\"'") }
         var seen: Set<Substring> = []
-        for url in parts where url.hasPrefix("http://") || url.hasPrefix("https://") {
-          guard let host = host(in: String(url), named: ""), seen.insert(host).inserted else {
-            continue
-          }
+        for host in calledHosts(in: word.text ?? "") where seen.insert(host).inserted {
           found.append(("runs a command that calls", host, word.place))
         }
       }
@@ -78,6 +73,23 @@ extension Build {
     return variables.compactMap { name, value in
       host(in: value.text ?? "", named: name).map { ("sets \(name) to", $0, value.place) }
     } + found
+  }
+
+  /// The hosts to which curl, wget and nc connect in a script.
+  private static func calledHosts(in script: String) -> [Substring] {
+    let lines = script.replacing("\\\n", with: " ").pieces("\n").map { $0.prefix { $0 != "#" } }
+    return lines.flatMap { $0.pieces(atAnyOf: ";&|") }.compactMap { command -> Substring? in
+      let words = command.pieces(atAnyOf: " \t\"'").drop {
+        ["until", "while", "if", "!", "do", "then", "exec"].contains($0)
+      }
+      if words.first == "nc" { return words.dropFirst().first { $0.first?.isLetter == true } }
+      guard words.first == "curl" || words.first == "wget" else { return nil }
+      // A header such as `Origin:` only mentions its URL.
+      let url = zip(words, words.dropFirst()).first { before, word in
+        !before.hasSuffix(":") && (word.hasPrefix("http://") || word.hasPrefix("https://"))
+      }
+      return url.flatMap { host(in: String($0.1), named: "") }
+    }
   }
 
   /// `db` of `postgres://shop@db:5432/shop`, and of `db:5432` in a variable such as `DB_HOST`.

@@ -146,7 +146,13 @@ struct JSONPatch: Sendable {
   }
 
   private static func missing(_ path: String, _ operation: Operation) -> BuildError {
-    BuildError("has a JSON patch for \(path), whose parent does not exist", at: operation.place)
+    // As in `/metadata/annotations/cert-manager.io/issuer`.
+    let parts = path.pieces("/").suffix(3)
+    let hasSlash =
+      parts.count == 3 && ["annotations", "labels", "matchLabels"].contains(parts.first)
+    let fault =
+      hasSlash ? "but a slash in a key must be written as ~1" : "whose parent does not exist"
+    return BuildError("has a JSON patch for \(path), \(fault)", at: operation.place)
   }
 
   private static func descend<Result>(

@@ -204,7 +204,9 @@ extension Backup {
         "has no backup method (object store, snapshots or plugin)",
         fix: fixForMethod(supportsPlugin: saved.supportsPlugin))
     }
-    guard cluster.isWhole else { return .notAssessed(missing: .objects("ScheduledBackup")) }
+    guard cluster.isWhole || cluster.traffic.isSynced(database) else {
+      return .notAssessed(missing: .objects("ScheduledBackup"))
+    }
     return .fails(
       "is configured for backups, but has no ScheduledBackup",
       fix:

@@ -81,7 +81,9 @@ extension Network {
       "connects to port \(port) of Service \(service.name), which listens only on \(offered)",
       related: [Related("the Service", at: service.location)],
       fix: call.isPortImplied ? fixForImpliedPorts : fix(for: service, calledAt: port, cluster)
-    ).relying(on: ports)
+    ).relying(on: ports).mitigated(
+      by: call.isShared
+        ? "several programs load this ConfigMap, and this one may not use the variable" : nil)
   }
 
   /// nil unless the Service is the one that is wrong: its pods have the caller's port, and not its own.

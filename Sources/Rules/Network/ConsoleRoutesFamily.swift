@@ -108,6 +108,8 @@ extension Network {
         $0.name.lowercased() == "entrypoints.traefik.address"
       }?.value.lowercased()
       let number = address.map { String($0.lastPiece(":").prefix(while: \.isNumber)) } ?? "8080"
+      let isLocal = ["127.", "localhost:", "[::1]"].contains { address?.hasPrefix($0) == true }
+      if isLocal { continue }
       let own = server.ports.first { $0["containerPort"]?.text == number }
       for service in cluster.services(of: workload)
       where ["NodePort", "LoadBalancer"].contains(service.type) {
@@ -120,9 +122,7 @@ extension Network {
             object: service.object, console: .traefik, place: port.location,
             protection: RouteProtection(service, in: cluster)))
       }
-      if let port = own["hostPort"], port.int ?? 0 > 0, own["hostIP"].given == nil,
-        address?.hasPrefix("127.") != true
-      {
+      if let port = own["hostPort"], port.int ?? 0 > 0, own["hostIP"].given == nil {
         found.append(
           RoutedConsole(
             object: workload.object, console: .traefik, place: port.location, protection: .none))

@@ -218,6 +218,14 @@ extension Network {
         ? "the allowed ports are those of the API server, which pods reach without DNS" : nil
     )
     .mitigated(by: unrenderedPolicy(beside: policy, in: cluster))
+    .mitigated(by: selectsNothing(policy, in: cluster) ? "it selects no pods yet" : nil)
+  }
+
+  private static func selectsNothing(_ policy: Object, in cluster: Cluster) -> Bool {
+    guard let selector = LabelSelector(podsOf: policy), !selector.isEmpty else { return false }
+    return cluster.workloads(selectedBy: selector, of: policy).isEmpty
+      && cluster.isClosed(around: policy)
+      && !cluster.mayLackPods(labelled: selector.requiredLabels)
   }
 
   /// Whether a network plugin's own policy may select pods that this one selects.

@@ -48,7 +48,7 @@ extension Cluster {
         entry === service.object && service.type == "LoadBalancer"
         && entry.spec["externalIPs"].items.isEmpty
       let isInternal: Bool = entry.isForStaff || isOnlyBalancer && traffic.isPrivate(service)
-      for workload in workloads(of: service) where hasPort(of: service, workload) {
+      for workload in backends(of: service) {
         all.append(
           ExposedWorkload(
             workload: workload, service: service, entry: entry, isInternal: isInternal))
@@ -57,15 +57,20 @@ extension Cluster {
     return all.filter { !$0.isInternal } + all.filter { $0.isInternal }
   }
 
-  /// A Service sends nothing to pods that have none of its named target ports. Pods without any port
-  /// may get theirs from a patch.
-  private func hasPort(of service: Service, _ workload: Workload) -> Bool {
-    service.ports.isEmpty || workload.template.running.allSatisfy(\.ports.isEmpty)
-      || service.ports.contains { port in
-        let target = traffic.target(of: port, in: workload)
-        return target.number != nil || target.name.map { $0.isEmpty || hasPlaceholder($0) } != false
-      }
-      // Another workload has the port, or else a webhook may add a container that has it.
-      || workloads(of: service).count == 1
+  /// The workloads that a Service selects, without those that lack the named target ports that others
+  /// have. If all lack them, a webhook or a patch may add the ports.
+  private func backends(of service: Service) -> [Workload] {
+    let all = workloads(of: service)
+    if all.count < 2 { return all }
+    func hasPort(_ workload: Workload) -> Bool {
+      service.ports.contains { traffic.target(of: $0, in: workload).number != nil }
+    }
+    guard all.contains(where: hasPort), !service.ports.contains(where: \.holdsUnknown) else {
+      return all
+    }
+    return all.filter { workload in
+      let ports = workload.template.running.flatMap(\.ports)
+      return hasPort(workload) || ports.isEmpty || ports.contains(where: \.holdsUnknown)
+    }
   }
 }

@@ -221,7 +221,8 @@ extension Network {
           ? "Remove the port from this Service, and reach the dashboard with kubectl port-forward."
           : "Find out who uses this address. Then limit it with loadBalancerSourceRanges, or make the Service ClusterIP and use kubectl port-forward."
         : routed.object.template == nil
-          ? nil : "Remove this hostPort, and reach the dashboard with kubectl port-forward."
+          ? nil
+          : "Remove --api.insecure, and route to api@internal with a login if you need the dashboard."
     ).mitigated(by: cluster.inputs.signOfHomeLab)
       .mitigated(
         by: cluster.traffic.hasOnlyPrivatePools && !hasControllerOnNodes(cluster)

@@ -34,7 +34,7 @@ public enum Network: Area {
     narrowDenyRules,
     pooledAddresses,
     assignedAddresses,
-    uniqueBalancerAddresses, uniqueNodePorts, privateAdminApis,
+    uniqueBalancerAddresses, uniqueNodePorts, privateAdminApis, reachableSolvers,
     calledDatabases,
   ]
 }

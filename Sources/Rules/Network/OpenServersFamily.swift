@@ -72,7 +72,7 @@ struct KnownServer {
         """),
     // qdrant.tech, "Security"
     KnownServer(
-      images: ["qdrant"],
+      images: ["qdrant/qdrant", "qdrant/qdrant/qdrant"],
       access: {
         $0.open(
           "lets anyone read and delete its collections without an API key", onPort: 6333,
@@ -145,7 +145,8 @@ extension KnownServer {
   init?(_ container: Container) {
     guard let image = container.image else { return nil }
     let name: String = container.isCustomElasticsearch ? "elasticsearch" : image.baseName
-    let repository: String = image.officialName.map { "library/" + $0 } ?? image.upstream
+    let repository: String =
+      image.resemblesOfficial(image.baseName) ? "library/" + image.baseName : image.upstream
     guard
       let known = Self.all.first(where: { $0.images.contains { $0 == name || $0 == repository } })
     else { return nil }

@@ -144,7 +144,8 @@ extension Quotas {
 
   private static let fixForRedis: Fix = """
     If the data fits, or Redis is only a cache with an eviction policy, lower maxmemory to 75% of \
-    the limit. Otherwise, check that the nodes have room, and raise the limit to 130% of maxmemory.
+    the limit. Otherwise, check that the nodes have room, and raise the limit to 130% of maxmemory. \
+    A replica needs as much memory as its primary, whatever its own maxmemory.
     """
 
   // Only for options that Java gets as they are: start scripts would add an -Xmx of their own.

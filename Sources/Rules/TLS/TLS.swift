@@ -17,7 +17,7 @@ public enum TLS: Area {
     noEmbeddedPasswords, encryptedIngresses, ingressCertificateNames, shortLivedLeaves,
     frontProxyNames, rootCAFile, signingDuration, readableBundles, readableSecrets,
     renewableCertificates, mountedRenewals,
-    noKeysInConfigurations, suitableIssuers, reachableSolvers, matchingSecretKeys,
+    noKeysInConfigurations, suitableIssuers, matchingSecretKeys,
     verifiedNodeMetrics, trustedSigner,
     noCommittedKeys, noCommittedKeyFiles, pairedKeys, allowedPeers, issuerSecrets,
     acmeAccounts,

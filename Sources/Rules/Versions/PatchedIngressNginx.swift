@@ -201,7 +201,9 @@ extension Versions {
       fix: fix(
         forNginx: version, isChart: controller.apiObject?.isChartRelease == true,
         hasTagOfChart: controller.value.hasTagOfChart,
-        isFromHelm: controller.apiObject?.annotations["meta.helm.sh/release-name"] != nil)
+        isFromHelm: controller.apiObject.map {
+          $0.annotations["meta.helm.sh/release-name"] != nil || $0.location.template != nil
+        } == true)
     ).mitigated(by: controller.value.isCustom ? "a custom build may have the patch" : nil)
       .mitigated(
         by: controller.value.lacksCertificate

@@ -112,12 +112,11 @@ extension Workloads {
     removing the field first with kubectl apply edit-last-applied.
     """
 
-  private static let fixForPatchedReplicas = Fix(
+  private static let fixForPatchedReplicas = fixForWrittenReplicas.adding(
     """
-    If you only delete the overlay's replicas, the count of the base applies. If the base sets replicas, also \
-    remove it with the patch {op: remove, path: /spec/replicas}.
-    """
-  ).adding(fixForWrittenReplicas.text)
+    If the base sets replicas too, add the patch {op: remove, path: /spec/replicas} in the same \
+    change, or the base's count will apply.
+    """)
 
   /// Whether an Application that seems to deploy the workload leaves its replicas alone in a sync.
   private static func keepsReplicas(of workload: Workload, _ cluster: Cluster) -> Bool {

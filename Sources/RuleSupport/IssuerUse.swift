@@ -1,18 +1,18 @@
-import Inventory
-import Kubernetes
+public import Inventory
+public import Kubernetes
 import Text
-import YAML
+public import YAML
 
 /// A Certificate, or an Ingress, a Gateway or a chart for which cert-manager makes one.
-struct IssuerUse: ObjectSubject {
-  let object: Object
-  let kind: String
-  let issuer: Node
-  let names: [Node]
+public struct IssuerUse: ObjectSubject {
+  public let object: Object
+  public let kind: String
+  public let issuer: Node
+  public let names: [Node]
 }
 
 extension Cluster {
-  var issuerUses: [IssuerUse] {
+  public var issuerUses: [IssuerUse] {
     let written = objects("Certificate", group: "cert-manager.io").compactMap {
       object -> IssuerUse? in
       let reference = object.spec["issuerRef"]

@@ -3,9 +3,9 @@ import Kubernetes
 import Text
 import YAML
 
-extension TLS {
+extension Network {
   static let reachableSolvers = Rule(
-    "tls/reachable-solvers",
+    "network/reachable-solvers",
     title: "NetworkPolicies allow the HTTP-01 challenges of cert-manager",
     problem: "NetworkPolicy blocks certificate renewal",
     severity: .high, urgency: .dated,
@@ -53,6 +53,12 @@ extension TLS {
       # not assessed: the ingress controller may run there
       -- NetworkPolicy --
       spec: {podSelector: {}, ingress: [{from: [{namespaceSelector: {matchLabels: {role: edge}}}]}]}
+      # not assessed, complete: a gateway may run there
+      -- Deployment ingress/traefik --
+      spec.template.spec.containers: [{name: a, image: "traefik:v3.2"}]
+      -- NetworkPolicy --
+      spec.podSelector: {}
+      spec.ingress: [{from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: mesh}}}]}]
       # not applicable: nothing isolates the solver
       -- no NetworkPolicy closed --
       # not applicable: DNS-01 needs no pod
@@ -70,7 +76,7 @@ extension TLS {
     let solvers = issuers.flatMap { $0.spec["acme"]["solvers"].items }.map { $0["http01"] }
     guard !use.object.isChartRelease, !solvers.isEmpty, solvers.allSatisfy({ $0 != nil })
     else { return .notApplicable }
-    let policies = policies(ofSolvers: solvers, beside: use.object, in: cluster)
+    let policies = request.policies.filter { cluster.sharesNamespace($0, use.object) }
     guard
       let closing = policies.first(where: {
         cluster.isWhole || $0.folder == use.object.folder
@@ -86,51 +92,53 @@ extension TLS {
     }) {
       return .passes
     }
-    // The controller may come from a chart, or be a load balancer of the cloud.
-    if !openings.isEmpty,
-      controllers.isEmpty || !cluster.isWhole || openings.contains(where: \.admitsOutside)
-    {
+    // The controller may come from a chart, be a gateway, or be a load balancer of the cloud.
+    let mayAdmit = openings.contains { opening in
+      opening.admitsOutside || opening.peers.contains { $0["namespaceSelector"].given != nil }
+    }
+    if mayAdmit || !openings.isEmpty && (controllers.isEmpty || !cluster.isWhole) {
       return .notAssessed(missing: .other("the ingress controller"))
     }
     if cluster.traffic.hasPluginPolicies {
       return .notAssessed(missing: .other("a manual review of the network plugin's policies"))
     }
     return Verdict.fails(
-      "cannot renew its certificate, because no NetworkPolicy allows requests to the HTTP-01 solver",
+      "needs an HTTP-01 solver to renew its certificate, but no NetworkPolicy allows requests to that pod",
       at: use.issuer.location,
       related: [Related("the policy that isolates it", at: closing.location)]
-    ).mitigated(by: cluster.isWhole ? nil : "a policy outside the input may allow them")
+    ).mitigated(by: request.excuse).mitigated(
+      by: cluster.isWhole ? nil : "a policy outside the input may allow them")
   }
 
   private struct Request: ObjectSubject {
     let use: IssuerUse
     let controllers: [Workload]
+    /// Those of all namespaces that limit ingress to solver pods.
+    let policies: [Object]
+    let excuse: String?
     var object: Object { use.object }
   }
 
   private static func requests(_ cluster: Cluster) -> [Request] {
-    if cluster.objects("NetworkPolicy").isEmpty { return [] }
+    if cluster.traffic.networkPolicies.isEmpty { return [] }
+    let issuers = cluster.objects("Issuer") + cluster.objects("ClusterIssuer")
+    var added: [String: String] = [:]
+    for solver in issuers.flatMap({ $0.spec["acme"]["solvers"].items }) {
+      let route = solver["http01"]["ingress"] ?? solver["http01"]["gatewayHTTPRoute"]
+      for entry in route["podTemplate"]["metadata"]["labels"].entries {
+        added[entry.key] = entry.value.text
+      }
+    }
+    let policies = cluster.traffic.networkPolicies.filter { policy in
+      NetworkReach.limits(policy, .ingress)
+        && LabelSelector(policy.spec["podSelector"])?.matches {
+          $0.hasPrefix("acme.cert-manager.io/") ? "true" : added[$0]
+        } != false
+    }
     let controllers = cluster.workloads.filter(\.isIngressController)
-    return cluster.issuerUses.map { Request(use: $0, controllers: controllers) }
-  }
-
-  /// The NetworkPolicies that limit ingress to the solver pods in the namespace of an object.
-  private static func policies(
-    ofSolvers solvers: [Node?], beside object: Object, in cluster: Cluster
-  )
-    -> [Object]
-  {
-    let added: [Node?] = solvers.map {
-      ($0["ingress"] ?? $0["gatewayHTTPRoute"])["podTemplate"]["metadata"]["labels"]
-    }
-    func label(_ key: String) -> String? {
-      // The values of the other labels of cert-manager are hashes.
-      key.hasPrefix("acme.cert-manager.io/")
-        ? "true" : added.lazy.compactMap { $0[key]?.text }.first
-    }
-    return cluster.placement.objects("NetworkPolicy", beside: object).filter { policy in
-      policy.group == "networking.k8s.io" && NetworkReach.limits(policy, .ingress)
-        && LabelSelector(policy.spec["podSelector"])?.matches(label) != false
+    let excuse = ignoresPolicies(cluster) ? "the network plugin does not enforce policies yet" : nil
+    return cluster.issuerUses.map {
+      Request(use: $0, controllers: controllers, policies: policies, excuse: excuse)
     }
   }
 }
