@@ -18,6 +18,8 @@ public final class Service: Sendable {
   public var name: String { object.name }
   public var namespace: String? { object.namespace }
   public var isHeadless: Bool { object.spec["clusterIP"]?.text == "None" }
+  /// Whether its type makes it reachable from outside the cluster.
+  public var isExternal: Bool { type == "LoadBalancer" || type == "NodePort" }
   public var selector: Labels { Labels(object.spec["selector"]) }
 
   /// Whether it sends traffic to pods with these labels; one without a selector has endpoints

@@ -57,6 +57,27 @@ import Testing
     }
   }
 
+  @Test func aSecretThatLacksAKey() throws {
+    try expectOnlySecondFails("objects/existing-settings", "<set-in-cluster>", "k3Vx9QzL72mPw8Rt") {
+      """
+      {apiVersion: v1, kind: Secret, metadata: {name: web}, stringData: {user: shop, token: "\($0)"}}
+      ---
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: web}
+      spec: {containers: [{name: a, env: [{name: A, valueFrom: {secretKeyRef: {name: web, key: queue}}}]}]}
+      """
+    }
+  }
+
+  @Test func aSettingThatNamesTheKeyOfASecret() throws {
+    try expectOnlySecondFails(
+      "pods/no-credentials-in-config-maps", "passwordSecretKey", "secretKey"
+    ) {
+      "{apiVersion: v1, kind: ConfigMap, metadata: {name: web}, data: {a.yaml: \"a: b\\n\($0): k3Vx9QzL72mPw8Rt\"}}"
+    }
+  }
+
   @Test func aPasswordThatSaysItIsUnused() throws {
     try expectOnlySecondFails("pods/no-credentials-in-values", "unused", "k3Vx9QzL72mPw8Rt") {
       release("shop", "url: \"amqp://unused:\($0)@queue\"")

@@ -231,7 +231,7 @@ extension TrafficFacts {
   /// The Ingresses and routes that lead to a Service, and itself if it has an external address.
   public func entrances(of service: Service) -> [Object] {
     routesByService[ObjectIdentifier(service.object), default: []]
-      + (["LoadBalancer", "NodePort"].contains(service.type) ? [service.object] : [])
+      + (service.isExternal ? [service.object] : [])
   }
 
   /// Whether a route leads to the Service, or a workload is configured with its address.

@@ -102,7 +102,8 @@ extension Cluster {
   }
 
   /// The Secret, SealedSecret or ExternalSecret beside an object, if it lacks the key and nothing in
-  /// the input adds to it. One in clear is often a placeholder, so it must have nearly that key.
+  /// the input adds to it. One in clear may be a placeholder, so it must have nearly that key, or several
+  /// with real values.
   public func writtenSecret(_ name: String, lacking key: String, for user: Object)
     -> (object: Object, keys: [String], isCertain: Bool)?
   {
@@ -135,7 +136,13 @@ extension Cluster {
       !inputs.deployment.replacedSecrets.contains(where: { name.hasPrefix($0.name) })
     else { return nil }
     let isEncrypted = Encryption.tool(of: object.node) != nil
-    guard isEncrypted || keys.count > 1 || keys.contains(where: { Likeness.isSlip($0, key) }) else {
+    let isFilledIn =
+      keys.count > 1
+      && !parts.flatMap(\.entries).contains {
+        LiteralCredential.wasReference($0.value.text ?? "")
+          || inputs.secrets.asksForChange($0.value)
+      }
+    guard isEncrypted || isFilledIn || keys.contains(where: { Likeness.isSlip($0, key) }) else {
       return nil
     }
     return (object, keys, isEncrypted)

@@ -7,7 +7,7 @@ extension Network {
   /// `remedy` closes the inner end of the path; the rest tells how to close the outer one.
   static func fixForPath(_ remedy: String, to workload: Workload, in cluster: Cluster) -> Fix {
     let hasOwnAddress = cluster.services(of: workload).contains {
-      ["LoadBalancer", "NodePort"].contains($0.type)
+      $0.isExternal
     }
     let closing =
       hasOwnAddress

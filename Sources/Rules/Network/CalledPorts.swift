@@ -82,8 +82,17 @@ extension Network {
       related: [Related("the Service", at: service.location)],
       fix: call.isPortImplied ? fixForImpliedPorts : fix(for: service, calledAt: port, cluster)
     ).relying(on: ports).mitigated(
-      by: call.isShared
-        ? "several programs load this ConfigMap, and this one may not use the variable" : nil)
+      by: call.isShared && hasManyReaders(call, in: cluster)
+        ? "many programs load this ConfigMap, and this one may not use the variable" : nil)
+  }
+
+  /// A ConfigMap for all services of a product also has the settings of programs that run elsewhere.
+  private static func hasManyReaders(_ call: ServiceCall, in cluster: Cluster) -> Bool {
+    var count = 0
+    return cluster.traffic.calls.contains {
+      if $0.location == call.location { count += 1 }
+      return count > 4
+    }
   }
 
   /// nil unless the Service is the one that is wrong: its pods have the caller's port, and not its own.

@@ -108,11 +108,10 @@ extension Network {
         $0.name.lowercased() == "entrypoints.traefik.address"
       }?.value.lowercased()
       let number = address.map { String($0.lastPiece(":").prefix(while: \.isNumber)) } ?? "8080"
-      let isLocal = ["127.", "localhost:", "[::1]"].contains { address?.hasPrefix($0) == true }
-      if isLocal { continue }
+      if URLHost.isLoopback(address.flatMap { Endpoint($0) }?.host ?? "") { continue }
       let own = server.ports.first { $0["containerPort"]?.text == number }
       for service in cluster.services(of: workload)
-      where ["NodePort", "LoadBalancer"].contains(service.type) {
+      where service.isExternal {
         let names = [number, own["name"]?.text ?? number]
         guard let port = service.ports.first(where: { names.contains($0.targetPort?.text ?? "") }),
           !found.contains(where: { $0.object === service.object })

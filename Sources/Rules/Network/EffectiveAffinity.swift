@@ -53,7 +53,7 @@ extension Network {
         "sets sessionAffinity, which has no effect on a headless Service", at: affinity.location,
         fix: "Remove sessionAffinity, or move it to a second Service that has a cluster IP.")
     }
-    let isExternal = service.type == "LoadBalancer" || service.type == "NodePort"
+    let isExternal = service.isExternal
     let isLocal = spec["externalTrafficPolicy"]?.text == "Local"
     return isExternal && !isLocal
       ? .fails(

@@ -37,9 +37,9 @@ extension Cluster {
   /// The workloads that Services, Ingresses and routes open to strangers, once for each of these;
   /// internal ones come last.
   var exposures: [ExposedWorkload] {
-    var entries: [(service: Service, entry: Object)] = services.filter {
-      $0.type == "LoadBalancer" || $0.type == "NodePort"
-    }.map { ($0, $0.object) }
+    var entries: [(service: Service, entry: Object)] = services.filter(\.isExternal).map {
+      ($0, $0.object)
+    }
     entries += traffic.routedServices.map { ($0.service, $0.source) }
     entries.removeAll { traffic.admitsOnlyKnownClients($0.entry) }
     var all: [ExposedWorkload] = []

@@ -195,6 +195,13 @@ extension Network {
       -- Deployment --
       spec.template.spec.containers:
       - {name: web, image: "traefik:v3.3.6", args: [--api.insecure], ports: [{containerPort: 8080, hostPort: ↓8080}]}
+      # not applicable
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        image: traefik:v3.3.6
+        args: [--api.insecure, "--entrypoints.traefik.address=localhost:8080"]
+        ports: [{containerPort: 8080, hostPort: 8080}]
       # fails: Kiali's login is turned off
       -- ConfigMap kiali --
       data: {config.yaml: "auth:\\n  strategy: anonymous"}

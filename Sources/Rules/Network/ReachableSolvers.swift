@@ -121,9 +121,8 @@ extension Network {
 
   private static func requests(_ cluster: Cluster) -> [Request] {
     if cluster.traffic.networkPolicies.isEmpty { return [] }
-    let issuers = cluster.objects("Issuer") + cluster.objects("ClusterIssuer")
     var added: [String: String] = [:]
-    for solver in issuers.flatMap({ $0.spec["acme"]["solvers"].items }) {
+    for solver in cluster.issuers.flatMap({ $0.spec["acme"]["solvers"].items }) {
       let route = solver["http01"]["ingress"] ?? solver["http01"]["gatewayHTTPRoute"]
       for entry in route["podTemplate"]["metadata"]["labels"].entries {
         added[entry.key] = entry.value.text

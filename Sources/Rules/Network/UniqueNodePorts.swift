@@ -62,7 +62,7 @@ extension Network {
   @Sendable private static func fixedNodePorts(_ cluster: Cluster) -> [FixedNodePort] {
     var owners: [Int: Object] = [:]
     var found: [FixedNodePort] = []
-    for service in cluster.services where ["NodePort", "LoadBalancer"].contains(service.type) {
+    for service in cluster.services where service.isExternal {
       var requests: [FixedNodePort] = []
       for port in service.ports.compactMap({ $0["nodePort"] }) {
         guard let number = port.int, number > 0 else { continue }
