@@ -3,6 +3,18 @@ import Text
 
 // Fixes of one rule often share most of their sentences, which a report prints only once.
 extension Advice {
+  /// Without their full stops.
+  var sentences: [Substring] { (text + " ").pieces(around: ". ").filter { !$0.isEmpty } }
+
+  /// Whether the two differ only in steps that begin with "Add" or "Also", and are not the first.
+  func isVariant(of other: Advice) -> Bool {
+    func required(_ all: [Substring]) -> [Substring] {
+      all.prefix(1) + all.dropFirst().filter { !$0.hasPrefix("Add ") && !$0.hasPrefix("Also ") }
+    }
+    return setting == other.setting && text.hasSuffix(".")
+      && required(sentences) == required(other.sentences)
+  }
+
   /// The sentences that it has more than the other: at its end, or one that begins with "Also" or "Add".
   /// nil if they differ in any other way, because the order of steps matters.
   func adds(to other: Advice) -> String? {

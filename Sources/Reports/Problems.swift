@@ -79,7 +79,7 @@ extension Finding {
     }.joined(separator: " ")
   }
 
-  fileprivate func sentence(below root: String?) -> String {
+  func sentence(below root: String?) -> String {
     let path = shownSubject.path(below: root)
     // A long path would fill the line, and the place of the finding has all of it.
     if path.utf8.count <= 60 { return sentence(naming: path, below: root) }
@@ -98,7 +98,7 @@ extension Finding {
   }
 
   /// The fix without the name and the namespace of the object, which a command in it may have.
-  fileprivate var patternOfFix: String {
+  var patternOfFix: String {
     guard let object, advice.text.holds("kubectl ") else { return advice.text }
     return advice.text.pieces(around: " ")
       .map { $0 == object.name || String($0) == object.namespace ? "…" : $0 }.joined(separator: " ")
@@ -119,7 +119,7 @@ extension Finding {
 }
 
 /// Names in the order in which they were added, each once.
-private struct Names {
+struct Names {
   private(set) var list: [String] = []
   private var known: Set<String> = []
 
@@ -133,7 +133,7 @@ private struct Names {
 
 extension Problem {
   /// The name of the subject of each finding.
-  private func names(below root: String?) -> [String] {
+  func names(below root: String?) -> [String] {
     // A name alone may be taken for that of an object in another namespace.
     let hasSeveral = Set(findings.map { $0.object?.namespace }).count > 1
     // `default` may be a policy, a role or a namespace.
@@ -149,65 +149,6 @@ extension Problem {
     }
   }
 
-  /// Each fix once. Where subjects need different ones, each begins with its subjects: `db, redis: `.
-  func fixes(below root: String?) -> [Advice] {
-    var groups: [(advice: Advice, exact: Names, alike: Names)] = []
-    var indices: [String: Int] = [:]
-    // By a fix, the message that it needs and that the heading does not show.
-    var messages: [String: String] = [:]
-    for (finding, name) in zip(findings, self.names(below: root)) {
-      let index = indices[finding.advice.text] ?? indices[finding.patternOfFix] ?? groups.count
-      if index == groups.count {
-        groups.append((finding.advice, Names(), Names()))
-        indices[finding.advice.text] = index
-        indices[finding.patternOfFix] = index
-        if rule.fix.needsMessage, finding.message != findings.first?.message {
-          messages[finding.advice.text] = finding.sentence(below: root)
-        }
-      }
-      if groups[index].advice.text == finding.advice.text {
-        groups[index].exact.add(name)
-      } else {
-        groups[index].alike.add(name)
-      }
-    }
-    // A fix that only adds to another one for the same subjects stands for both.
-    let first = groups.prefix(8)
-    groups.removeAll { group in
-      first.contains {
-        $0.advice.text != group.advice.text && $0.advice.text.hasPrefix(group.advice.text)
-          && $0.exact.list == group.exact.list && $0.alike.list == group.alike.list
-      }
-    }
-    if groups.count > 1, let more = groups[0].advice.adds(to: groups[1].advice) {
-      // The first fix has to begin with the subject whose place is printed.
-      let (longer, shorter) = (groups[0], groups[1])
-      groups[0] = (shorter.advice, longer.exact + shorter.exact, longer.alike + shorter.alike)
-      groups[1] = (longer.advice.reworded(more), longer.exact + longer.alike, Names())
-    } else if groups.count > 1, let more = groups[1].advice.adds(to: groups[0].advice) {
-      let (shorter, longer) = (groups[0], groups[1])
-      groups[0] = (shorter.advice, shorter.exact + longer.exact, shorter.alike + longer.alike)
-      groups[1] = (longer.advice.reworded(more), longer.exact + longer.alike, Names())
-    } else if groups.count > 1,
-      let short = groups[1].advice.text(after: groups[0].advice, "Same steps as above.")
-    {
-      groups[1].advice = groups[1].advice.reworded(short)
-    }
-    let all = Set(self.names(below: root)).count
-    return groups.map { advice, exact, alike in
-      let isFirst = advice.text == groups[0].advice.text
-      let isForAll = alike.list.isEmpty && (groups.count == 1 || exact.list.count == all && isFirst)
-      var scope = isForAll ? "" : "\(exact.list.shortList(3)): "
-      if !isFirst, let message = messages[advice.text] {
-        scope = exact.list.count == 1 ? "\(message). " : "\(scope)For example, \(message). "
-      }
-      // A fix that is only a command has to stay one.
-      let lead = advice.text.hasSuffix(".") ? " Do" : " # Do"
-      let others = alike.list.isEmpty ? "" : "\(lead) the same for \(alike.list.shortList(3))."
-      return advice.reworded(scope + advice.text + others)
-    }
-  }
-
   /// `shop/Deployment/web has only one replica`, or `Only one replica: web, shop, cart and 3 more`.
   func sentence(below root: String? = nil) -> String {
     if let finding = findings.first, findings.count == 1 || rule.fix.needsMessage {
@@ -217,11 +158,11 @@ extension Problem {
       let rest = counted(more, "similar finding") + (files > 2 ? ", in \(files) files" : "")
       var others = Names()
       for other in findings.dropFirst() {
-        if other.message != finding.message { return sentence.noting("and \(rest)") }
+        if other.message != finding.message { return sentence.counting(rest) }
         others.add(other.shortName(below: root))
       }
       return others.list.contains(finding.shortName(below: root))
-        ? sentence.noting("and \(rest)")
+        ? sentence.counting(rest)
         : sentence.noting("the same for \(others.list.shortList(3))")
     }
     var names = Names()
@@ -229,8 +170,7 @@ extension Problem {
     guard names.list.count == 1, let first = findings.first else {
       return "\(rule.problem): \(names.list.shortList(4))"
     }
-    return first.sentence(below: root).noting(
-      "and \(counted(findings.count - 1, "similar finding"))")
+    return first.sentence(below: root).counting(counted(findings.count - 1, "similar finding"))
   }
 
   /// The first finding in full, if `sentence` only lists names, and the fix depends on a port, a claim or
@@ -298,5 +238,12 @@ extension DeploymentNotes {
     let part =
       kinds.first == .chart ? "the objects of " : kinds.first == .unbuilt ? "parts of " : ""
     return part + words.joined(separator: ", ") + (first ?? "")
+  }
+}
+
+extension String {
+  /// With a number of findings, which does not belong into a parenthesis that explains the first.
+  fileprivate func counting(_ others: String) -> String {
+    hasSuffix(")") ? "\(self), and \(others)" : "\(self) (and \(others))"
   }
 }

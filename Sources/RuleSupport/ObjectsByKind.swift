@@ -11,7 +11,7 @@ extension Cluster {
   public var gateways: [Object] { objects("Gateway", group: Self.gatewayGroup) }
 
   /// The Issuers and ClusterIssuers of cert-manager and its plugins.
-  public var issuers: [Object] { objects("Issuer") + objects("ClusterIssuer") }
+  public var certManagerIssuers: [Object] { objects("Issuer") + objects("ClusterIssuer") }
 
   public var externalSecrets: [Object] { objects("ExternalSecret", group: "external-secrets.io") }
 

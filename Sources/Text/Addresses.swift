@@ -6,6 +6,13 @@ extension String {
     let scheme = holds("://") ? pieces(around: "://")[0] + "://" : ""
     var rest = dropFirst(scheme.count).prefix { $0 != "?" }
     let authority = rest.prefix { $0 != "/" }
+    // The API server calls a user of OpenID Connect `https://issuer.example#ann@example.com`.
+    let issuer = authority.prefix { $0 != "#" }
+    if scheme == "https://", !holds("?"), issuer.count < authority.count, issuer.holds("."),
+      !issuer.holds(":"), !issuer.holds("@")
+    {
+      return self
+    }
     // People do not encode the slashes in a password.
     let afterColon = authority.prefix { $0 != "@" }.drop { $0 != ":" }.dropFirst()
     let hasPassword = !afterColon.allSatisfy(\.isNumber)

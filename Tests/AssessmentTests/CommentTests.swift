@@ -71,7 +71,8 @@ import Text
           spec: {containers: [{name: db, image: "postgres:18"}], volumes: [{name: data, \(volume)}]}
       """
     let fixes = advice(text, of: "quotas/requests", "storage/no-local-state")
-    #expect(fixes.count { $0.holds("Also fix storage/no-local-state") } == (warns ? 1 : 0))
+    #expect(
+      fixes.count { $0.holds("resolve the storage/no-local-state finding") } == (warns ? 1 : 0))
   }
 
   @Test func aCommentAboutAPasswordIsNot() {

@@ -153,6 +153,6 @@ import Text
       $0.selection = Selection(included: ["quotas/requests", "images/live-registries"])
     }
     let finding = try #require(result.findings.first { $0.rule.id == "quotas/requests" })
-    #expect(finding.fix.contains("Also fix images/live-registries") == warns)
+    #expect(finding.fix.contains("no longer be pulled (images/live-registries)") == warns)
   }
 }

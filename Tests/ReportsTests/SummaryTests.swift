@@ -92,6 +92,14 @@ import Text
     #expect(words(later).contains("a, b → Scale it. Test it. → b: Also wait. "))
   }
 
+  @Test func optionalStepsComeAfterOtherFixes() {
+    let findings = [
+      finding("a", fix: "Scale it. Add a probe. Test it."),
+      finding("b", fix: "Scale it. Also wait. Test it."), finding("c", fix: "Replicate it."),
+    ]
+    #expect(words(findings).contains("→ a, b: Scale it. Test it. → c: Replicate it. "))
+  }
+
   @Test func onlySentencesAtTheEndAreToldSeparately() {
     let fix = Self.steps.prefix(2).joined(separator: " ")
     let findings = [finding("a", fix: fix), finding("b", fix: fix + " Mind the disk.")]

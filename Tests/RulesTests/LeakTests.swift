@@ -27,6 +27,8 @@ import Text
   }
 
   @Test(arguments: [
+    ("https://login.example#ann@example.com", "https://login.example#ann@example.com"),
+    ("https://ann:a.b#c@example.com", "https://example.com"),
     ("https://t@a.org/b?token=t&ref=v1", "https://a.org/b?ref=v1"),
     ("https://u:p/q@r@a.org/b", "https://a.org/b"),
     ("oauth2:t@a.org/b", "a.org/b"), ("git@a.org:b/c", "git@a.org:b/c"),

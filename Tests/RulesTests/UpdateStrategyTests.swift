@@ -78,7 +78,7 @@ import Testing
   func recreateAloneDoesNotHelpWithASharedClaim(_ names: [String]) throws {
     let text = claim + names.map { object("apps/v1", "Deployment", $0, Self.pods) }.joined()
     let fixes = try Judged.failures("storage/shared-volumes", text).map(\.fix?.text)
-    #expect(fixes.map { $0?.hasPrefix("Another workload") } == names.map { _ in names.count > 1 })
+    #expect(fixes.map { $0?.hasPrefix("Other workloads") } == names.map { _ in names.count > 1 })
   }
 
   @Test(arguments: [("rollouts.kruise.io/v1beta1", ""), ("argoproj.io/v1alpha1", "replicas: 0,")])

@@ -76,7 +76,8 @@ struct Leads {
     var warnings: [String] = []
     if withoutVolumes.contains(ObjectIdentifier(object)), rule.id != Self.ruleOfLostData {
       warnings.append(
-        "Also fix \(Self.ruleOfLostData), and back up first: a new pod may start without the data.")
+        "Back up first, and resolve the \(Self.ruleOfLostData) finding too: a new pod may start without the data."
+      )
     }
     if withoutVersions.contains(ObjectIdentifier(object)), rule.area != "images" {
       warnings.append("Pin the image in the same change, or the new pod may not read the data.")
@@ -85,7 +86,8 @@ struct Leads {
       Workload(object).map(Self.stopsForChanges) ?? object.isChartRelease
     {
       warnings.append(
-        "Also fix \(Self.ruleOfLostImages) in the same change, or the new pod may not start.")
+        "Its image can no longer be pulled (\(Self.ruleOfLostImages)), so replace that in the same change."
+      )
     }
     return warnings.isEmpty ? nil : warnings.joined(separator: " ")
   }

@@ -73,6 +73,25 @@ struct Excuses {
     return tree.isInAbsentSubmodule(path)
   }
 
+  /// Whether a script runs `kubectl apply -k` on the folder or a sibling of it. That command has no flag
+  /// to allow files outside the folder.
+  private func isAppliedWithoutFlag(_ folder: String) -> Bool {
+    let texts = instructions?.texts ?? []
+    let parts = folder.pieces("/").suffix(2)
+    guard parts.count == 2, let parent = parts.first,
+      !texts.contains(where: {
+        $0.bytes.holds("load-restrictor") || $0.bytes.holds("load_restrictor")
+      })
+    else { return false }
+    return texts.filter { !$0.path.hasSuffix(".md") && $0.bytes.holds(" -k ") }.contains { script in
+      KubectlCommand.all(in: script, of: tree).filter { $0.isRun && $0.applies }
+        .flatMap { $0.values(of: ["-k"]) }.contains { path in
+          let end = path.pieces("/").suffix(2)
+          return end.first == parent && (end.last == parts.last || end.last?.hasPrefix("$") == true)
+        }
+    }
+  }
+
   static let olderVersions = "older versions of kustomize accept it"
 
   /// Why an error may stop no deployment; nil if no pipeline can avoid it by writing a file, replacing a
@@ -83,7 +102,7 @@ struct Excuses {
       return "a pipeline may add the file"
     }
     switch error.kind {
-    case .outsideFolder: return "a kustomize flag allows it"
+    case .outsideFolder: return isAppliedWithoutFlag(folder) ? nil : "a kustomize flag allows it"
     case .emptyKustomization: return "it may be a placeholder"
     case .emptyPatch: return "kustomize 5.8.1 accepts it"
     case .plainPatchPath, .policyWithImages: return Self.olderVersions

@@ -32,7 +32,7 @@ extension Shape<PlacedFinding> {
       .optionalText("owner", "who has to act, as --owners says") { $0.finding.owner },
       .object("location", .location) { $0.finding.location },
       .objects("related", .related) { $0.finding.related },
-      .text("message") { $0.finding.message },
+      .text("message") { $0.finding.message.withPlaceholdersAsWritten },
       .textsIfAny("details", "its faults, as a baseline compares them") { $0.finding.details },
       .text("why") { $0.finding.why },
       .text("fix") { $0.finding.fix },

@@ -193,7 +193,7 @@ extension HA {
       ?? fixForReplicas(at: path, of: release)
     if host.given != nil {
       fix = fix.adding(
-        "Before that, make sure that traffic reaches the other nodes, and widen the nodeSelector, which names one node."
+        "The second pod needs a wider nodeSelector, which now names one node, and traffic has to reach its node too."
       )
     }
     return .fails(

@@ -109,7 +109,7 @@ extension HA {
     let resolver = """
       Traefik pods cannot share an ACME resolver's certificates. First have cert-manager issue the \
       certificates, name their Secrets in the tls section of each route, and check that they are \
-      served. Only then remove the resolver.
+      served. After that, remove the resolver.
       """
     let volume = """
       Traefik pods cannot share a volume. If the volume holds ACME certificates, first \

@@ -13,7 +13,7 @@ extension Input {
       updated.
       """,
     fix: """
-      Fix this error, then run kubectl kustomize on the folder, because it may hide others.
+      kustomize cannot build the folder. Fix this error, then run kubectl kustomize to find any others.
       """,
     examples: """
       # passes

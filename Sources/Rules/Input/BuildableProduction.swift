@@ -34,7 +34,7 @@ extension Input {
   }
 
   private static let fixForOverlays: Fix = """
-    Fix this error, then run kubectl kustomize on the overlay, because it may hide others.
+    kustomize cannot build the overlay. Fix this error, then run kubectl kustomize to find any others.
     """
 }
 

@@ -49,6 +49,9 @@ extension Input {
       spec: {maxUnavailable: 1, selector: {matchLabels: {app: web}, ↓app: web}}
       """,
     further: """
+      # fails: the Service is not in the namespace of the Ingress
+      -- Ingress --
+      spec.defaultBackend.service: {name: api, ↓namespace: api, port: {number: 80}}
       # fails: the claim gets the default class
       -- PersistentVolumeClaim a --
       spec: {accessModes: [ReadWriteOnce], ↓storageClass: fast}
@@ -210,6 +213,9 @@ extension Input {
       return found.advising(fixForOldDefinitions)
         .leading(lacksMore == true ? [] : ["input/required-fields"])
     }
+    if fields.problems?.contains(where: { $0.isForeignBackend(of: fields.object) }) == true {
+      return found.advising(fixForForeignBackends)
+    }
     if fields.problems?.first(where: isOwn)?.kind == .unknown(place: nil) {
       return found.advising(fixWithoutSuggestion).mitigated(by: isLost ? nil : leftover)
     }
@@ -233,6 +239,11 @@ extension Input {
   }
 
   private static let leftover = "the field may just be a leftover"
+
+  private static let fixForForeignBackends = Fix(
+    byMessage:
+      "An Ingress can route only to Services in its own namespace. Move each rule to an Ingress in its Service's namespace, and remove the field."
+  )
 
   private static let fixWithoutSuggestion = Fix(
     byMessage:

@@ -74,17 +74,21 @@ extension Input {
     judging: \.readInputs
   ) { input, cluster in
     guard let mistake = input.mistake else { return .passes }
-    let stopsBuild = cluster.inputs.deployment.refused.contains {
-      $0.doubt == nil && $0.place.path == input.location.path
-        && $0.place.offset == input.location.offset
-    }
     let more =
       input.others.isEmpty
       ? "" : " (and \(counted(input.others.count, "more mistake")) in the file)"
     return .fails(
       mistake + more, related: input.others.prefix(9).map { Related($0.message, at: $0.location) },
       fix: input.location.file.bytes.isEmpty ? unopened : input.fix
-    ).mitigated(by: stopsBuild ? "another finding reports the build that it stops" : nil)
+    ).mitigated(by: stoppedBuild(at: input.location, in: cluster))
+  }
+
+  /// The reason to lower a finding about a mistake for which kustomize refuses a build.
+  static func stoppedBuild(at place: Location, in cluster: Cluster) -> String? {
+    let stopsBuild = cluster.inputs.deployment.refused.contains {
+      $0.doubt == nil && $0.place.path == place.path && $0.place.offset == place.offset
+    }
+    return stopsBuild ? "another finding reports the build that it stops" : nil
   }
 
   /// For a file without content to correct: an archive that is cut off, missing permissions.

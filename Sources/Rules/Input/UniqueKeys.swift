@@ -74,6 +74,7 @@ extension Input {
     ).mitigated(by: losesOnlyNotes(twin) ? "an unnamed containerPort has no effect" : nil)
       .mitigated(by: losesOnlyDefault(twin) ? "sync wave 0 is the default" : nil)
       .mitigated(by: isLabelOfWorkload(twin, in: cluster) ? "it is not a label of the pods" : nil)
+      .mitigated(by: stoppedBuild(at: twin.second, in: cluster))
   }
 
   private static func isLabelOfWorkload(_ twin: Stream.DuplicateKey, in cluster: Cluster) -> Bool {

@@ -7,7 +7,7 @@ extension Network {
   static let calledServices = Rule(
     "network/called-services",
     title: "Services that clients call exist",
-    problem: "Address refers to a missing Service",
+    problem: "Workload calls a Service that is missing",
     severity: .high, urgency: .broken,
     why: """
       A name without a namespace resolves only to Services in the client's namespace. If the name \

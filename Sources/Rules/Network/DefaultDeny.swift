@@ -129,7 +129,7 @@ extension Network {
     let lack =
       namespace.networkPolicies.isEmpty
       ? "limits ingress to its pods" : "selects all pods and denies ingress by default"
-    let solves = cluster.issuers.prefix(50).contains {
+    let solves = cluster.certManagerIssuers.prefix(50).contains {
       $0.spec["acme"]["solvers"].items.contains { $0["http01"] != nil }
     }
     return .fails(

@@ -15,7 +15,8 @@ extension Network {
       """,
     fix: """
       Set the backend to an existing Service in the Ingress's namespace, and to one of that \
-      Service's ports.
+      Service's ports. If the pods listen on the port that the Ingress names, correct the Service \
+      instead.
       """,
     aliases: [
       "ingress-targets-service", "dangling-ingress", "POP-1401", "POP-1402", "C-0298", "NET003",

@@ -122,7 +122,7 @@ extension Network {
   private static func requests(_ cluster: Cluster) -> [Request] {
     if cluster.traffic.networkPolicies.isEmpty { return [] }
     var added: [String: String] = [:]
-    for solver in cluster.issuers.flatMap({ $0.spec["acme"]["solvers"].items }) {
+    for solver in cluster.certManagerIssuers.flatMap({ $0.spec["acme"]["solvers"].items }) {
       let route = solver["http01"]["ingress"] ?? solver["http01"]["gatewayHTTPRoute"]
       for entry in route["podTemplate"]["metadata"]["labels"].entries {
         added[entry.key] = entry.value.text

@@ -193,11 +193,14 @@ extension Network {
       {
         faults.add(
           Verdict.fails(
-            "has hostname \(first.text ?? ""), but its listener is for \(own.text ?? "")",
+            "has hostname \(first.text ?? ""), "
+              + (Set(accepting.map { $0["hostname"]?.text }).count > 1
+                ? "which matches none of the listeners that accept it"
+                : "but its listener is for \(own.text ?? "")"),
             at: first.location,
             related: [Related("the listener", at: own.location)],
             fix:
-              "Attach the route to a listener that matches its hostname and accepts routes from its namespace."
+              "Attach the route to a listener that matches its hostname and accepts routes from its namespace. If there is none, add one to the Gateway, with a certificate for HTTPS."
           ).mitigated(by: accepting.count < listeners.count ? doubt : nil), as: "hostnames")
       }
     }

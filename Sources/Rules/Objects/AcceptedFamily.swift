@@ -7,5 +7,7 @@ import YAML
 
 extension Objects {
   static let fixForRefusals = Fix(
-    byMessage: "Correct the field, and check the object with kubectl apply --dry-run=server.")
+    byMessage:
+      "The API server rejects this. Correct the field, and check the object with kubectl apply --dry-run=server."
+  )
 }

@@ -17,7 +17,7 @@ extension Objects {
       """,
     fix: Fix(
       byMessage:
-        "Correct the field, and check the object with kubectl apply --dry-run=server. If a patch causes the error, correct the patch, not its base."
+        "The API server rejects this. Correct the field, and check the object with kubectl apply --dry-run=server. If a patch causes the error, correct the patch, not its base."
     ),
     examples: """
       # passes

@@ -9,7 +9,7 @@ extension Objects {
     if reference.source.kind == "HorizontalPodAutoscaler" { return fixForAutoscalers }
     if reference.source.template != nil, ["ConfigMap", "Secret"].contains(reference.kind) {
       return Fix(
-        "A pod can use only a \(reference.kind) in its own namespace. Create a copy there, or move it if nothing else uses it. Do not deploy an example: it would overwrite one that was created by hand."
+        "A pod can use only a \(reference.kind) in its own namespace. Create a copy there, or move it if nothing else uses it. Do not deploy one with placeholder values: it would overwrite one that was created by hand."
       )
     }
     return cluster.isKustomized(target) ? fixForMovedObjects : nil

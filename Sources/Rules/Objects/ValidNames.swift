@@ -14,7 +14,7 @@ extension Objects {
     why: "The API server rejects an object with invalid metadata.",
     fix: Fix(
       byMessage: """
-        Correct this value, and all references and selectors that use it.
+        The API server rejects this value. Correct it, and all references and selectors that use it.
         """),
     aliases: ["label-values", "container-port-name-format"],
     examples: """

@@ -15,7 +15,7 @@ extension Storage {
       of its disks fails.
       """,
     fix: """
-      Set mon.count to 3. Each monitor needs a node of its own.
+      Each monitor needs a node of its own, so make sure that there are three. Then set mon.count to 3.
       """,
     traits: [.availability],
     examples: """

@@ -104,7 +104,7 @@ extension Storage {
     var fix = fixOfRecreate(workload, cluster)
     // The new pod may get another node, while the other workload keeps the volume attached.
     if cluster.sharesAttachedClaim(workload) {
-      fix = Fix("Another workload mounts the claim too, so fix that first.").adding(
+      fix = Fix("Other workloads mount the claim too.").adding(
         sharedClaimFix.text
       ).adding(fix.text)
     } else if let claim, cluster.hasSeveralUsers(claim),
@@ -149,8 +149,8 @@ extension Storage {
       """)
   }
 
-  private static let sharedClaimFix: Fix = """
-    Give each workload its own claim. If they must share files, copy the files to a new \
-    ReadWriteMany claim, or keep the pods on one node with a required podAffinity.
+  static let sharedClaimFix: Fix = """
+    If the workloads share files, copy the files to a new ReadWriteMany claim, or keep the pods on \
+    one node with a required podAffinity. Otherwise, give each workload its own claim.
     """
 }

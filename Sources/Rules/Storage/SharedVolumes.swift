@@ -7,7 +7,7 @@ extension Storage {
   static let sharedVolumes = Rule(
     "storage/shared-volumes",
     title: "ReadWriteOnce volumes are used by one pod at a time",
-    problem: "Two pods need the same ReadWriteOnce volume",
+    problem: "ReadWriteOnce volume can block updates or replicas",
     severity: .high, urgency: .irreversible,
     why: """
       A ReadWriteOnce volume attaches to one node, so a second pod on another node waits for it \
@@ -253,7 +253,9 @@ extension Storage {
           Verdict.fails(
             "mounts claim \(name) in \(replicas) replicas\(scaled), but only one node can attach it",
             at: reference.location, related: related,
-            fix: strategy.kind == "Rollout" ? fixOfStrategy(workload, cluster) : nil
+            fix: strategy.kind == "Rollout"
+              ? fixOfStrategy(workload, cluster)
+              : cluster.hasSeveralUsers(claim) ? sharedClaimFix : nil
           ).mitigated(by: doubt), as: "claim \(name)", cause: name)
         continue
       }

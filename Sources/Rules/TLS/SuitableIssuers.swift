@@ -180,7 +180,7 @@ extension TLS {
       }
       guard cluster.isWhole,
         use.object.kind == "Certificate"
-          || !cluster.issuers.isEmpty
+          || !cluster.certManagerIssuers.isEmpty
       else { return .notAssessed(missing: .objects(use.kind)) }
       return .fails("uses the \(use.kind) \(name), which does not exist", at: use.issuer.location)
         .missing(name)

@@ -233,10 +233,9 @@ extension Paper {
       if needs.last?.input.holds(",") == true { needs = needs.prefix(1) }
       let names = needs.map { $0.isWholeCluster ? "the rest of the cluster" : $0.input }
       var text = "\(100 - audit.score.coverage) % of the checks, which need "
-      let all = names + (missing.count > needs.count ? ["other input"] : [])
-      text +=
-        all.contains { $0.holds(",") || $0.holds(" or ") }
-        ? all.joined(separator: "; or ") : all.list("or")
+      if missing.count > needs.count { text += "input such as " }
+      text += names.joined(
+        separator: names.contains { $0.holds(" or ") || $0.holds(",") } ? "; or " : ", or ")
       text =
         text.hasSuffix(")") ? "\(text.dropLast()); --show missing)" : text + " (--show missing)"
       // With charts that are not rendered, much would count as missing.
