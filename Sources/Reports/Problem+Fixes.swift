@@ -74,8 +74,8 @@ private struct FixGroup {
     return groups
   }
 
-  /// Joins the fixes that differ from the first only in optional steps. These steps come last, so that
-  /// they hide no other fix; nil if there is nothing to join.
+  /// Joins the fixes that differ from the first only in optional steps. These steps come last, with
+  /// the subjects that need them; nil if there is nothing to join.
   private static func withSharedSteps(_ groups: [FixGroup]) -> [FixGroup]? {
     let first = groups[0].advice
     func isVariant(_ group: FixGroup) -> Bool { group.advice.isVariant(of: first) }
@@ -84,18 +84,19 @@ private struct FixGroup {
     let shared = first.sentences.filter { step in
       variants.allSatisfy { $0.advice.sentences.contains(step) }
     }
-    let advice = first.reworded(shared.joined(separator: ". ") + ".")
-    var additions: [FixGroup] = []
+    var steps: [(text: String, names: Names)] = []
     for variant in variants {
       for step in variant.advice.sentences where !shared.contains(step) {
-        let text = (step.hasPrefix("Add ") ? "Also add \(step.dropFirst(4))" : String(step)) + "."
-        let index = additions.firstIndex { $0.advice.text == text } ?? additions.count
-        if index == additions.count { additions.append(FixGroup(advice: first.reworded(text))) }
-        additions[index].exact = additions[index].exact + variant.exact + variant.alike
+        let text = step.hasPrefix("Add ") ? "also add \(step.dropFirst(4))" : "a\(step.dropFirst())"
+        let index = steps.firstIndex { $0.text == text } ?? steps.count
+        if index == steps.count { steps.append((text, Names())) }
+        steps[index].names = steps[index].names + variant.exact + variant.alike
       }
     }
+    let own = steps.map { " For \($0.names.list.shortList(3)), \($0.text)." }.joined()
+    let advice = first.reworded(shared.joined(separator: ". ") + "." + own)
     let all = variants.dropFirst().reduce(variants[0]) { $0.joined(with: $1, as: advice) }
-    return [all] + groups.prefix(16).filter { !isVariant($0) } + groups.dropFirst(16) + additions
+    return [all] + groups.prefix(16).filter { !isVariant($0) } + groups.dropFirst(16)
   }
 
   private func joined(with other: FixGroup, as advice: Advice) -> FixGroup {

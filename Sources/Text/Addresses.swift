@@ -8,7 +8,8 @@ extension String {
     let authority = rest.prefix { $0 != "/" }
     // The API server calls a user of OpenID Connect `https://issuer.example#ann@example.com`.
     let issuer = authority.prefix { $0 != "#" }
-    if scheme == "https://", !holds("?"), issuer.count < authority.count, issuer.holds("."),
+    if scheme == "https://", !holds("?"), issuer.count < authority.count,
+      authority.count == rest.count, issuer.holds("."),
       !issuer.holds(":"), !issuer.holds("@")
     {
       return self

@@ -8,7 +8,7 @@ import Text
   @Test(arguments: [
     ("kubectl apply -k \"overlays/$ENVIRONMENT\"", false),
     ("kubectl apply -k overlays/prod", false),
-    ("kubectl apply -k tools/prod", true), ("echo kubectl apply -k overlays/prod", true),
+    ("kubectl apply -k tools/overlays/prod", true), ("echo kubectl apply -k overlays/prod", true),
   ])
   func onlyKustomizeCanAllowFilesOutsideTheFolder(_ command: String, _ mayBeAllowed: Bool) {
     let found = read([

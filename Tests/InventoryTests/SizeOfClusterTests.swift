@@ -210,4 +210,13 @@ import Text
     let notices = clusters([("node.yaml", node)])[""]?.inputs.notices ?? []
     #expect(notices.count { $0.holds("made for development") } == count)
   }
+
+  @Test(arguments: [
+    ("My K3s cluster.", true), ("It runs on k3s and EKS.", false), ("k3s with Longhorn.", false),
+  ])
+  func theReadmeTellsTheDefaultClass(_ text: String, _ isLocal: Bool) throws {
+    let claim = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: a}, spec: {}}"
+    let cluster = try #require(clusters([("README.md", text), ("a.yaml", claim)])[""])
+    #expect(cluster.objects.map { cluster.whyOnOneNode($0) != nil } == [isLocal])
+  }
 }

@@ -85,19 +85,22 @@ import Text
     let findings = [
       finding("a", fix: "Scale it. Also wait. Test it."), finding("b", fix: "Scale it. Test it."),
     ]
-    #expect(words(findings).contains("a, b → Scale it. Test it. → a: Also wait. "))
+    #expect(words(findings).contains("a, b → Scale it. Test it. For a, also wait. "))
     let later = [
       finding("a", fix: "Scale it. Test it."), finding("b", fix: "Scale it. Also wait. Test it."),
     ]
-    #expect(words(later).contains("a, b → Scale it. Test it. → b: Also wait. "))
+    #expect(words(later).contains("a, b → Scale it. Test it. For b, also wait. "))
   }
 
-  @Test func optionalStepsComeAfterOtherFixes() {
+  @Test func optionalStepsHideNoOtherFix() {
     let findings = [
       finding("a", fix: "Scale it. Add a probe. Test it."),
       finding("b", fix: "Scale it. Also wait. Test it."), finding("c", fix: "Replicate it."),
     ]
-    #expect(words(findings).contains("→ a, b: Scale it. Test it. → c: Replicate it. "))
+    #expect(
+      words(findings).contains(
+        "→ a, b: Scale it. Test it. For a, also add a probe. For b, also wait. → c: Replicate it. ")
+    )
   }
 
   @Test func onlySentencesAtTheEndAreToldSeparately() {
@@ -126,7 +129,7 @@ import Text
       finding("a", fix: "Scale it. Also wait. Test it."),
       finding("b", fix: "Scale it. \(step) Also wait. Test it."),
     ]
-    #expect(words(findings).contains("→ b: Also add a probe. ") == isAlone)
+    #expect(words(findings).contains("For b, also add a probe. ") == isAlone)
     #expect(words(findings).contains("Scale it. \(step)") != isAlone)
   }
 

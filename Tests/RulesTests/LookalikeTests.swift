@@ -72,9 +72,9 @@ import Testing
 
   @Test func aSettingThatNamesTheKeyOfASecret() throws {
     try expectOnlySecondFails(
-      "pods/no-credentials-in-config-maps", "passwordSecretKey", "secretKey"
+      "pods/no-credentials-in-config-maps", "KAFKA_PASSWORD", "k3Vx9QzL72mPw8Rt"
     ) {
-      "{apiVersion: v1, kind: ConfigMap, metadata: {name: web}, data: {a.yaml: \"a: b\\n\($0): k3Vx9QzL72mPw8Rt\"}}"
+      "{apiVersion: v1, kind: ConfigMap, metadata: {name: web}, data: {a.yaml: \"a: b\\npasswordSecretKey: \($0)\"}}"
     }
   }
 

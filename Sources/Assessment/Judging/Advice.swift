@@ -120,9 +120,9 @@ public struct Advice: Sendable {
     {
       return "k3s rewrites the manifest of this add-on at each start, so a change may not last."
     }
-    guard let object = judgement.object, cluster.inputs.deployment.isGitOps,
+    guard let object = judgement.object,
       object.kind == "Job" && object.group == "batch"
-        || object.kind == "Pod" && rule.area != "images",
+        || object.kind == "Pod" && rule.area != "images" && cluster.inputs.deployment.isGitOps,
       ["pods", "quotas", "images"].contains(rule.area) || rule.id == "rbac/no-needless-tokens",
       object.metadata["name"] != nil,
       object.spec["ttlSecondsAfterFinished"] == nil,

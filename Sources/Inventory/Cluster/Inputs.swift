@@ -90,6 +90,8 @@ public struct Inputs: Sendable {
   public var signOfHomeLab: String?
   /// Whether the README or several other files say that the cluster has one node.
   var isOneMachine = false
+  /// Whether the README says that the cluster runs k3s, and names no other storage.
+  var isDescribedAsK3s = false
   /// The objects of a dump that the provider of the cluster manages.
   public internal(set) var managedObjects: Set<ObjectIdentifier> = []
   /// Whether Terraform creates a cluster of GKE Autopilot, which gives containers default requests.

@@ -73,21 +73,19 @@ struct Excuses {
     return tree.isInAbsentSubmodule(path)
   }
 
-  /// Whether a script runs `kubectl apply -k` on the folder or a sibling of it. That command has no flag
+  /// Whether a script runs `kubectl apply -k` on the folder. That command has no flag
   /// to allow files outside the folder.
   private func isAppliedWithoutFlag(_ folder: String) -> Bool {
     let texts = instructions?.texts ?? []
-    let parts = folder.pieces("/").suffix(2)
-    guard parts.count == 2, let parent = parts.first,
-      !texts.contains(where: {
-        $0.bytes.holds("load-restrictor") || $0.bytes.holds("load_restrictor")
-      })
-    else { return false }
+    let own = folder.pieces("/")
     return texts.filter { !$0.path.hasSuffix(".md") && $0.bytes.holds(" -k ") }.contains { script in
       KubectlCommand.all(in: script, of: tree).filter { $0.isRun && $0.applies }
-        .flatMap { $0.values(of: ["-k"]) }.contains { path in
-          let end = path.pieces("/").suffix(2)
-          return end.first == parent && (end.last == parts.last || end.last?.hasPrefix("$") == true)
+        .flatMap { $0.values(of: ["-k"]) }
+        .contains { path in
+          // A variable may choose the environment.
+          let parts = path.pieces("/").filter { $0 != "." }
+          return parts.count > 1 && parts.dropLast() == own.dropLast().suffix(parts.count - 1)
+            && (parts.last == own.last || parts.last?.hasPrefix("$") == true)
         }
     }
   }

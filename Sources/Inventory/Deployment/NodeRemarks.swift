@@ -28,7 +28,12 @@ enum NodeRemarks {
           && lines(of: file).contains(where: says)
       }
     }
-    return count(with: "ingle-node", saysOneNode) >= leastFiles
+    // docs.k0sproject.io, "Quick Start Guide": no node can join a cluster that cloud-init installs so.
+    let installers = files.count { file in
+      file.bytes.holds("k0s install controller --single") && file.path.holds("cloud-")
+        && EnvironmentRank(file.path) <= .unknown
+    }
+    return (installers > 0 || count(with: "ingle-node", saysOneNode) >= leastFiles)
       && count(with: "-node ", saysSeveralNodes) < leastFiles
   }
 

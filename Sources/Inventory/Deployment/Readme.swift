@@ -64,7 +64,9 @@ struct Readme {
   /// "GitOps repo for a k3s homelab cluster", but not "A dashboard for a homelab".
   private static func introducesHomeLab(_ sentence: Substring) -> Bool {
     let parts = sentence.pieces(around: " for a ")
-    guard parts.count == 2, homeLabs.contains(where: parts[1].holds) else { return false }
+    guard parts.count == 2,
+      homeLabs.contains(where: parts[1].pieces(" ").prefix(3).joined(separator: " ").holds)
+    else { return false }
     let subjects: Set<Substring> = [
       "manifests", "configuration", "repo", "repository", "gitops", "flux", "fluxcd", "and",
     ]
@@ -79,6 +81,15 @@ struct Readme {
     let words = title.pieces { !$0.isLetter && !$0.isNumber }
     return words.contains("home") && words.count > 1
       && others.union(distributions).isSuperset(of: words)
+  }
+
+  /// Whether it begins with k3s, and names neither a managed cluster nor a storage driver.
+  var describesPlainK3s: Bool {
+    let others: Set<Substring> = [
+      "eks", "gke", "aks", "doks", "longhorn", "ceph", "rook", "csi", "openebs", "iscsi",
+    ]
+    return Self.words(of: head[...]).contains("k3s")
+      && others.isDisjoint(with: Self.words(of: text[...]))
   }
 
   /// Whether it describes a cluster of one machine, and nowhere more nodes or a managed cluster.

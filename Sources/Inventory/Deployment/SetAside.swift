@@ -119,7 +119,7 @@ enum SetAside {
 
   private static let sampleEndings =
     [
-      ".sample", ".example", ".dist", ".yml-template", ".yaml-template", "sample.ini",
+      ".sample", ".example", ".dist", "sample.ini",
       "example.ini",
     ]
     + [".example", "-example", "_example", ".sample", "-sample"].flatMap {

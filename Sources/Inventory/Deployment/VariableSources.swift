@@ -45,28 +45,24 @@ struct VariableSources {
     var filled = object
     let paths = [object.object.file.path] + owners
     for name in object.variableSources {
-      let certain = built.nearest(name, to: object.object, paths)
+      let certain = built.nearest(name, to: object.object, paths).first
       var inherited = used[name]
       if ![nil, object.object.namespace].contains(inherited?.namespace) { inherited = nil }
-      guard
-        let source = certain ?? inherited ?? nearest(name, to: object.object, paths)
-          ?? guess(name, paths)
-      else { continue }
+      // Nothing tells which of these is meant.
+      var rivals = (certain ?? inherited).map { [$0] } ?? nearest(name, to: object.object, paths)
+      // A file may name another namespace than the one that it is deployed to.
+      if rivals.isEmpty, name.hasPrefix("ConfigMap/") {
+        rivals = nearest(among: sources[name, default: []], to: paths)
+      }
+      guard let source = rivals.first else { continue }
       if source.kind == "ConfigMap", source.file.origins != nil {
         filled.builtSources[name] = source
       }
-      // Nothing tells which of these is meant.
-      let rivals: [Object] =
-        certain != nil || inherited != nil
-        ? []
-        : sources[name, default: []].prefix(100).filter {
-          $0.namespace == source.namespace && !isFarther($0, than: source, from: paths)
-        }
       for entry in source.node["data"].entries + source.node["stringData"].entries {
         if certain != nil { filled.namesInSources.append(entry.key) }
         let isKnown =
           source.kind == "ConfigMap" && entry.value.text?.hasPrefix("ENC[") != true
-          && rivals.allSatisfy {
+          && rivals.prefix(100).allSatisfy {
             [nil, entry.value.text].contains($0.node["data"][entry.key]?.text)
           }
         variables[entry.key] = isKnown ? entry.value.text : "${\(entry.key)}"
@@ -77,40 +73,42 @@ struct VariableSources {
     return filled
   }
 
-  private func nearest(_ name: String, to reader: Object, _ paths: [String]) -> Object? {
+  private func nearest(_ name: String, to reader: Object, _ paths: [String]) -> [Object] {
     let cluster = Root(title: reader.file.path).clusterFolder
-    return sources[name, default: []].filter { source in
+    let visible = sources[name, default: []].filter { source in
       (source.namespace == reader.namespace || source.namespace == nil)
         // Secrets are often made by hand, so that the only one here may be that of another cluster.
         && (source.kind != "Secret"
           || [nil, cluster].contains(Root(title: source.file.path).clusterFolder))
-    }.max { isFarther($0, than: $1, from: paths) }
-  }
-
-  /// A file may name another namespace than the one that it is deployed to.
-  private func guess(_ name: String, _ paths: [String]) -> Object? {
-    guard name.hasPrefix("ConfigMap/") else { return nil }
-    return sources[name]?.max { isFarther($0, than: $1, from: paths) }
-  }
-
-  /// Whether one source shares fewer folders than the other with the first path that tells them apart.
-  /// Leading folders count first, then any, such as `prod` in `clusters/prod` and `overlays/prod`,
-  /// then the environment, and whether Flux deploys the source at all.
-  private func isFarther(_ one: Object, than other: Object, from paths: [String]) -> Bool {
-    func shared(_ source: Object) -> [Int] {
-      let own = source.file.path.pieces("/")
-      let others: [[Substring]] = paths.map { $0.pieces("/") }
-      let leading: [Int] = others.map { zip(own, $0).prefix { $0 == $1 }.count }
-      let sameRank: [Int] = zip(others, leading).map { other, count in
-        let ranks = [own, other].map { EnvironmentRank($0.dropFirst(count).joined(separator: "/")) }
-        return ranks[0] == ranks[1] ? 1 : 0
-      }
-      return leading
-        + others.map { Set($0.dropLast()).intersection(own.dropLast()).count }
-        + sameRank
-        + [isDeployed(own.suffix(16)) ? 1 : 0]
     }
-    return shared(one).lexicographicallyPrecedes(shared(other))
+    return nearest(among: visible, to: paths)
+  }
+
+  /// Those that share the most leading folders with the first path that tells them apart. Ties go to
+  /// other shared folders, such as `prod` in `clusters/prod` and `overlays/prod`, then to the same
+  /// environment, and then to what Flux deploys.
+  private func nearest(among all: [Object], to paths: [String]) -> [Object] {
+    var best = all.map { (source: $0, path: $0.file.path.pieces("/")) }
+    func keepHighest(_ score: ([Substring]) -> Int) {
+      if best.count < 2 { return }
+      let scores = best.map { score($0.path) }
+      let highest = scores.max()
+      best = zip(best, scores).filter { $1 == highest }.map(\.0)
+    }
+    func leading(_ one: [Substring], _ other: [Substring]) -> Int {
+      zip(one, other).prefix { $0 == $1 }.count
+    }
+    let others: [[Substring]] = paths.map { $0.pieces("/") }
+    for other in others { keepHighest { leading($0, other) } }
+    for other in others { keepHighest { $0.dropLast().count(where: other.dropLast().contains) } }
+    for other in others {
+      keepHighest { own in
+        let rests = [own, other].map { $0.dropFirst(leading(own, other)).joined(separator: "/") }
+        return EnvironmentRank(rests[0]) == EnvironmentRank(rests[1]) ? 1 : 0
+      }
+    }
+    keepHighest { isDeployed($0.suffix(16)) ? 1 : 0 }
+    return best.map(\.source)
   }
 
   private func isDeployed(_ path: ArraySlice<Substring>) -> Bool {

@@ -61,6 +61,7 @@ public enum ClusterReader {
       ? "the README describes a home lab"
       : found.isNamedAsHomeLab && readme?.speaksOfProduction != true
         ? "the repository is named as a home lab" : nil
+    draft.inputs.isDescribedAsK3s = readme?.describesPlainK3s == true
     draft.inputs.isOneMachine =
       readme?.describesOneNode == true || draft.configurations.contains(where: NodeRemarks.isAlone)
       || found.speaksOfOneNode && !found.deployment.hasOtherClusters

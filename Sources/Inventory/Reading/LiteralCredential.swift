@@ -75,6 +75,13 @@ public enum LiteralCredential {
     guard let kind = kind(of: words), !isPlainlyNone(value), value != name,
       !isKnownDefault(name: name, value: value)
     else { return false }
+    // `passwordSecretKey: KAFKA_PASSWORD` names a key of a Secret.
+    if words.count == 3, words.suffix(2) == ["secret", "key"], let first = words.first,
+      ["password", "username"].contains(first), value.lowercased().hasSuffix(first),
+      value.allSatisfy({ $0.isLetter || $0 == "_" || $0 == "-" })
+    {
+      return false
+    }
     switch kind {
     // Everybody may log in to a demonstration.
     // The same goes for a box of Vagrant (developer.hashicorp.com/vagrant/docs/boxes/base).
@@ -175,12 +182,6 @@ public enum LiteralCredential {
     if words.contains("amplitude"), words.joined().hasSuffix("amplitudeapikey") { return nil }
     // Rails derives all its keys from it.
     if words.suffix(3) == ["secret", "key", "base"] { return .key }
-    // `passwordSecretKey` names a key of a Secret.
-    if words.suffix(2) == ["secret", "key"],
-      ["password", "username"].contains(words.dropLast(2).last)
-    {
-      return nil
-    }
     // `input_cost_per_token`
     if words.dropLast().last == "per" { return nil }
     if ["token", "secret", "apikey", "secretkey", "clientsecret", "accesskey"].contains(last) {

@@ -85,7 +85,7 @@ extension Cluster {
   private func mayBeOnLocalPath(_ claim: Object) -> Bool {
     guard claim.spec["storageClassName"].given == nil, claim.spec["volumeName"].given == nil,
       installer == .k3s || objects("HelmChartConfig").contains(where: { $0.name == "traefik" })
-        || namesOnlyLocalPath,
+        || inputs.isDescribedAsK3s,
       claim.annotations["volume.beta.kubernetes.io/storage-class"] == nil,
       !storageClasses.contains(where: \.isDefaultStorageClass)
     else { return false }
@@ -94,16 +94,6 @@ extension Cluster {
     let drivers: [StaticString] = ["longhorn", "ceph", "csi"]
     return !disabled.contains { $0.text?.holds("local-storage") == true }
       && !releases.contains { drivers.contains(where: ($0.chart ?? "").holds) }
-  }
-
-  /// Whether some claims name a class, and all of these name that of k3s.
-  private var namesOnlyLocalPath: Bool {
-    Set(
-      objects("PersistentVolumeClaim").prefix(200).compactMap {
-        $0.spec["storageClassName"].given?.text
-      }
-    )
-    .subtracting([""]) == ["local-path"]
   }
 
   /// NFS, SMB, Azure Files, EFS, Filestore and JuiceFS are not attached to a node, so nothing

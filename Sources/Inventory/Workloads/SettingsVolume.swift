@@ -139,7 +139,7 @@ extension Cluster {
     let isFilledIn =
       keys.count > 1
       && !parts.flatMap(\.entries).contains {
-        LiteralCredential.wasReference($0.value.text ?? "")
+        ($0.value.text ?? "").isEmpty || LiteralCredential.wasReference($0.value.text ?? "")
           || inputs.secrets.asksForChange($0.value)
       }
     guard isEncrypted || isFilledIn || keys.contains(where: { Likeness.isSlip($0, key) }) else {

@@ -83,7 +83,9 @@ extension Build {
         ["until", "while", "if", "!", "do", "then", "exec"].contains($0)
       }
       if words.first == "nc" { return words.dropFirst().first { $0.first?.isLetter == true } }
-      guard words.first == "curl" || words.first == "wget" else { return nil }
+      guard words.first == "curl" || words.first == "wget", !words.contains("--resolve") else {
+        return nil
+      }
       // A header such as `Origin:` only mentions its URL.
       let url = zip(words, words.dropFirst()).first { before, word in
         !before.hasSuffix(":") && (word.hasPrefix("http://") || word.hasPrefix("https://"))
@@ -92,14 +94,14 @@ extension Build {
     }
   }
 
-  /// `db` of `postgres://shop@db:5432/shop`, of `db:5432`, and of `db` in a variable such as `DB_HOST`.
+  /// `db` of `postgres://shop@db:5432/shop`, and of `db:5432` in a variable such as `DB_HOST`.
   private static func host(in text: String, named name: String) -> Substring? {
     let parts = text.pieces("/")
     if text.holds("://"), parts.count > 1 { return parts[1].lastPiece("@").pieces(":").first }
-    let isAddress = ["HOST", "ADDR", "ADDRESS", "SERVER"].contains(name.uppercased().lastPiece("_"))
-    let pair = text.pieces(":")
-    let hasPort = pair.count == 2 && Int(pair[1]) ?? 0 > 1023 && !name.uppercased().holds("IMAGE")
-    return isAddress || hasPort ? text.pieces(":").first : nil
+    let isAddress = [
+      "HOST", "ADDR", "ADDRESS", "SERVER", "SERVERS", "CONNECT", "ENDPOINT", "ENDPOINTS", "BROKERS",
+    ].contains(name.uppercased().lastPiece("_"))
+    return isAddress ? text.pieces(":").first : nil
   }
 
   /// Scalars of which the field, or the one around it, says that they name a ConfigMap or Secret.

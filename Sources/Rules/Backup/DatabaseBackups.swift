@@ -204,7 +204,13 @@ extension Backup {
         "has no backup method (object store, snapshots or plugin)",
         fix: fixForMethod(supportsPlugin: saved.supportsPlugin))
     }
-    guard cluster.isWhole || cluster.traffic.isSynced(database) else {
+    let mayBeHidden =
+      !cluster.releases(into: database.namespace ?? "").isEmpty
+      || cluster.placement.objects("CronJob", beside: database).contains { $0.name.holds("backup") }
+      || cluster.placement.objects("ScheduledBackup", beside: database).contains {
+        $0.spec["cluster"]["name"].isUnknown
+      }
+    guard cluster.isWhole || cluster.traffic.isSynced(database) && !mayBeHidden else {
       return .notAssessed(missing: .objects("ScheduledBackup"))
     }
     return .fails(

@@ -117,7 +117,9 @@ extension HA {
       """
     return Fix(hasResolver ? resolver : volume)
       .adding(removal)
-      .adding("Run two replicas on different nodes.")
+      .adding(
+        "Run two replicas, and spread them over nodes with ScheduleAnyway, which does not block updates."
+      )
   }
 
   private static let fixWithoutElection: Fix = """

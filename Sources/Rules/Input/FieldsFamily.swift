@@ -35,7 +35,6 @@ extension FieldProblem {
   /// Whether it is evident which field is meant, and the object goes without that one.
   func losesSetting(of object: Object) -> Bool {
     if ObjectFields.losesValues(self, in: object) || isOnlySource(in: object) { return true }
-    if isForeignBackend(of: object) { return true }
     switch kind {
     // Words with other meanings can be three letters apart, as runAsRoot and runAsGroup are.
     case .unknown(.named(let meant)):
@@ -61,10 +60,13 @@ extension FieldProblem {
   }
 
   /// Whether an Ingress names another namespace for a Service, which it cannot refer to.
-  func isForeignBackend(of object: Object) -> Bool {
+  func isForeignBackend(of object: Object, in cluster: Cluster) -> Bool {
     guard object.kind == "Ingress", name == "namespace", path.holds("ackend") else { return false }
     let parent = object.node.descendants().first { $0.node.keyLocation(name) == location }?.node
     return object.namespace != nil && parent[name]?.text != object.namespace
+      && cluster.candidates(
+        "Service", (parent["name"] ?? parent["serviceName"])?.text ?? "", from: object
+      ).isEmpty
   }
 
   /// Whether it is a field of another kind or version, and nothing beside it says the same.

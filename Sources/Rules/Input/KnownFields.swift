@@ -213,7 +213,9 @@ extension Input {
       return found.advising(fixForOldDefinitions)
         .leading(lacksMore == true ? [] : ["input/required-fields"])
     }
-    if fields.problems?.contains(where: { $0.isForeignBackend(of: fields.object) }) == true {
+    if fields.problems?.first(where: isOwn)?.isForeignBackend(of: fields.object, in: cluster)
+      == true
+    {
       return found.advising(fixForForeignBackends)
     }
     if fields.problems?.first(where: isOwn)?.kind == .unknown(place: nil) {

@@ -76,23 +76,19 @@ extension Network {
     else { return .notApplicable }
     let ports = call.services.flatMap(\.ports).map { $0["port"] }
     if ports.contains(where: { $0?.int == port }) { return .passes }
+    // One line of a ConfigMap that several programs load is one mistake.
+    if call.isShared,
+      let first = cluster.traffic.calls.first(where: { $0.location == call.location }),
+      first.client !== call.client
+    {
+      return .reportedElsewhere
+    }
     let offered = service.ports.compactMap { $0["port"]?.text }.joined(separator: ", ")
     return .fails(
       "connects to port \(port) of Service \(service.name), which listens only on \(offered)",
       related: [Related("the Service", at: service.location)],
       fix: call.isPortImplied ? fixForImpliedPorts : fix(for: service, calledAt: port, cluster)
-    ).relying(on: ports).mitigated(
-      by: call.isShared && hasManyReaders(call, in: cluster)
-        ? "many programs load this ConfigMap, and this one may not use the variable" : nil)
-  }
-
-  /// A ConfigMap for all services of a product also has the settings of programs that run elsewhere.
-  private static func hasManyReaders(_ call: ServiceCall, in cluster: Cluster) -> Bool {
-    var count = 0
-    return cluster.traffic.calls.contains {
-      if $0.location == call.location { count += 1 }
-      return count > 4
-    }
+    ).relying(on: ports)
   }
 
   /// nil unless the Service is the one that is wrong: its pods have the caller's port, and not its own.

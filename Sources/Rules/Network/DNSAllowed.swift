@@ -218,7 +218,8 @@ extension Network {
         ? "the allowed ports are those of the API server, which pods reach without DNS" : nil
     )
     .mitigated(by: unrenderedPolicy(beside: policy, in: cluster))
-    .mitigated(by: selectsNothing(policy, in: cluster) ? "it selects no pods yet" : nil)
+    .mitigated(
+      by: selectsNothing(policy, in: cluster) ? "no workload in the input matches it" : nil)
   }
 
   private static func selectsNothing(_ policy: Object, in cluster: Cluster) -> Bool {

@@ -22,7 +22,8 @@ extension RBAC {
       namespace (other than kube-system), use an account bound to cluster-admin by a RoleBinding \
       there. Check with helm get manifest: many charts also create a ClusterRole or CRDs. The \
       others belong in flux-system, with the account kustomize-controller or helm-controller. \
-      Before you move one, apply suspend: true to the old object, or Flux deletes what it has \
+      Do not move one by changing namespace in its kustomization.yaml: that renames the Namespace, \
+      and Flux deletes the old one. Before you move one, apply suspend: true to the old object, or Flux deletes what it has \
       installed. Copy the Secrets and ConfigMaps that it reads, and correct the namespaces in \
       sourceRef and dependsOn. In a HelmRelease, set releaseName, targetNamespace and \
       storageNamespace to the values that were in effect. Once all Kustomizations and HelmReleases \

@@ -198,11 +198,13 @@ extension Versions {
           )
         ]
       } ?? [],
+      // The project's own manifests had the labels of Helm until 1.1.
       fix: fix(
         forNginx: version, isChart: controller.apiObject?.isChartRelease == true,
         hasTagOfChart: controller.value.hasTagOfChart,
         isFromHelm: controller.apiObject.map {
           $0.annotations["meta.helm.sh/release-name"] != nil || $0.location.template != nil
+            || $0.labels["helm.sh/chart"] != nil && version >= Version(major: 1, minor: 2)
         } == true)
     ).mitigated(by: controller.value.isCustom ? "a custom build may have the patch" : nil)
       .mitigated(

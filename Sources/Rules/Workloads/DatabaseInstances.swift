@@ -185,7 +185,7 @@ extension Workloads {
       return alone(database, of: "MySQL", at: instances, fix: fixForMySQL, cluster)
     }
     let budget =
-      "Once the standby has caught up, remove enablePDB: false, so that a drain waits for a switchover."
+      "Once the standby has caught up on another node, remove enablePDB: false, so that a drain waits for a switchover."
     let claim = database.spec["storage"]["pvcTemplate"]
     let isStatic = claim["selector"].given != nil || claim["storageClassName"]?.text == ""
     let fix = fixForPostgres.adding(

@@ -106,7 +106,7 @@ extension Workloads {
     let seconds = workload.template.spec["terminationGracePeriodSeconds"]?.int ?? 30
     let target =
       workload.template.running.count == 1
-      ? "the container" : "every container that handles or proxies requests"
+      ? "the container" : "every container that requests pass through or depend on"
     return Fix("Add \(cluster.advisedPause) to \(target).").adding(
       seconds < 30
         ? "Raise terminationGracePeriodSeconds to at least 30."
