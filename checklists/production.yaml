@@ -564,6 +564,7 @@ items:
       - network/reachable-webhooks
       - network/reachable-ingress-backends
       - network/reachable-solvers
+      - network/allowed-clients
       - network/matching-peers
       - network/no-allow-all
       - network/joined-peers

@@ -9,6 +9,9 @@ extension Container {
       && !words.contains { $0.hasSuffix("&") && $0 != "&&" }
   }
 
+  /// Whether such a worker is its command, so that it listens on no port.
+  public var onlyRunsCelery: Bool { arguments.first?.text == "celery" && isCeleryWorker }
+
   /// A value in `command`, `args` or `env`.
   public struct Setting: Sendable {
     /// The variable, or the flag without its dashes; empty for other arguments.

@@ -78,6 +78,20 @@ import Testing
     }
   }
 
+  @Test func aCeleryWorkerListensOnNoPort() throws {
+    try expectOnlySecondFails("workloads/readiness-probe", "worker", "flower") {
+      """
+      {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+      ---
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec:
+        template: {metadata: {labels: {app: web}}, spec: {containers: [{name: a, command: [celery, \($0)]}]}}
+      """
+    }
+  }
+
   @Test func aPasswordThatSaysItIsUnused() throws {
     try expectOnlySecondFails("pods/no-credentials-in-values", "unused", "k3Vx9QzL72mPw8Rt") {
       release("shop", "url: \"amqp://unused:\($0)@queue\"")

@@ -273,6 +273,13 @@ extension TrafficFacts {
     }
   }
 
+  /// Whether the workload's own settings have the address of a Service with pods in the input.
+  public func callsKnownService(_ client: Workload) -> Bool {
+    calls(of: client).contains { call in
+      !call.isShared && call.services.contains { !cluster.workloads(of: $0).isEmpty }
+    }
+  }
+
   private func mayHoldPods(_ block: Node?) -> Bool {
     guard let range = block["cidr"]?.text.flatMap({ CIDR($0) }) else { return true }
     let pods = addressRanges.filter { $0.role == .pods }

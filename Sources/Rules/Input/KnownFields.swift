@@ -213,8 +213,9 @@ extension Input {
       return found.advising(fixForOldDefinitions)
         .leading(lacksMore == true ? [] : ["input/required-fields"])
     }
-    if fields.problems?.first(where: isOwn)?.isForeignBackend(of: fields.object, in: cluster)
-      == true
+    let own = (fields.problems ?? []).filter(isOwn)
+    if own.first?.name == "namespace",
+      own.prefix(20).contains(where: { $0.isForeignBackend(of: fields.object, in: cluster) })
     {
       return found.advising(fixForForeignBackends)
     }

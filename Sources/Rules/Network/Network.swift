@@ -34,7 +34,7 @@ public enum Network: Area {
     narrowDenyRules,
     pooledAddresses,
     assignedAddresses,
-    uniqueBalancerAddresses, uniqueNodePorts, privateAdminApis, reachableSolvers,
+    uniqueBalancerAddresses, uniqueNodePorts, privateAdminApis, reachableSolvers, allowedClients,
     calledDatabases,
   ]
 }

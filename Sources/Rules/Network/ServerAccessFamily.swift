@@ -20,7 +20,9 @@ extension ExposedServer {
     let isSet = words.contains { $0.text.hasPrefix("--auth-mode") || $0.text.hasPrefix("$") }
     let isOld = ["2.", "v2."].contains { container.image?.tag?.hasPrefix($0) == true }
     return isOld && !isSet
-      ? .open("requires no login (the default before 3.0)", at: container.imageLocation) : .closed
+      ? .open(
+        "requires no login (the default before Argo Workflows 3.0)", at: container.imageLocation)
+      : .closed
   }
 
   /// prometheus.io/docs/prometheus/latest: `querying/api` and `management_api`

@@ -256,8 +256,10 @@ extension Objects {
     return .fails(
       "routes to port \(text), which Service \(service.name) does not expose", at: port.location,
       related: [Related("the Service", at: service.location)],
-      fix: Fix(
-        "Use a port of the Service: \(service.ports.compactMap { $0["port"]?.text }.firstNames).")
+      fix: service.ports.isEmpty
+        ? "Add the port to the Service, which has none."
+        : Fix(
+          "Use a port of the Service: \(service.ports.compactMap { $0["port"]?.text }.firstNames).")
     ).relying(on: ports)
   }
 

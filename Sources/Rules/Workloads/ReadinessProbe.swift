@@ -219,7 +219,7 @@ extension Workloads {
       return .notApplicable
     }
     // Nobody but the operators would notice.
-    if subject.workload.isConsole { return .notApplicable }
+    if subject.workload.isConsole || container.onlyRunsCelery { return .notApplicable }
     if let probe = container.readinessProbe {
       guard ProbeCommand.alwaysSucceeds(probe), !startsHarmlessly(subject, in: cluster)
       else { return .passes }
