@@ -83,7 +83,7 @@ items:
     decided-by: [network/matching-policies]
   - id: G-24
     says: RBAC roles define what users and applications are allowed to do
-    decided-by: [rbac/rbac-enabled, rbac/no-wildcard-roles, rbac/no-cluster-admin-bindings, rbac/guarded-system-namespace, rbac/limited-deployers, rbac/existing-roles, rbac/leader-locks, rbac/effective-rules, rbac/working-controllers, rbac/existing-service-accounts]
+    decided-by: [rbac/rbac-enabled, rbac/no-wildcard-roles, rbac/no-cluster-admin-bindings, rbac/guarded-system-namespace, rbac/limited-deployers, rbac/existing-roles, rbac/leader-locks, rbac/permitted-commands, rbac/effective-rules, rbac/working-controllers, rbac/existing-service-accounts]
   - id: G-25
     says: Sites are physically secure, and storage at edge locations is encrypted
     decided-by: [storage/encrypted-classes]

@@ -73,7 +73,7 @@ items:
     stated-by: operator
   - id: R-20
     says: The network plugin suits the cluster, and Services reach their pods
-    decided-by: [network/services-match, network/announced-addresses, network/unique-balancer-addresses, network/unique-node-ports, network/pooled-addresses, network/separate-pools, network/listening-addresses, network/internal-traffic, network/called-services, network/called-databases, network/well-formed-names, network/called-ports, network/named-ports, network/unique-ingress-paths, network/effective-paths, network/valid-nginx-annotations, network/no-external-ips, network/ingress-backends, network/accepted-ingress-routes, network/qualified-middlewares, network/service-addresses, network/cluster-dns-address, network/cluster-domain]
+    decided-by: [network/services-match, network/announced-addresses, network/unique-balancer-addresses, network/unique-node-ports, network/pooled-addresses, network/separate-pools, network/listening-addresses, network/internal-traffic, network/called-services, network/called-databases, network/well-formed-names, network/called-ports, network/named-ports, network/unique-ingress-paths, network/effective-paths, network/accepted-nginx-paths, network/valid-nginx-annotations, network/no-external-ips, network/ingress-backends, network/accepted-ingress-routes, network/qualified-middlewares, network/service-addresses, network/cluster-dns-address, network/cluster-domain]
   - id: R-21
     says: A default StorageClass exists, volumes can be expanded, reclaim policies keep important data, and quotas limit storage
     decided-by: [storage/default-class, storage/expandable-classes, storage/retained-volumes, quotas/storage-quota]

@@ -183,4 +183,28 @@ import Testing
           clientSecret: ⟨$SHOP_SECRET¦\(password)⟩
       """)
   }
+
+  @Test(arguments: [
+    ("4.13.0", "", 1), ("4.11.8", "", 0), ("4.13.0", "admissionWebhooks: {enabled: false}", 0),
+    ("4.13.0", "config: {strict-validate-path-type: false}", 0),
+    ("4.11.8", "config: {strict-validate-path-type: 'true'}", 1),
+  ])
+  func aPatternAsPrefixFailsWhereTheWebhookChecksPaths(chart: String, values: String, count: Int)
+    throws
+  {
+    let text = """
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: ingress}
+      spec:
+        chart: {spec: {chart: ingress-nginx, version: \(chart), sourceRef: {kind: HelmRepository, name: a}}}
+        values: {controller: {\(values)}}
+      ---
+      apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata: {name: web, annotations: {nginx.ingress.kubernetes.io/rewrite-target: /$1}}
+      spec: {ingressClassName: nginx, rules: [{http: {paths: [{path: "/a/(.*)", pathType: Prefix}]}}]}
+      """
+    #expect(try Judged.failures("network/accepted-nginx-paths", text).count == count)
+  }
 }

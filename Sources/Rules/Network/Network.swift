@@ -35,6 +35,6 @@ public enum Network: Area {
     pooledAddresses,
     assignedAddresses,
     uniqueBalancerAddresses, uniqueNodePorts, privateAdminApis, reachableSolvers, allowedClients,
-    calledDatabases,
+    calledDatabases, acceptedNginxPaths,
   ]
 }

@@ -20,6 +20,7 @@ public enum RBAC: Area {
     mappedNodeRoles, noSharedObjects,
     limitedDeployers, workingControllers, guardedSystemNamespace, noComponentRoles, effectiveRules,
     leaderLocks,
+    permittedCommands,
     noAdminsOnWorkers, privateAdminKubeconfig, argocdLogin, argocdDefaultRole,
   ]
 }

@@ -1,0 +1,96 @@
+import Inventory
+import Kubernetes
+import Text
+import YAML
+
+extension RBAC {
+  static let permittedCommands = Rule(
+    "rbac/permitted-commands",
+    title: "Pods that run kubectl have the permissions for their commands",
+    problem: "Missing permission for a kubectl command",
+    severity: .high, urgency: .broken,
+    why: """
+      In a pod, kubectl acts as the pod's service account, and fails with Forbidden if no role allows \
+      the request. A scheduled backup or restart then never happens, often unnoticed.
+      """,
+    fix: """
+      First check that the commands should run: they may never have worked. Then give the pod its own \
+      service account, and bind a Role with the permissions that they need.
+      """,
+    needs: [.manifests],
+    examples: """
+      -- Deployment web --
+      spec.template.spec.serviceAccountName: watcher
+      spec.template.spec.containers:
+      - {name: web, command: [↓kubectl, scale, deployment/shop, --replicas=0]}
+      -- RoleBinding --
+      # fails, complete: scaling has a subresource of its own
+      -- ClusterRole --
+      rules: [{apiGroups: [apps], resources: [deployments], verbs: [get, patch]}]
+      # passes
+      -- ClusterRole --
+      rules: [{apiGroups: [apps], resources: [deployments, deployments/scale], verbs: [get, patch]}]
+      """,
+    judging: \.workloads
+  ) { workload, cluster in
+    let calls = KubectlCall.all(in: workload.template)
+    guard let first = calls.first, !cluster.isParked(workload) else { return .notApplicable }
+    if cluster.access.mountsToken(workload) == false {
+      let hasOwnToken = workload.template.volumes.contains {
+        ($0["projected"] ?? $0["secret"]) != nil
+      }
+      return hasOwnToken
+        ? .notApplicable
+        : .fails(
+          "runs kubectl \(first.name) without a service account token", at: first.location,
+          fix: "If the command should run, set automountServiceAccountToken: true in the pod spec.")
+    }
+    let name = workload.template.serviceAccountName
+    let bindings = cluster.access.bindings(reaching: workload).filter {
+      !$0.isLabelledBootstrap || $0.subjects.contains(where: \.isServiceAccount)
+    }
+    let rules = bindings.map { cluster.access.rules(grantedBy: $0) ?? [] }
+    let isDefined = cluster.referenced("ServiceAccount", name, from: workload.object) != nil
+    let isGathered = bindings.compactMap(cluster.access.role).contains {
+      $0.object.node["aggregationRule"] != nil || $0.object.node["rules"]?.holdsUnknown == true
+    }
+    let denied = calls.first { call in
+      !zip(bindings, rules).contains { permits(call, of: workload, $0, $1) }
+    }
+    guard let denied else { return .passes }
+    guard cluster.isWhole ? !cluster.bindings.isEmpty : isDefined || name == "default",
+      !isGathered, !rules.contains(where: \.isEmpty)
+    else { return .notAssessed(missing: .roles) }
+    let hasOwnRoles = !cluster.access.bindings(ofAccountOf: workload).isEmpty
+    var lack = "has no role bindings"
+    if hasOwnRoles || !bindings.isEmpty, let request = denied.request {
+      let place = denied.namespace.flatMap { $0.holds("$") ? nil : " in namespace \($0)" }
+      lack = "may not \(request.verbs[0]) \(request.resource)\(place ?? "")"
+    }
+    return Verdict.fails(
+      "runs kubectl \(denied.name), but its service account \(name) \(lack)", at: denied.location,
+      related: bindings.prefix(3).map {
+        Related("a binding of the account", at: $0.object.location)
+      }
+    ).mitigated(
+      by: cluster.isWhole || hasOwnRoles && name != "default"
+        ? nil : "a binding outside the input may allow it")
+  }
+
+  /// Whether the rules that the binding grants may allow the call.
+  private static func permits(
+    _ call: KubectlCall, of workload: Workload, _ binding: Binding, _ rules: [PolicyRule]
+  ) -> Bool {
+    guard let request = call.request else { return true }
+    if !binding.isClusterWide, let own = binding.object.namespace, !hasPlaceholder(own),
+      let wanted = call.namespace ?? workload.namespace, !wanted.holds("$"),
+      !hasPlaceholder(wanted),
+      own != wanted, request.resource != "namespaces"
+    {
+      return false
+    }
+    return rules.contains {
+      $0.covers(request.resource, in: request.group) && request.verbs.contains(where: $0.allows)
+    }
+  }
+}
