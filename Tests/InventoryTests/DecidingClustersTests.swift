@@ -51,6 +51,24 @@ import Text
     #expect(read(files).clusters.count == count)
   }
 
+  @Test func productionIsNoPartOfOverlaysThatRenameItsWorkloads() {
+    let overlays = ["uat", "dev"].map {
+      (
+        "nonprod/overlays/\($0)/kustomization.yaml",
+        "resources: [../../base]\nnameSuffix: -\($0)"
+      )
+    }
+    let others = Self.folder("nonprod/base") + overlays
+    #expect(read(Self.folder("prod") + others).decisive == ["prod"])
+    #expect(read(Self.folder("prod", Self.deployment("dns", 2)) + others).decisive == ["uat"])
+  }
+
+  @Test(arguments: [("berlin", 2), ("shop-base", 1)])
+  func anOverlayThatTheLocalOneBuildsOnRunsToo(_ name: String, _ count: Int) {
+    let local = ("overlays/local/kustomization.yaml", "resources: [../\(name)]")
+    #expect(read(Self.folder("overlays/\(name)") + [local]).clusters.count == count)
+  }
+
   @Test func aTestOfProductionDoesNotDecide() {
     let files = Self.folder("overlays/prod") + Self.folder("overlays/prod-test")
     #expect(read(files).decisive == ["prod"])

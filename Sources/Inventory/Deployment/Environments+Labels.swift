@@ -113,6 +113,26 @@ extension Environments {
     return found
   }
 
+  /// The pairs of a folder `prod` with manifests of its own, and an overlay for another environment that
+  /// runs most of its workloads under names such as `shop-uat`.
+  static func renamedCopies(among roots: [Root]) -> [(Int, Int)] {
+    let names: [Set<Substring>] = roots.map { root in
+      let suffix = "-" + TreePath.lastPart(root.title)
+      let own = root.objects.filter { $0.kind == "Deployment" }.map(\.name)
+      return Set(own.map { $0.dropLast($0.hasSuffix(suffix) ? suffix.count : 0) })
+    }
+    let copies = roots.indices.filter { index in
+      let root = roots[index]
+      return EnvironmentRank(root.title) >= .staging && !names[index].isEmpty
+        && !root.objects.contains { $0.kind == "Deployment" && names[index].contains($0.name[...]) }
+    }
+    let originals = roots.indices.filter { TreePath.lastPart(roots[$0].title).isCalledProduction }
+    return originals.prefix(50).flatMap { original in
+      copies.filter { names[$0].intersection(names[original]).count * 2 > names[$0].count }
+        .map { (original, $0) }
+    }
+  }
+
   /// Whether a cluster such as `alpha` or `internal` runs mostly the workloads of production.
   func isPreRelease(_ index: Int) -> Bool {
     let names = ["alpha", "beta", "nightly", "next", "experimental", "internal", "playground"]

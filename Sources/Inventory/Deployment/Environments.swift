@@ -248,7 +248,9 @@ struct Environments {
       let large = indices.filter { keys[$0].count >= 50 }
       for (one, other) in zip(large, large.dropFirst()) { group.join(one, other) }
     }
-    for (one, other) in areClusters ? rivals(among: roots) : [] { group.join(one, other) }
+    for (one, other) in areClusters ? rivals(among: roots) : renamedCopies(among: roots) {
+      group.join(one, other)
+    }
     joinEnvironments(roots, &group)
     return Dictionary(grouping: roots.indices) { group.leader(of: $0) }.values.map { $0.sorted() }
       .sorted {
@@ -283,7 +285,6 @@ struct Environments {
       }
     }
   }
-
 }
 
 /// Numbers that belong together.
