@@ -8,7 +8,8 @@ extension [String] {
   /// The first few different names, and how many more there are.
   public var firstNames: String {
     var seen: Set<String> = []
-    return filter { seen.insert($0).inserted }.shortList(3)
+    let names = filter { seen.insert($0).inserted }
+    return names.count > 4 ? names.shortList(3) : names.list("and")
   }
 }
 

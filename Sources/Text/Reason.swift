@@ -160,6 +160,6 @@ extension Location {
     "because", "since", "must", "mustn't", "not", "don't", "never", "only", "cannot", "can't",
     "need", "needs", "needed", "require", "requires", "required", "otherwise", "avoid", "breaks",
     "conflict", "conflicts", "unsupported", "singleton", "intentional", "intentionally",
-    "deliberately", "purpose", "so", "access", "would", "twice",
+    "deliberately", "purpose", "so", "access", "would", "twice", "able",
   ]
 }

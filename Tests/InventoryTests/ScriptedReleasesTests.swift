@@ -188,6 +188,12 @@ import YAML
     #expect(found.map(\.version?.text) == [version])
   }
 
+  @Test(arguments: [("$SITE.yaml", 1), ("dev/$SITE.yaml", 0), ("missing.yaml", 0)])
+  func aPinnedVersionIsJudgedIfAVariableChoosesTheValues(_ file: String, _ count: Int) throws {
+    let found = try releases(("a.sh", "helm install db acme/mongodb -f \(file) --version 1.2.3"))
+    #expect(found.count == count && found.allSatisfy { !$0.showsAllValues })
+  }
+
   @Test func commandsThatDisagreeProveNeitherValue() throws {
     let command = "db acme/mongodb -f db/values.yaml --version"
     let found = try releases(

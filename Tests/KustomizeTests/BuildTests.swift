@@ -63,7 +63,7 @@ struct BuildTests {
     ("configMapGenerator: [{name: a, literals: [x]}]", "has a literal that is not KEY=VALUE"),
     (
       "resources: [a.yaml]\npatches: [{patch: '{apiVersion: v1, kind: Secret, metadata: {name: a}}'}]",
-      "patches Secret/a, which is not among the resources"
+      "patches Secret/a, which is not among the resources (the only object of that name is of kind ConfigMap)"
     ),
     (
       "resources: [a.yaml]\npatches: [{target: {name: '*'}, patch: '[]'}]",

@@ -41,7 +41,12 @@ extension HelmInstallation {
       || arguments.dropFirst(index + 1).contains { $0.holds("$") }
       || flags.contains { $0.value.hasPrefix("$") && !HelmCommand.takesValue($0.name) }
     let places = given("--kube-context").map(String.init) + command.sections
-    if isOpen || places.contains(where: { EnvironmentRank($0) > .unknown }) { values.append(nil) }
+    if isOpen || places.contains(where: { EnvironmentRank($0) > .unknown }) {
+      values.append(nil)
+    } else if let file = given("-f", "--values").last {
+      hasValuesByVariable =
+        file.lastPiece("/").holds("$") && EnvironmentRank(String(file)) <= .unknown
+    }
   }
 
   /// The releases of a helmfile that are always installed.

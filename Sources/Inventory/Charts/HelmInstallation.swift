@@ -5,7 +5,7 @@ import YAML
 
 extension ChartRelease {
   /// Whether it stands for a `HelmInstallation`.
-  var isOfScript: Bool { object.group == "cli.helm.sh" }
+  public var isOfScript: Bool { object.group == "cli.helm.sh" }
 
   /// Whether `--set` gives it a value that may be a credential. Such values are not kept.
   public var hasUnreadCredential: Bool {
@@ -30,6 +30,8 @@ struct HelmInstallation {
   var values: [Node?] = []
   /// What `--set` gives, which wins over these: `a.b=c`.
   var settings: [Substring] = []
+  /// Whether a variable chooses the file of values, as in `-f $ENV.yaml`.
+  var hasValuesByVariable = false
   var terraform: OfTerraform?
 
   /// Stands for a value that is written, but not kept.
@@ -88,12 +90,13 @@ struct HelmInstallation {
   }
 
   /// nil unless it may be for production, and the input has the values that win over the others.
-  /// Of a command without files of values, only an exact version is judged.
+  /// Of a command without known files of values, only an exact version is judged.
   var release: ChartRelease? {
     let known: [Node] = values.reversed().prefix { $0 != nil }.reversed().compactMap(\.self)
     let last: Node? = known.last.flatMap { $0.isMapping ? $0 : nil }
     let isPinned = Self.literal(version).flatMap(KnownChart.exact) != nil
-    guard let chart, last != nil || isPinned && values.isEmpty && terraform == nil,
+    guard let chart,
+      last != nil || isPinned && (values.isEmpty || hasValuesByVariable) && terraform == nil,
       EnvironmentRank(String(namespace ?? "")) <= .unknown,
       let object = ChartRelease.standIn(
         "Release", of: "cli.helm.sh/v3", named: Self.literal(name) ?? chart,

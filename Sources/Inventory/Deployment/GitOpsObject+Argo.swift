@@ -49,7 +49,7 @@ extension GitOpsObject {
 
   /// `overlays/prod in github.com/acme/shop`, if it names a repository.
   func title(ofPath path: String) -> String {
-    let folder = ["", ".", "./", "/"].contains(path) ? "the top folder of" : "\(path) in"
+    let folder = ["", ".", "./", "/"].contains(path) ? "the repository" : "\(path) in"
     if let source = object.spec["sourceRef"]["name"]?.text { return "\(folder) \(source)" }
     let sources = object.argoSources
     let addresses = Set(sources.filter { $0["path"] != nil }.compactMap { $0["repoURL"]?.text })

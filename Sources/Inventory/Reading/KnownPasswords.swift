@@ -15,6 +15,13 @@ extension LiteralCredential {
     "$2y$12$4K/VkmDd1q1Orb3xAt82zu8gk7Ad6ReFR4LCP9UeYE90NLiN9Df72",
   ]
 
+  /// The SHA-256 of `password`, `admin` and `default`: ClickHouse takes passwords in this form.
+  private static let digestsOfDefaults: [String] = [
+    "5e884898da28047151d0e56f8dc6292773603d0d6aabbdd62a11ef721d1542d8",
+    "8c6976e5b5410415bde908bd4dee15dfb167a9c873fc4bb8a81f6f2ab448a918",
+    "37a8eec1ce19687d132fe29051dca629d164e2c4958ba141d5f4133a33f0688f",
+  ]
+
   // The collection scripts have these three lists too.
   static let defaultPasswords: [String] =
     ["default", "password", "admin", "postgres", "root", "guest"] + defaultsOfCharts.map(plainForm)
@@ -33,6 +40,9 @@ extension LiteralCredential {
   /// because everybody knows it.
   static func isKnownDefault(name: String, value: String) -> Bool {
     if value.hasPrefix("$2"), publishedHashes.contains(value) { return true }
+    if name.hasSuffix("password_sha256_hex") {
+      return digestsOfDefaults.contains(value.lowercased())
+    }
     let words = words(of: withoutQualifier(name))
     // Most tokens come from another party, so there `changeme` is a gap to fill.
     guard let kind = kind(of: words),

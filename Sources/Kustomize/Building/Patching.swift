@@ -201,9 +201,12 @@ extension Layer {
       let others = yield.resources.map(\.identity).filter {
         $0.type == identity.type && $0.name == identity.name
       }
+      let namesakes = yield.resources.map(\.identity).filter { $0.name == identity.name }
       let reason =
         others.first.map { "but the object is in namespace \($0.place)" }
         ?? "which is not among the resources"
+        + (namesakes.count == 1 && namesakes[0].type.kind != identity.type.kind
+          ? " (the only object of that name is of kind \(namesakes[0].type.kind))" : "")
       keepStray(patch)
       return try missing(
         "patches \(identity.title), \(reason)", at: patch.place, kind: .unmatchedPatch,

@@ -230,7 +230,8 @@ extension Images {
     /bitnami, change that instead. Do the same for the images \
     of enabled components, such as metrics, volumePermissions and a bundled postgresql. Keep the tags, and set \
     global.security.allowInsecureImages to true. These images are no longer patched (see \
-    images/updated-registries), so migrate to a maintained chart or operator next.
+    images/updated-registries), so migrate to a maintained chart or operator next. If you edit \
+    rendered manifests by hand, change their images in the same way instead.
     """
 
   /// Whether Bitnami has removed its version tags. Two images keep theirs (bitnami/sealed-secrets issue

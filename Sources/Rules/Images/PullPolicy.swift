@@ -98,7 +98,8 @@ extension Images {
     let isMutable = image.digest == nil && image.tag ?? "latest" == "latest" && !isPulledBefore
     return policy == "IfNotPresent" && isMutable
       ? .fails(
-        "does not update \(image.text) on nodes that already have it", at: node?.location,
+        "may run a different build of \(image.text) on each node, because nodes keep their copy",
+        at: node?.location,
         fix: hasLostTags(image) ? fixForLostTags : fixForLatest)
       : .passing(on: [node])
   }

@@ -47,6 +47,9 @@ extension Input {
       # fails, mitigated: the selector has its labels
       -- PodDisruptionBudget a --
       spec: {maxUnavailable: 1, selector: {matchLabels: {app: web}, ↓app: web}}
+      # fails, mitigated: only old ReplicaSets are left
+      -- Deployment --
+      ↓spec.revisionHistorylimit: 2
       """,
     further: """
       # fails: the Service is not in the namespace of the Ingress
@@ -201,8 +204,8 @@ extension Input {
       problem.isUnknown && !problem.isSafeguard
         && !(problem.isAboutSize && !cluster.isKustomized(fields.object))
     }
-    let isLost =
-      fields.problems?.contains { isOwn($0) && $0.losesSetting(of: fields.object) } == true
+    let lost = (fields.problems ?? []).filter { isOwn($0) && $0.losesSetting(of: fields.object) }
+    let isLost = !lost.isEmpty
     let found = fields.verdict(isOwn)
       .leading(indentingCompletes(fields, isOwn) ? ["input/required-fields"] : [])
     if case .passes = found, fields.problems?.contains(where: \.isUnknown) == true {
@@ -222,9 +225,17 @@ extension Input {
     if fields.problems?.first(where: isOwn)?.kind == .unknown(place: nil) {
       return found.advising(fixWithoutSuggestion).mitigated(by: isLost ? nil : leftover)
     }
-    return isLost
-      ? found.advising(fixForLostSetting) : found.mitigated(by: leftover)
+    guard isLost else { return found.mitigated(by: leftover) }
+    return found.advising(fixForLostSetting).mitigated(
+      by: lost.allSatisfy { housekeeping.contains($0.name.lowercased()) }
+        ? "it only concerns retries or the cleanup of old objects" : nil)
   }
+
+  private static let housekeeping = [
+    "ttlSecondsAfterFinished", "backoffLimit", "successfulJobsHistoryLimit",
+    "failedJobsHistoryLimit",
+    "revisionHistoryLimit",
+  ].map { $0.lowercased() }
 
   /// Whether required fields are missing, and each is among the reported ones that lack indentation.
   private static func indentingCompletes(

@@ -12,9 +12,9 @@ extension Input {
       is missing from the list has no effect.
       """,
     fix: """
-      If the objects should be deployed, list the file under resources (or patches, for a patch); \
-      any Job in it will run immediately. Otherwise, delete the file or move it to a folder such \
-      as examples.
+      If the objects should always be deployed, list the file under resources (a patch under \
+      patches, a generator under generators). Do not list a restore or another one-off task: it would run at once. Move such files \
+      to a folder such as examples.
       """,
     examples: """
       # passes

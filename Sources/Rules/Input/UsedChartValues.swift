@@ -128,7 +128,7 @@ extension Input {
       at: first.keyLocation
     ).covering(places: unused.map(\.keyLocation)).listing(keys)
       .mitigated(
-        by: areConfigured ? "each dependency has other values, so these may be left over" : nil)
+        by: areConfigured ? "the dependencies are configured too, so these may be leftovers" : nil)
   }
 
   /// The top-level entries that no alias repeats. Most single values there are for other tools, and one

@@ -31,6 +31,10 @@ extension Network {
       spec.ports: [{port: 5432}]
       """,
     further: """
+      # passes: SFTP is what its users come for
+      -- Service --
+      spec.type: LoadBalancer
+      spec.ports: [{name: sftp, port: 22}]
       # passes
       -- Service --
       spec.type: LoadBalancer
@@ -127,6 +131,7 @@ extension Network {
     for port in service.ports {
       guard let number = port["port"]?.int else { continue }
       if hasOtherProgram(at: number, of: service, in: cluster) { continue }
+      if number == 22, port["name"]?.text == "sftp" { continue }
       if number == 22, cluster.workloads(of: service).contains(where: offersSSH) { continue }
       let target = port["targetPort"]?.int.flatMap { databasePorts[$0] }
       guard

@@ -201,7 +201,9 @@ extension Network {
             related: [Related("the listener", at: own.location)],
             fix:
               "Attach the route to a listener that matches its hostname and accepts routes from its namespace. If there is none, add one to the Gateway, with a certificate for HTTPS."
-          ).mitigated(by: accepting.count < listeners.count ? doubt : nil), as: "hostnames")
+          ).mitigated(
+            by: accepting.count < listeners.count && doubt != nil
+              ? "another listener may accept its namespace" : nil), as: "hostnames")
       }
     }
     return faults.verdict?.leading(["objects/reconciled-resources"]) ?? .passing(on: compared)

@@ -15,8 +15,8 @@ extension Objects {
       """,
     fix: """
       If two Flux Kustomizations or Argo CD Applications deploy the object, first disable pruning \
-      in both, or the change may delete it. If the definitions are meant to be separate objects, \
-      rename one. Otherwise, merge them.
+      in both, or the change may delete it. Merge the definitions, or rename one if they are meant \
+      to be separate objects.
       """,
     examples: """
       # passes
@@ -190,12 +190,12 @@ extension Objects {
     // The values of a Secret are not kept, but those that SOPS has encrypted have a checksum.
     let isCopy: Bool =
       (first.file !== object.file || first.apiVersion != object.apiVersion)
-      && object.namespace != nil
+      && (object.namespace != nil || first.file !== object.file && object.kind.hasPrefix("Cluster"))
       && (object.spec != nil || object.kind == "ConfigMap" || object.node["sops"]["mac"] != nil)
       && settings(of: first) == settings(of: object)
     let deployers = [first, object].map { cluster.inputs.deployment.sourcesOfFiles[$0.file.path] }
     let hasOneDeployer =
-      !cluster.inputs.deployment.isGitOps
+      !cluster.inputs.deployment.isGitOps || first.file === object.file
       || deployers[0]?.count == 1 && deployers[0] == deployers[1]
     return .fails(
       first.location.path == object.location.path
@@ -207,7 +207,7 @@ extension Objects {
   }
 
   private static let fixForOneDeployer: Fix =
-    "If the definitions are meant to be separate objects, rename one. Otherwise, merge them."
+    "Merge the definitions, or rename one if they are meant to be separate objects."
 
   private static let fixForDefinitions: Fix = """
     Keep the definition that matches the running release, and remove the other from the files. Do \

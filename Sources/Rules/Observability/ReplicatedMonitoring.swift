@@ -10,7 +10,7 @@ extension Observability {
     problem: "Monitoring has one replica",
     severity: .low,
     why: "If the node running the only Prometheus or Alertmanager fails, you are not alerted.",
-    fix: "Run two replicas of Prometheus and two or three of Alertmanager, on different nodes.",
+    fix: "Run at least two replicas, on different nodes.",
     examples: """
       # passes
       apiVersion: monitoring.coreos.com/v1

@@ -123,15 +123,21 @@ extension RBAC {
       let isOpen = cluster.access.role(of: binding).map { mayLackParts($0, in: cluster) } ?? false
       return isOpen ? .notAssessed(missing: .roles) : .passes
     }
+    let limit: String? = cluster.access.role(of: binding).flatMap(Self.limit)
     return .fails(
       "grants \(binding.roleKind) \(binding.roleName) to anyone who can reach the API server (\(anonymous.name))",
-      at: anonymous.location
+      at: anonymous.location, fix: limit == nil ? nil : fixForPublicData
     ).covering(places: all.map { $0.location })
       .listing(binding.details(ofRules: cluster.access.role(of: binding)?.rules)).mitigated(
         by: publishesImages(binding)
           ? "it only publishes the images of one OpenShift project"
-          : cluster.access.role(of: binding).flatMap(limit))
+          : limit)
   }
+
+  private static let fixForPublicData: Fix = """
+    If this data is meant to be public, waive the finding. Otherwise, give its clients a service \
+    account or a client certificate, then remove the subject from the binding.
+    """
 
   /// OpenShift, "Allowing pods to reference images across projects".
   private static func publishesImages(_ binding: Binding) -> Bool {

@@ -199,7 +199,7 @@ extension RBAC {
     for subject in binding.subjects where subject.name.hasPrefix("system:serviceaccounts:") {
       details.append(subject.name)
     }
-    let scope = binding.isClusterWide ? " in all namespaces" : ""
+    let scope = binding.isClusterWide ? " in all namespaces" : " in its namespace"
     return .fails("grants \(binding.roleName)\(scope) to \(all)", at: broad.location)
       .covering(places: groups.map { $0.location }).listing(details)
       .mitigated(by: isOfOneNamespace && readsNodes ? "it only lets one namespace read nodes" : nil)

@@ -151,7 +151,7 @@ extension RBAC {
       return .passes
     }
     let others = subjects.count - 1
-    let rest = others > 0 ? " and \(counted(others, "other"))" : ""
+    let rest = others > 0 ? " and \(counted(others, "other subject"))" : ""
     return .fails(
       "grants cluster-admin to \(subject.described)\(rest)", at: subject.location,
       fix: fixForAdministrators(subjects)

@@ -46,8 +46,8 @@ extension RBAC {
 
   /// fluxcd.io/flux/installation/configuration/workload-identity
   private static let fixForFluxTokens: Fix = """
-    Flux needs this permission for workload identity with per-object service accounts. If you use \
-    that, waive the finding. Otherwise, remove the rule with a JSON patch in each \
+    Flux needs this permission if its objects log in to a cloud with their own service accounts. If \
+    they do, waive the finding. Otherwise, remove the rule with a JSON patch in each \
     kustomization.yaml that lists gotk-components.yaml, because upgrades overwrite that file. Put \
     op: test before op: remove, so that the patch cannot remove the wrong rule after an upgrade.
     """

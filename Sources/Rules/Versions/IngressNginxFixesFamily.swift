@@ -28,7 +28,7 @@ extension Versions {
     ingress-nginx was retired in March 2026. Until the upgrade, delete the \
     ValidatingWebhookConfiguration and the admission Jobs with their roles, and then remove the \
     controller's argument --validating-webhook. To upgrade, delete the two admission Jobs, and update the whole \
-    manifest or remote base, because the new image needs more permissions. Keep your own changes to the manifest.
+    manifest or remote base, because the new image needs more permissions. Carry over your own changes.
     """
 
   private static let upgradeOfNginxCharts = """

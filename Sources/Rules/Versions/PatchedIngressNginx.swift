@@ -78,6 +78,9 @@ extension Versions {
       - name: controller
         image: ↓example.com/ingress-nginx-controller-custom:1.8.0a
         args: [/nginx-ingress-controller, '--validating-webhook=:8443']
+      # fails, mitigated: a variable chooses the values
+      -- install.sh --
+      ↓helm install edge ingress-nginx/ingress-nginx --version 4.2.1 -f $SITE.yaml
       """,
     further: """
       # fails: Bitnami's build of the same program
@@ -172,9 +175,22 @@ extension Versions {
       spec.template.spec.containers:
       - {name: a, image: "registry.k8s.io/ingress-nginx/controller:${TAG}", args: [--validating-webhook=:8443]}
       """,
-    judging: \.ingressControllers
+    judging: \.nginxInstallations
   ) { controller, _ in
     guard let version = controller.value.version else {
+      if let chart = controller.value.chart, chart.major == 4,
+        chart < Version(major: 4, minor: 11, patch: 5)
+          || chart == Version(major: 4, minor: 12, patch: 0)
+      {
+        return Verdict.fails(
+          "installs chart \(chart), whose admission webhook allows code execution from any pod (CVE-2025-1974)",
+          at: controller.place,
+          fix: fix(
+            forNginx: Version(major: 1, minor: chart.minor), isChart: true, hasTagOfChart: true,
+            isFromHelm: true)
+        ).mitigated(
+          by: "its values were not read, and may replace the image or turn the webhook off")
+      }
       return controller.value.hasWebhook
         ? .notAssessed(missing: .other("the version of ingress-nginx")) : .passes
     }
@@ -212,7 +228,7 @@ extension Versions {
           ? "the pod mounts no certificate for the webhook" : nil)
   }
 
-  fileprivate static func hasWebhook(_ use: WorkloadContainer, _ cluster: Cluster) -> Bool {
+  static func hasWebhook(_ use: WorkloadContainer, _ cluster: Cluster) -> Bool {
     guard use.isOfChart else {
       return use.container.arguments.contains {
         $0.text?.pieces("=").first == "--validating-webhook"
@@ -221,97 +237,6 @@ extension Versions {
     return !cluster.chartsWithValues.contains { release in
       release.object === use.workload.object
         && release.values["controller"]["admissionWebhooks"].isOff
-    }
-  }
-}
-
-private struct IngressController {
-  /// nil if the input does not show it.
-  let version: Version?
-  var hasWebhook = true
-  /// Whether a variable may turn the webhook off.
-  var mayLackWebhook = false
-  /// Where the values try to turn it off with `enable`, or outside `controller`.
-  var misspelledSwitch: Location?
-  /// Whether the version follows from that of the chart, which may be a range.
-  var hasTagOfChart = false
-  /// Whether the image has a name of its own, and only its tag tells what it was built from.
-  var isCustom = false
-  /// Whether the webhook names a certificate, but the container has no volume with it.
-  var lacksCertificate = false
-}
-
-extension Cluster {
-  fileprivate var ingressControllers: [Versioned<IngressController>] {
-    let names = [
-      "ingress-nginx/controller", "ingress-nginx/controller-chroot",
-      "google_containers/nginx-ingress-controller", "bitnami/nginx-ingress-controller",
-      "bitnamilegacy/nginx-ingress-controller",
-      "kubernetes-ingress-controller/nginx-ingress-controller",
-    ]
-    let own: [Versioned<IngressController>] = imageUses.compactMap { use in
-      guard let image = use.container.image else { return nil }
-      if use.workload.object.group == "kustomize.config.k8s.io",
-        inputs.deployment.mayPatch("ValidatingWebhookConfiguration", "ingress-nginx-admission")
-      {
-        return nil
-      }
-      let isCustom = !names.contains { AddOn.isName($0, of: image) }
-      if isCustom, !image.baseName.hasPrefix("ingress-nginx-controller") { return nil }
-      let tag = image.tag ?? ""
-      let version = Version(
-        isCustom || tag.holds("-debian") ? String(tag.prefix { "v.0123456789".contains($0) }) : tag)
-      if isCustom, version?.major != 1 || version?.minor == 0 { return nil }
-      let hasWebhook = Versions.hasWebhook(use, self)
-      var controller = IngressController(
-        version: version, hasWebhook: hasWebhook, isCustom: isCustom)
-      if use.isOfChart,
-        let values = chartsWithValues.first(where: { $0.object === use.workload.object })?.values
-      {
-        controller.hasTagOfChart = values[path: "controller.image.tag"].node.given == nil
-        controller.mayLackWebhook =
-          values[path: "controller.admissionWebhooks.enabled"].node.isUnknown
-        let misspelled =
-          values[path: "controller.admissionWebhooks.enable"].node
-          ?? values[path: "admissionWebhooks.enabled"].node
-        if misspelled?.bool == false { controller.misspelledSwitch = misspelled?.location }
-      }
-      controller.lacksCertificate =
-        use.container.node["volumeMounts"].given == nil
-        && use.container.settings.contains {
-          $0.name == "validating-webhook-certificate"
-            && $0.value.hasPrefix("/usr/local/certificates/")
-        }
-      return Versioned(use, controller)
-    }
-    let all = own + controllers(in: inputs.deployment.missing)
-    if !all.isEmpty { return all }
-    // What a script applies may be out of date, if the input has another installation.
-    let charts = releases.filter { $0.chart?.lastPiece("/") == "ingress-nginx" }
-    if charts.isEmpty { return controllers(in: inputs.deployment.scriptedManifests) }
-    // Their values name another image, or one that is not known.
-    return charts.map {
-      let hasWebhook = !$0.values[path: "controller.admissionWebhooks"].isOff
-      return Versioned(
-        remote: "ingress-nginx", at: $0.location,
-        IngressController(version: nil, hasWebhook: hasWebhook))
-    }
-  }
-
-  /// The manifests of the project, which have the webhook, by the tag in their URL.
-  private func controllers(in remote: [DeploymentNotes.Missing]) -> [Versioned<IngressController>] {
-    var seen: Set<String> = []
-    return remote.compactMap { base in
-      let changes: [StaticString] = [
-        "image:", "newTag", "ValidatingWebhookConfiguration", "validatingwebhookconfiguration",
-        "set image",
-      ]
-      guard base.kind == .remote, base.name.holds("kubernetes/ingress-nginx"),
-        !changes.contains(where: base.place.file.bytes.holds),
-        let tag = base.name.pieces(atAnyOf: "/=&").first(where: { $0.hasPrefix("controller-v") }),
-        let version = Version(tag.lastPiece("-")), seen.insert(base.place.description).inserted
-      else { return nil }
-      return Versioned(remote: "ingress-nginx", at: base.place, IngressController(version: version))
     }
   }
 }

@@ -269,7 +269,7 @@ extension Workloads {
     """
 
   private static let fixForArangoDB: Fix = """
-    The mode cannot be changed. Create a second ArangoDeployment with mode: Cluster, stop the \
+    An existing ArangoDeployment cannot change its mode. Create a second one with mode: Cluster, stop the \
     writes, and move the data with arangodump and arangorestore --replication-factor 2. Then point \
     the clients to it.
     """

@@ -12,8 +12,8 @@ extension Workloads {
       leader election, a second pod can take over immediately.
       """,
     fix: """
-      Set replicas: 2 if leader election is enabled or the instances can share the work. If only \
-      one instance may run at a time, waive the finding.
+      Set replicas: 2 if two instances can run side by side; a controller needs leader election for \
+      that. If only one instance may run at a time, waive the finding.
       """,
     needs: [.manifests, .controllers],
     examples: """

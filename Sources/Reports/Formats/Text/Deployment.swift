@@ -80,7 +80,7 @@ extension DeploymentNotes.Missing {
   /// The path `.` says nothing without the object that names it.
   fileprivate var shownName: String {
     guard ["", ".", "./", "/"].contains(name) else { return name }
-    return "the top folder of the source named in \(place.path.shownPath)"
+    return "the repository named in \(place.path.shownPath)"
   }
 }
 
@@ -99,7 +99,7 @@ extension DeploymentNotes {
     if let first = refused.first {
       let count = counted(Set(refused.map(\.subject)).count, "kustomization")
       texts.append(
-        "\(count) that cannot be built (see \(shown(first.subject))); the manifests are audited, but some patches may not be applied"
+        "possibly the patches of \(count) that cannot be built (see \(shown(first.subject))); the manifests themselves are audited"
       )
     }
     // Not all Kustomizations in these templates are followed.
