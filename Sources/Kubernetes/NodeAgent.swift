@@ -35,10 +35,10 @@ public enum NodeAgent: Sendable {
     switch self {
     case .network: "a network agent"
     case .storage: "a storage driver"
-    case .observer: "an agent for logs and metrics"
+    case .observer: "a log or metrics agent"
     case .monitor: "a monitoring agent"
     case .kernel: "an agent with eBPF programs"
-    case .devices: "an agent for hardware or node maintenance"
+    case .devices: "a hardware or node maintenance agent"
     case .setup: "a program that prepares its node"
     case .bootstrap: "a network, storage or cloud controller"
     case .controlPlane: "a part of the control plane"

@@ -187,6 +187,7 @@ import Testing
   @Test(arguments: [
     ("4.13.0", "", 1), ("4.11.8", "", 0), ("4.13.0", "admissionWebhooks: {enabled: false}", 0),
     ("4.13.0", "config: {strict-validate-path-type: false}", 0),
+    ("4.13.0", "image: {tag: v1.11.5}", 0),
     ("4.11.8", "config: {strict-validate-path-type: 'true'}", 1),
   ])
   func aPatternAsPrefixFailsWhereTheWebhookChecksPaths(chart: String, values: String, count: Int)

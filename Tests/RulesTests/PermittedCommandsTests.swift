@@ -41,7 +41,8 @@ import Testing
     ("key=$(kubectl get secret a -o json | jq .data)", "get secrets"),
     ("kubectl -n mail get po", "get pods in namespace mail"),
     ("kubectl get pods && kubectl rollout restart deploy/web", "patch deployments"),
-    ("kubectl delete -l app=web pod", "delete pods"),
+    ("kubectl delete -l app.kubernetes.io/name=web pod", "delete pods"),
+    ("for a in $(kubectl get pods -A); do echo; done", "get pods in all namespaces"),
   ])
   func namesWhatIsMissing(script: String, request: String) throws {
     let found = try messages(script)
@@ -53,6 +54,10 @@ import Testing
     "kubectl create secret generic a --dry-run=client -o yaml", "kubectl get certificates",
     "kubectl --kubeconfig /etc/admin delete pod a", "kubectl version",
     "kubectl label pod a --list", "kubectl apply -f /manifests",
+    "a=$(kubectl create secret $(cat /k) --dry-run=client)", "echo '$(kubectl get secret a)'",
+    "kubectl patch deploy web --subresource=scale", "kubectl get --raw /readyz",
+    "cat <<EOF\n          kubectl delete pod a\n          EOF",
+    "kubectl delete pod a -s localhost:8001",
   ])
   func leavesAloneWhatMayWork(script: String) throws {
     #expect(try messages(script) == [])

@@ -59,6 +59,11 @@ struct Mitigations {
     {
       return "a missing file of its kustomization may change it"
     }
+    if !rule.traits.contains(.leak),
+      let doubt = judgement.object.flatMap(cluster.inputs.deployment.doubt(aboutUseOf:))
+    {
+      return doubt
+    }
     guard let workload = judgement.object.flatMap(Workload.init) else { return failure.mitigation }
     let isOfOperation =
       [.medium, .low].contains(rule.severity) && Self.ofOperation.contains(rule.area)

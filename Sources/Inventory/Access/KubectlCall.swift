@@ -20,25 +20,40 @@ public struct KubectlCall: Sendable {
   /// `scale`, `rollout restart`.
   public let name: String
   public let location: Location
-  /// The value of `--namespace`, as it is written.
+  /// The value of `--namespace`, as it is written; `*` for all, and `$` where it is not known.
   public let namespace: String?
+  /// Whether its script ignores the failure of some command.
+  public let mayFail: Bool
   /// nil if it depends on a file, a variable or a custom resource.
   public let request: Request?
 
   /// The commands in the arguments and inline scripts of a pod. Empty if anything suggests other
   /// credentials than those of its service account.
-  public static func all(in template: PodTemplate) -> [KubectlCall] {
-    let calls = template.containers.flatMap(commands).compactMap(KubectlCall.init)
-    if calls.isEmpty { return [] }
+  public static func all(of workload: Workload, in cluster: Cluster) -> [KubectlCall] {
+    let containers = workload.template.containers
+    let commands = containers.flatMap(commands)
+    if commands.isEmpty { return [] }
+    let variables = cluster.variables(of: workload)
+    let nodes: [Node] =
+      containers.flatMap { $0.arguments + $0.volumeMounts.compactMap { $0["mountPath"] } }
+      + workload.template.volumes.compactMap { $0["secret"]["secretName"] }
+    let texts: [String] = (nodes.compactMap(\.text) + variables.map(\.name)).map { $0.lowercased() }
     let signs: [StaticString] = [
-      "kubeconfig", ".kube", "--token", "--server", "--context", "--as", "kubectl config",
-      "get-credentials", " login", "ssh ", "alias ", "kubectl()",
+      "kubeconfig", "/.kube", ".kube/", "kubectl config", "get-credentials", " login", "ssh ",
+      "alias ", "kubectl()", "can-i",
     ]
-    let texts: [String] = template.containers.flatMap { container -> [Node] in
-      container.arguments + container.environment.compactMap { $0["name"] }
-        + container.volumeMounts.compactMap { $0["mountPath"] }
-    }.compactMap(\.text)
-    return texts.contains { signs.contains(where: $0.lowercased().holds) } ? [] : calls
+    let flags: [Substring] = ["--token", "--server", "-s", "--context", "--as"]
+    if texts.contains(where: { signs.contains(where: $0.holds) })
+      || commands.joined().contains(where: { flags.contains($0.text.prefix { $0 != "=" }) })
+    {
+      return []
+    }
+    // client-go takes this variable for the pod's namespace.
+    let isMoved = variables.contains { $0.name == "POD_NAMESPACE" && $0.value?.text != nil }
+    let mayFail = texts.contains { $0.holds("|| true") }
+    return commands.prefix(200).compactMap {
+      KubectlCall($0, namespace: isMoved ? "$" : nil, mayFail: mayFail)
+    }
   }
 
   /// The commands that begin with kubectl.
@@ -52,42 +67,57 @@ public struct KubectlCall: Sendable {
     if isEntrypoint, let first = words.first {
       words.insert(Word(text: "kubectl", location: first.location), at: 0)
     }
+    let keywords = ["if", "!", "then", "else", "do", "while", "until", "exec", "export", "local"]
+    func split(_ text: Substring, at location: Location) -> [[Word]] {
+      ShellWords.split(Word(text: String(text), location: location)).map {
+        Array($0.drop { keywords.contains($0.text) })
+      }
+    }
     var all = [words]
     if words.first?.text.hasSuffix("sh") == true,
       let script = words.drop(while: { !($0.text.hasPrefix("-") && $0.text.hasSuffix("c")) })
         .dropFirst().first
     {
-      all = ShellWords.split(script)
-      for word in all.joined() {
-        guard let inner = word.text.pieces(around: "$(").dropFirst().first else { continue }
-        all += ShellWords.split(Word(text: String(inner), location: word.location))
+      // A here-document may be the script of another pod.
+      all = split(script.text.pieces(around: "<<").first ?? "", at: script.location)
+      // Other words with `$(…)` may have been in quotes.
+      for command in all {
+        guard let word = command.first?.text == "for" ? command.last : command.first,
+          word.text.hasSuffix(")"), word.text.hasPrefix("$(") || word.text.holds("=$(")
+        else { continue }
+        all += split(word.text.drop { $0 != "(" }.dropFirst().dropLast(), at: word.location)
       }
     }
-    let keywords = ["if", "!", "then", "else", "do", "while", "until", "exec"]
-    return all.map { Array($0.drop { keywords.contains($0.text) }) }
-      .filter { $0.first?.text.lastPiece("/") == "kubectl" }
+    return all.filter { $0.first?.text.lastPiece("/") == "kubectl" }
   }
 
-  /// nil for commands that need no permission.
-  private init?(_ words: [Word]) {
+  /// nil for commands that need no permission, or one that their flags decide.
+  private init?(_ words: [Word], namespace usual: String?, mayFail: Bool) {
     var plain: [String] = []
     var namespace: String?
     var previous = ""
     for word in words.dropFirst().map(\.text).prefix(while: { $0 != "--" }) {
-      if word.hasPrefix("--dry-run") || word == "--local" { return nil }
+      if ["--dry-run", "--local", "--raw", "--subresource"].contains(where: word.hasPrefix) {
+        return nil
+      }
       if previous == "-n" || previous == "--namespace" {
         namespace = word
       } else if word.hasPrefix("--namespace=") || word.hasPrefix("-n") && word.count > 2 {
         namespace = word.holds("=") ? String(word.lastPiece("=")) : String(word.dropFirst(2))
+      } else if word == "-A" || word == "--all-namespaces" {
+        namespace = "*"
       } else if !word.hasPrefix("-"), !["-l", "-o", "-f", "-p", "-c"].contains(previous) {
         plain.append(word)
       }
       previous = word
     }
+    // A variable may hold the flag, and `kubectl cp` takes `namespace/pod:path`.
+    let mayBeElsewhere = plain.first == "cp" || plain.contains { $0.hasPrefix("$") }
+    namespace = namespace ?? (mayBeElsewhere ? "$" : usual)
     guard let command = plain.first, let first = words.first else { return nil }
     let length = command == "rollout" ? 2 : 1
     name = plain.prefix(length).joined(separator: " ")
-    (self.namespace, location) = (namespace, first.location)
+    (self.namespace, self.mayFail, location) = (namespace, mayFail, first.location)
     let type = plain.dropFirst(length).first?.prefix { $0 != "/" && $0 != "," }.lowercased()
     func request(_ verbs: [String], _ part: String = "", on type: String?) -> Request? {
       Self.resource(type ?? "").map {

@@ -43,7 +43,7 @@ extension HelmInstallation {
     let places = given("--kube-context").map(String.init) + command.sections
     if isOpen || places.contains(where: { EnvironmentRank($0) > .unknown }) {
       values.append(nil)
-    } else if let file = given("-f", "--values").last {
+    } else if values.count == 1, let file = given("-f", "--values").last {
       hasValuesByVariable =
         file.lastPiece("/").holds("$") && EnvironmentRank(String(file)) <= .unknown
     }

@@ -75,11 +75,13 @@ extension Deployment {
       if name.isCalledProduction, !copy.holds("/") { return true }
       // A cluster for staging also lists `issuers/production` and `live-chat`.
       let bases = outlines[other]?.folders.count { outlines[$0]?.isComponent != true }
-      // `overlays/local` imitates the cluster `overlays/berlin`.
+      // `overlays/local` imitates `overlays/berlin`, if no other can be production.
       let isImitated =
         EnvironmentRank.suggestsLaptop(copy) && EnvironmentRank(name) == .unknown
         && own.prefix(common).last == "overlays" && !name.holds("/") && !copy.holds("/")
-        && !name.pieces("-").contains(where: ["base", "common", "shared", "default"].contains)
+        && tree.folders(in: TreePath.parent(folder)).allSatisfy {
+          $0 == folder || EnvironmentRank(TreePath.lastPart($0)) >= .staging
+        } && !name.pieces("-").contains(where: ["base", "common", "shared", "default"].contains)
       return bases == 1
         && (applied.contains(folder) || isImitated
           || EnvironmentRank(name) == .production && !Self.isBase(folder))

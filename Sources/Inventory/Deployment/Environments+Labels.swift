@@ -128,8 +128,16 @@ extension Environments {
     }
     let originals = roots.indices.filter { TreePath.lastPart(roots[$0].title).isCalledProduction }
     return originals.prefix(50).flatMap { original in
-      copies.filter { names[$0].intersection(names[original]).count * 2 > names[$0].count }
-        .map { (original, $0) }
+      // Other applications have a `web` too.
+      let home = roots[original].title.pieces("/").dropLast()
+      return copies.filter { copy in
+        let parts = roots[copy].title.pieces("/")
+        let beside = String(parts.dropFirst(home.count).first ?? "")
+        return parts.starts(with: home)
+          && (beside == "overlays" || EnvironmentRank(beside) >= .staging)
+          && names[copy].intersection(names[original]).count * 2 > names[copy].count
+      }
+      .map { (original, $0) }
     }
   }
 

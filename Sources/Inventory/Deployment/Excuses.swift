@@ -119,7 +119,7 @@ struct Excuses {
     let ranks = folders.map { EnvironmentRank(String($0)) }
     if ranks.contains(.production) { return nil }
     if ranks.contains(.development) { return "it is for development" }
-    if lacksOverlays(folder) { return "no overlay uses this base" }
+    if lacksOverlays(folder) { return DeploymentNotes.unusedBase }
     return folders.contains("components") ? "it may be an option that nothing uses" : nil
   }
 

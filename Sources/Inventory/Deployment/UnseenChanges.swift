@@ -10,6 +10,14 @@ extension DeploymentNotes {
     possiblePatches.contains { $0.bytes.holds(name) && $0.bytes.holds(kind) }
   }
 
+  static let unusedBase = "no overlay uses this base"
+
+  /// Why the object is probably not deployed: its base cannot be built, and nothing uses that.
+  public func doubt(aboutUseOf object: Object) -> String? {
+    refused.contains { $0.doubt == Self.unusedBase && $0.overlay == object.file.path }
+      ? Self.unusedBase : nil
+  }
+
   /// Whether the object was built without a patch or a replacement, because a file is missing.
   public func mayLackChanges(_ object: Object) -> Bool {
     guard let sources = unfinished[object.file.path] else { return false }

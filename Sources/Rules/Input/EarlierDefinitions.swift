@@ -73,7 +73,7 @@ extension Input {
     // `ApplyAll` in fluxcd/pkg `ssa` makes a dry run of a whole stage.
     guard let resource = subject.resource else { return .passes }
     return .fails(
-      "defines the kind of \(resource.title), which is in the same Kustomization",
+      "installs the CRD for \(resource.title), which is in the same Kustomization",
       at: release.object.metadata["name"]?.location,
       related: [Related("the custom resource", at: resource.location)])
   }

@@ -20,6 +20,7 @@ extension Network {
       -- Deployment ingress-nginx-controller --
       spec.template.spec.containers:
       - {name: a, image: "registry.k8s.io/ingress-nginx/controller:v1.13.3", args: [--validating-webhook=:8443]}
+      -- ValidatingWebhookConfiguration ingress-nginx-admission --
       # fails
       -- Ingress --
       metadata.annotations: {nginx.ingress.kubernetes.io/use-regex: "true"}
@@ -33,50 +34,62 @@ extension Network {
       """,
     judging: \.traffic.ingresses
   ) { ingress, cluster in
-    // Without these, a path is no regular expression, and network/effective-paths has the better advice.
+    guard ingress.mayBeForIngressNginx else { return .notApplicable }
     let prefix = "nginx.ingress.kubernetes.io/"
-    guard ingress.mayBeForIngressNginx,
+    let hasPatterns =
       ingress.annotations[prefix + "use-regex"] == "true"
-        || ingress.annotations[prefix + "rewrite-target"] != nil
-    else { return .notApplicable }
+      || ingress.annotations[prefix + "rewrite-target"] != nil
     // ingress-nginx, `internal/ingress/inspector`: `ValidatePathType`.
     let rejected = ingress.spec["rules"].items.flatMap { $0["http"]["paths"].items }.filter {
       guard let text = $0["path"]?.text, !hasPlaceholder(text) else { return false }
+      // network/effective-paths has the better advice for a wildcard.
+      if !hasPatterns, text.hasSuffix("/*") { return false }
       return ["Prefix", "Exact"].contains($0["pathType"]?.text)
         && text.contains { "()[]*+?|^$\\".contains($0) }
     }
     guard let path = rejected.first, let type = path["pathType"] else { return .passes }
     let isStrict = validatesPaths(of: ingress, in: cluster)
-    if isStrict == false { return .notApplicable }
+    // Without these annotations, the Ingress may be for another controller.
+    if isStrict == false || isStrict == nil && !hasPatterns { return .notApplicable }
     return Verdict.fails(
       "has the path \(path["path"]?.text ?? "")\(othersNote(of: rejected.count)) with pathType "
         + "\(type.text ?? ""), which ingress-nginx 1.12 and later rejects",
-      at: type.location
+      at: type.location, fix: hasPatterns ? nil : fixForLiteralPaths
     ).covering(places: rejected.compactMap { $0["pathType"]?.location })
       .mitigated(by: isStrict == nil ? "the controller may be older, or not check paths" : nil)
   }
+
+  private static let fixForLiteralPaths: Fix = """
+    Set pathType: ImplementationSpecific. If the path is meant as a regular expression, also set \
+    nginx.ingress.kubernetes.io/use-regex: "true", which applies to all paths of the host.
+    """
 
   /// Whether the controller of the Ingress has a webhook with `strict-validate-path-type`; nil if the input
   /// does not show it.
   private static func validatesPaths(of ingress: Object, in cluster: Cluster) -> Bool? {
     let setting = "strict-validate-path-type"
+    let configured: [Node] =
+      cluster.objects("ConfigMap").compactMap { $0.node["data"][setting] }
+      + cluster.releases(ofChart: "ingress-nginx").compactMap {
+        $0.values["controller"]["config"][setting].node
+      }
+    if configured.contains(where: { $0.text?.lowercased() != "true" }) { return false }
+    let least = Version(major: 1, minor: configured.isEmpty ? 12 : 8, patch: 0)
     // Another class may belong to a second controller, and the API server has accepted what runs.
     let certain: Bool? = ingress.ingressClass == "nginx" && !ingress.isFromCluster ? true : nil
     if let release = cluster.onlyRelease(of: "ingress-nginx") {
       let values = release.values["controller"]
       if values["admissionWebhooks"].isOff { return false }
-      if let value = values["config"][setting].node?.text {
-        return value == "true" ? certain : false
+      if let tag = values["image"]["tag"].node {
+        return tag.text.flatMap { Version($0) }.flatMap { $0 >= least ? certain : false }
       }
-      if release.isOlder(than: "4.12") { return false }
-      return release.exactVersion == nil ? nil : certain
+      if release.isOlder(than: "4.\(least.minor)") { return false }
+      let isPlain =
+        release.exactVersion != nil && !values["admissionWebhooks"]["enabled"].node.isUnknown
+        && values["ingressClassResource"]["name"].text ?? "nginx" == "nginx"
+      return isPlain ? certain : nil
     }
     let name = "ingress-nginx-controller"
-    if cluster.objects("ConfigMap", named: name).contains(where: {
-      $0.node["data"][setting]?.text == "false"
-    }) {
-      return false
-    }
     let found = ["Deployment", "DaemonSet"].flatMap { cluster.objects($0, named: name) }
     guard found.count == 1,
       let container = found.first.flatMap(cluster.workload)?.template.containers.first,
@@ -84,6 +97,10 @@ extension Network {
       let version = container.image?.tag.flatMap({ Version($0) })
     else { return nil }
     let hasWebhook = container.settings.contains { $0.name == "validating-webhook" }
-    return hasWebhook && version >= Version(major: 1, minor: 12, patch: 0) ? certain : false
+    guard hasWebhook, version >= least else { return false }
+    let isRegistered = cluster.objects("ValidatingWebhookConfiguration").contains {
+      $0.name.holds("nginx")
+    }
+    return isRegistered ? certain : nil
   }
 }

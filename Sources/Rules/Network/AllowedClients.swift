@@ -84,6 +84,10 @@ extension Network {
     return cluster.variables(of: workload).first { variable in
       let words = variable.name.pieces("_")
       let value = variable.value?.text ?? ""
+      // A path is that of a socket, and browsers use a public address.
+      if variable.value?.text == "" || value.hasPrefix("/") || words.contains("PUBLIC") {
+        return false
+      }
       return !["localhost", "127.0.0.1", "sqlite", "file:"].contains(where: value.holds)
         && (variable.name == "PGHOST"
           || ["HOST", "URL", "URI", "DSN", "ENDPOINT"].contains(words.last)

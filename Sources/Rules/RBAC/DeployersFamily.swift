@@ -21,7 +21,7 @@ extension RBAC {
       return """
         Keep the binding. Set serviceAccountName in every Kustomization and HelmRelease in all \
         repositories (use a patch for gotk-sync.yaml, because flux bootstrap overwrites it). Only \
-        then start both controllers with --default-service-account=default\(clause). \
+        then start kustomize-controller and helm-controller with --default-service-account=default\(clause). \
         Before moving an object to flux-system, apply suspend: true to the old object, or Flux \
         deletes what it has installed. First read the steps in kready explain \
         rbac/limited-deployers.

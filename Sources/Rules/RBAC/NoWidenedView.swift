@@ -122,7 +122,7 @@ extension RBAC {
   }
 
   private static let fixForEditors: Fix = """
-    Remove the label, and bind the role only to those who manage access. Until then, everyone with the \
+    Remove its aggregate-to label, and bind the role only to those who manage access. Until then, everyone with the \
     edit role can grant their own permissions to others.
     """
 

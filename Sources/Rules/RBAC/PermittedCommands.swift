@@ -33,8 +33,10 @@ extension RBAC {
       """,
     judging: \.workloads
   ) { workload, cluster in
-    let calls = KubectlCall.all(in: workload.template)
-    guard let first = calls.first, !cluster.isParked(workload) else { return .notApplicable }
+    let calls = KubectlCall.all(of: workload, in: cluster)
+    guard let first = calls.first, !cluster.isParked(workload),
+      workload.spec["suspend"]?.bool != true
+    else { return .notApplicable }
     if cluster.access.mountsToken(workload) == false {
       let hasOwnToken = workload.template.volumes.contains {
         ($0["projected"] ?? $0["secret"]) != nil
@@ -59,12 +61,14 @@ extension RBAC {
     }
     guard let denied else { return .passes }
     guard cluster.isWhole ? !cluster.bindings.isEmpty : isDefined || name == "default",
-      !isGathered, !rules.contains(where: \.isEmpty)
+      !isGathered, !rules.contains(where: \.isEmpty), !mayBeBoundUnseen(in: cluster)
     else { return .notAssessed(missing: .roles) }
     let hasOwnRoles = !cluster.access.bindings(ofAccountOf: workload).isEmpty
     var lack = "has no role bindings"
     if hasOwnRoles || !bindings.isEmpty, let request = denied.request {
-      let place = denied.namespace.flatMap { $0.holds("$") ? nil : " in namespace \($0)" }
+      let place = denied.namespace.flatMap {
+        $0.holds("$") ? nil : $0 == "*" ? " in all namespaces" : " in namespace \($0)"
+      }
       lack = "may not \(request.verbs[0]) \(request.resource)\(place ?? "")"
     }
     return Verdict.fails(
@@ -74,7 +78,18 @@ extension RBAC {
       }
     ).mitigated(
       by: cluster.isWhole || hasOwnRoles && name != "default"
-        ? nil : "a binding outside the input may allow it")
+        ? nil : "a binding outside the input may allow it"
+    ).mitigated(by: denied.mayFail ? "the script may not depend on it" : nil)
+  }
+
+  /// Whether a chart's values have bindings, or a variable chooses the subject of one.
+  private static func mayBeBoundUnseen(in cluster: Cluster) -> Bool {
+    ["RoleBinding", "ClusterRoleBinding"].contains(where: cluster.valuesContain)
+      || cluster.bindings.contains { binding in
+        binding.object.node["subjects"].items.flatMap(\.entries).contains {
+          $0.value.isUnknown || hasPlaceholder($0.value.text ?? "")
+        }
+      }
   }
 
   /// Whether the rules that the binding grants may allow the call.
@@ -82,6 +97,9 @@ extension RBAC {
     _ call: KubectlCall, of workload: Workload, _ binding: Binding, _ rules: [PolicyRule]
   ) -> Bool {
     guard let request = call.request else { return true }
+    if !binding.isClusterWide, ["nodes", "persistentvolumes"].contains(request.resource) {
+      return false
+    }
     if !binding.isClusterWide, let own = binding.object.namespace, !hasPlaceholder(own),
       let wanted = call.namespace ?? workload.namespace, !wanted.holds("$"),
       !hasPlaceholder(wanted),

@@ -118,6 +118,13 @@ extension Workloads {
         "First list each Eureka server as a peer of the other in eureka.client.serviceUrl, or each has its own registry. Then set replicas: 2."
       )
     }
+    if cluster.variables(of: workload).contains(where: {
+      ["DISCORD_BOT_TOKEN", "DISCORD_TOKEN"].contains(where: $0.name.hasSuffix)
+    }) {
+      return .removable(
+        "If it runs a Discord bot, two pods would both handle each event. First move the bot to its own Deployment, or shard it. Then set replicas: 2."
+      )
+    }
     if cluster.isPinned(workload) { return .removable(fixForOneNode) }
     if workload.template.running.contains(where: {
       $0.node["resources"]["limits"].entries.contains { $0.key.hasSuffix("/gpu") }
@@ -203,7 +210,7 @@ extension Workloads {
     """
 
   private static let fixForOneNode: Fix = """
-    Move any files or sessions to shared storage. Then, if two copies can run at once (no \
+    If it keeps files or sessions, move them to shared storage. Then, if two copies can run at once (no \
     scheduled tasks or bots), unpin the pod from its node and set replicas: 2.
     """
 

@@ -99,7 +99,7 @@ extension DeploymentNotes {
     if let first = refused.first {
       let count = counted(Set(refused.map(\.subject)).count, "kustomization")
       texts.append(
-        "possibly the patches of \(count) that cannot be built (see \(shown(first.subject))); the manifests themselves are audited"
+        "the output of \(count) that cannot be built (see \(shown(first.subject))); the source manifests are audited instead, possibly without their patches"
       )
     }
     // Not all Kustomizations in these templates are followed.
