@@ -32,6 +32,8 @@ extension APIServer {
       rules:
       - ↓level: RequestResponse
       - level: Metadata
+      """,
+    further: """
       # passes: read requests contain no Secret data, only their responses do
       -- Policy --
       rules:
@@ -44,8 +46,6 @@ extension APIServer {
       - ↓level: Request
         resources: [{group: "", resources: [secrets, pods]}]
       - level: Metadata
-      """,
-    further: """
       # passes: only the response contains the token
       -- Policy --
       rules:

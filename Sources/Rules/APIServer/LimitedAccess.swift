@@ -41,6 +41,8 @@ extension APIServer {
       spec:
         sshAccess: [↓0.0.0.0/0]
         subnets: [{name: a, type: Private}, {name: b, type: Utility}]
+      """,
+    further: """
       # passes: an internal load balancer is not reachable from the internet
       apiVersion: kops.k8s.io/v1alpha2
       kind: Cluster
@@ -48,8 +50,6 @@ extension APIServer {
       spec:
         kubernetesApiAccess: [0.0.0.0/0]
         api: {loadBalancer: {type: Internal}}
-      """,
-    further: """
       # fails
       apiVersion: kops.k8s.io/v1alpha2
       kind: Cluster

@@ -26,11 +26,11 @@ extension APIServer {
       # fails
       -- ValidatingWebhookConfiguration --
       webhooks: [{name: a.example.com, rules: [↓{apiGroups: [""], resources: [deployments]}]}]
+      """,
+    further: """
       # fails
       -- ValidatingAdmissionPolicy no-root --
       spec: {matchConstraints: {resourceRules: [↓{apiGroups: [""], resources: [pod]}]}}
-      """,
-    further: """
       # fails
       -- Policy --
       rules: [{level: Request, resources: [↓{resources: [deployments]}]}]

@@ -34,6 +34,8 @@ extension APIServer {
       spec.template.spec.containers:
       - name: agent
         env: [{name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}]
+      """,
+    further: """
       # passes: priority and fairness limits it
       -- DaemonSet agent --
       spec.template.spec.serviceAccountName: watcher
@@ -45,8 +47,6 @@ extension APIServer {
         priorityLevelConfiguration: {name: agents}
         rules:
         - subjects: [{kind: ServiceAccount, serviceAccount: {name: watcher, namespace: shop}}]
-      """,
-    further: """
       # passes
       -- DaemonSet agent --
       # not assessed

@@ -30,6 +30,21 @@ extension APIServer {
         providers:
         - secretbox: {keys: [{name: key1, secret: QWxsS2V5c0FyZVRha2VuT3V0V2hlblJlYWRpbmdUaGl=}]}
         - identity: {}
+      # fails
+      -- EncryptionConfiguration --
+      resources:
+      - resources: [secrets]
+        providers:
+        - aescbc: {keys: [{name: key1, secret: ↓QWxsS2V5c0FyZVRha2VuT3V0V2h=}]}
+      # fails, mitigated: two keys have one name, with which the API server starts
+      -- EncryptionConfiguration --
+      resources:
+      - resources: [secrets]
+        providers:
+        - aescbc: {keys: [{name: a, secret: c2l4dGVlbi1ieXRlcy4uLg==}, {name: ↓a, secret: \
+      c2l4dGVlbi1ieXRlcy4uLg==}]}
+      """,
+    further: """
       # passes
       -- EncryptionConfiguration --
       resources:
@@ -44,12 +59,6 @@ extension APIServer {
       resources:
       - resources: [secrets]
         providers: [{aescbc: {keys: [{name: a, secret: c2l4dGVlbi1ieXRlcy4uLg==}]}}]
-      # fails
-      -- EncryptionConfiguration --
-      resources:
-      - resources: [secrets]
-        providers:
-        - aescbc: {keys: [{name: key1, secret: ↓QWxsS2V5c0FyZVRha2VuT3V0V2h=}]}
       # fails: not a path, but a key that begins with a slash
       -- EncryptionConfiguration --
       resources:
@@ -65,15 +74,6 @@ extension APIServer {
       # fails
       -- EncryptionConfiguration --
       resources: [{resources: [secrets], providers: [↓{identity: null}]}]
-      # fails, mitigated: two keys have one name, with which the API server starts
-      -- EncryptionConfiguration --
-      resources:
-      - resources: [secrets]
-        providers:
-        - aescbc: {keys: [{name: a, secret: c2l4dGVlbi1ieXRlcy4uLg==}, {name: ↓a, secret: \
-      c2l4dGVlbi1ieXRlcy4uLg==}]}
-      """,
-    further: """
       # passes
       -- EncryptionConfiguration --
       resources:

@@ -30,6 +30,8 @@ extension Backup {
       spec.jobTemplate.spec.template.spec:
         nodeSelector: {node-role.kubernetes.io/control-plane: ""}
         containers: [{name: save, command: [etcdctl, "--endpoints=127.0.0.1:2379", snapshot, save, /b]}]
+      """,
+    further: """
       # fails: every node runs Linux
       -- CronJob ↓save --
       spec.jobTemplate.spec.template.spec:
@@ -42,8 +44,6 @@ extension Backup {
         hostNetwork: true
         affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1}]}}
         containers: [{name: save, command: [etcdctl, "--endpoints=127.0.0.1:2379", snapshot, save, /b]}]
-      """,
-    further: """
       # fails
       -- CronJob ↓save --
       spec.jobTemplate.spec.template.spec:

@@ -25,6 +25,8 @@ extension Controllers {
       cp-1$ kube-scheduler --port=0
       # fails
       cp-1$ kube-scheduler ↓--port=10251
+      """,
+    further: """
       # fails
       cp-1$ kube-controller-manager ↓--port=10252 --address=0.0.0.0
       # fails: the port is open by default up to 1.19
@@ -33,8 +35,6 @@ extension Controllers {
       - name: kube-controller-manager
         image: registry.k8s.io/kube-controller-manager:v1.19.16
         command: [↓kube-controller-manager, --v=2]
-      """,
-    further: """
       # not applicable
       cp-1$ kube-controller-manager --secure-port=10257
       # not applicable

@@ -28,14 +28,14 @@ extension Controllers {
       cp-1$ kube-controller-manager --node-monitor-grace-period=40s --node-monitor-period=5s
       # fails
       cp-1$ kube-controller-manager ↓--node-monitor-grace-period=15s
+      """,
+    further: """
       # fails
       cp-1$ kube-controller-manager ↓--node-monitor-grace-period=20s
       -- KubeletConfiguration --
       nodeStatusUpdateFrequency: 10s
       # not applicable
       cp-1$ kube-controller-manager --leader-elect=true
-      """,
-    further: """
       # fails
       cp-1$ kube-controller-manager ↓--node-monitor-grace-period=10m
       # fails: the grace period is 40s or 50s by default

@@ -28,6 +28,12 @@ extension Disruption {
       -- Deployment --
       -- PodDisruptionBudget --
       spec.maxUnavailable: ↓0
+      # fails, mitigated: it is for jobs or sessions, and selects no workload of the input
+      -- PodDisruptionBudget jobs --
+      spec.maxUnavailable: ↓0
+      spec.selector: {matchLabels: {created-by: ci}}
+      """,
+    further: """
       # fails: the autoscaler can scale down to 2
       -- Deployment --
       spec.replicas: 5
@@ -57,12 +63,6 @@ extension Disruption {
       spec:
         selector: {matchLabels: {app: web}}
         minAvailable: 1
-      # fails, mitigated: it is for jobs or sessions, and selects no workload of the input
-      -- PodDisruptionBudget jobs --
-      spec.maxUnavailable: ↓0
-      spec.selector: {matchLabels: {created-by: ci}}
-      """,
-    further: """
       # passes
       -- Deployment --
       spec.replicas: 2

@@ -32,14 +32,14 @@ extension Disruption {
       spec.template.metadata.labels: {app: web}
       -- PodDisruptionBudget --
       spec.maxUnavailable: ↓1
+      """,
+    further: """
       # fails: the pods of the Deployment cannot be evicted either
       -- no Pod --
       -- Deployment --
       -- DaemonSet --
       -- PodDisruptionBudget --
       spec.maxUnavailable: ↓1
-      """,
-    further: """
       # fails
       -- PodDisruptionBudget --
       spec.minAvailable: ↓50%

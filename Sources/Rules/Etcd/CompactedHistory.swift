@@ -25,14 +25,14 @@ extension Etcd {
       # fails
       cp-1$ kube-apiserver --etcd-servers=https://10.0.1.11:2379 ↓--etcd-compaction-interval=0
       etcd-1$ etcd --name=etcd-1
+      """,
+    further: """
       # not assessed: a patch is missing
       -- talconfig.yaml --
       clusterName: a
       endpoint: https://10.0.0.10:6443
       nodes: [{hostname: cp-1, ipAddress: 10.0.0.11, controlPlane: true}]
       patches: ["@./private.yaml"]
-      """,
-    further: """
       # passes
       cp-1$ kube-apiserver --etcd-servers=https://10.0.1.11:2379 --etcd-compaction-interval=0
       etcd-1$ etcd --name=etcd-1 --auto-compaction-retention=8

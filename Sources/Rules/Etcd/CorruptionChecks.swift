@@ -25,11 +25,11 @@ extension Etcd {
       # fails
       etcd-1$ etcd --name=etcd-1 \
       ↓--initial-cluster=etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380
+      """,
+    further: """
       # fails
       etcd-1$ etcd --name=etcd-1 ↓--feature-gates=InitialCorruptCheck=false \
       --initial-cluster=etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380
-      """,
-    further: """
       # passes
       etcd-1$ etcd --name=etcd-1 --experimental-initial-corrupt-check=true \
       --initial-cluster=etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380

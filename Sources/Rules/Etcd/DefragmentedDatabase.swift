@@ -25,11 +25,11 @@ extension Etcd {
       -- etcdctl/status.txt --
       ↓https://10.0.1.11:2379, a1, 3.6.14, 3.6.0, 1.2 GB, 0.4 GB, 67%, 8.6 GB, true, false, 4, \
       900, 900, , , false
+      """,
+    further: """
       # not assessed: the size in use is not known
       -- etcdctl/endpoint-status.txt --
       https://10.0.1.11:2379, a1, 3.6.14, 20 MB, true, false, 4, 900, 900,
-      """,
-    further: """
       # fails: a large file that is almost empty
       -- etcdctl/status.txt --
       ↓https://10.0.1.11:2379, a1, 3.6.14, 3.6.0, 1.2 GB, 60 MB, 95%, 8.6 GB, true, false, 4, \

@@ -25,6 +25,8 @@ extension Etcd {
       e1=https://10.0.1.11:2380,e2=https://10.0.1.11:2382,e3=https://10.0.2.11:2380
       b$ etcd --name=e3 --initial-cluster=\
       e1=https://10.0.1.11:2380,e2=https://10.0.1.11:2382,e3=https://10.0.2.11:2380
+      """,
+    further: """
       # fails: two virtual machines on one hypervisor
       etcd-{1..3}$ etcd --name=etcd-# --initial-cluster=\
       etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380,etcd-3=https://etcd-3:2380
@@ -35,8 +37,6 @@ extension Etcd {
       - kind: host
         name: ↓esx-1
         members: [etcd-1, etcd-2]
-      """,
-    further: """
       # passes
       etcd-{1..3}$ etcd --name=etcd-# --initial-cluster=\
       etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380,etcd-3=https://etcd-3:2380

@@ -32,12 +32,12 @@ extension Etcd {
       # fails
       etcd-1$ etcd --name=etcd-1 ↓--listen-peer-urls=http://10.0.1.11:2380 \
       --initial-cluster=etcd-1=http://10.0.1.11:2380,etcd-2=http://10.0.2.11:2380
+      """,
+    further: """
       # not applicable: all members are on one host
       -- ps.txt --
       etcd --name=a --listen-peer-urls=http://127.0.0.1:2380 \
       --initial-cluster=a=http://127.0.0.1:2380,b=http://127.0.0.1:12380
-      """,
-    further: """
       # fails
       etcd-1$ etcd --name=etcd-1 --listen-peer-urls=https://10.0.1.11:2380 \
       ↓--initial-advertise-peer-urls=http://10.0.1.11:2380 \

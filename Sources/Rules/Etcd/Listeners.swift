@@ -26,14 +26,14 @@ extension Etcd {
       cp-1$ etcd --listen-client-urls=https://127.0.0.1:2379,https://10.0.1.11:2379
       # fails
       cp-1$ etcd ↓--listen-client-urls=https://10.0.1.11:2379
+      """,
+    further: """
       # fails
       cp-1$ etcd ↓--listen-peer-urls=https://127.0.0.1:2380 --initial-advertise-peer-urls=https://10.0.1.11:2380 --initial-cluster=default=https://10.0.1.11:2380,b=https://10.0.2.11:2380
       # fails: the host has a new address
       cp-1$ etcd ↓--listen-peer-urls=https://10.0.1.10:2380 --initial-advertise-peer-urls=https://10.0.1.11:2380 --initial-cluster=default=https://10.0.1.11:2380,b=https://10.0.2.11:2380
       -- Node cp-1 --
       status.addresses: [{type: InternalIP, address: 10.0.1.11}]
-      """,
-    further: """
       # fails: 2380 is the port for peers
       cp-1$ etcd --listen-client-urls=https://127.0.0.1:2379 --listen-peer-urls=https://127.0.0.1:2380
       cp-1$ kube-apiserver ↓--etcd-servers=https://127.0.0.1:2380

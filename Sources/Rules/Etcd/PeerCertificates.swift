@@ -28,11 +28,11 @@ extension Etcd {
       # fails
       etcd-1$ etcd --name=etcd-1 ↓--listen-peer-urls=https://etcd-1:2380 --peer-cert-file=/p.crt \
       --initial-cluster=etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380
+      """,
+    further: """
       # not applicable: etcd/encrypted-peers reports connections without TLS
       etcd-{1..2}$ etcd --name=etcd-# --listen-peer-urls=http://10.0.#.11:2380 \
       --initial-cluster=etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380
-      """,
-    further: """
       # passes: --peer-trusted-ca-file alone already requires a certificate
       etcd-1$ etcd --name=etcd-1 --peer-trusted-ca-file=/ca.crt \
       --initial-cluster=etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380

@@ -27,14 +27,14 @@ extension Etcd {
       # fails
       etcd-1$ etcd --name=etcd-1 ↓--advertise-client-urls=https://localhost:2379 \
       --initial-cluster=etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380
+      """,
+    further: """
       # not applicable: a single member
       etcd-1$ etcd --name=etcd-1 --advertise-client-urls=http://localhost:2379
       # not applicable: all members are on one host
       -- ps.txt --
       etcd --name=a --advertise-client-urls=http://127.0.0.1:2379 \
       --initial-cluster=a=http://127.0.0.1:2380,b=http://127.0.0.1:12380
-      """,
-    further: """
       # fails
       etcd-1$ etcd --name=etcd-1 ↓--initial-advertise-peer-urls=https://0.0.0.0:2380 \
       --initial-cluster=etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380

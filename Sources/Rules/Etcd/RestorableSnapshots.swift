@@ -22,6 +22,8 @@ extension Etcd {
       # fails
       -- snapshot-status.txt --
       ↓0, 0, 0, 20 kB
+      """,
+    further: """
       # fails: the cluster is at revision 480000
       -- snapshot-status.json --
       ↓{"hash": 3313456892, "revision": 60000, "totalKey": 5120, "totalSize": 36864}
@@ -29,8 +31,6 @@ extension Etcd {
       [{"Endpoint": "https://10.0.1.11:2379", "Status": {"header": {"cluster_id": 7, "member_id": \
       161, "revision": 480000}, "version": "3.6.14", "dbSize": 20480, "leader": 161, "raftIndex": \
       9, "raftTerm": 2, "raftAppliedIndex": 9}}]
-      """,
-    further: """
       # passes
       -- snapshot-status.json --
       {"hash": 3313456892, "revision": 470000, "totalKey": 5120, "totalSize": 36864}

@@ -47,6 +47,16 @@ extension HA {
       - resources: [secrets]
         providers:
         - aescbc: {keys: [{name: key-2, secret: c2VjcmV0}]}
+      # fails, mitigated: all API servers write with the same key, and one can read with another
+      -- hosts/cp-2/enc.yaml --
+      ↓apiVersion: apiserver.config.k8s.io/v1
+      kind: EncryptionConfiguration
+      resources:
+      - resources: [secrets]
+        providers:
+        - aescbc: {keys: [{name: key-1, secret: c2VjcmV0}, {name: key-2, secret: c2VjcmV0}]}
+      """,
+    further: """
       # fails: only some API servers encrypt Secrets
       cp-{1..2}$ kube-apiserver --encryption-provider-config=/enc.yaml
       cp-3$ ↓kube-apiserver --secure-port=6443
@@ -65,16 +75,6 @@ extension HA {
       - resources: [secrets]
         providers:
         - aescbc: {keys: [{name: key-1, secret: ↓QUJDREVGR0hJSktMTU5PUA==}]}
-      # fails, mitigated: all API servers write with the same key, and one can read with another
-      -- hosts/cp-2/enc.yaml --
-      ↓apiVersion: apiserver.config.k8s.io/v1
-      kind: EncryptionConfiguration
-      resources:
-      - resources: [secrets]
-        providers:
-        - aescbc: {keys: [{name: key-1, secret: c2VjcmV0}, {name: key-2, secret: c2VjcmV0}]}
-      """,
-    further: """
       # fails: the order of the keys is different
       -- hosts/cp-1/enc.yaml --
       apiVersion: apiserver.config.k8s.io/v1

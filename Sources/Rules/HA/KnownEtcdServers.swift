@@ -27,10 +27,10 @@ extension HA {
       --etcd-servers=https://10.0.1.21:2379,https://10.0.2.21:2379,https://10.0.3.21:2379
       # fails
       cp-1$ kube-apiserver ↓--etcd-servers=https://10.0.1.21:2379
-      # not applicable: the name can stand for all members
-      cp-1$ kube-apiserver --etcd-servers=https://etcd.example.internal:2379
       """,
     further: """
+      # not applicable: the name can stand for all members
+      cp-1$ kube-apiserver --etcd-servers=https://etcd.example.internal:2379
       # passes: a member on the same host
       e-1$ kube-apiserver --etcd-servers=https://127.0.0.1:2379
       # fails: 10.0.9.21 is not a member

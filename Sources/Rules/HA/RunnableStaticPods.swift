@@ -39,6 +39,18 @@ extension HA {
         containers:
         - command: [kube-scheduler]
           image: registry.k8s.io/kube-scheduler:v1.34.1
+      # fails, mitigated: a scheduler or controller manager has no hostNetwork, and may work while the pod network does
+      -- hosts/cp-1/etc/kubernetes/manifests/kube-scheduler.yaml --
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: kube-scheduler}
+      spec:
+        hostNetwork: ↓false
+        containers:
+        - command: [kube-scheduler]
+          image: registry.k8s.io/kube-scheduler:v1.34.1
+      """,
+    further: """
       # fails
       -- hosts/cp-1/etc/kubernetes/manifests/kube-scheduler.yaml --
       apiVersion: v1
@@ -58,16 +70,6 @@ extension HA {
         hostNetwork: true
         restartPolicy: ↓Never
         containers: [{command: [kube-scheduler], image: "registry.k8s.io/kube-scheduler:v1.34.1"}]
-      # fails, mitigated: a scheduler or controller manager has no hostNetwork, and may work while the pod network does
-      -- hosts/cp-1/etc/kubernetes/manifests/kube-scheduler.yaml --
-      apiVersion: v1
-      kind: Pod
-      metadata: {name: kube-scheduler}
-      spec:
-        hostNetwork: ↓false
-        containers:
-        - command: [kube-scheduler]
-          image: registry.k8s.io/kube-scheduler:v1.34.1
       # fails
       -- hosts/cp-1/etc/kubernetes/manifests/kube-scheduler.yaml --
       apiVersion: v1
@@ -79,8 +81,6 @@ extension HA {
         - command: [kube-scheduler]
           image: registry.k8s.io/kube-scheduler:v1.34.1
           resources: {requests: {memory: 2Gi}, limits: {memory: ↓1Gi}}
-      """,
-    further: """
       # fails: the more severe of two faults is shown
       -- hosts/cp-1/etc/kubernetes/manifests/kube-scheduler.yaml --
       apiVersion: v1

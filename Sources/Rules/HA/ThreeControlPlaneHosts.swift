@@ -32,6 +32,8 @@ extension HA {
       -- Node ↓cp-1 --
       metadata.labels: {node-role.kubernetes.io/control-plane: ""}
       -- Node w-{1..2} --
+      """,
+    further: """
       # passes
       cp-{1..3}$ kube-apiserver --secure-port=6443
       # fails, complete
@@ -49,8 +51,6 @@ extension HA {
       clusterName: shop
       endpoint: https://10.0.1.10:6443
       nodes: [{hostname: cp, ipAddress: "10.0.1.11, 10.0.1.12,10.0.1.13", controlPlane: true, ignoreHostname: true}]
-      """,
-    further: """
       # fails
       -- Node ↓cp-1 --
       metadata.labels: {node-role.kubernetes.io/control-plane: ""}

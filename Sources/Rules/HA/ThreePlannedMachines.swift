@@ -29,11 +29,6 @@ extension HA {
       kind: KubeadmControlPlane
       metadata: {name: shop}
       spec: {replicas: 3}
-      # not assessed: clusterctl fills in the number
-      apiVersion: controlplane.cluster.x-k8s.io/v1beta2
-      kind: KubeadmControlPlane
-      metadata: {name: shop}
-      spec: {replicas: "${CONTROL_PLANE_MACHINE_COUNT}"}
       # fails, mitigated: a ClusterClass with two replicas may run a hosted control plane
       apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
@@ -41,6 +36,11 @@ extension HA {
       spec: {topology: {controlPlane: {replicas: ↓2}}}
       """,
     further: """
+      # not assessed: clusterctl fills in the number
+      apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+      kind: KubeadmControlPlane
+      metadata: {name: shop}
+      spec: {replicas: "${CONTROL_PLANE_MACHINE_COUNT}"}
       # fails: a cluster of a ClusterClass
       apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster

@@ -30,6 +30,15 @@ extension Images {
       type: Opaque
       -- Deployment --
       spec.template.spec.imagePullSecrets: [{name: ↓regcred}]
+      # fails, mitigated: another Secret is valid
+      -- Secret old --
+      type: Opaque
+      -- Secret regcred --
+      type: kubernetes.io/dockerconfigjson
+      -- Deployment --
+      spec.template.spec.imagePullSecrets: [{name: ↓old}, {name: regcred}]
+      """,
+    further: """
       # passes, complete: the operator creates the Secret
       apiVersion: external-secrets.io/v1
       kind: ExternalSecret
@@ -53,15 +62,6 @@ extension Images {
         - name: web
           env: [{name: USER, valueFrom: {secretKeyRef: {name: cloud, key: username}}}]
         imagePullSecrets: [{name: cloud}]
-      # fails, mitigated: another Secret is valid
-      -- Secret old --
-      type: Opaque
-      -- Secret regcred --
-      type: kubernetes.io/dockerconfigjson
-      -- Deployment --
-      spec.template.spec.imagePullSecrets: [{name: ↓old}, {name: regcred}]
-      """,
-    further: """
       # not assessed, complete: a tool may add the type and the data
       -- Secret regcred --
       -- Deployment --

@@ -25,16 +25,31 @@ extension Images {
       spec.template.spec.containers:
       - name: web
         image: registry.k8s.io/pause:3.10
-      # passes
-      -- Deployment --
-      spec.template.spec.containers:
-      - name: web
-        image: gcr.io/my-project/web:1.4
       # fails
       -- Deployment --
       spec.template.spec.containers:
       - name: web
         image: ↓docker.io/bitnami/redis:7.2.4
+      # fails, mitigated: it is a Job that Flux does not apply
+      apiVersion: batch/v1
+      kind: Job
+      metadata: {name: setup, annotations: {kustomize.toolkit.fluxcd.io/reconcile: disabled}}
+      spec:
+        template:
+          metadata: {labels: {job: setup}}
+          spec: {restartPolicy: Never, containers: [{name: a, image: ↓bitnami/postgresql:11.9.0}]}
+      ---
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: apps}
+      spec: {path: ./apps}
+      """,
+    further: """
+      # passes
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        image: gcr.io/my-project/web:1.4
       # fails
       -- Deployment --
       spec.template.spec.containers:
@@ -74,21 +89,6 @@ extension Images {
           chart: kyverno
           targetRevision: 3.5.2
           helm: {valuesObject: {image: "ghcr.io/kyverno/kyverno:v1.15.2", cleanupJobs: {image: "bitnami/kubectl:1.28.5"}}}
-      # fails, mitigated: it is a Job that Flux does not apply
-      apiVersion: batch/v1
-      kind: Job
-      metadata: {name: setup, annotations: {kustomize.toolkit.fluxcd.io/reconcile: disabled}}
-      spec:
-        template:
-          metadata: {labels: {job: setup}}
-          spec: {restartPolicy: Never, containers: [{name: a, image: ↓bitnami/postgresql:11.9.0}]}
-      ---
-      apiVersion: kustomize.toolkit.fluxcd.io/v1
-      kind: Kustomization
-      metadata: {name: apps}
-      spec: {path: ./apps}
-      """,
-    further: """
       # passes: the Application installs the chart with another image
       -- charts/cache/Chart.yaml --
       apiVersion: v2

@@ -30,16 +30,23 @@ extension Images {
       spec.template.spec.containers:
       - name: web
         image: registry.example:5000/web:1.4
-      # passes
-      -- Deployment --
-      spec.template.spec.containers:
-      - name: web
-        image: web@sha256:e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855
       # fails
       -- Deployment --
       spec.template.spec.containers:
       - name: web
         image: ↓web
+      # fails, mitigated
+      -- Deployment web --
+      spec.template.spec.containers: [{name: app, image: ↓"registry.example/web:latest"}]
+      -- deploy.sh --
+      kubectl set image -n "$NAMESPACE" deployment/web app="registry.example/web:$SHA"
+      """,
+    further: """
+      # passes
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        image: web@sha256:e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855
       # fails: each build of the branch has this tag
       -- Deployment --
       spec.template.spec.containers:
@@ -97,13 +104,6 @@ extension Images {
       # fails: each release to production has this tag
       -- Deployment --
       spec.template.spec.containers: [{name: web, image: ↓"registry.example/web:prod"}]
-      # fails, mitigated
-      -- Deployment web --
-      spec.template.spec.containers: [{name: app, image: ↓"registry.example/web:latest"}]
-      -- deploy.sh --
-      kubectl set image -n "$NAMESPACE" deployment/web app="registry.example/web:$SHA"
-      """,
-    further: """
       # fails
       -- Deployment --
       spec.template.spec.containers:

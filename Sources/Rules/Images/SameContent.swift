@@ -44,6 +44,8 @@ extension Images {
       status.containerStatuses:
       - {name: web, image: "web:1.4", imageID: \
       ↓"web@sha256:bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb"}
+      """,
+    further: """
       # passes: the pods name different images
       -- Pod b --
       metadata.labels: {pod-template-hash: "1"}
@@ -52,8 +54,6 @@ extension Images {
       - name: web
         image: web:1.5
       status.containerStatuses: [{name: web, imageID: "web@sha256:bbbb"}]
-      """,
-    further: """
       # passes: another template hash means a rollout
       -- Pod a --
       metadata.ownerReferences: [{kind: ReplicaSet, name: web, uid: "7"}]

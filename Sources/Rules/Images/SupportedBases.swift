@@ -27,6 +27,13 @@ extension Images {
       spec.template.spec.containers:
       - name: web
         image: node:24.11.0
+      # fails
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        image: ↓python:2.7
+      """,
+    further: """
       # passes
       -- Deployment --
       spec.template.spec.containers:
@@ -37,13 +44,6 @@ extension Images {
       spec.template.spec.containers:
       - name: web
         image: python:3
-      # fails
-      -- Deployment --
-      spec.template.spec.containers:
-      - name: web
-        image: ↓python:2.7
-      """,
-    further: """
       # fails
       -- Deployment --
       spec.template.spec.containers:

@@ -24,11 +24,6 @@ extension Images {
       spec.template.spec.containers:
       - name: web
         image: registry.example:5000/shop/web_ui--x:1.4-RC1
-      # passes
-      -- Deployment --
-      spec.template.spec.containers:
-      - name: web
-        image: web@sha256:e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855
       # fails
       -- Deployment --
       spec.template.spec.containers:
@@ -36,6 +31,11 @@ extension Images {
         image: ↓registry.example/Shop/web:1.4
       """,
     further: """
+      # passes
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        image: web@sha256:e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855
       # fails
       -- Deployment --
       spec.template.spec.containers:

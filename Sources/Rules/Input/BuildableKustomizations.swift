@@ -55,6 +55,16 @@ extension Input {
       -- later.yaml --
       -- shop.yaml --
       {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
+      # fails, mitigated: the schema of a base is missing
+      -- app/kustomization.yaml --
+      resources: [../base]
+      -- base/kustomization.yaml --
+      resources: [shop.yaml]
+      openapi: {path: ↓schema.json}
+      -- base/shop.yaml --
+      {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
+      """,
+    further: """
       # fails: a reference in a configuration has no field for a name
       -- kustomization.yaml --
       resources: [shop.yaml]
@@ -68,16 +78,6 @@ extension Input {
       resources: [↓shop.yml]
       -- shop.yaml --
       {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
-      # fails, mitigated: the schema of a base is missing
-      -- app/kustomization.yaml --
-      resources: [../base]
-      -- base/kustomization.yaml --
-      resources: [shop.yaml]
-      openapi: {path: ↓schema.json}
-      -- base/shop.yaml --
-      {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
-      """,
-    further: """
       # passes: a submodule of Git is not checked out
       -- .gitmodules --
       [submodule "secrets"]

@@ -29,15 +29,6 @@ extension Input {
       apiVersion: v1
       kind: Namespace
       metadata: {name: ↓*shop}
-      # fails: only the missing file is a mistake, not the patch for what it has
-      -- apps/kustomization.yaml --
-      resources: [shop.yaml, ↓web.yaml]
-      patches:
-      - patch: |
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata: {name: web, namespace: shop}
-          spec: {replicas: 2}
       # fails, mitigated: this Flux has kustomize 4
       -- apps/kustomization.yaml --
       resources: [shop.yaml]
@@ -51,6 +42,15 @@ extension Input {
       spec: {template: {spec: {containers: [{name: a, image: "fluxcd/kustomize-controller:v0.35.1"}]}}}
       """,
     further: """
+      # fails: only the missing file is a mistake, not the patch for what it has
+      -- apps/kustomization.yaml --
+      resources: [shop.yaml, ↓web.yaml]
+      patches:
+      - patch: |
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: {name: web, namespace: shop}
+          spec: {replicas: 2}
       # fails: this Flux has kustomize 5
       -- apps/kustomization.yaml --
       resources: [shop.yaml]

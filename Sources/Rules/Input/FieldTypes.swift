@@ -24,6 +24,13 @@ extension Input {
       - name: web
         ports: [{containerPort: 8080}]
         resources: {limits: {cpu: 0.5, memory: 1Gi}}
+      # fails: it stays a string
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        args: ↓echo $HOME
+      """,
+    further: """
       # passes: a tool replaces the placeholder
       -- Deployment --
       spec.replicas: ${REPLICAS}
@@ -32,13 +39,6 @@ extension Input {
       spec.template.spec.containers:
       - name: web
         args: ${ARGUMENTS}
-      # fails: it stays a string
-      -- Deployment --
-      spec.template.spec.containers:
-      - name: web
-        args: ↓echo $HOME
-      """,
-    further: """
       # fails
       -- Deployment --
       spec.replicas: ↓"2"

@@ -38,6 +38,8 @@ extension Input {
       kind: Shop
       metadata: {name: shop}
       spec: {configMapName: ↓settings}
+      """,
+    further: """
       # fails: the Service gets a prefix
       -- kustomization.yaml --
       namePrefix: prod-
@@ -46,8 +48,6 @@ extension Input {
       {apiVersion: v1, kind: Service, metadata: {name: db}}
       -- settings.yaml --
       {apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {DB_HOST: ↓db, DB_USER: db}}
-      """,
-    further: """
       # passes: the name does not change
       -- kustomization.yaml --
       resources: [shop.yaml]

@@ -22,6 +22,14 @@ extension Input {
       -- Deployment --
       spec.replicas: 2
       ↓spec.replica: 3
+      # fails, mitigated: the selector has its labels
+      -- PodDisruptionBudget a --
+      spec: {maxUnavailable: 1, selector: {matchLabels: {app: web}, ↓app: web}}
+      # fails, mitigated: only old ReplicaSets are left
+      -- Deployment --
+      ↓spec.revisionHistorylimit: 2
+      """,
+    further: """
       # fails: an object without a spec can be a patch, but not with this field
       -- input.yaml --
       apiVersion: apps/v1
@@ -44,14 +52,6 @@ extension Input {
       # fails: the budget selects all pods
       -- PodDisruptionBudget a --
       spec: {maxUnavailable: 1, selector: {↓app: web}}
-      # fails, mitigated: the selector has its labels
-      -- PodDisruptionBudget a --
-      spec: {maxUnavailable: 1, selector: {matchLabels: {app: web}, ↓app: web}}
-      # fails, mitigated: only old ReplicaSets are left
-      -- Deployment --
-      ↓spec.revisionHistorylimit: 2
-      """,
-    further: """
       # fails: the Service is not in the namespace of the Ingress
       -- Ingress --
       spec.defaultBackend.service: {name: api, ↓namespace: api, port: {number: 80}}

@@ -35,6 +35,8 @@ extension Input {
         project: default
         destination: {name: in-cluster, namespace: shop}
         syncPolicy: {syncOptions: [↓createNamespace=true]}
+      """,
+    further: """
       # fails
       -- web.yaml --
       apiVersion: argoproj.io/v1alpha1
@@ -47,8 +49,6 @@ extension Input {
       # fails
       -- ConfigMap --
       metadata.annotations: {argocd.argoproj.io/sync-options: ↓"Delete=false,prune=false"}
-      """,
-    further: """
       # passes: it would change nothing
       -- web.yaml --
       apiVersion: argoproj.io/v1alpha1

@@ -26,11 +26,11 @@ extension Input {
       # fails
       -- Pod --
       spec.volumes: [{name: a, secret: {secretName: a, defaultMode: ↓400}}]
+      """,
+    further: """
       # fails
       -- Pod --
       spec.volumes: [{name: a, configMap: {name: a, items: [{key: a, path: a, mode: ↓440}]}}]
-      """,
-    further: """
       # passes: 420 is 0644
       -- Pod --
       spec.volumes: [{name: a, secret: {secretName: a, defaultMode: 420}}]

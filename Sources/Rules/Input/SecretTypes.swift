@@ -22,14 +22,6 @@ extension Input {
       -- Secret --
       type: kubernetes.io/tls
       data: {tls.crt: QQ==, tls.key: QQ==}
-      # not applicable
-      -- Secret --
-      type: Opaque
-      data: {}
-      # passes
-      -- Secret --
-      type: kubernetes.io/tls
-      data: {tls.crt: QQ==}
       # fails
       apiVersion: v1
       kind: Secret
@@ -38,6 +30,14 @@ extension Input {
       data: {ca.crt: QQ==}
       """,
     further: """
+      # not applicable
+      -- Secret --
+      type: Opaque
+      data: {}
+      # passes
+      -- Secret --
+      type: kubernetes.io/tls
+      data: {tls.crt: QQ==}
       # fails
       apiVersion: v1
       kind: Secret

@@ -42,12 +42,6 @@ extension Input {
       kind: Kustomization
       metadata: {name: ↓apps, namespace: flux-system}
       spec: {path: ./apps, postBuild: {substitute: {zone: example.com}}}
-      # not assessed: a Secret may have the variable
-      -- flux/apps.yaml --
-      apiVersion: kustomize.toolkit.fluxcd.io/v1
-      kind: Kustomization
-      metadata: {name: apps, namespace: flux-system}
-      spec: {path: ./apps, postBuild: {substituteFrom: [{kind: Secret, name: values}]}}
       # fails, mitigated: the variable is meant for the shell
       -- apps/web.yaml --
       apiVersion: v1
@@ -72,6 +66,14 @@ extension Input {
       kind: Kustomization
       metadata: {name: ↓apps, namespace: flux-system}
       spec: {path: ./apps, postBuild: {substitute: {zone: example.com}}}
+      """,
+    further: """
+      # not assessed: a Secret may have the variable
+      -- flux/apps.yaml --
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: apps, namespace: flux-system}
+      spec: {path: ./apps, postBuild: {substituteFrom: [{kind: Secret, name: values}]}}
       # not assessed: a webhook adds variables
       -- flux/apps.yaml --
       apiVersion: kustomize.toolkit.fluxcd.io/v1
@@ -83,8 +85,6 @@ extension Input {
       kind: HelmRelease
       metadata: {name: webhook, namespace: flux-system}
       spec: {chart: {spec: {chart: kustomize-mutating-webhook}}}
-      """,
-    further: """
       # fails
       -- flux/apps.yaml --
       apiVersion: kustomize.toolkit.fluxcd.io/v1

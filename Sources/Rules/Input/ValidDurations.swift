@@ -30,6 +30,8 @@ extension Input {
       kind: HelmRepository
       metadata: {name: charts, namespace: shop}
       spec: {url: "https://charts.example", interval: ↓1d}
+      """,
+    further: """
       # fails
       -- secret.yaml --
       apiVersion: external-secrets.io/v1
@@ -38,8 +40,6 @@ extension Input {
       spec: {refreshInterval: ↓7d}
       # fails
       {apiVersion: cert-manager.io/v1, kind: Certificate, metadata: {name: a}, spec: {duration: ↓90d}}
-      """,
-    further: """
       # fails
       -- source.yaml --
       apiVersion: source.toolkit.fluxcd.io/v1

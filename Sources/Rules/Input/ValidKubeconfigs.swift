@@ -26,6 +26,15 @@ extension Input {
       users:
       - name: admin
         user: {client-certificate: admin.crt}
+      # fails
+      -- hosts/cp-1/admin.conf --
+      apiVersion: v1
+      kind: Config
+      clusters:
+      - name: prod
+        cluster: {server: ↓443}
+      """,
+    further: """
       # passes
       -- hosts/cp-1/admin.conf --
       apiVersion: v1
@@ -35,13 +44,6 @@ extension Input {
         cluster:
           server: "https://[fd00::10]:6443"
       users: [{name: admin, user: {exec: null}}]
-      # fails
-      -- hosts/cp-1/admin.conf --
-      apiVersion: v1
-      kind: Config
-      clusters:
-      - name: prod
-        cluster: {server: ↓443}
       # fails
       -- hosts/cp-1/admin.conf --
       apiVersion: v1
@@ -59,8 +61,6 @@ extension Input {
       users:
       - name: admin
         user: {token: ↓[a]}
-      """,
-    further: """
       # fails: the bracket is not closed
       -- hosts/cp-1/admin.conf --
       apiVersion: v1

@@ -35,6 +35,8 @@ extension Network {
       spec.podSelector: {matchLabels: {app: orders}}
       spec.ingress:
       - from: [{podSelector: {matchLabels: {app: www}}}]
+      """,
+    further: """
       # fails
       -- NetworkPolicy --
       spec.policyTypes: [Egress]
@@ -52,8 +54,6 @@ extension Network {
       kind: NetworkPolicy
       metadata: {name: closed, namespace: shop}
       spec: {podSelector: {}, policyTypes: [Ingress]}
-      """,
-    further: """
       # fails: no pod has such an address
       -- NetworkPolicy --
       spec.policyTypes: [Egress]

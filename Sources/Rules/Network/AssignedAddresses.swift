@@ -33,14 +33,14 @@ extension Network {
       metadata.creationTimestamp: "2026-11-01T12:00:00Z"
       spec.type: ↓LoadBalancer
       status.loadBalancer: {}
+      """,
+    further: """
       # not assessed: the Service is new
       -- Service --
       metadata.uid: a
       metadata.creationTimestamp: "2026-11-19T11:55:00Z"
       spec.type: LoadBalancer
       status.loadBalancer: {}
-      """,
-    further: """
       # fails: as in the output of kubectl get all, a pod tells when it was dumped
       -- all.yaml --
       apiVersion: v1

@@ -28,6 +28,8 @@ extension Network {
       -- Service --
       spec.ipFamilyPolicy: RequireDualStack
       spec.ports: [{port: 80}]
+      """,
+    further: """
       # fails
       cp-1$ kube-apiserver --service-cluster-ip-range=10.96.0.0/12
       -- Service --
@@ -45,8 +47,6 @@ extension Network {
       kind: Service
       metadata: {name: kubelet, namespace: kube-system}
       spec: {clusterIP: None, ipFamilyPolicy: RequireDualStack}
-      """,
-    further: """
       # not applicable
       cp-1$ kube-apiserver --service-cluster-ip-range=10.96.0.0/12
       -- Service --

@@ -30,11 +30,6 @@ extension Network {
       spec.template.spec.containers:
       - name: web
         env: [{name: ORDERS_URL, value: ↓"http://orders"}]
-      # fails, complete
-      -- Deployment --
-      spec.template.spec.containers:
-      - name: web
-        env: [{name: ORDERS_URL, value: ↓"http://order.bank.svc.cluster.local"}]
       # fails, mitigated: the Service beside the client is in another namespace
       -- flux/root.yaml --
       apiVersion: kustomize.toolkit.fluxcd.io/v1
@@ -53,6 +48,11 @@ extension Network {
       spec: {containers: [{name: web, env: [{name: DB_HOST, value: ↓db.blog.svc.cluster.local}]}]}
       """,
     further: """
+      # fails, complete
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        env: [{name: ORDERS_URL, value: ↓"http://order.bank.svc.cluster.local"}]
       # not assessed
       -- Deployment --
       spec.template.spec.containers:

@@ -35,12 +35,12 @@ extension Network {
       -- Service kube-system/kube-dns --
       spec.clusterIP: 10.96.0.10
       spec.ports: [{port: 53, protocol: UDP}]
+      """,
+    further: """
       # passes
       -- KubeletConfiguration --
       clusterDNS: [10.96.0.10]
       cp-1$ kube-apiserver --service-cluster-ip-range=10.96.0.0/12
-      """,
-    further: """
       # passes: the DNS cache on the node has a link-local address
       -- KubeletConfiguration --
       clusterDNS: [169.254.20.10]

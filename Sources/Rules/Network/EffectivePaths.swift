@@ -25,6 +25,13 @@ extension Network {
       # fails
       -- Ingress --
       spec.rules: [{http: {paths: [{path: ↓/api/*, pathType: Prefix}]}}]
+      # fails, complete, mitigated: every other page gives 404, which an API with one path may intend
+      -- Ingress --
+      spec.rules:
+      - host: shop.example.com
+        http: {paths: [{path: /, pathType: ↓Exact}]}
+      """,
+    further: """
       # fails
       -- Ingress --
       metadata.annotations: {nginx.ingress.kubernetes.io/rewrite-target: /$2}
@@ -33,13 +40,6 @@ extension Network {
       -- Ingress --
       metadata.annotations: {nginx.ingress.kubernetes.io/rewrite-target: /$2}
       spec.rules: [{http: {paths: [{path: "/api(/|$)(.*)", pathType: ImplementationSpecific}]}}]
-      # fails, complete, mitigated: every other page gives 404, which an API with one path may intend
-      -- Ingress --
-      spec.rules:
-      - host: shop.example.com
-        http: {paths: [{path: /, pathType: ↓Exact}]}
-      """,
-    further: """
       # fails, mitigated
       -- Ingress --
       metadata.annotations: {nginx.ingress.kubernetes.io/rewrite-target: /}

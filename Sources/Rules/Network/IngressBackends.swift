@@ -40,6 +40,21 @@ extension Network {
           - path: /
             pathType: Prefix
             backend: {service: {name: web, port: {number: ↓8080}}}
+      # fails, mitigated: the class may be that of ingress-nginx
+      -- Service --
+      spec.ports: [{port: 80, targetPort: 8080}]
+      -- Ingress --
+      spec.ingressClassName: nginx
+      spec.defaultBackend.service: {name: web, port: {number: ↓8080}}
+      # fails, mitigated: no request for its host gets to the default backend
+      -- Service web --
+      spec.ports: [{port: 80}]
+      -- Ingress --
+      spec.defaultBackend.service: {name: web, port: {number: ↓8443}}
+      spec.rules:
+      - {host: a.example, http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}}
+      """,
+    further: """
       # passes: of two versions of the Service, one has the port
       -- other.yaml --
       apiVersion: v1
@@ -69,12 +84,6 @@ extension Network {
       -- Ingress --
       metadata.annotations: {nginx.ingress.kubernetes.io/permanent-redirect: "https://shop.example"}
       spec.defaultBackend.service: {name: none, port: {number: 80}}
-      # fails, mitigated: the class may be that of ingress-nginx
-      -- Service --
-      spec.ports: [{port: 80, targetPort: 8080}]
-      -- Ingress --
-      spec.ingressClassName: nginx
-      spec.defaultBackend.service: {name: web, port: {number: ↓8080}}
       # fails: the class is that of F5's controller
       -- Service --
       spec.ports: [{port: 80, targetPort: 8080}]
@@ -91,15 +100,6 @@ extension Network {
       metadata.annotations: {alb.ingress.kubernetes.io/target-type: ↓instance}
       spec.ingressClassName: alb
       spec.defaultBackend.service: {name: web, port: {number: 80}}
-      # fails, mitigated: no request for its host gets to the default backend
-      -- Service web --
-      spec.ports: [{port: 80}]
-      -- Ingress --
-      spec.defaultBackend.service: {name: web, port: {number: ↓8443}}
-      spec.rules:
-      - {host: a.example, http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}}
-      """,
-    further: """
       # passes
       -- Ingress --
       spec.rules:

@@ -32,6 +32,8 @@ extension Network {
       spec.template.spec.containers:
       - name: web
         args: [--bind, ↓"127.0.0.1:8080"]
+      """,
+    further: """
       # fails
       -- Deployment --
       spec.template.spec.containers:
@@ -48,8 +50,6 @@ extension Network {
       -- Deployment --
       spec.template.spec.containers:
       - {name: web, args: ["--listen-addr=:8080"], envFrom: [{configMapRef: {name: defaults}}]}
-      """,
-    further: """
       # fails, mitigated
       -- Deployment --
       spec.template.spec.containers: [{name: web, command: [↓uvicorn, "main:app", --port, "8080"]}]

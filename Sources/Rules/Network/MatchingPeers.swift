@@ -33,6 +33,13 @@ extension Network {
       spec.ingress:
       - from:
         - namespaceSelector: {matchLabels: {team: shop}}
+      # fails, complete
+      -- NetworkPolicy --
+      spec.ingress:
+      - from:
+        - namespaceSelector: ↓{matchLabels: {name: shop}}
+      """,
+    further: """
       # passes, complete
       -- NetworkPolicy --
       spec.ingress:
@@ -44,13 +51,6 @@ extension Network {
       spec.ingress:
       - from:
         - podSelector: {matchExpressions: [{key: app, operator: Exists}]}
-      # fails, complete
-      -- NetworkPolicy --
-      spec.ingress:
-      - from:
-        - namespaceSelector: ↓{matchLabels: {name: shop}}
-      """,
-    further: """
       # fails, complete
       -- NetworkPolicy --
       spec.ingress:

@@ -37,12 +37,6 @@ extension Network {
       -- Ingress --
       metadata.annotations:
         nginx.ingress.kubernetes.io/server-snippet: ↓'return 308 https://www.example.com$request_uri;'
-      # fails
-      -- ConfigMap controller --
-      data: {allow-snippet-annotations: ↓'true'}
-      # not applicable: it turns the firewall on
-      -- Ingress --
-      metadata.annotations: {nginx.ingress.kubernetes.io/modsecurity-snippet: SecRuleEngine On}
       # fails, mitigated: the chart is 4.12 or later, and annotations-risk-level is not set
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
@@ -61,6 +55,14 @@ extension Network {
       spec:
         chart: {spec: {chart: ingress-nginx, version: 4.14.1, sourceRef: {kind: HelmRepository, name: a}}}
         values: {controller: {allowSnippetAnnotations: ↓"false"}}
+      """,
+    further: """
+      # fails
+      -- ConfigMap controller --
+      data: {allow-snippet-annotations: ↓'true'}
+      # not applicable: it turns the firewall on
+      -- Ingress --
+      metadata.annotations: {nginx.ingress.kubernetes.io/modsecurity-snippet: SecRuleEngine On}
       # fails: the controller rejects the Ingress
       -- Ingress --
       metadata.annotations: {nginx.ingress.kubernetes.io/configuration-snippet: ↓"expires 1h;"}
@@ -70,8 +72,6 @@ extension Network {
       kind: HelmRelease
       metadata: {name: ingress}
       spec: {chart: {spec: {chart: ingress-nginx, version: 4.13.0, sourceRef: {kind: HelmRepository, name: a}}}}
-      """,
-    further: """
       # passes
       -- ConfigMap controller --
       data: {allow-snippet-annotations: 'false'}

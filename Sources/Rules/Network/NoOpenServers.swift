@@ -33,6 +33,20 @@ extension Network {
       -- Deployment --
       spec.template.spec.containers:
       - {name: a, image: "quay.io/argoproj/argocli:v3.7.2", args: [server, ↓--auth-mode=server]}
+      # fails, mitigated: visitors can only add data
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: a, image: "quay.io/prometheus/prometheus:v3.5.0", args: [↓--web.enable-remote-write-receiver]}
+      # fails, mitigated: visitors can only restart the server
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: a, image: "quay.io/prometheus/prometheus:v3.5.0", args: [↓--web.enable-lifecycle]}
+      # fails, mitigated: a custom image may ask for a login
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: a, image: ↓"shop/elasticsearch-s3:7.13.2", env: [{name: discovery.type, value: single-node}]}
+      """,
+    further: """
       # fails: the default before version 3.0
       -- Deployment --
       spec.template.spec.containers:
@@ -60,24 +74,10 @@ extension Network {
       - name: a
         image: quay.io/prometheus/prometheus:v3.5.0
         command: [sh, -c, ↓"exec prometheus --web.enable-admin-api"]
-      # fails, mitigated: visitors can only add data
-      -- Deployment --
-      spec.template.spec.containers:
-      - {name: a, image: "quay.io/prometheus/prometheus:v3.5.0", args: [↓--web.enable-remote-write-receiver]}
-      # fails, mitigated: visitors can only restart the server
-      -- Deployment --
-      spec.template.spec.containers:
-      - {name: a, image: "quay.io/prometheus/prometheus:v3.5.0", args: [↓--web.enable-lifecycle]}
       # fails
       -- Deployment --
       spec.template.spec.containers:
       - {name: a, image: "elasticsearch:8.19.4", env: [{name: xpack.security.enabled, value: ↓"false"}]}
-      # fails, mitigated: a custom image may ask for a login
-      -- Deployment --
-      spec.template.spec.containers:
-      - {name: a, image: ↓"shop/elasticsearch-s3:7.13.2", env: [{name: discovery.type, value: single-node}]}
-      """,
-    further: """
       # fails
       -- Deployment --
       spec.template.spec.containers:

@@ -28,6 +28,14 @@ extension Network {
       spec.template.spec.containers:
       - name: web
         env: [{name: PAYMENT_URL, value: ↓"https://api.payments.example.com/v1"}]
+      # passes
+      -- Deployment --
+      spec.template.spec.dnsConfig.options: [{name: ndots, value: "1"}]
+      spec.template.spec.containers:
+      - name: web
+        env: [{name: PAYMENT_URL, value: "https://api.payments.example.com/v1"}]
+      """,
+    further: """
       # fails
       -- Deployment --
       spec.template.spec.containers:
@@ -41,14 +49,6 @@ extension Network {
       # fails: the same in two words
       -- Deployment --
       spec.template.spec.containers: [{name: web, args: [--smtp-host, ↓smtp.example.net]}]
-      # passes
-      -- Deployment --
-      spec.template.spec.dnsConfig.options: [{name: ndots, value: "1"}]
-      spec.template.spec.containers:
-      - name: web
-        env: [{name: PAYMENT_URL, value: "https://api.payments.example.com/v1"}]
-      """,
-    further: """
       # passes: only browsers open a link
       -- Deployment --
       spec.template.spec.containers: [{name: a, env: [{name: ABOUT_URL, value: "https://www.shop.io"}]}]

@@ -31,6 +31,8 @@ extension Network {
       -- DaemonSet kube-system/↓kube-proxy --
       spec.template.spec:
         containers: [{name: kube-proxy, image: "registry.k8s.io/kube-proxy:v1.34.1"}]
+      """,
+    further: """
       # fails
       -- Node --
       -- DaemonSet kube-system/↓kube-proxy --
@@ -46,8 +48,6 @@ extension Network {
       spec.template.spec:
         tolerations: [{operator: Exists}]
         containers: [{name: node, image: "calico/node:v3.30.0"}]
-      """,
-    further: """
       # passes
       -- DaemonSet kube-system/kube-proxy --
       spec.template.spec:

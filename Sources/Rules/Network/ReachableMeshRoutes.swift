@@ -38,6 +38,8 @@ extension Network {
         http:
         - {route: [{destination: {host: web}}]}
         - ↓{match: [{uri: {prefix: /api}}], route: [{destination: {host: api}}]}
+      """,
+    further: """
       # passes: the first is only for one port
       -- web.yaml --
       apiVersion: networking.istio.io/v1
@@ -48,8 +50,6 @@ extension Network {
         http:
         - {match: [{uri: {prefix: /}, port: 8443}], route: [{destination: {host: api}}]}
         - {match: [{uri: {prefix: /api}}], route: [{destination: {host: api}}]}
-      """,
-    further: """
       # fails
       -- web.yaml --
       apiVersion: networking.istio.io/v1

@@ -23,6 +23,16 @@ extension Network {
       # fails
       -- HTTPRoute --
       spec.rules: [{backendRefs: [{name: web, port: ↓8080}]}]
+      # fails, mitigated: the grant is for another namespace
+      -- grant.yaml --
+      apiVersion: gateway.networking.k8s.io/v1beta1
+      kind: ReferenceGrant
+      metadata: {name: blog, namespace: bank}
+      spec: {from: [{kind: HTTPRoute, namespace: blog}], to: [{kind: Service}]}
+      -- HTTPRoute --
+      spec.rules: [{backendRefs: [{name: ↓api, namespace: bank, port: 80}]}]
+      """,
+    further: """
       # fails, complete
       -- HTTPRoute --
       spec.rules: [{backendRefs: [{name: ↓wbe, port: 80}]}]
@@ -45,14 +55,6 @@ extension Network {
       apiVersion: kibana.k8s.elastic.co/v1
       kind: Kibana
       metadata: {name: logs, namespace: shop}
-      # fails, mitigated: the grant is for another namespace
-      -- grant.yaml --
-      apiVersion: gateway.networking.k8s.io/v1beta1
-      kind: ReferenceGrant
-      metadata: {name: blog, namespace: bank}
-      spec: {from: [{kind: HTTPRoute, namespace: blog}], to: [{kind: Service}]}
-      -- HTTPRoute --
-      spec.rules: [{backendRefs: [{name: ↓api, namespace: bank, port: 80}]}]
       # fails, complete: one grant admits the route, and another offers the Service
       -- Service bank/api --
       spec.ports: [{port: 80}]
@@ -78,8 +80,6 @@ extension Network {
       spec: {from: [{kind: HTTPRoute, namespace: shop}], to: [{kind: Service, name: other}]}
       -- HTTPRoute --
       spec.rules: [{backendRefs: [{name: ↓api, namespace: bank, port: 80}]}]
-      """,
-    further: """
       # not assessed
       -- no Service --
       -- HTTPRoute --

@@ -36,6 +36,22 @@ extension Network {
       -- Service --
       spec.selector: ↓{app: wbe}
       spec.ports: [{port: 80}]
+      # fails, mitigated
+      -- Service --
+      spec.selector: ↓{app: wbe}
+      spec.ports: [{port: 80}]
+      -- input.yaml --
+      {apiVersion: kafka.strimzi.io/v1, kind: Kafka, metadata: {name: kafka}}
+      # fails, mitigated
+      -- Service --
+      spec.ports: [{port: 80}]
+      -- Service web2 --
+      spec.selector: ↓{app: web2}
+      spec.ports: [{port: 80}]
+      -- Ingress --
+      spec.defaultBackend.service: {name: web2, port: {number: 80}}
+      """,
+    further: """
       # passes
       -- Service web-0 --
       spec.selector: {app: web, statefulset.kubernetes.io/pod-name: web-0}
@@ -50,12 +66,6 @@ extension Network {
       kind: Service
       metadata: {name: manual, namespace: shop}
       spec: {ports: [{port: 80}]}
-      # fails, mitigated
-      -- Service --
-      spec.selector: ↓{app: wbe}
-      spec.ports: [{port: 80}]
-      -- input.yaml --
-      {apiVersion: kafka.strimzi.io/v1, kind: Kafka, metadata: {name: kafka}}
       # not assessed: an operator may label its pods
       -- Service hook --
       spec.selector: {example.org/hook: a}
@@ -76,16 +86,6 @@ extension Network {
       kind: Service
       metadata: {name: other, namespace: shop}
       spec: {selector: {app: other}, ports: [{port: 80}]}
-      # fails, mitigated
-      -- Service --
-      spec.ports: [{port: 80}]
-      -- Service web2 --
-      spec.selector: ↓{app: web2}
-      spec.ports: [{port: 80}]
-      -- Ingress --
-      spec.defaultBackend.service: {name: web2, port: {number: 80}}
-      """,
-    further: """
       # passes: one member of a StatefulSet
       -- StatefulSet db --
       -- Service db-0 --

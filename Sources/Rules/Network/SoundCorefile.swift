@@ -38,14 +38,14 @@ extension Network {
             kubernetes cluster.local
             forward . /etc/resolv.conf
         }
+      """,
+    further: """
       # not applicable
       -- ConfigMap kube-system/other --
       data.Corefile: |
         .:53 {
             cache
         }
-      """,
-    further: """
       # fails
       -- ConfigMap kube-system/coredns --
       data.Corefile: ↓|

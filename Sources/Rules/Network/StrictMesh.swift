@@ -28,13 +28,13 @@ extension Network {
       kind: PeerAuthentication
       metadata: {name: default, namespace: shop}
       spec: {mtls: {mode: ↓PERMISSIVE}}
+      """,
+    further: """
       # fails
       apiVersion: security.istio.io/v1
       kind: PeerAuthentication
       metadata: {name: default, namespace: shop}
       spec: {mtls: {mode: ↓DISABLE}}
-      """,
-    further: """
       # passes: exceptions for single ports are allowed
       apiVersion: security.istio.io/v1
       kind: PeerAuthentication

@@ -32,14 +32,14 @@ extension Network {
       webhooks:
       - name: guard.example.com
         sideEffects: ↓Some
+      """,
+    further: """
       # not applicable: v1beta1 is not as strict
       apiVersion: admissionregistration.k8s.io/v1beta1
       kind: ValidatingWebhookConfiguration
       metadata: {name: guard}
       webhooks:
       - {name: guard.example.com, timeoutSeconds: 60}
-      """,
-    further: """
       # not assessed: input/required-fields reports missing fields
       -- ValidatingWebhookConfiguration --
       webhooks:

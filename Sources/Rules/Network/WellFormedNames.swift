@@ -28,6 +28,8 @@ extension Network {
       -- Deployment --
       spec.template.spec.containers:
       - {name: web, env: [{name: ORDERS_URL, value: ↓"http://orders.shop.cluster.local"}]}
+      """,
+    further: """
       # fails: the namespace is missing
       -- Deployment --
       spec.template.spec.containers:
@@ -41,8 +43,6 @@ extension Network {
       data: {ORDERS_URL: "http://orders.shop.cluster.local"}
       -- Deployment web-{1..2} --
       spec.template.spec.containers: [{name: web, envFrom: [{configMapRef: {name: common}}]}]
-      """,
-    further: """
       # fails
       -- Deployment --
       spec.template.spec.containers:

@@ -40,12 +40,6 @@ extension Nodes {
       -- KubeletConfiguration --
       evictionHard:
         imagefs.available: ↓5%
-      # not assessed
-      w-1$ kubelet --config=/var/lib/kubelet/config.yaml
-      # fails: an empty map replaces the defaults, too
-      -- KubeletConfiguration --
-      maxPods: 110
-      evictionHard: ↓{}
       # fails, mitigated
       -- KubeletConfiguration --
       evictionHard: {memory.available: ↓200Mi}
@@ -56,6 +50,12 @@ extension Nodes {
       ↓server: https://api.example:6443
       """,
     further: """
+      # not assessed
+      w-1$ kubelet --config=/var/lib/kubelet/config.yaml
+      # fails: an empty map replaces the defaults, too
+      -- KubeletConfiguration --
+      maxPods: 110
+      evictionHard: ↓{}
       # passes
       -- KubeletConfiguration --
       # passes

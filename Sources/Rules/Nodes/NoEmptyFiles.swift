@@ -25,11 +25,11 @@ extension Nodes {
       cp-1$ kube-apiserver --tls-cert-file=/etc/kubernetes/pki/apiserver.crt
       -- hosts/cp-1/etc/kubernetes/pki/apiserver.crt --
       <server.crt>
+      """,
+    further: """
       # not assessed: the empty file is on another host
       cp-1$ kube-apiserver --tls-cert-file=/etc/kubernetes/pki/apiserver.crt
       -- hosts/cp-2/etc/kubernetes/pki/apiserver.crt --
-      """,
-    further: """
       # fails
       w-1$ kubelet ↓--config=/var/lib/kubelet/config.yaml
       -- hosts/w-1/var/lib/kubelet/config.yaml --

@@ -27,11 +27,6 @@ extension Nodes {
       # passes
       -- hosts/w-1/etc/apt/apt.conf.d/20auto-upgrades --
       APT::Periodic::Unattended-Upgrade "0";
-      # passes: the last file counts
-      -- hosts/w-1/etc/apt/apt.conf.d/20auto-upgrades --
-      APT::Periodic::Unattended-Upgrade "1";
-      -- hosts/w-1/etc/apt/apt.conf.d/99-kubernetes --
-      APT::Periodic::Unattended-Upgrade "0";
       # fails, mitigated
       -- hosts/w-1/etc/dnf/automatic.conf --
       [commands]
@@ -44,6 +39,11 @@ extension Nodes {
         amiSelectorTerms: [{alias: ↓al2023@latest}]
       """,
     further: """
+      # passes: the last file counts
+      -- hosts/w-1/etc/apt/apt.conf.d/20auto-upgrades --
+      APT::Periodic::Unattended-Upgrade "1";
+      -- hosts/w-1/etc/apt/apt.conf.d/99-kubernetes --
+      APT::Periodic::Unattended-Upgrade "0";
       # passes
       apiVersion: karpenter.k8s.aws/v1
       kind: EC2NodeClass

@@ -27,15 +27,21 @@ extension Nodes {
       # passes
       -- Node --
       status.conditions: [{type: Ready, status: "True"}]
-      # passes
-      -- Node --
-      status.conditions: [{type: DiskPressure, status: "False"}]
       # fails
       -- Node --
       status.conditions:
       - type: Ready
         reason: KubeletNotReady
         status: ↓"False"
+      # fails, mitigated
+      -- Node --
+      spec.taints: [{key: ToBeDeletedByClusterAutoscaler, effect: NoSchedule}]
+      status.conditions: [{type: Ready, status: ↓"Unknown"}]
+      """,
+    further: """
+      # passes
+      -- Node --
+      status.conditions: [{type: DiskPressure, status: "False"}]
       # fails
       -- Node --
       status.conditions: [{type: Ready, status: ↓"Unknown"}]
@@ -53,12 +59,6 @@ extension Nodes {
       # fails
       -- Node --
       status.conditions: [{type: Ready, status: "True"}, {type: ReadonlyFilesystem, status: ↓"True"}]
-      # fails, mitigated
-      -- Node --
-      spec.taints: [{key: ToBeDeletedByClusterAutoscaler, effect: NoSchedule}]
-      status.conditions: [{type: Ready, status: ↓"Unknown"}]
-      """,
-    further: """
       # fails
       -- Node --
       spec.taints: [↓{key: node.kubernetes.io/out-of-service, effect: NoExecute}]

@@ -30,6 +30,8 @@ extension Nodes {
       -- hosts/w-1/etc/containerd/config.toml --
       [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc.options]
       ↓SystemdCgroup = false
+      """,
+    further: """
       # fails
       -- Node w-1 --
       status.nodeInfo: {containerRuntimeVersion: "containerd://2.1.4"}
@@ -44,8 +46,6 @@ extension Nodes {
       -- hosts/w-1/etc/containerd/config.toml --
       config_path = "/etc/containerd/certs.d"
       ↓[plugins."io.containerd.grpc.v1.cri".registry.mirrors."docker.io"]
-      """,
-    further: """
       # fails
       -- hosts/w-1/etc/containerd/config.toml --
       ↓disabled_plugins = ["cri"]

@@ -33,13 +33,13 @@ extension Nodes {
       status.nodeInfo:
         containerRuntimeVersion: ↓containerd://1.6.33
         kubeletVersion: v1.35.2
+      """,
+    further: """
       # fails
       -- Node --
       status.nodeInfo:
         containerRuntimeVersion: ↓docker://20.10.24
         kubeletVersion: v1.23.17
-      """,
-    further: """
       # passes
       -- Node --
       status.nodeInfo:

@@ -22,16 +22,18 @@ extension Nodes {
       [Service]
       ExecStart=/usr/bin/kubelet
       Restart=always
-      # passes
-      -- hosts/w-1/etc/systemd/system/kubelet.service --
-      [Service]
-      ExecStart=/usr/bin/kubelet
-      Restart=on-failure
       # fails
       -- hosts/w-1/etc/systemd/system/kubelet.service --
       ↓[Service]
       ExecStart=/usr/bin/kubelet
       RestartSec=5
+      """,
+    further: """
+      # passes
+      -- hosts/w-1/etc/systemd/system/kubelet.service --
+      [Service]
+      ExecStart=/usr/bin/kubelet
+      Restart=on-failure
       # passes: a drop-in file sets Restart
       -- hosts/w-1/etc/systemd/system/kubelet.service --
       [Service]
@@ -49,8 +51,6 @@ extension Nodes {
       [Service]
       ExecStart=/usr/bin/kubelet
       Restart=↓on-abnormal
-      """,
-    further: """
       # fails
       -- hosts/w-1/etc/systemd/system/kubelet.service --
       [Service]

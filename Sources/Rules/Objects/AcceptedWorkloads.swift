@@ -27,6 +27,16 @@ extension Objects {
       spec.template.spec.containers:
       - name: web
         env: [{name: A, value: b, valueFrom: ↓{fieldRef: {fieldPath: metadata.name}}}]
+      # fails, mitigated
+      -- job.yaml --
+      apiVersion: batch/v1
+      kind: Job
+      metadata: {name: migrate}
+      spec: {template: {spec: {restartPolicy: Never, containers: [↓{name: app, args: [up]}]}}}
+      -- deploy.sh --
+      kubectl set image -f job.yaml app="web:$SHA" --local -o yaml | kubectl apply -f -
+      """,
+    further: """
       # fails
       -- Deployment --
       spec.template.spec.containers:
@@ -92,21 +102,11 @@ extension Objects {
       - name: web
         image: web:1.4
         ports: [{name: ↓HTTP_PORT, containerPort: 8080}]
-      # fails, mitigated
-      -- job.yaml --
-      apiVersion: batch/v1
-      kind: Job
-      metadata: {name: migrate}
-      spec: {template: {spec: {restartPolicy: Never, containers: [↓{name: app, args: [up]}]}}}
-      -- deploy.sh --
-      kubectl set image -f job.yaml app="web:$SHA" --local -o yaml | kubectl apply -f -
       # not applicable: a patch of kubeadm
       -- patches/kube-scheduler+merge.yaml --
       apiVersion: v1
       kind: Pod
       metadata: {name: kube-scheduler, annotations: {prometheus.io/scrape: "true"}}
-      """,
-    further: """
       # passes: the API server fills in an empty selector
       apiVersion: batch/v1
       kind: Job

@@ -26,14 +26,14 @@ extension Objects {
       -- Deployment --
       status.observedGeneration: 1
       status.conditions: [{type: Progressing, status: "False", reason: ↓ProgressDeadlineExceeded}]
+      """,
+    further: """
       # fails, complete
       -- StatefulSet --
       spec.replicas: 3
       status: {observedGeneration: 1, replicas: 3, readyReplicas: ↓0}
       # not applicable: a manifest has no status
       -- Deployment --
-      """,
-    further: """
       # not assessed: it was exported long ago
       -- Deployment --
       status.observedGeneration: 1

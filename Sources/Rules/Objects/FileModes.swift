@@ -33,6 +33,8 @@ extension Objects {
       spec.template.spec.containers:
       - name: web
         volumeMounts: [{name: conf, mountPath: /etc/web}]
+      """,
+    further: """
       # fails
       -- Deployment --
       spec.template.spec.volumes: [{name: conf, configMap: {name: web}}]
@@ -40,8 +42,6 @@ extension Objects {
       - name: web
         command: [↓/etc/web/start.sh]
         volumeMounts: [{name: conf, mountPath: /etc/web}]
-      """,
-    further: """
       # passes
       -- Deployment --
       spec.template.spec.volumes: [{name: conf, configMap: {name: web}}]

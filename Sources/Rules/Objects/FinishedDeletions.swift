@@ -28,6 +28,8 @@ extension Objects {
       -- ConfigMap a --
       metadata.finalizers: [example.org/guard]
       metadata.deletionTimestamp: ↓"2026-11-01T08:00:00Z"
+      """,
+    further: """
       # fails
       -- Pod --
       metadata.deletionTimestamp: ↓2026-11-01T08:00:00Z
@@ -47,8 +49,6 @@ extension Objects {
       # not assessed: nothing blocks it, and no node tells when it was saved
       -- ConfigMap a --
       metadata.deletionTimestamp: "2026-11-01T08:00:00Z"
-      """,
-    further: """
       # fails, complete
       -- Namespace a --
       metadata.deletionTimestamp: ↓"2026-11-01T08:00:00Z"

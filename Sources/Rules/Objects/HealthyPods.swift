@@ -29,6 +29,13 @@ extension Objects {
       -- Pod a --
       status.phase: Running
       status.containerStatuses: [{name: a, state: {waiting: {reason: ↓CrashLoopBackOff}}}]
+      # fails, mitigated: its ReplicaSet replaces it
+      -- Pod a --
+      metadata.ownerReferences: [{kind: ReplicaSet, name: web, uid: "7"}]
+      status.phase: ↓Failed
+      status.reason: Terminated
+      """,
+    further: """
       # fails
       -- Pod a --
       status.phase: Pending
@@ -42,13 +49,6 @@ extension Objects {
       -- Pod a --
       status.phase: ↓Failed
       status.reason: Evicted
-      # fails, mitigated: its ReplicaSet replaces it
-      -- Pod a --
-      metadata.ownerReferences: [{kind: ReplicaSet, name: web, uid: "7"}]
-      status.phase: ↓Failed
-      status.reason: Terminated
-      """,
-    further: """
       # fails
       -- Pod a --
       status.phase: Pending

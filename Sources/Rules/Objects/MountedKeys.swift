@@ -35,6 +35,14 @@ extension Objects {
       - name: web
         args: [↓--config=/etc/web/web.yaml]
         volumeMounts: [{name: conf, mountPath: /etc/web}]
+      # fails, mitigated: one page is missing
+      -- Deployment --
+      spec.template.spec.volumes: [{name: conf, configMap: {name: web}}]
+      spec.template.spec.containers:
+      - name: web
+        volumeMounts: [{name: conf, mountPath: /var/www/about.html, subPath: ↓about.html}]
+      """,
+    further: """
       # fails
       -- Deployment --
       spec.template.spec.volumes: [{name: conf, configMap: {name: web}}]
@@ -48,14 +56,6 @@ extension Objects {
       - name: web
         args: [--config=/etc/web/web.yaml]
         volumeMounts: [{name: conf, mountPath: /etc/web}]
-      # fails, mitigated: one page is missing
-      -- Deployment --
-      spec.template.spec.volumes: [{name: conf, configMap: {name: web}}]
-      spec.template.spec.containers:
-      - name: web
-        volumeMounts: [{name: conf, mountPath: /var/www/about.html, subPath: ↓about.html}]
-      """,
-    further: """
       # fails
       -- ConfigMap app --
       data: {app.conf: ""}

@@ -27,13 +27,13 @@ extension Objects {
       kind: CephCluster
       metadata: {name: ceph, namespace: rook-ceph}
       status: {ceph: {health: ↓HEALTH_ERR}}
+      """,
+    further: """
       # fails, complete
       apiVersion: argoproj.io/v1alpha1
       kind: Application
       metadata: {name: shop, namespace: argocd}
       status: {conditions: [{type: ↓ComparisonError}]}
-      """,
-    further: """
       # not assessed: it may have been exported long ago
       apiVersion: ceph.rook.io/v1
       kind: CephCluster

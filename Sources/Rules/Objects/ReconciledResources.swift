@@ -30,6 +30,8 @@ extension Objects {
       status:
         conditions:
         - {type: Ready, status: ↓"False", reason: SecretSyncedError, lastTransitionTime: "2026-10-01T00:00:00Z"}
+      """,
+    further: """
       # not assessed: the controller may still be at work
       apiVersion: external-secrets.io/v1
       kind: ExternalSecret
@@ -40,8 +42,6 @@ extension Objects {
       kind: Cluster
       metadata: {name: db, namespace: shop}
       status: {conditions: [{type: Ready, status: ↓"False", lastTransitionTime: "2026-10-01T00:00:00Z"}]}
-      """,
-    further: """
       # fails, mitigated
       -- Node --
       status.conditions: [{type: Ready, lastHeartbeatTime: "2026-11-10T08:00:00Z"}]

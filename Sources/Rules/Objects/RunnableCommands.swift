@@ -29,6 +29,14 @@ extension Objects {
       spec.template.spec.containers:
       - name: web
         command: [↓npm start]
+      # fails, mitigated: the program gets an option with a space in its name
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, args: [↓--team shop, --port=80, --provider=github]}]
+      # fails, mitigated
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, command: [sh, -ec], args: [web migrate, ↓web serve]}]
+      """,
+    further: """
       # fails
       -- Deployment --
       spec.template.spec.containers:
@@ -44,14 +52,6 @@ extension Objects {
       spec.template.spec.containers:
       - name: web
         command: [sh, -c, 'exec "$0" "$@"', npm, start]
-      # fails, mitigated: the program gets an option with a space in its name
-      -- Deployment --
-      spec.template.spec.containers: [{name: web, args: [↓--team shop, --port=80, --provider=github]}]
-      # fails, mitigated
-      -- Deployment --
-      spec.template.spec.containers: [{name: web, command: [sh, -ec], args: [web migrate, ↓web serve]}]
-      """,
-    further: """
       # fails
       -- Deployment --
       spec.template.spec.containers: [{name: a, image: "postgres:17", command: [↓postgres, -c, ssl=on]}]

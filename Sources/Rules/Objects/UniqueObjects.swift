@@ -29,6 +29,18 @@ extension Objects {
       data: {size: small}
       -- ConfigMap ↓a --
       data: {size: large}
+      # fails, mitigated: only the labels of the copy differ
+      -- argo/apps.yaml --
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: apps}
+      spec: {source: {path: apps}}
+      -- apps/a.yaml --
+      {apiVersion: v1, kind: Service, metadata: {name: a, namespace: shop, labels: {app: a}}, spec: {ports: [{port: 80}]}}
+      -- apps/b.yaml --
+      {apiVersion: v1, kind: Service, metadata: {name: ↓a, namespace: shop}, spec: {ports: [{port: 80}]}}
+      """,
+    further: """
       # passes: variants for different environments can be in several files
       -- Service a --
       spec.ports: [{port: 80}]
@@ -61,18 +73,6 @@ extension Objects {
       {apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: shop}, data: {size: small}}
       -- apps/wiki/a.yaml --
       {apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: shop}, data: {size: large}}
-      # fails, mitigated: only the labels of the copy differ
-      -- argo/apps.yaml --
-      apiVersion: argoproj.io/v1alpha1
-      kind: Application
-      metadata: {name: apps}
-      spec: {source: {path: apps}}
-      -- apps/a.yaml --
-      {apiVersion: v1, kind: Service, metadata: {name: a, namespace: shop, labels: {app: a}}, spec: {ports: [{port: 80}]}}
-      -- apps/b.yaml --
-      {apiVersion: v1, kind: Service, metadata: {name: ↓a, namespace: shop}, spec: {ports: [{port: 80}]}}
-      """,
-    further: """
       # passes
       -- ConfigMap a --
       -- ConfigMap b/a --

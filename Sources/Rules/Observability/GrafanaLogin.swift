@@ -32,6 +32,35 @@ extension Observability {
         env:
         - {name: GF_AUTH_ANONYMOUS_ENABLED, value: "true"}
         - {name: GF_AUTH_ANONYMOUS_ORG_ROLE, value: Viewer}
+      # fails, mitigated: the Ingress asks for a login
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: monitoring}
+      spec:
+        values:
+          grafana:
+            grafana.ini: {auth.anonymous: {enabled: true, org_role: ↓Admin}}
+            ingress:
+              enabled: true
+              annotations: {nginx.ingress.kubernetes.io/auth-url: "https://login.example.com"}
+      # fails, mitigated: the gateway asks for a login
+      -- grafana.yaml --
+      apiVersion: grafana.integreatly.org/v1beta1
+      kind: Grafana
+      metadata: {name: board, namespace: shop}
+      spec: {config: {auth.anonymous: {enabled: "true", org_role: ↓Admin}}}
+      ---
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: HTTPRoute
+      metadata: {name: board, namespace: shop}
+      spec: {rules: [{backendRefs: [{name: board-service, port: 3000}]}]}
+      ---
+      apiVersion: gateway.envoyproxy.io/v1alpha1
+      kind: SecurityPolicy
+      metadata: {name: login, namespace: shop}
+      spec: {targetRef: {kind: HTTPRoute, name: board}, basicAuth: {users: {name: staff}}}
+      """,
+    further: """
       # fails
       apiVersion: v1
       kind: ConfigMap
@@ -68,17 +97,6 @@ extension Observability {
       spec:
         values:
           grafana: {enabled: false, grafana.ini: {auth.anonymous: {enabled: true, org_role: Admin}}}
-      # fails, mitigated: the Ingress asks for a login
-      apiVersion: helm.toolkit.fluxcd.io/v2
-      kind: HelmRelease
-      metadata: {name: monitoring}
-      spec:
-        values:
-          grafana:
-            grafana.ini: {auth.anonymous: {enabled: true, org_role: ↓Admin}}
-            ingress:
-              enabled: true
-              annotations: {nginx.ingress.kubernetes.io/auth-url: "https://login.example.com"}
       # fails: the Ingress is that of another program
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
@@ -91,24 +109,6 @@ extension Observability {
             ingress:
               enabled: true
               annotations: {nginx.ingress.kubernetes.io/auth-url: "https://login.example.com"}
-      # fails, mitigated: the gateway asks for a login
-      -- grafana.yaml --
-      apiVersion: grafana.integreatly.org/v1beta1
-      kind: Grafana
-      metadata: {name: board, namespace: shop}
-      spec: {config: {auth.anonymous: {enabled: "true", org_role: ↓Admin}}}
-      ---
-      apiVersion: gateway.networking.k8s.io/v1
-      kind: HTTPRoute
-      metadata: {name: board, namespace: shop}
-      spec: {rules: [{backendRefs: [{name: board-service, port: 3000}]}]}
-      ---
-      apiVersion: gateway.envoyproxy.io/v1alpha1
-      kind: SecurityPolicy
-      metadata: {name: login, namespace: shop}
-      spec: {targetRef: {kind: HTTPRoute, name: board}, basicAuth: {users: {name: staff}}}
-      """,
-    further: """
       # fails: the chart writes grafana.ini from these values
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease

@@ -28,16 +28,16 @@ extension Observability {
       spec.template.spec.containers:
       - name: metrics-server
         image: registry.k8s.io/metrics-server/metrics-server:v0.8.0
+      # fails, complete
+      """,
+    further: """
       # passes
       -- APIService --
-      # fails, complete
       # not assessed
       # fails
       -- Deployment --
       -- APIService --
       status: {conditions: [{type: Available, status: ↓"False"}]}
-      """,
-    further: """
       # fails
       -- Deployment --
       -- Deployment kube-system/metrics-server --

@@ -25,14 +25,14 @@ extension Observability {
       # passes
       -- Prometheus monitoring/main --
       spec: {ruleSelector: {}}
-      # passes
-      -- Prometheus monitoring/main --
-      spec: {ruleSelector: {matchLabels: {team: storage}}}
       # fails
       -- Prometheus monitoring/main --
       spec: {ruleSelector: {matchLabels: {release: main}}}
       """,
     further: """
+      # passes
+      -- Prometheus monitoring/main --
+      spec: {ruleSelector: {matchLabels: {team: storage}}}
       # fails: an absent ruleSelector matches nothing
       -- Prometheus monitoring/main --
       spec: {replicas: 2}

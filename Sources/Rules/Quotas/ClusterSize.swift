@@ -21,16 +21,16 @@ extension Quotas {
       # passes
       -- Deployment --
       -- Node --
-      # not assessed: there may be more nodes
-      -- Deployment --
-      spec.replicas: 250
-      -- Node --
-      status: {allocatable: {cpu: "4", memory: 16Gi}}
       # fails, complete
       -- ↓Deployment --
       spec.replicas: 160000
       """,
     further: """
+      # not assessed: there may be more nodes
+      -- Deployment --
+      spec.replicas: 250
+      -- Node --
+      status: {allocatable: {cpu: "4", memory: 16Gi}}
       # not applicable: manifests alone do not show the size of a cluster
       -- Deployment --
       # not assessed, complete: every cluster has nodes

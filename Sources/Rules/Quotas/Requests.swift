@@ -34,11 +34,6 @@ extension Quotas {
       spec.template.spec.containers:
       - name: web
         resources: {requests: {cpu: 100m, memory: 128Mi}}
-      # passes
-      -- Deployment --
-      -- LimitRange bounds --
-      spec.limits:
-      - {type: Container, defaultRequest: {cpu: 50m, memory: 64Mi}}
       # fails
       -- Deployment ↓web --
       # fails, mitigated: the pods get requests when they are created
@@ -48,6 +43,11 @@ extension Quotas {
       spec.targetRef: {kind: Deployment, name: web}
       """,
     further: """
+      # passes
+      -- Deployment --
+      -- LimitRange bounds --
+      spec.limits:
+      - {type: Container, defaultRequest: {cpu: 50m, memory: 64Mi}}
       # passes: the request defaults to the limit
       -- Deployment --
       spec.template.spec.containers:

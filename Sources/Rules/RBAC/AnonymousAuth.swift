@@ -33,6 +33,10 @@ extension RBAC {
       anonymous:
         enabled: true
         conditions: [{path: /livez}, {path: /readyz}, {path: /healthz}]
+      # fails
+      cp-1$ kube-apiserver ↓--anonymous-auth=true
+      """,
+    further: """
       # passes
       cp-1$ kube-apiserver --anonymous-auth=false
       # passes: the keys that verify tokens are public
@@ -41,10 +45,6 @@ extension RBAC {
       apiVersion: apiserver.config.k8s.io/v1
       kind: AuthenticationConfiguration
       anonymous: {enabled: true, conditions: [{path: /openid/v1/jwks}]}
-      # fails
-      cp-1$ kube-apiserver ↓--anonymous-auth=true
-      """,
-    further: """
       # fails: anonymous requests are allowed by default
       cp-1$ ↓kube-apiserver --authorization-mode=Node,RBAC
       # fails

@@ -27,6 +27,16 @@ extension RBAC {
       -- RoleBinding kube-system/team --
       roleRef: {kind: ClusterRole, name: edit}
       subjects: [{kind: Group, name: ↓developers}]
+      # fails, mitigated
+      -- ClusterRoleBinding team --
+      roleRef: {kind: ClusterRole, name: admin}
+      subjects: [{kind: Group, name: ↓sre}]
+      # fails, mitigated: the account of a pipeline
+      -- ClusterRoleBinding team --
+      roleRef: {kind: ClusterRole, name: edit}
+      subjects: [{kind: ServiceAccount, name: ↓pipeline, namespace: ci}]
+      """,
+    further: """
       # passes: the containers of a Job cannot be changed
       -- Role kube-system/jobs --
       rules: [{apiGroups: [batch], resources: [jobs], verbs: [patch]}]
@@ -50,10 +60,6 @@ extension RBAC {
       -- RoleBinding kube-system/team --
       roleRef: {kind: Role, name: jobs}
       subjects: [{kind: Group, name: ↓developers}]
-      # fails, mitigated
-      -- ClusterRoleBinding team --
-      roleRef: {kind: ClusterRole, name: admin}
-      subjects: [{kind: Group, name: ↓sre}]
       # fails: the first group has cluster-admin anyway
       -- ClusterRoleBinding all --
       roleRef: {kind: ClusterRole, name: cluster-admin}
@@ -61,16 +67,10 @@ extension RBAC {
       -- ClusterRoleBinding team --
       roleRef: {kind: ClusterRole, name: edit}
       subjects: [{kind: Group, name: sre}, {kind: Group, name: ↓developers}]
-      # fails, mitigated: the account of a pipeline
-      -- ClusterRoleBinding team --
-      roleRef: {kind: ClusterRole, name: edit}
-      subjects: [{kind: ServiceAccount, name: ↓pipeline, namespace: ci}]
       # not assessed
       -- RoleBinding kube-system/team --
       roleRef: {kind: ClusterRole, name: developer}
       subjects: [{kind: Group, name: developers}]
-      """,
-    further: """
       # fails
       -- ClusterRoleBinding team --
       roleRef: {kind: ClusterRole, name: edit}

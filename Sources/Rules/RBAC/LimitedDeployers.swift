@@ -38,15 +38,15 @@ extension RBAC {
       - ↓apiGroups: ["*"]
         resources: ["*"]
         verbs: ["*"]
-      # fails: the account of Argo CD in another cluster
-      -- ClusterRoleBinding argocd-manager --
-      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
-      subjects: [{kind: ServiceAccount, name: ↓argocd-manager, namespace: kube-system}]
       # passes: it may deploy only some kinds
       -- ClusterRole argocd-application-controller --
       rules: [{apiGroups: [apps], resources: [deployments], verbs: ["*"]}]
       """,
     further: """
+      # fails: the account of Argo CD in another cluster
+      -- ClusterRoleBinding argocd-manager --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
+      subjects: [{kind: ServiceAccount, name: ↓argocd-manager, namespace: kube-system}]
       # fails: Flux
       -- ClusterRoleBinding cluster-reconciler --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}

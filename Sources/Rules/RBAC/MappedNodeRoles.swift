@@ -38,6 +38,16 @@ extension RBAC {
         - rolearn: arn:aws:iam::111122223333:role/admin
           username: admin
           groups: [system:masters]
+      # fails, mitigated: a node has joined all the same
+      -- ConfigMap kube-system/aws-auth --
+      data.mapRoles: "[]"
+      -- node.yaml --
+      apiVersion: v1
+      kind: Node
+      metadata: {name: a, labels: {karpenter.k8s.aws/ec2nodeclass: default}}
+      status: {conditions: [{type: Ready, status: "True"}]}
+      """,
+    further: """
       # fails: the role is not one of nodes
       -- ConfigMap kube-system/aws-auth --
       data.mapRoles: |
@@ -55,16 +65,6 @@ extension RBAC {
       apiVersion: v1
       kind: ConfigMap
       metadata: {name: other, namespace: kube-system}
-      # fails, mitigated: a node has joined all the same
-      -- ConfigMap kube-system/aws-auth --
-      data.mapRoles: "[]"
-      -- node.yaml --
-      apiVersion: v1
-      kind: Node
-      metadata: {name: a, labels: {karpenter.k8s.aws/ec2nodeclass: default}}
-      status: {conditions: [{type: Ready, status: "True"}]}
-      """,
-    further: """
       # fails: the entry for Fargate has a variable of the authenticator
       -- ConfigMap kube-system/aws-auth --
       data.mapRoles: |

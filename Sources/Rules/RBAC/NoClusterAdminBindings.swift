@@ -37,35 +37,10 @@ extension RBAC {
       - kind: ServiceAccount
         name: ↓robot
         namespace: ops
-      # fails: every member has it all the time
-      -- ClusterRoleBinding team --
-      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
-      subjects: [{kind: Group, name: ↓developers}]
       # passes: the only group, and one of administrators
       -- ClusterRoleBinding team --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
       subjects: [{kind: Group, name: "okta:common/administrator"}]
-      # passes: kubeadm creates it for the kubeconfig of the administrator
-      -- ClusterRoleBinding kubeadm:cluster-admins --
-      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
-      subjects: [{kind: Group, name: "kubeadm:cluster-admins"}]
-      # fails: only the name is that of a default binding
-      -- ClusterRoleBinding system:node-proxier --
-      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
-      subjects:
-      - kind: User
-        name: ↓mallory
-      # passes
-      -- ClusterRoleBinding team --
-      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
-      subjects: [{kind: ServiceAccount, name: robot, namespace: ops}]
-      # fails: a token to join a node would control the cluster
-      -- join.yaml --
-      apiVersion: rbac.authorization.k8s.io/v1
-      kind: ClusterRoleBinding
-      metadata: {name: join}
-      roleRef: {kind: ClusterRole, name: cluster-admin}
-      subjects: [{kind: Group, name: ↓"system:bootstrappers"}]
       # fails, mitigated: several groups have it, whose names end in cluster-admins
       -- ClusterRoleBinding --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
@@ -85,15 +60,6 @@ extension RBAC {
       kind: HelmRelease
       metadata: {name: platform, namespace: shop}
       spec: {serviceAccountName: platform}
-      # not applicable: EKS installs its add-ons with it
-      -- ClusterRoleBinding eks:addon-cluster-admin --
-      roleRef: {kind: ClusterRole, name: cluster-admin}
-      subjects: [{kind: User, name: "eks:addon-manager"}]
-      # not applicable: it is part of a release of OpenShift
-      -- ClusterRoleBinding --
-      metadata.annotations: {include.release.openshift.io/self-managed-high-availability: "true"}
-      roleRef: {kind: ClusterRole, name: cluster-admin}
-      subjects: [{kind: ServiceAccount, name: etcd-operator, namespace: openshift-etcd-operator}]
       # fails, mitigated: the only group is named for operations
       -- ClusterRoleBinding team --
       roleRef: {kind: ClusterRole, name: cluster-admin}
@@ -116,6 +82,40 @@ extension RBAC {
       {apiVersion: upgrade.cattle.io/v1, kind: Plan, metadata: {name: k3s, namespace: nodes}, spec: {serviceAccountName: upgrades}}
       """,
     further: """
+      # fails: every member has it all the time
+      -- ClusterRoleBinding team --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
+      subjects: [{kind: Group, name: ↓developers}]
+      # passes: kubeadm creates it for the kubeconfig of the administrator
+      -- ClusterRoleBinding kubeadm:cluster-admins --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
+      subjects: [{kind: Group, name: "kubeadm:cluster-admins"}]
+      # fails: only the name is that of a default binding
+      -- ClusterRoleBinding system:node-proxier --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
+      subjects:
+      - kind: User
+        name: ↓mallory
+      # passes
+      -- ClusterRoleBinding team --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
+      subjects: [{kind: ServiceAccount, name: robot, namespace: ops}]
+      # fails: a token to join a node would control the cluster
+      -- join.yaml --
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: ClusterRoleBinding
+      metadata: {name: join}
+      roleRef: {kind: ClusterRole, name: cluster-admin}
+      subjects: [{kind: Group, name: ↓"system:bootstrappers"}]
+      # not applicable: EKS installs its add-ons with it
+      -- ClusterRoleBinding eks:addon-cluster-admin --
+      roleRef: {kind: ClusterRole, name: cluster-admin}
+      subjects: [{kind: User, name: "eks:addon-manager"}]
+      # not applicable: it is part of a release of OpenShift
+      -- ClusterRoleBinding --
+      metadata.annotations: {include.release.openshift.io/self-managed-high-availability: "true"}
+      roleRef: {kind: ClusterRole, name: cluster-admin}
+      subjects: [{kind: ServiceAccount, name: etcd-operator, namespace: openshift-etcd-operator}]
       # fails: a second group has it
       -- ClusterRoleBinding team --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}

@@ -26,12 +26,12 @@ extension RBAC {
       -- ClusterRoleBinding --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "system:kubelet-api-admin"}
       subjects: [{kind: User, name: kube-apiserver}]
+      """,
+    further: """
       # passes: the role is harmless
       -- ClusterRoleBinding --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "system:discovery"}
       subjects: [{kind: Group, name: "oidc:developers"}]
-      """,
-    further: """
       # fails
       -- ClusterRoleBinding --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "system:kube-controller-manager"}

@@ -36,49 +36,12 @@ extension RBAC {
       - ↓apiGroups: ["*"]
         resources: ["*"]
         verbs: ["*"]
-      # fails: whoever changes any workload can run programs as any account
-      -- ClusterRole --
-      rules:
-      - ↓apiGroups: ["*"]
-        resources: ["*"]
-        verbs: [get, patch, delete]
       # passes: rbac/no-cluster-wide-secrets covers what it can read
       -- ClusterRole --
       rules:
       - apiGroups: ["*"]
         resources: ["*"]
         verbs: [get, list, watch]
-      # fails: with the group of roles, it can make itself cluster-admin
-      -- ClusterRole --
-      rules:
-      - ↓apiGroups: ["", apps, rbac.authorization.k8s.io]
-        resources: ["*"]
-        verbs: ["*"]
-      # passes
-      -- ClusterRole --
-      rules:
-      - apiGroups: [apps]
-        resources: [deployments]
-        verbs: [get, list, watch]
-      # passes
-      -- ClusterRole --
-      rules:
-      - apiGroups: [databases.example.org]
-        resources: ["*"]
-        verbs: ["*"]
-      # not applicable: Kubernetes creates this role
-      -- ClusterRole cluster-admin --
-      metadata.labels: {kubernetes.io/bootstrapping: rbac-defaults}
-      rules:
-      - apiGroups: ["*"]
-        resources: ["*"]
-        verbs: ["*"]
-      # fails: only the name is that of a default role
-      -- ClusterRole system:controller:ttl-controller --
-      rules:
-      - ↓apiGroups: ["*"]
-        resources: ["*"]
-        verbs: ["*"]
       # fails, mitigated: only Argo CD, Flux, Velero or the Operator Lifecycle Manager has the role
       -- ClusterRole all --
       rules: [↓{apiGroups: ["*"], resources: ["*"], verbs: ["*"]}]
@@ -123,6 +86,43 @@ extension RBAC {
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
       """,
     further: """
+      # fails: whoever changes any workload can run programs as any account
+      -- ClusterRole --
+      rules:
+      - ↓apiGroups: ["*"]
+        resources: ["*"]
+        verbs: [get, patch, delete]
+      # fails: with the group of roles, it can make itself cluster-admin
+      -- ClusterRole --
+      rules:
+      - ↓apiGroups: ["", apps, rbac.authorization.k8s.io]
+        resources: ["*"]
+        verbs: ["*"]
+      # passes
+      -- ClusterRole --
+      rules:
+      - apiGroups: [apps]
+        resources: [deployments]
+        verbs: [get, list, watch]
+      # passes
+      -- ClusterRole --
+      rules:
+      - apiGroups: [databases.example.org]
+        resources: ["*"]
+        verbs: ["*"]
+      # not applicable: Kubernetes creates this role
+      -- ClusterRole cluster-admin --
+      metadata.labels: {kubernetes.io/bootstrapping: rbac-defaults}
+      rules:
+      - apiGroups: ["*"]
+        resources: ["*"]
+        verbs: ["*"]
+      # fails: only the name is that of a default role
+      -- ClusterRole system:controller:ttl-controller --
+      rules:
+      - ↓apiGroups: ["*"]
+        resources: ["*"]
+        verbs: ["*"]
       # not applicable: rbac/limited-deployers covers GitOps controllers
       -- ClusterRole argocd-application-controller --
       rules:

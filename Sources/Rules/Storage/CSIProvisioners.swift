@@ -27,12 +27,6 @@ extension Storage {
       provisioner: ebs.csi.aws.com
       -- input.yaml --
       {apiVersion: storage.k8s.io/v1, kind: CSIDriver, metadata: {name: ebs.csi.aws.com}}
-      # not assessed
-      -- StorageClass fast --
-      provisioner: ebs.csi.aws.com
-      # not applicable: versions/supported-volumes reports plugins without a successor
-      -- StorageClass old --
-      provisioner: kubernetes.io/rbd
       # fails, complete
       -- StorageClass old --
       provisioner: ↓kubernetes.io/aws-ebs
@@ -40,6 +34,12 @@ extension Storage {
       {apiVersion: storage.k8s.io/v1, kind: CSIDriver, metadata: {name: other.csi.com}}
       """,
     further: """
+      # not assessed
+      -- StorageClass fast --
+      provisioner: ebs.csi.aws.com
+      # not applicable: versions/supported-volumes reports plugins without a successor
+      -- StorageClass old --
+      provisioner: kubernetes.io/rbd
       # fails, complete: the old plugin exists until 1.35, but is not used since 1.33
       -- StorageClass old --
       provisioner: ↓kubernetes.io/portworx-volume

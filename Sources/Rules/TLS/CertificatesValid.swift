@@ -25,14 +25,6 @@ extension TLS {
       # fails
       -- hosts/cp-1/etc/kubernetes/pki/apiserver.crt --
       ↓<expired.crt>
-      # fails
-      -- hosts/cp-1/etc/kubernetes/pki/apiserver.crt --
-      ↓<not-yet-valid.crt>
-      # not assessed: tls/current-bundles reports the expired one
-      -- clients.pem --
-      <server.crt>
-      <administrator.crt>
-      <expired.crt>
       # fails, mitigated: it is a personal copy beside the manifests
       -- Deployment --
       -- admin.yaml --
@@ -45,6 +37,14 @@ extension TLS {
       ↓<sealing.crt>
       """,
     further: """
+      # fails
+      -- hosts/cp-1/etc/kubernetes/pki/apiserver.crt --
+      ↓<not-yet-valid.crt>
+      # not assessed: tls/current-bundles reports the expired one
+      -- clients.pem --
+      <server.crt>
+      <administrator.crt>
+      <expired.crt>
       # passes: an Order of cert-manager is only the record of a certificate
       -- hosts/cp-1/etc/kubernetes/pki/apiserver.crt --
       <server.crt>

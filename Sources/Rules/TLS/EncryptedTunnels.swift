@@ -30,6 +30,17 @@ extension TLS {
         connection:
           proxyProtocol: GRPC
           transport: {uds: {udsName: /run/konnectivity/server.socket}}
+      # fails
+      -- hosts/cp-1/etc/kubernetes/egress.yaml --
+      apiVersion: apiserver.k8s.io/v1beta1
+      kind: EgressSelectorConfiguration
+      egressSelections:
+      - name: cluster
+        connection:
+          proxyProtocol: HTTPConnect
+          transport: {tcp: {url: ↓"http://10.0.0.9:8131"}}
+      """,
+    further: """
       # passes
       -- hosts/cp-1/etc/kubernetes/egress.yaml --
       apiVersion: apiserver.k8s.io/v1beta1
@@ -42,17 +53,6 @@ extension TLS {
             tcp:
               url: https://10.0.0.9:8131
               tlsConfig: {caBundle: /pki/k-ca.crt, clientCert: /pki/k.crt, clientKey: /pki/k.key}
-      # fails
-      -- hosts/cp-1/etc/kubernetes/egress.yaml --
-      apiVersion: apiserver.k8s.io/v1beta1
-      kind: EgressSelectorConfiguration
-      egressSelections:
-      - name: cluster
-        connection:
-          proxyProtocol: HTTPConnect
-          transport: {tcp: {url: ↓"http://10.0.0.9:8131"}}
-      """,
-    further: """
       # fails
       -- hosts/cp-1/etc/kubernetes/egress.yaml --
       apiVersion: apiserver.k8s.io/v1beta1

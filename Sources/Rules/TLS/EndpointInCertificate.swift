@@ -51,6 +51,12 @@ extension TLS {
       clusters:
       - name: prod
         cluster: {server: https://api.example.internal:6443}
+      # fails, mitigated: clients of the endpoints, such as Prometheus, use this address
+      cp-1$ kube-apiserver --tls-cert-file=/pki/apiserver.crt --advertise-address=10.0.1.99
+      -- hosts/cp-1/pki/apiserver.crt --
+      ↓<server.crt>
+      """,
+    further: """
       # fails: pods use the first address of the Service range
       cp-1$ kube-apiserver --tls-cert-file=/etc/kubernetes/pki/apiserver.crt \
       --service-cluster-ip-range=10.100.0.0/16
@@ -59,10 +65,6 @@ extension TLS {
       # not applicable
       -- hosts/cp-1/etc/kubernetes/pki/ca.crt --
       <authority.crt>
-      # fails, mitigated: clients of the endpoints, such as Prometheus, use this address
-      cp-1$ kube-apiserver --tls-cert-file=/pki/apiserver.crt --advertise-address=10.0.1.99
-      -- hosts/cp-1/pki/apiserver.crt --
-      ↓<server.crt>
       # not assessed: the name may have a certificate of its own
       cp-1$ kube-apiserver --tls-cert-file=/pki/apiserver.crt --tls-sni-cert-key=/pki/api.crt,/pki/api.key
       -- hosts/cp-1/pki/apiserver.crt --
@@ -75,8 +77,6 @@ extension TLS {
       ↓<server-without-endpoint.crt>
       -- ClusterConfiguration --
       controlPlaneEndpoint: api.example.internal:6443
-      """,
-    further: """
       # fails: components on the same host use this address
       -- hosts/cp-1/etc/kubernetes/pki/apiserver.crt --
       ↓<server.crt>

@@ -30,6 +30,8 @@ extension TLS {
       webhooks:
       - name: guard.example.com
         clientConfig: {caBundle: ↓not-base64!}
+      """,
+    further: """
       # fails: base64, but not of a PEM file
       -- ValidatingWebhookConfiguration guard --
       webhooks:
@@ -40,8 +42,6 @@ extension TLS {
       webhooks:
       - name: guard.example.com
         clientConfig: {service: {name: guard, namespace: guard}}
-      """,
-    further: """
       # not applicable: a placeholder
       -- ValidatingWebhookConfiguration guard --
       webhooks:

@@ -26,11 +26,6 @@ extension TLS {
       webhooks:
       - name: pods.shop.example
         clientConfig: {service: {name: pods, namespace: shop}, caBundle: QQ==}
-      # passes
-      -- ValidatingWebhookConfiguration pods --
-      webhooks:
-      - name: pods.shop.example
-        clientConfig: {url: "https://hooks.example.com/pods"}
       # fails
       -- ValidatingWebhookConfiguration pods --
       webhooks:
@@ -38,6 +33,11 @@ extension TLS {
         clientConfig: {url: ↓"http://hooks.example.com/pods"}
       """,
     further: """
+      # passes
+      -- ValidatingWebhookConfiguration pods --
+      webhooks:
+      - name: pods.shop.example
+        clientConfig: {url: "https://hooks.example.com/pods"}
       # fails: the object comes from a cluster (it has a uid), and caBundle is still empty
       apiVersion: admissionregistration.k8s.io/v1
       kind: ValidatingWebhookConfiguration

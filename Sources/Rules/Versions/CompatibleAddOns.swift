@@ -25,6 +25,13 @@ extension Versions {
       spec.template.spec.containers:
       - name: controller
         image: ↓registry.k8s.io/ingress-nginx/controller:v0.51.0
+      # passes
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: controller
+        image: registry.k8s.io/ingress-nginx/controller:v1.13.3
+      """,
+    further: """
       # fails
       -- Deployment --
       spec.template.spec.containers:
@@ -47,11 +54,6 @@ extension Versions {
       spec.template.spec.containers:
       - name: discovery
         image: ↓docker.io/istio/pilot@sha256:17cf998181b7c09cc79570067da6c7ac6f7fc6b1102dff051df951c801717cc6
-      # passes
-      -- Deployment --
-      spec.template.spec.containers:
-      - name: controller
-        image: registry.k8s.io/ingress-nginx/controller:v1.13.3
       # fails: charts before 4.0 have a controller before 1.0
       -- release.yaml --
       apiVersion: argoproj.io/v1alpha1
@@ -59,8 +61,6 @@ extension Versions {
       metadata: {name: ingress}
       spec:
         source: {chart: ingress-nginx, targetRevision: ↓3.35.0}
-      """,
-    further: """
       # passes: the cluster still serves what it needs
       -- Node --
       status.nodeInfo.kubeletVersion: v1.21.14

@@ -27,6 +27,14 @@ extension Versions {
       metadata: {name: redis}
       spec:
         chart: {spec: {chart: redis, version: 1.2.3, sourceRef: {kind: HelmRepository, name: a}}}
+      # fails
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: redis}
+      spec:
+        chart: {spec: {chart: ↓redis, sourceRef: {kind: HelmRepository, name: a}}}
+      """,
+    further: """
       # passes: only new patches
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
@@ -39,14 +47,6 @@ extension Versions {
       metadata: {name: redis}
       spec:
         source: {repoURL: https://charts.example, chart: redis, targetRevision: '>=1.2.0 <1.3.0'}
-      # fails
-      apiVersion: helm.toolkit.fluxcd.io/v2
-      kind: HelmRelease
-      metadata: {name: redis}
-      spec:
-        chart: {spec: {chart: ↓redis, sourceRef: {kind: HelmRepository, name: a}}}
-      """,
-    further: """
       # fails
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease

@@ -40,6 +40,8 @@ extension Versions {
         command:
         - kube-apiserver
         - ↓--enable-admission-plugins=NodeRestriction,PodSecurityPolicy
+      """,
+    further: """
       # fails
       -- Pod kube-system/kube-apiserver --
       spec.containers:
@@ -49,8 +51,6 @@ extension Versions {
         - kube-apiserver
         - --enable-admission-plugins=LimitRanger
         - ↓--disable-admission-plugins=LimitRanger
-      """,
-    further: """
       # passes
       -- Pod kube-system/kube-apiserver --
       spec.containers:

@@ -24,6 +24,14 @@ extension Versions {
       - name: kube-apiserver
         image: registry.k8s.io/kube-apiserver:v1.36.4
         command: [kube-apiserver, --feature-gates=MutatingAdmissionPolicy=true]
+      # fails
+      -- Pod kube-system/kube-apiserver --
+      spec.containers:
+      - name: kube-apiserver
+        image: registry.k8s.io/kube-apiserver:v1.36.4
+        command: [kube-apiserver, ↓--feature-gates=ServerSideApply=true]
+      """,
+    further: """
       # passes: it is a feature gate of OpenShift
       -- Pod kube-system/kube-apiserver --
       spec.containers:
@@ -36,12 +44,6 @@ extension Versions {
       - name: kube-apiserver
         image: registry.k8s.io/kube-apiserver:v1.36.4
         command: [kube-apiserver, --feature-gates=StructuredAuthenticationConfiguration=true]
-      # fails
-      -- Pod kube-system/kube-apiserver --
-      spec.containers:
-      - name: kube-apiserver
-        image: registry.k8s.io/kube-apiserver:v1.36.4
-        command: [kube-apiserver, ↓--feature-gates=ServerSideApply=true]
       # fails
       -- KubeletConfiguration --
       featureGates.NodeSwap: ↓false
@@ -58,8 +60,6 @@ extension Versions {
       featureGates.TopologyManagerPolicyOptions: false
       -- Node --
       status.nodeInfo.kubeletVersion: v1.34.3
-      """,
-    further: """
       # fails
       -- Pod kube-system/kube-apiserver --
       spec.containers:

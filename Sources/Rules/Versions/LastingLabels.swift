@@ -29,6 +29,25 @@ extension Versions {
       kind: BGPPeer
       metadata: {name: a}
       spec: {nodeSelector: all(), peerSelector: ↓has(node-role.kubernetes.io/master)}
+      # passes
+      -- input.yaml --
+      apiVersion: crd.projectcalico.org/v1
+      kind: BGPPeer
+      metadata: {name: a}
+      spec: {peerSelector: has(node-role.kubernetes.io/control-plane)}
+      # fails, mitigated: kubeadm does not set the label
+      -- no Node cp-1 --
+      -- kubeadm.yaml --
+      apiVersion: kubeadm.k8s.io/v1beta4
+      kind: ClusterConfiguration
+      kubernetesVersion: v1.34.1
+      -- input.yaml --
+      apiVersion: crd.projectcalico.org/v1
+      kind: BGPPeer
+      metadata: {name: a}
+      spec: {nodeSelector: all(), peerSelector: ↓has(node-role.kubernetes.io/master)}
+      """,
+    further: """
       # fails
       -- input.yaml --
       apiVersion: metallb.io/v1beta1
@@ -47,23 +66,6 @@ extension Versions {
         - {key: ↓node-role.kubernetes.io/master, effect: NoSchedule}
         containers:
         - {name: flannel, image: docker.io/flannel/flannel:v0.27.4}
-      # passes
-      -- input.yaml --
-      apiVersion: crd.projectcalico.org/v1
-      kind: BGPPeer
-      metadata: {name: a}
-      spec: {peerSelector: has(node-role.kubernetes.io/control-plane)}
-      # fails, mitigated: kubeadm does not set the label
-      -- no Node cp-1 --
-      -- kubeadm.yaml --
-      apiVersion: kubeadm.k8s.io/v1beta4
-      kind: ClusterConfiguration
-      kubernetesVersion: v1.34.1
-      -- input.yaml --
-      apiVersion: crd.projectcalico.org/v1
-      kind: BGPPeer
-      metadata: {name: a}
-      spec: {nodeSelector: all(), peerSelector: ↓has(node-role.kubernetes.io/master)}
       # fails: k3s 1.34 no longer sets the label
       -- Node cp-1 --
       metadata.labels: {node-role.kubernetes.io/control-plane: "true"}
@@ -73,8 +75,6 @@ extension Versions {
       kind: Plan
       metadata: {name: servers, namespace: shop}
       spec: {version: v1.34.2+k3s1, nodeSelector: {matchLabels: {↓node-role.kubernetes.io/master: "true"}}}
-      """,
-    further: """
       # fails: the nodes have lost the label
       -- Node cp-1 --
       metadata.labels: {node-role.kubernetes.io/control-plane: ""}

@@ -26,26 +26,26 @@ extension Versions {
       - name: kube-apiserver
         image: registry.k8s.io/kube-apiserver:v1.36.4
         command: [kube-apiserver, --feature-gates=MutatingAdmissionPolicy=true]
-      # passes
-      -- Pod kube-system/kube-apiserver --
-      spec.containers:
-      - name: kube-apiserver
-        image: registry.k8s.io/kube-apiserver:v1.32.13
-        command: [kube-apiserver, --feature-gates=MutatingAdmissionPolicy=false]
       # fails
       -- Pod kube-system/kube-apiserver --
       spec.containers:
       - name: kube-apiserver
         image: registry.k8s.io/kube-apiserver:v1.32.13
         command: [kube-apiserver, ↓--feature-gates=MutatingAdmissionPolicy=true]
+      """,
+    further: """
+      # passes
+      -- Pod kube-system/kube-apiserver --
+      spec.containers:
+      - name: kube-apiserver
+        image: registry.k8s.io/kube-apiserver:v1.32.13
+        command: [kube-apiserver, --feature-gates=MutatingAdmissionPolicy=false]
       # not applicable: etcd needs such gates for its corruption checks
       -- Pod kube-system/etcd --
       spec.containers:
       - name: etcd
         image: registry.k8s.io/etcd:3.6.14-0
         command: [etcd, --name=cp-1, --feature-gates=InitialCorruptCheck=true]
-      """,
-    further: """
       # passes
       -- Pod kube-system/kube-apiserver --
       spec.containers:

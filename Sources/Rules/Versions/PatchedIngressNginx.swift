@@ -35,6 +35,17 @@ extension Versions {
       - name: controller
         image: ↓registry.k8s.io/ingress-nginx/controller:v1.11.3
         args: ['--validating-webhook=:8443', --validating-webhook-certificate=/usr/local/certificates/cert]
+      # fails, mitigated
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: controller
+        image: ↓example.com/ingress-nginx-controller-custom:1.8.0a
+        args: [/nginx-ingress-controller, '--validating-webhook=:8443']
+      # fails, mitigated: a variable chooses the values
+      -- install.sh --
+      ↓helm install edge ingress-nginx/ingress-nginx --version 4.2.1 -f $SITE.yaml
+      """,
+    further: """
       # passes: it has no webhook
       -- Deployment --
       spec.template.spec.containers:
@@ -72,17 +83,6 @@ extension Versions {
       - name: controller
         image: registry.k8s.io/ingress-nginx/controller:v1.10.0
         args: [--validating-webhook-key=/key]
-      # fails, mitigated
-      -- Deployment --
-      spec.template.spec.containers:
-      - name: controller
-        image: ↓example.com/ingress-nginx-controller-custom:1.8.0a
-        args: [/nginx-ingress-controller, '--validating-webhook=:8443']
-      # fails, mitigated: a variable chooses the values
-      -- install.sh --
-      ↓helm install edge ingress-nginx/ingress-nginx --version 4.2.1 -f $SITE.yaml
-      """,
-    further: """
       # fails: Bitnami's build of the same program
       -- Deployment --
       spec.template.spec.containers:

@@ -41,12 +41,12 @@ extension Versions {
         storage: true
         schema: {openAPIV3Schema: {type: object}}
       status.storedVersions: [↓v1beta1, v1]
+      """,
+    further: """
       # not applicable
       apiVersion: example.org/v1
       kind: Thing
       metadata: {name: a, namespace: shop}
-      """,
-    further: """
       # passes: the kind is retired
       -- CustomResourceDefinition things.example.org --
       spec.group: example.org

@@ -46,6 +46,16 @@ extension Versions {
         command: [kube-apiserver]
       -- Node --
       status.nodeInfo.kubeletVersion: v1.35.7
+      # fails, mitigated: its support ended less than 90 days ago
+      -- Node --
+      status.nodeInfo.kubeletVersion: ↓v1.34.8
+      # fails, mitigated: EKS has a year of extended support
+      -- eks.tf --
+      resource "aws_eks_cluster" "main" {
+        version = "↓1.33"
+      }
+      """,
+    further: """
       # passes: OpenShift 4.18 gets fixes for longer than Kubernetes 1.31
       apiVersion: config.openshift.io/v1
       kind: ClusterVersion
@@ -73,19 +83,11 @@ extension Versions {
       # fails: a patch for Talos
       -- patch.yaml --
       machine: {kubelet: {image: ↓"ghcr.io/siderolabs/kubelet:v1.24.1"}}
-      # fails, mitigated: its support ended less than 90 days ago
-      -- Node --
-      status.nodeInfo.kubeletVersion: ↓v1.34.8
       # fails
       -- eks.tf --
       module "eks" {
         source             = "terraform-aws-modules/eks/aws"
         kubernetes_version = "↓1.29"
-      }
-      # fails, mitigated: EKS has a year of extended support
-      -- eks.tf --
-      resource "aws_eks_cluster" "main" {
-        version = "↓1.33"
       }
       # fails: the channel keeps k3s at one minor version
       -- plan.yaml --
@@ -93,8 +95,6 @@ extension Versions {
       kind: Plan
       metadata: {name: server, namespace: system-upgrade}
       spec: {channel: ↓"https://update.k3s.io/v1-release/channels/v1.25", upgrade: {image: rancher/k3s-upgrade}}
-      """,
-    further: """
       # fails
       -- Pod kube-system/kube-apiserver --
       spec.containers:

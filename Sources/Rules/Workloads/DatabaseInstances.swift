@@ -29,6 +29,27 @@ extension Workloads {
       kind: Cluster
       metadata: {name: db}
       spec: {instances: ↓1}
+      # fails, mitigated: the applications work without Grafana
+      -- Deployment --
+      -- Service --
+      spec.ports: [{port: 80}]
+      -- db.yaml --
+      apiVersion: postgresql.cnpg.io/v1
+      kind: Cluster
+      metadata: {name: db, namespace: grafana}
+      spec: {instances: ↓1}
+      # fails, mitigated: there is no other node
+      -- talconfig.yaml --
+      clusterName: home
+      endpoint: https://10.0.1.11:6443
+      nodes: [{hostname: cp-1, ipAddress: 10.0.1.11, controlPlane: true}]
+      -- db.yaml --
+      apiVersion: postgresql.cnpg.io/v1
+      kind: Cluster
+      metadata: {name: db}
+      spec: {instances: ↓1}
+      """,
+    further: """
       # fails
       -- db.yaml --
       apiVersion: acid.zalan.do/v1
@@ -53,15 +74,6 @@ extension Workloads {
       {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db-staging}, spec: {instances: 1}}
       -- Deployment a --
       -- Deployment b --
-      # fails, mitigated: the applications work without Grafana
-      -- Deployment --
-      -- Service --
-      spec.ports: [{port: 80}]
-      -- db.yaml --
-      apiVersion: postgresql.cnpg.io/v1
-      kind: Cluster
-      metadata: {name: db, namespace: grafana}
-      spec: {instances: ↓1}
       # fails: the default is one replica
       -- db.yaml --
       {apiVersion: k8s.mariadb.com/v1alpha1, kind: MariaDB, metadata: {name: ↓db}, spec: {port: 3306}}
@@ -83,16 +95,6 @@ extension Workloads {
       kind: PostgresCluster
       metadata: {name: db}
       spec: {instances: [{name: a}, {name: b}]}
-      # fails, mitigated: there is no other node
-      -- talconfig.yaml --
-      clusterName: home
-      endpoint: https://10.0.1.11:6443
-      nodes: [{hostname: cp-1, ipAddress: 10.0.1.11, controlPlane: true}]
-      -- db.yaml --
-      apiVersion: postgresql.cnpg.io/v1
-      kind: Cluster
-      metadata: {name: db}
-      spec: {instances: ↓1}
       # fails: the default is one
       apiVersion: postgresql.cnpg.io/v1
       kind: Cluster
@@ -128,8 +130,6 @@ extension Workloads {
       kind: PerconaPGCluster
       metadata: {name: db}
       spec: {instances: [{name: a, replicas: ↓1}]}
-      """,
-    further: """
       # fails: both instances are on one node
       -- db.yaml --
       apiVersion: postgresql.cnpg.io/v1

@@ -35,6 +35,8 @@ extension Workloads {
       kind: Job
       metadata: {name: migrate, namespace: shop}
       spec: {ttlSecondsAfterFinished: ↓600, template: {spec: {containers: [{name: a, image: "shop:1.0"}]}}}
+      """,
+    further: """
       # fails
       -- flux/jobs.yaml --
       apiVersion: argoproj.io/v1alpha1
@@ -46,8 +48,6 @@ extension Workloads {
       kind: Job
       metadata: {name: migrate, namespace: shop}
       spec: {ttlSecondsAfterFinished: ↓600, template: {spec: {containers: [{name: a, image: "shop:1.0"}]}}}
-      """,
-    further: """
       # not applicable: Argo CD syncs only after a commit
       -- flux/jobs.yaml --
       apiVersion: argoproj.io/v1alpha1

@@ -28,6 +28,8 @@ extension Workloads {
       -- Deployment --
       spec.template.spec.containers:
       - {name: web, env: [{name: SPRING_JPA_HIBERNATE_DDL_AUTO, value: ↓create-drop}]}
+      """,
+    further: """
       # not applicable: the database is only in memory
       -- Deployment --
       spec.template.spec.containers:
@@ -35,8 +37,6 @@ extension Workloads {
         env:
         - {name: SPRING_JPA_HIBERNATE_DDL_AUTO, value: create}
         - {name: SPRING_DATASOURCE_URL, value: "jdbc:h2:mem:shop"}
-      """,
-    further: """
       # passes
       -- Deployment --
       spec.template.spec.containers:

@@ -21,25 +21,25 @@ extension Workloads {
     examples: """
       # passes
       -- Deployment --
-      # passes
-      -- Deployment --
-      spec.template.spec.tolerations:
-      - {key: node.kubernetes.io/unreachable, operator: Exists, tolerationSeconds: 30}
-      - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
       # fails
       -- Deployment --
       spec.template.spec.tolerations:
       - ↓key: node.kubernetes.io/unreachable
         operator: Exists
         effect: NoExecute
+      """,
+    further: """
+      # passes
+      -- Deployment --
+      spec.template.spec.tolerations:
+      - {key: node.kubernetes.io/unreachable, operator: Exists, tolerationSeconds: 30}
+      - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
       # passes: a failed node gets the taint unreachable, not not-ready
       -- Deployment --
       spec.template.spec.tolerations: [{key: node.kubernetes.io/not-ready, operator: Exists}]
       # not applicable: the pods of a DaemonSet belong to their node
       -- DaemonSet --
       spec.template.spec.tolerations: [{operator: Exists}]
-      """,
-    further: """
       # fails
       -- Deployment --
       spec.template.spec.tolerations:

@@ -36,12 +36,12 @@ extension Workloads {
       spec.ports: [{port: 80}]
       -- Ingress --
       spec.defaultBackend.service: {name: web, port: {number: 80}}
+      """,
+    further: """
       # not applicable: an overlay or a pipeline may set the number
       -- Deployment velero --
       spec.replicas: 0
       spec.template.spec.containers: [{name: velero, image: "velero/velero:v1.17.0"}]
-      """,
-    further: """
       # fails, complete
       -- Deployment edge --
       spec.replicas: ↓0

@@ -25,6 +25,18 @@ extension Workloads {
       # fails
       -- Deployment --
       spec.replicas: ↓2
+      # fails, mitigated: Argo CD is set to keep the number of replicas
+      -- Deployment --
+      spec.replicas: ↓2
+      -- application.yaml --
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: shop, namespace: argocd}
+      spec:
+        ignoreDifferences: [{group: apps, kind: Deployment, name: web, jsonPointers: [/spec/replicas]}]
+        syncPolicy: {syncOptions: [RespectIgnoreDifferences=true]}
+      """,
+    further: """
       # fails: the next apply stops most of the pods
       -- HorizontalPodAutoscaler --
       spec.minReplicas: 2
@@ -38,18 +50,6 @@ extension Workloads {
         kubectl.kubernetes.io/last-applied-configuration: ↓'{"spec":{"replicas":2}}'
       spec.replicas: 5
       status: {replicas: 5}
-      # fails, mitigated: Argo CD is set to keep the number of replicas
-      -- Deployment --
-      spec.replicas: ↓2
-      -- application.yaml --
-      apiVersion: argoproj.io/v1alpha1
-      kind: Application
-      metadata: {name: shop, namespace: argocd}
-      spec:
-        ignoreDifferences: [{group: apps, kind: Deployment, name: web, jsonPointers: [/spec/replicas]}]
-        syncPolicy: {syncOptions: [RespectIgnoreDifferences=true]}
-      """,
-    further: """
       # passes: an apply never removes pods
       -- Deployment --
       spec.replicas: 5

@@ -34,6 +34,14 @@ extension Workloads {
       kind: Kafka
       metadata: {name: events, namespace: shop}
       spec: {kafka: {replicas: 3, config: {default.replication.factor: ↓1}}}
+      # fails, mitigated: topics are created only on request, which can name a factor
+      -- kafka.yaml --
+      apiVersion: kafka.strimzi.io/v1beta2
+      kind: Kafka
+      metadata: {name: ↓events, namespace: shop}
+      spec: {kafka: {replicas: 3, config: {auto.create.topics.enable: false}}}
+      """,
+    further: """
       # fails
       -- kafka.yaml --
       apiVersion: kafka.strimzi.io/v1beta2
@@ -51,20 +59,12 @@ extension Workloads {
       kind: KafkaTopic
       metadata: {name: orders, namespace: shop, labels: {strimzi.io/cluster: events}}
       spec: {replicas: ↓1}
-      # fails, mitigated: topics are created only on request, which can name a factor
-      -- kafka.yaml --
-      apiVersion: kafka.strimzi.io/v1beta2
-      kind: Kafka
-      metadata: {name: ↓events, namespace: shop}
-      spec: {kafka: {replicas: 3, config: {auto.create.topics.enable: false}}}
       # fails: transactions need two in-sync replicas by default
       -- kafka.yaml --
       apiVersion: kafka.strimzi.io/v1beta2
       kind: Kafka
       metadata: {name: events, namespace: shop}
       spec: {kafka: {replicas: 2, config: {transaction.state.log.replication.factor: ↓2}}}
-      """,
-    further: """
       # fails: the default is one replica
       -- kafka.yaml --
       apiVersion: kafka.strimzi.io/v1beta2

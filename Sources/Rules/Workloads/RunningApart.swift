@@ -45,18 +45,6 @@ extension Workloads {
       metadata.ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-7c9, uid: a}]
       spec.nodeName: w-2
       status.phase: Running
-      # fails: another pod tells that there is another node
-      -- no Node w-1 --
-      -- no Node w-2 --
-      -- Pod web-7c9-b --
-      metadata.labels: {app: web}
-      metadata.ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-7c9, uid: a}]
-      spec.nodeName: ↓w-1
-      status.phase: Running
-      -- Pod api-5d8-a --
-      metadata.ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: api-5d8, uid: b}]
-      spec.nodeName: w-2
-      status.phase: Running
       # fails, mitigated: the nodes are in one of two zones
       -- Node w-1 --
       metadata.labels: {topology.kubernetes.io/zone: a}
@@ -69,6 +57,20 @@ extension Workloads {
       metadata.ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-7c9, uid: a}]
       spec.nodeName: ↓w-2
       status.phase: Running
+      """,
+    further: """
+      # fails: another pod tells that there is another node
+      -- no Node w-1 --
+      -- no Node w-2 --
+      -- Pod web-7c9-b --
+      metadata.labels: {app: web}
+      metadata.ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-7c9, uid: a}]
+      spec.nodeName: ↓w-1
+      status.phase: Running
+      -- Pod api-5d8-a --
+      metadata.ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: api-5d8, uid: b}]
+      spec.nodeName: w-2
+      status.phase: Running
       # fails: CloudNativePG runs its pods itself
       -- Pod db-1 --
       metadata.ownerReferences: [{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, name: db, uid: b}]
@@ -78,8 +80,6 @@ extension Workloads {
       metadata.ownerReferences: [{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, name: db, uid: b}]
       spec.nodeName: ↓w-1
       status.phase: Running
-      """,
-    further: """
       # not applicable: there is only one node
       -- no Node w-2 --
       -- Pod web-7c9-b --

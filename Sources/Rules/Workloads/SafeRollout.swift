@@ -26,16 +26,16 @@ extension Workloads {
       # passes
       -- Deployment --
       spec.replicas: 2
-      # passes
-      -- Deployment --
-      spec.replicas: 2
-      spec.strategy.rollingUpdate: {maxUnavailable: 60%, maxSurge: 0}
       # fails
       -- Deployment --
       spec.replicas: 3
       spec.strategy.type: ↓Recreate
       """,
     further: """
+      # passes
+      -- Deployment --
+      spec.replicas: 2
+      spec.strategy.rollingUpdate: {maxUnavailable: 60%, maxSurge: 0}
       # fails
       -- Deployment --
       spec.replicas: 2

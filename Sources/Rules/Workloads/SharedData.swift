@@ -29,6 +29,13 @@ extension Workloads {
       spec.template.spec.volumes:
       - ↓name: data
         persistentVolumeClaim: {claimName: data}
+      # passes
+      -- PersistentVolumeClaim data --
+      spec.accessModes: [ReadWriteMany]
+      -- Deployment --
+      spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+      """,
+    further: """
       # fails: with Recreate, two pods must not run at the same time
       -- PersistentVolumeClaim data --
       spec.accessModes: [ReadWriteMany]
@@ -54,13 +61,6 @@ extension Workloads {
         volumes:
         - ↓name: data
           persistentVolumeClaim: {claimName: data}
-      # passes
-      -- PersistentVolumeClaim data --
-      spec.accessModes: [ReadWriteMany]
-      -- Deployment --
-      spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
-      """,
-    further: """
       # not assessed
       -- no PersistentVolumeClaim data --
       -- Deployment --

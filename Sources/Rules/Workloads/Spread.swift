@@ -39,6 +39,11 @@ extension Workloads {
         maxSkew: 1
         whenUnsatisfiable: ScheduleAnyway
         labelSelector: {matchLabels: {app: web}}
+      # fails
+      -- Deployment ↓web --
+      spec.replicas: 2
+      """,
+    further: """
       # passes
       -- Deployment --
       spec.replicas: 2
@@ -55,11 +60,6 @@ extension Workloads {
       spec.template.spec.containers:
       - name: web
         ports: [{containerPort: 80, hostPort: 80}]
-      # fails
-      -- Deployment ↓web --
-      spec.replicas: 2
-      """,
-    further: """
       # fails
       -- Deployment ↓web --
       spec.replicas: 2

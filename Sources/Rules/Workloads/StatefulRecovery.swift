@@ -32,12 +32,6 @@ extension Workloads {
       spec.volumeClaimTemplates:
       - metadata: {name: data}
         spec: {storageClassName: replicated, accessModes: [ReadWriteOnce]}
-      # fails, complete
-      -- Deployment ↓web --
-      spec.replicas: 1
-      spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
-      -- PersistentVolumeClaim data --
-      spec: {storageClassName: replicated, accessModes: [ReadWriteOnce]}
       # passes, complete
       -- StatefulSet db --
       spec.replicas: 1
@@ -47,6 +41,12 @@ extension Workloads {
       metadata: {name: workers}
       """,
     further: """
+      # fails, complete
+      -- Deployment ↓web --
+      spec.replicas: 1
+      spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+      -- PersistentVolumeClaim data --
+      spec: {storageClassName: replicated, accessModes: [ReadWriteOnce]}
       # passes, complete: Longhorn deletes the pod of a failed node
       -- StatefulSet db --
       spec.replicas: 1

@@ -26,10 +26,10 @@ extension Workloads {
       -- CronJob --
       spec.schedule: 0 3 * * *
       status: {lastScheduleTime: "2026-11-19T03:00:00Z", lastSuccessfulTime: ↓"2026-11-06T03:05:00Z"}
-      # not applicable: a manifest has no status
-      -- CronJob --
       """,
     further: """
+      # not applicable: a manifest has no status
+      -- CronJob --
       # fails: one run hangs
       -- Node --
       status.conditions: [{type: Ready, lastHeartbeatTime: "2026-11-19T08:00:00Z"}]

@@ -26,12 +26,6 @@ extension Workloads {
       -- VerticalPodAutoscaler --
       spec.targetRef: {apiVersion: apps/v1, kind: Deployment, name: web}
       spec.updatePolicy: {updateMode: Auto}
-      # passes
-      -- Deployment --
-      spec.replicas: 1
-      -- VerticalPodAutoscaler --
-      spec.targetRef: {apiVersion: apps/v1, kind: Deployment, name: web}
-      spec.updatePolicy: {updateMode: "Off"}
       # fails
       -- Deployment --
       spec.replicas: 1
@@ -40,6 +34,12 @@ extension Workloads {
       spec.updatePolicy: {updateMode: ↓Auto}
       """,
     further: """
+      # passes
+      -- Deployment --
+      spec.replicas: 1
+      -- VerticalPodAutoscaler --
+      spec.targetRef: {apiVersion: apps/v1, kind: Deployment, name: web}
+      spec.updatePolicy: {updateMode: "Off"}
       # fails
       -- Deployment --
       spec.template.spec.containers:

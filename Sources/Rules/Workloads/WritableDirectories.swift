@@ -31,6 +31,8 @@ extension Workloads {
       - name: web
         image: nginxinc/nginx-unprivileged:1.29
         securityContext: {readOnlyRootFilesystem: ↓true}
+      """,
+    further: """
       # fails: it also writes a PID file
       -- Deployment --
       spec.template.spec.containers:
@@ -47,8 +49,6 @@ extension Workloads {
         volumeMounts:
         - {name: cache, mountPath: /var/cache/nginx}
         - {name: token, mountPath: /var/run/secrets/kubernetes.io/serviceaccount}
-      """,
-    further: """
       # fails: only root can write there
       -- Deployment --
       spec.template.spec.containers: [{name: web, image: "nginx:1.29.1", securityContext: {runAsUser: ↓101}}]
