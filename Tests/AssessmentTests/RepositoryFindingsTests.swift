@@ -37,6 +37,20 @@ import Text
     """
   }
 
+  @Test(arguments: [false, true])
+  func findingsInABrokenBaseThatNothingUsesAreLowered(_ isBroken: Bool) {
+    var files = ["dns/base/a.yaml": deployment("dns"), "dns/base/b.yaml": deployment("other")]
+    files["dns/base/kustomization.yaml"] =
+      "resources: [a.yaml]\n" + (isBroken ? "patches: [{path: b.yaml}]" : "")
+    for index in 0..<9 {
+      files["app\(index)/base/a.yaml"] = deployment("app\(index)")
+      files["app\(index)/base/kustomization.yaml"] = "resources: [a.yaml]"
+      files["app\(index)/overlays/prod/kustomization.yaml"] = "resources: [../../base]"
+    }
+    let lowered = findings("quotas/requests", files).filter { $0.message.holds("uses this base") }
+    #expect(lowered.compactMap(\.object?.name) == (isBroken ? ["dns"] : []))
+  }
+
   @Test func aPatchWithoutTheNamespaceStopsProduction() throws {
     let found = findings(
       "input/buildable-production",

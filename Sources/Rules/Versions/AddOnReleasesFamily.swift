@@ -24,8 +24,9 @@ enum AddOnReleases {
       let name = String(addOn.image.lastPiece("/"))
       // Without their folders, `node` and `pilot` name no project.
       let project: String = addOn.name.lowercased().replacing(" ", with: "")
-      // Many build their dashboards into an image `grafana` with versions of their own.
+      // Many build their dashboards or themes into an image with versions of their own.
       return names.contains(name) && name.hasPrefix(project) && name != "grafana"
+        && name != "keycloak"
     }
   }
 
@@ -80,6 +81,7 @@ enum AddOnReleases {
     ("Contour", "projectcontour/contour"),
     ("Rook", "rook/ceph"),
     ("Grafana", "grafana/grafana"),
+    ("Keycloak", "keycloak/keycloak"),
   ]
 
   static let ends = ReleaseEnds(
@@ -150,5 +152,8 @@ enum AddOnReleases {
     Grafana: 10.3=2024-10-23 10.4=2025-06-05 11.0=2025-02-14 11.1=2025-04-23 11.2=2025-05-27
     Grafana: 11.3=2025-07-22 11.4=2025-09-05 11.5=2025-10-28 11.6=2026-06-25 12.0=2026-02-05
     Grafana: 12.1=2026-04-22 12.2=2026-06-23 12.3=2026-08-19
+    Keycloak: 20.0=2023-02-23 21.0=2023-04-19 21.1=2023-07-11 22.0=2023-11-23 23.0=2024-03-04
+    Keycloak: 24.0=2024-06-10 25.0=2024-10-04 26.0=2025-01-15 26.1=2025-04-11 26.2=2025-07-02
+    Keycloak: 26.3=2025-09-30 26.4=2026-01-06 26.5=2026-04-08 26.6=2026-07-09
     """)
 }

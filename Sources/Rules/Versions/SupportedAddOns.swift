@@ -11,7 +11,7 @@ extension Versions {
     problem: "Add-on release is end-of-life",
     severity: .medium, urgency: .dated,
     why: """
-      These add-ons have broad access to the cluster or carry its traffic. A release that has \
+      These add-ons have broad access to the cluster, or handle its traffic or logins. A release that has \
       reached end of life gets no security fixes, and is not tested with new versions of \
       Kubernetes. The longer you wait, the more releases you have to upgrade through.
       """,
@@ -33,6 +33,9 @@ extension Versions {
         image: quay.io/jetstack/cert-manager-controller:v1.20.1
       """,
     further: """
+      # fails
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: ↓"quay.io/keycloak/keycloak:24.0.5"}]
       # fails: a mirror with one folder
       -- DaemonSet --
       spec.template.spec.containers: [{name: a, image: ↓"rancher/mirrored-cilium-cilium:v1.12.3"}]
@@ -151,6 +154,8 @@ extension Versions {
       "From 0.17 on, v1beta1 is not served: change the manifests to v1 while you run 0.16."
     case "Grafana":
       "Back up its database first: the upgrade migrates it, which cannot be undone. Newer releases need more memory, so check its limit."
+    case "Keycloak":
+      "Back up its database, and stop all old pods first: the upgrade migrates it, which cannot be undone. Test custom themes and providers."
     case "Rook":
       "Upgrade only while Ceph is healthy, and check which versions of Ceph each release supports."
     // cloudnative-pg/cloudnative-pg, pull request 11083; the removal was postponed several times.
