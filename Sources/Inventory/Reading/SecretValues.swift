@@ -91,6 +91,12 @@ extension Redaction {
     if LiteralCredential.isReference(text) || isVariable(text) || isLabel(text) || isGap(text) {
       return true
     }
+    // envsubst also takes names in small letters, and `$` is no Base64.
+    if field == "data", text.hasPrefix("$"), text.holds("_"),
+      text.dropFirst().allSatisfy({ $0.isLowercase || $0.isNumber || $0 == "_" })
+    {
+      return true
+    }
     // They happen to be valid Base64.
     if text == "REDACTED" || text == "REPLACED" { return true }
     // kustomize fills in its variables.

@@ -188,15 +188,18 @@ extension Images {
     }
     let isSet = cluster.isSetByPipeline(use.container, of: use.workload)
     var fix = image.baseName == "actions-runner" ? fixForRunners : isAlways ? fixForAlways : nil
-    if hasLostTags(image) { fix = fixForLostTags }
+    if hasLostTags(image) { fix = fixForLostTags(of: image) }
     return .fails(
       "uses \(image.text) \(image.tag == nil ? "without a tag" : "instead of a specific version")",
       at: use.container.imageLocation, fix: isSet ? fixForPipelines : fix
     ).mitigated(by: isSet ? "a pipeline replaces it with kubectl set image" : nil)
   }
 
-  static let fixForLostTags: Fix =
-    "Bitnami no longer publishes version tags, so pin the digest or migrate to the official image."
+  static func fixForLostTags(of image: ImageReference) -> Fix {
+    Fix(
+      "Bitnami no longer publishes version tags, so pin the digest or migrate to the official image."
+    ).adding(image.baseName == "kubectl" ? "Note that registry.k8s.io/kubectl has no shell." : nil)
+  }
 
   private static let fixForPipelines: Fix = """
     kubectl apply reverts to this image until the pipeline overrides it. Have the pipeline write \

@@ -100,7 +100,7 @@ extension Images {
       ? .fails(
         "may run a different build of \(image.text) on each node, because nodes keep their copy",
         at: node?.location,
-        fix: hasLostTags(image) ? fixForLostTags : fixForLatest)
+        fix: hasLostTags(image) ? fixForLostTags(of: image) : fixForLatest)
       : .passing(on: [node])
   }
 

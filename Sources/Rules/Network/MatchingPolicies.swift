@@ -26,6 +26,9 @@ extension Network {
       # passes
       -- NetworkPolicy --
       spec.podSelector.matchLabels: {app: web}
+      # not applicable: these pods exist only during a renewal
+      -- NetworkPolicy --
+      spec.podSelector.matchLabels: {acme.cert-manager.io/http01-solver: "true"}
       # passes
       -- NetworkPolicy all --
       spec.podSelector: {}
@@ -57,7 +60,10 @@ extension Network {
   ) { policy, cluster in
     guard let selector = LabelSelector(policy.spec["podSelector"]) else { return .notApplicable }
     if !cluster.workloads(selectedBy: selector, of: policy).isEmpty { return .passes }
-    if selector.isEmpty { return .notApplicable }
+    // cert-manager runs its solvers only while it renews a certificate.
+    if selector.isEmpty || selector.keys.contains("acme.cert-manager.io/http01-solver") {
+      return .notApplicable
+    }
     guard cluster.isClosed(around: policy),
       cluster.isWhole || !cluster.hasUnrenderedChart(in: policy.namespace)
     else {

@@ -254,7 +254,8 @@ extension Workloads {
   private static let fixForPostgres: Fix = """
     Run at least two instances. The operator copies the data to the standby, which needs a \
     volume of the same size on another node. Make sure that affinity rules and NetworkPolicies \
-    let the standby run there and reach the primary.
+    let the standby run there and reach the primary. With only one node, keep one instance and its \
+    backups, and waive the finding.
     """
 
   private static let fixForPinnedInstances: Fix = """

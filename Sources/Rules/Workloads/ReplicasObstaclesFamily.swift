@@ -156,8 +156,9 @@ extension Workloads {
     {
       return .removable(
         """
-        Two replicas would mount the same writable volume. If the application cannot share its files (an \
-        embedded database cannot) or runs scheduled tasks, waive the finding. Otherwise, set \
+        Two replicas would mount the same writable volume. If that is a block device (whatever its \
+        access mode), or the application runs scheduled tasks or cannot share its files (an \
+        embedded database cannot), waive the finding. Otherwise, set \
         replicas: 2.
         """)
     }
