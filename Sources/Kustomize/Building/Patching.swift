@@ -203,7 +203,7 @@ extension Layer {
       }
       let namesakes = yield.resources.map(\.identity).filter { $0.name == identity.name }
       let reason =
-        others.first.map { "but the object is in namespace \($0.place)" }
+        others.first.map { "but the patch does not name its namespace, \($0.place)" }
         ?? "which is not among the resources"
         + (namesakes.count == 1 && namesakes[0].type.kind != identity.type.kind
           ? " (the only object of that name is of kind \(namesakes[0].type.kind))" : "")

@@ -136,7 +136,7 @@ extension Disruption {
   }
 
   private static let fixForBudgets: Fix = """
-    If the application can run twice, run at least two replicas, spread them over nodes, and set \
+    If the application can run as several pods, run at least two replicas, spread them over nodes, and set \
     maxUnavailable: 1 in the budget, without minAvailable. If it cannot, delete the budget. If the budget \
     protects sessions or jobs on purpose, waive the finding.
     """
@@ -169,7 +169,7 @@ extension Disruption {
   private static func fixOfBudget(under autoscaler: Object) -> Fix {
     let field = autoscaler.kind == "ScaledObject" ? "minReplicaCount" : "minReplicas"
     return """
-      Set maxUnavailable: 1, and remove any minAvailable. If the application can run twice, first raise \
+      Set maxUnavailable: 1, and remove any minAvailable. If the application can run as several pods, first raise \
       the autoscaler's \(field) to 2, or each drain causes a short outage. If the budget protects \
       sessions or jobs on purpose, waive the finding.
       """

@@ -33,6 +33,15 @@ extension Network {
       spec: {podSelector: {}, ingress: [{}]}
       """,
     further: """
+      # not assessed: Kyverno adds a policy to each namespace
+      -- Deployment --
+      -- NetworkPolicy open --
+      spec: {podSelector: {}, ingress: [{}]}
+      -- kyverno.yaml --
+      apiVersion: kyverno.io/v1
+      kind: ClusterPolicy
+      metadata: {name: deny}
+      spec: {rules: [{generate: {kind: NetworkPolicy, data: {spec: {podSelector: {}, policyTypes: [Ingress]}}}}]}
       # passes
       -- Deployment --
       -- NetworkPolicy same-namespace --
@@ -126,6 +135,9 @@ extension Network {
     guard cluster.isWhole || !namespace.networkPolicies.isEmpty else {
       return .notAssessed(missing: .wholeCluster)
     }
+    if !cluster.isWhole, isGenerated(for: namespace.name, in: cluster) {
+      return .notAssessed(missing: .other("the NetworkPolicies that Kyverno generates"))
+    }
     let lack =
       namespace.networkPolicies.isEmpty
       ? "limits ingress to its pods" : "selects all pods and denies ingress by default"
@@ -148,6 +160,17 @@ extension Network {
     To renew certificates, the ingress controller must also reach port 8089 of pods with the label \
     acme.cert-manager.io/http01-solver.
     """
+
+  /// Whether Kyverno may generate a policy for all pods of the namespace.
+  private static func isGenerated(for name: String, in cluster: Cluster) -> Bool {
+    cluster.objects("ClusterPolicy").flatMap { $0.spec["rules"].items }.contains { rule in
+      let spec: Node? = rule["generate"]["data"]["spec"]
+      return rule["generate"]["kind"]?.text == "NetworkPolicy"
+        && spec["podSelector"].entries.isEmpty
+        && spec["policyTypes"].items.contains { $0.text == "Ingress" }
+        && rule["exclude"]?.descendants().contains { $0.node.text == name } != true
+    }
+  }
 
   /// Whether the policies together isolate the pods of every workload.
   private static func isolatesEachWorkload(_ namespace: NamespaceView, in cluster: Cluster) -> Bool

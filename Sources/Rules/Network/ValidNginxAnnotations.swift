@@ -18,6 +18,7 @@ extension Network {
       Correct the annotation as described in the message. Test the change, because the setting \
       will take effect for the first time.
       """,
+    traits: [.ignoresComments],
     examples: """
       # passes
       -- Ingress --

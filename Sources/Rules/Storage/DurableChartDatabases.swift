@@ -64,7 +64,7 @@ extension Storage {
   private static func fixForPersistence(_ path: String) -> Fix {
     Fix(
       """
-      Stop all writes and back up the data, because the change replaces the pod. Then set \(path) \
+      Stop its clients and back up the data, because the change replaces the pod. Then set \(path) \
       to true, and restore the data. If the database is a StatefulSet, delete the StatefulSet just \
       before the change: its volumeClaimTemplates cannot be updated. If the data is temporary, \
       waive the finding.

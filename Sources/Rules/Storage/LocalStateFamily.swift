@@ -26,7 +26,7 @@ extension Storage {
       $0["hostPath"].given != nil && $0.holdsData
     }
     return Fix(
-      "Stop all writes and back up the data. \(step) Mount the volume where the image keeps its data, and restore the data. The StorageClass must not be node-local. Set fsGroup if the pod does not start as root."
+      "Stop its clients, and back up the data while the pod still runs. \(step) Mount the volume where the image keeps its data, and restore the data. The StorageClass must not be node-local. Set fsGroup if the pod does not start as root."
     ).adding(
       isLocal
         ? "Remove the hostPath volume for the data, and any nodeSelector that is only for it." : nil
@@ -81,7 +81,7 @@ extension Storage {
 
   /// docker-library/postgres, `Dockerfile-debian.template`
   private static let fixForPostgres: Fix = """
-    Stop all writes and back up the data. Run the database as a StatefulSet with \
+    Stop its clients, and back up the data while the pod still runs. Run the database as a StatefulSet with \
     volumeClaimTemplates, using a StorageClass that provisions volumes and is not node-local. Then \
     restore the data. An existing StatefulSet must be deleted and recreated for this change. For \
     PostgreSQL 18 and later, mount the volume at /var/lib/postgresql. Before 18, mount it at \

@@ -14,7 +14,7 @@ extension Storage {
       to another node, for example during a drain.
       """,
     fix: """
-      Stop all writes and back up the data. Then mount a PersistentVolumeClaim where the image \
+      Stop its clients, and back up the data while the pod still runs. Then mount a PersistentVolumeClaim where the image \
       keeps its data (for PostgreSQL, above the directory in PGDATA), and restore the data. Its \
       StorageClass must not be node-local. In a StatefulSet, add volumeClaimTemplates; this \
       requires recreating the StatefulSet. In a Deployment, also set strategy: {type: Recreate}. \

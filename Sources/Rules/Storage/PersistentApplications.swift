@@ -104,7 +104,7 @@ extension Storage {
   }
 
   private static let fixForFiles: Fix = """
-    Stop all writes and copy the data out of the pod, because this change replaces it. Then mount \
+    Stop its clients and copy the data out of the running pod, because this change replaces it. Then mount \
     a PersistentVolumeClaim at the data directory, and restore the data. Set fsGroup if the pod \
     does not start as root. In a Deployment, keep one replica, and set strategy: {type: Recreate}. \
     \(Fix.patchForRecreate)

@@ -112,6 +112,9 @@ extension Workloads {
     }
     guard let least = written.int, least > 0 else { return .notApplicable }
     if least >= 2 { return .passes }
+    if autoscaler.spec["maxReplicas"]?.int == 1 {
+      return .fails("allows only one replica (maxReplicas: 1)", at: written.location, fix: fix)
+    }
     return .fails(
       "can scale down to one replica (minReplicas: \(least))", at: written.location, fix: fix)
   }

@@ -14,7 +14,8 @@ extension Workloads {
       pod running, so later runs of a CronJob pile up or are skipped.
       """,
     fix: """
-      Move the container to initContainers with restartPolicy: Always (Kubernetes 1.29 and later). \
+      Move the container that keeps running to initContainers, with restartPolicy: Always \
+      (Kubernetes 1.29 and later). If the job connects to it, give it a startupProbe. \
       An existing Job's containers cannot be changed, so delete the stuck Jobs. A recreated Job \
       repeats its work.
       """,
@@ -47,6 +48,7 @@ extension Workloads {
       }
       )
     else { return .passes }
-    return .fails("never completes, because \(endless.name) keeps running", at: endless.location)
+    return .fails(
+      "never completes, because its container \(endless.name) keeps running", at: endless.location)
   }
 }

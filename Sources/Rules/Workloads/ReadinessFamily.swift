@@ -62,10 +62,13 @@ extension Workloads {
         "Add a readinessProbe with httpGet on /v1/sys/health?standbyok=true, and scheme: HTTPS unless TLS is disabled. If you unseal the server through its Service, add &sealedcode=204&uninitcode=204."
     }
     let other = isUDP ? "exec" : "tcpSocket"
-    let fix: Fix = """
+    let fix = Fix(
+      """
       Add a readinessProbe that fails while the container cannot serve requests, such as httpGet on \
       a health endpoint, or \(other) if there is no such endpoint.
       """
+    ).adding(
+      container != nil && ports.isEmpty ? "First check that it listens: it declares no port." : nil)
     if let container, container.livenessProbe == nil { return fix }
     return fix.adding(
       "If the livenessProbe makes the same request, give the readinessProbe a lower failureThreshold."
