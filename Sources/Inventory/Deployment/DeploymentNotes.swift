@@ -48,7 +48,7 @@ public struct DeploymentNotes: Sendable {
       case remote = "remote base"
       case unbuilt = "incomplete kustomization"
       case plugin = "kustomize plugin"
-      case repository = "path not found in the input"
+      case repository = "path not in the input"
       /// A Secret or the like that is kept out of the repository.
       case uncommitted = "uncommitted file"
       /// Its folder was built too often for other objects.
@@ -60,7 +60,7 @@ public struct DeploymentNotes: Sendable {
       /// `remote bases` and so on.
       public var plural: String {
         switch self {
-        case .repository: "paths not found in the input"
+        case .repository: "paths not in the input"
         case .tasks: "Ansible files with workloads"
         case .resources: "Terraform files with workloads"
         default: "\(rawValue)s"

@@ -116,6 +116,8 @@ extension Environments {
   /// The pairs of a folder `prod` with manifests of its own, and an overlay for another environment that
   /// runs most of its workloads under names such as `shop-uat`.
   static func renamedCopies(among roots: [Root]) -> [(Int, Int)] {
+    let originals = roots.indices.filter { TreePath.lastPart(roots[$0].title).isCalledProduction }
+    if originals.isEmpty { return [] }
     let names: [Set<Substring>] = roots.map { root in
       let suffix = "-" + TreePath.lastPart(root.title)
       let own = root.objects.filter { $0.kind == "Deployment" }.map(\.name)
@@ -126,7 +128,6 @@ extension Environments {
       return EnvironmentRank(root.title) >= .staging && !names[index].isEmpty
         && !root.objects.contains { $0.kind == "Deployment" && names[index].contains($0.name[...]) }
     }
-    let originals = roots.indices.filter { TreePath.lastPart(roots[$0].title).isCalledProduction }
     return originals.prefix(50).flatMap { original in
       // Other applications have a `web` too.
       let home = roots[original].title.pieces("/").dropLast()

@@ -204,7 +204,8 @@ extension Input {
       problem.isUnknown && !problem.isSafeguard
         && !(problem.isAboutSize && !cluster.isKustomized(fields.object))
     }
-    let lost = (fields.problems ?? []).filter { isOwn($0) && $0.losesSetting(of: fields.object) }
+    let own = (fields.problems ?? []).filter(isOwn)
+    let lost = own.filter { $0.losesSetting(of: fields.object) }
     let isLost = !lost.isEmpty
     let found = fields.verdict(isOwn)
       .leading(indentingCompletes(fields, isOwn) ? ["input/required-fields"] : [])
@@ -216,7 +217,6 @@ extension Input {
       return found.advising(fixForOldDefinitions)
         .leading(lacksMore == true ? [] : ["input/required-fields"])
     }
-    let own = (fields.problems ?? []).filter(isOwn)
     if own.first?.name == "namespace",
       own.prefix(20).contains(where: { $0.isForeignBackend(of: fields.object, in: cluster) })
     {
@@ -232,10 +232,9 @@ extension Input {
   }
 
   private static let housekeeping = [
-    "ttlSecondsAfterFinished", "backoffLimit", "successfulJobsHistoryLimit",
-    "failedJobsHistoryLimit",
-    "revisionHistoryLimit",
-  ].map { $0.lowercased() }
+    "ttlsecondsafterfinished", "backofflimit", "successfuljobshistorylimit",
+    "failedjobshistorylimit", "revisionhistorylimit",
+  ]
 
   /// Whether required fields are missing, and each is among the reported ones that lack indentation.
   private static func indentingCompletes(

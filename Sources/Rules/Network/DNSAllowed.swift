@@ -166,13 +166,12 @@ extension Network {
     }
     if others.contains(where: { answers($0).contains(true) }) { return .passes }
     if mayObeyPlugin(policy, in: cluster) { return otherPolicies }
-    let generated = cluster.objects("ClusterPolicy").flatMap { $0.spec["rules"].items }
     if !policy.isFromCluster,
-      generated.contains(where: {
+      cluster.generatingRules.contains(where: {
         $0["generate"]["data"]["spec"]["egress"].items.contains(where: allowsDNS)
       })
     {
-      return .notAssessed(missing: .other("the NetworkPolicies that Kyverno generates"))
+      return generatedPolicies
     }
     if own.contains(nil) || others.contains(where: { answers($0).contains(nil) }) {
       return .notAssessed(missing: .other("a DNS query from the pods"))

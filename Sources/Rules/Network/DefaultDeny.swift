@@ -136,7 +136,7 @@ extension Network {
       return .notAssessed(missing: .wholeCluster)
     }
     if !cluster.isWhole, isGenerated(for: namespace.name, in: cluster) {
-      return .notAssessed(missing: .other("the NetworkPolicies that Kyverno generates"))
+      return generatedPolicies
     }
     let lack =
       namespace.networkPolicies.isEmpty
@@ -163,10 +163,9 @@ extension Network {
 
   /// Whether Kyverno may generate a policy for all pods of the namespace.
   private static func isGenerated(for name: String, in cluster: Cluster) -> Bool {
-    cluster.objects("ClusterPolicy").flatMap { $0.spec["rules"].items }.contains { rule in
+    cluster.generatingRules.contains { rule in
       let spec: Node? = rule["generate"]["data"]["spec"]
-      return rule["generate"]["kind"]?.text == "NetworkPolicy"
-        && spec["podSelector"].entries.isEmpty
+      return spec["podSelector"].entries.isEmpty
         && spec["policyTypes"].items.contains { $0.text == "Ingress" }
         && rule["exclude"]?.descendants().contains { $0.node.text == name } != true
     }

@@ -19,7 +19,20 @@ extension ServiceCall: Subject {
   public var apiObject: Object? { client.object }
 }
 
+extension Cluster {
+  /// The rules with which Kyverno generates objects, such as NetworkPolicies.
+  var generatingRules: [Node] {
+    objects("ClusterPolicy").flatMap { $0.spec["rules"].items }.filter {
+      $0["generate"] != nil
+    }
+  }
+}
+
 extension Network {
+  static var generatedPolicies: Verdict {
+    .notAssessed(missing: .other("the NetworkPolicies that Kyverno generates"))
+  }
+
   /// The failure of pods that policies isolate, unless policies that are not judged may allow more.
   static func blocked(
     _ message: String, _ direction: NetworkReach.Direction, of workload: Workload,

@@ -259,7 +259,8 @@ extension Objects {
       fix: service.ports.isEmpty
         ? "Add the port to the Service, which has none."
         : Fix(
-          "Use a port of the Service: \(service.ports.compactMap { $0["port"]?.text }.firstNames).")
+          "Use one of the Service's ports: \(service.ports.compactMap { $0["port"]?.text }.firstNames)."
+        )
     ).relying(on: ports)
   }
 

@@ -190,7 +190,7 @@ extension Objects {
     // The values of a Secret are not kept, but those that SOPS has encrypted have a checksum.
     let isCopy: Bool =
       (first.file !== object.file || first.apiVersion != object.apiVersion)
-      && (object.namespace != nil || first.file !== object.file && object.kind.hasPrefix("Cluster"))
+      && object.namesItsPlace
       && (object.spec != nil || object.kind == "ConfigMap" || object.node["sops"]["mac"] != nil)
       && settings(of: first) == settings(of: object)
     let deployers = [first, object].map { cluster.inputs.deployment.sourcesOfFiles[$0.file.path] }

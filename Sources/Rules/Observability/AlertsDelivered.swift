@@ -207,7 +207,7 @@ extension Observability {
         "sends all alerts to \(unused.text ?? ""), a receiver that notifies nobody",
         at: configuration.isEmbedded ? nil : unused.location,
         fix: Fix(
-          "Set the route's receiver to one that notifies: \(working.sorted().firstNames)."))
+          "Set the route's receiver to one of those that notify: \(working.sorted().firstNames)."))
     }
     // One of several configurations may be there to silence the alerts that it matches.
     let routes = [configuration.route] + configuration.route["routes"].items

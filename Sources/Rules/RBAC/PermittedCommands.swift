@@ -31,6 +31,13 @@ extension RBAC {
       -- ClusterRole --
       rules: [{apiGroups: [apps], resources: [deployments, deployments/scale], verbs: [get, patch]}]
       """,
+    further: """
+      # not assessed: the file decides which permissions are needed
+      -- Deployment web --
+      spec.template.spec.serviceAccountName: watcher
+      spec.template.spec.containers: [{name: web, command: [kubectl, apply, -f, /manifests]}]
+      -- ClusterRole --
+      """,
     judging: \.workloads
   ) { workload, cluster in
     let calls = KubectlCall.all(of: workload, in: cluster)
@@ -59,7 +66,10 @@ extension RBAC {
     let denied = calls.first { call in
       !zip(bindings, rules).contains { permits(call, of: workload, $0, $1) }
     }
-    guard let denied else { return .passes }
+    guard let denied else {
+      return calls.contains { $0.request == nil }
+        ? .notAssessed(missing: .other("the objects that kubectl works on")) : .passes
+    }
     guard cluster.isWhole ? !cluster.bindings.isEmpty : isDefined || name == "default",
       !isGathered, !rules.contains(where: \.isEmpty), !mayBeBoundUnseen(in: cluster)
     else { return .notAssessed(missing: .roles) }
