@@ -100,6 +100,7 @@ public struct Inputs: Sendable {
   public var terraformVersions: [TerraformVersion] = []
   /// Whether these are the versions of all its clusters that may be for production.
   public var knowsAllTerraformVersions = false
+  public internal(set) var terraformEndpoints: [TerraformEndpoint] = []
   public internal(set) var terraformDefaults = VariableDefaults()
   /// Notices for the report, such as a document that was ignored.
   public var notices: [String] = []

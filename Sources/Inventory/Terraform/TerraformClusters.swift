@@ -22,6 +22,7 @@ extension Inputs {
     let clusters = TerraformClusters(of: project, in: found)
     isAutopilot = clusters.areOfAutopilot
     terraformVersions = clusters.versions
+    terraformEndpoints = clusters.endpoints
     knowsAllTerraformVersions = clusters.knowsAllVersions
     if let project { terraformDefaults = project.defaults }
   }
@@ -31,6 +32,8 @@ extension Inputs {
 private struct TerraformClusters {
   /// One for each minor version, the oldest first; only those for production if any is.
   private(set) var versions: [TerraformVersion] = []
+  /// Those that may be for production.
+  private(set) var endpoints: [TerraformEndpoint] = []
   /// Whether `versions` tells of every cluster that may be for production.
   private(set) var knowsAllVersions = true
   /// Whether there are clusters, and all of them are of GKE Autopilot.
@@ -60,10 +63,16 @@ private struct TerraformClusters {
         let known = instances.compactMap { Self.version(of: block, in: $0, project) }
         if known.isEmpty || known.count != instances.count { knowsAllVersions = false }
         all += known
+        endpoints += instances.compactMap { TerraformEndpoint(block, in: $0) }
       }
     }
     areOfAutopilot = count > 0 && autopilots == count
     choose(from: all, of: project, in: found)
+    var seen: Set<Location> = []
+    endpoints = endpoints.filter {
+      Self.isOwn($0.location, in: found) && seen.insert($0.location).inserted
+        && [.production, .unknown].contains(project.rank(of: $0.location.path))
+    }
     if !project.isComplete { knowsAllVersions = false }
   }
 
@@ -80,19 +89,29 @@ private struct TerraformClusters {
       isDefault: project.defaults.contain(value.place))
   }
 
+  /// Of several clusters, the one that the path names.
+  private static func owner(of location: Location, in inputs: FoundInputs) -> String? {
+    let path = SetAside.part(of: location.path, below: inputs.named)
+    let parts = path.hasSuffix(".tfvars") ? path.dropLast(7).pieces("/") : path.pieces("/")
+    let spellings = parts.map(String.init).flatMap { [Environments.longSpellings[$0] ?? $0, $0] }
+    return spellings.last(where: inputs.deployment.names.all.contains)
+  }
+
+  /// The first cluster reports what no path assigns.
+  private static func isOwn(_ location: Location, in inputs: FoundInputs) -> Bool {
+    let names = inputs.deployment.names
+    return (owner(of: location, in: inputs) ?? names.all.first ?? names.own) == names.own
+  }
+
   private mutating func choose(
     from all: [TerraformVersion], of project: TerraformProject, in inputs: FoundInputs
   ) {
-    let names = inputs.deployment.names
-    // Of several clusters, the path names the one that a version is for; else the first reports it.
-    let found = all.filter { version in
-      let path = SetAside.part(of: version.location.path, below: inputs.named)
-      let parts = path.hasSuffix(".tfvars") ? path.dropLast(7).pieces("/") : path.pieces("/")
-      let spellings = parts.map(String.init).flatMap { [Environments.longSpellings[$0] ?? $0, $0] }
-      let owner = spellings.last(where: names.all.contains)
-      if owner == nil, !names.all.isEmpty { knowsAllVersions = false }
-      return (owner ?? names.all.first ?? names.own) == names.own
+    if !inputs.deployment.names.all.isEmpty,
+      all.contains(where: { Self.owner(of: $0.location, in: inputs) == nil })
+    {
+      knowsAllVersions = false
     }
+    let found = all.filter { Self.isOwn($0.location, in: inputs) }
     func rank(_ version: TerraformVersion) -> EnvironmentRank {
       project.rank(of: version.location.path)
     }

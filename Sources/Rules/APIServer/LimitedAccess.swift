@@ -43,6 +43,30 @@ extension APIServer {
         subnets: [{name: a, type: Private}, {name: b, type: Utility}]
       """,
     further: """
+      # fails
+      -- eks.tf --
+      module "eks" {
+        source                         = "terraform-aws-modules/eks/aws"
+        cluster_endpoint_public_access = ↓true
+      }
+      # fails
+      -- eks.tf --
+      resource "aws_eks_cluster" "shop" {
+        vpc_config { public_access_cidrs = ["203.0.113.0/24", "↓0.0.0.0/0"] }
+      }
+      # passes
+      -- eks.tf --
+      resource "aws_eks_cluster" "shop" {
+        vpc_config { public_access_cidrs = ["203.0.113.0/24"] }
+      }
+      # passes
+      -- eks.tf --
+      resource "aws_eks_cluster" "shop" {
+        vpc_config { endpoint_public_access = false }
+      }
+      # fails
+      -- Ingress default/api --
+      spec.rules: [{http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: ↓kubernetes}}}]}}]
       # passes: an internal load balancer is not reachable from the internet
       apiVersion: kops.k8s.io/v1alpha2
       kind: Cluster
@@ -65,9 +89,78 @@ extension APIServer {
         kubernetesApiAccess: [203.0.113.0/24]
         sshAccess: [↓"::/0"]
       """,
-    judging: \.kopsClusters
-  ) { cluster, inputs in
-    let spec = cluster.spec
+    judging: entrances
+  ) { entrance, cluster in
+    switch entrance.source {
+    case .kops(let object): access(ofKops: object.spec, in: cluster)
+    case .ingress(let ingress): access(through: ingress)
+    case .eks(let endpoint):
+      !endpoint.isOpen
+        ? .passes
+        : .fails(
+          "exposes the API server to the internet",
+          fix: Fix(
+            """
+            First enable the private endpoint and check that the nodes use it, or they lose their \
+            connection. Then set \(endpoint.attribute) to the networks of your users and pipelines, \
+            including the one that runs Terraform. If those have no fixed addresses, waive the finding.
+            """))
+    }
+  }
+
+  private struct Entrance: Subject {
+    enum Source {
+      case kops(Object)
+      case ingress(Object)
+      case eks(TerraformEndpoint)
+    }
+    let source: Source
+    let title: String
+    let location: Location
+    var apiObject: Object?
+  }
+
+  @Sendable
+  private static func entrances(_ cluster: Cluster) -> [Entrance] {
+    func entrance(_ object: Object, _ source: Entrance.Source) -> Entrance {
+      Entrance(source: source, title: object.title, location: object.location, apiObject: object)
+    }
+    let ingresses = cluster.traffic.ingresses.filter { backendForAPI(of: $0) != nil }
+    return cluster.kopsClusters.map { entrance($0, .kops($0)) }
+      + ingresses.map { entrance($0, .ingress($0)) }
+      + cluster.inputs.terraformEndpoints.map {
+        Entrance(source: .eks($0), title: $0.name, location: $0.location)
+      }
+  }
+
+  /// The name of the API server's Service, if a whole host leads to it. Other paths often publish only
+  /// the keys for service account tokens.
+  private static func backendForAPI(of ingress: Object) -> Node? {
+    guard ingress.namespace == "default" else { return nil }
+    let paths = ingress.spec["rules"].items.flatMap { $0["http"]["paths"].items }
+    return paths.filter { $0["path"]?.text ?? "/" == "/" && $0["pathType"]?.text != "Exact" }
+      .compactMap { $0["backend"]["service"]["name"] }.first { $0.text == "kubernetes" }
+  }
+
+  private static func access(through ingress: Object) -> Verdict {
+    let limits: [StaticString] = [
+      "source-range", "list", "cidrs", "middlewares", "auth", "snippet",
+    ]
+    if ingress.isForStaff
+      || ingress.annotations.pairs.contains(where: { limits.contains(where: $0.key.holds) })
+    {
+      return .notAssessed(missing: .other("the clients that the ingress controller admits"))
+    }
+    return .fails(
+      "exposes the API server to all clients of the ingress controller",
+      at: backendForAPI(of: ingress)?.location,
+      fix: """
+        Find out who uses this host. Then delete the Ingress, or admit only the networks of your users \
+        and pipelines. With ssl-passthrough, allowlist annotations have no effect.
+        """)
+  }
+
+  private static func access(ofKops spec: Node?, in cluster: Cluster) -> Verdict {
     let balancer = spec["api"]["loadBalancer"] ?? spec["topology"]["api"]
     let isInternal = balancer["type"]?.text == "Internal"
     // In v1alpha3, the list is spec.api.access.
@@ -85,7 +178,7 @@ extension APIServer {
       let types = spec["subnets"].items.map { $0["type"]?.text ?? "" }
       let hasBastion =
         spec["topology"]["bastion"] != nil
-        || inputs.configurations("InstanceGroup").contains { $0.spec["role"]?.text == "Bastion" }
+        || cluster.configurations("InstanceGroup").contains { $0.spec["role"]?.text == "Bastion" }
       let isPrivate = types.contains("Private") && Set(types).isSubset(of: ["Private", "Utility"])
       return .fails("exposes SSH to the internet", at: ssh.location)
         .mitigated(by: isPrivate && !hasBastion ? "its subnets are private, with no bastion" : nil)
