@@ -44,7 +44,7 @@ extension ExposedServer {
     }
     guard let place = flag("--web.enable-lifecycle") else { return .closed }
     return .open(
-      "lets anyone stop it with /-/quit", at: place, mitigation: "the kubelet restarts it")
+      "lets anyone stop it with /-/quit", at: place, mitigation: "the stored metrics stay intact")
   }
 
   /// coder/code-server, docs/guide.md
@@ -130,18 +130,13 @@ extension ExposedServer {
   /// quickstart".
   var accessToSearch: KnownServer.Access {
     let variables = variables
-    func value(_ name: String) -> Node? { variables[name]?.value }
     let message = "lets anyone read and delete its indices"
     let doubt: String? =
       container.isCustomElasticsearch ? "its custom image may require a login" : nil
-    let switches = ["DISABLE_SECURITY_PLUGIN", "plugins.security.disabled"].compactMap(value)
-    let security = value("xpack.security.enabled")
-    if let off = switches.first(where: { $0.text == "true" })
-      ?? (security?.text == "false" ? security : nil)
-    {
+    if let off = variables.disablingSearchSecurity?.value {
       return .open(message, at: off.location, mitigation: doubt)
     }
-    if security?.text == "true" { return .closed }
+    if variables["xpack.security.enabled"]?.value?.text == "true" { return .closed }
     // A file, another variable or an argument may decide about the login.
     if variables.isPartial || !container.arguments.isEmpty
       || container.volumeMounts.contains(where: { $0["mountPath"]?.text?.holds("config") == true })
