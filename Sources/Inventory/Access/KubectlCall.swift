@@ -22,10 +22,12 @@ public struct KubectlCall: Sendable {
   public let location: Location
   /// The value of `--namespace`, as it is written; `*` for all, and `$` where it is not known.
   public let namespace: String?
-  /// Whether its script ignores the failure of some command.
-  public let mayFail: Bool
+  /// Whether its script ignores that it fails.
+  public private(set) var mayFail = false
   /// nil if it depends on a file, a variable or a custom resource.
   public let request: Request?
+  /// Whether `request` is only the first, as in `get pods,secrets`.
+  private let hasMoreTypes: Bool
 
   /// The commands in the arguments and inline scripts of a pod. Empty if anything suggests other
   /// credentials than those of its service account.
@@ -49,11 +51,23 @@ public struct KubectlCall: Sendable {
       return []
     }
     // client-go takes this variable for the pod's namespace.
-    let isMoved = variables.contains { $0.name == "POD_NAMESPACE" && $0.value?.text != nil }
-    let mayFail = texts.contains { $0.holds("|| true") }
-    return commands.prefix(200).compactMap {
-      KubectlCall($0, namespace: isMoved ? "$" : nil, mayFail: mayFail)
+    let moved = variables.first { $0.name == "POD_NAMESPACE" }?.value?.text
+    let usual = moved.map { containers.count == 1 ? $0 : "$" }
+    let lenient = texts.flatMap { $0.replacing("\\\n", with: " ").pieces("\n") }.filter {
+      $0.holds("|| true") && ($0.holds("kubectl") || $0.drop { $0 == " " }.hasPrefix("done"))
     }
+    return commands.prefix(200).compactMap { words -> KubectlCall? in
+      guard var call = KubectlCall(words, namespace: usual) else { return nil }
+      call.mayFail = lenient.contains { $0.contains(call.name) || !$0.holds("kubectl") }
+      return call
+    }
+  }
+
+  /// Whether the calls tell of every request that the arguments of the pod name.
+  public static func areAll(_ calls: [KubectlCall], of workload: Workload) -> Bool {
+    let texts = workload.template.containers.flatMap(\.arguments).compactMap(\.text)
+    let mentions = texts.reduce(0) { $0 + ($1 + " ").pieces(around: "kubectl ").count - 1 }
+    return mentions <= calls.count && calls.allSatisfy { $0.request != nil && !$0.hasMoreTypes }
   }
 
   /// The commands that begin with kubectl.
@@ -92,7 +106,7 @@ public struct KubectlCall: Sendable {
   }
 
   /// nil for commands that need no permission, or one that their flags decide.
-  private init?(_ words: [Word], namespace usual: String?, mayFail: Bool) {
+  private init?(_ words: [Word], namespace usual: String?) {
     var plain: [String] = []
     var namespace: String?
     var previous = ""
@@ -117,7 +131,8 @@ public struct KubectlCall: Sendable {
     guard let command = plain.first, let first = words.first else { return nil }
     let length = command == "rollout" ? 2 : 1
     name = plain.prefix(length).joined(separator: " ")
-    (self.namespace, self.mayFail, location) = (namespace, mayFail, first.location)
+    (self.namespace, location) = (namespace, first.location)
+    hasMoreTypes = plain.dropFirst(length).first?.holds(",") == true
     let type = plain.dropFirst(length).first?.prefix { $0 != "/" && $0 != "," }.lowercased()
     func request(_ verbs: [String], _ part: String = "", on type: String?) -> Request? {
       Self.resource(type ?? "").map {

@@ -132,6 +132,7 @@ struct Excuses {
     let lone = all.filter { tree.folders(in: $0).count == 1 }
     return lone.contains(application) && lone.count * 10 <= all.count
       && !instructions.deploy(TreePath.lastPart(application) + "/base")
+      && !instructions.mayDeployAnyBase
   }
 
   /// Whether there is a `web.yaml.tpl` for the missing `web.yaml`.

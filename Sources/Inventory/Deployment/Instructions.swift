@@ -118,6 +118,18 @@ struct Instructions {
   /// Whether one of them has the name of the file.
   func mention(_ name: String) -> Bool { Self.occurs(name, in: texts) }
 
+  /// Whether a script applies `base` in a folder that a variable or `cd` chooses.
+  var mayDeployAnyBase: Bool {
+    texts.lazy.filter { !$0.path.hasSuffix(".md") && $0.bytes.holds("base") }.contains { file in
+      Self.commands(in: file).contains { line in
+        line.pieces(" ").drop { $0 != "-k" && $0 != "build" }.dropFirst().prefix(1).contains {
+          let steps = $0.filter { !"\";".contains($0) }.pieces("/")
+          return steps.last == "base" && (steps.dropLast().last?.holds("$") ?? true)
+        }
+      }
+    }
+  }
+
   /// Whether a script has the path, or a text has it in a line that may tell people to deploy it.
   func deploy(_ path: String) -> Bool {
     let words: [StaticString] = [

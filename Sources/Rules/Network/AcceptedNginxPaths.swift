@@ -42,8 +42,6 @@ extension Network {
     // ingress-nginx, `internal/ingress/inspector`: `ValidatePathType`.
     let rejected = ingress.spec["rules"].items.flatMap { $0["http"]["paths"].items }.filter {
       guard let text = $0["path"]?.text, !hasPlaceholder(text) else { return false }
-      // network/effective-paths has the better advice for a wildcard.
-      if !hasPatterns, text.hasSuffix("/*") { return false }
       return ["Prefix", "Exact"].contains($0["pathType"]?.text)
         && text.contains { "()[]*+?|^$\\".contains($0) }
     }
@@ -51,10 +49,16 @@ extension Network {
     let isStrict = validatesPaths(of: ingress, in: cluster)
     // Without these annotations, the Ingress may be for another controller.
     if isStrict == false || isStrict == nil && !hasPatterns { return .notApplicable }
+    let text = path["path"]?.text ?? ""
     return Verdict.fails(
-      "has the path \(path["path"]?.text ?? "")\(othersNote(of: rejected.count)) with pathType "
-        + "\(type.text ?? ""), which ingress-nginx 1.12 and later rejects",
-      at: type.location, fix: hasPatterns ? nil : fixForLiteralPaths
+      "has the path \(text)\(othersNote(of: rejected.count)) with pathType \(type.text ?? ""), which "
+        + "ingress-nginx \(isStrict == nil ? "1.12 and later " : "")rejects",
+      at: type.location,
+      fix: hasPatterns
+        ? nil
+        : text.hasSuffix("/*")
+          ? "Remove the asterisk. With pathType: Prefix, the path matches everything below it."
+          : fixForLiteralPaths
     ).covering(places: rejected.compactMap { $0["pathType"]?.location })
       .mitigated(by: isStrict == nil ? "the controller may be older, or not check paths" : nil)
   }
@@ -80,12 +84,14 @@ extension Network {
     if let release = cluster.onlyRelease(of: "ingress-nginx") {
       let values = release.values["controller"]
       if values["admissionWebhooks"].isOff { return false }
-      if let tag = values["image"]["tag"].node {
-        return tag.text.flatMap { Version($0) }.flatMap { $0 >= least ? certain : false }
+      let tag = values["image"]["tag"].node
+      let version = tag?.text.flatMap { Version($0) }
+      if tag == nil ? release.isOlder(than: "4.\(least.minor)") : version ?? least < least {
+        return false
       }
-      if release.isOlder(than: "4.\(least.minor)") { return false }
       let isPlain =
-        release.exactVersion != nil && !values["admissionWebhooks"]["enabled"].node.isUnknown
+        (tag == nil ? release.exactVersion : version) != nil
+        && !values["admissionWebhooks"]["enabled"].node.isUnknown
         && values["ingressClassResource"]["name"].text ?? "nginx" == "nginx"
       return isPlain ? certain : nil
     }

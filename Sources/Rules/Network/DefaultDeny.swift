@@ -33,6 +33,18 @@ extension Network {
       spec: {podSelector: {}, ingress: [{}]}
       """,
     further: """
+      # fails: Kyverno adds a policy only to other namespaces
+      -- Deployment ↓web --
+      -- NetworkPolicy open --
+      spec: {podSelector: {}, ingress: [{}]}
+      -- kyverno.yaml --
+      apiVersion: kyverno.io/v1
+      kind: ClusterPolicy
+      metadata: {name: deny}
+      spec:
+        rules:
+        - match: {any: [{resources: {kinds: [Namespace], names: ["ci-*"]}}]}
+          generate: {kind: NetworkPolicy, data: {spec: {podSelector: {}, policyTypes: [Ingress]}}}
       # not assessed: Kyverno adds a policy to each namespace
       -- Deployment --
       -- NetworkPolicy open --
@@ -165,7 +177,19 @@ extension Network {
   private static func isGenerated(for name: String, in cluster: Cluster) -> Bool {
     cluster.generatingRules.contains { rule in
       let spec: Node? = rule["generate"]["data"]["spec"]
-      return spec["podSelector"].entries.isEmpty
+      func isNamed(by node: Node) -> Bool {
+        guard let text = node.text, !text.holds("{{") else { return true }
+        return Glob(text.utf8).matches(Array(name.utf8)[...])
+      }
+      let match: Node? = rule["match"]
+      let filters: [Node?] = (match["any"].items + match["all"].items).map { $0["resources"] }
+      let isMatched = (filters.isEmpty ? [match["resources"]] : filters).contains {
+        $0["names"].items.isEmpty || $0["kinds"].items.contains { $0.text != "Namespace" }
+          || $0["names"].items.contains(where: isNamed)
+      }
+      return isMatched && rule["generate"]["namespace"].map(isNamed) ?? true
+        && spec["podSelector"].entries.isEmpty
+        && !spec["ingress"].items.contains { $0.entries.isEmpty }
         && spec["policyTypes"].items.contains { $0.text == "Ingress" }
         && rule["exclude"]?.descendants().contains { $0.node.text == name } != true
     }

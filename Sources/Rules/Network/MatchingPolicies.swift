@@ -61,7 +61,10 @@ extension Network {
     guard let selector = LabelSelector(policy.spec["podSelector"]) else { return .notApplicable }
     if !cluster.workloads(selectedBy: selector, of: policy).isEmpty { return .passes }
     // cert-manager runs its solvers only while it renews a certificate.
-    if selector.isEmpty || selector.keys.contains("acme.cert-manager.io/http01-solver") {
+    let solver = "acme.cert-manager.io/http01-solver"
+    if selector.isEmpty
+      || selector.keys.contains(solver) && selector.matches({ $0 == solver ? "true" : nil })
+    {
       return .notApplicable
     }
     guard cluster.isClosed(around: policy),

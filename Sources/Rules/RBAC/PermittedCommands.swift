@@ -37,6 +37,26 @@ extension RBAC {
       spec.template.spec.serviceAccountName: watcher
       spec.template.spec.containers: [{name: web, command: [kubectl, apply, -f, /manifests]}]
       -- ClusterRole --
+      # not assessed: xargs runs a second command
+      -- Deployment web --
+      spec.template.spec.serviceAccountName: watcher
+      spec.template.spec.containers:
+      - {name: web, command: [sh, -c, "kubectl get pods -o name | xargs kubectl delete"]}
+      -- ClusterRole --
+      rules: [{apiGroups: [""], resources: [pods], verbs: [get, list]}]
+      # fails, complete: only another command may fail
+      -- Deployment web --
+      spec.template.spec.serviceAccountName: watcher
+      spec.template.spec.containers:
+      - name: web
+        command:
+        - sh
+        - -c
+        - ↓|
+          mkdir /tmp/work || true
+          kubectl delete pod web-0
+      -- ClusterRole --
+      rules: [{apiGroups: [""], resources: [pods], verbs: [get, list]}]
       """,
     judging: \.workloads
   ) { workload, cluster in
@@ -63,12 +83,12 @@ extension RBAC {
     let isGathered = bindings.compactMap(cluster.access.role).contains {
       $0.object.node["aggregationRule"] != nil || $0.object.node["rules"]?.holdsUnknown == true
     }
-    let denied = calls.first { call in
+    let allDenied = calls.filter { call in
       !zip(bindings, rules).contains { permits(call, of: workload, $0, $1) }
     }
-    guard let denied else {
-      return calls.contains { $0.request == nil }
-        ? .notAssessed(missing: .other("the objects that kubectl works on")) : .passes
+    guard let denied = allDenied.first(where: { !$0.mayFail }) ?? allDenied.first else {
+      return KubectlCall.areAll(calls, of: workload)
+        ? .passes : .notAssessed(missing: .other("the objects that kubectl works on"))
     }
     guard cluster.isWhole ? !cluster.bindings.isEmpty : isDefined || name == "default",
       !isGathered, !rules.contains(where: \.isEmpty), !mayBeBoundUnseen(in: cluster)

@@ -14,7 +14,18 @@ enum AddOnReleases {
   static func of(_ container: Container) -> AddOn? {
     guard let image = container.image else { return nil }
     if let known = all.first(where: { RuleSupport.AddOn.isName($0.image, of: image) }) {
-      return known
+      // Others build their themes into an image of this name, with versions of their own.
+      let isOwn =
+        known.name == "Keycloak" && (image.tag.flatMap { Version($0) }?.major ?? 10) < 10
+        && image.registry != "quay.io"
+      return isOwn ? nil : known
+    }
+    // A mirror may drop the folder. Own builds count from 0 or 1.0, which Argo CD left in 2019.
+    if image.baseName == "argocd", let tag = image.tag, tag.hasPrefix("v"),
+      tag.pieces(".").count == 3,
+      Version(tag) ?? Version(major: 0, minor: 0) >= Version(major: 1, minor: 5)
+    {
+      return all.first { $0.name == "Argo CD" }
     }
     guard rebuilt(image) != nil else { return nil }
     // Where one image has all parts, the command tells which one runs.
