@@ -123,7 +123,16 @@ public enum LiteralCredential {
       {
         return false
       }
-      // So do `tlsSecret: shopTlsSecret`, and `AVP_SECRET=argocd:vault` of Argo CD's plugin for Vault.
+      // `externalSecretKey: shop/prod` is a path in a secret store.
+      if words.suffix(2) == ["secret", "key"], (2...4).contains(value.pieces("/").count),
+        value.pieces(atAnyOf: "/-_").allSatisfy({
+          $0.count < 16 && !$0.contains(where: \.isUppercase)
+        }),
+        isName(value.replacing("/", with: "-"))
+      {
+        return false
+      }
+      // `tlsSecret: shopTlsSecret` and `AVP_SECRET=argocd:vault` of Argo CD's plugin for Vault name Secrets.
       if name == "AVP_SECRET" || words.suffix(2) == ["tls", "secret"] && value.hasSuffix("Secret") {
         return false
       }
@@ -224,63 +233,6 @@ public enum LiteralCredential {
       guard let first = word.first else { return false }
       return word.allSatisfy(isNameByte) && (words.count == 1 || first < 48 || first > 57)
     }
-  }
-
-  /// What stands behind the names of fields and parameters in programs.
-  private static let types: Set<String> = [
-    "string", "text", "secret", "str", "bytes", "int", "bool", "any", "object", "char", "varchar",
-    "buffer", "none", "undefined",
-  ]
-
-  /// Whether the untouched value of an assignment in a text is a credential. Program code, tables of
-  /// fields and translations have such names too, so more has to be excluded.
-  static func isWritten(name: String, value: String) -> Bool {
-    guard isOne(name: name, value: value), value.utf8.count > 2, !value.utf8.contains(0x20) else {
-      return false
-    }
-    let lower = value.lowercased()
-    // `password: str,` declares a parameter.
-    let type = lower.prefix { $0.isLetter }
-    let isType =
-      types.contains(String(type)) && lower.dropFirst(type.count).allSatisfy(",);=?|".contains)
-    // `doForgotPassword=Forgot Password?` is a translation.
-    let isOfName = value.first?.isUppercase == true && words(of: name).contains(lower)
-    if name.lowercased().hasSuffix(lower) || isOfName || isType { return false }
-    // `password: password_hash` names a column.
-    if lower == "password_hash" || lower == "password_digest" { return false }
-    // `token: {error.code}` in a format string.
-    let inner = value.utf8.dropFirst().drop { isNameByte($0) || $0 == UInt8(ascii: ".") }
-    if value.hasPrefix("{"), inner.allSatisfy("}\")".utf8.contains) { return false }
-    // The output of a command.
-    if value.hasPrefix("`"), value.dropFirst().allSatisfy({ $0.isLowercase }) { return false }
-    // A tag of YAML, and where nsswitch.conf looks for users.
-    if value.hasPrefix("!") || name == "passwd" && ["files", "compat", "db", "sss"].contains(lower)
-    {
-      return false
-    }
-    // Ruby's `@user.reset_token`, and the end of `login(token: session_token)`.
-    if value.hasPrefix("@") && value.holds(".") || value.hasSuffix(")"), value.holds("_"),
-      value.allSatisfy({ $0.isLowercase || "@._:()".contains($0) }), speaks(value)
-    {
-      return false
-    }
-    // `getenv("A")`, `settings.password`, `a[0]`
-    let word = value.utf8.prefix { isNameByte($0) || $0 == UInt8(ascii: ".") }
-    let next = value.utf8.dropFirst(word.count).first
-    if let next, "([".utf8.contains(next), !word.isEmpty { return false }
-    if next == nil || next == UInt8(ascii: ")"), let text = String(word), text.contains(".") {
-      // Terraform: `random_password.db.result`, `var.db`.
-      let steps = text.pieces(".")
-      if steps.count > 2, steps[0].holds("_"), steps[0] == steps[0].lowercased() { return false }
-      return !speaks(text)
-        && !["var.", "local.", "data.", "module."].contains(where: text.hasPrefix)
-    }
-    // `DB_PASSWORD` names a variable that a program sets in.
-    if value.utf8.allSatisfy({ $0 == UInt8(ascii: "_") || ($0 >= 65 && $0 <= 90) }) {
-      // The `secretKey` of an ExternalSecret names one, too.
-      return !speaks(value) && !(name == "secretKey" && value.holds("_"))
-    }
-    return true
   }
 
   /// The name of the option that an argument is, when its value stands in the next one.
