@@ -40,7 +40,7 @@ public struct Advice: Sendable {
     func withReason(_ text: String) -> String {
       guard let reason else {
         return exemption.map {
-          "An annotation turns off \($0). If that decision covers all of this finding, waive it too. "
+          "An annotation turns off \($0). If that is meant to apply here too, waive the finding. "
             + Self.asAlternative(text)
         } ?? text
       }
@@ -120,6 +120,13 @@ public struct Advice: Sendable {
     {
       return "k3s rewrites the manifest of this add-on at each start, so a change may not last."
     }
+    if rule.severity >= .medium, !rule.traits.contains(.leak), rule.area != "versions",
+      let place = judgement.object?.location.outermost, place.template == nil,
+      place.file.bytes.firstPlace(of: "\n# Source: ", in: place.offset - 250..<place.offset) != nil
+    {
+      return
+        "Helm rendered this file. If it will be rendered again, make the change in the chart's values or in a patch."
+    }
     guard let object = judgement.object,
       object.kind == "Job" && object.group == "batch"
         || object.kind == "Pod" && rule.area != "images" && cluster.inputs.deployment.isGitOps,
@@ -128,8 +135,11 @@ public struct Advice: Sendable {
       object.spec["ttlSecondsAfterFinished"] == nil,
       !object.annotations.pairs.contains(where: { $0.key.hasSuffix("/hook") })
     else { return nil }
+    let change =
+      rule.traits.contains(.leak)
+      ? "replace the credential now, but edit the manifest" : "make this change"
     return
-      "An existing \(object.kind) cannot be changed, and a new one runs again, so make this change when it is replaced anyway."
+      "An existing \(object.kind) cannot be changed, and a new one runs again, so \(change) when the \(object.kind) is replaced anyway."
   }
 
   /// The key for the values of the chart's dependency that a finding is about; nil if the finding points

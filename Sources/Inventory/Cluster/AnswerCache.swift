@@ -19,7 +19,7 @@ final class AnswerCache: Sendable {
   let versionedParts = Once<[VersionedPart]>()
   let kubespray = Once<KubesprayReader.Variables>()
   let rancherSetups = Once<[RancherReader.Setup]>()
-  let hasOpenShiftGitOps = Once<Bool>()
+  let hasSignsOfOpenShift = Once<Bool>()
   let growth = Once<Bool>()
   let nodes = Once<Bool>()
   let mutations = Once<[Mutation]>()

@@ -263,6 +263,10 @@ extension DeploymentNotes {
     out of date. Then correct the name, or move the entry to the kustomization that uses the image. If that kustomization \
     already sets the image, delete this entry, unless a script edits it or adds resources.
     """,
+    .unusedPatch: """
+    If the patch is still wanted, correct the kind, name or namespace of its target. It then applies \
+    for the first time, so check the output of kubectl kustomize before you deploy. Otherwise, delete it.
+    """,
     .lostPatch:
       "Check that the patch is still wanted, then put a line with --- before its first line.",
   ]

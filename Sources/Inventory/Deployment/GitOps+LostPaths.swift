@@ -22,13 +22,14 @@ extension GitOps {
     }
 
     /// What to report if it is not there.
-    fileprivate var note: DeploymentNotes.Note {
-      .init(
-        object.title,
-        "needs the \(isFile ? "file" : "folder") \(path), which is not in the repository",
+    fileprivate func note(isAtRoot: Bool) -> DeploymentNotes.Note {
+      let kind = isFile ? "file" : "folder"
+      return .init(
+        object.title, "needs the \(kind) \(path), which is not in the repository",
         at: node.location,
-        fix:
-          "Commit the missing folder, or correct the path; do not point it at another environment. If you delete the object instead, first check whether its deployed resources would be pruned."
+        fix: isAtRoot
+          ? "Paths in valueFiles start at the chart's folder. If you mean the file at the root of the repository, write /\(node.text ?? ""). Review the diff before you sync."
+          : "Commit the missing \(kind), or correct the path; do not point it at another environment. If you delete the object instead, first check whether its deployed resources would be pruned."
       )
     }
   }
@@ -65,7 +66,11 @@ extension GitOps {
         }
         return names.contains("\(missing.place.outermost) \(path)")
       }
-      return lost.map { ($0.step, $0.path.note) }
+      return lost.map { step, needed in
+        let written = needed.node.text.flatMap { needed.isFile && $0.holds("/") ? $0 : nil }
+        let isAtRoot = known.flatMap { top in written.flatMap { TreePath.join(top, $0) } }
+        return (step, needed.note(isAtRoot: isAtRoot.map(tree.hasFile) ?? false))
+      }
     }
   }
 

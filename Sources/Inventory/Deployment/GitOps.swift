@@ -241,8 +241,12 @@ final class GitOps {
       let templates = step.files.count { $0.bytes.holds("resourcesTemplate:") }
       yielded[folder, default: 0] += step.gitOpsObjects.count + templates * 200
       step.restoresObjects = object.restoresObjects
-      // The templates of a chart have conditions.
-      for file in step.files where file.origins == nil && !file.path.holds("templates/") {
+      // The templates of a chart have conditions, and Helm applies no other folder but `crds`.
+      let isChart = tree.hasFile(folder + "/Chart.yaml") && object.detectsTool
+      for file in step.files
+      where file.origins == nil && (isChart ? file.path.holds("crds/") : true)
+        && !file.path.holds("templates/")
+      {
         notes.sourcesOfFiles[file.path, default: []].insert(subject)
       }
       if object.object.kind == "Application" {

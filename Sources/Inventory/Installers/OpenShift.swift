@@ -88,11 +88,14 @@ extension Cluster {
   public var isMadeForOpenShift: Bool {
     isOpenShift || !objects("Route", group: "route.openshift.io").isEmpty
       || !objects("DeploymentConfig", group: "apps.openshift.io").isEmpty
-      || cache.hasOpenShiftGitOps.value {
+      || cache.hasSignsOfOpenShift.value {
         objects("Application", group: "argoproj.io").contains {
           $0.namespace == "openshift-gitops"
             && $0.spec["destination"]["server"]?.text?.holds("kubernetes.default.svc") == true
         }
+          || objects("Ingress").contains {
+            $0.annotations.pairs.contains { $0.key.hasPrefix("haproxy.router.openshift.io/") }
+          }
       }
   }
 

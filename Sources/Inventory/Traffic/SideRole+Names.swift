@@ -127,7 +127,7 @@ extension Workload {
     // The samples in the documentation of Istio and Kubernetes.
     let samples: [StaticString] = ["istio/examples-", "e2e-test-images/", "hpa-example"]
     if !keepsData, samples.contains(where: (program?.repository ?? "").holds) { return .accessory }
-    if name.hasPrefix("not-available")
+    if name.hasPrefix("not-available") || noun == "status" && name.hasPrefix("status")
       || !keepsData && ["mcp-", "console-plugin-"].contains(where: name.hasPrefix)
     {
       return .accessory
@@ -150,7 +150,7 @@ extension Workload {
     "docs", "documentation", "maint", "unavailable", "azurite", "403", "404", "404-page",
     "event-display", "swagger",
     "storybook", "errors",
-    "maintenance", "nginx-errors", "custom-error-pages",
+    "maintenance", "status-page", "statuspage", "purger", "nginx-errors", "custom-error-pages",
     "error-pages", "speedtest", "librespeed", "it-tools", "cyberchef",
     "mcp", "exporter", "flower", "maintenance-sign", "pattern-library", "default-backend",
     "default-nginx-backend",

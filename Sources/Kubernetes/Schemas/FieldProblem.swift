@@ -125,7 +125,7 @@ extension FieldPlace {
       let end = keys.dropLast(levels).lastIndex { $0 == key }
       return "it belongs in \(end.map { keys[...$0].joined(separator: ".") } ?? key)"
     case .below(let keys): return "it belongs in \(path.isEmpty ? keys : "\(path).\(keys)")"
-    case .elsewhere(let keys): return "a field of this name is in \(keys)"
+    case .elsewhere(let keys): return "it may belong in \(keys)"
     }
   }
 }

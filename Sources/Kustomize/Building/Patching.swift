@@ -203,7 +203,11 @@ extension Layer {
       }
       let namesakes = yield.resources.map(\.identity).filter { $0.name == identity.name }
       let reason =
-        others.first.map { "but the patch does not name its namespace, \($0.place)" }
+        others.first.map {
+          "but the object "
+            + ($0.namespace.isEmpty ? "has no namespace" : "is in namespace \($0.namespace)")
+            + (identity.namespace.isEmpty ? ", and the patch names none" : "")
+        }
         ?? "which is not among the resources"
         + (namesakes.count == 1 && namesakes[0].type.kind != identity.type.kind
           ? " (the only object of that name is of kind \(namesakes[0].type.kind))" : "")
@@ -211,7 +215,10 @@ extension Layer {
       return try missing(
         "patches \(identity.title), \(reason)", at: patch.place, kind: .unmatchedPatch,
         fix: others.count == 1
-          ? "Set metadata.namespace in the patch to \(others[0].place), and check the output of kubectl kustomize."
+          ? (others[0].namespace.isEmpty
+            ? "Remove metadata.namespace from the patch"
+            : "Set metadata.namespace in the patch to \(others[0].namespace)")
+            + ", and check the output of kubectl kustomize."
           : nil)
     }
     try merge(patch, into: index, options, hasTarget: false)

@@ -154,7 +154,8 @@ extension Disruption {
         || cluster.hasDataOfOnePod(workload) ?? workload.hasPersistentVolumes
     else {
       let fix = cluster.autoscaler(ofPodsOf: workload).map(fixOfBudget(under:)) ?? fixForBudgets
-      return fix.adding(cluster.pauseForSecondPod(of: workload))
+      let pause = cluster.pauseForSecondPod(of: workload)
+      return fix.adding(pause.map { "With two pods, a" + $0.dropFirst() })
     }
     // The volume of an application may hold only themes or a cache, with its data in a database.
     let doubt =

@@ -15,7 +15,7 @@ extension Input {
       """,
     fix: Fix(
       byMessage: """
-        Use the field name or path from the message. Test the change, because the setting will \
+        Rename or move the field as the finding says. Test the change, because the setting will \
         take effect for the first time.
         """),
     aliases: ["schema-validation", "kubeconform", "kubesec"],

@@ -57,6 +57,12 @@ extension Network {
         values: {controller: {allowSnippetAnnotations: ↓"false"}}
       """,
     further: """
+      # fails: the controller does not accept it
+      -- ConfigMap ingress-nginx-controller --
+      data: {allow-snippet-annotations: "false"}
+      -- Ingress --
+      metadata.annotations: {nginx.ingress.kubernetes.io/server-snippet: ↓"gzip on;"}
+      spec.ingressClassName: nginx
       # fails
       -- ConfigMap controller --
       data: {allow-snippet-annotations: ↓'true'}
@@ -120,10 +126,10 @@ extension Network {
     }
     let places: [Location] = snippets.map { $0.value.location }
     let keys: [String] = snippets.map { $0.key }
-    if let entry = snippets.first, let release = rejecting(object, in: cluster) {
+    if let entry = snippets.first, let place = prohibition(for: object, in: cluster) {
       return .fails(
-        "has a \(entry.key.dropFirst(prefix.count)), which ingress-nginx rejects with its current Helm values",
-        at: entry.value.location, related: [Related("the release", at: release.location)],
+        "has a \(entry.key.dropFirst(prefix.count)), which ingress-nginx rejects with its current settings",
+        at: entry.value.location, related: [Related("the controller's settings", at: place)],
         fix: fix(forSnippets: snippets.map(\.value)), whateverValue: true
       ).covering(places: places).listing(keys)
     }
@@ -158,16 +164,21 @@ extension Network {
     snippets.map { Related("a snippet for an Ingress", at: $0.location) }
   }
 
-  /// The only controller, if it does not allow snippets, as is the default from chart 4.8 on.
-  private static func rejecting(_ ingress: Object, in cluster: Cluster) -> ChartRelease? {
-    guard ingress.ingressClass == "nginx", !ingress.isFromCluster,
-      let release = cluster.onlyRelease(of: "ingress-nginx"),
+  /// The settings of the only controller, if it does not allow snippets, as is the default from chart 4.8 on.
+  private static func prohibition(for ingress: Object, in cluster: Cluster) -> Location? {
+    guard ingress.ingressClass == "nginx", !ingress.isFromCluster, !cluster.allowsNginxSnippets
+    else { return nil }
+    let maps = cluster.objects("ConfigMap", named: "ingress-nginx-controller")
+    if maps.count == 1, cluster.releases(ofChart: "ingress-nginx").isEmpty {
+      let setting = maps.first?.node["data"]["allow-snippet-annotations"]
+      return setting?.text == "false" ? setting?.location : nil
+    }
+    guard let release = cluster.onlyRelease(of: "ingress-nginx"),
       release.exactVersion != nil, !release.isOlder(than: "4.8"),
       snippetValue(release).map({ $0.bool == false }) ?? true,
-      release.values[path: "controller.ingressClassResource.name"].text ?? "nginx" == "nginx",
-      !cluster.allowsNginxSnippets
+      release.values[path: "controller.ingressClassResource.name"].text ?? "nginx" == "nginx"
     else { return nil }
-    return release
+    return release.location
   }
 
   /// Whether it can read the token of the controller, as in CVE-2021-25742.

@@ -70,13 +70,12 @@ extension Network {
     }
     let usual = isAutoMode ? "ip" : "instance"
     let needsNodePort = cluster.traffic.entrances(of: service).contains { entrance in
-      switch entrance.ingressClass {
-      case "gce", "gce-internal":
-        service.object.annotations["cloud.google.com/neg"]?.holds("true") != true
-      case "alb":
-        (service.object.annotations[target] ?? entrance.annotations[target] ?? usual) != "ip"
-      default: false
+      let own = service.object.annotations
+      if entrance.kind == "Ingress", entrance.isForGoogleLoadBalancer {
+        return own["cloud.google.com/neg"]?.holds("true") != true
       }
+      return entrance.ingressClass == "alb"
+        && (own[target] ?? entrance.annotations[target] ?? usual) != "ip"
     }
     if needsNodePort { return .notApplicable }
     return service.type == "NodePort"

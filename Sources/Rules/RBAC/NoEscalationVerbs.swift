@@ -14,8 +14,8 @@ extension RBAC {
       act as any other user.
       """,
     fix: """
-      If the role is for administrators, an authenticating proxy or an operator that creates roles, \
-      make sure that no one else is bound to it or can create pods in the namespace of its service \
+      If the role is for administrators, an authenticating proxy, or an operator or pipeline that \
+      creates roles, make sure that no one else is bound to it or can create pods in the namespace of its service \
       account, and waive the finding. Otherwise, remove escalate, bind and impersonate, or restrict \
       them with resourceNames. If they come from "*", list the verbs that are used.
       """,

@@ -26,7 +26,7 @@ extension Storage {
       $0["hostPath"].given != nil && $0.holdsData
     }
     return Fix(
-      "Stop its clients, and back up the data while the pod still runs. \(step) Mount the volume where the image keeps its data, and restore the data. The StorageClass must not be node-local. Set fsGroup if the pod does not start as root."
+      "Stop its clients, and back up the data while the pod still runs. \(step) Mount the volume at each path where the server keeps data, and restore the data. The StorageClass must not be node-local. Set fsGroup if the pod does not start as root."
     ).adding(
       isLocal
         ? "Remove the hostPath volume for the data, and any nodeSelector that is only for it." : nil

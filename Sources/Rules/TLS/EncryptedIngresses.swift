@@ -174,7 +174,7 @@ extension TLS {
       let spare = names.subtracting(rules.compactMap { $0["host"]?.text }).sorted()
       let hint = nearest(to: host, among: spare).map { " (spec.tls has \($0), which no rule uses)" }
       return .fails(
-        "has no TLS configuration for \(host.isEmpty ? "the rule that matches all hosts" : what)\(hint ?? "")",
+        "has no TLS configuration for \(host.isEmpty ? "its rule without a host" : what)\(hint ?? "")",
         at: first["host"]?.location ?? ingress.location,
         fix: fix(for: ingress, in: cluster)
       ).relying(on: ingress.spec["tls"].items.map { $0["hosts"] })
@@ -215,7 +215,7 @@ extension TLS {
 
   private static let fixForSecrets: Fix = """
     First create a Secret with the certificate, for example with a cert-manager Certificate. \
-    Then add the host and the Secret to spec.tls. Switch clients to https:// URLs. If a load \
+    Then add the host and the Secret to spec.tls. Once HTTPS works, switch clients to it. If a load \
     balancer or CDN in front of the controller terminates TLS, switch its backend connection to \
     HTTPS at the same time; otherwise the controller can cause a redirect loop.
     """

@@ -99,7 +99,7 @@ extension TLS {
       fix: isOfEntry
         ? "Copy the hosts from the rules into the tls entry; the certificate already contains them."
         : fix
-    ).mitigated(by: isOfEntry ? "the certificate covers the hosts that the Ingress serves" : nil)
+    ).mitigated(by: isOfEntry ? "no rule of the Ingress uses that name" : nil)
       .mitigated(
         by: missing.allSatisfy { use.tunnelled.contains($0.name) }
           ? "Cloudflare serves the host with its own certificate" : nil

@@ -106,7 +106,7 @@ extension Workloads {
     if followsQueue(autoscaler, in: cluster) { return .notApplicable }
     let fix =
       cluster.target(of: autoscaler)?.template.running.contains { $0.image?.isDatabase == true }
-        == true ? fixForScaledData : nil
+        == true ? fixForScaledData : fixForSecondPod(under: autoscaler, in: cluster)
     guard let written = autoscaler.spec["minReplicas"], !written.isNull else {
       return .fails("can scale down to one replica, because minReplicas is not set", fix: fix)
     }
@@ -117,6 +117,21 @@ extension Workloads {
     }
     return .fails(
       "can scale down to one replica (minReplicas: \(least))", at: written.location, fix: fix)
+  }
+
+  /// With what other rules ask of several pods; nil if the workload is not in the input.
+  private static func fixForSecondPod(under autoscaler: Object, in cluster: Cluster) -> Fix? {
+    guard let target = cluster.target(of: autoscaler) else { return nil }
+    let first = "If the application can run as multiple instances, set minReplicas to 2 or more"
+    let fix =
+      autoscaler.spec["maxReplicas"]?.int ?? 3 < 3
+      ? Fix(
+        first + ", and raise maxReplicas above it.", .write("spec.minReplicas", as: "2"),
+        .write("spec.maxReplicas", as: "3"))
+      : Fix(first + ".", .write("spec.minReplicas", as: "2"))
+    return fix.adding("Spread the pods over nodes.")
+      .adding(cluster.budgets(of: target).isEmpty ? Fix.budgetForSecondPod : nil)
+      .adding(cluster.pauseForSecondPod(of: target))
   }
 
   /// Whether it scales a worker by the length of a queue, in which its work waits while the pod is down.

@@ -68,10 +68,11 @@ extension Workloads {
       a health endpoint, or \(other) if there is no such endpoint.
       """
     ).adding(
-      container != nil && ports.isEmpty ? "First check that it listens: it declares no port." : nil)
+      container != nil && ports.isEmpty
+        ? "The container declares no port, so first find out which one it listens on." : nil)
     if let container, container.livenessProbe == nil { return fix }
     return fix.adding(
-      "If the livenessProbe makes the same request, give the readinessProbe a lower failureThreshold."
+      "If the livenessProbe makes the same request, give the new readinessProbe a lower failureThreshold."
     )
   }
 }

@@ -99,7 +99,7 @@ extension Workloads {
       !cluster.mountedTexts(of: workload).contains(where: { $0.holds("type: kubernetes") })
     {
       return .removable(
-        "If \(name) keeps its state in memory, first configure a store that all pods share, or logins and challenges will fail. Then set replicas: 2."
+        "If \(name) keeps its state in memory, first configure a store that all pods share, or \(name == "dex" ? "logins" : "challenges") will fail. Then set replicas: 2."
       )
     }
     if let name = fixedAddress(of: workload) {
@@ -119,10 +119,19 @@ extension Workloads {
       )
     }
     if cluster.variables(of: workload).contains(where: {
-      ["DISCORD_BOT_TOKEN", "DISCORD_TOKEN"].contains(where: $0.name.hasSuffix)
+      ["DISCORD_BOT_TOKEN", "DISCORD_TOKEN"].contains(where: $0.name.uppercased().hasSuffix)
     }) {
       return .removable(
         "If it runs a Discord bot, two pods would both handle each event. First move the bot to its own Deployment, or shard it. Then set replicas: 2."
+      )
+    }
+    // MQTT 5.0, section 3.1.4: a second connection with the same identifier closes the first.
+    if let id = cluster.variables(of: workload).first(where: {
+      $0.name.holds("MQTT") && $0.name.hasSuffix("CLIENT_ID")
+        && $0.value?.text?.holds("$(") == false
+    }) {
+      return .removable(
+        "Two pods with the same \(id.name) would disconnect each other, and with different ones both would get each message. First give each pod its own ID, and use a shared subscription. Then set replicas: 2."
       )
     }
     if cluster.isPinned(workload) { return .removable(fixForOneNode) }
