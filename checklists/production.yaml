@@ -294,6 +294,7 @@ items:
       - objects/mounted-keys
       - objects/file-modes
       - objects/runnable-commands
+      - objects/installed-programs
       - workloads/ending-init-containers
       - workloads/ending-jobs
       - objects/existing-priority-classes

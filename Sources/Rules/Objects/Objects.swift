@@ -12,7 +12,7 @@ public enum Objects: Area {
     availableWorkloads, healthyPods, noFailedStates, reconciledResources,
     noStuckNamespaces, noDebugContainers, noReservedNamespaces, followedFiles, recommendedLabels,
     acceptedWorkloads, acceptedTraffic, acceptedStorage, acceptedPolicies, acceptedSettings,
-    guardedPruning, mountedKeys, fileModes, runnableCommands, noTrailingNewlines,
+    guardedPruning, mountedKeys, fileModes, runnableCommands, installedPrograms, noTrailingNewlines,
     resolvedReferences, usableSources, parsableFiles, oneSecretOwner, acceptedExtensions,
     intendedNamespaces, permittedApplications, permittedKinds, enabledSuperusers, fetchedKeys,
     permittedStores, existingKeys, orderedSyncs, mountedSecretProviders, acceptedAddOnValues,
