@@ -120,13 +120,6 @@ public struct Advice: Sendable {
     {
       return "k3s rewrites the manifest of this add-on at each start, so a change may not last."
     }
-    if rule.severity >= .medium, !rule.traits.contains(.leak), rule.area != "versions",
-      let place = judgement.object?.location.outermost, place.template == nil,
-      place.file.bytes.firstPlace(of: "\n# Source: ", in: place.offset - 250..<place.offset) != nil
-    {
-      return
-        "Helm rendered this file. If it will be rendered again, make the change in the chart's values or in a patch."
-    }
     guard let object = judgement.object,
       object.kind == "Job" && object.group == "batch"
         || object.kind == "Pod" && rule.area != "images" && cluster.inputs.deployment.isGitOps,
@@ -134,12 +127,24 @@ public struct Advice: Sendable {
       object.metadata["name"] != nil,
       object.spec["ttlSecondsAfterFinished"] == nil,
       !object.annotations.pairs.contains(where: { $0.key.hasSuffix("/hook") })
-    else { return nil }
+    else { return caution(aboutRendered: judgement.object, rule) }
     let change =
       rule.traits.contains(.leak)
       ? "replace the credential now, but edit the manifest" : "make this change"
     return
       "An existing \(object.kind) cannot be changed, and a new one runs again, so \(change) when the \(object.kind) is replaced anyway."
+  }
+
+  /// For the output of Helm that is kept among other manifests. Where it is the whole file, the report
+  /// names the template.
+  private static func caution(aboutRendered object: Object?, _ rule: Rule) -> String? {
+    guard rule.severity >= .medium, !rule.traits.contains(.leak), rule.area != "versions",
+      let place = object?.location.outermost,
+      place.file.bytes.firstPlace(of: "\n# Source: ", in: place.offset - 250..<place.offset) != nil,
+      place.template == nil
+    else { return nil }
+    return
+      "Helm rendered this file. If it will be rendered again, make the change in the chart's values or in a patch."
   }
 
   /// The key for the values of the chart's dependency that a finding is about; nil if the finding points

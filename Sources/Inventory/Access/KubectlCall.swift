@@ -54,7 +54,8 @@ public struct KubectlCall: Sendable {
     let moved = variables.first { $0.name == "POD_NAMESPACE" }?.value?.text
     let usual = moved.map { containers.count == 1 ? $0 : "$" }
     let lenient = texts.flatMap { $0.replacing("\\\n", with: " ").pieces("\n") }.filter {
-      $0.holds("|| true") && ($0.holds("kubectl") || $0.drop { $0 == " " }.hasPrefix("done"))
+      $0.holds("|| true")
+        && ($0.holds("kubectl") || ["done", "fi", ")", "}"].contains($0.pieces(" ").first))
     }
     return commands.prefix(200).compactMap { words -> KubectlCall? in
       guard var call = KubectlCall(words, namespace: usual) else { return nil }

@@ -64,6 +64,11 @@ extension APIServer {
       resource "aws_eks_cluster" "shop" {
         vpc_config { endpoint_public_access = false }
       }
+      # not assessed: a pipeline gives the networks
+      -- eks.tf --
+      resource "aws_eks_cluster" "shop" {
+        vpc_config { public_access_cidrs = var.networks }
+      }
       # fails
       -- Ingress default/api --
       spec.rules: [{http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: ↓kubernetes}}}]}}]
@@ -93,18 +98,8 @@ extension APIServer {
   ) { entrance, cluster in
     switch entrance.source {
     case .kops(let object): access(ofKops: object.spec, in: cluster)
-    case .ingress(let ingress): access(through: ingress)
-    case .eks(let endpoint):
-      !endpoint.isOpen
-        ? .passes
-        : .fails(
-          "exposes the API server to the internet",
-          fix: Fix(
-            """
-            First enable the private endpoint and check that the nodes use it, or they lose their \
-            connection. Then set \(endpoint.attribute) to the networks of your users and pipelines, \
-            including the one that runs Terraform. If those have no fixed addresses, waive the finding.
-            """))
+    case .ingress(let ingress): access(through: ingress, in: cluster)
+    case .eks(let endpoint): access(to: endpoint, in: cluster)
     }
   }
 
@@ -142,13 +137,37 @@ extension APIServer {
       .compactMap { $0["backend"]["service"]["name"] }.first { $0.text == "kubernetes" }
   }
 
-  private static func access(through ingress: Object) -> Verdict {
+  private static func access(to endpoint: TerraformEndpoint, in cluster: Cluster) -> Verdict {
+    guard endpoint.isOpen == true else {
+      let isKnown =
+        endpoint.isOpen == false && !cluster.inputs.terraformDefaults.contain(endpoint.location)
+      return isKnown
+        ? .passes : .notAssessed(missing: .other("the values of Terraform's variables"))
+    }
+    return .fails(
+      "exposes the API server to the internet",
+      fix: Fix(
+        """
+        First enable the private endpoint and check that the nodes use it, or they lose their \
+        connection. Then set \(endpoint.attribute) to the networks of your users and pipelines, \
+        including the one that runs Terraform. If those have no fixed addresses, waive the finding.
+        """))
+  }
+
+  private static func access(through ingress: Object, in cluster: Cluster) -> Verdict {
     let limits: [StaticString] = [
-      "source-range", "list", "cidrs", "middlewares", "auth", "snippet",
+      "source-range", "allowlist", "whitelist", "cidrs", "security-groups", "middlewares", "auth",
+      "snippet",
     ]
-    if ingress.isForStaff
-      || ingress.annotations.pairs.contains(where: { limits.contains(where: $0.key.holds) })
-    {
+    // With passthrough, the connection never reaches NGINX (ingress-nginx, "SSL Passthrough").
+    let isPassed = ingress.annotations["nginx.ingress.kubernetes.io/ssl-passthrough"] == "true"
+    let mayBeLimited =
+      ingress.annotations.pairs.contains { limits.contains(where: $0.key.holds) }
+      || cluster.objects("ConfigMap").contains { $0.node["data"]["whitelist-source-range"] != nil }
+      || cluster.releases(ofChart: "ingress-nginx").contains {
+        $0.values["controller"]["config"]["whitelist-source-range"].node != nil
+      }
+    if ingress.isForStaff || mayBeLimited && !isPassed {
       return .notAssessed(missing: .other("the clients that the ingress controller admits"))
     }
     return .fails(

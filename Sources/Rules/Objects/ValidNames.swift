@@ -57,7 +57,9 @@ extension Objects {
     }
     // `name: NAME # kpt-set: ${name}` in a package that is not configured yet.
     let areOpen = refusals.allSatisfy {
-      $0.isOfPlaceholder || $0.location.outermost.file.bytes.holds("kpt-set")
+      $0.isOfPlaceholder || $0.location.commentBeside?.holds("kpt-set") == true
+        || ["NAME", "PROJECT"].contains(where: (object.name + (object.namespace ?? "")).holds)
+          && $0.location.outermost.file.bytes.holds("kpt-set")
     }
     return refusals.verdict.mitigated(
       by: areOpen && !cluster.inputs.deployment.isGitOps
