@@ -18,6 +18,7 @@ import Text
     ("deploy.sh", "# kustomize edit set image a=a:$TAG", false),
     ("deploy.sh", "cd overlays/dev && kustomize edit set image a=a:$TAG", false),
     ("README.md", "kustomize edit set image a=a:$TAG", false),
+    (".github/actions/deploy/action.yml", "run: kustomize edit set image a=a:$TAG", true),
   ])
   func aPipelineSetsTags(_ path: String, _ line: String, _ isSet: Bool) throws {
     let cluster = try #require(clusters(Self.web + [(path, line)])[""])
@@ -43,6 +44,44 @@ import Text
     let cluster = try #require(
       clusters(Self.web + [(path, text), ("README.md", "helm repo add acme URL")])[""])
     #expect(cluster.inputs.deployment.missing.map(\.name) == charts)
+  }
+
+  @Test(arguments: [
+    ("shop", "", true), ("registry.example/shop", "", false),
+    ("shop", "kubectl set image deployment/web web=shop:$TAG", false),
+  ])
+  func anImageThatOnlyTiltBuildsIsForDevelopment(_ image: String, _ script: String, _ isOnly: Bool)
+    throws
+  {
+    let manifest = """
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec: {template: {spec: {containers: [{name: web, image: \(image)}]}}}
+      """
+    let files = [
+      ("k8s/web.yaml", manifest), ("Tiltfile", "docker_build('\(image)', '.')"),
+      ("deploy.sh", script),
+    ]
+    let cluster = try #require(clusters(files)[""])
+    #expect(cluster.isForDevelopment(try #require(cluster.workloads.first).object) == isOnly)
+  }
+
+  @Test func imageUpdaterSetsTags() throws {
+    let application = """
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata:
+        name: web
+        annotations:
+          argocd-image-updater.argoproj.io/image-list: web=ghcr.io/acme/web:main, ghcr.io/acme/api
+      spec: {source: {repoURL: "https://example.com/shop.git", path: web}}
+      """
+    let cluster = try #require(clusters(Self.web + [("apps/web.yaml", application)]).values.first)
+    let areSet = ["web", "api", "db"].map {
+      cluster.isRewritten(ImageReference("ghcr.io/acme/\($0)"))
+    }
+    #expect(areSet == [true, true, false])
   }
 
   @Test func aGroupOfAnsibleBelongsToTheClusterOfItsName() {

@@ -191,6 +191,8 @@ final class Deployment {
     if deployed == nil {
       Pipelines(found, instructions).record(in: &notes)
       notes.installsByScript = instructions.installsDefinitions
+    } else {
+      notes.replacedImages = Pipelines.imagesOfUpdater(in: found)
     }
     notes.overlaysOfFleet = found.deployment.overlaysOfFleet
     notes.variants += environments.variants + notes.overlaysOfFleet

@@ -168,6 +168,10 @@ public struct DeploymentNotes: Sendable {
   public var installsByScript = false
   /// As `workload/container` or `path/container`, those whose images a pipeline sets in the cluster.
   var replacedContainers: Set<String> = []
+  /// Whether a script or a README changes `allow-snippet-annotations` of ingress-nginx in the cluster.
+  public internal(set) var scriptsAllowSnippets = false
+  /// The names of the images that only Tilt builds and fills in, on the machines of developers.
+  var imagesOfTilt: Set<String> = []
   /// What scripts change in manifests before they apply them.
   var substitutions: [SedSubstitution] = []
   /// The names of the Secrets whose values KSOPS replaces with encrypted ones.

@@ -173,7 +173,7 @@ struct Instructions {
     return Self.occurs(name, in: allFiles) { ManifestSigns.isKustomization($0.path) }
   }
 
-  private static func occurs(
+  static func occurs(
     _ name: String, in files: [SourceFile], besides isKnown: (SourceFile) -> Bool = { _ in false }
   ) -> Bool {
     let name = Array(name.utf8)

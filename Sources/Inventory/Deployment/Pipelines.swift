@@ -7,6 +7,7 @@ final class Pipelines {
   /// The files that give images to Skaffold or Cloud Deploy.
   private let releases: [SourceFile]
   private let found: FoundInputs
+  private let allowSnippets: Bool
 
   init(_ found: FoundInputs, _ instructions: Instructions) {
     let names: [StaticString] = [
@@ -14,6 +15,7 @@ final class Pipelines {
     ]
     let pipelines = found.files.filter {
       names.contains(where: $0.path.lastPiece("/").holds) || $0.path.holds(".circleci/")
+        || $0.path.holds(".github/actions/") && $0.path.isYAMLFile
     }
     scripts = (instructions.texts + pipelines).filter { !$0.path.hasSuffix(".md") }
     releases = found.files.filter {
@@ -23,12 +25,43 @@ final class Pipelines {
           || $0.bytes.holds("--delivery-pipeline"))
     }
     self.found = found
+    allowSnippets = (instructions.texts + pipelines).contains {
+      $0.bytes.holds("allow-snippet-annotations")
+    }
   }
 
   func record(in notes: inout DeploymentNotes) {
     notes.replacedImages = replacedImages.union(imagesOfAzure)
+    notes.scriptsAllowSnippets = allowSnippets
+    notes.imagesOfTilt = imagesOfTilt.subtracting(notes.replacedImages)
     notes.replacedContainers = replacedContainers
     notes.substitutions = substitutions
+  }
+
+  /// The images whose tags Argo CD Image Updater sets, by its annotation `[alias=]image[:tag], …`.
+  static func imagesOfUpdater(in found: FoundInputs) -> Set<String> {
+    let key: StaticString = "argocd-image-updater.argoproj.io/image-list:"
+    let lines = found.files.filter { $0.path.isYAMLFile && $0.bytes.holds(key) }.flatMap {
+      Instructions.commands(in: $0).filter { $0.holds(key) && !$0.holds("#") }
+    }
+    let words = lines.flatMap { $0.drop { $0 != ":" }.pieces(atAnyOf: " ,'\"=") }
+    return Set(words.filter { $0.holds("/") }.map { String($0.prefix { $0 != ":" }) })
+  }
+
+  /// The first arguments of `docker_build` and its like (docs.tilt.dev/api), if they name no registry and
+  /// nothing else seems to fill them in.
+  private var imagesOfTilt: Set<String> {
+    let files = found.files.filter { $0.path.hasSuffix("Tiltfile") }
+    let calls = files.flatMap {
+      String(decoding: $0.bytes, as: UTF8.self).pieces(around: "_build(").dropFirst()
+    }
+    let names = calls.compactMap { $0.prefix(200).pieces(atAnyOf: " \n\"',").first }
+    if found.files.contains(where: { $0.path.holds("skaffold") }) { return [] }
+    let deployers = scripts.filter { $0.bytes.holds("kubectl") || $0.bytes.holds("kustomize") }
+    return Set(
+      names.prefix(200).map(String.init).filter { name in
+        !name.holds("/") && !Instructions.occurs(name, in: deployers)
+      })
   }
 
   /// In the name of a pipeline, `ci` is not an environment, unless it creates a cluster for tests.

@@ -221,7 +221,12 @@ extension Cluster {
   /// Whether the name, host, namespace or folder of an object says that only developers miss it when
   /// it is down, while other workloads of the input are for production. It says nothing about security.
   public func isForDevelopment(_ object: Object) -> Bool {
-    inputs.deployment.isForDevelopment
+    let built = inputs.deployment.imagesOfTilt
+    if !built.isEmpty, let image = object.template?.running.first?.image, built.contains(image.text)
+    {
+      return true
+    }
+    return inputs.deployment.isForDevelopment
       || cache.development.value {
         DevelopmentCopies(
           workloads.map(\.object) + postgresClusters + objects("Kafka", group: "kafka.strimzi.io"),

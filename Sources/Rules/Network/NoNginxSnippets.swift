@@ -171,7 +171,8 @@ extension Network {
     let maps = cluster.objects("ConfigMap", named: "ingress-nginx-controller")
     if maps.count == 1, cluster.releases(ofChart: "ingress-nginx").isEmpty {
       let setting = maps.first?.node["data"]["allow-snippet-annotations"]
-      return setting?.text == "false" ? setting?.location : nil
+      let isPatched = cluster.inputs.deployment.scriptsAllowSnippets
+      return setting?.text == "false" && !isPatched ? setting?.location : nil
     }
     guard let release = cluster.onlyRelease(of: "ingress-nginx"),
       release.exactVersion != nil, !release.isOlder(than: "4.8"),
