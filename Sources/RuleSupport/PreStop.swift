@@ -36,7 +36,7 @@ extension Cluster {
     // The API server rejects a sleep that is longer than the grace period.
     let isShort = workload.template.spec["terminationGracePeriodSeconds"]?.int ?? 30 < 20
     return
-      "Also give the container \(advisedPause)"
+      "Also add \(advisedPause)"
       + (isShort ? ", and set terminationGracePeriodSeconds to at least 30." : ".")
   }
 

@@ -5,7 +5,7 @@ import Testing
 extension CommandTests {
   @Test func aChartInAFluxPathIsOneFinding() throws {
     let files = """
-      (and 1 more mistake in Helm files)
+      (and 1 more mistake of this kind)
       -- flux/gotk-sync.yaml
       apiVersion: source.toolkit.fluxcd.io/v1
       kind: GitRepository

@@ -289,7 +289,7 @@ extension Deployment {
     {
       return
     }
-    let message = "is not listed in its kustomization, so it is not applied"
+    let message = "is not listed in its kustomization, so kustomize leaves it out"
     let fix = """
       If the file is a template, add .example to its name. Do not list it before you have checked \
       its values: it would overwrite the Secret in the cluster.

@@ -17,7 +17,7 @@ extension Deployment {
       notes.unlisted.append(
         .init(
           TreePath.parent(own.path),
-          "is not listed in the kustomization above it, so it is not applied",
+          "is not listed in the kustomization above it, so kustomize leaves it out",
           at: Location(file: own, offset: 0, length: 0)))
     }
   }

@@ -100,7 +100,9 @@ struct Excuses {
       return "a pipeline may add the file"
     }
     switch error.kind {
-    case .outsideFolder: return isAppliedWithoutFlag(folder) ? nil : "a kustomize flag allows it"
+    case .outsideFolder:
+      return isAppliedWithoutFlag(folder)
+        ? nil : "it may be built with --load-restrictor LoadRestrictionsNone"
     case .emptyKustomization: return "it may be a placeholder"
     case .emptyPatch: return "kustomize 5.8.1 accepts it"
     case .plainPatchPath, .policyWithImages: return Self.olderVersions

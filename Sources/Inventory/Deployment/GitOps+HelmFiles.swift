@@ -21,12 +21,12 @@ extension GitOps {
     }
     let own = all.filter(isForHelm)
     guard let first = own.first else { return all }
-    let more = own.count > 1 ? " (and \(counted(own.count - 1, "more mistake")) in Helm files)" : ""
+    let more = own.count > 1 ? " (and \(counted(own.count - 1, "more mistake")) of this kind)" : ""
     var joined = DeploymentNotes.Note(
       first.subject, first.message + more, at: first.place,
       fix: """
-        Without a kustomization, Flux reads Helm's files as manifests. Move charts and values files \
-        out of its path, or add a kustomization.yaml that lists only the manifests. The whole path \
+        Without a kustomization, Flux reads Helm's files as manifests. Add a kustomization.yaml that \
+        lists only the manifests, or move the charts and update what refers to them. The whole path \
         is applied as soon as it builds, so preview the changes first (flux diff kustomization).
         """)
     joined.others = Array(own.dropFirst())

@@ -127,6 +127,11 @@ extension Workload {
     // The samples in the documentation of Istio and Kubernetes.
     let samples: [StaticString] = ["istio/examples-", "e2e-test-images/", "hpa-example"]
     if !keepsData, samples.contains(where: (program?.repository ?? "").holds) { return .accessory }
+    if ["tools", "toolbox", "debug"].contains(noun), !keepsData,
+      template.running.allSatisfy(\.ports.isEmpty)
+    {
+      return .administration
+    }
     if name.hasPrefix("not-available") || noun == "status" && name.hasPrefix("status")
       || !keepsData && ["mcp-", "console-plugin-"].contains(where: name.hasPrefix)
     {

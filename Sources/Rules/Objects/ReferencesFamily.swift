@@ -288,7 +288,8 @@ extension Objects {
 
 extension Objects {
   static let fixForUnlisted: Fix = """
-    Unless the file is applied by hand, list it under resources in its kustomization. If it is \
-    SOPS-encrypted, set up decryption first, or the ciphertext will replace the values.
+    Unless the file is applied by hand, list it under resources in its kustomization. Pruning can \
+    then delete its objects, including claims and their data. For a SOPS-encrypted Secret, set up \
+    decryption first, or the ciphertext will replace the values.
     """
 }

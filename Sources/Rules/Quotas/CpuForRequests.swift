@@ -48,7 +48,7 @@ extension Quotas {
     else { return .passing(on: [isProxy ? nil : served.container.resources["limits"]["cpu"]]) }
     // kubernetes `pkg/kubelet/cm/helpers_linux.go`: the shortest quota is 1 ms.
     return .fails(
-      "has a CPU limit of \(limit), so client requests that need more than \(max(1, limit.thousandths / 10)) ms of CPU time in 100 ms are throttled",
+      "has a CPU limit of \(limit), so it is throttled after \(max(1, limit.thousandths / 10)) ms of CPU time in any 100 ms, which delays requests",
       at: served.container.resources["limits"]["cpu"]?.location)
   }
 }

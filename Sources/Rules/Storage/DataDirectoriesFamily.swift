@@ -111,6 +111,17 @@ extension Storage {
       && mounts.allSatisfy { official.contains(where: ($0["mountPath"]?.text ?? "").hasPrefix) }
   }
 
+  /// Whether Red Hat's PostgreSQL has no volume for its data (sclorg/postgresql-container, `VOLUME`).
+  static func missesVolumeOfRedHat(_ container: Container, _ mounts: [Node]) -> Bool {
+    guard let image = container.image, image.baseName.pieces("-").first == "postgresql",
+      ["openshift", "sclorg", "rhscl", "rhel8", "rhel9", "rhel10"].contains(
+        image.repository.pieces("/").dropLast().last)
+    else { return false }
+    return !mounts.contains { mount in
+      mount["mountPath"]?.text.map { $0.hasPrefix("/var/lib/pgsql") || hasPlaceholder($0) } ?? true
+    }
+  }
+
   /// The VOLUME in the Dockerfile of an official image (docker-library/postgres, issues 696 and 1163).
   static func declaredVolume(of image: ImageReference) -> String? {
     switch image.officialName {

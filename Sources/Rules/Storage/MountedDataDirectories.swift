@@ -37,6 +37,11 @@ extension Storage {
         volumeMounts: [{name: data, mountPath: ↓/var/lib/mariadb}]
       """,
     further: """
+      # fails: a typo in the directory of Red Hat's image
+      -- StatefulSet --
+      spec.template.spec.volumes: [{name: a, persistentVolumeClaim: {claimName: a}}]
+      spec.template.spec.containers:
+      - {name: db, image: "registry.redhat.io/rhel9/postgresql:16", volumeMounts: [{name: a, mountPath: ↓/var/lib/pgql/data}]}
       # fails: the volume of the image hides the claim
       -- StatefulSet --
       spec.volumeClaimTemplates: [{metadata: {name: data}}]
@@ -223,11 +228,13 @@ extension Storage {
         fix: "Remove readOnly from the volumeMount.")
     }
     let variables = cluster.variables(of: container, in: workload)
-    if missesVolumeOfBitnami(container, mounts, variables),
+    let isOfBitnami = missesVolumeOfBitnami(container, mounts, variables)
+    let directory = isOfBitnami ? "/bitnami/\(image.baseName)" : "/var/lib/pgsql/data"
+    if isOfBitnami || missesVolumeOfRedHat(container, mounts),
       !cluster.isForDevelopment(workload.object)
     {
       return .fails(
-        "needs its volume at /bitnami/\(image.baseName), but mounts it at \(first["mountPath"]?.text ?? "")",
+        "needs its volume at \(directory), but mounts it at \(first["mountPath"]?.text ?? "")",
         at: first["mountPath"]?.location)
     }
     guard declaredVolume(of: image) == nil, let node = variables["PGDATA"]?.value,

@@ -7,7 +7,7 @@ extension Storage {
   static let sharedVolumes = Rule(
     "storage/shared-volumes",
     title: "ReadWriteOnce volumes are used by one pod at a time",
-    problem: "Shared volume can break updates or replicas",
+    problem: "Two pods can compete for one volume",
     severity: .high, urgency: .irreversible,
     why: """
       A ReadWriteOnce volume attaches to one node, so a second pod on another node waits for it \

@@ -146,7 +146,7 @@ extension Versions {
   private static func excuse(for running: RunningMinor, daysLate: Int, in cluster: Cluster)
     -> String?
   {
-    if daysLate < 90 { return "that was less than 90 days ago" }
+    if daysLate < 90 { return "its support ended less than 90 days ago" }
     // docs.aws.amazon.com/eks/latest/userguide/kubernetes-versions.html
     if daysLate < 365, running.declared?.isOfEKS ?? (cluster.managedControlPlane == .eks) {
       return "EKS still patches it, at the higher price of extended support"

@@ -74,7 +74,7 @@ extension Workloads {
       && liveness.timeout <= readiness.timeout && liveness.initialDelay <= readiness.initialDelay
     guard isSame else { return .passes }
     return .fails(
-      "has identical liveness and readiness probes, so a failed readiness check also restarts it",
+      "has identical liveness and readiness probes, so it is restarted whenever it becomes unready",
       at: liveness.location, related: [Related("readinessProbe", at: readiness.location)]
     ).mitigated(
       by: liveness.node["tcpSocket"].given != nil ? "it only checks that a port is open" : nil

@@ -20,7 +20,7 @@ extension Workloads {
       )
     }
     guard subject.container.ports.isEmpty, subject.workload.template.running.count > 1 else {
-      return plainFix(for: subject.container)
+      return plainFix(for: subject.container, knowsPort: targets.contains { $0 != nil })
     }
     return """
       Add a readinessProbe to the container that listens on the Service's port. No container \
@@ -53,13 +53,18 @@ extension Workloads {
   }
 
   /// Mentions the livenessProbe only if the container has one, or is not known.
-  static func plainFix(for container: Container?) -> Fix {
+  static func plainFix(for container: Container?, knowsPort: Bool = false) -> Fix {
     let ports: [Node] = container?.ports ?? []
     let isUDP = !ports.isEmpty && ports.allSatisfy { $0["protocol"]?.text == "UDP" }
     // developer.hashicorp.com/vault/api-docs/system/health
     if ["vault", "openbao"].contains(container?.image?.baseName) {
       return
         "Add a readinessProbe with httpGet on /v1/sys/health?standbyok=true, and scheme: HTTPS unless TLS is disabled. If you unseal the server through its Service, add &sealedcode=204&uninitcode=204."
+    }
+    // GoogleCloudPlatform/cloud-sql-proxy, `examples/k8s-health-check`
+    if ["gce-proxy", "cloud-sql-proxy"].contains(container?.image?.baseName) {
+      return
+        "Turn on the proxy's health checks with --health-check and --http-address=0.0.0.0, and add a readinessProbe with httpGet on /startup, port 9090. Version 1.25 and later 1.x use -use_http_health_check and port 8090. A tcpSocket probe would open a database connection each time."
     }
     let other = isUDP ? "exec" : "tcpSocket"
     let fix = Fix(
@@ -68,7 +73,7 @@ extension Workloads {
       a health endpoint, or \(other) if there is no such endpoint.
       """
     ).adding(
-      container != nil && ports.isEmpty
+      container != nil && ports.isEmpty && !knowsPort
         ? "The container declares no port, so first find out which one it listens on." : nil)
     if let container, container.livenessProbe == nil { return fix }
     return fix.adding(

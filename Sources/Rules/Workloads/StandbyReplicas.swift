@@ -69,6 +69,7 @@ extension Workloads {
       workload.isReplicated && workload.criticalAddOn == nil && workload.metricsAPI == nil
         && !workload.runsOnce && !workload.servesClusterDNS && !workload.isMonitor
         && !workload.isCache && !workload.neverOverlaps
+        && !workload.template.running.allSatisfy(\.rests)
         && !cluster.isMissedAtOnce(workload)
         && !cluster.worksAgainstItself(workload) && cluster.hasDataOfOnePod(workload) == false
     },
