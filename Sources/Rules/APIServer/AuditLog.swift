@@ -67,11 +67,13 @@ extension APIServer {
       # passes
       cp-1$ kube-apiserver --audit-policy-file=/etc/kubernetes/audit.yaml \
       --audit-log-path=/var/log/kubernetes/audit.log
+      # fails
+      cp-1$ ↓kube-apiserver --secure-port=6443
+      """,
+    further: """
       # passes
       cp-1$ kube-apiserver --audit-policy-file=/etc/kubernetes/audit.yaml \
       --audit-webhook-config-file=/etc/kubernetes/audit-webhook.conf
-      # fails
-      cp-1$ ↓kube-apiserver --secure-port=6443
       # fails
       cp-1$ ↓kube-apiserver --audit-log-path=/var/log/kubernetes/audit.log
       # fails

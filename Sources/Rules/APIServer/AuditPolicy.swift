@@ -32,6 +32,8 @@ extension APIServer {
       - ↓level: None
         resources: [{group: "", resources: [secrets]}]
       - level: Metadata
+      """,
+    further: """
       # passes: routine requests of a certain system user need no record
       -- Policy --
       rules:

@@ -24,6 +24,18 @@ extension Backup {
       -- Schedule --
       spec.schedule: 0 1 * * *
       spec.template: {ttl: ↓24h0m0s}
+      # fails, mitigated: another Schedule includes all namespaces
+      apiVersion: velero.io/v1
+      kind: Schedule
+      metadata: {name: by-hand}
+      spec: {schedule: "0 3 * * *", paused: ↓true}
+      ---
+      apiVersion: velero.io/v1
+      kind: Schedule
+      metadata: {name: nightly}
+      spec: {schedule: "0 3 * * *"}
+      """,
+    further: """
       # fails
       -- Schedule --
       spec.schedule: 0 1 * * *
@@ -45,16 +57,6 @@ extension Backup {
       # passes: the default is 30 days
       -- Schedule --
       spec.schedule: 0 1 * * *
-      # fails, mitigated: another Schedule includes all namespaces
-      apiVersion: velero.io/v1
-      kind: Schedule
-      metadata: {name: by-hand}
-      spec: {schedule: "0 3 * * *", paused: ↓true}
-      ---
-      apiVersion: velero.io/v1
-      kind: Schedule
-      metadata: {name: nightly}
-      spec: {schedule: "0 3 * * *"}
       # fails
       -- CronJob db-backup --
       spec.suspend: ↓true

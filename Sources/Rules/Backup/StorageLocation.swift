@@ -25,6 +25,8 @@ extension Backup {
       spec.schedule: 0 1 * * *
       -- BackupStorageLocation --
       spec.accessMode: ↓ReadOnly
+      """,
+    further: """
       # fails, complete: no location
       -- Schedule ↓daily --
       spec.schedule: 0 1 * * *

@@ -29,6 +29,13 @@ extension Backup {
       spec.jobTemplate.spec.template.spec.containers:
       - name: save
         command: [etcdctl, ↓--endpoints=https://10.0.0.1:2380, snapshot, save, /backup/etcd.db]
+      # fails, mitigated: a snapshot is saved, but always under the same name
+      -- CronJob --
+      spec.jobTemplate.spec.template.spec.containers:
+      - name: save
+        command: [etcdctl, snapshot, save, ↓/backup/etcd-$(date +%F).db]
+      """,
+    further: """
       # fails
       -- CronJob --
       spec.jobTemplate.spec.template.spec.containers:
@@ -40,11 +47,6 @@ extension Backup {
       spec.jobTemplate.spec.template.spec.containers:
       - name: save
         command: [etcdctl, ↓--endpoints=http://a:2379, --cert=/a.crt, snapshot, save, /etcd.db]
-      # fails, mitigated: a snapshot is saved, but always under the same name
-      -- CronJob --
-      spec.jobTemplate.spec.template.spec.containers:
-      - name: save
-        command: [etcdctl, snapshot, save, ↓/backup/etcd-$(date +%F).db]
       # fails
       -- CronJob --
       spec.jobTemplate.spec.template.spec.containers:

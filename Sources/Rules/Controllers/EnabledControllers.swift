@@ -22,6 +22,10 @@ extension Controllers {
       cp-1$ kube-controller-manager --controllers=*,bootstrapsigner,tokencleaner
       # fails
       cp-1$ kube-controller-manager ↓--controllers=*,-nodelifecycle
+      # fails, mitigated: the token controller needs a key
+      cp-1$ ↓kube-controller-manager --root-ca-file=/pki/ca.crt
+      """,
+    further: """
       # fails
       cp-1$ kube-controller-manager ↓--controllers=*,-garbage-collector-controller
       # fails
@@ -36,8 +40,6 @@ extension Controllers {
       - name: kube-controller-manager
         image: registry.k8s.io/kube-controller-manager:v1.35.7
         command: [kube-controller-manager, --controllers=namespace]
-      # fails, mitigated: the token controller needs a key
-      cp-1$ ↓kube-controller-manager --root-ca-file=/pki/ca.crt
       # passes
       cp-1$ kube-controller-manager --controllers=* --root-ca-file=/pki/ca.crt \
       --service-account-private-key-file=/pki/sa.key

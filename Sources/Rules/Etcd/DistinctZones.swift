@@ -32,6 +32,8 @@ extension Etcd {
       metadata.labels: {topology.kubernetes.io/zone: b}
       -- Node etcd-3 --
       metadata.labels: {topology.kubernetes.io/zone: a}
+      """,
+    further: """
       # fails
       etcd-{1..3}$ etcd --name=etcd-# --initial-cluster=\
       etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380,etcd-3=https://etcd-3:2380

@@ -22,6 +22,13 @@ extension Images {
       spec.template.spec.containers:
       - name: web
         image: registry.example/web:1.4.2
+      # fails
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        image: ↓registry.example/web:stable
+      """,
+    further: """
       # passes
       -- Deployment --
       spec.template.spec.containers:
@@ -37,11 +44,6 @@ extension Images {
       spec.template.spec.containers:
       - name: web
         image: web:stable@sha256:e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855
-      # fails
-      -- Deployment --
-      spec.template.spec.containers:
-      - name: web
-        image: ↓registry.example/web:stable
       # fails
       -- Deployment --
       spec.template.spec.containers:

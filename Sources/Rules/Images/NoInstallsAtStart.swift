@@ -28,6 +28,8 @@ extension Images {
       -- Deployment --
       spec.template.spec.containers:
       - {name: web, image: "python:3.13", command: [sh, -c, ↓pip install flask && python app.py]}
+      """,
+    further: """
       # fails: the kubelet kills the container if its hook fails
       -- Deployment --
       spec.template.spec.containers:

@@ -21,6 +21,13 @@ extension Input {
       spec.containers:
       - name: web
         env: [{name: PORT, value: "8080"}]
+      # fails
+      -- Pod --
+      spec.containers:
+      - name: web
+        env: [{name: PORT, value: ↓8080}]
+      """,
+    further: """
       # passes
       apiVersion: v1
       kind: ConfigMap
@@ -39,11 +46,6 @@ extension Input {
       data: {nodeSelector: {a: 1}}
       # passes: calicoctl converts them to strings
       {apiVersion: projectcalico.org/v3, kind: BGPPeer, metadata: {name: a, labels: {b: yes}}}
-      # fails
-      -- Pod --
-      spec.containers:
-      - name: web
-        env: [{name: PORT, value: ↓8080}]
       # fails
       -- Pod --
       spec.containers:

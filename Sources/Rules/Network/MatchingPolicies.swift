@@ -26,6 +26,11 @@ extension Network {
       # passes
       -- NetworkPolicy --
       spec.podSelector.matchLabels: {app: web}
+      # fails
+      -- NetworkPolicy --
+      spec.podSelector: ↓{matchLabels: {app: wbe}}
+      """,
+    further: """
       # not applicable: these pods exist only during a renewal
       -- NetworkPolicy --
       spec.podSelector.matchLabels: {acme.cert-manager.io/http01-solver: "true"}
@@ -36,9 +41,6 @@ extension Network {
       -- StatefulSet db --
       -- NetworkPolicy --
       spec.podSelector: {matchLabels: {statefulset.kubernetes.io/pod-name: db-1}}
-      # fails
-      -- NetworkPolicy --
-      spec.podSelector: ↓{matchLabels: {app: wbe}}
       # not assessed: an application creates Jobs
       -- Deployment runner --
       spec.template.spec.serviceAccountName: runner

@@ -30,6 +30,13 @@ extension Network {
       # fails
       -- Service --
       spec.ports: [{port: 80, targetPort: ↓web}]
+      # fails, mitigated: the port is left over
+      -- Service --
+      spec.ports: [{name: http, port: 80, targetPort: http}, {name: jmx, port: 32000, targetPort: ↓jmx}]
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, ports: [{name: http, containerPort: 8080}]}]
+      """,
+    further: """
       # passes
       -- Service --
       spec.ports: [{port: 80}]
@@ -78,11 +85,6 @@ extension Network {
       {apiVersion: v1, kind: Pod, metadata: {name: web, labels: {app: web}}, spec: {containers: [{name: web}]}}
       ---
       {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db}, spec: {instances: 2}}
-      # fails, mitigated: the port is left over
-      -- Service --
-      spec.ports: [{name: http, port: 80, targetPort: http}, {name: jmx, port: 32000, targetPort: ↓jmx}]
-      -- Deployment --
-      spec.template.spec.containers: [{name: web, ports: [{name: http, containerPort: 8080}]}]
       # fails: autoscalers need this Service
       -- no Service --
       -- Service metrics-server --

@@ -44,6 +44,13 @@ extension Network {
       kind: GlobalNetworkPolicy
       metadata: {name: db}
       spec: {selector: "app == 'db' || has(metrics)", ingress: [{action: Allow}]}
+      # passes
+      -- Service --
+      spec.ports: [{port: 80, targetPort: http}]
+      -- NetworkPolicy --
+      spec.ingress: [{ports: [{port: 8080}]}]
+      """,
+    further: """
       # not assessed
       -- Service --
       spec.ports: [{port: 80, targetPort: http}]
@@ -54,11 +61,6 @@ extension Network {
       kind: GlobalNetworkPolicy
       metadata: {name: web}
       spec: {selector: "app in {'web', 'api'} && !has(metrics)", ingress: [{action: Allow}]}
-      # passes
-      -- Service --
-      spec.ports: [{port: 80, targetPort: http}]
-      -- NetworkPolicy --
-      spec.ingress: [{ports: [{port: 8080}]}]
       # passes
       -- Service --
       spec.ports: [{port: 80, targetPort: http}]

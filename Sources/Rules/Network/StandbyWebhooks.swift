@@ -28,6 +28,8 @@ extension Network {
       -- Deployment --
       spec.replicas: 2
       # fails
+      """,
+    further: """
       # not applicable
       -- ValidatingWebhookConfiguration --
       webhooks:

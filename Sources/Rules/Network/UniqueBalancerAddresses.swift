@@ -48,6 +48,8 @@ extension Network {
       kind: Service
       metadata: {name: api, namespace: shop, annotations: {metallb.io/loadBalancerIPs: ↓10.0.9.10}}
       spec: {type: LoadBalancer, ports: [{port: 80}]}
+      """,
+    further: """
       # not applicable: both allow sharing
       -- web.yaml --
       apiVersion: v1

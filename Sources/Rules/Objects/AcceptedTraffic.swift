@@ -22,37 +22,8 @@ extension Objects {
       # fails
       -- Service a --
       spec.ports: [{port: 80, nodePort: ↓30080}]
-      # fails
-      -- Service a --
-      spec.ports: [{name: http, port: 80, protocol: ↓tcp}]
-      # passes: a headless Service needs no ports
-      -- Service a --
-      spec.clusterIP: None
-      # fails
-      -- Service a --
-      spec.type: ExternalName
-      spec.externalName: ↓https://api.example.com
-      # fails
-      -- Ingress a --
-      spec.rules: [{host: ↓"*", http: {paths: [{path: /, pathType: Prefix, backend: {service: \
-      {name: web, port: {number: 80}}}}]}}]
-      # fails
-      -- NetworkPolicy a --
-      spec: {podSelector: {}, ingress: [{from: [{podSelector: {}, ipBlock: ↓{cidr: 10.0.0.0/8}}]}]}
-      # fails
-      -- NetworkPolicy a --
-      spec: {podSelector: {}, policyTypes: [↓ingress]}
       # fails, mitigated: applied over a Service that k3s has created, it only changes the type
       {apiVersion: v1, kind: Service, metadata: {name: traefik, namespace: kube-system}, spec: ↓{type: ClusterIP}}
-      # fails
-      {apiVersion: v1, kind: Service, metadata: {name: web, namespace: shop}, spec: ↓{type: ClusterIP}}
-      # fails: no range includes these
-      -- Service a --
-      spec.type: NodePort
-      spec.ports: [{port: 80, nodePort: ↓300080}]
-      -- Service b --
-      spec.type: NodePort
-      spec.ports: [{port: 81, nodePort: ↓300081}]
       # fails, mitigated: the input does not show the flags of the API server
       -- Service a --
       spec.type: NodePort
@@ -79,6 +50,37 @@ extension Objects {
       # fails, mitigated: the value is a placeholder
       -- Ingress --
       spec.rules: [{host: ↓your_host}]
+      """,
+    further: """
+      # fails
+      -- Service a --
+      spec.ports: [{name: http, port: 80, protocol: ↓tcp}]
+      # passes: a headless Service needs no ports
+      -- Service a --
+      spec.clusterIP: None
+      # fails
+      -- Service a --
+      spec.type: ExternalName
+      spec.externalName: ↓https://api.example.com
+      # fails
+      -- Ingress a --
+      spec.rules: [{host: ↓"*", http: {paths: [{path: /, pathType: Prefix, backend: {service: \
+      {name: web, port: {number: 80}}}}]}}]
+      # fails
+      -- NetworkPolicy a --
+      spec: {podSelector: {}, ingress: [{from: [{podSelector: {}, ipBlock: ↓{cidr: 10.0.0.0/8}}]}]}
+      # fails
+      -- NetworkPolicy a --
+      spec: {podSelector: {}, policyTypes: [↓ingress]}
+      # fails
+      {apiVersion: v1, kind: Service, metadata: {name: web, namespace: shop}, spec: ↓{type: ClusterIP}}
+      # fails: no range includes these
+      -- Service a --
+      spec.type: NodePort
+      spec.ports: [{port: 80, nodePort: ↓300080}]
+      -- Service b --
+      spec.type: NodePort
+      spec.ports: [{port: 81, nodePort: ↓300081}]
       # fails
       apiVersion: gateway.networking.k8s.io/v1
       kind: HTTPRoute

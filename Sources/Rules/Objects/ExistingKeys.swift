@@ -44,6 +44,8 @@ extension Objects {
       kind: ConfigMap
       metadata: {name: values, namespace: shop}
       data: {values.yml: "replicas: 2"}
+      """,
+    further: """
       # not applicable: Flux skips an optional key
       -- web.yaml --
       apiVersion: helm.toolkit.fluxcd.io/v2

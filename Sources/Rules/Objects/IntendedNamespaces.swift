@@ -27,6 +27,8 @@ extension Objects {
       # fails
       -- input.yaml --
       {apiVersion: v1, kind: ConfigMap, metadata: {name: d, namespace: ↓chekcout}}
+      """,
+    further: """
       # passes: the other namespace exists
       -- Namespace checkot --
       -- ConfigMap checkot/d --

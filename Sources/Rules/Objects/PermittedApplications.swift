@@ -54,6 +54,25 @@ extension Objects {
       kind: Application
       metadata: {name: web}
       spec: {project: shop, destination: {server: ↓"https://10.0.0.1", namespace: shop-web}}
+      # fails, mitigated: to Argo CD, the addresses for SSH and HTTPS are different repositories
+      -- web.yaml --
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: web}
+      spec: {project: shop, source: {repoURL: ↓"git@git.example:shop/web.git"}}
+      # fails, mitigated: the project names another cluster
+      -- web.yaml --
+      apiVersion: argoproj.io/v1alpha1
+      kind: AppProject
+      metadata: {name: trial}
+      spec: {destinations: [{name: staging, namespace: "*"}]}
+      ---
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: web}
+      spec: {project: trial, destination: {name: ↓production, namespace: web}}
+      """,
+    further: """
       # fails: a pattern with ! wins over the others
       -- web.yaml --
       apiVersion: argoproj.io/v1alpha1
@@ -66,12 +85,6 @@ extension Objects {
       kind: Application
       metadata: {name: web}
       spec: {project: tools, source: {repoURL: "ssh://git@git.example/tools"}}
-      # fails, mitigated: to Argo CD, the addresses for SSH and HTTPS are different repositories
-      -- web.yaml --
-      apiVersion: argoproj.io/v1alpha1
-      kind: Application
-      metadata: {name: web}
-      spec: {project: shop, source: {repoURL: ↓"git@git.example:shop/web.git"}}
       # not assessed: a global project may permit more
       -- ConfigMap argocd-cm --
       data: {globalProjects: "- projectName: all"}
@@ -80,17 +93,6 @@ extension Objects {
       kind: Application
       metadata: {name: web}
       spec: {project: shop, destination: {name: in-cluster, namespace: web}}
-      # fails, mitigated: the project names another cluster
-      -- web.yaml --
-      apiVersion: argoproj.io/v1alpha1
-      kind: AppProject
-      metadata: {name: trial}
-      spec: {destinations: [{name: staging, namespace: "*"}]}
-      ---
-      apiVersion: argoproj.io/v1alpha1
-      kind: Application
-      metadata: {name: web}
-      spec: {project: trial, destination: {name: ↓production, namespace: web}}
       # not assessed: the Application was saved from a cluster, but the project was not
       -- web.yaml --
       apiVersion: argoproj.io/v1alpha1

@@ -30,6 +30,8 @@ extension Objects {
       kind: GitRepository
       metadata: {name: shop}
       spec: {interval: 1m, url: ↓"ssh://git@git.example.com/shop/web"}
+      """,
+    further: """
       # fails
       -- input.yaml --
       apiVersion: argoproj.io/v1alpha1

@@ -30,6 +30,8 @@ extension Observability {
       -- ServiceMonitor monitoring/kube-scheduler --
       spec.selector.matchLabels: {k8s-app: kube-scheduler}
       cp-1$ kube-scheduler ↓--bind-address=127.0.0.1
+      """,
+    further: """
       # fails
       -- ServiceMonitor monitoring/kube-prometheus-stack-kube-etcd --
       spec.selector.matchLabels: {k8s-app: kube-etcd}

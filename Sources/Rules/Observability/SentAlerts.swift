@@ -33,6 +33,23 @@ extension Observability {
       spec:
         ruleSelector: {}
         alerting: {alertmanagers: ↓[]}
+      # fails, mitigated
+      -- release.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: main}
+      spec:
+        chart: {spec: {chart: kube-prometheus-stack}}
+        values: {alertmanager: {enabled: ↓false}}
+      # fails, mitigated
+      -- ConfigMap ↓prometheus --
+      data:
+        prometheus.yml: "rule_files: [alerts.yml]"
+        alerts.yml: "groups: [{name: a, rules: [{alert: Down, expr: up == 0}]}]"
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: "prom/prometheus:v3.5.0"}]
+      """,
+    further: """
       # passes
       -- Prometheus monitoring/main --
       spec:
@@ -48,14 +65,6 @@ extension Observability {
       -- Alertmanager --
       -- NetworkPolicy --
       spec.ingress: [{ports: [{port: 9090}]}]
-      # fails, mitigated
-      -- release.yaml --
-      apiVersion: helm.toolkit.fluxcd.io/v2
-      kind: HelmRelease
-      metadata: {name: main}
-      spec:
-        chart: {spec: {chart: kube-prometheus-stack}}
-        values: {alertmanager: {enabled: ↓false}}
       # passes
       -- release.yaml --
       apiVersion: helm.toolkit.fluxcd.io/v2
@@ -75,13 +84,6 @@ extension Observability {
         chart: {spec: {chart: kube-prometheus-stack}}
         values: {alertmanager: {enabled: false}}
         valuesFrom: [{kind: Secret, name: main}]
-      # fails, mitigated
-      -- ConfigMap ↓prometheus --
-      data:
-        prometheus.yml: "rule_files: [alerts.yml]"
-        alerts.yml: "groups: [{name: a, rules: [{alert: Down, expr: up == 0}]}]"
-      -- Deployment --
-      spec.template.spec.containers: [{name: a, image: "prom/prometheus:v3.5.0"}]
       # passes
       -- ConfigMap prometheus --
       data:

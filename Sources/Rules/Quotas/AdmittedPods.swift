@@ -27,6 +27,12 @@ extension Quotas {
         resources: {requests: {cpu: 1}}
       -- ResourceQuota all --
       spec.hard: {requests.cpu: 4}
+      # fails
+      -- Deployment ↓web --
+      -- ResourceQuota all --
+      spec.hard: {limits.memory: 4Gi}
+      """,
+    further: """
       # passes
       -- Deployment --
       -- ResourceQuota all --
@@ -34,10 +40,6 @@ extension Quotas {
       -- LimitRange bounds --
       spec.limits:
       - {type: Container, default: {cpu: 1}}
-      # fails
-      -- Deployment ↓web --
-      -- ResourceQuota all --
-      spec.hard: {limits.memory: 4Gi}
       # fails
       -- Deployment ↓web --
       spec.template.spec.priorityClassName: high

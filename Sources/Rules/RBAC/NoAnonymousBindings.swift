@@ -33,6 +33,24 @@ extension RBAC {
       -- ClusterRoleBinding team --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
       subjects: [{kind: Group, name: developers}]
+      # fails, mitigated: the role only reads custom resources
+      -- ClusterRole menus --
+      rules: [{apiGroups: [shop.example.com], resources: [menus], verbs: [get, list]}]
+      -- ClusterRoleBinding menus --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: menus}
+      subjects: [{kind: User, name: ↓"system:anonymous"}]
+      # fails, mitigated: the role only reads metrics
+      -- ClusterRole metrics --
+      rules: [{nonResourceURLs: [/metrics], verbs: [get]}]
+      -- ClusterRoleBinding metrics --
+      roleRef: {kind: ClusterRole, name: metrics}
+      subjects: [{kind: User, name: ↓"system:anonymous"}]
+      # fails, mitigated: it only publishes the images of one OpenShift project
+      -- RoleBinding --
+      roleRef: {kind: ClusterRole, name: "system:image-puller"}
+      subjects: [{kind: Group, name: ↓"system:unauthenticated"}]
+      """,
+    further: """
       # fails
       -- ClusterRoleBinding team --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
@@ -78,28 +96,12 @@ extension RBAC {
         kind: Role
         name: kubeadm:bootstrap-signer-clusterinfo
       subjects: [{kind: User, name: system:anonymous}]
-      # fails, mitigated: the role only reads custom resources
-      -- ClusterRole menus --
-      rules: [{apiGroups: [shop.example.com], resources: [menus], verbs: [get, list]}]
-      -- ClusterRoleBinding menus --
-      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: menus}
-      subjects: [{kind: User, name: ↓"system:anonymous"}]
       # passes: kubeadm join reads this ConfigMap
       -- Role kube-public/info --
       rules: [{apiGroups: [""], resources: [configmaps], resourceNames: [cluster-info], verbs: [get]}]
       -- RoleBinding kube-public/info --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: info}
       subjects: [{kind: User, name: "system:anonymous"}]
-      # fails, mitigated: the role only reads metrics
-      -- ClusterRole metrics --
-      rules: [{nonResourceURLs: [/metrics], verbs: [get]}]
-      -- ClusterRoleBinding metrics --
-      roleRef: {kind: ClusterRole, name: metrics}
-      subjects: [{kind: User, name: ↓"system:anonymous"}]
-      # fails, mitigated: it only publishes the images of one OpenShift project
-      -- RoleBinding --
-      roleRef: {kind: ClusterRole, name: "system:image-puller"}
-      subjects: [{kind: Group, name: ↓"system:unauthenticated"}]
       # passes: OpenShift needs it for the webhooks that start builds
       -- RoleBinding --
       roleRef: {kind: ClusterRole, name: "system:webhook"}

@@ -29,6 +29,14 @@ extension Storage {
         volumes: [{name: data, emptyDir: {}}]
         containers:
         - {name: a, image: ↓"gitea/gitea:1.24.6", volumeMounts: [{name: data, mountPath: /data}]}
+      # fails, mitigated
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: "nats:2.11", args: [↓-js]}]
+      # fails, mitigated
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, env: [{name: DATABASE_URL, value: ↓"sqlite:///web.db"}]}]
+      """,
+    further: """
       # fails
       -- Deployment --
       spec.template.spec.containers: [{name: a, image: ↓"n8nio/n8n:1.115.3"}]
@@ -49,9 +57,6 @@ extension Storage {
       # not applicable: the image runs another command
       -- Deployment --
       spec.template.spec.containers: [{name: a, image: "n8nio/n8n:1.115.3", args: [worker]}]
-      # fails, mitigated
-      -- Deployment --
-      spec.template.spec.containers: [{name: a, image: "nats:2.11", args: [↓-js]}]
       # not applicable: without JetStream, NATS stores nothing
       -- Deployment --
       spec.template.spec.containers: [{name: a, image: "nats:2.11"}]
@@ -59,9 +64,6 @@ extension Storage {
       -- StatefulSet --
       spec.replicas: 3
       spec.template.spec.containers: [{name: a, image: "nats:2.11", args: [-js]}]
-      # fails, mitigated
-      -- Deployment --
-      spec.template.spec.containers: [{name: a, env: [{name: DATABASE_URL, value: ↓"sqlite:///web.db"}]}]
       # not applicable: these are no files of the application
       -- Deployment --
       spec.template.spec.containers:

@@ -31,6 +31,8 @@ extension Storage {
       # fails
       -- Deployment registry --
       spec.template.spec.containers: [{name: registry, image: ↓"registry:3"}]
+      """,
+    further: """
       # not applicable: a mirror fills itself again
       -- Deployment registry --
       spec.template.spec.containers:

@@ -32,6 +32,8 @@ extension TLS {
       # fails
       cp-1$ kube-apiserver ↓--requestheader-client-ca-file=/pki/front-proxy-ca.crt \
       --requestheader-allowed-names=front-proxy-client
+      """,
+    further: """
       # fails
       cp-1$ kube-apiserver --requestheader-client-ca-file=/pki/front-proxy-ca.crt \
       --requestheader-allowed-names=front-proxy-client \

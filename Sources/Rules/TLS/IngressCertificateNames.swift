@@ -40,6 +40,8 @@ extension TLS {
       -- Deployment tunnel --
       spec.template.spec.volumes: [{name: a, configMap: {name: tunnel}}]
       spec.template.spec.containers: [{name: a, image: "cloudflare/cloudflared:2025.9.1"}]
+      """,
+    further: """
       # fails: cert-manager issues the certificate
       -- Ingress shop --
       spec.tls:

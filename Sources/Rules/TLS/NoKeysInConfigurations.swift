@@ -38,6 +38,13 @@ extension TLS {
         token: ENC[AES256_GCM,data:Zm9v,type:str]
       cluster: {controlPlane: {endpoint: "https://10.0.0.1:6443"}}
       sops: {version: 3.9.0}
+      # fails, mitigated
+      -- join.yaml --
+      apiVersion: kubeadm.k8s.io/v1beta4
+      kind: JoinConfiguration
+      discovery: {bootstrapToken: {token: ↓7k2m9x.q4v8r1t6z3b5n0wd}}
+      """,
+    further: """
       # fails: one finding for all documents of a file
       -- talos/controlplane.yaml --
       version: v1alpha1
@@ -80,11 +87,6 @@ extension TLS {
         version: v1alpha1
         machine: {type: controlplane, token: ↓2z19nz.e8oeemr4l3caw64b}
         cluster: {controlPlane: {endpoint: "https://10.0.0.1:6443"}}
-      # fails, mitigated
-      -- join.yaml --
-      apiVersion: kubeadm.k8s.io/v1beta4
-      kind: JoinConfiguration
-      discovery: {bootstrapToken: {token: ↓7k2m9x.q4v8r1t6z3b5n0wd}}
       """,
     judging: \.installerFiles
   ) { subject, _ in

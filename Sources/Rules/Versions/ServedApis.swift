@@ -27,6 +27,15 @@ extension Versions {
       -- PodDisruptionBudget --
       # fails
       {apiVersion: ↓policy/v1beta1, kind: PodDisruptionBudget, metadata: {name: web}}
+      # fails, mitigated: it is output of helm template on standard input
+      -- <stdin> --
+      ---
+      # Source: shop/templates/budget.yaml
+      apiVersion: ↓policy/v1beta1
+      kind: PodDisruptionBudget
+      metadata: {name: web}
+      """,
+    further: """
       # fails
       -- Node --
       status.nodeInfo.kubeletVersion: v1.36.4
@@ -63,13 +72,6 @@ extension Versions {
       {apiVersion: ↓policy/v1beta1, kind: PodDisruptionBudget, metadata: {name: web, namespace: '${NS}'}}
       -- shop/budget.yaml --
       {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web, namespace: '${NS}'}}
-      # fails, mitigated: it is output of helm template on standard input
-      -- <stdin> --
-      ---
-      # Source: shop/templates/budget.yaml
-      apiVersion: ↓policy/v1beta1
-      kind: PodDisruptionBudget
-      metadata: {name: web}
       """,
     judging: \.objects, where: Object.isOfKubernetes
   ) { object, cluster in

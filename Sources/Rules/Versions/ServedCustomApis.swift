@@ -29,6 +29,8 @@ extension Versions {
       # fails, complete
       -- a.yaml --
       {apiVersion: ↓example.org/v1, kind: Thing, metadata: {name: a}}
+      """,
+    further: """
       # fails, complete: one upgrade helps both objects
       -- a.yaml --
       apiVersion: apiextensions.k8s.io/v1

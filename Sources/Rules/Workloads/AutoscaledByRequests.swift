@@ -29,6 +29,11 @@ extension Workloads {
       - name: web
         resources: {requests: {cpu: 100m}}
       # fails
+      # fails, mitigated: the pods get requests when they are created
+      -- VerticalPodAutoscaler --
+      spec.targetRef: {kind: Deployment, name: web}
+      """,
+    further: """
       # passes: the request defaults to the limit
       -- Deployment --
       spec.template.spec.containers:
@@ -53,9 +58,6 @@ extension Workloads {
       spec.metrics:
       - type: Resource
         resource: {name: memory, target: {type: AverageValue, averageValue: 1Gi}}
-      # fails, mitigated: the pods get requests when they are created
-      -- VerticalPodAutoscaler --
-      spec.targetRef: {kind: Deployment, name: web}
       # not assessed: a policy may add requests
       -- HorizontalPodAutoscaler web --
       spec.maxReplicas: 5

@@ -27,6 +27,8 @@ extension Workloads {
       -- Deployment --
       spec.replicas: ↓1
       spec.template.spec.containers: [{name: a, image: "docker.io/library/memcached:1.6.39"}]
+      """,
+    further: """
       # fails: an exporter beside it changes nothing
       -- Deployment --
       spec.replicas: ↓1

@@ -26,18 +26,20 @@ extension Workloads {
       -- Deployment --
       spec.replicas: 3
       spec.template.spec.nodeSelector: {topology.kubernetes.io/zone: ↓eu-1a}
-      # fails
-      -- Deployment --
-      spec.replicas: 3
-      spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution:
-        nodeSelectorTerms:
-        - matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [↓eu-1a]}]
       # passes
       -- Deployment --
       spec.replicas: 3
       spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution:
         nodeSelectorTerms:
         - matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [eu-1a, eu-1b]}]
+      """,
+    further: """
+      # fails
+      -- Deployment --
+      spec.replicas: 3
+      spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution:
+        nodeSelectorTerms:
+        - matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [↓eu-1a]}]
       # passes: each zone has its own Deployment
       -- Deployment --
       spec.replicas: 3

@@ -29,6 +29,8 @@ extension Workloads {
       spec.template.spec.containers:
       - name: web
         livenessProbe: {exec: {command: ↓[sh, -c, "pg_isready -h db -U web"]}}
+      """,
+    further: """
       # fails
       -- Deployment --
       spec.template.spec.containers:

@@ -28,6 +28,8 @@ extension Workloads {
       # fails
       -- HorizontalPodAutoscaler --
       spec.metrics: [{type: Resource, resource: {name: cpu, target: {averageValue: ↓"70"}}}]
+      """,
+    further: """
       # fails
       -- HorizontalPodAutoscaler --
       spec.metrics: [{type: Resource, resource: {name: cpu, target: {averageUtilization: ↓150}}}]
