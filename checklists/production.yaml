@@ -573,6 +573,7 @@ items:
       - network/no-metadata-access
       - network/strict-mesh
       - network/required-tokens
+      - network/matching-principals
       - network/agreeing-mesh-tls
       - network/dns-allowed
       - network/allowed-calls
