@@ -25,8 +25,11 @@ final class Pipelines {
           || $0.bytes.holds("--delivery-pipeline"))
     }
     self.found = found
-    allowSnippets = (instructions.texts + pipelines).contains {
-      $0.bytes.holds("allow-snippet-annotations")
+    allowSnippets = (instructions.texts + pipelines).contains { file in
+      file.bytes.holds("allow-snippet-annotations")
+        && Instructions.commands(in: file).contains {
+          $0.holds("allow-snippet-annotations") && $0.holds("true")
+        }
     }
   }
 
@@ -56,7 +59,11 @@ final class Pipelines {
       String(decoding: $0.bytes, as: UTF8.self).pieces(around: "_build(").dropFirst()
     }
     let names = calls.compactMap { $0.prefix(200).pieces(atAnyOf: " \n\"',").first }
-    if found.files.contains(where: { $0.path.holds("skaffold") }) { return [] }
+    if calls.isEmpty || found.files.contains(where: { $0.path.holds("skaffold") })
+      || scripts.contains(where: { $0.bytes.holds("set image") })
+    {
+      return []
+    }
     let deployers = scripts.filter { $0.bytes.holds("kubectl") || $0.bytes.holds("kustomize") }
     return Set(
       names.prefix(200).map(String.init).filter { name in

@@ -222,7 +222,8 @@ extension Cluster {
   /// it is down, while other workloads of the input are for production. It says nothing about security.
   public func isForDevelopment(_ object: Object) -> Bool {
     let built = inputs.deployment.imagesOfTilt
-    if !built.isEmpty, let image = object.template?.running.first?.image, built.contains(image.text)
+    if !built.isEmpty, let image = object.template?.running.first?.image,
+      built.contains(image.text), object.file.origins == nil, !object.isMarkedForProduction
     {
       return true
     }

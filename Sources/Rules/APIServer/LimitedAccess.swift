@@ -156,7 +156,8 @@ extension APIServer {
 
   private static func access(through ingress: Object, in cluster: Cluster) -> Verdict {
     let limits: [StaticString] = [
-      "source-range", "allowlist", "whitelist", "cidrs", "security-groups", "middlewares", "auth",
+      "source-range", "allowlist", "allow-list", "whitelist", "cidrs", "security-groups",
+      "middlewares", "auth",
       "snippet",
     ]
     // With passthrough, the connection never reaches NGINX (ingress-nginx, "SSL Passthrough").

@@ -41,11 +41,19 @@ extension Objects {
       # fails: the program is the command
       -- Deployment --
       spec.template.spec.initContainers: [{name: a, image: "alpine:3.22", command: [↓bash, /run.sh]}]
+      # fails: the first program may be missing, the second may not
+      -- Deployment --
+      spec.template.spec.initContainers:
+      - {name: a, image: "postgres:17", args: [bash, -eo, pipefail, -c, ↓"curl http://a || true\\naws s3 ls"]}
+      # not assessed: the file may install it
+      -- Deployment --
+      spec.template.spec.initContainers:
+      - {name: a, image: "alpine:3.22", command: [sh, -c, "/scripts/setup; curl http://db"]}
       # not assessed: the script installs packages
       -- Deployment --
       spec.template.spec.initContainers:
       - {name: a, image: "alpine:3.22", command: [sh, -c, "apk add curl; curl http://db"]}
-      # passes: it only writes a script for another container
+      # not assessed: it only writes a script for another container
       -- Deployment --
       spec.template.spec.initContainers:
       - {name: a, image: "busybox:1.37", command: [sh, -c, "echo 'true; curl http://db' > /a/run"]}
@@ -54,27 +62,32 @@ extension Objects {
     where: { subject, _ in !absentPrograms(of: subject.container).isEmpty }
   ) { subject, cluster in
     let (container, workload) = (subject.container, subject.workload)
-    let commands = commands(of: container)
+    // Without a command, the entrypoints of these images run their arguments.
+    let start = container.node["command"].items.isEmpty ? [container.arguments] : []
+    let commands = (start + commands(of: container)).compactMap(ShellCommand.init)
     if commands.isEmpty || cluster.isSetByPipeline(container, of: workload) {
       return .notApplicable
     }
-    if mayAddPrograms(container, commands) {
-      return .notAssessed(missing: .other("a manual review of the start scripts"))
-    }
+    let unread = Verdict.notAssessed(missing: .other("a manual review of the start scripts"))
+    if mayAddPrograms(container, commands) { return unread }
     let absent = absentPrograms(of: container)
-    for words in commands {
-      let script = shellScript(in: words)
-      guard let program = programs(words[0], script).first(where: absent.contains) else { continue }
-      let lines = (script?.text ?? "").replacing("\\\n", with: " ").pieces("\n")
-      let uses = lines.filter { $0.contains(program) }
-      return .fails(
-        "runs \(program), which the image \(container.image?.baseName ?? "") does not contain",
-        at: (words[0].text == program ? words[0] : script)?.location
-      ).mitigated(
-        by: !uses.isEmpty && uses.allSatisfy { $0.holds("|| true") || $0.holds("|| echo") }
-          ? "the script continues without it" : nil)
+    var tolerated: Verdict?
+    for command in commands {
+      for program in command.programs {
+        if absent.contains(program), !command.hasAlternative(to: program) {
+          let failure = Verdict.fails(
+            "runs \(program), which the image \(container.image?.baseName ?? "") does not contain",
+            at: command.location(of: program))
+          guard command.mayFail(program) else { return failure }
+          tolerated = tolerated ?? failure.mitigated(by: "the script continues without it")
+        } else if command.isUnread(program) {
+          // A script in a file may install what follows it.
+          return tolerated ?? unread
+        }
+      }
     }
-    return .passes
+    let words = commands.flatMap { $0.text.pieces { !$0.isLetter && $0 != "_" } }
+    return tolerated ?? (words.contains { absent.contains(String($0)) } ? unread : .passes)
   }
 
   /// Common tools that an official image lacks, by its Dockerfile in docker-library; empty for other images.
@@ -90,29 +103,78 @@ extension Objects {
     }
   }
 
-  /// The program of a command, and those of its script up to the first here-document.
-  private static func programs(_ first: Node, _ script: Node?) -> [String] {
-    let text = script?.text?.pieces(around: "<<").first ?? ""
-    let keywords = ["if", "!", "then", "else", "do", "while", "until", "exec"]
-    return [first.text ?? ""]
-      + ShellWords.split(Word(text: String(text), location: first.location)).compactMap {
-        $0.first { !keywords.contains($0.text) }?.text
-      }
-  }
-
   /// Whether a script or a volume may bring a program, or a script asks for one before it calls it.
-  private static func mayAddPrograms(_ container: Container, _ commands: [[Node]]) -> Bool {
+  private static func mayAddPrograms(_ container: Container, _ commands: [ShellCommand]) -> Bool {
     let signs: [StaticString] = [
-      "apk ", "apt ", "apt-", "dnf ", "yum ", "install", "PATH", "/bin ", "bin/", "command -v",
-      "which ",
-      "type ", "hash ", "alias ", "()", "function ", "source ", ".sh ", ".sh\n", "chroot",
-      "nsenter", "case ",
+      "apk ", "apt ", "apt-", "dnf ", "yum ", "install", " PATH=", "\nPATH=", "/bin ", "bin/",
+      "command -v", "which ", "type ", "hash ", "alias ", "()", "function ", "chroot", "nsenter",
+      "case ", "=(",
     ]
-    let scripts = commands.compactMap { shellScript(in: $0)?.text }
-    return scripts.contains { signs.contains(where: $0.holds) }
+    return commands.contains { signs.contains(where: ("\n" + $0.text).holds) }
       || container.environment.contains { $0["name"]?.text == "PATH" }
       || container.volumeMounts.contains { $0["mountPath"]?.text?.holds("bin") == true }
-      // A script in a file runs before any probe does.
-      || commands.count > 1 && container.arguments.contains { $0.text?.holds(".sh") == true }
+  }
+}
+
+/// A command of a container, a probe or a hook, with the script that it gives to a shell.
+private struct ShellCommand {
+  private let first: Node
+  private let script: Node?
+  /// The lines of the script, without comments.
+  private let lines: [Substring]
+
+  init?(_ words: [Node]) {
+    guard let first = words.first else { return nil }
+    let option = words.firstIndex {
+      $0.text?.hasPrefix("-") == true && $0.text?.hasSuffix("c") == true
+    }
+    self.first = first
+    script = Self.isShell(first.text ?? "") ? option.flatMap { words.dropFirst($0 + 1).first } : nil
+    lines = (script?.text ?? "").replacing("\\\n", with: " ").pieces("\n").filter {
+      !$0.drop { $0 == " " }.hasPrefix("#")
+    }
+  }
+
+  var text: String { lines.joined(separator: "\n") }
+
+  /// Its own program, and those of its script up to the first here-document.
+  var programs: [String] {
+    let start = String(text.pieces(around: "<<").first ?? "")
+    let keywords = ["if", "!", "then", "else", "do", "while", "until", "exec", "timeout"]
+    let called = ShellWords.split(Word(text: start, location: first.location)).compactMap { words in
+      words.map(\.text).first { !keywords.contains($0) && !$0.holds("=") && Int($0) == nil }
+    }
+    // Between single quotes, it may be written to a file.
+    let substituted = start.pieces("\n").flatMap {
+      $0.prefix { $0 != "'" }.pieces(around: "$(").dropFirst()
+    }
+    return [first.text ?? ""] + called + substituted.map { String($0.prefix { $0 != " " }) }
+  }
+
+  func location(of program: String) -> Location? {
+    (first.text == program ? first : script)?.location
+  }
+
+  /// Whether the program is a file, a variable, or a shell that reads a file.
+  func isUnread(_ program: String) -> Bool {
+    if Self.isShell(program) { return script == nil || program != first.text }
+    return program.holds("/") || program.hasPrefix("$") || [".", "source"].contains(program)
+  }
+
+  /// Whether the script tries both `curl` and `wget`, or tests that the program is there.
+  func hasAlternative(to program: String) -> Bool {
+    text.contains(program + " --version") && text.holds("if ")
+      || ["curl", "wget"].contains(program) && text.holds("curl ") && text.holds("wget ")
+        && text.holds("||")
+  }
+
+  /// Whether each line with the program goes on after a failure.
+  func mayFail(_ program: String) -> Bool {
+    let uses = lines.filter { $0.contains(program + " ") }
+    return !uses.isEmpty && uses.allSatisfy { $0.holds("||") && !$0.holds("exit") }
+  }
+
+  private static func isShell(_ program: String) -> Bool {
+    ["sh", "bash", "ash"].contains(program.lastPiece("/"))
   }
 }
