@@ -77,7 +77,7 @@ extension Container {
     let name = image?.baseName ?? ""
     let routers: [StaticString] = [
       "proxy", "bouncer", "pool", "router", "vtgate", "mongos", "pgcat", "odyssey", "maxscale",
-      "balancer",
+      "balancer", "ssh", "tunnel",
     ]
     // Only at the end of a name: `kong-postgres` is a database.
     let gateways: [Substring] = [

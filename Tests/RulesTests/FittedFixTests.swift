@@ -102,7 +102,9 @@ import Testing
       mode.hasPrefix("Remove privileged") && mode.contains("ClusterIP") && !mode.contains("token"))
   }
 
-  @Test(arguments: [("default", "Every pod in the namespace"), ("ci", "Bind the service account")])
+  @Test(arguments: [
+    ("default", "Every pod in the namespace"), ("ci", "If the account deploys or restores"),
+  ])
   func accountsGetNoAdviceForPeople(_ account: String, _ start: String) throws {
     #expect(try fix("rbac/no-cluster-admin-bindings", admin(account)).hasPrefix(start))
   }

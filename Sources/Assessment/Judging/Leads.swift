@@ -80,7 +80,8 @@ struct Leads {
       )
     }
     if withoutVersions.contains(ObjectIdentifier(object)), rule.area != "images" {
-      warnings.append("Pin the image in the same change, or the new pod may not read the data.")
+      warnings.append(
+        "Pin the image in the same change, or the new pod may not be able to read the data.")
     }
     if withLostImages.contains(ObjectIdentifier(object)), rule.id != Self.ruleOfLostImages,
       Workload(object).map(Self.stopsForChanges) ?? object.isChartRelease

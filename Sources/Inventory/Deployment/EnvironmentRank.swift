@@ -91,7 +91,7 @@ public enum EnvironmentRank: Int, Comparable, Sendable {
     "ithc", "recette", "homolog", "homologacao", "testnet", "previewnet",
   ]
   private static let ofDevelopment: Set<Substring> = [
-    "dev", "develop", "development", "test", "testing", "local", "kind", "minikube",
+    "dev", "develop", "development", "test", "testing", "local", "kind", "minikube", "crc",
     "sandbox", "sbox", "sbx", "tst", "ci", "e2e", "demo", "example", "preview", "review",
     "devnet",
     "vagrant", "dummy", "lcl",

@@ -104,9 +104,13 @@ extension Layer {
     var known: [Identity: Identity] = [:]
     for resource in yield.resources {
       if let other = known.updateValue(resource.original, forKey: resource.identity.key) {
+        let areNamespaces = other.type.kind == "Namespace"
         throw BuildError(
-          "gives \(other.title) and \(resource.original.title) the same name and namespace",
-          at: namespace.place)
+          "gives \(other.title) and \(resource.original.title) the same name\(areNamespaces ? "" : " and namespace")",
+          at: namespace.place,
+          fix: areNamespaces
+            ? "This field renames every Namespace. Remove it, and set the namespace in the kustomization of each application."
+            : nil)
       }
     }
   }

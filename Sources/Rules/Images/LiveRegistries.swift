@@ -228,7 +228,7 @@ extension Images {
   private static let fixForCharts: Fix = """
     In the chart values, set image.repository to bitnamilegacy/NAME; if image.registry ends in \
     /bitnami, change that instead. Do the same for the images \
-    of enabled components, such as metrics, volumePermissions and a bundled postgresql. Keep the tags, and set \
+    of enabled components, such as metrics, volumePermissions and a bundled postgresql. Keep the tags, check that they exist there, and set \
     global.security.allowInsecureImages to true. These images are no longer patched (see \
     images/updated-registries), so migrate to a maintained chart or operator next. If you edit \
     rendered manifests by hand, change their images in the same way instead.

@@ -178,9 +178,14 @@ extension Objects {
         related: [Related("first definition", at: first.location)]
       ).mitigated(by: "only one of the files may be applied")
     }
-    if first.file === object.file, first.location.path != object.location.path,
-      cluster.inputs.deployment.refused.contains(where: { $0.overlay == object.file.path })
-    {
+    let isRefused =
+      first.file === object.file
+      && cluster.inputs.deployment.refused.contains { $0.overlay == object.file.path }
+    // The kustomization gives both their name, which is why it cannot be built.
+    if isRefused, first.location.description == object.location.description {
+      return .reportedElsewhere
+    }
+    if isRefused, first.location.path != object.location.path {
       return .fails(
         "is also defined in \(first.location.path.shownPath), and one kustomization includes both",
         related: [Related("first definition", at: first.location)], fix: fixForOneDeployer

@@ -13,10 +13,11 @@ extension RBAC {
         """
     }
     return """
-      Bind the service account to a role with only the permissions it uses; for a pipeline, the edit \
+      If the account deploys or restores the whole cluster, waive the finding. Otherwise, bind \
+      it to a role with only the permissions it uses; for a pipeline, the edit \
       role in the namespaces that it deploys to is often enough, but do not grant it in kube-system. \
       Test the new binding, and then remove the account from the old \
-      one. If the account is used to deploy or restore the whole cluster, waive the finding.
+      one.
       """
   }
 }

@@ -44,7 +44,8 @@ extension TLS {
       """,
     judging: \.aggregatedConnections
   ) { row, _ in
-    row.serverVerified.verdict("is not verified: \(row.serverVerified.words)")
+    row.serverVerified.verdict(
+      "has a certificate that is not verified: \(row.serverVerified.words)")
   }
 }
 

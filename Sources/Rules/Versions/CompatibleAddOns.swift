@@ -103,6 +103,13 @@ extension Versions {
         fix: "Upgrade the cluster, or use a release of \(addOn.name) before \(addOn.works).")
     }
     if release >= addOn.works || minor < addOn.since { return .passes }
+    // It watches only the kinds of its sources.
+    let sources = use.container.settings.filter { $0.name == "source" }
+    if addOn.name == "external-dns", !sources.isEmpty,
+      !sources.contains(where: { $0.value.holds("ingress") })
+    {
+      return .notAssessed(missing: .other("the APIs that the sources of external-dns use"))
+    }
     let better = addOn.successor ?? "\(addOn.name) \(addOn.works)"
     return .fails(
       "runs \(name), which does not work with Kubernetes 1.\(addOn.since) and later: "

@@ -189,7 +189,8 @@ extension Workloads {
     let claim = database.spec["storage"]["pvcTemplate"]
     let isStatic = claim["selector"].given != nil || claim["storageClassName"]?.text == ""
     let fix = fixForPostgres.adding(
-      isStatic ? "Its volumes are not provisioned, so create a second PersistentVolume first." : nil
+      isStatic
+        ? "Its volumes are provisioned statically, so create a second PersistentVolume first." : nil
     ).adding(database.spec["enablePDB"]?.bool == false ? budget : nil)
     return alone(database, of: "PostgreSQL", at: instances, fix: fix, cluster)
   }

@@ -36,7 +36,7 @@ extension Workloads {
     if case .lasting(let fix) = obstacle { return fix }
     let steps: [String?] = [
       probeForSecondPod(of: workload, in: cluster), cluster.pauseForSecondPod(of: workload),
-      portForSecondPod(of: workload),
+      portForSecondPod(of: workload), cautionAboutMigrations(of: workload),
     ]
     let needed: [String] = steps.compactMap { $0 }
     let podChanges: String? = needed.isEmpty ? nil : needed.joined(separator: " ")
@@ -71,6 +71,12 @@ extension Workloads {
       mustBeReplicated(workload, cluster)
     else { return nil }
     return "Add a readinessProbe."
+  }
+
+  private static func cautionAboutMigrations(of workload: Workload) -> String? {
+    workload.template.containers.first { $0.role == .initial && $0.name.holds("migrat") }.map {
+      "Also check that two pods can run init container \($0.name) at the same time, or move it to a Job."
+    }
   }
 
   /// The API server evicts no pod that two PodDisruptionBudgets select, so `hasBudget` asks for no other.
