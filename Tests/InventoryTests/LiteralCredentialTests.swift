@@ -17,6 +17,7 @@ import Testing
   }
 
   @Test(arguments: [
+    ("externalSecretKey", "shop/prod-web2"),
     ("DB_PASSWORD_FILE", "/run/secrets/db"), ("PASSWORD_MIN_LENGTH", "12"), ("PWD", "/srv"),
     ("ALLOW_EMPTY_PASSWORD", "yes"), ("TLS_SECRET", "shop-tls"), ("TOKEN", "$(OTHER)"),
     ("API_KEY", "https://vault.example/key"), ("--auth-token", "AUTH_TOKEN"),

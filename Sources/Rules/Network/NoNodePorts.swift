@@ -42,6 +42,13 @@ extension Network {
       -- Ingress --
       metadata.annotations: {kubernetes.io/ingress.class: gce}
       spec.defaultBackend.service: {name: web, port: {number: 80}}
+      # not applicable: without a class, an annotation of GKE tells
+      -- Service --
+      spec.type: NodePort
+      spec.ports: [{port: 80}]
+      -- Ingress --
+      metadata.annotations: {networking.gke.io/managed-certificates: web}
+      spec.defaultBackend.service: {name: web, port: {number: 80}}
       # not applicable: so does an alb Ingress by default
       -- Service --
       spec.type: NodePort

@@ -52,6 +52,9 @@ extension Storage {
       - {name: db, image: "solr:9.9.0", volumeMounts: [{name: data, mountPath: /var/solr/data}]}
       """,
     further: """
+      # passes: a tunnel to a database
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, image: "acme/ssh-client:1", ports: [{containerPort: 5432}]}]
       # fails: 27017 is the port of MongoDB
       -- Deployment ↓db --
       spec.template.spec.containers:

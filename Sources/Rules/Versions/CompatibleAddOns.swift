@@ -32,6 +32,9 @@ extension Versions {
         image: registry.k8s.io/ingress-nginx/controller:v1.13.3
       """,
     further: """
+      # not assessed: it does not watch Ingresses
+      -- Deployment --
+      spec.template.spec.containers: [{name: dns, image: "registry.example/external-dns:v0.9.0", args: [--source=service]}]
       # fails
       -- Deployment --
       spec.template.spec.containers:
