@@ -105,7 +105,8 @@ extension Images {
   }
 
   private static let fixForLatest: Fix = """
-    Pin the image to the version that is currently running. To keep following latest, change the \
+    Pin the image to the version that is currently running; if a kustomization has an images \
+    entry for it, set newTag there. To keep following latest, change the \
     pull policy to Always instead; any restart may then pull a new version.
     """
 }

@@ -39,7 +39,7 @@ extension Network {
       metadata: {name: db, namespace: shop}
       spec: {rules: [{from: [{source: {principals: ["spiffe://a/ns/b/sa/c", a/ns/b/sa/c]}}]}]}
       """,
-    judging: { $0.objects("AuthorizationPolicy", group: "security.istio.io") }
+    judging: \.meshAuthorizations
   ) { policy, _ in
     let sources = policy.spec["rules"].items.flatMap { $0["from"].items }.map { $0["source"] }
     let principals = sources.flatMap { $0["principals"].items + $0["notPrincipals"].items }
@@ -56,5 +56,11 @@ extension Network {
       "has the principal \(first.text ?? "")\(othersNote(of: wrong.count)), which never matches",
       at: first.location
     ).covering(places: wrong.map(\.location))
+  }
+}
+
+extension Cluster {
+  fileprivate var meshAuthorizations: [Object] {
+    objects("AuthorizationPolicy", group: "security.istio.io")
   }
 }

@@ -58,8 +58,7 @@ extension Objects {
       spec.template.spec.initContainers:
       - {name: a, image: "busybox:1.37", command: [sh, -c, "echo 'true; curl http://db' > /a/run"]}
       """,
-    judging: \.allContainers,
-    where: { subject, _ in !absentPrograms(of: subject.container).isEmpty }
+    judging: \.allContainers, where: hasKnownImage
   ) { subject, cluster in
     let (container, workload) = (subject.container, subject.workload)
     // Without a command, the entrypoints of these images run their arguments.
@@ -88,6 +87,10 @@ extension Objects {
     }
     let words = commands.flatMap { $0.text.pieces { !$0.isLetter && $0 != "_" } }
     return tolerated ?? (words.contains { absent.contains(String($0)) } ? unread : .passes)
+  }
+
+  @Sendable private static func hasKnownImage(_ subject: WorkloadContainer, _: Cluster) -> Bool {
+    !absentPrograms(of: subject.container).isEmpty
   }
 
   /// Common tools that an official image lacks, by its Dockerfile in docker-library; empty for other images.

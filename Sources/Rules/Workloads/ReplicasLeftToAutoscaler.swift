@@ -107,7 +107,7 @@ extension Workloads {
 
   private static let fixForWrittenReplicas: Fix = """
     Check with kubectl describe that the autoscaler works and has a high enough minimum. Then \
-    remove spec.replicas from the manifest while load is low: the next apply or Helm upgrade can \
+    remove spec.replicas from the manifest and its overlays while load is low: the next apply or Helm upgrade can \
     scale the workload to one pod until the autoscaler reacts. With kubectl apply, avoid this by \
     removing the field first with kubectl apply edit-last-applied.
     """
