@@ -21,10 +21,8 @@ public struct TerraformEndpoint: Sendable {
     let network = cluster.resourceType == "aws_eks_cluster" ? cluster.blocks("vpc_config") : []
     guard let block = isModule ? cluster : network.first else { return nil }
     // A range such as `>= 18` tells no version.
-    let version = block["version"]?.string?.drop { "~>= ".contains($0) }
-    let major =
-      block["version"]?.string?.hasPrefix(">") == true
-      ? nil : version.flatMap { Int($0.prefix { $0 != "." }) }
+    let version = block["version"]?.string?.replacing("~>", with: "").drop { "= ".contains($0) }
+    let major = version.flatMap { Int($0.prefix { $0 != "." }) }
     let hasPrefix = major.map { $0 < 21 } ?? (block["cluster_endpoint_public_access"] != nil)
     let prefix = isModule && hasPrefix ? "cluster_" : ""
     name = (isModule ? "module." : "aws_eks_cluster.") + (cluster.labels.last ?? "")

@@ -64,6 +64,18 @@ extension APIServer {
       resource "aws_eks_cluster" "shop" {
         vpc_config { endpoint_public_access = false }
       }
+      # passes: this version of the module is private by default
+      -- eks.tf --
+      module "eks" {
+        source  = "terraform-aws-modules/eks/aws"
+        version = "~> 20.0"
+      }
+      # not assessed: the range tells no version
+      -- eks.tf --
+      module "eks" {
+        source  = "terraform-aws-modules/eks/aws"
+        version = ">= 18.0"
+      }
       # not assessed: a pipeline gives the networks
       -- eks.tf --
       resource "aws_eks_cluster" "shop" {
