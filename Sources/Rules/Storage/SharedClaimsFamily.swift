@@ -106,7 +106,10 @@ extension Storage {
     if cluster.sharesAttachedClaim(workload) {
       fix = Fix("Other workloads mount the claim too.").adding(
         sharedClaimFix.text
-      ).adding(fix.text)
+      ).adding(
+        fix.text.replacing(
+          "Set strategy",
+          with: "If the workload gets its own claim or runs a database, also set strategy"))
     } else if let claim, cluster.hasSeveralUsers(claim),
       claim.spec["accessModes"].items.contains(where: { $0.text == "ReadWriteOnce" })
     {
