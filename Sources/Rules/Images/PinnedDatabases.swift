@@ -42,6 +42,16 @@ extension Images {
       spec.template.spec.volumes: [{name: a, persistentVolumeClaim: {claimName: data}}]
       spec.template.spec.containers: [{name: db, image: mysql, command: [/dump.sh], volumeMounts: [{name: a, mountPath: /dumps}]}]
       """,
+    further: """
+      # fails: a shell reads the secrets and then starts the server
+      -- StatefulSet --
+      spec.template.spec.volumes: [{name: a, persistentVolumeClaim: {claimName: data}}]
+      spec.template.spec.containers:
+      - name: db
+        image: ↓postgres
+        command: [sh, -c, ". /vault/secrets/db && docker-entrypoint.sh postgres"]
+        volumeMounts: [{name: a, mountPath: /var/lib/postgresql/data}]
+      """,
     judging: \.runningContainers
   ) { use, cluster in
     let (container, workload) = (use.container, use.workload)
@@ -54,7 +64,8 @@ extension Images {
     let lasting = workload.lastingVolumes.map(\.text)
     guard
       program.hasPrefix("-")
-        || [server[...], "docker-entrypoint.sh"].contains(program.lastPiece("/")),
+        || [server[...], "docker-entrypoint.sh"].contains(program.lastPiece("/"))
+        || container.arguments.last?.text?.contains("docker-entrypoint.sh \(server)") == true,
       container.volumeMounts.contains(where: {
         lasting.contains($0["name"]?.text) && $0["readOnly"]?.bool != true
       })
