@@ -53,10 +53,8 @@ extension Container {
 
   /// The script of `sh -c`.
   private var shellScript: Node? {
-    guard arguments.count == 3, arguments[0].text?.hasSuffix("sh") == true,
-      let option = arguments[1].text, option.hasPrefix("-"), option.hasSuffix("c")
-    else { return nil }
-    return arguments[2]
+    guard let call = ShellCall(arguments[...]), call.parameters.isEmpty else { return nil }
+    return call.script
   }
 
   /// Empty if the script may skip it, copy its files or run something beside it, or if only a shell can

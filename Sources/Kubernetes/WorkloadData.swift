@@ -77,7 +77,7 @@ extension Container {
     let name = image?.baseName ?? ""
     let routers: [StaticString] = [
       "proxy", "bouncer", "pool", "router", "vtgate", "mongos", "pgcat", "odyssey", "maxscale",
-      "balancer", "ssh", "tunnel",
+      "balancer", "tunnel",
     ]
     // Only at the end of a name: `kong-postgres` is a database.
     let gateways: [Substring] = [
@@ -96,6 +96,11 @@ extension Container {
       ["collect", "collector", "exporter"].contains($0.lastPiece("-"))
     }
     if isMonitor || routers.contains(where: name.holds) { return false }
+    if name.pieces("-").contains(where: ["ssh", "sshd", "autossh", "openssh"].contains),
+      !environment.contains(where: { Self.dataPrograms.contains($0["name"]?.text ?? "") })
+    {
+      return false
+    }
     let databasePorts = [3306, 5432, 27017, 9042, 1433, 1521, 7687]
     if ports.contains(where: { databasePorts.contains($0["containerPort"]?.int ?? 0) }) {
       return true
@@ -189,4 +194,23 @@ extension ImageReference {
     "ha", "server", "cluster", "repmgr", "sharded", "replica", "replicaset", "community",
     "enterprise", "oss", "alpine", "node", "db", "standalone", "local", "emulator",
   ]
+}
+
+extension Container {
+  /// Whether a container with the official image of a database starts the server, and not a client:
+  /// with options alone, by the name of the server, or through the entrypoint, also from a script.
+  public var startsDatabaseServer: Bool {
+    guard let first = arguments.first?.text, !first.hasPrefix("-") else {
+      return arguments.isEmpty || node["command"].given == nil
+    }
+    let servers: [Substring] = ["postgres", "mysqld", "mariadbd", "mongod"]
+    let script = ShellCall(arguments[...])?.script.text?.replacing("\\\n", with: " ")
+    let last = script?.pieces(atAnyOf: "\n;&").last?.pieces(" ").drop { $0 == "exec" }
+    let words: [Substring] = last.map(Array.init) ?? arguments.map { Substring($0.text ?? "") }
+    guard let program = words.first?.lastPiece("/") else { return false }
+    guard ["docker-entrypoint.sh", "entrypoint.sh"].contains(program) else {
+      return servers.contains(program)
+    }
+    return words.dropFirst().first.map { $0.hasPrefix("-") || servers.contains($0) } ?? true
+  }
 }

@@ -89,12 +89,9 @@ public struct KubectlCall: Sendable {
       }
     }
     var all = [words]
-    if words.first?.text.hasSuffix("sh") == true,
-      let script = words.drop(while: { !($0.text.hasPrefix("-") && $0.text.hasSuffix("c")) })
-        .dropFirst().first
-    {
+    if !isEntrypoint, let script = ShellCall(arguments[...])?.script {
       // A here-document may be the script of another pod.
-      all = split(script.text.pieces(around: "<<").first ?? "", at: script.location)
+      all = split(script.text?.pieces(around: "<<").first ?? "", at: script.location)
       // Other words with `$(…)` may have been in quotes.
       for command in all {
         guard let word = command.first?.text == "for" ? command.last : command.first,

@@ -126,22 +126,18 @@ extension Images {
     return entersNode ? [] : scripts
   }
 
-  /// The word after a shell's -c, which may be combined with other options, or else the command itself.
+  /// The script that a shell gets, or else the command itself.
   private static func script(in words: [Node], of container: Container) -> StartScript? {
     guard let first = words.first else { return nil }
-    let option = words.dropLast().firstIndex {
-      guard let text = $0.text else { return false }
-      return text.hasPrefix("-") && !text.hasPrefix("--") && text.holds("c")
+    // The shell may be the entrypoint of the image, or be started by a program such as tini.
+    let call =
+      ShellCall(options: words[...])
+      ?? ShellCall(words.drop { !ShellCall.isShell($0.text ?? "") })
+    if let script = call?.script {
+      return StartScript(text: script.text ?? "", container: container, place: script.location)
     }
-    guard let option,
-      option == 0 || words[..<option].contains(where: { $0.text?.hasSuffix("sh") == true })
-    else {
-      let plain = words.compactMap(\.text).prefix { !$0.holds(" ") && !$0.holds("\n") }
-      return StartScript(
-        text: plain.joined(separator: " "), container: container, place: first.location)
-    }
-    return words[option...].first { $0.text?.hasPrefix("-") == false }.map {
-      StartScript(text: $0.text ?? "", container: container, place: $0.location)
-    }
+    let plain = words.compactMap(\.text).prefix { !$0.holds(" ") && !$0.holds("\n") }
+    return StartScript(
+      text: plain.joined(separator: " "), container: container, place: first.location)
   }
 }

@@ -30,6 +30,8 @@ extension Images {
       -- StatefulSet --
       spec.template.spec.volumes: [{name: a, persistentVolumeClaim: {claimName: data}}]
       spec.template.spec.containers: [{name: db, image: ↓postgres, volumeMounts: [{name: a, mountPath: /var/lib/postgresql/data}]}]
+      """,
+    further: """
       # fails: the tag names only the variant
       -- StatefulSet --
       spec.template.spec.volumes: [{name: a, persistentVolumeClaim: {claimName: data}}]
@@ -41,8 +43,11 @@ extension Images {
       -- Deployment --
       spec.template.spec.volumes: [{name: a, persistentVolumeClaim: {claimName: data}}]
       spec.template.spec.containers: [{name: db, image: mysql, command: [/dump.sh], volumeMounts: [{name: a, mountPath: /dumps}]}]
-      """,
-    further: """
+      # not applicable: the entrypoint runs a client
+      -- StatefulSet --
+      spec.template.spec.volumes: [{name: a, persistentVolumeClaim: {claimName: data}}]
+      spec.template.spec.containers:
+      - {name: db, image: postgres, command: [docker-entrypoint.sh, psql], volumeMounts: [{name: a, mountPath: /a}]}
       # fails: a shell reads the secrets and then starts the server
       -- StatefulSet --
       spec.template.spec.volumes: [{name: a, persistentVolumeClaim: {claimName: data}}]
@@ -56,16 +61,12 @@ extension Images {
   ) { use, cluster in
     let (container, workload) = (use.container, use.workload)
     guard let image = container.image, let name = image.officialName,
-      let server = ["postgres": "postgres", "mysql": "mysqld", "mongo": "mongod"][name],
+      ["postgres", "mysql", "mongo"].contains(name),
       workload.isLongRunning, !isFilledInLater(image, of: use, in: cluster),
       !cluster.isSetByPipeline(container, of: workload, beforeApply: true)
     else { return .notApplicable }
-    let program = container.arguments.first?.text ?? server
     let lasting = workload.lastingVolumes.map(\.text)
-    guard
-      program.hasPrefix("-")
-        || [server[...], "docker-entrypoint.sh"].contains(program.lastPiece("/"))
-        || container.arguments.last?.text?.contains("docker-entrypoint.sh \(server)") == true,
+    guard container.startsDatabaseServer,
       container.volumeMounts.contains(where: {
         lasting.contains($0["name"]?.text) && $0["readOnly"]?.bool != true
       })

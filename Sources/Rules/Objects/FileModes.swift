@@ -74,7 +74,7 @@ extension Objects {
       let shown = "0\(String(mode, radix: 8))"
       verdict = .passes
       for words in mode & 0o111 == 0 ? commands(of: container) : [] {
-        let command = shellScript(in: words) ?? words[0]
+        let command = ShellCall(words[...])?.script ?? words[0]
         guard let path = command.text?.pieces(atAnyOf: " ;\n").first.map(String.init),
           path.hasPrefix("/"), container.mount(of: path)?.location == mount.location
         else { continue }

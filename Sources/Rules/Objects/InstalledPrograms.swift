@@ -40,11 +40,30 @@ extension Objects {
       - {name: dump, image: "postgres:17", command: [sh, -c, ↓"pg_dump shop | aws s3 cp - s3://dumps/shop"]}
       # fails: the program is the command
       -- Deployment --
-      spec.template.spec.initContainers: [{name: a, image: "alpine:3.22", command: [↓bash, /run.sh]}]
+      spec.template.spec.initContainers: [{name: a, image: "alpine:3.22", command: [↓/bin/bash, /run.sh]}]
       # fails: the first program may be missing, the second may not
       -- Deployment --
       spec.template.spec.initContainers:
       - {name: a, image: "postgres:17", args: [bash, -eo, pipefail, -c, ↓"curl http://a || true\\naws s3 ls"]}
+      # fails: the loop never ends
+      -- Deployment --
+      spec.template.spec.initContainers:
+      - {name: a, image: "busybox:1.37", command: [sh, -c, ↓"until curl a || curl b; do sleep 1; done"]}
+      # not assessed: the script downloads it
+      -- Deployment --
+      spec.template.spec.initContainers:
+      - {name: a, image: "alpine:3.22", command: [sh, -c, "wget https://a/mc; mv mc /usr/local/bin; mc ls"]}
+      # not assessed: a hook installs it
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        image: alpine:3.22
+        lifecycle: {postStart: {exec: {command: [apk, add, curl]}}}
+        readinessProbe: {exec: {command: [curl, localhost]}}
+      # not assessed: it is only in a comment
+      -- Deployment --
+      spec.template.spec.initContainers:
+      - {name: a, image: "alpine:3.22", command: [sh, -c, "sleep 5 # was: $(curl a)"]}
       # not assessed: the file may install it
       -- Deployment --
       spec.template.spec.initContainers:
@@ -63,16 +82,20 @@ extension Objects {
     let (container, workload) = (subject.container, subject.workload)
     // Without a command, the entrypoints of these images run their arguments.
     let start = container.node["command"].items.isEmpty ? [container.arguments] : []
-    let commands = (start + commands(of: container)).compactMap(ShellCommand.init)
+    let lists = start + commands(of: container)
+    let commands = lists.compactMap(ShellCommand.init)
     if commands.isEmpty || cluster.isSetByPipeline(container, of: workload) {
       return .notApplicable
     }
     let unread = Verdict.notAssessed(missing: .other("a manual review of the start scripts"))
-    if mayAddPrograms(container, commands) { return unread }
+    if mayAddPrograms(container, commands) || lists.contains(where: installsPackages) {
+      return unread
+    }
     let absent = absentPrograms(of: container)
     var tolerated: Verdict?
     for command in commands {
-      for program in command.programs {
+      var seen: Set<String> = []
+      for program in command.programs where seen.insert(program).inserted {
         if absent.contains(program), !command.hasAlternative(to: program) {
           let failure = Verdict.fails(
             "runs \(program), which the image \(container.image?.baseName ?? "") does not contain",
@@ -97,21 +120,26 @@ extension Objects {
   private static func absentPrograms(of container: Container) -> [String] {
     guard let image = container.image, image.registry == "docker.io" else { return [] }
     let clients = ["aws", "az", "gcloud", "gsutil", "helm", "kubectl", "mc", "rclone", "restic"]
+    let tools = ["curl", "git", "jq", "psql", "pg_dump", "pg_isready", "redis-cli"]
     switch image.officialName {
-    case "busybox", "alpine": return clients + ["curl", "git", "jq", "bash", "psql", "pg_dump"]
-    case "debian", "ubuntu": return clients + ["curl", "wget", "git", "jq", "psql", "pg_dump"]
+    case "busybox", "alpine": return clients + tools + ["bash"]
+    case "debian", "ubuntu": return clients + tools + ["wget"]
     case "postgres": return clients + ["curl", "git", "jq"]
     case "mysql", "mariadb", "mongo", "redis": return clients
     default: return []
     }
   }
 
+  private static func installsPackages(_ words: [Node]) -> Bool {
+    ["apk", "apt", "apt-get", "dpkg"].contains(words.first?.text?.lastPiece("/"))
+  }
+
   /// Whether a script or a volume may bring a program, or a script asks for one before it calls it.
   private static func mayAddPrograms(_ container: Container, _ commands: [ShellCommand]) -> Bool {
     let signs: [StaticString] = [
-      "apk ", "apt ", "apt-", "dnf ", "yum ", "install", " PATH=", "\nPATH=", "/bin ", "bin/",
+      "apk ", "apt ", "apt-", "dnf ", "yum ", "install", " PATH=", "\nPATH=", "/bin", "bin/",
       "command -v", "which ", "type ", "hash ", "alias ", "()", "function ", "chroot", "nsenter",
-      "case ", "=(",
+      "case ", "=(", "eval ", "dpkg ", "| sh", "|sh", "| bash", "|bash",
     ]
     return commands.contains { signs.contains(where: ("\n" + $0.text).holds) }
       || container.environment.contains { $0["name"]?.text == "PATH" }
@@ -128,11 +156,8 @@ private struct ShellCommand {
 
   init?(_ words: [Node]) {
     guard let first = words.first else { return nil }
-    let option = words.firstIndex {
-      $0.text?.hasPrefix("-") == true && $0.text?.hasSuffix("c") == true
-    }
     self.first = first
-    script = Self.isShell(first.text ?? "") ? option.flatMap { words.dropFirst($0 + 1).first } : nil
+    script = ShellCall(words[...])?.script
     lines = (script?.text ?? "").replacing("\\\n", with: " ").pieces("\n").filter {
       !$0.drop { $0 == " " }.hasPrefix("#")
     }
@@ -147,20 +172,27 @@ private struct ShellCommand {
     let called = ShellWords.split(Word(text: start, location: first.location)).compactMap { words in
       words.map(\.text).first { !keywords.contains($0) && !$0.holds("=") && Int($0) == nil }
     }
-    // Between single quotes, it may be written to a file.
-    let substituted = start.pieces("\n").flatMap {
-      $0.prefix { $0 != "'" }.pieces(around: "$(").dropFirst()
+    // After a single quote, a backslash or a number sign, it may be mere text.
+    let substituted = start.prefix { $0 != "'" }.pieces("\n").flatMap {
+      $0.prefix { $0 != "\\" && $0 != "#" }.pieces(around: "$(").dropFirst()
     }
-    return [first.text ?? ""] + called + substituted.map { String($0.prefix { $0 != " " }) }
+    return [name] + called + substituted.map { String($0.prefix { $0 != " " }) }
+  }
+
+  /// Its own program, without the path if that is one of the system.
+  private var name: String {
+    let path = first.text ?? ""
+    return path.hasPrefix("/bin/") || path.hasPrefix("/usr/bin/")
+      ? String(path.lastPiece("/")) : path
   }
 
   func location(of program: String) -> Location? {
-    (first.text == program ? first : script)?.location
+    (name == program ? first : script)?.location
   }
 
   /// Whether the program is a file, a variable, or a shell that reads a file.
   func isUnread(_ program: String) -> Bool {
-    if Self.isShell(program) { return script == nil || program != first.text }
+    if ShellCall.isShell(program) { return script == nil || program != name }
     return program.holds("/") || program.hasPrefix("$") || [".", "source"].contains(program)
   }
 
@@ -168,16 +200,15 @@ private struct ShellCommand {
   func hasAlternative(to program: String) -> Bool {
     text.contains(program + " --version") && text.holds("if ")
       || ["curl", "wget"].contains(program) && text.holds("curl ") && text.holds("wget ")
-        && text.holds("||")
+        && (text.holds("||") || text.holds("else") || text.holds("elif"))
   }
 
   /// Whether each line with the program goes on after a failure.
   func mayFail(_ program: String) -> Bool {
     let uses = lines.filter { $0.contains(program + " ") }
-    return !uses.isEmpty && uses.allSatisfy { $0.holds("||") && !$0.holds("exit") }
-  }
-
-  private static func isShell(_ program: String) -> Bool {
-    ["sh", "bash", "ash"].contains(program.lastPiece("/"))
+    return !uses.isEmpty
+      && uses.allSatisfy { line in
+        line.holds("||") && !["exit", "|| false", "until ", "while "].contains(where: line.holds)
+      }
   }
 }

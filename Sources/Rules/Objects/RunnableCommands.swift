@@ -95,7 +95,7 @@ extension Objects {
         return .fails(
           "uses a whole command line as the executable name", at: words[0].location)
       }
-      if shells.contains(program.lastPiece("/")), words.count > 1, let line = words[1].text,
+      if ShellCall.isShell(program), words.count > 1, let line = words[1].text,
         line.holds(" "), !hasPlaceholder(line)
       {
         return .fails(
@@ -109,16 +109,17 @@ extension Objects {
           at: sign.location,
           fix: "Use [sh, -c, \"the whole command line\"], if the image has a shell.")
       }
-      guard words.count > 3, let script = shellScript(in: words)?.text, !script.hasPrefix("-")
+      guard let call = ShellCall(words[...]), let script = call.script.text,
+        let next = call.parameters.first
       else { continue }
       if !script.holds("$"), !script.holds(" "), !script.holds("\n") {
         return .fails(
           "passes only \(script) to sh -c, which ignores the items after it",
-          at: words[3].location, fix: "Write the whole command line as one item after -c.")
+          at: next.location, fix: "Write the whole command line as one item after -c.")
       }
-      if words[3].text?.holds(" ") == true, !readsArguments(script) {
+      if next.text?.holds(" ") == true, !readsArguments(script) {
         return .fails(
-          "passes a second command line to sh -c, which runs only the first", at: words[3].location,
+          "passes a second command line to sh -c, which runs only the first", at: next.location,
           fix: "Join the commands with && in one item after -c, or remove the second."
         ).mitigated(by: "the first one may be all that is needed")
       }
@@ -161,7 +162,6 @@ extension Objects {
       ? words[index] : nil
   }
 
-  private static let shells: Set<Substring> = ["sh", "bash", "ash"]
   /// Programs that do not pass their arguments to a shell.
   private static let plainPrograms: Set<Substring> = [
     "python", "python3", "node", "java", "cp", "chown", "chmod", "mkdir", "sleep", "ps", "cat",
@@ -177,14 +177,6 @@ extension Objects {
         use.container.node["command"].items.first?.text?.holds("--") == true
           && !cluster.allContainers.contains { $0.workload.object === use.workload.object }
       }
-  }
-
-  /// The item after `sh -c`, which may be joined with other options, as in `-ec`.
-  static func shellScript(in words: [Node]) -> Node? {
-    guard words.count > 2, shells.contains(words[0].text?.lastPiece("/") ?? ""),
-      let options = words[1].text, options.filter({ !"eluxv".contains($0) }) == "-c"
-    else { return nil }
-    return words[2]
   }
 
   private static func readsArguments(_ script: String) -> Bool {

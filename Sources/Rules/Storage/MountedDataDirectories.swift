@@ -175,7 +175,7 @@ extension Storage {
     // With a command, the image may run a client.
     guard let image = container.image, let declared = declaredVolume(of: image),
       workload.isReplicated,
-      container.node["command"].given == nil || startsServer(container),
+      container.node["command"].given == nil || container.startsDatabaseServer,
       !cluster.isForDevelopment(workload.object)
     else { return .notApplicable }
     let lasting = workload.lastingVolumes.map(\.text)
@@ -249,11 +249,6 @@ extension Storage {
     )
   }
 
-  private static func startsServer(_ container: Container) -> Bool {
-    let program = container.arguments.first?.text ?? "-"
-    return program.hasPrefix("-") || ["mysqld", "mariadbd", "mongod", "postgres"].contains(program)
-  }
-
   /// The name of a claim in the pod of a database that mounts none of them.
   private static func unmountedClaim(of subject: WorkloadContainer) -> Node? {
     let workload = subject.workload
@@ -265,7 +260,7 @@ extension Storage {
     // With a command, it may be a client beside the server.
     let isServer =
       image.isDatabase && subject.container.name == workload.databaseContainer?.name
-      && startsServer(subject.container)
+      && subject.container.startsDatabaseServer
     let used = (isServer ? [subject.container] : workload.template.containers).flatMap {
       $0.volumeMounts + $0.node["volumeDevices"].items
     }
