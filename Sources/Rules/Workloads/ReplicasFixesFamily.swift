@@ -74,7 +74,10 @@ extension Workloads {
   }
 
   private static func cautionAboutMigrations(of workload: Workload) -> String? {
-    workload.template.containers.first { $0.role == .initial && $0.name.holds("migrat") }.map {
+    workload.template.containers.first {
+      $0.role == .initial && $0.name.holds("migrat")
+        && !["wait", "check"].contains(where: $0.name.holds)
+    }.map {
       "Also check that two pods can run init container \($0.name) at the same time, or move it to a Job."
     }
   }
