@@ -608,6 +608,7 @@ items:
       - network/local-traffic
       - network/effective-affinity
       - network/services-match
+      - network/service-selectors
       - network/ingress-backends
       - network/named-ports
   - id: K-53
