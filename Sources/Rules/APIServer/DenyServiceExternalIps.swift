@@ -28,6 +28,8 @@ extension APIServer {
       cp-1$ kube-apiserver --enable-admission-plugins=DenyServiceExternalIPs
       # fails
       cp-1$ ↓kube-apiserver --enable-admission-plugins=NodeRestriction
+      """,
+    further: """
       # passes
       cp-1$ kube-apiserver --secure-port=6443
       -- ValidatingAdmissionPolicy external-ips --

@@ -26,11 +26,6 @@ extension APIServer {
       resources:
       - resources: [secrets]
         providers: [{secretbox: {}}, {identity: {}}]
-      # passes
-      -- EncryptionConfiguration --
-      resources:
-      - resources: ["*.*"]
-        providers: [{aesgcm: {}}]
       # fails
       -- EncryptionConfiguration --
       resources:
@@ -38,6 +33,13 @@ extension APIServer {
         providers:
         - ↓identity: {}
         - secretbox: {}
+      """,
+    further: """
+      # passes
+      -- EncryptionConfiguration --
+      resources:
+      - resources: ["*.*"]
+        providers: [{aesgcm: {}}]
       # fails
       -- ↓EncryptionConfiguration --
       resources:

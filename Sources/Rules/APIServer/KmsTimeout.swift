@@ -23,19 +23,21 @@ extension APIServer {
         providers:
         - kms: {apiVersion: v2, name: vault, endpoint: "unix:///run/kms.sock"}
         - identity: {}
-      # passes
-      -- EncryptionConfiguration --
-      resources:
-      - resources: [secrets]
-        providers:
-        - kms: {apiVersion: v2, timeout: 5s, name: vault, endpoint: "unix:///run/kms.sock"}
-        - identity: {}
       # fails
       -- EncryptionConfiguration --
       resources:
       - resources: [secrets]
         providers:
         - kms: {apiVersion: v2, timeout: ↓30s, name: vault, endpoint: "unix:///run/kms.sock"}
+        - identity: {}
+      """,
+    further: """
+      # passes
+      -- EncryptionConfiguration --
+      resources:
+      - resources: [secrets]
+        providers:
+        - kms: {apiVersion: v2, timeout: 5s, name: vault, endpoint: "unix:///run/kms.sock"}
         - identity: {}
       # not applicable
       -- EncryptionConfiguration --

@@ -22,6 +22,8 @@ extension Backup {
       apiVersion: v1
       kind: Node
       metadata: {name: ↓cp-1, labels: {node-role.kubernetes.io/control-plane: ""}}
+      """,
+    further: """
       # passes
       {apiVersion: k8up.io/v1, kind: Schedule, metadata: {name: nightly}, spec: {backup: {schedule: "@daily"}}}
       # not assessed

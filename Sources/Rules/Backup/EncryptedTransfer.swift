@@ -25,6 +25,8 @@ extension Backup {
       # fails
       -- BackupStorageLocation --
       spec.config: {s3Url: ↓"http://s3.example.com"}
+      """,
+    further: """
       # fails
       -- BackupStorageLocation --
       spec.config: {s3Url: "https://s3.example.com", insecureSkipTLSVerify: ↓"true"}

@@ -31,6 +31,8 @@ extension Backup {
       - name: dump
         lifecycle: {preStop: null}
         command: [sh, -c, ↓"F=/tmp/$(date +%F).gz; pg_dump shop | gzip > $F\\n# aws s3 cp $F s3://b"]
+      """,
+    further: """
       # passes
       -- CronJob backup --
       spec.jobTemplate.spec.template.spec.containers:

@@ -32,6 +32,8 @@ extension Backup {
         command: [sh, -c, "etcdctl snapshot save /snapshots/etcd.db; tar czf \
       /snapshots/pki.tgz /etc/kubernetes/pki"]
       # fails, complete
+      """,
+    further: """
       # passes, complete
       -- evidence.yaml --
       apiVersion: kready/v1

@@ -23,6 +23,14 @@ extension Backup {
       # fails
       -- BackupStorageLocation --
       spec.config: {s3Url: ↓"http://minio.velero.svc:9000"}
+      # fails, mitigated: the archive of a database
+      -- store.yaml --
+      apiVersion: barmancloud.cnpg.io/v1
+      kind: ObjectStore
+      metadata: {name: archive}
+      spec: {configuration: {endpointURL: ↓"http://minio.storage.svc:9000"}}
+      """,
+    further: """
       # passes: the default is S3
       -- BackupStorageLocation --
       spec.config: {region: eu-1}
@@ -39,12 +47,6 @@ extension Backup {
       spec.config: {s3Url: ↓"https://10.0.1.11:9000"}
       -- Node --
       status: {addresses: [{type: InternalIP, address: 10.0.1.11}]}
-      # fails, mitigated: the archive of a database
-      -- store.yaml --
-      apiVersion: barmancloud.cnpg.io/v1
-      kind: ObjectStore
-      metadata: {name: archive}
-      spec: {configuration: {endpointURL: ↓"http://minio.storage.svc:9000"}}
       # not assessed: the Service is an alias
       -- BackupStorageLocation --
       spec.config: {s3Url: "http://nas.storage.svc:9000"}

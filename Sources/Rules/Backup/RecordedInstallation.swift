@@ -27,6 +27,8 @@ extension Backup {
       -- hosts/cp-1/etc/systemd/system/kube-apiserver.service --
       [Service]
       ExecStart=↓/usr/local/bin/kube-apiserver --v=2
+      """,
+    further: """
       # passes: Argo CD applies the configuration from a repository
       cp-1$ kube-apiserver --v=2
       -- application.yaml --

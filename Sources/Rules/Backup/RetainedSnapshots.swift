@@ -32,6 +32,8 @@ extension Backup {
       metadata: {name: fast}
       driver: ebs.csi.aws.com
       deletionPolicy: ↓Delete
+      """,
+    further: """
       # passes: Velero keeps its snapshots in any case
       apiVersion: snapshot.storage.k8s.io/v1
       kind: VolumeSnapshotClass

@@ -42,6 +42,8 @@ extension Backup {
         backup: {barmanObjectStore: {destinationPath: "s3://backups"}}
         externalClusters:
         - {name: old, barmanObjectStore: {destinationPath: "s3://backups/", serverName: db}}
+      """,
+    further: """
       # fails: with the plugin, both use the name of the Cluster
       -- db.yaml --
       apiVersion: postgresql.cnpg.io/v1

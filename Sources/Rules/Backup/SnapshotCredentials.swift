@@ -30,6 +30,8 @@ extension Backup {
       - name: etcdctl
         command: [sh, -c, "etcdctl --endpoints=https://10.0.1.11:2379 snapshot save \
       /snapshots/etcd.db"]
+      """,
+    further: """
       # passes
       -- CronJob kube-system/etcd-backup --
       spec.jobTemplate.spec.template.spec.containers:

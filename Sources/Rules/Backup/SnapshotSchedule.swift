@@ -26,6 +26,8 @@ extension Backup {
       spec.jobTemplate.spec.template.spec.containers:
       - name: etcdctl
         command: [sh, -c, "etcdctl snapshot save /snapshots/etcd.db"]
+      """,
+    further: """
       # fails
       -- CronJob kube-system/etcd-backup --
       spec.schedule: 0 */6 * * *

@@ -35,6 +35,8 @@ extension Controllers {
           args:
             defaultingType: ↓List
             defaultConstraints: []
+      """,
+    further: """
       # passes
       -- KubeSchedulerConfiguration --
       profiles:

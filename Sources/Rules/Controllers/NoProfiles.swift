@@ -24,6 +24,8 @@ extension Controllers {
       cp-1$ kube-controller-manager --profiling=false
       # fails
       cp-1$ kube-controller-manager ↓--profiling
+      """,
+    further: """
       # fails: profiling is enabled by default
       cp-1$ ↓kube-scheduler --leader-elect=true
       # passes

@@ -28,6 +28,8 @@ extension Controllers {
       extenders:
       - ↓urlPrefix: http://x
         filterVerb: filter
+      """,
+    further: """
       # passes: it only scores nodes
       -- KubeSchedulerConfiguration --
       extenders: [{urlPrefix: http://x, prioritizeVerb: score, weight: 1}]

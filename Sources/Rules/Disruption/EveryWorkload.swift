@@ -31,18 +31,20 @@ extension Disruption {
       spec.replicas: 2
       -- PodDisruptionBudget --
       spec.maxUnavailable: 1
-      # passes
-      -- Deployment --
-      spec.replicas: 2
-      -- PodDisruptionBudget all --
-      spec.maxUnavailable: 1
-      spec.selector.matchExpressions: [{key: app, operator: Exists}]
       # fails
       -- Deployment ↓web --
       spec.replicas: 2
       -- PodDisruptionBudget --
       spec.selector.matchLabels.app: shop
       spec.maxUnavailable: 1
+      """,
+    further: """
+      # passes
+      -- Deployment --
+      spec.replicas: 2
+      -- PodDisruptionBudget all --
+      spec.maxUnavailable: 1
+      spec.selector.matchExpressions: [{key: app, operator: Exists}]
       # not applicable: with a single pod, a budget could only block drains
       -- Deployment --
       spec.replicas: 1

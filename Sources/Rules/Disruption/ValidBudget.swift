@@ -19,16 +19,18 @@ extension Disruption {
       # passes
       -- PodDisruptionBudget --
       spec.maxUnavailable: 1
+      # fails
+      -- PodDisruptionBudget --
+      spec.minAvailable: ↓1
+      spec.maxUnavailable: 1
+      """,
+    further: """
       # passes
       -- PodDisruptionBudget --
       spec.minAvailable: 50%
       # passes
       -- PodDisruptionBudget --
       spec.minAvailable: null
-      spec.maxUnavailable: 1
-      # fails
-      -- PodDisruptionBudget --
-      spec.minAvailable: ↓1
       spec.maxUnavailable: 1
       # fails
       -- PodDisruptionBudget ↓web --

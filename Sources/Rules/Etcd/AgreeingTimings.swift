@@ -23,6 +23,8 @@ extension Etcd {
       # fails
       etcd-{1..2}$ etcd --name=etcd-# --election-timeout=5000
       etcd-3$ etcd --name=etcd-3 ↓--election-timeout=1000
+      """,
+    further: """
       # passes: 100 is the default
       etcd-1$ etcd --name=etcd-1 --heartbeat-interval=100
       etcd-2$ etcd --name=etcd-2 --v2-deprecation=gone

@@ -31,6 +31,8 @@ extension Etcd {
       -- ConfigMap kube-system/calico-config --
       data: {etcd_endpoints: ↓"https://10.0.1.11:2379", etcd_cert: /calico-secrets/etcd-cert}
       cp-1$ kube-apiserver --etcd-servers=https://10.0.1.11:2379
+      """,
+    further: """
       # fails
       -- ConfigMap kube-system/calico-config --
       data: {etcd_endpoints: ↓"http://10.0.9.1:2379", etcd_cert: ""}

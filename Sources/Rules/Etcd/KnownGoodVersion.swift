@@ -39,6 +39,8 @@ extension Etcd {
       - name: etcd
         image: ↓registry.k8s.io/etcd:3.5.1-0
         command: [etcd, --name=a, --initial-cluster=a=https://a:2380]
+      """,
+    further: """
       # fails
       -- Pod kube-system/etcd --
       spec.containers:

@@ -28,6 +28,8 @@ extension Etcd {
       --listen-client-urls=https://127.0.0.1:2379,https://10.0.1.11:2379
       # fails
       etcd-1$ etcd --name=etcd-1 ↓--listen-client-urls=http://127.0.0.1:2379
+      """,
+    further: """
       # fails
       etcd-1$ etcd --name=etcd-1 \
       ↓--listen-client-urls=https://10.0.1.11:2379,http://127.0.0.1:4001

@@ -27,6 +27,8 @@ extension Etcd {
       https://10.0.1.11:2379, a1, 3.5.31, 20 MB, true, false, 4, 900, 900,
       https://10.0.2.11:2379, a2, 3.5.31, 20 MB, false, false, 4, 900, 900,
       ↓https://10.0.3.11:2379, a3, 3.6.14, 20 MB, false, false, 4, 900, 900,
+      """,
+    further: """
       # not applicable: a single member
       -- etcdctl/member-list.txt --
       a1, started, etcd-1, https://etcd-1:2380, https://10.0.1.11:2379, false

@@ -20,6 +20,8 @@ extension Etcd {
       -- etcdctl/member-list.txt --
       a1, started, etcd-1, https://etcd-1:2380, https://10.0.1.11:2379, false
       ↓a2, started, etcd-2, https://etcd-2:2380, https://10.0.2.11:2379, true
+      """,
+    further: """
       # passes: the member that has started
       -- etcdctl/member-list.txt --
       a1, started, etcd-1, https://etcd-1:2380, https://10.0.1.11:2379, false

@@ -38,6 +38,8 @@ extension Etcd {
         command: [etcd, --name=a, --initial-cluster=a=https://a:2380]
         resources: {requests: {cpu: 100m}}
         livenessProbe: {httpGet: {path: /livez, port: 2381}}
+      """,
+    further: """
       # fails
       -- Pod kube-system/etcd --
       spec.containers:

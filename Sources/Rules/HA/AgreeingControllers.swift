@@ -20,6 +20,8 @@ extension HA {
       # fails
       cp-{1..2}$ kube-controller-manager --node-cidr-mask-size=24
       cp-3$ kube-controller-manager ↓--node-cidr-mask-size=26
+      """,
+    further: """
       # fails: the same path, but different files
       cp-{1..2}$ kube-scheduler --config=/etc/kubernetes/scheduler.yaml
       -- KubeSchedulerConfiguration --

@@ -22,6 +22,8 @@ extension HA {
       # fails
       -- Deployment kube-system/coredns --
       spec.replicas: ↓1
+      """,
+    further: """
       # fails: the default is 1
       -- Deployment kube-system/↓coredns --
       # not assessed: an autoscaler sets the number of replicas

@@ -30,6 +30,13 @@ extension HA {
       # fails
       cp-{1..2}$ kube-apiserver --advertise-address=10.0.#.11
       cp-3$ kube-apiserver ↓--advertise-address=10.0.1.11
+      # fails, mitigated: clients use the address too
+      cp-1$ kube-apiserver --advertise-address=10.0.0.10
+      cp-2$ kube-apiserver ↓--advertise-address=10.0.0.10
+      -- ClusterConfiguration --
+      controlPlaneEndpoint: 10.0.0.10:6443
+      """,
+    further: """
       # fails
       cp-1$ kube-apiserver ↓--advertise-address=127.0.0.1
       cp-{2..3}$ kube-apiserver --v=2
@@ -39,11 +46,6 @@ extension HA {
       server-0$ kube-apiserver --advertise-port=6443 --bind-address=127.0.0.1 --secure-port=6444
       # not applicable: another program writes the endpoints
       cp-{1..3}$ kube-apiserver --advertise-address=10.0.0.10 --endpoint-reconciler-type=none
-      # fails, mitigated: clients use the address too
-      cp-1$ kube-apiserver --advertise-address=10.0.0.10
-      cp-2$ kube-apiserver ↓--advertise-address=10.0.0.10
-      -- ClusterConfiguration --
-      controlPlaneEndpoint: 10.0.0.10:6443
       """,
     judging: \.apiServers
   ) { server, cluster in

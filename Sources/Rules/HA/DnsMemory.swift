@@ -26,13 +26,15 @@ extension HA {
       spec.template.spec.containers:
       - name: coredns
         resources: {limits: {memory: 170Mi}}
-      # passes: without a limit
-      -- Deployment kube-system/coredns --
       # fails
       -- Deployment kube-system/coredns --
       spec.template.spec.containers:
       - name: coredns
         resources: {limits: {memory: ↓100Mi}}
+      """,
+    further: """
+      # passes: without a limit
+      -- Deployment kube-system/coredns --
       # passes: a cache on the nodes answers most queries
       -- Deployment kube-system/coredns --
       spec.template.spec.containers:

@@ -34,6 +34,8 @@ extension HA {
       kind: Topology
       domains:
       - {kind: rack, name: r1, members: [w-1, w-2]}
+      """,
+    further: """
       # passes: the rack is a whole zone
       -- Node w-{1..3} --
       metadata.labels: {topology.kubernetes.io/zone: a}

@@ -22,6 +22,11 @@ extension HA {
       spec.template.spec.containers:
       - name: node-cache
         image: registry.k8s.io/dns/k8s-dns-node-cache:1.26.4
+      # fails, complete
+      -- Node ↓w-1 --
+      -- Node w-{2..101} --
+      """,
+    further: """
       # passes, complete: a DNS server on each node
       -- Node w-{1..101} --
       -- DaemonSet kube-system/coredns --
@@ -34,9 +39,6 @@ extension HA {
       spec.template.spec.containers:
       - name: autoscaler
         image: rancher/hardened-cluster-autoscaler:v1.10.3
-      # fails, complete
-      -- Node ↓w-1 --
-      -- Node w-{2..101} --
       # not applicable, complete: a small cluster
       -- Node w-{1..3} --
       """,

@@ -37,6 +37,8 @@ extension Images {
       - {name: registry, image: docker.io/library/registry:3.0.0}
       -- Service infra/registry --
       spec.ports: [{port: 80}]
+      """,
+    further: """
       # fails
       -- Deployment infra/registry --
       spec.template.spec.containers:

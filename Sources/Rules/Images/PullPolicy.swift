@@ -30,17 +30,19 @@ extension Images {
       - name: web
         image: web:1.4
         imagePullPolicy: IfNotPresent
-      # passes
-      -- Deployment --
-      spec.template.spec.containers:
-      - name: web
-        image: web:latest
       # fails
       -- Deployment --
       spec.template.spec.containers:
       - name: web
         image: web:1.4
         imagePullPolicy: ↓Never
+      """,
+    further: """
+      # passes
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        image: web:latest
       # fails
       -- Deployment --
       spec.template.spec.containers:

@@ -26,16 +26,18 @@ extension Images {
       spec.template.spec.containers:
       - name: web
         image: docker.io/library/nginx:1.29.1
-      # passes
-      -- Deployment --
-      spec.template.spec.containers:
-      - name: web
-        image: localhost:5000/web:1.4
       # fails
       -- Deployment --
       spec.template.spec.containers:
       - name: web
         image: ↓nginx:1.29.1
+      """,
+    further: """
+      # passes
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        image: localhost:5000/web:1.4
       # fails
       -- Deployment --
       spec.template.spec.containers:

@@ -33,6 +33,8 @@ extension Images {
       spec:
         parameters:
           repos: [↓registry.example]
+      """,
+    further: """
       # passes: a slash ends the name of the registry
       apiVersion: constraints.gatekeeper.sh/v1beta1
       kind: K8sAllowedRepos

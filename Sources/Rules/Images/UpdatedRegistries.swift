@@ -24,16 +24,18 @@ extension Images {
       spec.template.spec.containers:
       - name: web
         image: registry.k8s.io/pause:3.10
-      # passes
-      -- Deployment --
-      spec.template.spec.containers:
-      - name: web
-        image: gcr.io/my-project/web:1.4
       # fails
       -- Deployment --
       spec.template.spec.containers:
       - name: web
         image: ↓k8s.gcr.io/pause:3.1
+      """,
+    further: """
+      # passes
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        image: gcr.io/my-project/web:1.4
       # fails
       -- Deployment --
       spec.template.spec.containers:

@@ -39,6 +39,8 @@ extension Input {
       kind: ExternalSecret
       metadata: {name: db}
       spec: {data: [{secretKey: ↓db/password, remoteRef: {key: db}}]}
+      """,
+    further: """
       # passes: OpenShift converts it to lower case
       apiVersion: route.openshift.io/v1
       kind: Route

@@ -25,6 +25,15 @@ extension Input {
       # fails
       -- KubeletConfiguration --
       maxPods: ↓"110"
+      # fails, mitigated: only kubeadm reads it
+      apiVersion: kubeadm.k8s.io/v1beta3
+      kind: ClusterConfiguration
+      apiServer: {extraArgs: {profiling: ↓false}}
+      # fails, mitigated
+      -- ClusterConfiguration --
+      apiServer: {extraArgs: ↓{profiling: "false"}}
+      """,
+    further: """
       # fails
       -- KubeletConfiguration --
       clusterDNS: ↓10.96.0.10
@@ -48,13 +57,6 @@ extension Input {
       # passes
       -- KubeletConfiguration --
       logging: {flushFrequency: 5s, verbosity: 2}
-      # fails, mitigated: only kubeadm reads it
-      apiVersion: kubeadm.k8s.io/v1beta3
-      kind: ClusterConfiguration
-      apiServer: {extraArgs: {profiling: ↓false}}
-      # fails, mitigated
-      -- ClusterConfiguration --
-      apiServer: {extraArgs: ↓{profiling: "false"}}
       # not applicable
       -- Deployment --
       """,

@@ -53,6 +53,8 @@ extension Input {
       kind: IPAddressPool
       metadata: {name: lan, namespace: metallb}
       spec: {addresses: [10.0.9.0/24]}
+      """,
+    further: """
       # not applicable: the definitions come from elsewhere
       -- infra/metallb.yaml --
       apiVersion: helm.toolkit.fluxcd.io/v2

@@ -31,6 +31,11 @@ extension Input {
       spec.template.spec.containers:
       - name: web
         resources: {limits: {memory: 1Gi}, ↓livenessProbe: {tcpSocket: {port: 80}}}
+      # fails, mitigated: nothing is lost
+      -- Deployment --
+      spec.template.spec.containers: [{name: a, ↓capabilities: {}}]
+      """,
+    further: """
       # fails
       -- Deployment --
       ↓spec.resources: {limits: {memory: 1Gi}}
@@ -62,9 +67,6 @@ extension Input {
       spec.template.spec.containers:
       - name: web
         resources: {↓request: {cpu: 100m}}
-      # fails, mitigated: nothing is lost
-      -- Deployment --
-      spec.template.spec.containers: [{name: a, ↓capabilities: {}}]
       """,
     judging: \.fieldsOfObjectsAndPatches
   ) { fields, _ in

@@ -38,6 +38,8 @@ extension Input {
       kind: CustomResourceDefinition
       metadata: {name: imagerepositories.image.toolkit.fluxcd.io}
       spec: {group: image.toolkit.fluxcd.io, names: {kind: ImageRepository}}
+      """,
+    further: """
       # not assessed: the Flux Operator may have taken over
       -- images.yaml --
       {apiVersion: image.toolkit.fluxcd.io/v1, kind: ImageRepository, metadata: {name: web}}

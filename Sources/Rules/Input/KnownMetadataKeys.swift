@@ -25,6 +25,8 @@ extension Input {
       # fails
       -- Ingress --
       metadata.annotations: {↓cert-manager.io/clusterissuer: letsencrypt}
+      """,
+    further: """
       # passes: the correct key is there too
       -- Ingress --
       metadata.annotations: {cert-manager.io/issuers: a, cert-manager.io/issuer: a}

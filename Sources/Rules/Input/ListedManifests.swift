@@ -31,6 +31,8 @@ extension Input {
       ↓apiVersion: v1
       kind: ResourceQuota
       metadata: {name: all, namespace: shop}
+      """,
+    further: """
       # fails: the other folders are listed
       -- flux/apps.yaml --
       apiVersion: kustomize.toolkit.fluxcd.io/v1

@@ -31,6 +31,8 @@ extension Input {
       metadata: {name: web, namespace: shop}
       spec:
         values: {podAnnotations: {↓podSecurityContext: {fsGroup: 1000}}}
+      """,
+    further: """
       # fails
       -- web.yaml --
       apiVersion: helm.toolkit.fluxcd.io/v2

@@ -33,6 +33,8 @@ extension Input {
       ↓apiVersion: v1
       kind: Namespace
       metadata: {name: bank}
+      """,
+    further: """
       # passes: a line that is there twice begins no object
       -- two.yaml --
       apiVersion: v1

@@ -16,10 +16,12 @@ extension Input {
     examples: """
       # passes
       cp-1$ kube-apiserver --profiling=false --secure-port=6443
-      # passes
-      cp-1$ kube-apiserver --profiling=false --profiling=false
       # fails
       cp-1$ kube-apiserver --profiling=false ↓--profiling=true
+      """,
+    further: """
+      # passes
+      cp-1$ kube-apiserver --profiling=false --profiling=false
       # fails: etcd does not join lists
       cp-1$ etcd --listen-client-urls=https://10.0.1.11:2379 ↓--listen-client-urls=https://[::1]:2379
       # passes: these flags may be repeated

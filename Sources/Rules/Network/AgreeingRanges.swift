@@ -27,12 +27,14 @@ extension Network {
       cp-1$ kube-apiserver --service-cluster-ip-range=10.96.0.0/12
       cp-1$ kube-controller-manager --cluster-cidr=10.244.0.0/16 \
       --service-cluster-ip-range=10.96.0.0/12
-      # passes: the order of the families does not matter
-      cp-1$ kube-apiserver --service-cluster-ip-range=10.96.0.0/12,fd00::/108
-      cp-1$ kube-controller-manager --service-cluster-ip-range=fd00::/108,10.96.0.0/12
       # fails
       cp-1$ kube-apiserver --service-cluster-ip-range=10.96.0.0/12
       cp-1$ kube-controller-manager ↓--service-cluster-ip-range=10.97.0.0/16
+      """,
+    further: """
+      # passes: the order of the families does not matter
+      cp-1$ kube-apiserver --service-cluster-ip-range=10.96.0.0/12,fd00::/108
+      cp-1$ kube-controller-manager --service-cluster-ip-range=fd00::/108,10.96.0.0/12
       # fails
       cp-1$ kube-controller-manager --cluster-cidr=10.244.0.0/16 --allocate-node-cidrs=true
       -- ClusterConfiguration --

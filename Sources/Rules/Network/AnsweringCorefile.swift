@@ -39,6 +39,8 @@ extension Network {
             }
             forward . /etc/resolv.conf
           }
+      """,
+    further: """
       # fails
       -- ConfigMap kube-system/coredns --
       data:

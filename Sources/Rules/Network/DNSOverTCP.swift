@@ -24,6 +24,8 @@ extension Network {
       -- NetworkPolicy dns --
       spec.egress:
       - ports: [↓{port: 53, protocol: UDP}]
+      """,
+    further: """
       # fails: all ports are open only within the namespace
       -- NetworkPolicy dns --
       spec.egress:

@@ -43,6 +43,8 @@ extension Network {
       kind: DestinationRule
       metadata: {name: web, namespace: shop}
       spec: {host: web.shop.svc.cluster.local, subsets: [{name: v1, labels: {version: v1}}]}
+      """,
+    further: """
       # not assessed
       -- web.yaml --
       apiVersion: networking.istio.io/v1

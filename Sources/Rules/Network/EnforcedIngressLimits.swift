@@ -31,12 +31,6 @@ extension Network {
         alb.ingress.kubernetes.io/scheme: internet-facing
         ↓nginx.ingress.kubernetes.io/whitelist-source-range: 192.0.2.0/24
       spec.ingressClassName: alb
-      # not assessed: a Middleware may do the same
-      -- Ingress --
-      metadata.annotations:
-        traefik.ingress.kubernetes.io/router.middlewares: shop-office@kubernetescrd
-        nginx.ingress.kubernetes.io/whitelist-source-range: 192.0.2.0/24
-      spec.ingressClassName: traefik
       # fails, mitigated: the addresses are limited, but the login is lost
       -- Ingress --
       metadata.annotations:
@@ -44,6 +38,14 @@ extension Network {
         alb.ingress.kubernetes.io/inbound-cidrs: 192.0.2.0/24
         ↓nginx.ingress.kubernetes.io/auth-url: https://login.example/auth
       spec.ingressClassName: alb
+      """,
+    further: """
+      # not assessed: a Middleware may do the same
+      -- Ingress --
+      metadata.annotations:
+        traefik.ingress.kubernetes.io/router.middlewares: shop-office@kubernetescrd
+        nginx.ingress.kubernetes.io/whitelist-source-range: 192.0.2.0/24
+      spec.ingressClassName: traefik
       # fails: Traefik reads neither
       -- Ingress --
       metadata.annotations:

@@ -35,6 +35,8 @@ extension Network {
       spec.template.spec.containers:
       - name: cni
         image: quay.io/cilium/cilium:v1.18.2
+      """,
+    further: """
       # passes
       -- DaemonSet kube-system/canal --
       spec.template.spec.containers:

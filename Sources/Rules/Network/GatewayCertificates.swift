@@ -27,6 +27,8 @@ extension Network {
       -- Secret web-tls --
       type: kubernetes.io/tls
       # fails, complete
+      """,
+    further: """
       # not assessed, complete: the input has no Secrets
       -- no Secret other --
       # passes, complete: cert-manager creates the Secret

@@ -32,6 +32,8 @@ extension Network {
       -- IngressClass --
       -- Ingress ↓web --
       spec.rules: []
+      """,
+    further: """
       # passes, complete
       -- IngressClass --
       metadata.annotations:

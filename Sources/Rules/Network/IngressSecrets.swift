@@ -25,6 +25,8 @@ extension Network {
       # passes, complete
       -- Secret web-tls --
       type: kubernetes.io/tls
+      """,
+    further: """
       # passes, complete
       -- Ingress --
       metadata.annotations: {cert-manager.io/cluster-issuer: letsencrypt}

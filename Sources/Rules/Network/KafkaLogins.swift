@@ -37,6 +37,8 @@ extension Network {
       kind: Kafka
       metadata: {name: events}
       spec: {kafka: {listeners: [{name: out, port: 9094, type: ↓nodeport, tls: false}]}}
+      """,
+    further: """
       # not assessed: ACLs decide what the user ANONYMOUS may do
       -- kafka.yaml --
       apiVersion: kafka.strimzi.io/v1beta2

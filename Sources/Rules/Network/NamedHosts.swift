@@ -27,6 +27,8 @@ extension Network {
       # fails
       -- Ingress --
       spec.rules: [↓{http: {paths: [{path: /}]}}]
+      """,
+    further: """
       # fails
       -- Ingress --
       spec.rules: [{host: ↓"*"}]

@@ -25,6 +25,8 @@ extension Network {
       # passes
       -- Service --
       spec.ports: [{port: 6379}]
+      """,
+    further: """
       # not applicable: network/no-node-ports covers other programs
       -- Service --
       spec.type: NodePort

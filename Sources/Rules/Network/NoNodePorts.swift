@@ -31,6 +31,8 @@ extension Network {
       -- Service --
       spec.type: ↓NodePort
       spec.ports: [{port: 80}]
+      """,
+    further: """
       # passes
       -- Service --
       spec.type: LoadBalancer

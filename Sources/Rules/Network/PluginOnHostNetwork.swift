@@ -33,6 +33,8 @@ extension Network {
         image: registry.k8s.io/kube-proxy:v1.34.1
         command: [kube-proxy, --hostname-override=$(NODE_NAME)]
         env: [{name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}]
+      """,
+    further: """
       # fails: this is the name of the pod
       -- DaemonSet kube-proxy --
       spec.template.spec.hostNetwork: true

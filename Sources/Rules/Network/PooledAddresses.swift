@@ -35,6 +35,8 @@ extension Network {
       kind: Service
       metadata: {name: web, namespace: shop, annotations: {metallb.io/loadBalancerIPs: ↓10.0.9.9}}
       spec: {type: LoadBalancer, ports: [{port: 80}]}
+      """,
+    further: """
       # not assessed: the pool may be that of another cluster
       -- web.yaml --
       apiVersion: v1

@@ -31,6 +31,8 @@ extension Network {
       # fails, mitigated: the namespace is that of the Middleware
       -- Ingress --
       metadata.annotations: {traefik.ingress.kubernetes.io/router.middlewares: ↓default-limit@kubernetescrd}
+      """,
+    further: """
       # fails: the provider is missing
       -- Ingress --
       metadata.annotations: {traefik.ingress.kubernetes.io/router.middlewares: ↓shop-limit}

@@ -31,6 +31,8 @@ extension Network {
       # fails
       -- NetworkPolicy --
       spec.ingress: [{from: [{podSelector: {}}]}]
+      """,
+    further: """
       # fails
       -- Deployment --
       spec.template.spec.containers: [{name: a, image: "docker.io/library/traefik:v3.5.0"}]

@@ -35,6 +35,16 @@ extension Network {
       # passes
       -- NetworkPolicy --
       spec.ingress: [{from: [{ipBlock: {cidr: 0.0.0.0/0}}], ports: [{port: 443}]}]
+      # fails, mitigated
+      -- NetworkPolicy --
+      spec.ingress: [{from: [{podSelector: {}}], ports: [{port: 443}]}]
+      -- input.yaml --
+      apiVersion: cilium.io/v2
+      kind: CiliumNetworkPolicy
+      metadata: {name: db, namespace: shop}
+      spec: {endpointSelector: {matchLabels: {app: db}}, ingress: [{fromEntities: [cluster]}]}
+      """,
+    further: """
       # not assessed: the source address depends on the network plugin
       -- NetworkPolicy --
       spec.ingress: [{from: [{ipBlock: {cidr: 10.0.1.0/24}}], ports: [{port: 443}]}]
@@ -50,14 +60,6 @@ extension Network {
       kind: CiliumNetworkPolicy
       metadata: {name: web, namespace: shop}
       spec: {endpointSelector: {}, ingress: [{fromEntities: [kube-apiserver]}]}
-      # fails, mitigated
-      -- NetworkPolicy --
-      spec.ingress: [{from: [{podSelector: {}}], ports: [{port: 443}]}]
-      -- input.yaml --
-      apiVersion: cilium.io/v2
-      kind: CiliumNetworkPolicy
-      metadata: {name: db, namespace: shop}
-      spec: {endpointSelector: {matchLabels: {app: db}}, ingress: [{fromEntities: [cluster]}]}
       """,
     judging: \.traffic.admissionWebhooks
   ) { webhook, cluster in

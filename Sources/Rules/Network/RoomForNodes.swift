@@ -37,6 +37,8 @@ extension Network {
       status: {addresses: [{type: InternalIP, address: 10.0.0.1}]}
       -- Node b --
       status: {addresses: [{type: InternalIP, address: 10.0.0.2}]}
+      """,
+    further: """
       # fails
       cp-1$ kube-controller-manager --cluster-cidr=10.244.0.0/16 --allocate-node-cidrs=true \
       ↓--node-cidr-mask-size=12

@@ -28,6 +28,8 @@ extension Network {
       # fails
       cp-1$ kube-controller-manager --cluster-cidr=10.244.0.0/16 --allocate-node-cidrs=true \
       ↓--node-cidr-mask-size=25
+      """,
+    further: """
       # passes
       cp-1$ kube-controller-manager --cluster-cidr=10.244.0.0/16 --allocate-node-cidrs=true \
       --node-cidr-mask-size=25

@@ -31,6 +31,8 @@ extension Network {
       # fails
       cp-1$ kube-apiserver --service-cluster-ip-range=10.96.0.0/12
       cp-1$ kube-controller-manager ↓--cluster-cidr=10.100.0.0/16 --allocate-node-cidrs=true
+      """,
+    further: """
       # fails
       cp-1$ kube-apiserver ↓--service-cluster-ip-range=10.0.0.0/16
       -- Node cp-1 --

@@ -32,15 +32,6 @@ extension Network {
       # fails, mitigated: no allowlist of ingress-nginx relies on the address
       -- ConfigMap controller --
       data: {enable-real-ip: ↓'true', proxy-real-ip-cidr: '10.0.0.0/8,0.0.0.0/0'}
-      # passes: the address comes from the PROXY protocol
-      -- ConfigMap controller --
-      data: {enable-real-ip: 'true', use-proxy-protocol: 'true'}
-      # not assessed: newer controllers take the header beside the PROXY protocol
-      -- ConfigMap controller --
-      data: {use-forwarded-headers: 'true', use-proxy-protocol: 'true'}
-      # not assessed: a proxy may overwrite this header
-      -- ConfigMap controller --
-      data: {use-forwarded-headers: 'true', forwarded-for-header: CF-Connecting-IP}
       # fails, mitigated
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
@@ -54,6 +45,17 @@ extension Network {
       - name: traefik
         image: traefik:v3.6.1
         args: [↓--entryPoints.web.forwardedHeaders.trustedIPs=0.0.0.0/0]
+      """,
+    further: """
+      # passes: the address comes from the PROXY protocol
+      -- ConfigMap controller --
+      data: {enable-real-ip: 'true', use-proxy-protocol: 'true'}
+      # not assessed: newer controllers take the header beside the PROXY protocol
+      -- ConfigMap controller --
+      data: {use-forwarded-headers: 'true', use-proxy-protocol: 'true'}
+      # not assessed: a proxy may overwrite this header
+      -- ConfigMap controller --
+      data: {use-forwarded-headers: 'true', forwarded-for-header: CF-Connecting-IP}
       # passes
       -- Deployment --
       spec.template.spec.containers:

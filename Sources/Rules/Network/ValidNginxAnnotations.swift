@@ -26,6 +26,11 @@ extension Network {
       # fails
       -- Ingress --
       metadata.annotations: {nginx.ingress.kubernetes.io/proxy-body-size: ↓10MB}
+      # fails, mitigated: old versions read it
+      -- Ingress --
+      metadata.annotations: {↓nginx.ingress.kubernetes.io/secure-backends: "true"}
+      """,
+    further: """
       # fails
       -- Ingress --
       metadata.annotations: {nginx.ingress.kubernetes.io/proxy-read-timeout: ↓120s}
@@ -44,9 +49,6 @@ extension Network {
       # fails
       -- Ingress --
       metadata.annotations: {↓nginx.ingress.kubernetes.io/rate-limit: "100"}
-      # fails, mitigated: old versions read it
-      -- Ingress --
-      metadata.annotations: {↓nginx.ingress.kubernetes.io/secure-backends: "true"}
       # not applicable
       -- Ingress --
       """,

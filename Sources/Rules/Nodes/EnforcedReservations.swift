@@ -23,13 +23,15 @@ extension Nodes {
       # passes
       -- KubeletConfiguration --
       enforceNodeAllocatable: [pods]
+      # fails
+      -- KubeletConfiguration --
+      enforceNodeAllocatable: ↓[pods, system-reserved]
+      """,
+    further: """
       # passes
       -- KubeletConfiguration --
       enforceNodeAllocatable: [pods, system-reserved]
       systemReservedCgroup: /system.slice
-      # fails
-      -- KubeletConfiguration --
-      enforceNodeAllocatable: ↓[pods, system-reserved]
       # fails
       w-1$ kubelet ↓--enforce-node-allocatable=pods,kube-reserved
       # not assessed: the file may set the cgroup

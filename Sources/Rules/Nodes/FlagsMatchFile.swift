@@ -24,12 +24,14 @@ extension Nodes {
       # passes
       -- KubeletConfiguration --
       maxPods: 50
-      # passes
-      -- KubeletConfiguration --
-      readOnlyPort: 0
       # fails
       -- KubeletConfiguration --
       maxPods: 110
+      """,
+    further: """
+      # passes
+      -- KubeletConfiguration --
+      readOnlyPort: 0
       # passes: feature gates are set one by one
       -- hosts/w-1/etc/systemd/system/kubelet.service --
       [Service]

@@ -28,11 +28,13 @@ extension Nodes {
       # passes
       -- KubeletConfiguration --
       authentication.anonymous.enabled: false
-      # passes: with a configuration file, the default is false
-      -- KubeletConfiguration --
       # fails
       -- KubeletConfiguration --
       authentication.anonymous.enabled: ↓true
+      """,
+    further: """
+      # passes: with a configuration file, the default is false
+      -- KubeletConfiguration --
       # fails
       w-1$ kubelet ↓--anonymous-auth=true --config=/var/lib/kubelet/config.yaml
       # fails

@@ -32,11 +32,13 @@ extension Nodes {
       # passes
       -- KubeletConfiguration --
       rotateCertificates: true
-      # passes
-      w-1$ kubelet --rotate-certificates
       # fails
       -- KubeletConfiguration --
       rotateCertificates: ↓false
+      """,
+    further: """
+      # passes
+      w-1$ kubelet --rotate-certificates
       # fails
       -- ↓KubeletConfiguration --
       # not assessed

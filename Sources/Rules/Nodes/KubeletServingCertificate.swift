@@ -29,12 +29,14 @@ extension Nodes {
       # passes
       -- KubeletConfiguration --
       serverTLSBootstrap: true
+      # fails
+      -- ↓KubeletConfiguration --
+      """,
+    further: """
       # passes
       -- KubeletConfiguration --
       tlsCertFile: /pki/kubelet.crt
       tlsPrivateKeyFile: /pki/kubelet.key
-      # fails
-      -- ↓KubeletConfiguration --
       # fails
       -- KubeletConfiguration --
       serverTLSBootstrap: ↓false

@@ -18,14 +18,16 @@ extension Nodes {
       .remove("container-log-max-files")),
     needs: [.kubelet],
     examples: """
-      # not applicable
-      -- KubeletConfiguration --
       # passes
       -- KubeletConfiguration --
       containerLogMaxSize: 50Mi
       # fails
       -- KubeletConfiguration --
       containerLogMaxSize: ↓1Gi
+      """,
+    further: """
+      # not applicable
+      -- KubeletConfiguration --
       # fails
       -- KubeletConfiguration --
       containerLogMaxSize: ↓500Mi

@@ -24,6 +24,8 @@ extension Nodes {
       # fails
       -- hosts/w-1/etc/fstab --
       ↓/swap.img none swap sw 0 0
+      """,
+    further: """
       # passes
       w-1$ kubelet --fail-swap-on=false
       -- hosts/w-1/etc/fstab --

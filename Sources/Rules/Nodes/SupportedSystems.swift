@@ -26,6 +26,8 @@ extension Nodes {
       # fails
       -- Node --
       status: {nodeInfo: {osImage: ↓Ubuntu 18.04.6 LTS}}
+      """,
+    further: """
       # fails
       -- Node --
       status: {nodeInfo: {osImage: ↓CentOS Linux 7 (Core)}}

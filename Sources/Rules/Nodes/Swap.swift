@@ -25,16 +25,18 @@ extension Nodes {
       # passes
       -- KubeletConfiguration --
       failSwapOn: true
+      # fails
+      -- KubeletConfiguration --
+      failSwapOn: false
+      memorySwap: {swapBehavior: ↓UnlimitedSwap}
+      """,
+    further: """
       # passes
       -- KubeletConfiguration --
       # passes
       -- KubeletConfiguration --
       failSwapOn: false
       memorySwap: {swapBehavior: LimitedSwap}
-      # fails
-      -- KubeletConfiguration --
-      failSwapOn: false
-      memorySwap: {swapBehavior: ↓UnlimitedSwap}
       # fails
       -- KubeletConfiguration --
       failSwapOn: ↓false

@@ -24,16 +24,18 @@ extension Nodes {
       ExecStart=/usr/bin/kubelet
       [Install]
       WantedBy=multi-user.target
+      # fails
+      -- hosts/w-1/etc/systemd/system/kubelet.service --
+      ↓[Service]
+      ExecStart=/usr/bin/kubelet
+      """,
+    further: """
       # passes
       -- hosts/w-1/etc/systemd/system/kubelet.service --
       [Service]
       ExecStart=/usr/bin/kubelet
       [Install]
       RequiredBy=multi-user.target
-      # fails
-      -- hosts/w-1/etc/systemd/system/kubelet.service --
-      ↓[Service]
-      ExecStart=/usr/bin/kubelet
       # passes: another unit starts it
       -- hosts/w-1/etc/systemd/system/kubelet.service --
       [Service]

@@ -29,14 +29,16 @@ extension Nodes {
       -- hosts/w-1/etc/resolv.conf --
       ↓nameserver 127.0.0.53
       options edns0
-      # fails
-      -- KubeletConfiguration --
-      resolvConf: ↓/run/systemd/resolve/stub-resolv.conf
       # passes
       -- KubeletConfiguration --
       rotateCertificates: true
       -- hosts/w-1/etc/resolv.conf --
       nameserver 10.0.0.2
+      """,
+    further: """
+      # fails
+      -- KubeletConfiguration --
+      resolvConf: ↓/run/systemd/resolve/stub-resolv.conf
       # passes
       -- KubeletConfiguration --
       resolvConf: /run/systemd/resolve/resolv.conf

@@ -21,6 +21,13 @@ extension Objects {
       # fails
       -- ConfigMap a --
       data: {↓my key: ""}
+      # fails, mitigated: nobody has filled the value in
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: a}
+      data: {password: ↓your_password_in_base64}
+      """,
+    further: """
       # fails: the value is not encoded
       apiVersion: v1
       kind: Secret
@@ -40,11 +47,6 @@ extension Objects {
       -- db.env --
       -----BEGIN AGE ENCRYPTED FILE-----
       YWdlLWVuY3J5+cHRpb24/ub3Jn
-      # fails, mitigated: nobody has filled the value in
-      apiVersion: v1
-      kind: Secret
-      metadata: {name: a}
-      data: {password: ↓your_password_in_base64}
       """,
     judging: subjects
   ) { reviewed, cluster in

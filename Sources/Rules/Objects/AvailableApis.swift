@@ -25,6 +25,8 @@ extension Objects {
       -- Service metrics --
       spec.ports: [{port: 443}]
       # fails, complete
+      """,
+    further: """
       # not assessed
       # fails
       -- APIService --

@@ -23,6 +23,8 @@ extension Objects {
       # fails, complete
       {apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: ↓shp}}
       -- Namespace --
+      """,
+    further: """
       # passes, complete
       -- Namespace --
       -- ConfigMap kube-system/a --

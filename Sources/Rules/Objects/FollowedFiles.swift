@@ -37,6 +37,8 @@ extension Objects {
       # fails
       -- ConfigMap a --
       data: {b: c}
+      """,
+    further: """
       # passes: an immutable ConfigMap never changes
       -- ConfigMap a --
       immutable: true

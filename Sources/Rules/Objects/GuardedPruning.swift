@@ -22,6 +22,14 @@ extension Objects {
       metadata: {name: shop, namespace: argocd}
       spec:
         syncPolicy: {automated: {prune: true, allowEmpty: ↓true}}
+      # passes
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: shop, namespace: argocd}
+      spec:
+        syncPolicy: {automated: {prune: true}}
+      """,
+    further: """
       # fails
       apiVersion: argoproj.io/v1alpha1
       kind: ApplicationSet
@@ -30,12 +38,6 @@ extension Objects {
         template:
           spec:
             syncPolicy: {automated: {prune: true, allowEmpty: ↓true}}
-      # passes
-      apiVersion: argoproj.io/v1alpha1
-      kind: Application
-      metadata: {name: shop, namespace: argocd}
-      spec:
-        syncPolicy: {automated: {prune: true}}
       # passes: someone has to confirm it
       apiVersion: argoproj.io/v1alpha1
       kind: Application

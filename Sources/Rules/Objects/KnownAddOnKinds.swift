@@ -23,6 +23,8 @@ extension Objects {
       {apiVersion: monitoring.coreos.com/v1, kind: ServiceMonitor, metadata: {name: web}}
       # fails
       {apiVersion: ↓monitoring.coreos.io/v1, kind: ServiceMonitor, metadata: {name: web}}
+      """,
+    further: """
       # fails
       {apiVersion: ↓external-secret.io/v1, kind: ExternalSecret, metadata: {name: web}}
       # fails

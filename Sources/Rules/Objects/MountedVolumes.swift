@@ -29,6 +29,8 @@ extension Objects {
         containers:
         - name: web
           volumeMounts: [{name: ↓b, mountPath: /a}]
+      """,
+    further: """
       # fails
       -- Deployment --
       spec.template.spec:

@@ -34,6 +34,8 @@ extension Objects {
       kind: ExternalSecret
       metadata: {name: ↓more, namespace: shop}
       spec: {target: {name: web}}
+      """,
+    further: """
       # fails: Argo CD deploys both files
       -- no input.yaml --
       -- argo/apps.yaml --

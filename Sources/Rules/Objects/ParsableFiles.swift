@@ -30,6 +30,8 @@ extension Objects {
       -- ConfigMap --
       data:
         web.json: ↓'{"a": "b",}'
+      """,
+    further: """
       # passes: comments show that it is not read as JSON
       -- ConfigMap --
       data:

@@ -35,6 +35,8 @@ extension Objects {
       {apiVersion: argoproj.io/v1alpha1, kind: AppProject, metadata: {name: shop}, spec: {}}
       -- web/namespace.yaml --
       {apiVersion: v1, kind: ↓Namespace, metadata: {name: shop}}
+      """,
+    further: """
       # passes
       -- apps/shop.yaml --
       apiVersion: argoproj.io/v1alpha1

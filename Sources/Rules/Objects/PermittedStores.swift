@@ -44,6 +44,8 @@ extension Objects {
       kind: ClusterSecretStore
       metadata: {name: vault}
       spec: {provider: {fake: {data: []}}, conditions: [{namespaces: [bank]}]}
+      """,
+    further: """
       # not assessed: the labels of the namespace are not known
       -- secret.yaml --
       apiVersion: external-secrets.io/v1

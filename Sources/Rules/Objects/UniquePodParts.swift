@@ -21,6 +21,8 @@ extension Objects {
       # fails
       -- Deployment --
       spec.template.spec.volumes: [{name: a, emptyDir: {}}, {name: ↓a, configMap: {name: a}}]
+      """,
+    further: """
       # fails
       -- Deployment --
       spec.template.spec.containers:

@@ -22,6 +22,8 @@ extension Objects {
       -- ConfigMap a-1.b --
       # fails
       -- ConfigMap ↓My_Settings --
+      """,
+    further: """
       # fails
       {apiVersion: v1, kind: ConfigMap, metadata: {name: a, labels: {version: ↓"1.2 beta"}}}
       # fails

@@ -27,11 +27,6 @@ extension Observability {
           [auth.proxy]
           enabled = true
           whitelist =
-      # fails
-      apiVersion: grafana.integreatly.org/v1beta1
-      kind: Grafana
-      metadata: {name: grafana}
-      spec: {config: {auth.proxy: {enabled: ↓"True"}}}
       # passes
       -- Deployment grafana --
       spec.template.spec.containers:
@@ -40,6 +35,13 @@ extension Observability {
         env:
         - {name: GF_AUTH_PROXY_ENABLED, value: "true"}
         - {name: GF_AUTH_PROXY_WHITELIST, value: 127.0.0.1}
+      """,
+    further: """
+      # fails
+      apiVersion: grafana.integreatly.org/v1beta1
+      kind: Grafana
+      metadata: {name: grafana}
+      spec: {config: {auth.proxy: {enabled: ↓"True"}}}
       # passes: only its own pod reaches it
       apiVersion: grafana.integreatly.org/v1beta1
       kind: Grafana

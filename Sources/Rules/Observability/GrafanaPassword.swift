@@ -33,6 +33,8 @@ extension Observability {
       # fails
       -- Deployment --
       spec.template.spec.containers: [{name: web, image: ↓"grafana/grafana:12.1.0"}]
+      """,
+    further: """
       # not assessed: the password may have been changed in the database
       -- Deployment --
       spec.template.spec.volumes: [{name: a, persistentVolumeClaim: {claimName: data}}]

@@ -22,11 +22,13 @@ extension Observability {
       spec.template.spec.containers:
       - name: prometheus
         image: quay.io/prometheus/prometheus:v3.5.0
+      # fails, complete
+      -- ↓Deployment --
+      """,
+    further: """
       # passes
       {apiVersion: monitoring.coreos.com/v1, kind: Prometheus, metadata: {name: k8s}}
       -- Deployment --
-      # fails, complete
-      -- ↓Deployment --
       # not assessed
       -- Deployment --
       # fails, complete: this agent collects no metrics

@@ -22,6 +22,8 @@ extension Observability {
       kind: Alertmanager
       metadata: {name: main}
       spec: {replicas: ↓1}
+      """,
+    further: """
       # fails
       -- StatefulSet monitoring/prometheus --
       spec.replicas: ↓1

@@ -30,6 +30,8 @@ extension Observability {
       -- ServiceMonitor --
       spec.selector: {matchLabels: {app: web}}
       spec.endpoints: [{port: ↓http-metrics}]
+      """,
+    further: """
       # fails, complete
       -- ServiceMonitor ↓web --
       spec.selector: {matchLabels: {app: shop}}

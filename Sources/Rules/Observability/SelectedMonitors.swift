@@ -24,6 +24,8 @@ extension Observability {
       # fails, complete
       -- ServiceMonitor --
       metadata.labels: ↓{app: web}
+      """,
+    further: """
       # fails: the chart selects the label of its release
       -- no Prometheus --
       -- stack.yaml --

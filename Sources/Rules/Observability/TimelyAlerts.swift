@@ -28,6 +28,8 @@ extension Observability {
       spec.groups:
       - name: etcd
         rules: [{alert: NoLeader, expr: etcd_server_has_leader == 0, for: ↓1d}]
+      """,
+    further: """
       # fails
       -- PrometheusRule --
       spec.groups:

@@ -32,6 +32,8 @@ extension Observability {
         rules:
         - alert: Down
           expr: ↓absent(up{job="web"} == 1
+      """,
+    further: """
       # fails
       -- PrometheusRule --
       spec.groups:

@@ -28,15 +28,17 @@ extension Quotas {
       -- LimitRange bounds --
       spec.limits:
       - {type: Container, default: {memory: 256Mi}, defaultRequest: {cpu: 50m}}
+      # fails, complete
+      -- Namespace ↓shop --
+      -- Deployment --
+      """,
+    further: """
       # passes
       -- Namespace --
       -- Deployment --
       spec.template.spec.containers:
       - name: web
         resources: {requests: {cpu: 100m, memory: 128Mi}, limits: {memory: 128Mi}}
-      # fails, complete
-      -- Namespace ↓shop --
-      -- Deployment --
       # fails
       -- Namespace ↓shop --
       -- Deployment --

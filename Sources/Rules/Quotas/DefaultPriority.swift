@@ -33,6 +33,8 @@ extension Quotas {
       value: 1000
       globalDefault: true
       preemptionPolicy: Never
+      """,
+    further: """
       # passes
       -- PriorityClass normal --
       value: 0

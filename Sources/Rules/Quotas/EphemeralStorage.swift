@@ -24,17 +24,19 @@ extension Quotas {
       spec.template.spec.containers:
       - name: web
         resources: {limits: {ephemeral-storage: 1Gi}}
-      # passes
-      -- Deployment --
-      spec.template.spec:
-        volumes: [{name: tmp, emptyDir: {sizeLimit: 64Mi}}]
-        containers:
-        - name: web
-          volumeMounts: [{name: tmp, mountPath: /tmp}]
       # fails
       -- Deployment ↓web --
       spec.template.spec:
         volumes: [{name: tmp, emptyDir: {}}]
+        containers:
+        - name: web
+          volumeMounts: [{name: tmp, mountPath: /tmp}]
+      """,
+    further: """
+      # passes
+      -- Deployment --
+      spec.template.spec:
+        volumes: [{name: tmp, emptyDir: {sizeLimit: 64Mi}}]
         containers:
         - name: web
           volumeMounts: [{name: tmp, mountPath: /tmp}]

@@ -32,6 +32,8 @@ extension Quotas {
       # fails, complete
       -- Namespace ↓shop --
       -- Deployment --
+      """,
+    further: """
       # fails
       -- Namespace ↓shop --
       -- Deployment --

@@ -28,6 +28,13 @@ extension Quotas {
       spec.template.spec.containers:
       - name: web
         resources: {limits: {memory: 128Mi}}
+      # fails
+      -- Deployment ↓web --
+      spec.template.spec.containers:
+      - name: web
+        resources: {limits: {cpu: 1}}
+      """,
+    further: """
       # passes: a program fills in the value
       -- Deployment --
       spec.template.spec.containers:
@@ -38,11 +45,6 @@ extension Quotas {
       -- LimitRange bounds --
       spec.limits:
       - {type: Container, default: {memory: 128Mi}}
-      # fails
-      -- Deployment ↓web --
-      spec.template.spec.containers:
-      - name: web
-        resources: {limits: {cpu: 1}}
       # passes: the template of Istio's sidecar has the limit
       -- Deployment --
       spec.template.spec.containers:

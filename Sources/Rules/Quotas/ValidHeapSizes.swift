@@ -27,6 +27,8 @@ extension Quotas {
       # fails
       -- Deployment --
       spec.template.spec.containers: [{name: web, env: [{name: GOMEMLIMIT, value: ↓512Mi}]}]
+      """,
+    further: """
       # fails
       -- Deployment --
       spec.template.spec.containers: [{name: web, command: [java, ↓-Xmx512Mi, -jar, web.jar]}]

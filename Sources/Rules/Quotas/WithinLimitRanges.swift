@@ -32,6 +32,8 @@ extension Quotas {
       -- LimitRange bounds --
       spec.limits:
       - {type: Container, max: {memory: 1Gi}}
+      """,
+    further: """
       # fails
       -- Deployment --
       spec.template.spec.containers:

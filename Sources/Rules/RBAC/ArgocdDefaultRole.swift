@@ -27,6 +27,8 @@ extension RBAC {
       # passes
       -- ConfigMap argocd-rbac-cm --
       data: {policy.default: "role:readonly"}
+      """,
+    further: """
       # fails: it inherits from role:admin
       -- ConfigMap argocd-rbac-cm --
       data:

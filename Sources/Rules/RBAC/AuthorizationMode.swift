@@ -20,14 +20,16 @@ extension RBAC {
     examples: """
       # passes
       cp-1$ kube-apiserver --authorization-mode=Node,RBAC
+      # fails
+      cp-1$ kube-apiserver ↓--authorization-mode=AlwaysAllow
+      """,
+    further: """
       # passes
       cp-1$ kube-apiserver --authorization-config=/etc/kubernetes/authorization.yaml
       -- hosts/cp-1/etc/kubernetes/authorization.yaml --
       apiVersion: apiserver.config.k8s.io/v1
       kind: AuthorizationConfiguration
       authorizers: [{type: Node, name: node}, {type: RBAC, name: rbac}]
-      # fails
-      cp-1$ kube-apiserver ↓--authorization-mode=AlwaysAllow
       # fails
       cp-1$ ↓kube-apiserver --secure-port=6443
       # not assessed

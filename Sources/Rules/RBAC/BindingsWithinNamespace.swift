@@ -32,6 +32,8 @@ extension RBAC {
       -- RoleBinding shop/robot --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit}
       subjects: [{kind: ServiceAccount, name: robot, namespace: shop}]
+      """,
+    further: """
       # passes
       -- RoleBinding shop/robot --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}

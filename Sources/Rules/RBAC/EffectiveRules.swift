@@ -26,6 +26,8 @@ extension RBAC {
       # fails
       -- Role --
       rules: [↓{apiGroups: [""], resources: [deployments], verbs: [get]}]
+      """,
+    further: """
       # fails
       -- Role --
       rules: [↓{apiGroups: [v1], resources: [pods], verbs: [get]}]

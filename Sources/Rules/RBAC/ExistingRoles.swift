@@ -30,6 +30,8 @@ extension RBAC {
       # fails, complete
       -- ClusterRoleBinding --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: ↓wacher}
+      """,
+    further: """
       # passes, complete: Kubernetes creates the role view
       -- ClusterRoleBinding --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}

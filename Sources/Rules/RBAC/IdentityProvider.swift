@@ -32,6 +32,8 @@ extension RBAC {
       # passes
       cp-1$ kube-apiserver --oidc-issuer-url=https://id.example.com --oidc-client-id=kubernetes
       # fails
+      """,
+    further: """
       # not applicable: this user is a component, not a person
       -- ClusterRoleBinding --
       subjects: [{kind: User, name: system:kube-scheduler}]

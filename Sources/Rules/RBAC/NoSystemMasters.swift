@@ -31,6 +31,8 @@ extension RBAC {
       -- ClusterRoleBinding team --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
       subjects: [{kind: Group, name: administrators}]
+      """,
+    further: """
       # passes: Kubernetes creates this binding
       -- ClusterRoleBinding cluster-admin --
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}

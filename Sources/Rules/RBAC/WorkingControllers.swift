@@ -33,6 +33,8 @@ extension RBAC {
       -- ClusterRoleBinding --
       -- ClusterRole --
       rules: [{apiGroups: [""], resources: [pods], verbs: [list, watch]}]
+      """,
+    further: """
       # not assessed
       -- ClusterRoleBinding --
       -- ClusterRole --

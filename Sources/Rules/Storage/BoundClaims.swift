@@ -27,6 +27,8 @@ extension Storage {
       # fails
       -- PersistentVolumeClaim data --
       status: {phase: ↓Pending}
+      """,
+    further: """
       # fails
       -- PersistentVolumeClaim data --
       status: {phase: ↓Lost}

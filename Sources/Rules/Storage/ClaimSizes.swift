@@ -22,6 +22,8 @@ extension Storage {
       # fails
       -- PersistentVolumeClaim data --
       spec: ↓{accessModes: [ReadWriteOnce]}
+      """,
+    further: """
       # passes: storage/claim-modes covers access modes
       -- PersistentVolumeClaim data --
       spec: {resources: {requests: {storage: 8Gi}}}

@@ -25,6 +25,8 @@ extension Storage {
       provisioner: ebs.csi.aws.com
       -- PersistentVolumeClaim data --
       spec.storageClassName: ↓slow
+      """,
+    further: """
       # passes, complete: the PersistentVolume has the same class name
       -- PersistentVolumeClaim data --
       spec.storageClassName: manual

@@ -28,6 +28,8 @@ extension Storage {
       -- PersistentVolumeClaim --
       spec.volumeName: data
       spec.accessModes: [↓ReadWriteMany]
+      """,
+    further: """
       # fails
       -- PersistentVolumeClaim --
       spec.volumeName: data

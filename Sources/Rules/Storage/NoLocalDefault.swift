@@ -29,6 +29,8 @@ extension Storage {
       # passes
       -- StorageClass local --
       provisioner: rancher.io/local-path
+      """,
+    further: """
       # passes
       -- StorageClass fast --
       provisioner: ebs.csi.aws.com

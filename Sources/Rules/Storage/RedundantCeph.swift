@@ -23,6 +23,18 @@ extension Storage {
       {apiVersion: ceph.rook.io/v1, kind: CephCluster, metadata: {name: a}, spec: {mon: {count: 3}}}
       # fails
       {apiVersion: ceph.rook.io/v1, kind: CephCluster, metadata: {name: a}, spec: {mon: {count: ↓2}}}
+      # fails, mitigated: the settings say that it is meant
+      apiVersion: ceph.rook.io/v1
+      kind: CephBlockPool
+      metadata: {name: a}
+      spec: {replicated: {size: ↓1, requireSafeReplicaSize: false}}
+      # fails, mitigated
+      apiVersion: ceph.rook.io/v1
+      kind: CephBlockPool
+      metadata: {name: pool}
+      spec: {failureDomain: ↓osd, replicated: {size: 3}}
+      """,
+    further: """
       # not applicable: the monitors run elsewhere
       apiVersion: ceph.rook.io/v1
       kind: CephCluster
@@ -37,16 +49,6 @@ extension Storage {
       kind: CephFilesystem
       metadata: {name: a}
       spec: {metadataPool: {replicated: {size: 3}}, dataPools: [{replicated: {size: ↓1}}]}
-      # fails, mitigated: the settings say that it is meant
-      apiVersion: ceph.rook.io/v1
-      kind: CephBlockPool
-      metadata: {name: a}
-      spec: {replicated: {size: ↓1, requireSafeReplicaSize: false}}
-      # fails, mitigated
-      apiVersion: ceph.rook.io/v1
-      kind: CephBlockPool
-      metadata: {name: pool}
-      spec: {failureDomain: ↓osd, replicated: {size: 3}}
       # fails
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease

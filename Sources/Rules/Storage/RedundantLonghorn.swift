@@ -34,6 +34,8 @@ extension Storage {
       metadata: {name: disks, annotations: {storageclass.kubernetes.io/is-default-class: "true"}}
       provisioner: driver.longhorn.io
       parameters: {numberOfReplicas: "2"}
+      """,
+    further: """
       # not applicable: claims have to ask for it
       apiVersion: storage.k8s.io/v1
       kind: StorageClass

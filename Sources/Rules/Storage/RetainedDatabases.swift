@@ -32,6 +32,8 @@ extension Storage {
       # fails: the default policy is Delete
       -- StorageClass fast --
       provisioner: ebs.csi.aws.com
+      """,
+    further: """
       # passes: the policy of the existing volume counts
       -- StorageClass fast --
       provisioner: ebs.csi.aws.com

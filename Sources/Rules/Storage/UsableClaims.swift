@@ -28,6 +28,8 @@ extension Storage {
       -- StatefulSet --
       spec.volumeClaimTemplates: [{metadata: {name: data}, spec: {volumeMode: ↓Block}}]
       spec.template.spec.containers: [{name: db, volumeMounts: [{name: data, mountPath: /data}]}]
+      """,
+    further: """
       # fails: the default mode is Filesystem
       -- PersistentVolumeClaim disk --
       -- Deployment --

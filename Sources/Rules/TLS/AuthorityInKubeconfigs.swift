@@ -36,6 +36,8 @@ extension TLS {
       clusters:
       - name: prod
         cluster: {server: ↓https://10.0.0.10:6443}
+      """,
+    further: """
       # fails
       w-1$ kube-proxy --kubeconfig=/var/lib/proxy/kubeconfig
       -- hosts/w-1/var/lib/proxy/kubeconfig --

@@ -21,6 +21,8 @@ extension TLS {
       # fails
       -- hosts/cp-1/etc/kubernetes/pki/apiserver.crt --
       ↓<client-only.crt>
+      """,
+    further: """
       # fails
       cp-1$ kube-apiserver --etcd-certfile=/etc/kubernetes/pki/apiserver-etcd-client.crt
       -- hosts/cp-1/etc/kubernetes/pki/apiserver-etcd-client.crt --

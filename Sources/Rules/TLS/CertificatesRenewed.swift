@@ -21,21 +21,23 @@ extension TLS {
       # passes
       -- hosts/cp-1/etc/kubernetes/pki/apiserver.crt --
       <server.crt>
-      # passes
-      -- hosts/cp-1/etc/kubernetes/pki/apiserver.crt --
-      <expires-in-60-days.crt>
       # fails: only a week is left
       -- hosts/cp-1/etc/kubernetes/pki/apiserver.crt --
       ↓<expires-in-7-days.crt>
-      # not applicable
-      -- hosts/cp-1/etc/kubernetes/pki/apiserver.crt --
-      <expired.crt>
       # fails, mitigated: cert-manager renews it when 30 days are left
       -- Certificate --
       spec.secretName: web-tls
       -- Secret web-tls --
       type: kubernetes.io/tls
       data: {tls.crt: ↓<expires-in-25-of-90-days.crt>}
+      """,
+    further: """
+      # passes
+      -- hosts/cp-1/etc/kubernetes/pki/apiserver.crt --
+      <expires-in-60-days.crt>
+      # not applicable
+      -- hosts/cp-1/etc/kubernetes/pki/apiserver.crt --
+      <expired.crt>
       # passes: it is renewed when 10 days are left
       -- Certificate --
       spec: {secretName: web-tls, renewBefore: 240h}

@@ -31,6 +31,8 @@ extension TLS {
       --advertise-client-urls=https://10.0.9.9:2379
       -- hosts/cp-1/etc/kubernetes/pki/server.crt --
       ↓<server.crt>
+      """,
+    further: """
       # not applicable: 0.0.0.0 is not the address of a member, and http:// URLs use no certificate
       cp-1$ etcd --name=cp-1 --cert-file=/etc/kubernetes/pki/server.crt \
       --listen-client-urls=https://0.0.0.0:2379,http://127.0.0.1:2381

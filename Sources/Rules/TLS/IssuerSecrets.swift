@@ -55,6 +55,8 @@ extension TLS {
       kind: ExternalSecret
       metadata: {name: token, namespace: shop}
       spec: {secretStoreRef: {name: vault, kind: ClusterSecretStore}}
+      """,
+    further: """
       # fails: the Secret has another key
       -- issuer.yaml --
       apiVersion: cert-manager.io/v1

@@ -36,6 +36,8 @@ extension TLS {
       <server.crt>
       -- hosts/cp-1/etc/kubernetes/pki/other.crt --
       ↓<replaced-authority.crt>
+      """,
+    further: """
       # not applicable: no API server certificate
       -- hosts/cp-1/etc/kubernetes/pki/ca.crt --
       <authority.crt>

@@ -29,6 +29,8 @@ extension TLS {
       <service-account-authority.crt>
       -- hosts/cp-1/etc/kubernetes/pki/ca.key --
       ↓<private.key>
+      """,
+    further: """
       # passes: not the key of the CA
       -- hosts/cp-1/etc/kubernetes/pki/ca.crt --
       <authority.crt>

@@ -33,6 +33,8 @@ extension TLS {
       users:
       - name: admin
         user: {token: ↓abc}
+      """,
+    further: """
       # fails
       -- hosts/cp-1/admin.conf --
       apiVersion: v1

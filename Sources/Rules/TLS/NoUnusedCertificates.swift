@@ -27,6 +27,8 @@ extension TLS {
       # fails
       -- certs/shop.crt --
       ↓<long-expired.crt>
+      """,
+    further: """
       # fails: it lies among the sources of an application, without its key
       -- Deployment --
       -- services/feeds/partners/bus.pem --

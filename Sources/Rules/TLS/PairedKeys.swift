@@ -26,6 +26,8 @@ extension TLS {
       cp-1$ kube-apiserver --tls-cert-file=/etc/kubernetes/pki/apiserver.crt --tls-private-key-file=/etc/kubernetes/pki/apiserver.key
       # fails
       cp-1$ kube-apiserver --tls-cert-file=/etc/kubernetes/pki/apiserver.crt ↓--tls-private-key-file=/etc/kubernetes/pki/ca.key
+      """,
+    further: """
       # not applicable: nothing uses old.crt, so old.key may have been replaced
       cp-1$ kube-apiserver --tls-cert-file=/etc/kubernetes/pki/ca.crt --tls-private-key-file=/etc/kubernetes/pki/old.key
       -- hosts/cp-1/etc/kubernetes/pki/old.crt --

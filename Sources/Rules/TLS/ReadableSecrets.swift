@@ -29,6 +29,8 @@ extension TLS {
       -- Secret shop-tls --
       type: kubernetes.io/tls
       stringData: {tls.crt: ↓"-----BEGIN CERTIFICATE-----\\nMIIB"}
+      """,
+    further: """
       # fails: the same in base64
       -- Secret shop-tls --
       type: kubernetes.io/tls

@@ -31,6 +31,8 @@ extension TLS {
       --etcd-cafile=/etc/kubernetes/pki/etcd/ca.crt
       # fails
       cp-1$ kube-apiserver --client-ca-file=/pki/ca.crt ↓--etcd-cafile=/pki/ca.crt
+      """,
+    further: """
       # fails: the API server has a CA for etcd, but etcd trusts the one of the cluster
       cp-1$ kube-apiserver --client-ca-file=/pki/ca.crt --etcd-cafile=/pki/etcd/ca.crt
       cp-1$ etcd --name=cp-1 --listen-client-urls=https://10.0.1.11:2379 --client-cert-auth \

@@ -30,6 +30,8 @@ extension TLS {
       <authority.crt>
       -- hosts/cp-1/etc/kubernetes/pki/apiserver.crt --
       ↓<server-of-replaced-authority.crt>
+      """,
+    further: """
       # fails: it names the right issuer, but is signed with another key
       -- hosts/cp-1/etc/kubernetes/pki/ca.crt --
       <authority.crt>

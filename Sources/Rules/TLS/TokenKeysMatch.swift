@@ -37,6 +37,8 @@ extension TLS {
       <other.pub>
       -- hosts/cp-1/pki/sa.key --
       <private.key>
+      """,
+    further: """
       # not assessed
       cp-1$ kube-apiserver --service-account-key-file=/pki/sa.pub
       # not assessed: the key may be in the file that is missing

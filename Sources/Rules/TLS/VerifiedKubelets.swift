@@ -31,6 +31,8 @@ extension TLS {
       cp-1$ kube-apiserver --kubelet-certificate-authority=/pki/ca.crt
       # fails
       cp-1$ ↓kube-apiserver --secure-port=6443
+      """,
+    further: """
       # fails: another CA signs their certificates
       cp-1$ kube-apiserver ↓--kubelet-certificate-authority=/pki/kubelets.crt
       cp-1$ kube-controller-manager --cluster-signing-cert-file=/pki/ca.crt

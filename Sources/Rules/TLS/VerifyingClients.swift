@@ -28,6 +28,8 @@ extension TLS {
       -- Deployment --
       spec.template.spec.containers:
       - {name: web, env: [{name: NODE_TLS_REJECT_UNAUTHORIZED, value: ↓"0"}]}
+      """,
+    further: """
       # fails: Git only asks whether it is set
       -- Deployment --
       spec.template.spec.containers:

@@ -28,6 +28,8 @@ extension Versions {
       - name: kube-apiserver
         image: registry.k8s.io/kube-apiserver:v1.31.14
         command: [kube-apiserver, ↓--cloud-config=/etc/cloud.conf]
+      """,
+    further: """
       # not assessed: versions/starts-after-upgrade reports it, because the next release removes it
       -- Pod kube-system/kube-apiserver --
       spec.containers:

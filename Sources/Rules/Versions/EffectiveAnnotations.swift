@@ -27,6 +27,8 @@ extension Versions {
       # fails
       -- Pod --
       metadata.annotations: {seccomp.security.alpha.kubernetes.io/pod: ↓runtime/default}
+      """,
+    further: """
       # passes: the field is set
       -- Pod --
       spec.securityContext: {seccompProfile: {type: RuntimeDefault}}

@@ -25,18 +25,20 @@ extension Versions {
       - name: kube-controller-manager
         image: registry.k8s.io/kube-controller-manager:v1.31.14
         command: [kube-controller-manager, --cloud-provider=external]
-      # passes
-      -- Pod kube-system/kube-controller-manager --
-      spec.containers:
-      - name: kube-controller-manager
-        image: registry.k8s.io/kube-controller-manager:v1.25.16
-        command: [kube-controller-manager, --cloud-provider=aws]
       # fails
       -- Pod kube-system/kube-controller-manager --
       spec.containers:
       - name: kube-controller-manager
         image: registry.k8s.io/kube-controller-manager:v1.27.16
         command: [kube-controller-manager, ↓--cloud-provider=aws]
+      """,
+    further: """
+      # passes
+      -- Pod kube-system/kube-controller-manager --
+      spec.containers:
+      - name: kube-controller-manager
+        image: registry.k8s.io/kube-controller-manager:v1.25.16
+        command: [kube-controller-manager, --cloud-provider=aws]
       # fails
       -- Pod kube-system/kube-controller-manager --
       spec.containers:

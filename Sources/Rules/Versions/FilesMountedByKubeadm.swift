@@ -34,18 +34,20 @@ extension Versions {
         extraArgs: [{name: audit-policy-file, value: /etc/kubernetes/audit/policy.yaml}]
         extraVolumes:
         - {name: audit, hostPath: /etc/kubernetes/audit, mountPath: /etc/kubernetes/audit, readOnly: true}
-      # passes: the directory of the certificates is mounted anyway
-      -- kubeadm.yaml --
-      apiVersion: kubeadm.k8s.io/v1beta3
-      kind: ClusterConfiguration
-      apiServer:
-        extraArgs: {encryption-provider-config: /etc/kubernetes/pki/keys.yaml}
       # fails, mitigated: only the audit log is not on a volume
       -- kubeadm.yaml --
       apiVersion: kubeadm.k8s.io/v1beta4
       kind: ClusterConfiguration
       apiServer:
         extraArgs: [{name: audit-log-path, value: ↓/var/log/audit.log}]
+      """,
+    further: """
+      # passes: the directory of the certificates is mounted anyway
+      -- kubeadm.yaml --
+      apiVersion: kubeadm.k8s.io/v1beta3
+      kind: ClusterConfiguration
+      apiServer:
+        extraArgs: {encryption-provider-config: /etc/kubernetes/pki/keys.yaml}
       # fails
       -- kubeadm.yaml --
       apiVersion: kubeadm.k8s.io/v1beta4

@@ -31,6 +31,8 @@ extension Versions {
       -- kustomization.yaml --
       resources:
       - ↓https://github.com/example/shop/deploy
+      """,
+    further: """
       # fails
       -- kustomization.yaml --
       resources:

@@ -28,6 +28,8 @@ extension Versions {
       - name: kube-apiserver
         image: registry.k8s.io/kube-apiserver:v1.36.4
         command: [kube-apiserver, ↓--insecure-port=0]
+      """,
+    further: """
       # fails
       -- Pod kube-system/kube-apiserver --
       spec.containers:

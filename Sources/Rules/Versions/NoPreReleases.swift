@@ -25,6 +25,11 @@ extension Versions {
       # fails
       -- Deployment --
       spec.template.spec.containers: [{name: web, image: ↓"web:1.5.0-rc.1"}]
+      # fails, mitigated: the container only sleeps
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, image: ↓"web:1.5.0-rc.1", command: [sleep, "3600"]}]
+      """,
+    further: """
       # fails
       -- Deployment --
       spec.template.spec.containers: [{name: web, image: ↓"web:v2.0.0-beta3-alpine"}]
@@ -48,9 +53,6 @@ extension Versions {
       # not applicable
       -- Deployment --
       spec.template.spec.containers: [{name: web, image: "web:main"}]
-      # fails, mitigated: the container only sleeps
-      -- Deployment --
-      spec.template.spec.containers: [{name: web, image: ↓"web:1.5.0-rc.1", command: [sleep, "3600"]}]
       # fails
       -- Deployment --
       spec.template.spec.containers: [{name: web, image: ↓"shop/web:1.19.0-pre.2"}]

@@ -26,6 +26,8 @@ extension Versions {
       # fails
       -- Pod --
       spec.volumes: [{name: a, ↓glusterfs: {endpoints: a, path: b}}]
+      """,
+    further: """
       # fails
       {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: a}, provisioner: \
       ↓kubernetes.io/rbd}

@@ -21,6 +21,8 @@ extension Versions {
       # fails
       -- ClusterConfiguration --
       controlPlaneEndpoint: ↓https://api.example.com:6443
+      """,
+    further: """
       # fails: Go has no unit for days
       -- ClusterConfiguration --
       certificateValidityPeriod: ↓365d

@@ -25,6 +25,8 @@ extension Workloads {
       -- HorizontalPodAutoscaler --
       spec.minReplicas: 3
       spec.maxReplicas: ↓3
+      """,
+    further: """
       # not applicable: the API server rejects it
       -- HorizontalPodAutoscaler --
       spec.minReplicas: 4

@@ -23,6 +23,8 @@ extension Workloads {
       # fails
       -- StatefulSet db --
       spec.updateStrategy.type: ↓OnDelete
+      """,
+    further: """
       # fails
       -- StatefulSet db --
       spec.updateStrategy: {rollingUpdate: {partition: ↓2}}

@@ -22,6 +22,8 @@ extension Workloads {
       # fails
       -- CronJob --
       spec.schedule: ↓"* 3 * * *"
+      """,
+    further: """
       # fails
       -- CronJob --
       spec.schedule: ↓"* * 1 * *"

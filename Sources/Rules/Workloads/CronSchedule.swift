@@ -24,6 +24,8 @@ extension Workloads {
       # fails
       -- CronJob --
       spec.schedule: ↓"0 3 * *"
+      """,
+    further: """
       # fails
       -- CronJob --
       spec.schedule: ↓"0 25 * * *"

@@ -38,6 +38,14 @@ extension Workloads {
         livenessProbe:
           ↓httpGet: {path: /healthz, port: 8080}
         readinessProbe: {httpGet: {path: /healthz, port: 8080}}
+      # fails, mitigated: the kernel accepts connections for a busy program
+      -- Service --
+      spec.ports: [{port: 80}]
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, readinessProbe: {tcpSocket: {port: 80}}, livenessProbe: ↓{tcpSocket: {port: 80}}}
+      """,
+    further: """
       # fails: the port named http is 8080
       -- Deployment --
       spec.template.spec.containers:
@@ -55,12 +63,6 @@ extension Workloads {
       - name: web
         livenessProbe: {httpGet: {path: /healthz, port: 8080}}
         readinessProbe: {httpGet: {path: /healthz, port: 8080}}
-      # fails, mitigated: the kernel accepts connections for a busy program
-      -- Service --
-      spec.ports: [{port: 80}]
-      -- Deployment --
-      spec.template.spec.containers:
-      - {name: web, readinessProbe: {tcpSocket: {port: 80}}, livenessProbe: ↓{tcpSocket: {port: 80}}}
       """,
     judging: \.runningContainers, where: concerns
   ) { subject, _ in

@@ -25,6 +25,8 @@ extension Workloads {
       -- Deployment --
       spec.template.metadata.annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict: ↓"false"
+      """,
+    further: """
       # fails
       -- Deployment --
       spec.template.metadata.annotations:

@@ -32,6 +32,8 @@ extension Workloads {
       -- HorizontalPodAutoscaler --
       spec.scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: ↓shop}
       spec.maxReplicas: 5
+      """,
+    further: """
       # fails: a Deployment is in apps/v1
       -- Deployment --
       -- HorizontalPodAutoscaler --

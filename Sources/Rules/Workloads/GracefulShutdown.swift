@@ -24,14 +24,16 @@ extension Workloads {
     examples: """
       # passes
       -- Deployment --
+      # fails
+      -- Deployment --
+      spec.template.spec.terminationGracePeriodSeconds: ↓0
+      """,
+    further: """
       # passes
       -- Deployment --
       spec.template.spec.containers:
       - name: web
         lifecycle: {preStop: {exec: {command: [sh, -c, sleep 5]}}}
-      # fails
-      -- Deployment --
-      spec.template.spec.terminationGracePeriodSeconds: ↓0
       # fails
       -- Deployment --
       spec.template.spec.containers:

@@ -33,6 +33,8 @@ extension Workloads {
       -- StatefulSet --
       spec.replicas: 3
       spec.template.spec.containers: [{name: db, image: "mongo:8.0", args: [--replSet, shop]}]
+      """,
+    further: """
       # not applicable: a script may set it up
       -- StatefulSet --
       spec.replicas: 3

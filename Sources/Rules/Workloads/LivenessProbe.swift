@@ -27,6 +27,10 @@ extension Workloads {
       spec.template.spec.containers:
       - name: web
         livenessProbe: {httpGet: {path: /live, port: 8080}}
+      # fails
+      -- Deployment ↓web --
+      """,
+    further: """
       # passes: one probe per pod is enough; sidecars do not need one
       -- Deployment --
       spec.template.spec.containers:
@@ -34,8 +38,6 @@ extension Workloads {
         livenessProbe: {tcpSocket: {port: 8080}}
       - name: logs
         image: registry.example/logs:2.0
-      # fails
-      -- Deployment ↓web --
       # not applicable
       -- CronJob --
       # not applicable: nothing in it can hang

@@ -28,6 +28,8 @@ extension Workloads {
       -- Deployment --
       spec.template.spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution:
       - {topologyKey: kubernetes.io/hostname, labelSelector: ↓{matchLabels: {app: redis}}}
+      """,
+    further: """
       # not assessed
       -- Deployment --
       spec.template.spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution:

@@ -25,6 +25,8 @@ extension Workloads {
       # fails
       -- Deployment --
       spec.template.spec.nodeName: ↓worker-1
+      """,
+    further: """
       # fails
       -- Deployment --
       spec.template.spec.nodeSelector: {kubernetes.io/hostname: ↓worker-1}

@@ -26,6 +26,8 @@ extension Workloads {
       spec.maxReplicas: 5
       -- HorizontalPodAutoscaler ↓web-memory --
       spec.maxReplicas: 9
+      """,
+    further: """
       # fails: KEDA creates a HorizontalPodAutoscaler for its ScaledObject
       -- Deployment --
       -- HorizontalPodAutoscaler --

@@ -28,6 +28,8 @@ extension Workloads {
       spec.template.spec.containers:
       - ↓name: web
         startupProbe: {httpGet: {path: /ready, port: 8080}}
+      """,
+    further: """
       # fails: the old pod is gone before the new one starts
       -- Deployment --
       spec.replicas: 1

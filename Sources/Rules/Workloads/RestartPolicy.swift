@@ -26,6 +26,8 @@ extension Workloads {
       # fails
       -- CronJob ↓report --
       spec.jobTemplate.spec.template.spec: {containers: [{name: report, image: "report:1.4"}]}
+      """,
+    further: """
       # fails
       -- CronJob --
       spec.jobTemplate.spec.template.spec.restartPolicy: ↓Always

@@ -33,6 +33,8 @@ extension Workloads {
         nodeSets:
         - {name: data, count: 4, config: {node.roles: [data, ingest]}}
         - {name: master, count: ↓2, config: {node.roles: [master]}}
+      """,
+    further: """
       # fails: the setting of versions before 8.0
       apiVersion: elasticsearch.k8s.elastic.co/v1
       kind: Elasticsearch

@@ -29,6 +29,8 @@ extension Workloads {
       -- APIService v1beta1.external.metrics.k8s.io --
       # fails, complete
       -- Deployment --
+      """,
+    further: """
       # fails, complete: KEDA serves only ScaledObjects
       -- Deployment --
       -- HorizontalPodAutoscaler --

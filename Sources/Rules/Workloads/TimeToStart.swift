@@ -32,6 +32,8 @@ extension Workloads {
         livenessProbe:
           ↓tcpSocket: {port: 80}
         readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 45}
+      """,
+    further: """
       # passes
       -- Deployment --
       spec.template.spec.containers:
