@@ -55,9 +55,10 @@ extension Auditor {
         // Talos has no shell in which the script could run.
         if cluster.installer == .talos {
           return
-            "The machine configuration of the control plane is not in the input (talosctl gen config with your patches, or talosctl get machineconfig -o yaml)."
+            "The machine configuration of the control plane is not in the input. To add it, run talosctl gen config with your patches, or talosctl get machineconfig -o yaml."
         }
-        return "The cluster's API servers are not in the input (kready collect control-plane)."
+        return
+          "The API servers are not in the input. To add them, run kready collect control-plane."
       }
       if absent.isEmpty { return nil }
     }

@@ -7,6 +7,9 @@ extension ChartValues {
   public func isUnused(named key: String) -> Bool {
     // The chart does not create the Secret that would hold them.
     if key == "secret" || key == "secrets", self["create"].node?.bool == false { return true }
+    if self["create"].node?.bool == false, self["nameOverride"].text?.isEmpty == false {
+      return true
+    }
     guard isOff else { return false }
     let servers = ["postgres", "mysql", "mariadb", "mongo", "redis", "valkey", "rabbitmq"]
     return !servers.contains(where: key.lowercased().hasPrefix)

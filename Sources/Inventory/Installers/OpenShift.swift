@@ -96,6 +96,9 @@ extension Cluster {
           || objects("Ingress").contains {
             $0.annotations.pairs.contains { $0.key.hasPrefix("haproxy.router.openshift.io/") }
           }
+          || workloads.contains {
+            $0.program?.registry.holds("openshift-image-registry.") == true
+          }
       }
   }
 

@@ -109,7 +109,7 @@ struct CustomWalk {
         push(entry.value, others, name, step.name)
       } else if !keeps, others?.bool != true, !entry.key.hasPrefix("$") {
         let free = properties.entries.map(\.key).filter { step.value[$0] == nil }
-        let place = nearest(to: entry.key, among: free).map { FieldPlace.named($0) }
+        let place = PlaceFinder.similar(to: entry.key, among: free).map { FieldPlace.named($0) }
         note(.unknown(place: place), entry.key, step.name, at: entry.keyLocation)
       }
     }

@@ -51,18 +51,31 @@ struct PlaceFinder {
     {
       return .repeated
     }
-    // Three edits turn runAsRoot into runAsGroup, and mountPath into hostPath.
-    let similar = nearest(to: name, among: free).flatMap { other -> String? in
-      let isNear = editDistance(Array(name.utf8), Array(other.utf8)) < 3
-      // The terms of nodeAntiAffinity, which does not exist, are not those of podAntiAffinity.
-      if name == "nodeAntiAffinity" { return nil }
-      return isNear || other.hasPrefix(name) || name.hasPrefix(other) ? other : nil
+    // A volume that is written like a variable.
+    if table.name(ofType: type) == "core.v1.Volume",
+      let other = free.first(where: { [$0 + "KeyRef", $0 + "Ref"].contains(name) })
+    {
+      return .named(other)
     }
+    let similar = Self.similar(to: name, among: free)
     let plural = free.first { $0 == name + "s" }
     if let place = above(name) { return place }
     if let plural { return .named(plural) }
+    // A deeper switch turns on something else.
+    if name == "enabled" { return similar.map { .named($0) } }
     if let keys = below(name, from: type, depth: 2) { return .below(keys) }
     return similar.map { .named($0) } ?? elsewhere(name) ?? parent.map { .outdented($0.key) }
+  }
+
+  /// The field of which the name may be a misspelling.
+  static func similar(to name: String, among fields: [String]) -> String? {
+    // The terms of nodeAntiAffinity, which does not exist, are not those of podAntiAffinity.
+    guard name != "nodeAntiAffinity", let other = nearest(to: name, among: fields) else {
+      return nil
+    }
+    // Three edits turn runAsRoot into runAsGroup, and mountPath into hostPath.
+    let isNear = editDistance(Array(name.utf8), Array(other.utf8)) < 3
+    return isNear || other.hasPrefix(name) || name.hasPrefix(other) ? other : nil
   }
 
   /// The known field before an unknown one, if that seems to be its child without the indentation.

@@ -22,8 +22,9 @@ extension Network {
   }
 
   private static let turningOff = """
-    Check that no Ingress in the cluster still has a snippet, including modsecurity-snippet and \
-    snippets added by charts or operators. Then set allow-snippet-annotations: "false" in the \
+    If an Ingress has firewall rules in modsecurity-snippet, keep them, and keep snippets allowed. \
+    Otherwise, check that no Ingress in the cluster still has a snippet, including those \
+    added by charts or operators. Then set allow-snippet-annotations: "false" in the \
     controller's ConfigMap. In the chart, set controller.allowSnippetAnnotations: false, without quotes.
     """
 

@@ -199,7 +199,7 @@ extension Objects {
       !hasCapitalPlaceholder(namespace)
     else { return wrongScope(of: reference, wanted, in: cluster) }
     return Verdict.fails(
-      "\(wanted) in \(reference.namespace ?? ""), but it exists only in \(namespace)",
+      "\(wanted) in namespace \(reference.namespace ?? ""), but it exists only in \(namespace)",
       related: [Related("the ServiceAccount", at: account.location)]
     ).mitigated(by: "a chart or a remote base may create it")
   }

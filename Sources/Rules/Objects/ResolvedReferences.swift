@@ -260,7 +260,7 @@ extension Objects {
       if hasCapitalPlaceholder(other.namespace ?? "") { return unknown }
       let more = Set(elsewhere.map(\.namespace)).count > 1 ? " and other namespaces" : ""
       return .fails(
-        "\(wanted) in \(reference.namespace ?? ""), but it exists only in \(other.namespace ?? "")\(more)",
+        "\(wanted) in namespace \(reference.namespace ?? ""), but it exists only in \(other.namespace ?? "")\(more)",
         related: [
           Related(
             "the \(reference.kind)", at: other.metadata["namespace"]?.location ?? other.location)
@@ -272,7 +272,7 @@ extension Objects {
     }
     if let other = strayBackend(for: reference, among: elsewhere, in: cluster) {
       return .fails(
-        "\(wanted) in \(reference.namespace ?? ""), but it exists only in \(other.namespace ?? "")",
+        "\(wanted) in namespace \(reference.namespace ?? ""), but it exists only in \(other.namespace ?? "")",
         related: [Related("the Service", at: other.location)],
         fix: "Deploy the Ingress and the Service to the same namespace."
       ).mitigated(by: "it may be created elsewhere")

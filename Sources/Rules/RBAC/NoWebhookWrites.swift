@@ -17,7 +17,7 @@ extension RBAC {
     fix: """
       If the application creates its webhook configurations at runtime, as Kyverno does, it needs \
       the permission: waive the finding. If its \
-      manifests include the configurations, remove the create verb, and use resourceNames to limit \
+      manifests include the configurations, remove any create verb, and use resourceNames to limit \
       update, patch and delete to those configurations. Use the names that they have in the cluster: \
       kustomize does not add its namePrefix to these resourceNames.
       """,

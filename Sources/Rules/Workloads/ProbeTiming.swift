@@ -67,7 +67,10 @@ extension Workloads {
       """
       is restarted after only \(probe.patience) s of failed liveness probes (periodSeconds \
       \(probe.period) × failureThreshold \(probe.failureThreshold))
-      """, at: place, fix: fix)
+      """, at: place, fix: fix
+    ).mitigated(
+      by: probe.patience == 9 && probe.failureThreshold >= 3
+        ? "it is close to the advised 10 s" : nil)
   }
 
   private static func concerns(_ subject: WorkloadContainer, in _: Cluster) -> Bool {

@@ -258,6 +258,7 @@ extension Workloads {
     guard workload.isReplicated, workload.declaredReplicas == 1,
       cluster.autoscaler(of: workload) == nil
     else { return nil }
+    if keepsConnections(workload) { return "its clients must all connect to the same pod" }
     // An application may also stand after its database among the containers.
     let isApplication =
       subject.container !== workload.mainContainer && !subject.container.servesDatabase
@@ -265,7 +266,7 @@ extension Workloads {
       && !["bouncer", "pgpool", "pgcat", "proxysql"].contains(
         where: (subject.container.image?.baseName ?? "").holds)
     return workload.keepsData && !workload.carriesDatabase && !isApplication
-      ? "clients have no other database pod to use" : nil
+      ? "with only one database pod, a probe could not redirect clients" : nil
   }
 
   private static let proxies: Set<String> = [
