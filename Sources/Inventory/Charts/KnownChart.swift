@@ -265,7 +265,7 @@ struct KnownChart: Sendable {
     ) { $0.major == 0 && $0.minor == 0 ? nil : "v\($0)" },
     // Istio, Rook and Gatekeeper give their charts the version of the release.
     KnownChart(
-      name: "istiod", source: "istio-release", image: "docker.io/istio/pilot", path: ["pilot"]
+      name: "istiod", source: "istio", image: "docker.io/istio/pilot", path: ["pilot"]
     ) { "\($0)" },
     KnownChart(
       name: "rook-ceph", source: "charts.rook.io", image: "docker.io/rook/ceph", path: ["image"]
@@ -277,6 +277,13 @@ struct KnownChart: Sendable {
     // grafana/helm-charts `charts/promtail`: the versions differ.
     KnownChart(
       name: "promtail", source: "grafana", image: "docker.io/grafana/promtail", path: ["image"]
+    ) { _ in nil },
+    // minio/minio `helm/minio` and minio/operator `helm/tenant`: the versions differ.
+    KnownChart(name: "minio", source: "min.io", image: "quay.io/minio/minio", path: ["image"]) {
+      _ in nil
+    },
+    KnownChart(
+      name: "tenant", source: "min.io", image: "quay.io/minio/minio", path: ["tenant", "image"]
     ) { _ in nil },
     // kubernetes/dashboard `charts/kubernetes-dashboard`: the versions differ.
     KnownChart(

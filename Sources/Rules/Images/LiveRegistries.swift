@@ -45,6 +45,17 @@ extension Images {
       spec: {path: ./apps}
       """,
     further: """
+      # fails
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, image: ↓"minio/minio:RELEASE.2025-09-07T16-13-09Z"}]
+      # fails: the chart runs such an image
+      apiVersion: helm.cattle.io/v1
+      kind: HelmChart
+      metadata: {name: minio, namespace: kube-system}
+      spec: {repo: "https://charts.min.io", chart: minio, version: ↓5.4.0}
+      # passes
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, image: "quay.io/minio/minio-operator:v7"}]
       # passes
       -- Deployment --
       spec.template.spec.containers:
@@ -144,9 +155,12 @@ extension Images {
       """,
     judging: \.imageUses
   ) { use, cluster in
-    guard let image = use.container.image, let flaw = flaw(of: use, image, at: cluster.now) else {
-      return .passing(unlessUnknown: use.container.image?.repository)
+    let notice = use.container.image.flatMap {
+      RegistryNotice.first(for: $0, among: RegistryNotice.removals, at: cluster.now)
     }
+    guard let image = use.container.image,
+      let flaw = notice?.clause ?? flaw(of: use, image, at: cluster.now)
+    else { return .passing(unlessUnknown: use.container.image?.repository) }
     // An image of such a name may be built locally.
     if image.officialName != nil,
       use.container.node["imagePullPolicy"]?.text == "Never"
@@ -170,7 +184,8 @@ extension Images {
     return .fails(
       "uses \(image.text), but \(flaw)", at: use.container.imageLocation,
       fix: hasLostTags(image)
-        ? (isOfKyverno ? fixForKyverno : adviceOnBitnami(for: use)) : fixForWithdrawn(image)
+        ? (isOfKyverno ? fixForKyverno : adviceOnBitnami(for: use))
+        : notice?.fix ?? fixForWithdrawn(image)
     ).mitigated(by: doubt(aboutJob: use.workload.object, in: cluster))
   }
 
@@ -201,10 +216,6 @@ extension Images {
 
   private static func fixForWithdrawn(_ image: ImageReference) -> Fix? {
     if image.baseName == "kube-rbac-proxy" { return fixForProxies }
-    if image.repository == "jboss/keycloak" {
-      return
-        "Use quay.io/keycloak/keycloak with the version that runs now. From 17 on, its variables and paths differ."
-    }
     guard let name = image.officialName else { return nil }
     return Fix("Set the tag of the version that runs now.").adding(
       ["vault", "consul"].contains(name)
@@ -280,10 +291,10 @@ extension Images {
       // bitnami/containers issue 83267: version tags were moved to bitnamilegacy.
       // Charts take the tag of a version where the values have none.
       let tag = image.tag ?? (use.isOfChart ? "a version" : "latest")
-      return tag == "latest" ? nil : "Bitnami removed its version tags in 2025"
-    // testcontainers/testcontainers-python issue 483
-    case "docker.io" where image.repository == "jboss/keycloak" && now.date >= "2024-03-12":
-      return "this repository was removed from Docker Hub"
+      if tag != "latest" { return "Bitnami removed its version tags in 2025" }
+      // bitnami/containers issues 86597, 87981 and 89991
+      return ["kafka", "rabbitmq", "minio", "zookeeper"].contains(image.baseName)
+        && now.date >= "2025-09-29" ? "Bitnami removed all tags of this image in 2025" : nil
     // docker-library/official-images pull 14940; hashicorp/consul issue 17916; elastic/logstash-docker issue 81
     case "docker.io"
     where ["vault", "consul", "elasticsearch", "kibana", "logstash"].contains(image.officialName)

@@ -34,6 +34,20 @@ extension Images {
         image: ↓python:2.7
       """,
     further: """
+      # fails: the tag stands for Debian 11
+      -- Deployment --
+      -- input.yaml --
+      apiVersion: postgresql.cnpg.io/v1
+      kind: Cluster
+      metadata: {name: db, namespace: shop}
+      spec: {imageName: ↓"ghcr.io/cloudnative-pg/postgresql:17.5"}
+      # passes
+      -- Deployment --
+      -- input.yaml --
+      apiVersion: postgresql.cnpg.io/v1
+      kind: Cluster
+      metadata: {name: db, namespace: shop}
+      spec: {imageName: "ghcr.io/cloudnative-pg/postgresql:17.6-system-trixie"}
       # passes
       -- Deployment --
       spec.template.spec.containers:
@@ -144,6 +158,14 @@ extension Images {
           : use.apiObject?.kind == "PostgresCluster"
             ? fixForMajorVersion : fix(for: image, of: product, kind: use.apiObject?.kind))
     }
+    // cloudnative-pg/postgres-containers, issues 495 and 504: tags without a distribution mean bullseye.
+    if image.repository == "cloudnative-pg/postgresql", cluster.now.date >= "2026-09-10",
+      tag.holds("bullseye") || tag.allSatisfy({ !$0.isLetter })
+    {
+      return .fails(
+        "uses \(image.text), whose Debian 11 reached end of life in 2026-08", at: use.place,
+        fix: use.apiObject?.group == "postgresql.cnpg.io" ? fixForDistribution : fixForClients)
+    }
     return .passes
   }
 
@@ -213,6 +235,15 @@ extension Images {
     Take a backup. With CloudNativePG 1.26 or newer, set imageName to a supported major version on the same \
     operating system; all instances stop while the operator upgrades the data. Otherwise, import the \
     database into a new Cluster.
+    """
+
+  private static let fixForClients: Fix =
+    "Use a tag that names a supported distribution, such as MAJOR.MINOR-system-trixie."
+  /// wiki.postgresql.org, "Locale data changes"; cloudnative-pg.io, "Bootstrap".
+  private static let fixForDistribution: Fix = """
+    Take a backup, and set imageName to a tag such as MAJOR.MINOR-system-trixie with the same major \
+    version. If a database or column uses a collation other than the default C, the new system \
+    libraries can corrupt its indexes: import the database into a new Cluster instead.
     """
 
   private static func releasedImages(_ cluster: Cluster) -> [Versioned<ImageReference>] {

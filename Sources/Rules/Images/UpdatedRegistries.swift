@@ -31,6 +31,9 @@ extension Images {
         image: ↓k8s.gcr.io/pause:3.1
       """,
     further: """
+      # fails
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, image: ↓"jaegertracing/all-in-one:1.76.0"}]
       # passes
       -- Deployment --
       spec.template.spec.containers:
@@ -53,7 +56,14 @@ extension Images {
         image: ↓bitnamilegacy/redis:7.2.4
       """,
     judging: \.imageUses
-  ) { use, _ in
+  ) { use, cluster in
+    if let image = use.container.image,
+      let notice = RegistryNotice.first(for: image, among: RegistryNotice.freezes, at: cluster.now)
+    {
+      return .fails(
+        "uses \(image.text), but \(notice.clause)", at: use.container.imageLocation, fix: notice.fix
+      )
+    }
     guard let image = use.container.image, let flaw = flaw(of: image) else {
       return .passing(unlessUnknown: use.container.image?.repository)
     }
