@@ -674,6 +674,8 @@ items:
     says: Charts and add-ons are supported and patched, and change only with a commit
     decided-by:
       - versions/fixed-charts
+      - versions/live-chart-repositories
+      - versions/updated-chart-repositories
       - versions/fixed-remote-bases
       - versions/supported-add-ons
       - versions/patched-ingress-nginx

@@ -41,6 +41,14 @@ extension Versions {
       {apiVersion: example.org/v1, kind: Shop, metadata: {name: a}}
       ---
       {apiVersion: example.org/v1, kind: Shop, metadata: {name: b}}
+      # fails, complete: a known removal, which the definition confirms
+      -- a.yaml --
+      apiVersion: apiextensions.k8s.io/v1
+      kind: CustomResourceDefinition
+      metadata: {name: issuers.cert-manager.io}
+      spec: {group: cert-manager.io, names: {kind: Issuer}, versions: [{name: v1}]}
+      ---
+      {apiVersion: ↓cert-manager.io/v1alpha2, kind: Issuer, metadata: {name: a}}
       # not assessed: the cluster may have another definition
       -- a.yaml --
       {apiVersion: example.org/v1, kind: Thing, metadata: {name: a}}
@@ -60,11 +68,11 @@ extension Versions {
     judging: \.definedObjects
   ) { subject, cluster in
     let object = subject.newer.first ?? subject.object
-    if subject.served.contains(String(object.apiVersion.lastPiece("/"))) { return .passes }
-    // versions/current-custom-apis names the replacement.
-    if CustomEnds.end(of: object) != nil { return .notApplicable }
-    guard cluster.isWhole || cluster.inputs.deployment.isGitOps else {
-      return .notAssessed(missing: .wholeCluster)
+    if subject.isServed { return .passes }
+    let end = CustomEnds.end(of: object)
+    guard cluster.installsItsDefinitions else {
+      // versions/current-custom-apis reports a known removal.
+      return end == nil ? .notAssessed(missing: .wholeCluster) : .notApplicable
     }
     if !subject.newer.isEmpty {
       return Verdict.fails(
@@ -77,7 +85,8 @@ extension Versions {
     }
     return .fails(
       "uses \(object.apiVersion), but its definition serves only \(subject.served.sorted().firstNames)",
-      at: object.node["apiVersion"]?.location)
+      at: object.node["apiVersion"]?.location,
+      fix: end.flatMap { $0.isSameKind ? change(object, $0) : nil })
   }
 }
 
@@ -87,9 +96,20 @@ private struct DefinedObject: ObjectSubject {
   let served: Set<String>
   /// If `object` is the definition itself, the custom resources for which it is too old.
   var newer: [Object] = []
+
+  var isServed: Bool { served.contains(String((newer.first ?? object).apiVersion.lastPiece("/"))) }
 }
 
 extension Cluster {
+  /// Whether the definitions in the input are those of the cluster.
+  fileprivate var installsItsDefinitions: Bool { isWhole || inputs.deployment.isGitOps }
+
+  /// The custom resources in a version that the cluster's definition does not serve.
+  var rejectedByDefinitions: Set<ObjectIdentifier> {
+    guard installsItsDefinitions else { return [] }
+    return Set(definedObjects.filter { !$0.isServed }.map { ObjectIdentifier($0.object) })
+  }
+
   fileprivate var definedObjects: [DefinedObject] {
     var served: [String: Set<String>] = [:]
     var definitions: [String: Object] = [:]

@@ -12,7 +12,8 @@ public enum Versions: Area {
     externalCloudProvider, schedulerConfiguration, startsAfterUpgrade, noAlphaFeatures,
     supportedPatch, deprecatedApis, lastAppliedApis, prunedObjects, currentNames, currentFlags,
     lastingLabels, compatibleAddOns,
-    noPreReleases, fixedCharts, fixedRemoteBases, supportedAddOns, patchedIngressNginx,
+    noPreReleases, fixedCharts, liveChartRepositories, updatedChartRepositories, fixedRemoteBases,
+    supportedAddOns, patchedIngressNginx,
     flagsKeptByKubeadm,
     filesMountedByKubeadm, loadableConfigurations, validKubeadmConfiguration, servedCustomApis,
   ]
