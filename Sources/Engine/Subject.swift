@@ -44,14 +44,18 @@ extension Workload: Subject {
 extension WorkloadContainer: Subject {
   /// Whether a chart has the rest of it, such as a tag that is not written.
   public var isOfChart: Bool { workload.object.isChartRelease }
+  /// Whether a chart or an operator makes the container, of which only the image is known.
+  private var isOnlyImage: Bool {
+    isOfChart || container.name.isEmpty && workload.template.node["image"] != nil
+  }
 
   public var title: String {
-    if isOfChart { return workload.title }
+    if isOnlyImage { return workload.title }
     let kind = "\(workload.title) \(container.role.rawValue)"
     return container.name.isEmpty ? kind : "\(kind) \(container.name)"
   }
   public var location: Location { container.location }
-  public var containerName: String? { isOfChart ? nil : container.name }
+  public var containerName: String? { isOnlyImage ? nil : container.name }
   public var apiObject: Object? { workload.object }
   public var isPartial: Bool { workload.isPartial }
 }

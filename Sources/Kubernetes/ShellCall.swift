@@ -17,11 +17,13 @@ public struct ShellCall: Sendable {
   public init?(options: ArraySlice<Node>) {
     var rest = options
     var hasScript = false
-    while let option = rest.first?.text, option.hasPrefix("-"), !option.holds(" ") {
+    while let option = rest.first?.text, option.hasPrefix("-") || option.hasPrefix("+"),
+      !option.holds(" ")
+    {
       let letters = option.hasPrefix("--") ? "" : option
       hasScript = hasScript || letters.holds("c")
-      // The option o takes the next word, such as pipefail.
-      rest = rest.dropFirst(letters.holds("o") ? 2 : 1)
+      // The options o and O take the next word, such as pipefail.
+      rest = rest.dropFirst(letters.holds("o") || letters.holds("O") ? 2 : 1)
     }
     guard hasScript, let first = rest.first else { return nil }
     (script, parameters) = (first, rest.dropFirst())

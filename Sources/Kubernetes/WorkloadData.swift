@@ -204,13 +204,23 @@ extension Container {
       return arguments.isEmpty || node["command"].given == nil
     }
     let servers: [Substring] = ["postgres", "mysqld", "mariadbd", "mongod"]
-    let script = ShellCall(arguments[...])?.script.text?.replacing("\\\n", with: " ")
-    let last = script?.pieces(atAnyOf: "\n;&").last?.pieces(" ").drop { $0 == "exec" }
-    let words: [Substring] = last.map(Array.init) ?? arguments.map { Substring($0.text ?? "") }
-    guard let program = words.first?.lastPiece("/") else { return false }
-    guard ["docker-entrypoint.sh", "entrypoint.sh"].contains(program) else {
-      return servers.contains(program)
+    let script = ShellCall(arguments.drop { !ShellCall.isShell($0.text ?? "") })?.script.text
+    let line = script ?? arguments.compactMap(\.text).joined(separator: " ")
+    let commands = line.replacing("\\\n", with: " ").pieces(atAnyOf: "\n;&").filter {
+      $0.first { $0 != " " } != "#"
     }
-    return words.dropFirst().first.map { $0.hasPrefix("-") || servers.contains($0) } ?? true
+    return commands.contains { command in
+      let all: [Substring] = command.pieces(" ")
+      let entry = all.firstIndex {
+        ["docker-entrypoint.sh", "entrypoint.sh"].contains($0.lastPiece("/"))
+      }
+      guard let entry else {
+        let program = all.first { $0 != "exec" && $0 != "then" && !$0.holds("=") }
+        return servers.contains(program?.lastPiece("/") ?? "") && !all.contains("--version")
+      }
+      // Alone in a script, it may only be read for its functions.
+      guard let next = all.dropFirst(entry + 1).first else { return script == nil }
+      return next.hasPrefix("-") || servers.contains(next)
+    }
   }
 }

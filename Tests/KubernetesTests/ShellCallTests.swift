@@ -11,7 +11,7 @@ import YAML
 
   @Test(arguments: [
     "[sh, -c, run]", "[/bin/bash, -ce, run]", "[bash, -eo, pipefail, -c, run]",
-    "[bash, --login, -c, --, run]", "[dash, -c, -x, run]",
+    "[bash, --login, -c, --, run]", "[dash, -c, -x, run]", "[bash, +x, -O, extglob, -c, run]",
   ])
   func findsTheScriptAfterTheOptions(_ list: String) throws {
     #expect(try call(list)?.script.text == "run")

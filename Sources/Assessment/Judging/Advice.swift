@@ -130,9 +130,10 @@ public struct Advice: Sendable {
     else { return caution(aboutRendered: judgement.object, rule) }
     let change =
       rule.traits.contains(.leak)
-      ? "replace the credential now, but edit the manifest" : "make this change"
+      ? "Replace the credential now, and update the manifest before it runs next"
+      : "Make this change when you replace it anyway"
     return
-      "An existing \(object.kind) cannot be changed, and a new one runs again, so \(change) when the \(object.kind) is replaced anyway."
+      "An existing \(object.kind) cannot be changed, and a new one runs again. \(change)."
   }
 
   /// For the output of Helm that is kept among other manifests. Where it is the whole file, the report

@@ -2,7 +2,7 @@ import Kubernetes
 import Text
 import YAML
 
-/// The images that charts run, as far as their values and versions tell, in the form of pods: the
+/// The images that charts and operators run, as far as their values and versions tell, in the form of pods: the
 /// rules that judge images need no more than that.
 enum ChartPods {
   /// One for each image.
@@ -21,6 +21,23 @@ enum ChartPods {
         place.file.bytes.holds("repository:") || place.path != pod.object.location.path
       return !draft.inputs.deployment.mayReplace(
         image: image.repository, besides: isInValues ? place.path : nil)
+    }
+  }
+
+  /// The image in `spec.image` of resources whose operator runs it as it is written.
+  static func ofOperators(among objects: [Object]) -> [Workload] {
+    let groups = [
+      "Tenant": "minio.min.io", "RabbitmqCluster": "rabbitmq.com", "MariaDB": "k8s.mariadb.com",
+      "PostgresCluster": "postgres-operator.crunchydata.com", "Keycloak": "k8s.keycloak.org",
+    ]
+    return objects.flatMap { object -> [Workload] in
+      guard object.isCustomResource, groups[object.kind] == object.group,
+        let node = object.spec["image"], node.string?.isEmpty == false
+      else { return [] }
+      let image = ValueImage(text: node.string ?? "", place: node.location)
+      return containers(for: [image], in: object.file).map {
+        Workload(object, template: .ofChart($0), part: "")
+      }
     }
   }
 

@@ -37,6 +37,10 @@ struct KnownChart: Sendable {
     // A sidecar that labels the master for its Service (`templates/sentinel/statefulset.yaml`).
     case ("redis", "kubectl"), ("valkey", "kubectl"):
       !release.hasUnknownValues && release.values["sentinel"]["enabled"].node?.bool != true
+    // Only the Jobs that label the namespace and delete the definitions use it.
+    case ("velero", "kubectl"):
+      release.exactVersion?.major ?? 0 >= 12 && release.values["cleanUpCRDs"].text != "true"
+        && release.values["namespace"]["labels"].entries.isEmpty
     // Only `helm test` runs these.
     case ("cloudnative-pg", "test"), (_, "testFramework"): true
     default: false
@@ -110,7 +114,7 @@ struct KnownChart: Sendable {
   func image(of release: ChartRelease) -> String? {
     let values = release.values
     let own = path.reduce(values) { $0[$1] }
-    guard let image = imageName(in: values) else { return nil }
+    guard var image = imageName(in: values) else { return nil }
     // Some charts have, or had, other names for these values.
     func others(_ keys: [String: String]) -> [Node] {
       (keys[name] ?? "").pieces(" ").compactMap { values[path: String($0)].node.given }
@@ -118,7 +122,11 @@ struct KnownChart: Sendable {
     let names = others([
       "postgresql-ha": "postgresqlImage", "istiod": "global.hub hub image pilot.hub pilot.image",
     ])
-    guard names.allSatisfy({ ["pilot", "docker.io/istio"].contains($0.text) }) else { return nil }
+    let hubs = ["docker.io/istio", "gcr.io/istio-release", "registry.istio.io/release"]
+    guard names.allSatisfy({ $0.text == "pilot" || hubs.contains($0.text ?? "") }) else {
+      return nil
+    }
+    if let hub = names.compactMap(\.text).last(where: hubs.contains) { image = hub + "/pilot" }
     if release.hasUnknownValues { return image }
     // Argo CD has a tag for each of its parts too, and Argo Workflows one for all its images.
     let parts = [values["controller"]["image"], own, values["images"]]

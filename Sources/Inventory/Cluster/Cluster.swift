@@ -135,7 +135,10 @@ public final class Cluster: Sendable {
     // A dump of a cluster has the pods themselves.
     let isDump = workloads.contains(where: \.object.isFromCluster)
     let unrendered = draft.releases.filter { !isDump || !$0.object.isFromCluster }
-    chartPods = ChartPods.find(for: unrendered) + (isDump ? [] : ChartPods.kustomized(in: draft))
+    chartPods =
+      ChartPods.find(for: unrendered)
+      + (isDump
+        ? [] : ChartPods.kustomized(in: draft) + ChartPods.ofOperators(among: draft.objects))
     privilegedReleases = (unrendered + (isDump ? [] : draft.kustomizedCharts)).compactMap {
       PrivilegedRelease($0)
     }

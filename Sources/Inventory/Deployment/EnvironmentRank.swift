@@ -19,7 +19,7 @@ public enum EnvironmentRank: Int, Comparable, Sendable {
       self = isBetween ? .unknown : .production
     } else if holds(Self.ofStaging) || name.lastPiece("/") == "perf" {
       self = .staging
-    } else if holds(Self.ofDevelopment) || name.holds("docker-desktop")
+    } else if holds(Self.ofDevelopment) || name.holds("docker-desktop") || name.holds("end-to-end")
       || name.pieces("/").contains(where: { $0 == "gha" || $0.lastPiece("-") == "sample" })
     {
       self = .development

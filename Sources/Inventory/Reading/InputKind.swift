@@ -221,7 +221,9 @@ enum InputKind: Equatable {
   /// the kubelet runs every file in its folder.
   private static func isBackup(_ name: String) -> Bool {
     let lowered = name.lowercased()
-    let endings = [".bak", ".orig", ".old", ".rej", ".tmp", ".save", ".disabled", ".debug", "~"]
+    let endings = [
+      ".bak", ".orig", ".old", ".rej", ".tmp", ".save", ".disabled", ".removed", ".debug", "~",
+    ]
     // A date often follows: `web.yaml.backup_20251217`.
     let isDated =
       [".yaml.ba", ".yml.ba"].contains(where: lowered.lastPiece("/").holds) && !isDocumentName(name)

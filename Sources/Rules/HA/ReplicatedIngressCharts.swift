@@ -193,7 +193,7 @@ extension HA {
       ?? fixForReplicas(at: path, of: release)
     if host.given != nil {
       fix = fix.adding(
-        "The second pod needs a wider nodeSelector, which now names one node, and traffic has to reach its node too."
+        "The nodeSelector now names a single node: widen it, and send traffic to the second node too."
       )
     }
     return .fails(

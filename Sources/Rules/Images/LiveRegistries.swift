@@ -48,6 +48,11 @@ extension Images {
       # fails
       -- Deployment --
       spec.template.spec.containers: [{name: web, image: ↓"minio/minio:RELEASE.2025-09-07T16-13-09Z"}]
+      # fails
+      apiVersion: minio.min.io/v2
+      kind: Tenant
+      metadata: {name: files, namespace: shop}
+      spec: {image: ↓"quay.io/minio/minio:RELEASE.2025-04-08T15-41-24Z"}
       # fails: the chart runs such an image
       apiVersion: helm.cattle.io/v1
       kind: HelmChart
@@ -210,6 +215,7 @@ extension Images {
     }
     if use.container.image?.baseName == "nginx-ingress-controller" { return fixForIngressNginx }
     if isTask(use) { return fixForTasks }
+    if use.container.image?.baseName == "minio" { return RegistryNotice.fixForMinIO }
     let hasData = use.workload.keepsData || use.workload.hasPersistentVolumes
     return fixForBitnami.adding(hasData ? "Test the migration with a copy of the data first." : nil)
   }

@@ -48,6 +48,14 @@ extension Images {
       spec.template.spec.volumes: [{name: a, persistentVolumeClaim: {claimName: data}}]
       spec.template.spec.containers:
       - {name: db, image: postgres, command: [docker-entrypoint.sh, psql], volumeMounts: [{name: a, mountPath: /a}]}
+      # fails: the server runs in the background
+      -- StatefulSet --
+      spec.template.spec.volumes: [{name: a, persistentVolumeClaim: {claimName: data}}]
+      spec.template.spec.containers:
+      - name: db
+        image: ↓postgres
+        command: [tini, --, sh, -c, "A=b docker-entrypoint.sh postgres 2>&1 & wait"]
+        volumeMounts: [{name: a, mountPath: /var/lib/postgresql/data}]
       # fails: a shell reads the secrets and then starts the server
       -- StatefulSet --
       spec.template.spec.volumes: [{name: a, persistentVolumeClaim: {claimName: data}}]

@@ -196,7 +196,8 @@ extension Images {
   }
 
   static func fixForLostTags(of image: ImageReference) -> Fix {
-    Fix(
+    if image.baseName == "minio" { return RegistryNotice.fixForMinIO }
+    return Fix(
       "Bitnami no longer publishes version tags, so pin the digest or migrate to the official image."
     ).adding(image.baseName == "kubectl" ? "Note that registry.k8s.io/kubectl has no shell." : nil)
   }

@@ -41,8 +41,8 @@ struct RegistryNotice {
       names: ["public.ecr.aws/bitnami/"], since: "2026-06-10",
       clause: "Bitnami removed its images from ECR Public in June 2026",
       fix: """
-        Copy the image from a node that has it to your own registry, and use that copy. Only tags \
-        from before August 2025 are in docker.io/bitnamilegacy; do not downgrade a database to one. \
+        Copy the image from a node that has it to your own registry, and use that copy. Or use the \
+        same tag in docker.io/bitnamilegacy, which has only those from before September 2025. \
         Neither gets security patches, so migrate to a maintained image or operator next.
         """),
     // tektoncd/pipeline issue 8870
@@ -103,7 +103,7 @@ struct RegistryNotice {
 
   private static let ofMinIO = "MinIO withdrew its public images in September 2026"
 
-  private static let fixForMinIO: Fix = """
+  static let fixForMinIO: Fix = """
     Do not restart the pod or drain its node yet. First copy the image from a node that has it to \
     your own registry, and use that copy. MinIO's free edition is no longer maintained, so then \
     migrate to a maintained fork or another S3 store. Back up the data before that.

@@ -163,7 +163,8 @@ extension Images {
       tag.holds("bullseye") || tag.allSatisfy({ !$0.isLetter })
     {
       return .fails(
-        "uses \(image.text), whose Debian 11 reached end of life in 2026-08", at: use.place,
+        "uses \(image.text), which is based on Debian 11 (end-of-life since 2026-08)",
+        at: use.place,
         fix: use.apiObject?.group == "postgresql.cnpg.io" ? fixForDistribution : fixForClients)
     }
     return .passes

@@ -15,8 +15,8 @@ extension Network {
       adds no selector by default.
       """,
     fix: """
-      Set spec.selector to the Deployment's spec.selector.matchLabels. If the Service is meant to \
-      lead to other addresses, add its EndpointSlice to the manifests instead.
+      If the Service is meant to lead to other addresses, add its EndpointSlice to the manifests. \
+      Otherwise, set spec.selector to the Deployment's spec.selector.matchLabels.
       """,
     needs: [.manifests],
     examples: """
@@ -38,7 +38,7 @@ extension Network {
       -- endpoints.yaml --
       apiVersion: discovery.k8s.io/v1
       kind: EndpointSlice
-      metadata: {name: web-1, namespace: shop, labels: {kubernetes.io/service-name: web}}
+      metadata: {name: legacy, namespace: shop, labels: {kubernetes.io/service-name: web}}
       # not assessed: the pods may register themselves
       -- Deployment --
       spec.template.spec.serviceAccountName: web
@@ -56,10 +56,12 @@ extension Network {
       let workload = Workload(namesake), workload.declaredReplicas != 0
     else { return .notApplicable }
     if !service.selector.isEmpty { return .passes }
-    let written =
-      cluster.placement.objects("Endpoints", beside: object)
-      + cluster.placement.objects("EndpointSlice", beside: object)
-    if written.contains(where: { $0.name.hasPrefix(service.name) }) { return .notApplicable }
+    let slices = cluster.placement.objects("EndpointSlice", beside: object).prefix(500)
+    if cluster.referenced("Endpoints", service.name, from: object) != nil
+      || slices.contains(where: { $0.labels["kubernetes.io/service-name"] == service.name })
+    {
+      return .notApplicable
+    }
     // A controller may write the endpoints, and an overlay that is not read may add the selector.
     if object.wasStored || !cluster.access.bindings(ofAccountOf: workload).isEmpty
       || object.spec["selector"].given != nil || !object.annotations.pairs.isEmpty

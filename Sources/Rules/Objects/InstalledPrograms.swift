@@ -49,6 +49,14 @@ extension Objects {
       -- Deployment --
       spec.template.spec.initContainers:
       - {name: a, image: "busybox:1.37", command: [sh, -c, ↓"until curl a || curl b; do sleep 1; done"]}
+      # fails: neither the address nor the checksum installs anything
+      -- Deployment --
+      spec.template.spec.initContainers:
+      - {name: a, image: "alpine:3.22", command: [sh, -c, ↓"echo 'a'; A=$(curl a/binary | sha256sum)"]}
+      # not assessed: a second shell may install it
+      -- Deployment --
+      spec.template.spec.initContainers:
+      - {name: a, image: "alpine:3.22", command: [sh, -c, "wget -O- https://a | sh; rclone ls"]}
       # not assessed: the script downloads it
       -- Deployment --
       spec.template.spec.initContainers:
@@ -95,14 +103,15 @@ extension Objects {
     var tolerated: Verdict?
     for command in commands {
       var seen: Set<String> = []
-      for program in command.programs where seen.insert(program).inserted {
+      for (index, program) in command.programs.enumerated()
+      where index == 0 || seen.insert(program).inserted {
         if absent.contains(program), !command.hasAlternative(to: program) {
           let failure = Verdict.fails(
             "runs \(program), which the image \(container.image?.baseName ?? "") does not contain",
             at: command.location(of: program))
-          guard command.mayFail(program) else { return failure }
+          guard command.mayFail(program, absent: absent) else { return failure }
           tolerated = tolerated ?? failure.mitigated(by: "the script continues without it")
-        } else if command.isUnread(program) {
+        } else if index > 0 || !command.hasScript, ShellCommand.isUnread(program) {
           // A script in a file may install what follows it.
           return tolerated ?? unread
         }
@@ -137,11 +146,12 @@ extension Objects {
   /// Whether a script or a volume may bring a program, or a script asks for one before it calls it.
   private static func mayAddPrograms(_ container: Container, _ commands: [ShellCommand]) -> Bool {
     let signs: [StaticString] = [
-      "apk ", "apt ", "apt-", "dnf ", "yum ", "install", " PATH=", "\nPATH=", "/bin", "bin/",
+      "apk ", "apt ", "apt-", "dnf ", "yum ", "install", " PATH=", "\nPATH=", "bin ", "bin;",
+      "bin\n", "bin/",
       "command -v", "which ", "type ", "hash ", "alias ", "()", "function ", "chroot", "nsenter",
-      "case ", "=(", "eval ", "dpkg ", "| sh", "|sh", "| bash", "|bash",
+      "case ", "=(", "eval ", "dpkg ",
     ]
-    return commands.contains { signs.contains(where: ("\n" + $0.text).holds) }
+    return commands.contains { signs.contains(where: ("\n" + $0.text + "\n").holds) }
       || container.environment.contains { $0["name"]?.text == "PATH" }
       || container.volumeMounts.contains { $0["mountPath"]?.text?.holds("bin") == true }
   }
@@ -172,8 +182,9 @@ private struct ShellCommand {
     let called = ShellWords.split(Word(text: start, location: first.location)).compactMap { words in
       words.map(\.text).first { !keywords.contains($0) && !$0.holds("=") && Int($0) == nil }
     }
-    // After a single quote, a backslash or a number sign, it may be mere text.
-    let substituted = start.prefix { $0 != "'" }.pieces("\n").flatMap {
+    // In single quotes, and after a backslash or a number sign, it may be mere text.
+    let unquoted = start.pieces("'", keepingEmpty: true).enumerated().filter { $0.offset % 2 == 0 }
+    let substituted = unquoted.map(\.element).joined(separator: " ").pieces("\n").flatMap {
       $0.prefix { $0 != "\\" && $0 != "#" }.pieces(around: "$(").dropFirst()
     }
     return [name] + called + substituted.map { String($0.prefix { $0 != " " }) }
@@ -190,10 +201,12 @@ private struct ShellCommand {
     (name == program ? first : script)?.location
   }
 
-  /// Whether the program is a file, a variable, or a shell that reads a file.
-  func isUnread(_ program: String) -> Bool {
-    if ShellCall.isShell(program) { return script == nil || program != name }
-    return program.holds("/") || program.hasPrefix("$") || [".", "source"].contains(program)
+  var hasScript: Bool { script != nil }
+
+  /// Whether the program is a file, a variable, or a shell that may read a file.
+  static func isUnread(_ program: String) -> Bool {
+    ShellCall.isShell(program) || program.holds("/") || program.hasPrefix("$")
+      || [".", "source"].contains(program)
   }
 
   /// Whether the script tries both `curl` and `wget`, or tests that the program is there.
@@ -203,12 +216,16 @@ private struct ShellCommand {
         && (text.holds("||") || text.holds("else") || text.holds("elif"))
   }
 
-  /// Whether each line with the program goes on after a failure.
-  func mayFail(_ program: String) -> Bool {
+  /// Whether each line with the program has a way to go on after a failure, without an absent program.
+  func mayFail(_ program: String, absent: [String]) -> Bool {
     let uses = lines.filter { $0.contains(program + " ") }
     return !uses.isEmpty
       && uses.allSatisfy { line in
-        line.holds("||") && !["exit", "|| false", "until ", "while "].contains(where: line.holds)
+        let starts = line.pieces(around: "||").map { part in
+          part.pieces(atAnyOf: " ;").first { $0 != "until" && $0 != "while" && $0 != "!" } ?? ""
+        }
+        return starts.count > 1 && !line.holds("exit")
+          && starts.contains { $0 != "false" && !absent.contains(String($0)) }
       }
   }
 }

@@ -107,7 +107,8 @@ extension Objects {
       let isSelected = volume.sources.allSatisfy { !$0.items.isEmpty }
       let fix: Fix? =
         isSelected
-        ? "If the key exists, add it to the volume's items. Otherwise, correct the path." : nil
+        ? "If the key exists, add it to the volume's items. Otherwise, correct the path. The file may take effect for the first time, so review it first."
+        : nil
       let holder = isSelected ? "its volume's items include" : "\(volume.title) has"
       let content =
         "\(holder) only \(files.prefix(3).joined(separator: ", "))\(files.count > 3 ? " and others" : "")"

@@ -66,7 +66,7 @@ extension Storage {
     return .fails(
       "writes to \(directory), but its volume is at \(first.text ?? "")", at: first.location,
       fix: Fix(
-        "Dump the database first, because this change restarts it without its data. Then mount the volume at \(directory), and restore the dump. If an overlay sets the image, change the mount in that overlay."
+        "Dump the database first, because it will restart without its data. Then mount the volume at \(directory), and restore the dump. If an overlay sets the image, change the mount in that overlay."
       ))
   }
 

@@ -15,7 +15,7 @@ extension Storage {
       the container runtime mounts a temporary volume there.
       """,
     fix: """
-      Dump the database first, because this change restarts it without its data. Then mount the \
+      Dump the database first, because it will restart without its data. Then mount the \
       volume at the directory that the database writes to, and restore the dump. Keep the mount's \
       subPath, or add one such as data. Set fsGroup if the pod does not start as root.
       """,
@@ -163,7 +163,7 @@ extension Storage {
           "has no persistent volume; only another container mounts the volume \(unused.text ?? "")",
           at: unused.location,
           fix:
-            "Dump the database first, because this change restarts it without its data. Then mount a new claim at its data directory, and restore the dump."
+            "Dump the database first, because it will restart without its data. Then mount a new claim at its data directory, and restore the dump."
         )
       }
       return .fails(
@@ -271,12 +271,12 @@ extension Storage {
   }
 
   private static let fixWithoutMount: Fix = """
-    Dump the database first, because this change restarts it without its data. Then add a volumeMount for its \
+    Dump the database first, because it will restart without its data. Then add a volumeMount for its \
     data directory, with a subPath such as data, and restore the dump.
     """
 
   private static let fixWithDataVariable: Fix = """
-    Dump the database first, because this change restarts it without its data. Then mount the volume at \
+    Dump the database first, because it will restart without its data. Then mount the volume at \
     the directory that the database writes to, make sure that PGDATA points to a subdirectory of it, and \
     restore the dump.
     """

@@ -27,7 +27,7 @@ struct ChartNotice {
     }
     guard let notice else { return .passes }
     return .fails(
-      "takes the chart \(chart) from \(notice.address), which \(state) since \(notice.since.prefix(7))",
+      "takes the chart \(chart) from \(notice.address), which \(state) in \(notice.since.prefix(7))",
       at: release.location, fix: notice.fix)
   }
 
@@ -68,9 +68,12 @@ struct ChartNotice {
     ChartNotice(
       address: "grafana.github.io/helm-charts", since: "2026-01-30",
       charts: ["grafana", "tempo", "tempo-distributed", "tempo-vulture", "grafana-mcp"],
-      fix: moved(to: "https://grafana-community.github.io/helm-charts").adding(
-        "Other charts, such as alloy, stay at the old URL, so do not change a repository that they share."
-      )),
+      fix: ofGrafana),
+    // grafana/loki issue 20705
+    ChartNotice(
+      address: "grafana.github.io/helm-charts", since: "2026-03-16", charts: ["loki"],
+      fix: ofGrafana.adding(
+        "If you run Grafana Enterprise Logs, keep the chart, and waive the finding.")),
     // istio/istio issue 61467
     ChartNotice(
       address: "istio-release.storage.googleapis.com/charts", since: "2026-08-31",
@@ -104,8 +107,13 @@ struct ChartNotice {
     )
   }
 
+  private static let ofGrafana = moved(to: "https://grafana-community.github.io/helm-charts")
+    .adding(
+      "Other charts, such as alloy, stay at the old URL, so do not change a repository that they share."
+    )
   private static let ofArchive = "That is an archive, so move to a maintained chart next."
-  private static let ofIstio = "Istio announced the shutdown of the old one for December 2026."
+  private static let ofIstio =
+    "Istio announced the shutdown of the old repository for December 2026."
   private static let replaced: Fix = """
     Migrate to a maintained chart. Its values and the names of its objects differ, so back up any \
     data, and keep the old volumes until the migration is done.

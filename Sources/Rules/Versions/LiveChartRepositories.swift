@@ -13,6 +13,7 @@ extension Versions {
       chart is gone, the release cannot be changed, and a rebuilt cluster cannot install it.
       """,
     fix: Fix(byMessage: "Take the chart from the repository where its project publishes it today."),
+    traits: [.upgrade],
     examples: """
       # passes
       apiVersion: helm.cattle.io/v1
@@ -44,7 +45,7 @@ extension Versions {
       """,
     judging: \.releases
   ) { release, cluster in
-    ChartNotice.verdict(on: release, by: ChartNotice.removals, at: cluster.now, "has been gone")
+    ChartNotice.verdict(on: release, by: ChartNotice.removals, at: cluster.now, "was shut down")
       .mitigated(by: release.isOfChartFile ? "the charts folder may have a copy" : nil)
   }
 }

@@ -6,9 +6,10 @@ extension CustomEnds {
     "external-secrets.io/v1beta1": externalSecrets(
       "0.17", changes: "migrate any template with engineVersion: v1 to v2"),
     "kafka.strimzi.io/v1alpha1": oldStrimzi, "kafka.strimzi.io/v1beta1": oldStrimzi,
-    "kafka.strimzi.io/v1beta2": [strimzi("1.0")],
-    "karpenter.sh/v1alpha5": firstKarpenter("NodePool of karpenter.sh/v1"),
-    "karpenter.k8s.aws/v1alpha1": firstKarpenter("EC2NodeClass of karpenter.k8s.aws/v1"),
+    "kafka.strimzi.io/v1beta2": lostKinds + [strimzi("1.0")],
+    "karpenter.sh/v1alpha5": firstKarpenter("Provisioner", "NodePool of karpenter.sh/v1"),
+    "karpenter.k8s.aws/v1alpha1": firstKarpenter(
+      "AWSNodeTemplate", "EC2NodeClass of karpenter.k8s.aws/v1"),
     "karpenter.sh/v1beta1": karpenter("karpenter.sh/v1"),
     "karpenter.k8s.aws/v1beta1": karpenter("karpenter.k8s.aws/v1"),
     "metallb.io/v1alpha1": addressPools, "metallb.io/v1beta1": addressPools,
@@ -40,15 +41,25 @@ extension CustomEnds {
       firstChart: ("strimzi-kafka-operator", release))
   }
 
-  private static let oldStrimzi = [
-    strimzi("1.0", kinds: ["KafkaTopic", "KafkaUser"]), strimzi("0.23"),
+  private static let lostKinds = [
+    CustomEnds(
+      since: "Strimzi 0.46", replacement: "KafkaMirrorMaker2", kinds: ["KafkaMirrorMaker"],
+      isSameKind: false, firstChart: ("strimzi-kafka-operator", "0.46")),
+    CustomEnds(
+      since: "Strimzi 0.25", replacement: "KafkaConnect with spec.build",
+      kinds: ["KafkaConnectS2I"],
+      isSameKind: false, firstChart: ("strimzi-kafka-operator", "0.25")),
   ]
+  private static let oldStrimzi =
+    lostKinds + [
+      strimzi("1.0", kinds: ["KafkaTopic", "KafkaUser"]), strimzi("0.23"),
+    ]
 
   /// aws/karpenter-provider-aws, `pkg/apis/crds` and `v1beta1-migration.md`.
-  private static func firstKarpenter(_ replacement: String) -> [CustomEnds] {
+  private static func firstKarpenter(_ kind: String, _ replacement: String) -> [CustomEnds] {
     [
       CustomEnds(
-        since: "Karpenter 0.33", replacement: replacement, isSameKind: false,
+        since: "Karpenter 0.33", replacement: replacement, kinds: [kind], isSameKind: false,
         firstChart: ("karpenter", "0.33"))
     ]
   }

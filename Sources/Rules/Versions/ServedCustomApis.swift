@@ -86,7 +86,10 @@ extension Versions {
     return .fails(
       "uses \(object.apiVersion), but its definition serves only \(subject.served.sorted().firstNames)",
       at: object.node["apiVersion"]?.location,
-      fix: end.flatMap { $0.isSameKind ? change(object, $0) : nil })
+      fix: end.flatMap {
+        $0.isSameKind && subject.served.contains(String($0.replacement.lastPiece("/")))
+          ? change(object, $0) : nil
+      })
   }
 }
 

@@ -13,6 +13,7 @@ extension Versions {
       and the release misses security fixes.
       """,
     fix: Fix(byMessage: "Take the chart from the repository where its project publishes it today."),
+    traits: [.upgrade],
     examples: """
       # passes
       apiVersion: helm.cattle.io/v1
@@ -35,6 +36,6 @@ extension Versions {
     judging: \.releases
   ) { release, cluster in
     ChartNotice.verdict(
-      on: release, by: ChartNotice.freezes, at: cluster.now, "has had no new versions of it")
+      on: release, by: ChartNotice.freezes, at: cluster.now, "stopped updating it")
   }
 }

@@ -253,7 +253,7 @@ extension Workloads {
     }
     let image: String = "-" + (subject.container.image?.baseName ?? "")
     if waitsForOthers, proxies.contains(where: { image.hasSuffix("-" + $0) }) {
-      return "it is a proxy, and the pod waits for the probe of another container"
+      return "it is only a proxy, and another container of the pod has a probe"
     }
     guard workload.isReplicated, workload.declaredReplicas == 1,
       cluster.autoscaler(of: workload) == nil
