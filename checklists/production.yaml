@@ -197,6 +197,7 @@ items:
       - input/server-side-apply
       - input/valid-durations
       - input/nested-values
+      - input/current-chart-values
       - input/valid-chart-values
       - input/used-chart-values
       - input/known-sync-options

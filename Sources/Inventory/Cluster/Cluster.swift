@@ -52,7 +52,7 @@ public final class Cluster: Sendable {
   public var chartDefaults: [ChartRelease] { read.chartDefaults }
   /// The `Chart.yaml` of each chart in the input, without subcharts and libraries.
   public var chartFiles: [SourceFile] { read.chartFiles }
-  /// What is known of the pods of these charts: an image each.
+  /// What is known of the pods of these charts, and of some operators: an image each.
   public let chartPods: [Workload]
   /// The releases whose values ask for privileged mode or other access to the node.
   public let privilegedReleases: [PrivilegedRelease]

@@ -15,7 +15,8 @@ public enum Input: Area {
     separatedDocuments, knownAddOnFields, buildableProduction, decryptedSecrets,
     substitutedVariables, validApplications, acyclicDependencies, knownSyncOptions, knownFinalizers,
     validCharts, knownTalosFields, knownInstallerFields,
-    earlierDefinitions, installedFluxControllers, nestedValues, usedChartValues, validChartValues,
+    earlierDefinitions, installedFluxControllers, nestedValues, currentChartValues, usedChartValues,
+    validChartValues,
     knownMetadataKeys,
     validDurations, serverSideApply, knownHooks, allowedValues,
   ]
