@@ -45,7 +45,7 @@ extension Auditor {
       cluster.inputs.deployment.forgotten.count + cluster.inputs.deployment.undeployed.count
     if unreached > max(10, cluster.objects.count) {
       return
-        "Most manifests are left out, because no Flux or Argo CD object leads to them (--all-files)."
+        "Most manifests are left out, because no Flux or Argo CD object leads to them. To include them, pass --all-files."
     }
     let absent = cluster.inputs.deployment.missing.filter { !$0.kind.isPath }
     let hasOnlyCharts = cluster.objects.isEmpty && cluster.hosts.isEmpty && !absent.isEmpty

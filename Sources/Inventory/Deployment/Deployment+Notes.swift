@@ -44,8 +44,8 @@ extension Deployment {
 
   private static let fixForMissingFile = """
     If your pipeline creates the file, run kready after that step. Otherwise, add each missing \
-    file or correct its name; commit secrets only encrypted, and only if your deployment tool \
-    decrypts them. Then build again, because a missing file hides other errors. Remove the entry \
+    file or correct its name. If it holds secrets, encrypt it in a way that your deployment tool \
+    can decrypt. Then build again, because a missing file hides other errors. Remove the entry \
     only if nothing needs its objects.
     """
 

@@ -87,6 +87,10 @@ extension LiteralCredential {
     if SecretReference.begins(Array(value.utf8)[...]) || value.hasSuffix("@azurekeyvault") {
       return true
     }
+    // A note in place of the value.
+    if lower.holds("secret"), ["set via ", "set from ", "set by "].contains(where: lower.holds) {
+      return true
+    }
     for gap in startsOfGaps where lower.hasPrefix(gap) { return true }
     if lower.hasPrefix("to"), requestsToFill.contains(words(of: value).joined()) { return true }
     // An init container of Bitnami's chart for Kafka replaces `controller-password-placeholder`.

@@ -222,6 +222,8 @@ extension Input {
         ? "it may just extend a chart's workload"
         : isPartForArgo(fields.object) ? "Argo CD may apply it as a partial object" : nil
     ).mitigated(
+      by: addsToClusterDNS(fields.object) ? "it may just extend the cluster's own CoreDNS" : nil
+    ).mitigated(
       by: cluster.isOnlyBase ? "an overlay may add it" : nil
     ).mitigated(
       by: looksLikePatch(fields) ? "it has neither a selector nor an image, like a patch" : nil
@@ -260,6 +262,12 @@ extension Input {
       && cluster.releases(into: object.namespace ?? "").contains {
         object.name.hasPrefix($0.object.name)
       }
+  }
+
+  /// The same for the Deployment that the installer has created.
+  private static func addsToClusterDNS(_ object: Object) -> Bool {
+    object.kind == "Deployment" && object.name == "coredns" && object.namespace == "kube-system"
+      && object.spec["selector"] == nil && object.template?.spec["containers"] == nil
   }
 
   /// Names the unknown field that stands in the place of the missing one.

@@ -14,8 +14,8 @@ extension Input {
       the first value has no effect.
       """,
     fix: """
-      Remove the first one to keep the current behavior, because the last value is in effect. If \
-      the first was meant to apply, merge it into the last, and test the change.
+      Remove the first one to keep the current behavior, because the last value is in effect; keep \
+      any dash that starts a list item. If the first was meant to apply, merge it into the last, and test the change.
       """,
     aliases: ["duplicate-keys"],
     examples: """
@@ -70,7 +70,7 @@ extension Input {
     return .fails(
       "has the key \(twin.key) twice", related: [Related("first occurrence", at: twin.first)]
     ).listing(["key " + twin.key.unlessSecret.replacing("***", with: "?")]).mitigated(
-      by: twin.losesNothing ? "the second value includes the first" : nil
+      by: twin.losesNothing ? "nothing of the first value is lost" : nil
     ).mitigated(by: losesOnlyNotes(twin) ? "an unnamed containerPort has no effect" : nil)
       .mitigated(by: losesOnlyDefault(twin) ? "sync wave 0 is the default" : nil)
       .mitigated(by: isLabelOfWorkload(twin, in: cluster) ? "it is not a label of the pods" : nil)

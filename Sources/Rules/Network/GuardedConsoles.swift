@@ -29,6 +29,14 @@ extension Network {
       spec.defaultBackend.service: {name: longhorn-frontend, port: {number: 80}}
       """,
     further: """
+      # not applicable: it only redirects
+      -- route.yaml --
+      apiVersion: traefik.io/v1alpha1
+      kind: IngressRoute
+      metadata: {name: web, namespace: shop}
+      spec:
+        entryPoints: [web]
+        routes: [{middlewares: [{name: https-redirect}], services: [{name: api@internal, kind: TraefikService}]}]
       # fails: the image tells what it is
       -- Deployment --
       spec.template.spec.containers: [{name: a, image: "quay.io/prometheus/alertmanager:v0.28.1"}]
@@ -216,7 +224,7 @@ extension Network {
     judging: routedConsoles
   ) { routed, cluster in
     if routed.protection.isGuarded { return .passes }
-    if routed.protection.isPrivate { return .notApplicable }
+    if routed.protection.isPrivate || onlyRedirectsToHTTPS(routed.object) { return .notApplicable }
     if routed.protection.mayBeGuarded {
       return .notAssessed(missing: .other("what the proxy in front of the console checks"))
     }
@@ -232,8 +240,18 @@ extension Network {
           : "Remove --api.insecure, and route to api@internal with a login if you need the dashboard."
     ).mitigated(by: cluster.inputs.signOfHomeLab)
       .mitigated(
+        // The router of OpenShift usually listens on the nodes.
         by: cluster.traffic.hasOnlyPrivatePools && !hasControllerOnNodes(cluster)
+          && routed.object.kind != "Route"
           ? "MetalLB has only private addresses" : nil)
+  }
+
+  /// Whether each route of an IngressRoute for plain HTTP has a Middleware that is named after HTTPS.
+  private static func onlyRedirectsToHTTPS(_ route: Object) -> Bool {
+    route.kind == "IngressRoute" && route.spec["entryPoints"].items.map(\.text) == ["web"]
+      && route.spec["routes"].items.allSatisfy {
+        $0["middlewares"].items.contains { $0["name"]?.text?.holds("https") == true }
+      }
   }
 
   /// Whether an ingress controller listens at the addresses of the nodes, which may be public.

@@ -47,6 +47,11 @@ extension Network {
       - {name: a, image: ↓"shop/elasticsearch-s3:7.13.2", env: [{name: discovery.type, value: single-node}]}
       """,
     further: """
+      # fails
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, image: ↓"nats:2.11"}]
+      -- Service --
+      spec: {type: LoadBalancer, selector: {app: web}, ports: [{port: 4222}]}
       # fails: the default before version 3.0
       -- Deployment --
       spec.template.spec.containers:
@@ -265,8 +270,8 @@ extension Network {
       {
         return false
       }
-      // Routes for HTTP do not lead to Redis.
-      if name == "redis", !isDirect { return false }
+      // Routes for HTTP do not lead to these.
+      if name == "redis" || name == "library/nats", !isDirect { return false }
       return seen.insert(exposed.location).inserted
     }
   }

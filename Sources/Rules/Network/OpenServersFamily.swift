@@ -82,6 +82,18 @@ struct KnownServer {
         Give all clients an API key. Then set QDRANT__SERVICE__API_KEY to it from a Secret. If only \
         pods use Qdrant, remove the route or external address instead.
         """),
+    // docs.nats.io, "Authentication"; the configuration of the official image has no users.
+    KnownServer(
+      images: ["library/nats"],
+      access: {
+        $0.open(
+          "lets anyone read and publish all messages without a login", onPort: 4222,
+          unless: ["auth", "--user", "--pass", "-c", "tls"])
+      },
+      fix: """
+        Give all clients a token or a password. Then require it in the server's authorization block. \
+        If only pods use NATS, make its Service ClusterIP instead.
+        """),
     // distribution.github.io, "Configuring a registry"
     KnownServer(
       images: ["library/registry", "distribution/distribution"],

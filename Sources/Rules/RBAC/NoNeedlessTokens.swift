@@ -127,7 +127,8 @@ extension RBAC {
     if cluster.access.namesOfMissingAccounts.contains(name) { return .notApplicable }
     // The account that was written for it may only be missing in its spec.
     if name != workload.name,
-      cluster.referenced("ServiceAccount", workload.name, from: workload.object) != nil
+      cluster.referenced("ServiceAccount", workload.name, from: workload.object)?.name
+        == workload.name
     {
       return .fails(
         "runs as service account \(name), although an account named after the workload exists",

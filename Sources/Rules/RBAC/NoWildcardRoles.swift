@@ -178,7 +178,7 @@ extension RBAC {
     ).covering(places: found.map { $0.location }).listing(
       rights + role.details(ofHolders: bindings)
     ).mitigated(
-      by: installs ? "it installs objects of any kind" : nil
+      by: installs ? "a controller that installs any kind of object needs it" : nil
     )
     .mitigated(
       by: bindings.isEmpty && role.object.name.hasSuffix("-admins")

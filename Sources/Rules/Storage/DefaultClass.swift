@@ -13,7 +13,7 @@ extension Storage {
       """,
     fix: """
       Annotate exactly one StorageClass with storageclass.kubernetes.io/is-default-class: "true". \
-      k3s marks local-path as a default again on every start. To prevent this, start its servers \
+      On k3s, local-path becomes a default again on every start. To prevent this, start its servers \
       with --disable local-storage, which removes that class and its provisioner. Then install \
       both yourself.
       """,

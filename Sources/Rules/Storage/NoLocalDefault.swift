@@ -16,7 +16,7 @@ extension Storage {
       Make a StorageClass with replicated or network storage the default, and set the \
       storageclass.kubernetes.io/is-default-class annotation to "false" on the local class. \
       Existing volumes stay on their nodes. Use the local class by name for applications that \
-      replicate their data. k3s marks local-path as a default again on every start. To prevent \
+      replicate their data. On k3s, local-path becomes a default again on every start. To prevent \
       this, start its servers with --disable local-storage, which removes that class and its \
       provisioner. Then install both yourself.
       """,

@@ -5,7 +5,7 @@ extension Workloads {
   static let readinessAfterStart = Rule(
     "workloads/readiness-after-start",
     title: "Readiness is also checked after startup",
-    problem: "No readiness check after startup",
+    problem: "Failing container keeps getting requests",
     severity: .medium,
     why: """
       The Service keeps sending traffic to an unresponsive container, so requests time out. A \
