@@ -195,32 +195,3 @@ extension ImageReference {
     "enterprise", "oss", "alpine", "node", "db", "standalone", "local", "emulator",
   ]
 }
-
-extension Container {
-  /// Whether a container with the official image of a database starts the server, and not a client:
-  /// with options alone, by the name of the server, or through the entrypoint, also from a script.
-  public var startsDatabaseServer: Bool {
-    guard let first = arguments.first?.text, !first.hasPrefix("-") else {
-      return arguments.isEmpty || node["command"].given == nil
-    }
-    let servers: [Substring] = ["postgres", "mysqld", "mariadbd", "mongod"]
-    let script = ShellCall(arguments.drop { !ShellCall.isShell($0.text ?? "") })?.script.text
-    let line = script ?? arguments.compactMap(\.text).joined(separator: " ")
-    let commands = line.replacing("\\\n", with: " ").pieces(atAnyOf: "\n;&").filter {
-      $0.first { $0 != " " } != "#"
-    }
-    return commands.contains { command in
-      let all: [Substring] = command.pieces(" ")
-      let entry = all.firstIndex {
-        ["docker-entrypoint.sh", "entrypoint.sh"].contains($0.lastPiece("/"))
-      }
-      guard let entry else {
-        let program = all.first { $0 != "exec" && $0 != "then" && !$0.holds("=") }
-        return servers.contains(program?.lastPiece("/") ?? "") && !all.contains("--version")
-      }
-      // Alone in a script, it may only be read for its functions.
-      guard let next = all.dropFirst(entry + 1).first else { return script == nil }
-      return next.hasPrefix("-") || servers.contains(next)
-    }
-  }
-}

@@ -53,7 +53,7 @@ extension CommandTests {
       """, "--all")
   }
 
-  @Test(arguments: ["toBeReplaced", "your-password", "'TO_BE_FILLED'"])
+  @Test(arguments: ["toBeReplaced", "your-password", "'TO_BE_FILLED'", "'set via a Secret'"])
   func aPlaceholderInAFlagIsNoCredential(_ value: String) throws {
     try expectPhraseInSecondVariant(
       """

@@ -1,7 +1,7 @@
 public import Flags
 import Kubernetes
 import Text
-import YAML
+public import YAML
 
 extension Cluster {
   /// The release of a chart, if there is exactly one for the only cluster, and the input has all its values.
@@ -94,6 +94,16 @@ extension ChartRelease {
   /// Whether the version is a number or a range, and not a placeholder or the name of a branch.
   public var hasReadableVersion: Bool {
     !version.isUnknown && (version?.text == "*" || version?.text?.holds(".") == true)
+  }
+
+  /// Whether the release is known to get version `limit` of the chart, or a newer one.
+  public func isAtLeast(_ limit: String) -> Bool {
+    version?.string == "*" || highestVersion != nil && !isOlder(than: limit)
+  }
+
+  /// A field of Traefik's Service, such as `type`. From version 40 on, the chart reads only `service.spec`.
+  public func fieldOfTraefikService(_ key: String) -> Node? {
+    values["service"]["spec"][key].node ?? (isAtLeast("40") ? nil : values["service"][key].node)
   }
 
   /// Whether the newest version of the chart that the release allows is below `limit`, such as `4.12`.

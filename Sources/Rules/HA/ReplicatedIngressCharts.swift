@@ -239,8 +239,10 @@ extension HA {
   /// are internal. Otherwise, a tunnel or another load balancer may lead to it.
   private static func isOnlyInternal(_ release: ChartRelease, _ cluster: Cluster) -> Bool {
     let values = release.chart == "traefik" ? release.values : release.values["controller"]
-    let type = values[path: "service.spec.type"].text ?? values["service"]["type"].text
-    guard type == "ClusterIP", cluster.objects("IngressRoute").isEmpty,
+    let type =
+      release.chart == "traefik"
+      ? release.fieldOfTraefikService("type") : values["service"]["type"].node
+    guard type?.text == "ClusterIP", cluster.objects("IngressRoute").isEmpty,
       cluster.objects("HTTPRoute").isEmpty
     else { return false }
     let ways = values.activeParts.flatMap {

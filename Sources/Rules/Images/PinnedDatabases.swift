@@ -56,6 +56,11 @@ extension Images {
         image: ↓postgres
         command: [tini, --, sh, -c, "A=b docker-entrypoint.sh postgres 2>&1 & wait"]
         volumeMounts: [{name: a, mountPath: /var/lib/postgresql/data}]
+      # not applicable: the name of the server is only text
+      -- StatefulSet --
+      spec.template.spec.volumes: [{name: a, persistentVolumeClaim: {claimName: data}}]
+      spec.template.spec.containers:
+      - {name: db, image: postgres, command: [sh, -c, "echo 'a; postgres is up'"], volumeMounts: [{name: a, mountPath: /a}]}
       # fails: a shell reads the secrets and then starts the server
       -- StatefulSet --
       spec.template.spec.volumes: [{name: a, persistentVolumeClaim: {claimName: data}}]

@@ -196,7 +196,7 @@ extension Images {
   }
 
   static func fixForLostTags(of image: ImageReference) -> Fix {
-    if image.baseName == "minio" { return RegistryNotice.fixForMinIO }
+    if image.baseName == "minio" { return "Pin the digest of the image that runs now." }
     return Fix(
       "Bitnami no longer publishes version tags, so pin the digest or migrate to the official image."
     ).adding(image.baseName == "kubectl" ? "Note that registry.k8s.io/kubectl has no shell." : nil)

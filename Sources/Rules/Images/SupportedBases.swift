@@ -243,7 +243,8 @@ extension Images {
   /// wiki.postgresql.org, "Locale data changes"; cloudnative-pg.io, "Bootstrap".
   private static let fixForDistribution: Fix = """
     Take a backup, and set imageName to a tag such as MAJOR.MINOR-system-trixie with the same major \
-    version. If a database or column uses a collation other than the default C, the new system \
+    version. The operator then restarts each instance, which briefly interrupts writes. \
+    If a database or column uses a collation other than the default C, the new system \
     libraries can corrupt its indexes: import the database into a new Cluster instead.
     """
 

@@ -13,7 +13,7 @@ extension Input {
       Helm accepts any values. If a new version of a chart moves a key, the old one is ignored and \
       the default applies: an internal Service becomes a load balancer, or backups lose their target.
       """,
-    fix: Fix(byMessage: "Move the value to the key shown in the message."),
+    fix: Fix(byMessage: "Move or remove the value, as the chart's upgrade notes describe."),
     examples: """
       # passes
       apiVersion: argoproj.io/v1alpha1
@@ -55,7 +55,7 @@ extension Input {
         source:
           repoURL: https://traefik.github.io/charts
           chart: traefik
-          targetRevision: 39.x
+          targetRevision: "~> 39.1"
           helm: {valuesObject: {service: {type: ClusterIP}}}
       # passes: it repeats the default
       apiVersion: argoproj.io/v1alpha1
@@ -82,13 +82,18 @@ extension Input {
   ) { release, _ in
     func isFrom(_ chart: String, of maker: String, since version: String) -> Bool {
       release.chart == chart && release.repository?.contains(maker) == true
-        && release.hasReadableVersion && !release.isOlder(than: version)
+        && release.isAtLeast(version)
     }
     let values = release.values
     // traefik/traefik-helm-chart, `templates/_service.tpl`
     if isFrom("traefik", of: "traefik", since: "40") {
       if values["service"].isOff { return .passes }
-      let keys = ["type", "loadBalancerSourceRanges", "loadBalancerClass", "externalIPs"]
+      let type = values[path: "service.spec.type"].text ?? values["service"]["type"].text
+      // The API server accepts these only for a load balancer.
+      let isBalancer = type == nil || type == "LoadBalancer"
+      let keys =
+        ["type", "externalIPs"]
+        + (isBalancer ? ["loadBalancerSourceRanges", "loadBalancerClass"] : [])
       return movedValue(keys, from: "service", to: "service.spec", since: "40", in: release)
     }
     // longhorn/longhorn, `chart/templates/default-resource.yaml`
@@ -119,7 +124,7 @@ extension Input {
       "sets \(old).\(first.key), which the chart ignores since version \(version)",
       at: first.node.location,
       fix: Fix(
-        "Move \(ignored.map(\.key).list("and")) from \(old) to \(new). The setting then takes effect, so first check that nothing relies on the default."
+        "Move \(ignored.map(\.key).list("and")) from \(old) to \(new). This changes the running release, so first check that nothing relies on the default."
       ))
   }
 

@@ -47,6 +47,11 @@ extension Input {
       kind: Deployment
       metadata: {name: a, annotations: {argocd.argoproj.io/sync-options: "ServerSideApply=true,Validate=false"}}
       spec: ↓{template: {spec: {containers: [{name: a}]}}}
+      # fails, mitigated: it adds to the cluster's own CoreDNS
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: coredns, namespace: kube-system}
+      spec: ↓{replicas: 3, template: {metadata: {annotations: {a: b}}}}
       # fails, mitigated: it may be for kubectl patch
       -- overlays/dev/affinity.yaml --
       apiVersion: apps/v1

@@ -16,12 +16,13 @@ extension Network {
   }
 
   /// Whether the values of Traefik may ask for a login, or keep its Service from the internet.
-  private static func mayGuardDashboard(_ values: ChartValues) -> Bool {
+  private static func mayGuardDashboard(_ release: ChartRelease) -> Bool {
+    let values = release.values
     let (route, service) = (values["ingressRoute"]["dashboard"], values["service"])
     let spec = service["spec"]
     return !route["middlewares"].items.isEmpty || route["tls"]["options"].node != nil
-      || service.isOff || (service["type"].text ?? spec["type"].text) == "ClusterIP"
-      || (service["loadBalancerClass"].node ?? spec["loadBalancerClass"].node) != nil
+      || service.isOff || release.fieldOfTraefikService("type")?.text == "ClusterIP"
+      || release.fieldOfTraefikService("loadBalancerClass") != nil
       || TrafficFacts.isPrivate(address: spec["loadBalancerIP"].text ?? "")
   }
 
@@ -67,7 +68,7 @@ extension Network {
       var routed = RoutedConsole(
         object: release.object, console: .traefik, place: open.location,
         protection: RouteProtection(route, of: release))
-      if mayGuardDashboard(release.values) { routed.protection.mayBeGuarded = true }
+      if mayGuardDashboard(release) { routed.protection.mayBeGuarded = true }
       found.append(routed)
     }
     for console in WebConsole.all {

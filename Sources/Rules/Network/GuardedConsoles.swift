@@ -224,7 +224,9 @@ extension Network {
     judging: routedConsoles
   ) { routed, cluster in
     if routed.protection.isGuarded { return .passes }
-    if routed.protection.isPrivate || onlyRedirectsToHTTPS(routed.object) { return .notApplicable }
+    if routed.protection.isPrivate || onlyRedirectsToHTTPS(routed.object, cluster) {
+      return .notApplicable
+    }
     if routed.protection.mayBeGuarded {
       return .notAssessed(missing: .other("what the proxy in front of the console checks"))
     }
@@ -246,11 +248,16 @@ extension Network {
           ? "MetalLB has only private addresses" : nil)
   }
 
-  /// Whether each route of an IngressRoute for plain HTTP has a Middleware that is named after HTTPS.
-  private static func onlyRedirectsToHTTPS(_ route: Object) -> Bool {
+  /// Whether each route of an IngressRoute for plain HTTP has a Middleware that redirects.
+  private static func onlyRedirectsToHTTPS(_ route: Object, _ cluster: Cluster) -> Bool {
     route.kind == "IngressRoute" && route.spec["entryPoints"].items.map(\.text) == ["web"]
-      && route.spec["routes"].items.allSatisfy {
-        $0["middlewares"].items.contains { $0["name"]?.text?.holds("https") == true }
+      && route.spec["routes"].items.allSatisfy { rule in
+        rule["middlewares"].items.compactMap { $0["name"]?.text }.contains { name in
+          cluster.referenced("Middleware", name, from: route).map {
+            $0.spec["redirectScheme"] != nil
+          }
+            ?? name.holds("redirect")
+        }
       }
   }
 

@@ -48,11 +48,15 @@ extension Objects {
       # fails: the loop never ends
       -- Deployment --
       spec.template.spec.initContainers:
-      - {name: a, image: "busybox:1.37", command: [sh, -c, ↓"until curl a || curl b; do sleep 1; done"]}
+      - {name: a, image: "busybox:1.37", command: [sh, -c, ↓"echo a; until curl a || curl b; do sleep 1; done"]}
       # fails: neither the address nor the checksum installs anything
       -- Deployment --
       spec.template.spec.initContainers:
       - {name: a, image: "alpine:3.22", command: [sh, -c, ↓"echo 'a'; A=$(curl a/binary | sha256sum)"]}
+      # not assessed: the call is only written to a file
+      -- Deployment --
+      spec.template.spec.initContainers:
+      - {name: a, image: "alpine:3.22", command: [sh, -c, "echo \\"it's up\\"; echo 'A=$(curl a)' > /a/run"]}
       # not assessed: a second shell may install it
       -- Deployment --
       spec.template.spec.initContainers:
@@ -139,6 +143,10 @@ extension Objects {
     }
   }
 
+  private static func namesDirectoryOfPrograms(_ path: Substring) -> Bool {
+    path.holds("/") && path.pieces("/").contains { $0 == "bin" || $0 == "sbin" }
+  }
+
   private static func installsPackages(_ words: [Node]) -> Bool {
     ["apk", "apt", "apt-get", "dpkg"].contains(words.first?.text?.lastPiece("/"))
   }
@@ -146,12 +154,15 @@ extension Objects {
   /// Whether a script or a volume may bring a program, or a script asks for one before it calls it.
   private static func mayAddPrograms(_ container: Container, _ commands: [ShellCommand]) -> Bool {
     let signs: [StaticString] = [
-      "apk ", "apt ", "apt-", "dnf ", "yum ", "install", " PATH=", "\nPATH=", "bin ", "bin;",
-      "bin\n", "bin/",
+      "apk ", "apt ", "apt-", "dnf ", "yum ", "install", " PATH=", "\nPATH=", "bin/", "| sh)",
+      "| bash)",
       "command -v", "which ", "type ", "hash ", "alias ", "()", "function ", "chroot", "nsenter",
       "case ", "=(", "eval ", "dpkg ",
     ]
-    return commands.contains { signs.contains(where: ("\n" + $0.text + "\n").holds) }
+    return commands.contains { signs.contains(where: ("\n" + $0.text).holds) }
+      || commands.contains {
+        $0.text.pieces { !$0.isLetter && $0 != "/" }.contains(where: namesDirectoryOfPrograms)
+      }
       || container.environment.contains { $0["name"]?.text == "PATH" }
       || container.volumeMounts.contains { $0["mountPath"]?.text?.holds("bin") == true }
   }
@@ -182,12 +193,29 @@ private struct ShellCommand {
     let called = ShellWords.split(Word(text: start, location: first.location)).compactMap { words in
       words.map(\.text).first { !keywords.contains($0) && !$0.holds("=") && Int($0) == nil }
     }
-    // In single quotes, and after a backslash or a number sign, it may be mere text.
-    let unquoted = start.pieces("'", keepingEmpty: true).enumerated().filter { $0.offset % 2 == 0 }
-    let substituted = unquoted.map(\.element).joined(separator: " ").pieces("\n").flatMap {
-      $0.prefix { $0 != "\\" && $0 != "#" }.pieces(around: "$(").dropFirst()
-    }
+    let substituted = Self.expanded(in: start).pieces(around: "$(").dropFirst()
     return [name] + called + substituted.map { String($0.prefix { $0 != " " }) }
+  }
+
+  /// A script without single-quoted parts, escaped characters and comments.
+  private static func expanded(in script: String) -> String {
+    var (kept, end, isEscaped) = (" ", nil as Character?, false)
+    for character in script {
+      if isEscaped {
+        isEscaped = false
+      } else if end == "'" || end == "\n" {
+        if character == end { end = nil }
+      } else if character == "\\" {
+        isEscaped = true
+      } else if end == nil, character == "'" || character == "#" && kept.last?.isWhitespace == true
+      {
+        end = character == "#" ? "\n" : character
+      } else {
+        if character == "\"" { end = end == nil ? character : nil }
+        kept.append(character)
+      }
+    }
+    return kept
   }
 
   /// Its own program, without the path if that is one of the system.
@@ -219,13 +247,18 @@ private struct ShellCommand {
   /// Whether each line with the program has a way to go on after a failure, without an absent program.
   func mayFail(_ program: String, absent: [String]) -> Bool {
     let uses = lines.filter { $0.contains(program + " ") }
+    let deadEnds = absent + ["false", "sleep"]
     return !uses.isEmpty
       && uses.allSatisfy { line in
-        let starts = line.pieces(around: "||").map { part in
-          part.pieces(atAnyOf: " ;").first { $0 != "until" && $0 != "while" && $0 != "!" } ?? ""
+        let command = line.pieces(";").first { $0.contains(program + " ") } ?? line
+        let starts = command.pieces(around: "||").map { part in
+          part.pieces(" ").first { !["until", "while", "do", "then", "!"].contains($0) } ?? ""
         }
+        // In a loop, the condition may hold before the program is tried.
         return starts.count > 1 && !line.holds("exit")
-          && starts.contains { $0 != "false" && !absent.contains(String($0)) }
+          && starts.dropFirst(command.holds("until ") ? 0 : 1).contains {
+            !deadEnds.contains(String($0))
+          }
       }
   }
 }

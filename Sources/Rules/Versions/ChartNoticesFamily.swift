@@ -93,7 +93,7 @@ struct ChartNotice {
     ChartNotice(
       address: "charts.karpenter.sh", since: "2022-10-31",
       fix:
-        "Upgrade to the chart in oci://public.ecr.aws/karpenter, following Karpenter's upgrade guide."
+        "Upgrade in steps to the chart in oci://public.ecr.aws/karpenter, following Karpenter's upgrade guide. Its values and custom resources change on the way, so do not jump to the latest version."
     ),
     // k8s-at-home/library-charts issue 179
     ChartNotice(address: "k8s-at-home.com/charts", since: "2022-08-21", fix: replaced),

@@ -62,6 +62,11 @@ import YAML
     #expect(told(pod(container))?.map { $0.hasSuffix(ending) } == [true])
   }
 
+  @Test func aVolumeThatIsWrittenLikeAVariableGetsItsOwnField() {
+    let text = pod("image: a") + "\n  volumes: [{name: a, secretKeyRef: {name: a}}]"
+    #expect(told(text)?.map { $0.hasSuffix("(did you mean secret?)") } == [true])
+  }
+
   @Test func wrongTypesAreToldWithBoth() {
     #expect(
       told(pod("ports: {containerPort: 80}")) == [
