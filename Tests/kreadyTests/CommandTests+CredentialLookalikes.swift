@@ -53,6 +53,25 @@ extension CommandTests {
       """, "--all")
   }
 
+  @Test func theTokenOfAnOperatorOfNATSIsPublicUnlikeThatOfAUser() throws {
+    let header = "eyJ0eXAiOiJKV1QiLCJhbGciOiJlZDI1NTE5LW5rZXkifQ"
+    let (ofOperator, ofUser) = (
+      "eyJuYXRzIjp7InR5cGUiOiJvcGVyYXRvciJ9fQ", "eyJuYXRzIjp7InR5cGUiOiJ1c2VyIn19"
+    )
+    try expectPhraseInSecondVariant(
+      """
+      plain-text value
+      -- release.yaml
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: nats, namespace: shop}
+      spec:
+        interval: 1h
+        chartRef: {kind: OCIRepository, name: nats}
+        values: {operator: \(header).⟨\(ofOperator)¦\(ofUser)⟩.Xk29fjq81Lm}
+      """, "--all")
+  }
+
   @Test(arguments: ["toBeReplaced", "your-password", "'TO_BE_FILLED'", "'set via a Secret'"])
   func aPlaceholderInAFlagIsNoCredential(_ value: String) throws {
     try expectPhraseInSecondVariant(

@@ -1,13 +1,16 @@
 import Text
 
 extension LiteralCredential {
-  /// Whether it is a JWT that every browser gets (supabase.com/docs/guides/api/api-keys).
-  static func isAnonymousToken(_ text: String) -> Bool {
+  /// Whether it is a JWT that every browser gets (supabase.com/docs/guides/api/api-keys), or that only
+  /// describes an operator or an account of NATS (docs.nats.io, "Decentralized JWT Authentication").
+  static func isPublicToken(_ text: String) -> Bool {
     let parts = text.pieces(".")
     guard text.hasPrefix("eyJ"), parts.count == 3 else { return false }
     let encoded = String(parts[1]).replacing("-", with: "+").replacing("_", with: "/")
     let claims: [UInt8] = (Base64.decode(encoded.utf8) ?? []).filter { $0 > 0x20 }
     return claims.holds("\"role\":\"anon\"") && !claims.holds("\"sub\"")
+      || claims.holds("\"nats\":{") && !claims.holds("\"type\":\"user\"")
+        && (claims.holds("\"type\":\"operator\"") || claims.holds("\"type\":\"account\""))
   }
 
   /// Whether kubeseal wrote it: the length of an RSA block in two bytes, that block, and the value with

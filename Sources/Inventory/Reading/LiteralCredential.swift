@@ -104,7 +104,7 @@ public enum LiteralCredential {
       {
         return false
       }
-      if isAnonymousToken(value) { return false }
+      if isPublicToken(value) { return false }
       // The `--auth-token` of etcd has options.
       if isPublic(value) || value.hasPrefix("jwt,") { return false }
       // That of Laravel encrypts; others only name an application.

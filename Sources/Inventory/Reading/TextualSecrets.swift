@@ -35,7 +35,7 @@ func textualSecrets(_ bytes: [UInt8]) -> [Range<Int>] {
       // Mapbox issues `pk.eyJ…` for browsers.
       let isPublic =
         at >= 3 && matches(bytes, at - 3, "pk.")
-        || LiteralCredential.isAnonymousToken(String(decoding: bytes[at..<end], as: UTF8.self))
+        || LiteralCredential.isPublicToken(String(decoding: bytes[at..<end], as: UTF8.self))
       if end - at >= 40, isSecret, !isPublic { ranges.append(at..<end) }
       at = max(at, end - 1)
     case UInt8(ascii: "L") where matches(bytes, at, "LS0tLS1CRUdJTi"):
