@@ -154,8 +154,7 @@ extension Objects {
   /// Whether a script or a volume may bring a program, or a script asks for one before it calls it.
   private static func mayAddPrograms(_ container: Container, _ commands: [ShellCommand]) -> Bool {
     let signs: [StaticString] = [
-      "apk ", "apt ", "apt-", "dnf ", "yum ", "install", " PATH=", "\nPATH=", "bin/", "| sh)",
-      "| bash)",
+      "apk ", "apt ", "apt-", "dnf ", "yum ", "install", " PATH=", "\nPATH=", "| sh)", "| bash)",
       "command -v", "which ", "type ", "hash ", "alias ", "()", "function ", "chroot", "nsenter",
       "case ", "=(", "eval ", "dpkg ",
     ]
