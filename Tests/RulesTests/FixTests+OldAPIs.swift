@@ -48,7 +48,7 @@ extension FixTests {
     #expect(
       try fix("versions/current-custom-apis", text)
         == "If the installed release does not serve the new API version yet, upgrade first, "
-        + "preferably to a release that serves both versions. "
+        + "following its upgrade guide, which may require an API version in between. "
         + "Set apiVersion to cert-manager.io/v1, move acme to the issuer's solvers "
         + "and rename keySize to privateKey.size.")
   }

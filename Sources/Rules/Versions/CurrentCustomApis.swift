@@ -109,7 +109,7 @@ extension Versions {
     let upgrade =
       object.group.hasSuffix("fluxcd.io")
       ? "upgrade it first (follow Flux's upgrade procedure, which includes flux migrate)"
-      : "upgrade first, preferably to a release that serves both versions"
+      : "upgrade first, following its upgrade guide, which may require an API version in between"
     return Fix(
       "If the installed release does not serve the new API version yet, \(upgrade). \(steps.joined(separator: ", "))\(last).",
       .write("apiVersion", as: end.replacement))

@@ -15,7 +15,7 @@ extension CustomEnds {
     "metallb.io/v1alpha1": addressPools, "metallb.io/v1beta1": addressPools,
     "cilium.io/v2alpha1": cilium, "longhorn.io/v1beta1": longhorn,
     "tekton.dev/v1alpha1": firstTekton, "tekton.dev/v1beta1": clusterTasks,
-    "integreatly.org/v1alpha1": grafana,
+    "integreatly.org/v1alpha1": grafana, "keycloak.org/v1alpha1": keycloak,
     "autoscaling.k8s.io/v1beta1": verticalAutoscaler("0.9", "replace selector with targetRef"),
     "autoscaling.k8s.io/v1beta2": verticalAutoscaler("1.3", ""),
     "serving.knative.dev/v1alpha1": knative(
@@ -119,6 +119,14 @@ extension CustomEnds {
     CustomEnds(
       since: "Grafana Operator 5.0", replacement: "the kinds of grafana.integreatly.org/v1beta1",
       kinds: ["Grafana", "GrafanaDashboard", "GrafanaDataSource", "GrafanaFolder"],
+      isSameKind: false)
+  ]
+
+  /// keycloak/keycloak-operator, README: that operator ends with Keycloak 19.
+  private static let keycloak = [
+    CustomEnds(
+      since: "Keycloak Operator 20",
+      replacement: "Keycloak and KeycloakRealmImport of k8s.keycloak.org",
       isSameKind: false)
   ]
 
