@@ -39,7 +39,7 @@ struct BuildTests {
   }
 
   @Test(arguments: [
-    ("resource: [a.yaml]", "has the unknown field resource, which kustomize refuses"),
+    ("resource: [a.yaml]", "has the unknown field \"resource\", which kustomize refuses"),
     ("resources: [nope.yaml]", "refers to nope.yaml, which does not exist"),
     ("resources: [a.yaml, a.yaml]", "has ConfigMap/a twice"),
     (

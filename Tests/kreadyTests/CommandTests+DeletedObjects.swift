@@ -44,6 +44,17 @@ extension CommandTests {
     #expect(!isLost || ended.code == 1)
   }
 
+  @Test func aBaselineShowsThatAFullHostNameWasOurs() throws {
+    try write(
+      Self.object("networking.istio.io/v1", "VirtualService")
+        + "spec: {http: [{route: [{destination: {host: rates.shop.svc.cluster.local}}]}]}",
+      "app/route.yaml")
+    try writeBaseline(with: Self.object("v1", "Service") + "spec: {ports: [{port: 80}]}")
+    try write("", "app/rates.yaml")
+    let ended = try run("audit", "app", "--baseline", "known.yaml", "-o", "json")
+    #expect(ended.code == 1 && ended.out.contains(Self.message))
+  }
+
   @Test func whatIsNotReadIsNotDeleted() throws {
     try writeBaseline(with: Self.map)
     #expect(try run("audit", "app/job.yaml", "--baseline", "known.yaml").code == 0)

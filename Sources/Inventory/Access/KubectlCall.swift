@@ -91,7 +91,7 @@ public struct KubectlCall: Sendable {
     var all = [words]
     if !isEntrypoint, let script = ShellCall(arguments[...])?.script {
       // A here-document may be the script of another pod.
-      all = split(script.text?.pieces(around: "<<").first ?? "", at: script.location)
+      all = split(ShellWords.withoutHereDocuments(script.text ?? "")[...], at: script.location)
       // Other words with `$(…)` may have been in quotes.
       for command in all {
         guard let word = command.first?.text == "for" ? command.last : command.first,

@@ -24,7 +24,7 @@ extension Cluster {
   public func usedObjects(of name: String?, below roots: [String]) -> [UsedObject] {
     let unread = Set(unreadPaths.map { $0.lastPiece("/") })
     var files: [String: String] = [:]
-    for reference in references where !isWhole && reference.isNeeded {
+    for reference in references + qualifiedDestinations where !isWhole && reference.isNeeded {
       let title = reference.titleOfTarget
       guard files[title] == nil, let object = definition(for: reference) else { continue }
       let path = object.location.path
@@ -128,7 +128,7 @@ extension ObjectReference {
     }
   }
 
-  fileprivate var titleOfTarget: String {
+  var titleOfTarget: String {
     (namespace.map { $0 + "/" } ?? "") + "\(kind)/\(name.withoutGeneratedHash)"
   }
 }

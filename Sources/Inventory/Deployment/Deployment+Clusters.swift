@@ -120,10 +120,15 @@ extension Deployment {
       own.unfollowed = cluster.roots.flatMap(\.unfollowed)
       own.createdNamespaces = Dictionary(
         cluster.roots.flatMap(\.createdNamespaces), uniquingKeysWith: { $0.isEmpty ? $1 : $0 })
-      own.refused.removeAll { !loose.belongs($0.overlay ?? $0.place.path, to: index) }
+      let folders = folders(of: cluster.roots, built)
+      own.refused.removeAll { note in
+        // An overlay may list a folder of another environment.
+        let isListed =
+          note.isBuilt && folders.contains(TreePath.parent(tree.path(of: note.place.file)))
+        return !isListed && !loose.belongs(note.overlay ?? note.place.path, to: index)
+      }
       own.ineffective.removeAll { !loose.belongs($0.place.path, to: index) }
       own.unlisted.removeAll { !loose.belongs($0.place.path, to: index) }
-      let folders = folders(of: cluster.roots, built)
       own.ineffective.removeAll { note in
         let folder = TreePath.parent(tree.path(of: note.place.file))
         return judged.contains(folder) && !folders.contains(folder)

@@ -267,7 +267,11 @@ extension Deployment {
       return folder == "/" ? nil : folder
     }
     let rest = kept.filter { base(of: $0.path) == nil }
-    guard rest.contains(where: { Manifests.mayRun($0.file) }) else { return (kept, []) }
+    // The patches of components run nothing without a base.
+    let runsOthers = rest.contains {
+      Manifests.mayRun($0.file) && outline(of: TreePath.parent($0.path))?.isComponent != true
+    }
+    guard runsOthers else { return (kept, []) }
     let left = kept.compactMap { path, file in
       base(of: path).flatMap { reasons[$0] }.map { (path: path, folder: $0) }
     }

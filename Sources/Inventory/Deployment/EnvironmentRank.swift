@@ -94,7 +94,7 @@ public enum EnvironmentRank: Int, Comparable, Sendable {
     "dev", "develop", "development", "test", "testing", "local", "kind", "minikube", "crc",
     "sandbox", "sbox", "sbx", "tst", "ci", "e2e", "demo", "example", "preview", "review",
     "devnet",
-    "vagrant", "dummy", "lcl",
+    "vagrant", "dummy", "lcl", "developer", "experimental",
   ]
 
   public static func < (one: EnvironmentRank, other: EnvironmentRank) -> Bool {

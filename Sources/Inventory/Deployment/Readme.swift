@@ -28,8 +28,9 @@ struct Readme {
     // Logos and badges can fill the first screen.
     let lines = text.pieces("\n").drop { line in
       let start = line.drop(while: \.isWhitespace)
-      return ["<p align", "<div", "<a ", "<pic", "<source", "<img", "</", "[![", "!["].contains(
-        where: start.hasPrefix) && !line.holds("<h1") && !line.holds("production")
+      return ["<br", "<p align", "<div", "<a ", "<pic", "<source", "<img", "</", "[![", "!["]
+        .contains(
+          where: start.hasPrefix) && !line.holds("<h1") && !line.holds("production")
         && !line.holds("customer")
     }
     head = String(decoding: lines.joined(separator: "\n").utf8.prefix(1_500), as: UTF8.self)
@@ -41,7 +42,7 @@ struct Readme {
     if head.holds("customer") { return false }
     let lines = head.pieces("\n")
     let title = lines.prefix(8).prefix { !$0.hasPrefix("```") }.first {
-      $0.hasPrefix("#") || $0.holds("<h1")
+      $0.hasPrefix("#") || ["<h1", "<h2", "<h3"].contains(where: $0.holds)
     }
     // Below such a title, "production" is only the name of an environment.
     if let title, Self.homeLabs.contains(where: title.holds) || Self.isAtHome(title),

@@ -21,19 +21,21 @@ extension Cluster {
       case .emptyKustomization:
         older = before50
         notes[index].fix = """
-          List the resources in the kustomization. If it is meant to deploy nothing, write \
-          resources: [], but first check that pruning deletes no object that you need.
+          If it is meant to deploy nothing, as when its entries are commented out, write \
+          resources: [], but first check that pruning deletes no object that you need. Otherwise, \
+          list the manifests to deploy.
           """
       case .noObject:
         notes[index].fix = """
-          kustomize cannot build the folder. Put the missing manifests into this file, or remove it \
+          Put the missing manifests into this file, or remove it \
           from the kustomization. The whole path is \
           applied as soon as it builds, so preview the changes first (flux diff kustomization, \
           argocd app diff).
           """
       case .repeatedObject:
         notes[index].fix = """
-          Keep one of the two definitions, or rename one if they are different objects. The whole \
+          If a file or base is listed twice, remove one entry. Otherwise, keep one of the two \
+          definitions, or rename one if they are different objects. The whole \
           path is applied as soon as it builds, so preview the changes first (flux diff \
           kustomization, argocd app diff).
           """

@@ -16,6 +16,11 @@ enum DevelopmentTools {
         "the only environment in the input is \(name), so it is judged as if it were production"
       ]
     }
+    if let names = onlyNamespaces(in: draft) {
+      return [
+        "all workloads are in namespaces that are not for production (\(names.shortList(3))), so they are judged as if they were"
+      ]
+    }
     let tools = draft.objects.filter { $0.kind == "Node" }.map(tool)
     guard let tool = tools.first ?? nil, !tools.contains(nil) else { return [] }
     return ["this cluster runs on \(tool), which is made for development, not for production"]
@@ -43,6 +48,18 @@ enum DevelopmentTools {
       $0.template != nil && $0.file.origins == nil && !$0.file.path.pieces("/").contains(name)
     }
     return hasOthers ? nil : name
+  }
+
+  /// The namespaces of the workloads, if their last words all name staging or development.
+  private static func onlyNamespaces(in draft: Draft) -> [String]? {
+    let notes = draft.inputs.deployment
+    guard notes.names.all.isEmpty, !notes.showsOnlyExamples else { return nil }
+    let workloads = draft.objects.filter { $0.template != nil }
+    let names = Set(workloads.map { $0.namespace ?? "" })
+    let areOthers = names.allSatisfy {
+      EnvironmentRank.isOnlyEnvironment($0.lastPiece("-")) && EnvironmentRank($0) >= .staging
+    }
+    return areOthers && !names.isEmpty ? names.sorted() : nil
   }
 
   private static func tool(of node: Object) -> String? {

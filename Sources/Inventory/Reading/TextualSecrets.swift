@@ -246,9 +246,13 @@ private func isReference(_ text: ArraySlice<UInt8>) -> Bool {
       byte == UInt8(ascii: "_") || (byte >= 65 && byte <= 90) || (byte >= 48 && byte <= 57)
     }
   case UInt8(ascii: "{"):
-    let isName = text.dropFirst().dropLast().allSatisfy { byte in
-      byte == UInt8(ascii: "_") || (byte >= 65 && byte <= 90) || (byte >= 48 && byte <= 57)
-    }
+    // Python's formats have names in small letters.
+    let name = text.dropFirst().dropLast()
+    let isName =
+      name.allSatisfy {
+        $0 == UInt8(ascii: "_") || (65...90).contains($0) || (48...57).contains($0)
+      }
+      || name.allSatisfy { $0 == UInt8(ascii: "_") || (97...122).contains($0) }
     return text.starts(with: "{{".utf8) || (isName && last == UInt8(ascii: "}"))
   case UInt8(ascii: "<"): return last == UInt8(ascii: ">")
   default: return false

@@ -67,17 +67,15 @@ extension TrafficFacts {
     return found
   }
 
-  /// The destinations that are written as Istio recommends: `web.shop.svc.cluster.local`.
+  /// The destinations with a full host name that requests from outside reach.
   private static func qualifiedTargets(of route: Object) -> [RouteTarget] {
-    let rules = ["http", "tcp", "tls"].flatMap { route.spec[$0].items }.filter { rule in
+    let rules = route.meshRules.filter { rule in
       // Such a rule leads the requests of pods to an egress gateway.
       let matches = rule["match"].items
       return matches.isEmpty || !matches.allSatisfy { $0["gateways"].items.map(\.text) == ["mesh"] }
     }
-    return rules.flatMap { $0["route"].items }.compactMap {
-      let labels = ($0["destination"]["host"]?.text ?? "").pieces(".").map(String.init)
-      return labels.dropFirst(2) == ["svc", "cluster", "local"]
-        ? RouteTarget(name: labels[0], namespace: labels[1], route: route) : nil
+    return route.qualifiedDestinations(in: rules).map {
+      RouteTarget(name: $0.name, namespace: $0.namespace, route: route)
     }
   }
 

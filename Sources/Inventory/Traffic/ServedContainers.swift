@@ -200,7 +200,7 @@ extension TrafficFacts {
         || text.hasSuffix("profiling") || text == "debug" || text == "probes" || text == "healthz"
         || text == "pprof" || text.hasSuffix("placeholder") || text == "dummy"
         // The Prometheus exporter of OpenTelemetry, and the port in Prometheus' guide for Go.
-        || text == "9464" || text == "2112"
+        || ["9464", "2112"].contains(text) && port["port"]?.text == text
     }
   }
 

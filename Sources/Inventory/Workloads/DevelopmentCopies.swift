@@ -154,6 +154,8 @@ struct DevelopmentCopies: Sendable {
     object.name.pieces("-").dropFirst().contains {
       ["staging", "uat", "preprod", "beta"].contains($0)
     }
+      // The StatefulSet `dgraph-alpha` holds the data.
+      || object.kind == "Deployment" && ["-alpha", "-next"].contains(where: object.name.hasSuffix)
   }
 
   /// nil for images such as `nginx`, which many programs use.

@@ -18,8 +18,8 @@ extension Build {
             BuildRemark(
               kind: .unfollowedName,
               message:
-                "leaves \(resource.identity.title) pointing to \(kind) \(name), but kustomize adds "
-                + "a hash to that name",
+                "adds a hash to the name of \(kind) \(name), but \(resource.identity.title) still "
+                + "uses the old name",
               place: place))
         }
       }

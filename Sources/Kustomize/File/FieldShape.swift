@@ -45,7 +45,7 @@ indirect enum FieldShape: Sendable {
           let place = name.isEmpty ? "" : " in \(name)"
           let meant = nearest(to: entry.key, among: known.keys.sorted().filter { node[$0] == nil })
           throw BuildError(
-            "has the unknown field \(entry.key)\(place), which kustomize refuses",
+            "has the unknown field \"\(entry.key)\"\(place), which kustomize refuses",
             at: entry.keyLocation, kind: .unknownField,
             field: name.isEmpty ? entry.key : "\(name).\(entry.key)",
             fix: meant.map {

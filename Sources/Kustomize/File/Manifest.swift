@@ -40,7 +40,7 @@ enum Manifest {
       {
         continue
       }
-      throw BuildError("has the key \(repeated.key) twice", at: repeated.second)
+      throw BuildError("has a duplicate key: \(repeated.key)", at: repeated.second)
     }
     var pending: [Value] = []
     for document in stream.documents { pending.append(try Value(document)) }

@@ -160,7 +160,7 @@ extension APIServer {
       "exposes the API server to the internet",
       fix: Fix(
         """
-        First enable the private endpoint and check that the nodes use it, or they lose their \
+        First check that the private endpoint is enabled and that the nodes use it, or they lose their \
         connection. Then set \(endpoint.attribute) to the networks of your users and pipelines, \
         including the one that runs Terraform. If those have no fixed addresses, waive the finding.
         """))

@@ -13,11 +13,10 @@ extension Disruption {
       Without a PodDisruptionBudget, node upgrades and autoscalers can evict all replicas of a \
       workload at once.
       """,
-    // With the name of the workload, it would get the patches of kustomize that select by name alone.
     fix: """
       Create a PodDisruptionBudget with maxUnavailable: 1 and a selector that matches the \
-      pods, and add -pdb to its name. Set unhealthyPodEvictionPolicy: AlwaysAllow, unless replicas resync data \
-      while they are not ready.
+      pods. Name it differently from the workload, so that patches for the workload skip it. Set \
+      unhealthyPodEvictionPolicy: AlwaysAllow, unless replicas resync data while they are not ready.
       """,
     aliases: [
       "deployment-has-poddisruptionbudget", "statefulset-has-poddisruptionbudget",

@@ -48,7 +48,7 @@ struct RegistryNotice {
     // tektoncd/pipeline issue 8870
     RegistryNotice(
       names: ["gcr.io/tekton-releases/"], since: "2025-07-10",
-      clause: "Tekton's images moved to ghcr.io/tektoncd",
+      clause: "Tekton closed that registry and moved to ghcr.io/tektoncd",
       fix: """
         For Tekton itself, download the manifests of a release that uses ghcr.io, and read its \
         upgrade notes. For a step, take the image from the current version of the catalog Task.

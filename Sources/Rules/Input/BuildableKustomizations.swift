@@ -13,7 +13,7 @@ extension Input {
       updated.
       """,
     fix: """
-      kustomize cannot build the folder. Fix this error, then run kubectl kustomize to find any others.
+      Correct the file at this line. Then run kubectl kustomize on the overlay, because one error hides any others.
       """,
     examples: """
       # passes

@@ -211,6 +211,12 @@ extension Input {
       if $0.kind != .missing { return false }
       // Some tools remove every uid from a dump.
       if $0.name == "uid", fields.object.isFromCluster || cluster.dumpTime != nil { return false }
+      // openshift-apiserver gives it a default (`SetDefaults_TLSConfig`).
+      if $0.name == "termination", fields.object.group == "route.openshift.io",
+        fields.object.spec["tls"]["destinationCACertificate"] == nil
+      {
+        return false
+      }
       // Patches for all objects of Flux add these, also where the input does not show how.
       let isPatched =
         cluster.inputs.deployment.flux.mayPatch($0.name, of: fields.object.kind)

@@ -70,7 +70,7 @@ extension Input {
       return cluster.inputs.lostSeparators.isEmpty ? .passes : .reportedElsewhere
     }
     return .fails(
-      "has the key \(twin.key) twice", related: [Related("first occurrence", at: twin.first)]
+      "has a duplicate key: \(twin.key)", related: [Related("first occurrence", at: twin.first)]
     ).listing(["key " + twin.key.unlessSecret.replacing("***", with: "?")]).mitigated(
       by: twin.losesNothing ? "no setting is lost" : nil
     ).mitigated(by: losesOnlyNotes(twin) ? "an unnamed containerPort has no effect" : nil)

@@ -14,8 +14,8 @@ extension Network {
       Service range.
       """,
     fix: """
-      Remove the missing family from ipFamilies, and change RequireDualStack to PreferDualStack. If the \
-      Service needs both families, first make the cluster dual-stack.
+      Remove the missing family from ipFamilies. If ipFamilyPolicy is RequireDualStack, change it to \
+      PreferDualStack. If the Service needs both families, first make the cluster dual-stack.
       """,
     examples: """
       # fails

@@ -37,6 +37,11 @@ extension Network {
       spec.egress:
       - ports: [{port: 53, protocol: UDP}]
         to: ↓[{podSelector: {matchLabels: {k8s-app: kube-dns}}}]
+      # fails, mitigated: an administrator may have added the label name to kube-system
+      -- NetworkPolicy dns --
+      spec.egress:
+      - ports: [{port: 53, protocol: UDP}]
+        to: [{namespaceSelector: {matchLabels: {name: ↓kube-system}}}]
       """,
     further: """
       # passes
@@ -152,7 +157,7 @@ extension Network {
       }
     }
     let own = answers(policy)
-    if own.contains(true) { return .passes }
+    if own.contains(true) { return unsetLabel(in: egress, cluster) ?? .passes }
     let meant = rules.first(where: namesPortOfDNS)
     let overTCP = rules.filter { !$0["to"].items.contains { $0["ipBlock"].given != nil } }.flatMap {
       $0["ports"].items

@@ -33,12 +33,19 @@ extension Network {
       spec.clusterIP: None
       spec.publishNotReadyAddresses: true
       spec.ports: [{port: 5432}]
+      # not applicable: sealed servers must be reachable
+      -- Service vault --
+      spec: {publishNotReadyAddresses: true, selector: {app.kubernetes.io/name: vault}, ports: [{port: 8200}]}
       """,
     judging: \.services
   ) { service, _ in
     let field = service.object.spec["publishNotReadyAddresses"]
     // A Service for one pod of a StatefulSet is for its peers, like a headless one.
     let isForOnePod = service.selector["statefulset.kubernetes.io/pod-name"] != nil
+    // Vault's chart sets it, so that sealed servers can be reached to unseal them.
+    if ["vault", "openbao"].contains(service.selector["app.kubernetes.io/name"]) {
+      return .notApplicable
+    }
     return field?.bool == true && !isForOnePod && !service.isHeadless
       && service.type != "ExternalName"
       ? .fails("sends traffic to pods that are not ready", at: field?.location) : .passes

@@ -123,6 +123,27 @@ struct ClusterResolver: Sendable {
 }
 
 extension Network {
+  /// The failure if all rules for DNS select kube-system by the label `name`, and the input lacks that
+  /// Namespace. Kubernetes sets only `kubernetes.io/metadata.name`.
+  static func unsetLabel(in egress: EgressPolicy, _ cluster: Cluster) -> Verdict? {
+    func labels(of policy: Object) -> [Node?] {
+      policy.spec["egress"].items.filter(allowsDNS).flatMap { rule -> [Node?] in
+        let peers = rule["to"].items
+        return peers.isEmpty ? [nil] : peers.map { $0["namespaceSelector"]["matchLabels"]["name"] }
+      }
+    }
+    guard let label = labels(of: egress.object).first ?? nil, label.text == "kube-system",
+      !egress.object.isFromCluster,
+      egress.openings.flatMap(labels).allSatisfy({ $0?.text == "kube-system" }),
+      !cluster.objects("Namespace").contains(where: { $0.name == "kube-system" })
+    else { return nil }
+    return .fails(
+      "allows DNS only to namespaces with the label name=kube-system, which Kubernetes does not set",
+      at: label.location,
+      fix: "Change the label key to kubernetes.io/metadata.name, which every namespace has."
+    ).mitigated(by: "an administrator may have added that label")
+  }
+
   /// Why a chart that is not rendered may allow the DNS queries that a policy does not. Policies only add up.
   static func unrenderedPolicy(beside policy: Object, in cluster: Cluster) -> String? {
     if policy.isFromCluster { return nil }

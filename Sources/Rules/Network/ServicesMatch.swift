@@ -230,7 +230,9 @@ extension Network {
       at: service.selector.node?.location,
       related: meant.map { [Related("pods with similar labels", at: $0.location)] } ?? [],
       fix: unserved.map { Fix("Set the selector to the pod labels of \($0.title).") }
-        ?? (cluster.isWhole ? nil : "Set the selector to the pod template's labels.")
+        ?? (cluster.isWhole
+          ? nil
+          : "If its pods are deployed from other files, audit those too. Otherwise, set the selector to the labels of the pods that should get its traffic.")
     ).missing(labels: service.selector.node).mitigated(
       by: !isUsed
         ? "the Service is not used in the input" : isSure ? nil : "its pods may be in other files")

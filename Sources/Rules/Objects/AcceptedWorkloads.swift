@@ -37,6 +37,19 @@ extension Objects {
       kubectl set image -f job.yaml app="web:$SHA" --local -o yaml | kubectl apply -f -
       """,
     further: """
+      # fails: the patch has the wrong name, and adds a container
+      -- kustomization.yaml --
+      {resources: [job.yaml], patches: [{path: patch.yaml}]}
+      -- job.yaml --
+      apiVersion: batch/v1
+      kind: Job
+      metadata: {name: migrate}
+      spec: {template: {spec: {restartPolicy: Never, containers: [{name: app, image: "app:1"}]}}}
+      -- patch.yaml --
+      apiVersion: batch/v1
+      kind: Job
+      metadata: {name: migrate}
+      spec: {template: {spec: {containers: [{↓name: main, args: [up]}]}}}
       # fails
       -- Deployment --
       spec.template.spec.containers:
@@ -123,7 +136,9 @@ extension Objects {
     if getsImageLater(reviewed, cluster, beforeApply: true) {
       return reviewed.verdict.mitigated(by: "a pipeline sets it with kubectl set image")
     }
-    guard getsImageLater(reviewed, cluster, beforeApply: false) else { return reviewed.verdict }
+    guard getsImageLater(reviewed, cluster, beforeApply: false) else {
+      return strayContainer(reviewed) ?? reviewed.verdict
+    }
     return reviewed.verdict.advising(fixForLiveImages)
       .mitigated(by: "a pipeline sets it on the running workload")
   }
@@ -133,6 +148,24 @@ extension Objects {
     This manifest can update the workload, but cannot create it again. In the pipeline, pipe \
     kubectl set image --local -f FILE CONTAINER=IMAGE -o yaml into kubectl apply -f -.
     """
+
+  /// The failure if a patch has a container without an image: patches merge containers by name, so one
+  /// with another name is added.
+  private static func strayContainer(_ reviewed: ReviewedObject) -> Verdict? {
+    guard let refusal = reviewed.refusal, refusal.isMissingImage, let name = reviewed.containerName,
+      let containers = reviewed.object.template?.containers,
+      let place = containers.first(where: { $0.name == name })?.node["name"]?.location,
+      place.path != reviewed.object.location.path
+    else { return nil }
+    let others = containers.filter { $0.image != nil }.map(\.name)
+    if others.isEmpty { return nil }
+    return .fails(
+      "has no image for container \(name), which a patch adds because the base has no container with this name",
+      at: refusal.location,
+      fix: Fix(
+        "If the patch is meant for \(others.firstNames), correct the name in the patch, and check its other values, which then take effect. For a new container, set its image."
+      ))
+  }
 
   private static func getsImageLater(
     _ reviewed: ReviewedObject, _ cluster: Cluster, beforeApply: Bool

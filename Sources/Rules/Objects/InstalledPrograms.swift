@@ -42,6 +42,14 @@ extension Objects {
       -- Deployment --
       spec.template.spec.initContainers:
       - {name: dump, image: "postgres:17", command: [sh, -c, ↓"pg_dump shop | aws s3 cp - s3://dumps/shop"]}
+      # fails: the image has no sleep for the hook
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, image: gcr.io/distroless/static, command: [/a], lifecycle: {preStop: {exec: {command: [↓sleep, "9"]}}}}
+      # fails: the program follows a here-document
+      -- Deployment --
+      spec.template.spec.initContainers:
+      - {name: a, image: "postgres:17", command: [sh, -c, ↓"psql <<E\\nselect 1;\\nE\\naws s3 ls"]}
       # fails: the program is the command
       -- Deployment --
       spec.template.spec.initContainers: [{name: a, image: "alpine:3.22", command: [↓/bin/bash, /run.sh]}]
@@ -113,6 +121,15 @@ extension Objects {
         !container.volumeMounts.contains(where: { $0["mountPath"]?.text?.holds("bin") == true }),
         !container.node["command"].items.isEmpty
       else { return .notApplicable }
+      if own.location(of: own.name) != container.arguments.first?.location {
+        return .fails(
+          "runs \(own.name) in a probe or hook, but its image has no shell or other tools",
+          at: own.location(of: own.name),
+          fix: """
+            Use an action that the kubelet performs itself: httpGet, tcpSocket or grpc for a probe, \
+            and sleep (Kubernetes 1.30 and later) or httpGet for a hook.
+            """)
+      }
       return .fails(
         "runs \(own.name), but its image has no shell or other tools",
         at: own.location(of: own.name),
@@ -216,9 +233,9 @@ private struct ShellCommand {
 
   var text: String { lines.joined(separator: "\n") }
 
-  /// Its own program, and those of its script up to the first here-document.
+  /// Its own program, and those of its script outside of here-documents.
   var programs: [String] {
-    let start = String(text.pieces(around: "<<").first ?? "")
+    let start = ShellWords.withoutHereDocuments(text)
     let keywords = ["if", "!", "then", "else", "do", "while", "until", "exec", "timeout"]
     let called = ShellWords.split(Word(text: start, location: first.location)).compactMap { words in
       words.map(\.text).first { !keywords.contains($0) && !$0.holds("=") && Int($0) == nil }

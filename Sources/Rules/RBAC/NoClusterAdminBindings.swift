@@ -158,7 +158,7 @@ extension RBAC {
     ).covering(places: subjects.map { $0.location }).listing(
       binding.details(of: subjects, for: binding.object)
     ).mitigated(
-      by: subjects.allSatisfy { $0.group?.lowercased().hasSuffix("cluster-admins") == true }
+      by: subjects.allSatisfy(isGroupOfAdministrators)
         ? "only groups of cluster administrators have it" : nil
     )
     .mitigated(
@@ -171,7 +171,8 @@ extension RBAC {
         ? "the upgrade Plans run as root on the nodes anyway" : nil
     )
     .mitigated(
-      by: grant.administrators == nil && binding.object.name.hasSuffix("admins")
+      by: grant.administrators == nil
+        && ["admins", "cluster-admin"].contains(where: binding.object.name.hasSuffix)
         && subjects.count <= 5
         && subjects.allSatisfy { isPerson($0) }
         ? "it lists only a few administrators" : nil
@@ -229,11 +230,20 @@ extension RBAC {
   }
 
   private static func isPerson(_ subject: Binding.Subject) -> Bool {
+    subject.kind == "User" && !namesMachine(subject)
+  }
+
+  private static func isGroupOfAdministrators(_ subject: Binding.Subject) -> Bool {
+    let name = subject.group?.lowercased() ?? ""
+    return name.hasSuffix("cluster-admins")
+      || name.hasSuffix("cluster-admin") && !namesMachine(subject)
+  }
+
+  private static func namesMachine(_ subject: Binding.Subject) -> Bool {
     let machines: Set<Substring> = [
-      "system", "kubelet", "gserviceaccount", "ci", "bot", "deploy", "deployer",
+      "system", "kubelet", "gserviceaccount", "ci", "bot", "deploy", "deployer", "prow",
     ]
-    return subject.kind == "User"
-      && machines.isDisjoint(with: subject.name.pieces(atAnyOf: ":-_@."))
+    return !machines.isDisjoint(with: subject.name.pieces(atAnyOf: ":-_@."))
   }
 
   /// Groups that Kubernetes, kubeadm and OpenShift define; other rules report those that have too many

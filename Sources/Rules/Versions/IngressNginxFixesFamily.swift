@@ -27,7 +27,7 @@ extension Versions {
     Upgrade to the latest release (the fix is in 1.11.5 and 1.12.1), then plan a replacement: \
     ingress-nginx was retired in March 2026. Until the upgrade, delete the \
     ValidatingWebhookConfiguration and the admission Jobs with their roles, and then remove the \
-    controller's argument --validating-webhook. To upgrade, delete the two admission Jobs, and update the whole \
+    controller's argument --validating-webhook. To upgrade, delete any admission Jobs, and update the whole \
     manifest or remote base, because the new image needs more permissions. Carry over your own changes.
     """
 

@@ -200,7 +200,7 @@ extension Workloads {
   ) -> Verdict {
     if cluster.isForDevelopment(database) { return .notApplicable }
     let unpinning =
-      "Do not pin the instances to one node with kubernetes.io/hostname; changing that restarts them."
+      "Also remove the kubernetes.io/hostname selector, so that the instances can run on different nodes. This restarts the database."
     return .fails(
       "has only one \(product) instance", at: place?.location,
       fix: fix.adding(onlyNode(of: database) == nil ? nil : unpinning)

@@ -40,6 +40,9 @@ extension Workloads {
         image: registry.example/logs:2.0
       # not applicable
       -- CronJob --
+      # not applicable: a restart would seal it
+      -- StatefulSet --
+      spec.template.spec.containers: [{name: vault, image: "hashicorp/vault:1.20.4"}]
       # not applicable: nothing in it can hang
       -- Deployment --
       spec.template.spec.containers: [{name: pause, image: "registry.k8s.io/pause:3.10"}]
@@ -47,6 +50,8 @@ extension Workloads {
     judging: \.longRunningWorkloads
   ) { workload, _ in
     if workload.template.running.allSatisfy(\.rests) { return .notApplicable }
+    // Its health endpoint fails while it is sealed or a standby, so its chart has no such probe.
+    if workload.runs(["vault", "openbao"]) { return .notApplicable }
     return workload.template.running.contains { $0.livenessProbe != nil }
       ? .passes : .fails("has no livenessProbe")
   }

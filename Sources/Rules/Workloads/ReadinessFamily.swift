@@ -93,6 +93,10 @@ extension Workloads {
       container != nil && ports.isEmpty && !knowsPort
         ? "The container declares no port, so first find out which one it listens on." : nil)
     if let container, container.livenessProbe == nil { return fix }
+    if container?.livenessProbe["failureThreshold"]?.int == 1 {
+      return fix.adding(
+        "Also raise the livenessProbe's failureThreshold, so that traffic stops before a restart.")
+    }
     return fix.adding(
       "If the livenessProbe makes the same request, give the new readinessProbe a lower failureThreshold."
     )

@@ -138,7 +138,10 @@ extension Workloads {
       let words = variable.name.pieces("_")
       return words.last == "MNEMONIC"
         || variable.name.hasSuffix("PRIVATE_KEY")
-          && words.contains { ["ETH", "ETHEREUM", "EVM", "VALIDATOR"].contains($0) }
+          && words.contains { ["ETH", "ETHEREUM", "EVM", "VALIDATOR", "WALLET"].contains($0) }
+        // Other signers sign tokens or documents.
+        || variable.name.hasSuffix("SIGNER_PRIVATE_KEY")
+          && cluster.variables(of: workload).contains { $0.name.hasSuffix("RPC_URL") }
     }) {
       return .removable(
         "Two pods that sign with the same \(key.name) can send conflicting transactions. Set replicas: 2 only if the application coordinates them; otherwise, waive the finding."

@@ -80,7 +80,7 @@ extension Workloads {
       return .notAssessed(missing: .other("the environment with which the application starts"))
     }
     return .fails(
-      "cannot start, because Service \(name) sets \(variable) to a URL",
+      "fails at its next start, because Service \(name) sets \(variable) to a URL",
       at: container.imageLocation, related: [Related("the Service", at: object.location)])
   }
 

@@ -80,14 +80,12 @@ extension Review {
     switch (object.group, object.kind) {
     case ("", "Service"): server.serviceName
     case ("", "Namespace"), ("apps", "StatefulSet"): .label
-    case ("rbac.authorization.k8s.io", _), ("flowcontrol.apiserver.k8s.io", _),
-      ("policy", "PodDisruptionBudget"):
-      .segment
+    case ("rbac.authorization.k8s.io", _), ("policy", "PodDisruptionBudget"): .segment
     case ("", "Event"), ("events.k8s.io", _), ("certificates.k8s.io", _): nil
     case ("", _), ("apps", _), ("batch", _), ("networking.k8s.io", _), ("policy", _),
       ("storage.k8s.io", _), ("autoscaling", _), ("scheduling.k8s.io", _), ("node.k8s.io", _),
       ("coordination.k8s.io", _), ("discovery.k8s.io", _), ("admissionregistration.k8s.io", _),
-      ("resource.k8s.io", _):
+      ("resource.k8s.io", _), ("flowcontrol.apiserver.k8s.io", _):
       .subdomain
     // Custom resources. Aggregated APIs, such as those of OpenShift, have their own rules.
     case (let group, _) where object.isCustomResource && !group.holds("openshift"): .subdomain

@@ -110,7 +110,9 @@ extension Review {
       refuse(precedence, "may be 1 only in the FlowSchema exempt")
     }
     choose(spec["distinguisherMethod"]["type"], ["ByUser", "ByNamespace"])
-    if let level = require("priorityLevelConfiguration", in: spec) { require("name", in: level) }
+    if let level = require("priorityLevelConfiguration", in: spec) {
+      form(.subdomain, require("name", in: level))
+    }
     for rule in spec["rules"].items {
       if rule["subjects"].items.isEmpty { miss("subjects", in: rule) }
       for subject in rule["subjects"].items { flowSubject(subject) }
