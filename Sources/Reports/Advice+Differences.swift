@@ -34,13 +34,25 @@ extension Advice {
   }
 
   /// Its text with `reference` in place of what it shares with an earlier fix; nil unless it only adds
-  /// to that, or quotes another comment.
+  /// to that, replaces one step, or quotes another comment.
   func text(after other: Advice, _ reference: String) -> String? {
     if let more = adds(to: other) { return "\(reference) \(more)" }
+    if let step = replacedStep(of: other) { return "\(reference) The one difference: \(step)." }
     let (own, theirs) = (text.pieces(around: "”. "), other.text.pieces(around: "”. "))
     guard own.count == 2, theirs.count == 2, own[1] == theirs[1], setting == other.setting else {
       return nil
     }
     return "\(own[0])”. \(reference)"
+  }
+
+  /// The only one of several sentences that differs, if it begins like the one that it replaces.
+  private func replacedStep(of other: Advice) -> Substring? {
+    let (own, theirs) = (sentences, other.sentences)
+    let changed = zip(own, theirs).filter { $0 != $1 }
+    guard own.count > 2, own.count == theirs.count, setting == other.setting, changed.count == 1,
+      let (new, old) = changed.first, !new.holds("“"),
+      new.pieces(" ").first == old.pieces(" ").first
+    else { return nil }
+    return new
   }
 }

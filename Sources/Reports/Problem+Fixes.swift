@@ -41,7 +41,8 @@ extension Problem {
       let isForAll = alike.list.isEmpty && (groups.count == 1 || exact.list.count == all && isFirst)
       var scope = isForAll ? "" : "\(exact.list.shortList(3)): "
       if !isFirst, let message = messages[advice.text] {
-        scope = exact.list.count == 1 ? "\(message). " : "\(scope)For example, \(message). "
+        let more = exact.list.count - 1
+        scope = (more == 0 ? message : message.counting(counted(more, "similar finding"))) + ". "
       }
       // A fix that is only a command has to stay one.
       let lead = advice.text.hasSuffix(".") ? " Do" : " # Do"

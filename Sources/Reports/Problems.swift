@@ -243,7 +243,7 @@ extension DeploymentNotes {
 
 extension String {
   /// With a number of findings, which does not belong into a parenthesis that explains the first.
-  fileprivate func counting(_ others: String) -> String {
+  func counting(_ others: String) -> String {
     hasSuffix(")") ? "\(self), and \(others)" : "\(self) (and \(others))"
   }
 }

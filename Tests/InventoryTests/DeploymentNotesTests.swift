@@ -1,3 +1,4 @@
+import Kubernetes
 import Testing
 import Text
 
@@ -36,6 +37,37 @@ import Text
     let found = read(overlays + Self.folder("base", Self.deployment("web", 1)))
     #expect(found.clusters.keys.sorted() == names)
     #expect(found.decisive.sorted() == decisive)
+  }
+
+  @Test func aBaseIsJudgedIfOnlyExamplesAndComponentsAreBesideIt() {
+    let component = "kind: Component\napiVersion: kustomize.config.k8s.io/v1alpha1\n"
+    let files = [
+      ("example/kustomization.yaml", "resources: [../base]\n"),
+      ("shards/kustomization.yaml", component + "patches: [{path: a.yaml}]\n"),
+      ("shards/a.yaml", Self.deployment("web", 2)),
+    ]
+    let cluster = clusters(files + Self.folder("base", Self.deployment("web", 1)))[""]
+    #expect(cluster?.workloads.map(\.name) == ["web"])
+  }
+
+  @Test func anOutdatedFolderIsChargedToEachOverlayThatListsIt() {
+    let files = [
+      ("overlays/prod/kustomization.yaml", "resources: [../staging/web]\nnamespace: prod\n"),
+      ("overlays/staging/kustomization.yaml", "resources: [web]\nnamespace: staging\n"),
+      ("overlays/staging/web/kustomization.yaml", "resources: [a.yaml]\npatches: [b.yaml]\n"),
+      ("overlays/staging/web/a.yaml", Self.deployment("web", 1)),
+      ("overlays/staging/web/b.yaml", Self.deployment("web", 2)),
+    ]
+    let all = clusters(files).mapValues(\.inputs.deployment.refused.isEmpty)
+    #expect(all == ["prod": false, "staging": false])
+  }
+
+  @Test(arguments: [("shop-qa", true), ("shop", false), ("speed-test-api", false)])
+  func namespacesThatAreNotForProductionAreNamed(_ namespace: String, _ isNoted: Bool) {
+    let text = "namespace: \(namespace)\nresources: [a.yaml]\n"
+    let files = [("kustomization.yaml", text), ("a.yaml", Self.deployment("web", 1))]
+    let notices = clusters(files)[""]?.inputs.notices ?? []
+    #expect(notices.contains { $0.holds("not for production") } == isNoted)
   }
 
   @Test func anIssuerForProductionIsNoEnvironment() {

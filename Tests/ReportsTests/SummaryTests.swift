@@ -169,6 +169,15 @@ import Text
       words(findings).contains("“for a”. Remove it. → b: It says: “for b”. Same steps as above. "))
   }
 
+  @Test(arguments: [("Nest it in db", true), ("Delete db", false)])
+  func aFixIsNotRepeatedForOneOtherStep(_ step: String, _ isShort: Bool) {
+    let findings = [("a", "Nest it in cache"), ("b", step)].map {
+      finding($0, fix: "Copy the image. Use the copy. \($1).")
+    }
+    let short = "→ b: Same steps as above. The one difference: \(step). "
+    #expect(words(findings).contains(short) == isShort)
+  }
+
   @Test func oneWrongPortOfSeveralClientsIsNamed() throws {
     let rule = try #require(Catalog.rules.first { $0.id == "network/called-ports" })
     let findings = ["web", "cart"].map { name in

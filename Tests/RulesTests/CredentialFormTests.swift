@@ -40,6 +40,7 @@ import Text
     "url=jdbc:oracle:thin:scott/xxxxx@db.example:1521/shop",
     "dsn: tcp://${env:DB_USER}:${env:DB_PASSWORD}@${env:DB_HOST}:9000/logs",
     "url=postgres://${DB_USER:app}:${DB_PASSWORD}@db/shop",
+    #"URL = "amqp://app:{password}@{host}/".format(password=secret)"#,
     "password=xxxx", #"api_key: "xxxxxxxx""#, "url=postgres://app:xxxx@db/shop",
   ])
   func noCredential(_ line: String) throws { #expect(try !isReported("app.conf", line)) }

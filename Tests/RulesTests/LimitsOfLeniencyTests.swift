@@ -9,6 +9,53 @@ import Text
   }
 
   private static let cases = """
+    rbac/no-cluster-admin-bindings mitigated
+    -- ClusterRoleBinding oidc-cluster-admin --
+    roleRef: {kind: ClusterRole, name: cluster-admin}
+    subjects: [{kind: User, name: al}, {kind: User, name: bo}⟨¦, {kind: User, name: cy}, {kind: User, name: di}⟩]
+
+    rbac/no-cluster-admin-bindings mitigated
+    -- ClusterRoleBinding --
+    roleRef: {kind: ClusterRole, name: cluster-admin}
+    subjects: [{kind: Group, name: eks-cluster-admin}, {kind: Group, name: ⟨gke¦ci⟩-cluster-admin}]
+
+    pods/root-user mitigated
+    -- task.yaml --
+    apiVersion: tekton.dev/v1
+    kind: Task
+    metadata: {name: check, namespace: shop}
+    spec: {steps: [{name: a, image: "a:1", securityContext: {runAsUser: 0⟨¦, capabilities: {add: [SYS_ADMIN]}⟩}}]}
+
+    workloads/replicas
+    -- Service --
+    spec.ports: [{port: ⟨2112¦80⟩, targetPort: 2112}]
+    -- Deployment --
+    spec.replicas: 1
+
+    input/required-fields
+    -- route.yaml --
+    apiVersion: route.openshift.io/v1
+    kind: Route
+    metadata: {name: web}
+    spec: {to: {kind: Service, name: web}, tls: {⟨insecureEdgeTerminationPolicy: Redirect¦destinationCACertificate: a⟩}}
+
+    network/dns-allowed
+    -- NetworkPolicy dns --
+    spec.egress:
+    - ports: [{port: 53, protocol: UDP}]
+      to: [{namespaceSelector: {matchLabels: {name: kube-system}}}⟨, {namespaceSelector: {}}¦⟩]
+
+    objects/valid-names
+    -- schema.yaml --
+    apiVersion: flowcontrol.apiserver.k8s.io/v1
+    kind: FlowSchema
+    metadata: {name: shop⟨-¦_⟩jobs}
+    spec: {priorityLevelConfiguration: {name: workload-low}}
+
+    objects/accepted-workloads
+    -- Deployment --
+    spec.template.spec.volumes: [{name: a, csi: {driver: smb.csi.k8s.io, nodePublishSecretRef: {name: smb⟨-¦_⟩login}}}]
+
     input/valid-applications mitigated
     -- app.yaml --
     apiVersion: argoproj.io/v1alpha1

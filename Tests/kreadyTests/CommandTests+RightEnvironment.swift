@@ -73,6 +73,6 @@ extension CommandTests {
         try writePod(name, in: "team/clusters/shop-edge", isPrivileged: index < ofSmall)
       }
     }
-    #expect(try run("audit", "team").out.contains("the first one\n   \(first)"))
+    #expect(try run("audit", "team").out.contains("for the first\n   \(first)"))
   }
 }

@@ -244,7 +244,9 @@ extension Deployment {
       if hasGitOps || workloads.isEmpty { return }
       return judgesAll ? plain.append(file) : notes.undeployed.append(file.path)
     }
-    if objects.allSatisfy(SetAside.isForm) {
+    if objects.allSatisfy(SetAside.isForm)
+      || path.hasSuffix(".template.yaml") && objects.allSatisfy({ $0.kind == "Secret" })
+    {
       if !hasGitOps { notes.setAside["sample", default: 0] += 1 }
       return
     }

@@ -20,7 +20,9 @@ public enum EnvironmentRank: Int, Comparable, Sendable {
     } else if holds(Self.ofStaging) || name.lastPiece("/") == "perf" {
       self = .staging
     } else if holds(Self.ofDevelopment) || name.holds("docker-desktop") || name.holds("end-to-end")
-      || name.pieces("/").contains(where: { $0 == "gha" || $0.lastPiece("-") == "sample" })
+      || name.pieces("/").contains(where: {
+        $0 == "gha" || $0 == "developer" || $0.lastPiece("-") == "sample"
+      })
     {
       self = .development
     } else {
@@ -94,7 +96,7 @@ public enum EnvironmentRank: Int, Comparable, Sendable {
     "dev", "develop", "development", "test", "testing", "local", "kind", "minikube", "crc",
     "sandbox", "sbox", "sbx", "tst", "ci", "e2e", "demo", "example", "preview", "review",
     "devnet",
-    "vagrant", "dummy", "lcl", "developer", "experimental",
+    "vagrant", "dummy", "lcl",
   ]
 
   public static func < (one: EnvironmentRank, other: EnvironmentRank) -> Bool {

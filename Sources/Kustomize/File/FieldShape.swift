@@ -43,7 +43,9 @@ indirect enum FieldShape: Sendable {
       for entry in node.entries {
         guard let field = known.first(where: { Self.isSame($0.key, entry.key) }) else {
           let place = name.isEmpty ? "" : " in \(name)"
-          let meant = nearest(to: entry.key, among: known.keys.sorted().filter { node[$0] == nil })
+          let unused = known.keys.sorted().filter { node[$0] == nil }
+          let meant =
+            nearest(to: entry.key, among: unused) ?? unused.first { $0 == entry.key + "es" }
           throw BuildError(
             "has the unknown field \"\(entry.key)\"\(place), which kustomize refuses",
             at: entry.keyLocation, kind: .unknownField,

@@ -205,7 +205,7 @@ extension Objects {
     return .fails(
       first.location.path == object.location.path
         ? "is defined more than once in this file"
-        : "is also defined in \(first.location.path.shownPath), and both files are deployed",
+        : "is also defined in \(first.location.path.shownPath), which is deployed too",
       related: [Related("first definition", at: first.location)],
       fix: hasOneDeployer ? fixForOneDeployer : nil
     ).mitigated(by: isCopy ? "both definitions have the same content" : nil)

@@ -172,7 +172,8 @@ extension RBAC {
     )
     .mitigated(
       by: grant.administrators == nil
-        && ["admins", "cluster-admin"].contains(where: binding.object.name.hasSuffix)
+        && (binding.object.name.hasSuffix("admins")
+          || binding.object.name.hasSuffix("cluster-admin") && grant.users <= 3)
         && subjects.count <= 5
         && subjects.allSatisfy { isPerson($0) }
         ? "it lists only a few administrators" : nil
@@ -265,6 +266,8 @@ private struct AdminGrant: Subject {
   let binding: Binding
   /// The group that has cluster-admin, if there is exactly one.
   let onlyGroup: String?
+  /// How many users have cluster-admin, in all bindings.
+  let users: Int
 
   var administrators: String? { onlyGroup.flatMap { RBAC.namesAdministrators($0) ? $0 : nil } }
   var title: String { binding.object.title }
@@ -275,12 +278,12 @@ private struct AdminGrant: Subject {
 extension Cluster {
   fileprivate var adminGrants: [AdminGrant] {
     let bindings = access.ownBindings
-    let groups = Set(
-      bindings.filter { $0.isClusterWide && $0.roleName == "cluster-admin" }
-        .flatMap(\.subjects).filter { !RBAC.isOfKubernetes($0) }.compactMap(\.group)
-        .filter { !$0.hasPrefix("system:") })
+    let subjects = bindings.filter { $0.isClusterWide && $0.roleName == "cluster-admin" }
+      .flatMap(\.subjects).filter { !RBAC.isOfKubernetes($0) }
+    let groups = Set(subjects.compactMap(\.group).filter { !$0.hasPrefix("system:") })
+    let users = Set(subjects.filter { $0.kind == "User" }.map(\.name)).count
     let only = groups.count == 1 ? groups.first : nil
-    return bindings.map { AdminGrant(binding: $0, onlyGroup: only) }
+    return bindings.map { AdminGrant(binding: $0, onlyGroup: only, users: users) }
   }
 }
 

@@ -75,7 +75,7 @@ struct CustomEnds {
 
   private static let ofSources = "remove gitImplementation, if it is set"
   private static let ofKustomizations =
-    "remove validation and move patchesStrategicMerge and patchesJson6902 to patches, if these are set"
+    "remove any validation field. Move any patchesStrategicMerge or patchesJson6902 entries to patches"
   private static let ofReleases =
     "move valuesFile to valuesFiles, and patchesStrategicMerge and patchesJson6902 to patches, if these are set"
   private static let ofImages =

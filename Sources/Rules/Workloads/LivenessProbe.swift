@@ -51,7 +51,7 @@ extension Workloads {
   ) { workload, _ in
     if workload.template.running.allSatisfy(\.rests) { return .notApplicable }
     // Its health endpoint fails while it is sealed or a standby, so its chart has no such probe.
-    if workload.runs(["vault", "openbao"]) { return .notApplicable }
+    if ["vault", "openbao"].contains(workload.program?.baseName) { return .notApplicable }
     return workload.template.running.contains { $0.livenessProbe != nil }
       ? .passes : .fails("has no livenessProbe")
   }

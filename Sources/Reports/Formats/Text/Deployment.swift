@@ -16,7 +16,7 @@ extension Paper {
       EnvironmentRank($0.context.environment ?? "") != .unknown
     }
     let heading = areEnvironments ? " ENVIRONMENTS" : " CLUSTERS"
-    line(ink(heading, .bold) + ink("    this report covers the first one", .faint))
+    line(ink(heading, .bold) + ink("    the findings below are for the first", .faint))
     for each in all {
       var name: String = visible(each.context.environment ?? "")
       // `--cluster` needs the whole name.
