@@ -256,6 +256,7 @@ items:
       - input/octal-modes
       - input/no-tabs
       - quotas/valid-quantities
+      - quotas/valid-custom-quantities
       - storage/claim-sizes
       - storage/claim-modes
   - id: K-60

@@ -55,8 +55,9 @@ public enum APIChanges {
   ]
 
   private static let podSecurity =
-    "label the namespaces with pod-security.kubernetes.io/warn (Kubernetes 1.23 or later), and "
-    + "with enforce when there are no more warnings. Before 1.25, keep the policy until you have "
+    "label the namespaces with pod-security.kubernetes.io/warn: baseline or restricted (Kubernetes "
+    + "1.23 or later), and with enforce when there are no more warnings. These labels set no defaults "
+    + "and no user IDs, so set those in the pods. Before 1.25, keep the policy until you have "
     + "disabled the admission plugin PodSecurityPolicy: without a policy, it rejects all pods"
   private static let webhooks =
     "set admissionReviewVersions to those that the program supports, and sideEffects to None or "

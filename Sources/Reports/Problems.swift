@@ -136,11 +136,16 @@ extension Problem {
   func names(below root: String?) -> [String] {
     // A name alone may be taken for that of an object in another namespace.
     let hasSeveral = Set(findings.map { $0.object?.namespace }).count > 1
+    let hasFiles = findings.contains { $0.location.path != findings[0].location.path }
     // `default` may be a policy, a role or a namespace.
     let hasKinds =
       Set(findings.map { $0.object?.kind }).count > 1
       && ["versions", "objects"].contains(rule.area)
     return findings.map { finding in
+      // Copies of a template for several applications differ only in their files.
+      if hasFiles, ["${", "{{"].contains(where: (finding.object?.name ?? "").hasPrefix) {
+        return finding.location.path.path(below: root)
+      }
       let isQualified = hasSeveral && finding.object?.namespace?.holds("${") == false
       let read = isQualified ? finding.nameInNamespace : finding.shortName(below: root)
       let name = read.withPlaceholdersAsWritten

@@ -85,7 +85,7 @@ import Text
 
   @Test func eachSnippetThatGuardsARouteIsNamed() {
     let fix = fixes(forSnippets: "auth_request /login;", "location /admin { return 403; }").joined()
-    #expect(fix.holds("part of authentication") && fix.holds("blocks paths"))
+    #expect(fix.holds("part in authentication") && fix.holds("blocks paths"))
     #expect(!fix.holds("permanent-redirect"))
   }
 }

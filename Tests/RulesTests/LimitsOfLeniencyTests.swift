@@ -9,6 +9,54 @@ import Text
   }
 
   private static let cases = """
+    versions/patched-ingress-nginx
+    -- set.yaml --
+    apiVersion: argoproj.io/v1alpha1
+    kind: ApplicationSet
+    metadata: {name: add-ons}
+    spec:
+      generators:
+      - list:
+          elements:
+          - {chart: cert-manager, url: "https://charts.jetstack.io", version: 1.19.1}
+          - {chart: ingress-nginx, url: "https://kubernetes.github.io/ingress-nginx", version: 4.12.⟨1¦0⟩}
+      template:
+        spec: {source: {chart: "{{.chart}}", repoURL: "{{.url}}", targetRevision: "{{.version}}"}}
+
+    pods/no-credentials-in-values mitigated
+    -- release.yaml --
+    apiVersion: helm.toolkit.fluxcd.io/v2
+    kind: HelmRelease
+    metadata: {name: web, namespace: shop}
+    spec: {values: {mail: {enabled: ⟨false¦true⟩, smtp: {password: Zq81kLmP02xv}}}}
+
+    disruption/allows-drains mitigated
+    -- Deployment --
+    spec.replicas: ⟨0¦2⟩
+    -- budget.yaml --
+    apiVersion: policy/v1
+    kind: PodDisruptionBudget
+    metadata: {name: web, namespace: shop}
+    spec: {maxUnavailable: 0, selector: {matchLabels: {app: web}}}
+
+    ha/replicated-ingress-charts
+    -- release.yaml --
+    apiVersion: helm.toolkit.fluxcd.io/v2
+    kind: HelmRelease
+    metadata: {name: edge, namespace: edge}
+    spec:
+      chart: {spec: {chart: ingress-nginx, version: 4.13.0, sourceRef: {kind: HelmRepository, name: ingress-nginx}}}
+      values: {controller: {autoscaling: {enabled: true, minReplicas: 2, maxReplicas: ⟨2¦1⟩}}}
+
+    input/followed-names
+    -- kustomization.yaml --
+    {resources: [a.yaml], crds: [a.json], secretGenerator: [{name: env, literals: [a=b]}]}
+    -- a.yaml --
+    {apiVersion: example.com/v1, kind: App, metadata: {name: a}, spec: {envFrom: [{secretRef: {name: env}}]}}
+    -- a.json --
+    {"a.App": {"Schema": {"properties": {"apiVersion": {}, "kind": {}, "metadata": {}, "spec/⟨envFrom¦env⟩/secretRef":
+      {"x-kubernetes-object-ref-api-version": "v1", "x-kubernetes-object-ref-kind": "Secret"}}}}}
+
     rbac/no-cluster-admin-bindings mitigated
     -- ClusterRoleBinding oidc-cluster-admin --
     roleRef: {kind: ClusterRole, name: cluster-admin}

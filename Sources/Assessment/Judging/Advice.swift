@@ -131,7 +131,7 @@ public struct Advice: Sendable {
     let change =
       rule.traits.contains(.leak)
       ? "Replace the credential now, and update the manifest before it runs next"
-      : "Make this change when you replace it anyway"
+      : "Make this change the next time you recreate it"
     return
       "An existing \(object.kind) cannot be changed, and a new one runs again. \(change)."
   }

@@ -58,7 +58,7 @@ extension Auditor {
             "The machine configuration of the control plane is not in the input. To add it, run talosctl gen config with your patches, or talosctl get machineconfig -o yaml."
         }
         return
-          "The API servers are not in the input. To add them, run kready collect control-plane."
+          "The API servers are not in the input. If you run them yourself, add them with kready collect control-plane."
       }
       if absent.isEmpty { return nil }
     }

@@ -44,7 +44,7 @@ value_functions='
       value ~ /^([[]redacted[]]?|otherpass|radiusclientsecret|%p|(removed_default|(thisis)?notareal|not-a-real).*)$/ ||
       value ~ /^(os[.](environ|getenv)|process[.]env|env([.:]|\/)|projects\/|ref[+]|%%env_|enc[[(]|[{]cipher[}])./ ||
       value ~ /^!secret[.]yaml/ ||
-      value ~ /^(~?vault|bao|env[Rr]ef|urn:k8s:secret|encrypted|gcp:secretmanager|file|secret|k8s|arn|ssm|base64[+]age):./
+      value ~ /^(~?vault|bao|env[Rr]ef|urn:k8s:secret|encrypted|gcp:secretmanager|gcp-secret|file|secret|k8s|arn|ssm|base64[+]age):./
   }
 
   # Whether everybody knows the value. A test compares the lists with those of the audit.

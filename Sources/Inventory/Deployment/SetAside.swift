@@ -217,7 +217,7 @@ enum SetAside {
     guard let name = parts.last else { return nil }
     // `app.yaml.sample` is copied before it is used.
     if sampleEndings.contains(where: name.hasSuffix)
-      || name.hasPrefix("sample.") && name.pieces(".").count > 2
+      || name.hasPrefix("sample.") && name.pieces(".").count > 2 || name.hasPrefix("example.secret")
     {
       return "sample"
     }

@@ -36,7 +36,7 @@ public enum SideRole: Sendable {
     case .ownWebhooks: "its webhooks cover only custom resources or its own settings"
     case .controlOfProxies: "running proxies keep serving without it"
     case .unused: "its only known clients are scaled to zero"
-    case .minor: "no route leads to it, and no replicated workload is known to call it"
+    case .minor: "the input has no route to it, and no client with several replicas"
     }
   }
 }

@@ -77,7 +77,8 @@ extension FieldRules {
     // Definitions may refer to themselves.
     if path.count > 12 { return }
     for property in properties.entries {
-      let field = FieldSpec(type: type, path: path + [property.key])
+      // kustomize joins the path with slashes, so one key can stand for several steps.
+      let field = FieldSpec(type: type, path: path + property.key.pieces("/").map(String.init))
       let value = property.value
       if value["x-kubernetes-annotation"] != nil { _ = add(field, to: .commonAnnotations) }
       if value["x-kubernetes-label-selector"] != nil { _ = add(field, to: .commonLabels) }

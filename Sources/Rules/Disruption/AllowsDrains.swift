@@ -100,6 +100,19 @@ extension Disruption {
     let budget = coverage.budget
     if isOnlyForUpgrades(budget) { return .notApplicable }
     if let limit = budget.limit, never(budget) {
+      let isOff =
+        !coverage.workloads.isEmpty
+        && coverage.workloads.allSatisfy {
+          $0.spec["replicas"]?.int == 0 && cluster.mostReplicas(of: $0) == 0
+            && !cluster.hasOtherAutoscaler($0)
+        }
+      if isOff {
+        return .fails(
+          "never allows an eviction (\(described(budget)))", at: limit.location,
+          fix:
+            "Before you start the workload again, set maxUnavailable: 1, and remove any minAvailable."
+        ).mitigated(by: "its workload is scaled to zero")
+      }
       return .fails(
         "never allows an eviction (\(described(budget)))", at: limit.location,
         fix: fixOfBudget(over: coverage.workloads, in: cluster)
@@ -159,11 +172,17 @@ extension Disruption {
     }
     // The volume of an application may hold only themes or a cache, with its data in a database.
     let doubt =
-      workload.keepsData ? "would not share their data" : "may be unable to share the volume"
-    return """
+      workload.keepsData || hasOwnVolumes
+      ? "would not share their data" : "may be unable to share the volume"
+    return Fix(
+      """
       Delete the budget, also from the cluster, and accept a short outage during each drain. Do not just raise replicas: \
       the pods \(doubt).
       """
+    ).adding(
+      workload.object.file.origins == nil
+        ? nil
+        : "If another overlay runs more replicas, delete the budget with a patch, not in the base.")
   }
 
   /// The autoscaler would undo a change to `replicas`.

@@ -98,6 +98,10 @@ extension Disruption {
         == true
     if !cluster.isClosed(around: budget.object) || isOfOthers && !cluster.isWhole
       || cluster.mayLackPods(labelled: selector.requiredLabels)
+      // The pods may be in a file that the kustomization beside it lacks.
+      || cluster.inputs.deployment.refused.contains(where: {
+        !$0.isBuilt && $0.place.path.folder == budget.object.location.path.folder
+      })
     {
       return .notAssessed(missing: .wholeCluster)
     }

@@ -182,7 +182,13 @@ extension HA {
     let written = release.values[path: path].node
     let known = written == nil && !cluster.hasChart(of: release) ? 1 : Int(written?.text ?? "")
     guard let count = known else { return .notAssessed(missing: .finalValues) }
-    if count > 1 { return .passes }
+    let most = scaler.flatMap { release.values[path: $0 + ".maxReplicas"].node }
+    if count > 1 {
+      guard let most, let limit = Int(most.text ?? ""), limit < count else { return .passes }
+      return .fails(
+        "sets maxReplicas to \(limit), below minReplicas, so its autoscaler is rejected",
+        at: most.location, fix: Fix("Set maxReplicas to \(count) or more."))
+    }
     if count == 0 || written.map(\.forbidsMorePods) == true
       || hasAutoscaler(release, cluster)
     {
@@ -191,6 +197,7 @@ extension HA {
     var fix =
       (isTraefik ? fixForCertificates(release.values) : nil)
       ?? fixForReplicas(at: path, of: release)
+    if most?.text == "1" { fix = fix.adding("Raise maxReplicas too, which is also 1.") }
     if host.given != nil {
       fix = fix.adding(
         "The nodeSelector now names a single node: widen it, and send traffic to the second node too."

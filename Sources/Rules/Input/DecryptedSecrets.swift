@@ -7,7 +7,7 @@ extension Input {
   static let decryptedSecrets = Rule(
     "input/decrypted-secrets",
     title: "Flux decrypts the Secrets that SOPS has encrypted",
-    problem: "Encrypted Secret without decryption",
+    problem: "Encrypted Secrets are not decrypted",
     severity: .high,
     why: """
       Flux refuses to apply an encrypted Secret unless its Kustomization has spec.decryption. All \

@@ -14,7 +14,7 @@ extension Input {
       replaces the first. The first object is never created, and no error is reported.
       """,
     fix:
-      "Insert a --- line above the second object, or uncomment it. Check the first object: it will now be created.",
+      "Put a --- line above the second object, and make sure that it is not commented out. Check the first object: it will now be created.",
     examples: """
       # passes
       -- two.yaml --

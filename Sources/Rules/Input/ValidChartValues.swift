@@ -34,6 +34,13 @@ extension Input {
         values: {resources: {limits: {memory: ↓512MB}}}
       """,
     further: """
+      # fails: m means a thousandth
+      -- web.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: web, namespace: shop}
+      spec:
+        values: {resources: {limits: {memory: ↓512m}}}
       # fails
       -- web.yaml --
       apiVersion: helm.toolkit.fluxcd.io/v2
@@ -59,6 +66,15 @@ extension Input {
           faults.add(failure, as: name)
         }
         verdict = .passes
+      }
+      // Without a unit, a chart may add its own.
+      if let limit = resources["limits"]["memory"].node, let text = limit.text, text.hasSuffix("m"),
+        let amount = Quantity(text), amount > .zero, amount.thousandths < 1_048_576_000
+      {
+        let failure = Verdict.fails(
+          "has a memory limit of \(text) in its values, which is \(amount.asTinySize)",
+          at: limit.location, fix: Fix("Write \(text.dropLast())Mi, if you mean mebibytes."))
+        faults.add(failure, as: "memory limit")
       }
       for mode in part["accessModes"].items {
         guard let text = mode.text, text.hasPrefix("Read"), !hasPlaceholder(text) else { continue }

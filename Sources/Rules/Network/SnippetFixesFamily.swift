@@ -32,7 +32,7 @@ extension Network {
   private static let pitfalls: [(signs: [StaticString], advice: String)] = [
     (
       ["access_by_lua", "auth_request", "Authorization"],
-      "A snippet is part of authentication, so do not just remove it: first move its checks and headers to the application, or to a service configured with auth-url and auth-response-headers."
+      "One of the snippets takes part in authentication, so do not just remove it: first move its checks and headers to the application, or to a service configured with auth-url and auth-response-headers."
     ),
     (
       ["deny ", "return 40", "return 444", "internal;", "auth_"],

@@ -20,11 +20,11 @@ enum JSONPunctuation {
         last != 0 || "{[".utf8.contains(byte), !(byte == last && byte == UInt8(ascii: "{"))
       else { return nil }
       if last == UInt8(ascii: ","), "}]".utf8.contains(byte) {
-        found = found ?? (lineOfLast, "a comma too many")
+        found = found ?? (lineOfLast, "a trailing comma")
       } else if byte == UInt8(ascii: "\""), last != 0, !"{[,:".utf8.contains(last),
         line > lineOfLast
       {
-        found = found ?? (lineOfLast, "no comma at the end")
+        found = found ?? (lineOfLast, "a missing comma")
       }
       isInString = byte == UInt8(ascii: "\"")
       (last, lineOfLast) = (byte, line)

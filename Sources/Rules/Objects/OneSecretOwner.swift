@@ -14,7 +14,7 @@ extension Objects {
       two overwrite each other.
       """,
     fix: """
-      Give each ExternalSecret its own target.name, or put all keys into one ExternalSecret.
+      Give each ExternalSecret its own target.name, and check which name its pods use. If they all read the same Secret, put all keys into one ExternalSecret instead.
       """,
     examples: """
       -- input.yaml --

@@ -70,7 +70,7 @@ extension Objects {
       faults.add(
         Verdict.fails("has \(words) on line \(line) of \(entry.key)", at: entry.value.location)
           .mitigated(
-            by: map.kind == "ConfigMap" && words.hasSuffix("many") ? "some parsers accept it" : nil),
+            by: map.kind == "ConfigMap" && words.holds("trailing") ? "some parsers accept it" : nil),
         as: entry.key)
     }
     let files = map.node["data"].entries.filter {

@@ -17,13 +17,14 @@ extension Objects {
 
   private static let fixForAutoscalers: Fix = """
     If the workload can run with minReplicas to maxReplicas pods, move the autoscaler to the \
-    workload's namespace, where it will override replicas. Otherwise, remove the autoscaler.
+    workload's namespace. Check its targets first, because it then starts to scale. Also remove \
+    replicas from the workload, or each apply resets it. If the workload cannot scale, remove the autoscaler.
     """
 
   private static let fixForRoles: Fix = """
-    A RoleBinding can use only a Role in its own namespace. Set the binding's metadata.namespace \
-    to that of the Role. Create the Role here only if the subjects need its permissions in this \
-    namespace.
+    A RoleBinding can use only a Role in its own namespace. If the subjects need the permissions in \
+    the Role's namespace, move the binding there. If they need them here, create the Role here. If \
+    they work without them, delete the binding.
     """
 
   private static let fixForMovedObjects: Fix = """

@@ -6,6 +6,7 @@ public enum Quotas: Area {
   public static let title = "Resource quotas"
   public static let rules: [Rule] = [
     everyNamespace, defaultLimits, requests, memoryLimits, requestsWithinLimits, validQuantities,
+    validCustomQuantities,
     admittedPods, roomForWorkloads, consistentLimitRanges, withinLimitRanges,
     podsWithinLimitRanges, fitsANode, sumOfQuotas,
     storageQuota, memoryVolumes, extendedResources, clusterSize, ephemeralStorage, equalMemory,

@@ -198,6 +198,8 @@ extension RBAC {
     let name = group.lowercased().lastPiece(":")
     let own = binding.object.name.lowercased()
     return ["sre", "devops", "oncall"].contains(name.lastPiece("-")) || name == "ops"
+      || own.hasPrefix("cluster-admins")
+        && !["dev", "user", "member", "all"].contains(where: name.holds)
       || name.pieces("-").map(\.count) == [8, 4, 4, 4, 12]
         && ["admin", "kubeadmin", "kube-admin", "cluster-admins", "aks-admin"].contains(
           where: own.hasPrefix)

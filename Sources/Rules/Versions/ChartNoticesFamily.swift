@@ -40,7 +40,9 @@ struct ChartNotice {
     // kubernetes/website issue 54196
     ChartNotice(
       address: "kubernetes.github.io/dashboard", since: "2026-01-28",
-      fix: "The Kubernetes Dashboard is retired. Replace it with Headlamp, using per-user logins."),
+      fix:
+        "The Kubernetes Dashboard is retired. Replace it with Headlamp, using per-user logins. Set clusterRoleBinding.create: false in its chart, which otherwise binds cluster-admin."
+    ),
     // kubernetes-sigs/headlamp issue 3062
     ChartNotice(
       address: "headlamp-k8s.github.io/headlamp", since: "2025-04-01",

@@ -182,11 +182,13 @@ extension Versions {
 
   private static func fixForUpgrade(of running: RunningMinor, in cluster: Cluster) -> Fix? {
     if running.declared != nil { return withTerraform }
-    let isOfRKE = cluster.listedControlPlanes.contains {
-      $0.tool == .rke && $0.location.path == running.location.path
-    }
+    let tool = cluster.listedControlPlanes.first { $0.location.path == running.location.path }?.tool
     if cluster.isOpenShift { return withOpenShift }
-    return isOfRKE ? withRKE : cluster.installer == .talos ? withTalos : nil
+    if tool == .omni {
+      return
+        "Raise kubernetes.version by one minor version at a time, and run omnictl cluster template sync. Before each step, fix the findings of versions/next-apis, and check that your Talos release supports the next version."
+    }
+    return tool == .rke ? withRKE : cluster.installer == .talos ? withTalos : nil
   }
 
   /// openshift/api, `config/v1/types_cluster_version.go`, `DesiredUpdate`.

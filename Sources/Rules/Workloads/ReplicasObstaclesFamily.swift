@@ -274,6 +274,14 @@ extension Workloads {
   private static func obstacle(inDataOf workload: Workload) -> Obstacle? {
     let isBound = workload.template.volumes.contains { Self.isBound($0, of: workload) }
     let hasOwn = !workload.spec["volumeClaimTemplates"].items.isEmpty
+    let hasSentinel = workload.template.running.contains {
+      $0.name.holds("sentinel") || $0.ports.contains { $0["containerPort"]?.int == 26379 }
+    }
+    if workload.keepsData, hasSentinel, workload.template.running.count > 1 {
+      return .removable(
+        "The pod runs Sentinel, so replication may already be configured. Check that a new pod joins as a replica, and that clients ask Sentinel for the primary. Then run three replicas on different nodes."
+      )
+    }
     if workload.keepsData {
       return workload.carriesDatabase
         ? .removable(fixForSidecars(of: workload)) : .lasting(fixForDatabases)

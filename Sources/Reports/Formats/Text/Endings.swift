@@ -105,7 +105,9 @@ extension Paper {
 
   /// The calculation of the score, rule by rule.
   mutating func arithmetic(_ audit: Audit) {
-    line(ink(" SCORE CALCULATION", .bold) + "    each failed rule's share of the rest")
+    line(
+      ink(" SCORE CALCULATION", .bold)
+        + "    each failed rule takes this share of the points that are left")
     for outcome in audit.outcomes where outcome.share > 0 {
       let share = outcome.share
       let percent =
@@ -115,7 +117,7 @@ extension Paper {
           + fitted("\(outcome.failed)/\(outcome.passed + outcome.failed)", 11)
           + " \(outcome.rule.id)")
     }
-    line("   rest of 100, rounded down = \(audit.score.uncapped.map(String.init) ?? "n/a")")
+    line("   points left of 100, rounded down: \(audit.score.uncapped.map(String.init) ?? "n/a")")
     if audit.score.cappedBy != nil, let value = audit.score.value {
       line("   an open high finding limits the score to \(value)")
     }
