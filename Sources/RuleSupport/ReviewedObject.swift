@@ -173,7 +173,8 @@ extension [Refusal] {
   public var verdict: Verdict {
     guard let first = self.first else { return .passes }
     return .fails(
-      first.message + othersNote(of: count), at: first.location,
+      first.message + (count > 1 ? " (and \(counted(count - 1, "more field")))" : ""),
+      at: first.location,
       related: dropFirst().prefix(9).map { Related($0.message, at: $0.location) }
     ).covering(places: map { $0.location }).listing(map { $0.field }.asDetails)
   }

@@ -109,6 +109,27 @@ import Testing
     #expect(try fix("rbac/no-cluster-admin-bindings", admin(account)).hasPrefix(start))
   }
 
+  @Test(arguments: [("main", "If the patch is meant for proxy"), ("app", "Set spec.")])
+  func aPatchIsBlamedOnlyForAContainerThatItAdds(_ name: String, _ start: String) throws {
+    func job(_ containers: String) -> String {
+      """
+      {apiVersion: batch/v1, kind: Job, metadata: {name: a}, spec: {template: {spec:
+        {restartPolicy: Never, containers: [\(containers)]}}}}
+      """
+    }
+    let own = name == "app" ? "{name: app}, " : ""
+    let text = """
+      -- kustomization.yaml --
+      {resources: [job.yaml], patches: [{path: patch.yaml}]}
+      -- job.yaml --
+      \(job(own + "{name: proxy, image: \"envoy:1\"}"))
+      -- patch.yaml --
+      \(job("{name: \(name), args: [up]}"))
+      """
+    let failures = try Variants.failures(of: "objects/accepted-workloads", in: text, isWhole: true)
+    #expect(failures.first?.fix?.text.hasPrefix(start) == true)
+  }
+
   @Test func aClaimMayBindToAShare() throws {
     let text = try fix(
       "pods/restricted-context", pod: "volumes: [{name: v, persistentVolumeClaim: {claimName: a}}]",

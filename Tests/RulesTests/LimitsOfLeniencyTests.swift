@@ -18,6 +18,7 @@ import Text
       generators:
       - list:
           elements:
+          - {chart: ingress-nginx, url: "https://kubernetes.github.io/ingress-nginx", version: 4.13.3}
           - {chart: cert-manager, url: "https://charts.jetstack.io", version: 1.19.1}
           - {chart: ingress-nginx, url: "https://kubernetes.github.io/ingress-nginx", version: 4.12.⟨1¦0⟩}
       template:
@@ -60,7 +61,12 @@ import Text
     rbac/no-cluster-admin-bindings mitigated
     -- ClusterRoleBinding oidc-cluster-admin --
     roleRef: {kind: ClusterRole, name: cluster-admin}
-    subjects: [{kind: User, name: al}, {kind: User, name: bo}⟨¦, {kind: User, name: cy}, {kind: User, name: di}⟩]
+    subjects: [{kind: User, name: a@b.io}, {kind: User, name: b@b.io}⟨¦, {kind: User, name: c@b.io}, {kind: User, name: d@b.io}⟩]
+
+    rbac/no-cluster-admin-bindings mitigated
+    -- ClusterRoleBinding oidc-cluster-admin --
+    roleRef: {kind: ClusterRole, name: cluster-admin}
+    subjects: [{kind: User, name: ⟨al@shop.io¦jenkins⟩}]
 
     rbac/no-cluster-admin-bindings mitigated
     -- ClusterRoleBinding --

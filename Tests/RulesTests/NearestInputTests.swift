@@ -106,6 +106,16 @@ import Text
     \(deployment("name: api, namespace: bank"))
     """,
     """
+    workloads/replicas partial
+    -- deploy/web.yaml --
+    \(deployment("name: web").replacing("image: a", with: "image: shop/web").replacing("app: a", with: "app: b"))
+      replicas: 2
+    -- ⟨deploy¦store⟩-next/web.yaml --
+    \(deployment("name: web-next").replacing("image: a", with: "image: shop/web"))
+    ---
+    {apiVersion: v1, kind: Service, metadata: {name: a}, spec: {selector: {app: a}, ports: [{port: 80}]}}
+    """,
+    """
     objects/own-selectors partial
     ⟨¦-- apps/web.yaml --
     \(application("web", "path: web"))

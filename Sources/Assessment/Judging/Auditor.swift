@@ -130,7 +130,15 @@ public enum Auditor {
     _ owners: OwnerFinder, _ mitigations: Mitigations, _ leads: Leads, below root: String?
   ) -> [Finding] {
     guard judgements.contains(where: { $0.failure != nil }) else { return [] }
-    let failed = inOrder(judgements.filter { $0.failure != nil })
+    var inTemplates: Set<String> = []
+    let failed = inOrder(
+      judgements.filter { judgement in
+        guard let failure = judgement.failure else { return false }
+        // The charts of an ApplicationSet share the values in its template.
+        return judgement.object?.kind != "ApplicationSet"
+          || inTemplates.insert("\(judgement.subject) \(judgement.location) \(failure.message)")
+            .inserted
+      })
     let ids = Once<[String]>()
     func isForDevelopment(_ judgement: Judgement) -> Bool {
       judgement.object.map(cluster.isForDevelopment) == true

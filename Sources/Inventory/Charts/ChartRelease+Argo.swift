@@ -4,19 +4,31 @@ import YAML
 
 extension ChartRelease {
   /// https://argo-cd.readthedocs.io/en/stable/user-guide/helm/: `valueFiles` come first, and `valuesObject`
-  /// takes the place of `values`. Of a list generator, the element nearest to production counts.
+  /// takes the place of `values`. Of a list generator, the elements nearest to production count.
   static func argo(_ object: Object, _ sources: [Node], _ files: ValueFiles) -> [ChartRelease] {
     let elements = object.spec["generators"].items.flatMap { $0["list"]["elements"].items }
     return sources.flatMap { source -> [ChartRelease] in
-      // With the chart in the list too, each chart is another program.
-      let charts = Dictionary(grouping: elements.prefix(200)) {
-        listed(source["chart"], in: $0)?.text
-      }
-      let nearest = charts.sorted { $0.key ?? "" < $1.key ?? "" }.map { _, all in
-        all.min { rank(of: $0) < rank(of: $1) }
-      }
-      return (nearest.isEmpty ? [nil] : nearest).map { argo(object, source, for: $0, files) }
+      let chosen = nearest(among: elements, for: source)
+      return (chosen.isEmpty ? [nil] : chosen).map { argo(object, source, for: $0, files) }
     }
+  }
+
+  /// For each chart that the elements name, one element for each version at the rank nearest to production.
+  private static func nearest(among elements: [Node], for source: Node) -> [Node?] {
+    let ranked = elements.map { (element: $0, rank: rank(of: $0)) }
+    guard source["chart"].isUnknown else {
+      return ranked.min { $0.rank < $1.rank }.map { [$0.element] } ?? []
+    }
+    func text(_ key: String, _ element: Node) -> String {
+      listed(source[key], in: element)?.text ?? ""
+    }
+    let best = Dictionary(
+      ranked.map { (text("chart", $0.element), $0.rank) }, uniquingKeysWith: min)
+    var seen: Set<[String]> = []
+    return ranked.filter { element, rank in
+      let chart = text("chart", element)
+      return rank == best[chart] && seen.insert([chart, text("targetRevision", element)]).inserted
+    }.map(\.element)
   }
 
   private static func argo(
@@ -43,7 +55,9 @@ extension ChartRelease {
       version: chart.isUnknown ? version : listed(version, in: element),
       choosesVersion: true, documents: read + own,
       hasOtherValues: lacksFiles || !parameters.isEmpty,
-      hasUnknownValues: lacksFiles || mayDecide(parameters.compactMap { $0["name"]?.text }),
+      hasUnknownValues: lacksFiles
+        || source["chart"].isUnknown && object.spec["templatePatch"] != nil
+        || mayDecide(parameters.compactMap { $0["name"]?.text }),
       location: chart?.location ?? object.location)
   }
 

@@ -50,7 +50,7 @@ public struct DeploymentNotes: Sendable {
       case plugin = "kustomize plugin"
       case repository = "path not in the input"
       /// A Secret or the like that is kept out of the repository.
-      case uncommitted = "absent file"
+      case uncommitted = "uncommitted file"
       /// Its folder was built too often for other objects.
       case unread = "unread GitOps path"
 

@@ -18,7 +18,7 @@ enum DevelopmentTools {
     }
     if let names = onlyNamespaces(in: draft) {
       return [
-        "all workloads are in namespaces that are not for production (\(names.shortList(3))), so they are judged as if they were"
+        "all workloads are in namespaces that are not for production (\(names.shortList(3))), but they are judged as production"
       ]
     }
     let tools = draft.objects.filter { $0.kind == "Node" }.map(tool)

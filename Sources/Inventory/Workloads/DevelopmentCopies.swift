@@ -34,6 +34,8 @@ struct DevelopmentCopies: Sendable {
     "test", "testing", "preview", "demo", "sandbox", "stage", "qa", "debug",
   ]
 
+  private static let channels = ["-alpha", "-next"]
+
   init(_ objects: [Object], atStageHosts: Set<ObjectIdentifier>) {
     self.atStageHosts = atStageHosts
     for folder in Set(objects.map(\.folder)) { folders[folder] = parts(of: folder) }
@@ -47,7 +49,9 @@ struct DevelopmentCopies: Sendable {
       unmarked.flatMap { [$0.name[...]] + places(of: $0) }.map { name in
         Self.withoutProduction(name.pieces("-"))
       })
-    images = Set(unmarked.filter { !Self.hasStage($0) }.compactMap(Self.image))
+    images = Set(
+      unmarked.filter { !Self.hasStage($0) && !Self.channels.contains(where: $0.name.hasSuffix) }
+        .compactMap(Self.image))
     stems = Set(objects.compactMap { Self.stem(of: $0, before: ["prod", "production"]) })
     fileStems = Set(objects.compactMap { Self.fileStem(of: $0, before: ["prod", "production"]) })
     // Beside `planet` and `planet-dev`, `seattle-dev` is for developers too.
@@ -111,7 +115,7 @@ struct DevelopmentCopies: Sendable {
       || places(of: object).contains(where: hasTwin)
       // `shop-sandbox` in the namespace `shop` may be the part that runs the code of its users.
       || object.name != "\(object.namespace ?? "")-sandbox" && hasTwin(object.name[...])
-      || hasJoinedTwin(object.name)
+      || hasJoinedTwin(object.name) || isChannel(object)
       || Self.hasStage(object) && Self.image(of: object).map(images.contains) == true
       || Self.stem(of: object, before: ["staging", "uat", "preprod"]).map(stems.contains) == true
       || Self.fileStem(of: object, before: ["staging", "dev"]).map(fileStems.contains) == true
@@ -149,13 +153,22 @@ struct DevelopmentCopies: Sendable {
     return Array(words[..<index])
   }
 
+  /// `shop-next` in the folder `deploy-next` is a release channel, if `deploy` is there too and its image
+  /// is in use. Otherwise, it may be written in Next.js.
+  private func isChannel(_ object: Object) -> Bool {
+    guard let end = Self.channels.first(where: object.name.hasSuffix), object.kind == "Deployment",
+      Self.image(of: object).map(images.contains) == true
+    else { return false }
+    return (folders[object.folder] ?? []).contains {
+      $0.hasSuffix(end) && $0 != object.name && known.contains($0.dropLast(end.count).pieces("-"))
+    }
+  }
+
   /// `shop-beta-2` is a copy if `shop-public` runs the same image.
   private static func hasStage(_ object: Object) -> Bool {
     object.name.pieces("-").dropFirst().contains {
       ["staging", "uat", "preprod", "beta"].contains($0)
     }
-      // The StatefulSet `dgraph-alpha` holds the data.
-      || object.kind == "Deployment" && ["-alpha", "-next"].contains(where: object.name.hasSuffix)
   }
 
   /// nil for images such as `nginx`, which many programs use.

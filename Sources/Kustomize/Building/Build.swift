@@ -212,7 +212,8 @@ private struct ObjectOrder {
         ranks[type.kind] ?? 0,
         [
           type.group.isEmpty ? "~G" : type.group, type.version.isEmpty ? "~V" : type.version,
-          type.kind, identity.namespace.isEmpty ? "~X" : identity.namespace, identity.name,
+          // With this separator, `shop-dev` comes before `shop`.
+          type.kind, (identity.namespace.isEmpty ? "~X" : identity.namespace) + "|", identity.name,
         ], resource
       )
     }

@@ -78,7 +78,7 @@ extension FieldRules {
     if path.count > 12 { return }
     for property in properties.entries {
       // kustomize joins the path with slashes, so one key can stand for several steps.
-      let field = FieldSpec(type: type, path: path + property.key.pieces("/").map(String.init))
+      let field = FieldSpec(type: type, path: path + FieldSpec.split(property.key))
       let value = property.value
       if value["x-kubernetes-annotation"] != nil { _ = add(field, to: .commonAnnotations) }
       if value["x-kubernetes-label-selector"] != nil { _ = add(field, to: .commonLabels) }

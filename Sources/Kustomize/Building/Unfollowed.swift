@@ -18,8 +18,8 @@ extension Build {
             BuildRemark(
               kind: .unfollowedName,
               message:
-                "adds a hash to the name of \(kind) \(name), but \(resource.identity.title) still "
-                + "uses the old name",
+                "refers to \(kind) \(name) in \(resource.identity.title); kustomize adds a hash to "
+                + "that name, but does not update this field",
               place: place))
         }
       }

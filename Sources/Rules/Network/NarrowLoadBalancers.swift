@@ -186,7 +186,7 @@ extension Network {
     guard let other = others.first else { return nil }
     return Fix(
       """
-      If port \(other) or another one of this Service is meant for everyone, move port \(number) to \
+      If port \(other) or another port of this Service is meant for everyone, move port \(number) to \
       a separate Service. That Service has a different address, so migrate the clients before you \
       remove the old port. On the Service that exposes port \(number), set \
       loadBalancerSourceRanges to the client networks.

@@ -158,12 +158,17 @@ extension Objects {
       place.path != reviewed.object.location.path
     else { return nil }
     let others = containers.filter { $0.image != nil }.map(\.name)
-    if others.isEmpty { return nil }
+    // A name that is merged has the place of the patch too.
+    let base = reviewed.object.location.outermost.file.bytes
+    let isInBase = ["\n", "\r", ",", "}", " "].contains {
+      base.firstRange(of: Array("name: \(name)\($0)".utf8)) != nil
+    }
+    if others.isEmpty || isInBase { return nil }
     return .fails(
       "has no image for container \(name), which a patch adds because the base has no container with this name",
       at: refusal.location,
       fix: Fix(
-        "If the patch is meant for \(others.firstNames), correct the name in the patch, and check its other values, which then take effect. For a new container, set its image."
+        "If the patch is meant for \(Array(others.prefix(4)).list("or")), correct the name in the patch, and check its other values, which then take effect. For a new container, set its image."
       ))
   }
 

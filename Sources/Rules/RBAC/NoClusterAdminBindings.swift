@@ -173,7 +173,8 @@ extension RBAC {
     .mitigated(
       by: grant.administrators == nil
         && (binding.object.name.hasSuffix("admins")
-          || binding.object.name.hasSuffix("cluster-admin") && grant.users <= 3)
+          || binding.object.name.hasSuffix("cluster-admin") && grant.users <= 3
+            && subjects.allSatisfy { $0.name.holds("@") })
         && subjects.count <= 5
         && subjects.allSatisfy { isPerson($0) }
         ? "it lists only a few administrators" : nil
@@ -198,8 +199,6 @@ extension RBAC {
     let name = group.lowercased().lastPiece(":")
     let own = binding.object.name.lowercased()
     return ["sre", "devops", "oncall"].contains(name.lastPiece("-")) || name == "ops"
-      || own.hasPrefix("cluster-admins")
-        && !["dev", "user", "member", "all"].contains(where: name.holds)
       || name.pieces("-").map(\.count) == [8, 4, 4, 4, 12]
         && ["admin", "kubeadmin", "kube-admin", "cluster-admins", "aks-admin"].contains(
           where: own.hasPrefix)

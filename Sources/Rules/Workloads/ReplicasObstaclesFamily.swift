@@ -275,9 +275,12 @@ extension Workloads {
     let isBound = workload.template.volumes.contains { Self.isBound($0, of: workload) }
     let hasOwn = !workload.spec["volumeClaimTemplates"].items.isEmpty
     let hasSentinel = workload.template.running.contains {
-      $0.name.holds("sentinel") || $0.ports.contains { $0["containerPort"]?.int == 26379 }
+      $0.ports.contains { $0["containerPort"]?.int == 26379 }
+        || $0.name.lastPiece("-") == "sentinel"
     }
-    if workload.keepsData, hasSentinel, workload.template.running.count > 1 {
+    if hasSentinel, workload.kind == "StatefulSet", !isBound, workload.template.running.count > 1,
+      ["redis", "valkey"].contains(where: (workload.program?.baseName ?? "").hasPrefix)
+    {
       return .removable(
         "The pod runs Sentinel, so replication may already be configured. Check that a new pod joins as a replica, and that clients ask Sentinel for the primary. Then run three replicas on different nodes."
       )
