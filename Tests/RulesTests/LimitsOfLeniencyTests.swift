@@ -24,6 +24,18 @@ import Text
       template:
         spec: {source: {chart: "{{.chart}}", repoURL: "{{.url}}", targetRevision: "{{.version}}"}}
 
+    versions/patched-ingress-nginx
+    -- set.yaml --
+    apiVersion: argoproj.io/v1alpha1
+    kind: ApplicationSet
+    metadata: {name: edges}
+    spec:
+      generators: [{list: {elements: [{v: 4.13.3}, {v: 4.13.2}, {v: 4.13.1}, {v: 4.12.⟨1¦0⟩}]}}]
+      templatePatch: "spec: {syncPolicy: {automated: {}}}"
+      template:
+        spec:
+          source: {chart: ingress-nginx, repoURL: "https://kubernetes.github.io/ingress-nginx", targetRevision: "{{.v}}"}
+
     pods/no-credentials-in-values mitigated
     -- release.yaml --
     apiVersion: helm.toolkit.fluxcd.io/v2

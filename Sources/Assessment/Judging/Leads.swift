@@ -84,7 +84,9 @@ struct Leads {
         "Pin the image in the same change, or the new pod may not be able to read the data.")
     }
     if withLostImages.contains(ObjectIdentifier(object)), rule.area != "images",
-      Workload(object).map(Self.stopsForChanges) ?? object.isChartRelease
+      // An ApplicationSet may list other charts too.
+      Workload(object).map(Self.stopsForChanges)
+        ?? (object.isChartRelease && object.kind != "ApplicationSet")
     {
       warnings.append(
         "Its image can no longer be pulled (\(Self.ruleOfLostImages)), so replace that in the same change."

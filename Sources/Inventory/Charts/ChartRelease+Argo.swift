@@ -1,3 +1,4 @@
+import Flags
 import Kubernetes
 import Text
 import YAML
@@ -13,22 +14,24 @@ extension ChartRelease {
     }
   }
 
-  /// For each chart that the elements name, one element for each version at the rank nearest to production.
+  /// For each chart, the elements with its three oldest versions at the rank nearest to production. Each is
+  /// judged with all values of the template, so there are at most 60.
   private static func nearest(among elements: [Node], for source: Node) -> [Node?] {
-    let ranked = elements.map { (element: $0, rank: rank(of: $0)) }
-    guard source["chart"].isUnknown else {
-      return ranked.min { $0.rank < $1.rank }.map { [$0.element] } ?? []
-    }
     func text(_ key: String, _ element: Node) -> String {
       listed(source[key], in: element)?.text ?? ""
     }
-    let best = Dictionary(
-      ranked.map { (text("chart", $0.element), $0.rank) }, uniquingKeysWith: min)
-    var seen: Set<[String]> = []
-    return ranked.filter { element, rank in
-      let chart = text("chart", element)
-      return rank == best[chart] && seen.insert([chart, text("targetRevision", element)]).inserted
-    }.map(\.element)
+    let charts = Dictionary(grouping: elements) { text("chart", $0) + " " + text("repoURL", $0) }
+    return charts.sorted { $0.key < $1.key }.flatMap { _, all -> [Node] in
+      let best = all.map(rank).min()
+      var seen: Set<String> = []
+      let distinct = all.filter {
+        rank(of: $0) == best && seen.insert(text("targetRevision", $0)).inserted
+      }
+      let versions = distinct.map {
+        ($0, Version(text("targetRevision", $0)) ?? Version(major: 0, minor: 0))
+      }
+      return versions.sorted { $0.1 < $1.1 }.prefix(3).map(\.0)
+    }.prefix(60).map { $0 }
   }
 
   private static func argo(
@@ -56,7 +59,7 @@ extension ChartRelease {
       choosesVersion: true, documents: read + own,
       hasOtherValues: lacksFiles || !parameters.isEmpty,
       hasUnknownValues: lacksFiles
-        || source["chart"].isUnknown && object.spec["templatePatch"] != nil
+        || source["chart"].isUnknown && object.spec["templatePatch"]?.text?.holds("helm") == true
         || mayDecide(parameters.compactMap { $0["name"]?.text }),
       location: chart?.location ?? object.location)
   }

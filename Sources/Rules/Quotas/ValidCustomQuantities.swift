@@ -26,6 +26,11 @@ extension Quotas {
       kind: Cluster
       metadata: {name: db}
       spec: {instances: 3, resources: {limits: {memory: ↓2GB}}}
+      # fails, mitigated: with a request that is too low, the pods still start
+      apiVersion: postgresql.cnpg.io/v1
+      kind: Cluster
+      metadata: {name: db}
+      spec: {instances: 3, resources: {requests: {memory: ↓512m}}}
       """,
     further: """
       # fails
@@ -38,6 +43,11 @@ extension Quotas {
       kind: VerticalPodAutoscaler
       metadata: {name: web}
       spec: {resourcePolicy: {containerPolicies: [{containerName: web, maxAllowed: {memory: ↓4g}}]}}
+      # fails
+      apiVersion: monitoring.coreos.com/v1
+      kind: Prometheus
+      metadata: {name: main}
+      spec: {resources: {requests: {cpu: ↓500Mi}}}
       # not applicable: a pipeline fills it in
       apiVersion: monitoring.coreos.com/v1
       kind: Prometheus
@@ -65,9 +75,15 @@ extension Quotas {
           faults.add(.fails("\(start) not a quantity", at: value.location), as: "\(list).\(name)")
           continue
         }
-        if name == "memory", ["limits", "maxAllowed"].contains(list), isTinyMemory(amount) {
+        let failure: Verdict? =
+          name == "cpu"
+          ? "iMG".contains(text.last ?? "m")
+            ? .fails("\(start) a size, not a number of cores", at: value.location) : nil
+          : isTinyMemory(amount) ? .fails("\(start) \(amount.asTinySize)", at: value.location) : nil
+        let isFloor = name == "memory" && ["requests", "minAllowed"].contains(list)
+        if let failure {
           faults.add(
-            .fails("\(start) \(amount.asTinySize)", at: value.location), as: "\(list).\(name)")
+            failure.mitigated(by: isFloor ? "the pods still start" : nil), as: "\(list).\(name)")
         }
       }
     }
