@@ -34,7 +34,7 @@ public struct Location: Sendable {
   /// together from others.
   public var outermost: Location {
     var place = self
-    while let source = place.file.origins?.place(of: place) ?? place.file.enclosing {
+    while let source = place.file.source(of: place) {
       place = source
     }
     return place

@@ -3,8 +3,8 @@ import Synchronization
 /// One input file: its path as the user gave it, and its bytes.
 ///
 /// A file can also be *embedded*: text found inside another file, such as the
-/// `ClusterConfiguration` string of a ConfigMap. Places in it are then told as the place of
-/// the text that holds it.
+/// `ClusterConfiguration` string of a ConfigMap. Places in it are then told as their place in a
+/// literal block, or else as the place of the whole text.
 public final class SourceFile: Sendable {
   /// The path, relative to where the user pointed. An archive is a folder whose name ends with `!`,
   /// as in `dump.tgz!/shop/pods.json`; `shownPath` has the form to print.
@@ -22,6 +22,7 @@ public final class SourceFile: Sendable {
   private let remembered: Range<Position>?
   private let lines = Mutex<LineIndex?>(nil)
   private let generated = Once<Bool>()
+  private let enclosedLines = Once<Origins?>()
 
   public init(
     path: String, bytes: [UInt8], enclosing: Location? = nil, origins: Origins? = nil,
@@ -96,6 +97,18 @@ public final class SourceFile: Sendable {
 }
 
 extension SourceFile {
+  /// Where a place in this file was written; nil if that is this file.
+  func source(of place: Location) -> Location? {
+    if let built = origins?.place(of: place) { return built }
+    guard let enclosing, skipped.bytes == 0,
+      let lines = enclosedLines.value({ Origins(ofLines: bytes, in: enclosing) }),
+      let start = lines.place(of: place)
+    else { return enclosing }
+    let last = lines.place(of: location(at: place.offset + max(place.length - 1, 0), length: 1))
+    guard place.length > start.length, let last, last.offset > start.offset else { return start }
+    return start.file.location(at: start.offset, length: last.offset + last.length - start.offset)
+  }
+
   /// Whether a program writes the file, by its name, the comment at its head or its first object, so that
   /// changes to it are lost.
   public var isGenerated: Bool { generated.value { hasSignOfGenerator } }

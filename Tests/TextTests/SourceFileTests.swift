@@ -19,6 +19,33 @@ import Text
     #expect(SourceFile(path: "a", text: "kind: A\n").location(at: 3).template == nil)
   }
 
+  @Test(arguments: ["\n", "\r\n"])
+  func aLiteralBlockKeepsThePlacesOfItsText(_ end: String) {
+    let lines = ["patch: |", "  spec:", "", "    replicas: 1", "    paused: true", ""]
+    let outer = SourceFile(path: "a", text: lines.joined(separator: end))
+    let inner = SourceFile(
+      path: "a", bytes: Array("spec:\n\n  replicas: 1\n  paused: true\n".utf8),
+      enclosing: outer.location(at: 7, length: outer.bytes.count - 7))
+    #expect(inner.location(at: 19, length: 1).description == "a:4:15")
+    #expect(inner.location(at: 19, length: 1).end == Position(line: 4, column: 16))
+    #expect(inner.location(at: 9, length: 26).end == Position(line: 5, column: 17))
+    #expect(inner.location(at: 19).outermost.startOfBlock == 0)
+  }
+
+  @Test func otherEmbeddedTextHasThePlaceOfItsString() {
+    for text in ["patch: >\n  a: 1\n", "patch: |\n  b: 2\n", "patch: 'a: 1'\n"] {
+      let block = SourceFile(path: "a", text: text).location(at: 7, length: text.utf8.count - 7)
+      let inner = SourceFile(path: "a", bytes: Array("a: 1\n".utf8), enclosing: block)
+      #expect(inner.location(at: 3, length: 1).outermost == block)
+    }
+  }
+
+  @Test func aPlaceBesideABlockIsNotInIt() {
+    let text = "a:\n  b: |\n    c\n  d: 1\n"
+    #expect(SourceFile(path: "a", text: text).location(at: 14).startOfBlock == 3)
+    #expect(SourceFile(path: "a", text: text).location(at: 21).startOfBlock == nil)
+  }
+
   @Test func aPartKeepsThePlacesOfItsFile() {
     let file = SourceFile(path: "a", text: "ä\r\nb\n  c\n    d\ne\n")
     let place = file.part(6..<16).part(4..<10).location(at: 4)

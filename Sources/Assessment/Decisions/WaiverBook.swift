@@ -220,7 +220,7 @@ extension Location {
   /// The lines whose comments apply to this place, as `path:line`.
   fileprivate var commentLines: [String] {
     let place = outermost
-    let offsets: [Int] = [place.offset, place.startOfCommand]
+    let offsets: [Int] = [place.offset, place.startOfCommand, place.startOfBlock ?? place.offset]
     return offsets.map { "\(place.file.path):\(place.file.position(at: $0).line)" }
   }
 

@@ -19,7 +19,9 @@ public struct KubectlCall: Sendable {
 
   /// `scale`, `rollout restart`.
   public let name: String
-  public let location: Location
+  private let words: [Word]
+  /// The place of the first word, or of the whole script.
+  private let start: Location
   /// The value of `--namespace`, as it is written; `*` for all, and `$` where it is not known.
   public let namespace: String?
   /// Whether its script ignores that it fails.
@@ -28,6 +30,8 @@ public struct KubectlCall: Sendable {
   public let request: Request?
   /// Whether `request` is only the first, as in `get pods,secrets`.
   private let hasMoreTypes: Bool
+
+  public var location: Location { start.narrowed(toLineWith: words.prefix(5).map(\.text)) }
 
   /// The commands in the arguments and inline scripts of a pod. Empty if anything suggests other
   /// credentials than those of its service account.
@@ -127,9 +131,10 @@ public struct KubectlCall: Sendable {
     let mayBeElsewhere = plain.first == "cp" || plain.contains { $0.hasPrefix("$") }
     namespace = namespace ?? (mayBeElsewhere ? "$" : usual)
     guard let command = plain.first, let first = words.first else { return nil }
+    (self.words, start) = (words, first.location)
     let length = command == "rollout" ? 2 : 1
     name = plain.prefix(length).joined(separator: " ")
-    (self.namespace, location) = (namespace, first.location)
+    self.namespace = namespace
     hasMoreTypes = plain.dropFirst(length).first?.holds(",") == true
     let type = plain.dropFirst(length).first?.prefix { $0 != "/" && $0 != "," }.lowercased()
     func request(_ verbs: [String], _ part: String = "", on type: String?) -> Request? {

@@ -8,8 +8,6 @@ public struct TakenCredential: Sendable {
   /// that are known by how they look.
   public let name: String?
   public let location: Location
-  /// Its own place, where `location` is that of a whole script.
-  public var placeInScript: Location?
 
   public init(name: String?, location: Location) {
     self.name = name
@@ -97,10 +95,9 @@ extension LiteralCredential {
     var found: [TakenCredential] = []
     for (index, argument) in arguments.enumerated() {
       found += taken(from: argument).map {
-        var one = TakenCredential(
-          name: $0.name ?? ownOption(of: argument), location: argument.location)
-        if argument.location.hasSeveralLines { one.placeInScript = $0.location }
-        return one
+        TakenCredential(
+          name: $0.name ?? ownOption(of: argument),
+          location: argument.location.hasSeveralLines ? $0.location : argument.location)
       }
       guard let name = option(argument.text), index + 1 < arguments.count,
         let value = arguments[index + 1].text, isTaken(Array(value.utf8)[...])
@@ -110,8 +107,10 @@ extension LiteralCredential {
     for (argument, password) in ClientPassword.found(in: arguments)
     where isTaken(argument.location.file.bytes[password.value]) {
       // A long one has been found without its name.
-      found.removeAll { $0.location == argument.location }
-      found.append(TakenCredential(name: password.name, location: argument.location))
+      let whole = argument.location
+      let place = whole.hasSeveralLines ? whole.file.location(at: password.value.lowerBound) : whole
+      found.removeAll { $0.location == place }
+      found.append(TakenCredential(name: password.name, location: place))
     }
     return found
   }

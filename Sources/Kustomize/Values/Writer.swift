@@ -143,41 +143,6 @@ struct Writer {
   }
 }
 
-/// The lines of a text that is a literal block of its file, or the whole file.
-private struct BlockLines {
-  private let file: SourceFile
-  private var offset: Int
-
-  /// Nil for a text that is written in another way.
-  init?(_ place: Location) {
-    file = place.file
-    let bytes = file.bytes
-    if place.offset == 0, place.length == 0 {
-      offset = 0
-      return
-    }
-    guard bytes.indices.contains(place.offset), bytes[place.offset] == UInt8(ascii: "|"),
-      let header = bytes[place.offset...].firstIndex(of: UInt8(ascii: "\n"))
-    else { return nil }
-    offset = header + 1
-  }
-
-  /// Where the next line stands without its indentation; if it has other text, where its first
-  /// variable stands, or nil.
-  mutating func next(_ line: ArraySlice<UInt8>) -> (place: Location, isSame: Bool)? {
-    let bytes = file.bytes
-    guard offset < bytes.count else { return nil }
-    var end = bytes.firstPlace(ofAny: "\n", in: offset..<bytes.count) ?? bytes.count
-    let start = offset
-    offset = end + 1
-    if end > start, bytes[end - 1] == UInt8(ascii: "\r") { end -= 1 }
-    guard end - start >= line.count, bytes[end - line.count..<end].elementsEqual(line) else {
-      return bytes.firstPlace(of: "${", in: start..<end).map { (file.location(at: $0), false) }
-    }
-    return (file.location(at: end - line.count, length: line.count), true)
-  }
-}
-
 /// Which strings need no quotes.
 private enum PlainText {
   /// Letters, digits and a few signs; nothing that YAML 1.1 or 1.2 could take for a number, a date,

@@ -67,6 +67,15 @@ extension Images {
       # not applicable: it runs once
       -- Job --
       spec.template.spec.containers: [{name: web, command: [sh, -c, apk add curl]}]
+      # fails: at its line in the script
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        command: [sh, -c]
+        args:
+        - |
+          # apk add is slow
+          ↓apk --no-cache add curl
       """,
     judging: \.linuxPodSpecs
   ) { workload, cluster in
@@ -84,7 +93,8 @@ extension Images {
     let when = workload.isLongRunning ? "when it starts" : "in each job"
     return .fails(
       "runs \(first.install.command) in \([first.script.container].named) \(when)",
-      at: first.script.place
+      at: first.script.place.narrowed(
+        toLineWith: first.install.command.pieces(" ").map { "\($0) " })
     )
     .mitigated(by: first.install.isConditional ? "the script can skip it or handle a failure" : nil)
     .mitigated(by: workload.isLongRunning ? nil : "a failure affects only one run")

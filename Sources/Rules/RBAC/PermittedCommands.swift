@@ -52,9 +52,9 @@ extension RBAC {
         command:
         - sh
         - -c
-        - ↓|
+        - |
           mkdir /tmp/work || true
-          kubectl delete pod web-0
+          ↓kubectl delete pod web-0
       -- ClusterRole --
       rules: [{apiGroups: [""], resources: [pods], verbs: [get, list]}]
       """,

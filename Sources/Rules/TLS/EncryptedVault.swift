@@ -35,9 +35,9 @@ extension TLS {
       # fails
       -- ConfigMap --
       data:
-        server.hcl: ↓|
+        server.hcl: |
           storage "raft" {}
-          listener "tcp" { address = "[::]:8200", tls_disable = true }
+          listener "tcp" { address = "[::]:8200", ↓tls_disable = true }
       """,
     further: """
       # passes: by default, a listener is only for its own pod
@@ -82,7 +82,9 @@ extension TLS {
         return .notAssessed(missing: .finalValues)
       }
       return isPlain
-        ? .fails("accepts plain HTTP from other pods (tls_disable)", at: node.location) : .passes
+        ? .fails(
+          "accepts plain HTTP from other pods (tls_disable)",
+          at: node.location.narrowed(toLineWith: ["tls_disable"])) : .passes
     }
     guard let place = vault.defaultOfChart else {
       return .notAssessed(missing: .other("the rendered chart"))
