@@ -67,6 +67,12 @@ extension Backup {
     if cluster.isWhole, !saved.hasPlans {
       return .notAssessed(missing: .other("a backup schedule"))
     }
+    if saved.hasNoSignOfBackups, let name = saved.workload.databaseContainer?.image?.baseName,
+      ["postg", "pgvector", "timescale", "mysql", "mariadb", "mongo"].contains(
+        where: name.hasPrefix)
+    {
+      return .fails("runs \(name), and nothing in the input backs it up", fix: fixForDatabase)
+    }
     if !cluster.isWhole { return .notAssessed(missing: .wholeCluster) }
     if saved.mayBeCovered {
       return .notAssessed(
@@ -99,6 +105,12 @@ extension Backup {
     }
     return .fails("has persistent volumes that no backup schedule includes")
   }
+
+  private static let fixForDatabase: Fix = """
+    Add a CronJob that dumps the database to storage outside the cluster, or include the namespace \
+    in the schedule of a tool such as Velero. Then test a restore. If the disks are backed up \
+    outside Kubernetes, waive the finding.
+    """
 }
 
 /// A workload with persistent volumes, and whether a scheduled backup includes them.
@@ -112,6 +124,8 @@ struct SavedWorkload: Subject {
   let isLeftOut: Bool
   let hasPlans: Bool
   let savesFiles: Bool
+  /// Whether it is a database that Flux or Argo CD deploys, from a repository without any backups.
+  let hasNoSignOfBackups: Bool
 
   var title: String { workload.title }
   var location: Location { workload.location }
@@ -125,13 +139,37 @@ extension Cluster {
       $0.hasPersistentVolumes && coverage.covers($0)
     }
     let dumping = Set(savedJobs.map(\.namespace))
-    return statefulWorkloads.map { workload in
+    let stateful = statefulWorkloads
+    let isWithoutBackups =
+      inputs.deployment.isGitOps && !coverage.hasPlans
+      && stateful.contains { $0.databaseContainer != nil } && !mayHaveBackups
+    return stateful.map { workload in
       SavedWorkload(
         workload: workload, isCovered: coverage.covers(workload),
         mayBeCovered: coverage.isSelected(workload) == nil,
         mayBeDumped: workload.databaseContainer != nil && dumping.contains(workload.namespace),
         optsOut: coverage.optsOut(workload), isLeftOut: coverage.isLeftOut(workload),
-        hasPlans: coverage.hasPlans, savesFiles: coverage.savesFiles)
+        hasPlans: coverage.hasPlans, savesFiles: coverage.savesFiles,
+        hasNoSignOfBackups: isWithoutBackups && workload.isLongRunning
+          && workload.databaseContainer != nil && traffic.isSynced(workload.object)
+          && !isForDevelopment(workload.object))
     }
+  }
+
+  /// Whether anything is named as a backup or runs a dump. A chart of storage can schedule them too.
+  private var mayHaveBackups: Bool {
+    let signs: [StaticString] = [
+      "backup", "dump", "snapshot", "velero", "restic", "kopia", "borg", "wal-g", "backrest",
+      "barman", "longhorn", "volsync", "kasten", "k8up",
+    ]
+    func isSign(_ text: String) -> Bool { signs.contains(where: text.lowercased().holds) }
+    return hasChartForBackups || objects.contains { isSign($0.name) || isSign($0.kind) }
+      || releases.contains { isSign($0.chart ?? "") }
+      || workloads.contains { workload in
+        workload.template.containers.contains {
+          isSign($0.name) || isSign($0.image?.repository ?? "")
+            || $0.arguments.contains { isSign($0.text ?? "") }
+        }
+      }
   }
 }
