@@ -54,8 +54,9 @@ import Text
       ])
   }
 
-  @Test func onlyCopiesAtOtherPlacesAreRelated() {
-    #expect(audit(["blue", "green"]).findings.map(\.related.count) == [0])
+  @Test func copiesAreRelated() {
+    let related = audit(["blue", "green"]).findings.flatMap(\.related)
+    #expect(related.map(\.message) == ["also in green/Pod/web"])
     let files = ["blue", "green"].map { name in
       let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: web, labels: {a: \(name)}}\n"
       return SourceFile(

@@ -259,11 +259,14 @@ import Text
     var files = [
       "base/kustomization.yaml": "resources: [web.yaml]", "base/web.yaml": deployment("web"),
     ]
-    for name in ["default", "shop"] {
+    for name in ["default", "shop", "shop-insiders"] {
       files["\(name)/kustomization.yaml"] = "namespace: \(name)\nresources: [../base]"
     }
-    let subjects = findings("quotas/requests", files).map(\.subject)
-    #expect(subjects == ["shop/Deployment/web (and 1 more like it)"])
+    let found = findings("quotas/requests", files)
+    #expect(found.map(\.subject) == ["shop/Deployment/web (and 2 more like it)"])
+    let others = found.flatMap(\.related).map { "\($0.message) at \($0.location.path)" }
+    #expect(
+      others.contains("also in shop-insiders/Deployment/web at shop-insiders/kustomization.yaml"))
   }
 
   @Test func aChartWithoutDefaultsIsRenderedWithItsCommonValues() {

@@ -161,8 +161,12 @@ public enum Auditor {
       let real = worst.filter { worst.count == 1 || !isForDevelopment(failed[$0]) }
       let plain = real.filter { failed[$0].object?.isNamedAsTrial != true }
       // Beside copies with a namespace of their own, that in `default` is often only their base.
-      let placed = plain.first { ![nil, "default"].contains(failed[$0].object?.namespace) }
-      let shown: Int = production ?? placed ?? plain.first ?? real.first ?? worst[0]
+      let placed = plain.filter { ![nil, "default"].contains(failed[$0].object?.namespace) }
+      // `shop` is the original of `shop-canary`.
+      let longer: String = placed.first.flatMap { failed[$0].object?.namespace } ?? ""
+      let original = placed.first { longer.hasPrefix((failed[$0].object?.namespace ?? "") + "-") }
+      let shown: Int =
+        production ?? original ?? placed.first ?? plain.first ?? real.first ?? worst[0]
       return (all: all, same: same, shown: shown)
     }
     let ordered = groups.filter { !isCopy[$0.shown] } + groups.filter { isCopy[$0.shown] }

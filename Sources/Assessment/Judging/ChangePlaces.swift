@@ -2,6 +2,7 @@ import Engine
 import Inventory
 import Kubernetes
 import Text
+import YAML
 
 /// Where else a fix has to be made, because a change at the place of the finding is not enough.
 enum ChangePlaces {
@@ -25,11 +26,20 @@ enum ChangePlaces {
     return cluster.inputs.copies.others(of: place).map { Related("an identical file", at: $0) }
   }
 
-  /// The places of the copies that a finding stands for. Those that come from one base have the same.
+  /// The places of the copies that a finding stands for. Those that come from one base have the same, so
+  /// these are named where they get their namespace.
   static func ofCopies(_ copies: [Judgement], of shown: Judgement) -> [Related] {
     if copies.count < 2 { return [] }
     var seen: Set = [shown.location.description]
-    return copies.filter { seen.insert($0.location.description).inserted }
-      .map { Related("a copy", at: $0.location) }
+    var subjects: Set = [shown.subject]
+    return copies.compactMap { copy in
+      let isOther = subjects.insert(copy.subject).inserted
+      if seen.insert(copy.location.description).inserted {
+        return Related("a copy", at: copy.location)
+      }
+      guard isOther, let object = copy.object else { return nil }
+      let place = object.metadata["namespace"]?.location ?? object.location
+      return Related("also in \(copy.subject)", at: place)
+    }
   }
 }
