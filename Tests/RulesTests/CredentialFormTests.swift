@@ -88,11 +88,21 @@ import Text
     ("run.pl", #"$dsn = $ENV{DSN} // "host=db password=Xk29!plain";"#),
     ("run.sh", "echo start && echo -n 'root:Xk29!plain'|sudo chpasswd"),
     ("dag.py", "run(command=\"\"\"\n    export PGPASSWORD=Xk29!plain\n    \"\"\")"),
+    ("run.py", "files = {'env':\n      \"\"\"\n      PASSWORD=Xk29!plain\n      \"\"\"}"),
     ("gitlab.rb", "# don't\n    ldap = YAML.load <<-'EOS'\n    password: Xk29!plain\n    EOS"),
     ("run.py", "connect('" + String(repeating: "a=b;", count: 80) + "password=Xk29!plain')"),
   ])
   func aCredentialInCode(_ key: String, _ line: String) throws {
     #expect(try isReported(key, line))
+  }
+
+  @Test func theKeyOfAFirebaseWebApplication() throws {
+    let key = #""apiKey": "AIzaSy"# + String(repeating: "Xk29fLq7vB3", count: 3) + #"""#
+    #expect(try !isReported("app.json", #"{\#(key), "messagingSenderId": "4711"}"#))
+    #expect(try isReported("app.json", #"{\#(key), "model": "large"}"#))
+    #expect(
+      try isReported(
+        "app.json", #"{"apiKey": "Xk29fLq7vB3mZp8wQ4t6", "messagingSenderId": "4711"}"#))
   }
 
   @Test func aTranslation() throws {

@@ -55,6 +55,7 @@ private struct StringScanner {
   private var isComment = false
   /// The last byte of code that is no blank.
   private var last: UInt8?
+  private var beforeLast: UInt8?
 
   init(bytes: [UInt8], range: Range<Int>) {
     (self.bytes, self.range, at) = (bytes, range, range.lowerBound)
@@ -104,7 +105,7 @@ private struct StringScanner {
 
   private mutating func readCode() -> Int {
     let byte = bytes[at]
-    defer { if byte > 0x20 { last = byte } }
+    defer { if byte > 0x20 { (beforeLast, last) = (last, byte) } }
     isComment = knowsComments && (byte == UInt8(ascii: "#") || rest.starts(with: "//".utf8))
     if isComment {
       // No program has this byte, so only the line ends the comment.
@@ -117,9 +118,10 @@ private struct StringScanner {
       let isLong = rest.starts(with: quotes)
       // PowerShell's `@"` ends at `"@`.
       end = isLong ? quotes[...] : last == UInt8(ascii: "@") ? [byte, 0x40] : [byte]
-      // The documentation of a function of Python.
+      // The documentation of a function of Python, but not the value after a key in quotes.
       isComment =
         isLong && (last ?? 0x3A) == 0x3A && bytes[..<at].suffix(2).allSatisfy { $0 <= 0x20 }
+        && !NamedValues.isQuote(beforeLast ?? 0)
       return isLong ? quotes.count : 1
     } else if rest.starts(with: "<<".utf8) {
       // A here-document of Ruby, Perl or PHP ends with its name.

@@ -81,7 +81,9 @@ extension LiteralCredential {
     let place = value.location
     let bytes = place.file.bytes
     let range = (place.offset..<place.offset + place.length).clamped(to: bytes.indices)
-    var found = NamedValues.found(in: bytes, range).filter { isTaken(bytes[$0.value]) }.map {
+    var found = NamedValues.found(in: bytes, range).filter {
+      isTaken(bytes[$0.value]) && !isOfFirebase(at: $0.value.lowerBound, in: bytes, range)
+    }.map {
       TakenCredential(name: $0.name, location: place.file.location(at: $0.value.lowerBound))
     }
     if found.isEmpty, let start = unnamed(in: bytes, Redaction.content(of: place)) {
@@ -136,7 +138,7 @@ extension LiteralCredential {
         end < range.upperBound && bytes[end] == UInt8(ascii: "@") && first > range.lowerBound
         && bytes[first - 1] == UInt8(ascii: "/")
       // The shortest key that is known without a name has 20 characters.
-      if isOfURL || end - first >= 20,
+      if isOfURL || end - first >= 20, !isOfFirebase(at: first, in: bytes, range),
         !NamedValues.isComment(at: first, in: bytes, from: range.lowerBound)
       {
         return first
@@ -144,6 +146,18 @@ extension LiteralCredential {
       start = end
     }
     return nil
+  }
+
+  /// Whether the value is the `apiKey` of a Firebase web application, which is sent to browsers
+  /// (firebase.google.com/docs/projects/api-keys).
+  private static func isOfFirebase(at start: Int, in bytes: [UInt8], _ range: Range<Int>) -> Bool {
+    func near(_ word: StaticString, _ before: Int, _ after: Int) -> Bool {
+      bytes.firstPlace(of: word, in: (start - before..<start + after).clamped(to: range)) != nil
+    }
+    guard near("apiKey", 12, 0), start + 40 < bytes.count, bytes[start + 38] == filler,
+      bytes[start + 39] != filler
+    else { return false }
+    return near("messagingSenderId", 400, 400) || near(".firebaseapp.com", 400, 400)
   }
 }
 
