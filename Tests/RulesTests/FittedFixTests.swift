@@ -49,7 +49,7 @@ import Testing
       container: "securityContext: {allowPrivilegeEscalation: false}")
     #expect(
       text
-        == "For every container, set capabilities: {drop: [ALL]}. Test the change outside production."
+        == "In every container's securityContext, set capabilities: {drop: [ALL]}. Test the change outside production."
     )
   }
 

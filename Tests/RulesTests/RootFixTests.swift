@@ -14,7 +14,7 @@ import Testing
     ),
     (
       "command: [serve], volumeMounts: [{name: a, mountPath: /tools}]",
-      "For the pod, set runAsNonRoot"
+      "In the pod's securityContext, set runAsNonRoot"
     ),
   ]) func rootIsNotTakenAway(container: String, advice: String) throws {
     let text = """

@@ -28,7 +28,7 @@ public enum Likeness: Sendable {
   }
 
   private static let synonyms: [[Substring]] = [
-    ["svc", "service"], ["deploy", "deployment"], ["cm", "config", "configmap"], ["pvc", "claim"],
+    ["svc", "service"], ["cm", "config", "configmap"], ["pvc", "claim"],
   ]
 
   /// Each only once. For the few words of a name, sets take longer.

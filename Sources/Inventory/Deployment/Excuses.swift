@@ -203,7 +203,8 @@ struct Excuses {
   private static let everydayKinds: Set<Substring> = [
     "cronjob", "deployment", "hpa", "httproute", "ingress", "namespace", "networkpolicy", "pdb",
     "pvc", "rbac", "backup", "certificate", "daemonset", "issuer", "podmonitor", "rolebinding",
-    "service", "serviceaccount", "servicemonitor", "statefulset",
+    "service", "serviceaccount", "servicemonitor", "statefulset", "worker", "frontend", "backend",
+    "database", "postgres", "redis",
   ]
 
   /// The name that was probably meant for a missing file.

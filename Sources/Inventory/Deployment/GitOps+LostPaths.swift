@@ -29,7 +29,7 @@ extension GitOps {
         at: node.location,
         fix: isAtRoot
           ? "Paths in valueFiles start at the chart's folder. If you mean the file at the root of the repository, write /\(node.text ?? ""). Review the diff before you sync."
-          : "Commit the missing \(kind), or correct the path; do not point it at another environment. If you delete the object instead, first check whether its deployed resources would be pruned."
+          : "Commit the missing \(kind), or correct the path; do not point it at another environment or at archived manifests, which would be deployed. If you delete the object instead, first check whether its deployed resources would be pruned."
       )
     }
   }

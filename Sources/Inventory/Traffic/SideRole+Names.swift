@@ -155,7 +155,7 @@ extension Workload {
   private static let accessories: Set<Substring> = [
     "docs", "documentation", "maint", "unavailable", "azurite", "403", "404", "404-page",
     "event-display", "swagger",
-    "storybook", "errors",
+    "storybook", "errors", "robots-txt", "security-txt",
     "maintenance", "maintenance-page", "status-page", "statuspage", "purger", "nginx-errors",
     "custom-error-pages",
     "error-pages", "speedtest", "librespeed", "it-tools", "cyberchef",

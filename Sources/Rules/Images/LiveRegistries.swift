@@ -157,6 +157,11 @@ extension Images {
       # passes
       -- Deployment --
       spec.template.spec.containers: [{name: web, image: "vault:1.13.3"}]
+      # fails, mitigated
+      -- Deployment shop-prod/web --
+      spec.template.spec.containers: [{name: a, image: "registry.example/web:1.4"}]
+      -- Deployment shop-dev/web --
+      spec.template.spec.containers: [{name: a, image: ↓"bitnami/redis:7.2"}]
       """,
     judging: \.imageUses
   ) { use, cluster in
@@ -186,12 +191,17 @@ extension Images {
       && cluster.releases(ofChart: "kyverno").contains {
         $0.object === use.workload.object && $0.isOlder(than: "3.5.1")
       }
+    let fix: Fix? =
+      hasLostTags(image)
+      ? (isOfKyverno ? fixForKyverno : adviceOnBitnami(for: use))
+      : notice?.fix ?? fixForWithdrawn(image)
     return .fails(
       "uses \(image.text), but \(flaw)", at: use.container.imageLocation,
-      fix: hasLostTags(image)
-        ? (isOfKyverno ? fixForKyverno : adviceOnBitnami(for: use))
-        : notice?.fix ?? fixForWithdrawn(image)
+      fix: fix?.adding(
+        image.digest == nil ? nil : "A copy may have another digest, so update that too.")
     ).mitigated(by: doubt(aboutJob: use.workload.object, in: cluster))
+      .mitigated(
+        by: cluster.isForDevelopment(use.workload.object) ? "it is not in production" : nil)
   }
 
   private static func doubt(aboutJob job: Object, in cluster: Cluster) -> String? {

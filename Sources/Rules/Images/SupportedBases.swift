@@ -188,11 +188,15 @@ extension Images {
   private static func fix(for image: ImageReference, of product: String, kind: String?) -> Fix? {
     // docker-library/postgres, issue 1370.
     if product == "postgres" {
-      return """
+      let fix: Fix = """
         For a server, stop all writes, dump the databases, start a supported release on an empty \
         volume, and restore the dump. For 18 and later, mount the volume at /var/lib/postgresql. \
-        For a client, just change the tag.
+        Keep the old volume until you have checked the data.
         """
+      return fix.adding(
+        kind == "StatefulSet"
+          ? "For a new volume, delete the StatefulSet and create it with another name in volumeClaimTemplates and volumeMounts."
+          : "For a client, just change the tag.")
     }
     guard image.isDatabase || image.isCache else {
       return fixForBases.adding(kind == "CronJob" ? "Run the CronJob once by hand." : nil)

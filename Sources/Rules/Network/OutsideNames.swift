@@ -163,6 +163,8 @@ private enum OutsideHost {
       || words.contains("scope") || text.hasPrefix("ko://") || text.hasSuffix("/.default")
       // Only browsers use the fragment of a URL.
       || (text.holds("://") && text.holds("#"))
+      // The same goes for documents and pictures.
+      || ["md", "html", "pdf", "png", "svg", "jpg", "ico"].contains(text.lastPiece("."))
     {
       return nil
     }

@@ -15,7 +15,8 @@ extension RBAC {
     return """
       If the account deploys or restores the whole cluster, waive the finding. Otherwise, bind \
       it to a role with only the permissions it uses; for a pipeline, the edit \
-      role in the namespaces that it deploys to is often enough, but do not grant it in kube-system. \
+      role in the namespaces that it deploys to is often enough, but do not grant it where \
+      other accounts have more rights, as in kube-system, flux-system or argocd. \
       Test the new binding, and then remove the account from the old \
       one.
       """

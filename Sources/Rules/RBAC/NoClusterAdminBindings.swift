@@ -195,10 +195,10 @@ extension RBAC {
   }
 
   /// Whether a group is named for operations. Entra ID gives only numbers, so there the binding tells.
-  private static func isOfOperators(_ group: String, in binding: Binding) -> Bool {
+  static func isOfOperators(_ group: String, in binding: Binding) -> Bool {
     let name = group.lowercased().lastPiece(":")
     let own = binding.object.name.lowercased()
-    return ["sre", "devops", "oncall"].contains(name.lastPiece("-")) || name == "ops"
+    return ["sre", "devops", "oncall", "ops"].contains(name.lastPiece("-"))
       || name.pieces("-").map(\.count) == [8, 4, 4, 4, 12]
         && ["admin", "kubeadmin", "kube-admin", "cluster-admins", "aks-admin"].contains(
           where: own.hasPrefix)

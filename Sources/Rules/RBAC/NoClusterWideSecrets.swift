@@ -15,7 +15,8 @@ extension RBAC {
       If this is a controller that serves all namespaces, keep the permission, let only \
       administrators create pods in its namespace, and waive the finding. Otherwise, first limit \
       the application to its namespaces. Then move Secret access to a separate role, and bind it \
-      with a RoleBinding in each of those namespaces.
+      with a RoleBinding in each of those namespaces. Keep these out of a kustomization that sets \
+      namespace, which would move them.
       """,
     aliases: [
       "CIS 5.1.2", "access-to-secrets", "C-0015", "C-0186", "KSV-0041", "KSV-0113",

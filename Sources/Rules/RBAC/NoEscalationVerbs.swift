@@ -125,12 +125,27 @@ extension RBAC {
       spec.template.spec:
         serviceAccountName: operator
         containers: [{name: a, image: "tailscale/k8s-operator:v1.90.6"}]
+      # fails, mitigated: operators become administrators with --as
+      -- ClusterRole --
+      rules: [↓{apiGroups: [""], resources: [users], verbs: [impersonate], resourceNames: ["system:admin"]}]
+      -- ClusterRoleBinding --
+      subjects: [{kind: Group, name: platform-ops}]
       """,
     mending: { _, rule, _ in rule.resourceNames.isEmpty ? nil : fixForNamedRights },
     mitigating: {
       needOfPrivilegedAddOn($0, $1, $2) ?? needOfInstallingOperator($0, $1, $2)
-        ?? needOfProxy($0, $1, $2)
+        ?? needOfProxy($0, $1, $2) ?? needOfSudo($0, $1)
     })
+
+  /// OpenShift's role sudoer lets operators work without cluster-admin until they ask for it with --as.
+  private static func needOfSudo(_ role: Role, _ bindings: [Binding]) -> String? {
+    let groups = Set(bindings.flatMap(\.subjects).map(\.group))
+    guard groups.count == 1, let binding = bindings.first, let group = groups.first ?? nil,
+      isOfOperators(group, in: binding) || namesAdministrators(group),
+      role.rules.allSatisfy({ $0.verbs == ["impersonate"] && !$0.resourceNames.isEmpty })
+    else { return nil }
+    return "only one group has it, apparently the one that runs the cluster"
+  }
 
   private static let fixForNamedRights: Fix = """
     Remove the verb, or the resourceNames entries that grant extra permissions. If the role is \

@@ -83,7 +83,8 @@ extension Storage {
   private static let fixForPostgres: Fix = """
     Stop its clients, and back up the data while the pod still runs. Run the database as a StatefulSet with \
     volumeClaimTemplates, using a StorageClass that provisions volumes and is not node-local. Then \
-    restore the data. An existing StatefulSet must be deleted and recreated for this change. For \
+    restore the data. Delete the old workload before the clients start again, or its Service \
+    reaches both databases; a StatefulSet has to be deleted and recreated anyway. For \
     PostgreSQL 18 and later, mount the volume at /var/lib/postgresql. Before 18, mount it at \
     /var/lib/postgresql/data and set PGDATA to a subdirectory. Set fsGroup if the pod does not \
     start as root.

@@ -137,13 +137,15 @@ extension Versions {
     else { return .passes }
     let time = "\(isOlder ? "before" : "in") \(String(end).asMonth)"
     let ended = ends.last { Timestamp($0.end).map { $0 < cluster.now } ?? false }?.release
+    let isChart = !use.isRemote && use.apiObject?.template == nil
     return .fails(
       "\(use.runs(addOn.name, version)), which reached end of life \(time)",
       at: use.place,
       fix: Fix(
         "Upgrade \(addOn.name) to a supported release (newer than \(ended ?? version.release.description)). If that needs a newer Kubernetes, alternate between add-on and cluster upgrades. Read the upgrade notes of each minor version "
           + "in between, because many add-ons cannot skip versions. Update the chart or the whole manifest, not only the images."
-      ).adding(caution(about: addOn.name, version)))
+      ).adding(isChart ? "In a chart, that version is the appVersion." : nil)
+        .adding(caution(about: addOn.name, version)))
   }
 
   /// From the upgrade notes of each project.
