@@ -18,10 +18,10 @@ extension ScriptTests {
   }
 
   @Test(
-    arguments: ["DB_PASSWORD", "JWT_SECRET", "COOKIE_SECRET", "API_TOKEN"],
+    arguments: ["DB_PASSWORD", "JWT_SECRET", "COOKIE_SECRET", "SECRET_KEY", "API_TOKEN"],
     [
       "prom-operator", "password", "secret", "Ple4seCh4ngeMe!", "a-change-in-production",
-      "SW2YcwTIb9zpOOhoPsMm", "admin7Canary",
+      "SW2YcwTIb9zpOOhoPsMm", "admin7Canary", "mysupersecretkey",
     ])
   func aRemovedDefaultIsStillOne(_ name: String, _ value: String) throws {
     let left = try String(copied("\(name)=\(value)").dropFirst(name.count + 1).dropLast())

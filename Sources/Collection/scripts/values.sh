@@ -48,14 +48,19 @@ value_functions='
   }
 
   # Whether everybody knows the value. A test compares the lists with those of the audit.
-  function isDefault(name, value,  plain, letters, requests) {
+  function isDefault(name, value,  plain, letters, requests, own, written) {
     if (length(value) > 64 || isDoubtful(value) || value ~ /^[$]/) return 0
     if (value == "SW2YcwTIb9zpOOhoPsMm") return 1
+    own = name
+    written = value
+    sub(/[^A-Za-z]*(value[^a-z]*)?$/, "", own)
     name = tolower(name)
     sub(/[^a-z]*(value[^a-z]*)?$/, "", name)
     plain = letters = value = tolower(value)
     gsub(/[-_]/, "", plain)
     if (plain == "secret" && name ~ /cookie.?secret$/) return 1
+    if (own ~ /(^|[^A-Z_])SECRET_KEY$|(JWT|SESSION|COOKIE|SIGNING|ENCRYPTION|NEXTAUTH|DJANGO)_(SECRET|KEY|SECRET_KEY)$/ &&
+      written ~ /^(my)?(super)?(top)?(very)?(secret|secretkey|secret123|jwtsecret|jwtsecretkey|keyboard cat)$/) return 1
     if (match(name, /(pass(w(or)?d|phrase)?|pwd|masterauth)$/) && (plain == substr(name, RSTART) ||
       plain ~ /^(default|password|admin|postgres|root|guest|promoperator|harbor12345|harborregistrypassword)$/)) return 1
     gsub(/4/, "a", value); gsub(/3/, "e", value); gsub(/0/, "o", value); gsub(/1/, "i", value)

@@ -62,8 +62,28 @@ extension LiteralCredential {
     if plain == "secret", words.suffix(2) == ["cookie", "secret"] { return true }
     // The examples of Grafana's operator.
     if value == "secret", words == ["admin", "password"] { return true }
-    guard kind == .password else { return false }
+    guard kind == .password else { return isKeyOfTutorials(value, named: name, words) }
     return defaultPasswords.contains(plain) || plain == words.last
+  }
+
+  /// Whether a variable has a key that the application signs or encrypts with, and its value is one that
+  /// tutorials use. In the values of a chart, or with hyphens, the same words name a Secret.
+  private static func isKeyOfTutorials(_ value: String, named name: String, _ words: [String])
+    -> Bool
+  {
+    let purposes = ["jwt", "session", "cookie", "signing", "encryption", "nextauth", "django"]
+    guard name.utf8.allSatisfy({ $0 <= UInt8(ascii: "Z") || $0 == UInt8(ascii: "_") }),
+      words == ["secret", "key"] || purposes.contains(words.dropLast().last ?? "")
+        || words.suffix(2) == ["secret", "key"] && purposes.contains(words.dropLast(2).last ?? "")
+    else { return false }
+    // `SECRET` in capitals is a gap for a script to fill.
+    var rest = value[...]
+    for start in ["my", "super", "top", "very"] where rest.hasPrefix(start) {
+      rest = rest.dropFirst(start.count)
+    }
+    // The README of expressjs/session has the last one.
+    return ["secret", "secretkey", "secret123", "jwtsecret", "jwtsecretkey", "keyboard cat"]
+      .contains(rest)
   }
 
   private static func plainForm(of password: String) -> String {
