@@ -546,6 +546,7 @@ items:
       - images/pinned-databases
       - images/fixed-tags
       - images/fitting-markers
+      - images/sortable-tags
       - images/qualified-names
       - images/verified-images
       - images/pinned-tags
