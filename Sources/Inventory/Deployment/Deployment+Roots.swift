@@ -22,4 +22,16 @@ extension Deployment {
         }),
       folders: build.folders)
   }
+
+  /// Whether a manifest lies beside a kustomization that cannot be built, and neither that nor any
+  /// instruction names it. It would take the place of the files that are listed.
+  func isUnlisted(_ file: SourceFile, at path: String, by unbuilt: [String]) -> Bool {
+    let folder = TreePath.parent(path)
+    guard unbuilt.contains(folder), !tree.used.contains(path), Manifests.mayStand(in: file),
+      !Self.isKustomization(file), !file.names(kind: "Secret"),
+      let list = tree.kustomization(in: folder),
+      listed("resources", in: list, from: folder).contains(where: tree.hasFile)
+    else { return false }
+    return !isNamed(path, below: folder) && !instructions.mention(TreePath.lastPart(path))
+  }
 }

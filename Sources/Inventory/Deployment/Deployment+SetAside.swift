@@ -50,6 +50,7 @@ extension Deployment {
       guard
         let reason = old ?? SetAside.folder(of: file, named: found.named) ?? reasonByContent(),
         !(["archive", "debug", "dependencies", "trash"].contains(reason) && isScripted(path)),
+        !(reason == "test" && isInTestEnvironment(file)),
         // Many of them show what can be chosen.
         !(reason.hasPrefix("example") && joining.contains(folder) && joining.count < 3),
         // Evidence for people may lie beside the texts, and so may what users install.
@@ -99,6 +100,25 @@ extension Deployment {
     let (whole, bases) = withoutBases(kept, of: aside)
     setAside = aside + bases
     return whole
+  }
+
+  /// Whether the file is in a folder `test` beside one for production with mostly the same content, and
+  /// nothing else in its path says that it does not run.
+  private func isInTestEnvironment(_ file: SourceFile) -> Bool {
+    let path = tree.path(of: file)
+    let own = SetAside.part(of: file.path, below: found.named).pieces("/")
+    guard let index = own.dropLast().firstIndex(of: "test"),
+      SetAside.folder(in: own.filter { $0 != "test" }.joined(separator: "/")[...]) == nil
+    else { return false }
+    let folder = "/" + path.pieces("/").dropLast(own.count - index - 1).joined(separator: "/")
+    if let known = testEnvironments[folder] { return known }
+    let names = Set(tree.names(in: folder))
+    let isOne = ["/prod", "/production"].contains { twin in
+      names.intersection(tree.names(in: String(folder.dropLast("/test".count)) + twin)).count * 2
+        >= names.count
+    }
+    testEnvironments[folder] = isOne
+    return isOne
   }
 
   /// Whether it is a test for Kyverno or Chainsaw in a folder for tests or policies. Elsewhere, it may

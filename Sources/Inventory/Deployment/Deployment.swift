@@ -24,6 +24,8 @@ final class Deployment {
   var setAside: [(path: String, folder: String)] = []
   /// The answers of `isAppliedFileByFile`.
   var appliedFileByFile: [String: Bool] = [:]
+  /// Whether each folder `test` is an environment.
+  var testEnvironments: [String: Bool] = [:]
   lazy var kustomizesOnlyWorkloads = listOnlyWorkloads()
 
   static func clusters(in found: FoundInputs, judgesAll: Bool) -> [ClusterInputs] {
@@ -150,6 +152,10 @@ final class Deployment {
         continue
       }
       if deployed?.contains(path) == true { continue }
+      if !judgesAll, !byHand.contains(path), isUnlisted(file, at: path, by: unbuilt) {
+        notes.undeployed.append(file.path)
+        continue
+      }
       let isInstalled = installed.contains(path)
       let isApplied = isInstalled || byHand.contains(path)
       if roots.isEmpty || isApplied && addsObjects(file, to: known, withSecrets: isInstalled) {

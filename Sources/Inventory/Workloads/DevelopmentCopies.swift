@@ -119,6 +119,9 @@ struct DevelopmentCopies: Sendable {
       || Self.hasStage(object) && Self.image(of: object).map(images.contains) == true
       || Self.stem(of: object, before: ["staging", "uat", "preprod"]).map(stems.contains) == true
       || Self.fileStem(of: object, before: ["staging", "dev"]).map(fileStems.contains) == true
+      // `login-staging-db` in `login-staging.yaml`, where other files are named for production.
+      || !fileStems.isEmpty && object.name.holds("-staging")
+        && Self.fileStem(of: object, before: ["staging"]) != nil
   }
 
   /// What the copies of an object in several namespaces have in common.
