@@ -85,7 +85,7 @@ public struct PrivilegedRelease: Sendable {
     let isSet = (config.text ?? "").pieces("\n").contains {
       $0.prefix { $0 != "#" }.pieces(atAnyOf: " \t\r=") == ["privileged", "true"]
     }
-    return isSet ? config.location : nil
+    return isSet ? config.location.narrowed(toLineWith: ["privileged", "true"]) : nil
   }
 
   private static func sockets(of release: ChartRelease) -> [HostVolume] {

@@ -127,12 +127,17 @@ extension Cluster {
           return isInFolder
             && (hasOwnPrefix || Likeness.addsEnvironment(other.name, reference.name))
         }
-        return kind == "ConfigMap"
-          && (other.name.hasSuffix(reference.name)
-            || isInFolder
-              && ["cm", "config", "configmap", "data"].contains {
-                reference.name == "\(other.name)-\($0)"
-              })
+        if kind == "ClusterRole" {
+          // Labels may aggregate it into another role.
+          return object.labels.isEmpty && other.name.hasSuffix("-" + reference.name)
+            && object.location.path == reference.source.location.path
+        }
+        return
+          (other.name.hasSuffix(reference.name)
+          || isInFolder
+            && ["cm", "config", "configmap", "data"].contains {
+              reference.name == "\(other.name)-\($0)"
+            })
       // The Kustomization `apps` deploys `apps-shop`.
       case .oneMoreWord?: return kind != "Kustomization" || isInFolder
       case .otherWord?: return kind.hasPrefix("PersistentVolume")

@@ -109,7 +109,9 @@ extension Cluster {
     -> (object: Object, keys: [String], isCertain: Bool)?
   {
     let found = candidates("Secret", name, from: user)
-    if found.isEmpty, let (object, keys) = fetchedKeys(of: name, for: user) {
+    if found.isEmpty,
+      let (object, keys) = fetchedKeys(of: name, for: user) ?? issuedKeys(of: name, for: user)
+    {
       return keys.contains(key) ? nil : (object, keys, true)
     }
     if found.isEmpty, let database = database(makingSecret: name, for: user) {
@@ -170,6 +172,29 @@ extension Cluster {
       maker(of: "Secret", name, for: user, in: nil, where: { $0.group != database.group }) == nil
     else { return nil }
     return database
+  }
+
+  /// The keys that a Certificate of cert-manager or a SecretProviderClass writes, if nothing else writes
+  /// the Secret. Key stores and further formats add keys (cert-manager.io, "Certificate resource").
+  private func issuedKeys(of name: String, for user: Object) -> (Object, [String])? {
+    let kinds = ["Certificate", "SecretProviderClass"]
+    guard
+      let object = maker(
+        of: "Secret", name, for: user, in: nil, where: { kinds.contains($0.kind) }),
+      isAppliedTogether(object, user),
+      maker(
+        of: "Secret", name, for: user, in: nil,
+        where: { $0 !== object && MadeSettings.secrets(of: $0).contains(name) }) == nil
+    else { return nil }
+    let spec = object.spec
+    if object.group == "cert-manager.io" {
+      let isPlain = spec["keystores"] == nil && spec["additionalOutputFormats"] == nil
+      return isPlain && spec["secretName"]?.text == name
+        ? (object, ["tls.crt", "tls.key", "ca.crt"]) : nil
+    }
+    let keys = spec["secretObjects"].items.filter { $0["secretName"]?.text == name }
+      .flatMap { $0["data"].items }.compactMap { $0["key"]?.text }
+    return keys.isEmpty || keys.contains(where: hasPlaceholder) ? nil : (object, keys)
   }
 
   /// The keys that the one ExternalSecret for the name writes; nil if it may write others. A template

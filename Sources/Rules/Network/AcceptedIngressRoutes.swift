@@ -178,6 +178,12 @@ extension Network {
       kind: Application
       metadata: {name: core, namespace: shop}
       spec: {destination: {name: core}}
+      # fails: one parenthesis too many
+      -- route.yaml --
+      apiVersion: traefik.io/v1alpha1
+      kind: IngressRoute
+      metadata: {name: web, namespace: shop}
+      spec: {routes: [{kind: Rule, match: ↓"Host(`a.example`) && (PathRegexp(`/(a`)))"}]}
       """,
     judging: ingressRoutes
   ) { route, cluster in
@@ -189,6 +195,12 @@ extension Network {
       return .fails(
         "has a rule with single quotes, which Traefik cannot parse", at: match.location,
         fix: "Use backticks: Host(`shop.example.com`).", whateverValue: true)
+    }
+    if let match = route.spec["routes"].items.compactMap({ $0["match"] }).first(where: isUnbalanced)
+    {
+      return .fails(
+        "has a rule with unbalanced parentheses, which Traefik cannot parse", at: match.location,
+        fix: "Give each opening parenthesis one closing parenthesis.")
     }
     let unknown = Verdict.notAssessed(missing: .other("the Traefik settings"))
     guard let release = cluster.onlyRelease(of: "traefik"), !cluster.hasOtherTraefik else {
@@ -261,11 +273,22 @@ extension Network {
     return .passes
   }
 
+  private static func withoutArguments(_ rule: String) -> String {
+    // Every second part is an argument.
+    rule.pieces("`", keepingEmpty: true).enumerated().filter { $0.offset % 2 == 0 }
+      .map(\.element).joined().filter { !$0.isWhitespace }
+  }
+
+  private static func isUnbalanced(_ match: Node) -> Bool {
+    let frame = withoutArguments(match.text ?? "").utf8
+    // Arguments in quotes and templates may have parentheses of their own.
+    return !frame.contains(where: "\"{$".utf8.contains)
+      && frame.count { $0 == UInt8(ascii: "(") } != frame.count { $0 == UInt8(ascii: ")") }
+  }
+
   /// nil unless the rule has a matcher that Traefik 3 rejects (`httpFuncs` in `pkg/muxer/http`).
   private static func changeForThirdSyntax(_ rule: String) -> Fix? {
-    // Every second part is an argument.
-    let frame = rule.pieces("`", keepingEmpty: true).enumerated().filter { $0.offset % 2 == 0 }
-      .map(\.element).joined().filter { !$0.isWhitespace }
+    let frame = withoutArguments(rule)
     if ["Host(,", "Path(,", "PathPrefix(,", "Method(,", "HostRegexp(,", "ClientIP(,"].contains(
       where: frame.holds)
     {

@@ -84,6 +84,16 @@ extension Network {
       -- Service a --
       spec.selector: {part-of: shop}
       spec.ports: [{port: 80, targetPort: 8080}]
+      # fails: no pod declares a port, and the Service has the name of one workload
+      -- Deployment a --
+      spec.template.metadata.labels: {app: a, part-of: shop}
+      spec.template.spec.containers: [{name: a, image: "valkey/valkey:9"}]
+      -- Deployment b --
+      spec.template.metadata.labels: {app: b, part-of: shop}
+      spec.template.spec.containers: [{name: b, image: "registry.example/web:1.4"}]
+      -- Service a --
+      spec.selector: ↓{part-of: shop}
+      spec.ports: [{port: 6379}]
       """,
     judging: \.services
   ) { service, cluster in
@@ -94,7 +104,7 @@ extension Network {
       let isJob =
         ["Job", "CronJob"].contains(workload.kind)
         && !workload.template.running.contains { $0.readinessProbe != nil }
-      return (isJob || !workload.template.running.flatMap(\.ports).isEmpty)
+      return (isJob || workload.isReplicated || !workload.template.running.flatMap(\.ports).isEmpty)
         && cluster.declaredReplicas(of: workload) != 0
         // Pods of two revisions of one Deployment have different controllers.
         && !workload.isReplica

@@ -87,6 +87,36 @@ extension Objects {
       spec.template.spec:
         containers: [{name: web, args: [↓--config=/router/config/router.yaml], volumeMounts: [{name: config, mountPath: /router-config}]}]
         volumes: [{name: config, configMap: {name: router}}]
+      # fails: cert-manager writes tls.crt
+      -- Deployment --
+      spec.template.spec.volumes: [{name: tls, secret: {secretName: web-tls}}]
+      spec.template.spec.containers:
+      - {name: web, args: [↓--cert=/tls/cert.pem], volumeMounts: [{name: tls, mountPath: /tls}]}
+      -- certificate.yaml --
+      apiVersion: cert-manager.io/v1
+      kind: Certificate
+      metadata: {name: web, namespace: shop}
+      spec: {secretName: web-tls}
+      # passes
+      -- Deployment --
+      spec.template.spec.volumes: [{name: tls, secret: {secretName: web-tls}}]
+      spec.template.spec.containers:
+      - {name: web, args: [--cert=/tls/tls.crt], volumeMounts: [{name: tls, mountPath: /tls}]}
+      -- certificate.yaml --
+      apiVersion: cert-manager.io/v1
+      kind: Certificate
+      metadata: {name: web, namespace: shop}
+      spec: {secretName: web-tls}
+      # not applicable: a key store adds files
+      -- Deployment --
+      spec.template.spec.volumes: [{name: tls, secret: {secretName: web-tls}}]
+      spec.template.spec.containers:
+      - {name: web, args: [--store=/tls/keystore.p12], volumeMounts: [{name: tls, mountPath: /tls}]}
+      -- certificate.yaml --
+      apiVersion: cert-manager.io/v1
+      kind: Certificate
+      metadata: {name: web, namespace: shop}
+      spec: {secretName: web-tls, keystores: {pkcs12: {create: true}}}
       """,
     judging: \.allContainers
   ) { subject, cluster in

@@ -110,7 +110,11 @@ extension Objects {
     let route = backend.source
     guard backend.kind == "Service", backend.namespace == route.namespace, !route.onlyRedirects,
       let port = backend.port?.text,
-      let object = cluster.referenced("Service", route.name, from: route),
+      let object = cluster.referenced("Service", route.name, from: route)
+        // People mix up the name of a Service with that of its port.
+        ?? cluster.placement.objects("Service", beside: route).first(where: {
+          $0.spec["ports"].items.contains { $0["name"]?.text == backend.name }
+        }),
       object.sourceFolder == route.sourceFolder, let service = Service(object),
       !cluster.traffic.hasClients(service)
     else { return nil }

@@ -85,6 +85,22 @@ extension Observability {
       -- PrometheusRule monitoring/disks --
       metadata.labels: {release: metrics-main}
       spec: {groups: [{name: disks, rules: [{alert: DiskFull, expr: up == 0}]}]}
+      # fails: the Secret sets only another value
+      -- release.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: main}
+      spec:
+        chart: {spec: {chart: kube-prometheus-stack}}
+        valuesFrom: [{kind: Secret, name: main, valuesKey: a, targetPath: grafana.adminPassword}]
+      # not assessed
+      -- release.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: main}
+      spec:
+        chart: {spec: {chart: kube-prometheus-stack}}
+        valuesFrom: [{kind: Secret, name: main, valuesKey: a, targetPath: prometheus.prometheusSpec.ruleSelectorNilUsesHelmValues}]
       """,
     judging: \.loadableRules
   ) { rules, cluster in

@@ -64,7 +64,9 @@ extension Observability {
   /// `templates/prometheus/prometheus.yaml` of the chart; nil where the input does not tell.
   private static func selects(_ stack: ChartRelease, _ labels: Labels, _ field: String) -> Bool? {
     let spec = stack.values["prometheus"]["prometheusSpec"]
-    guard stack.showsAllValues, stack.values["thanosRuler"]["enabled"].text != "true",
+    guard
+      stack.showsAllValues(beginningWith: ["prometheus.prometheusSpec.\(field)", "thanosRuler"]),
+      stack.values["thanosRuler"]["enabled"].text != "true",
       spec["\(field)NamespaceSelector"].entries.isEmpty
     else { return nil }
     if let selector = LabelSelector(spec["\(field)Selector"].node) {

@@ -40,9 +40,9 @@ extension RBAC {
       # fails
       -- ConfigMap kube-system/aws-auth --
       data:
-        mapUsers: ↓|
+        mapUsers: |
           - userarn: arn:aws:iam::111122223333:user/ana
-            groups: [system:masters]
+            groups: [↓system:masters]
       # fails
       -- ConfigMap kube-system/aws-auth --
       data.mapRoles: ↓"- {rolearn: developers, username: '{{SessionName}}', groups: [system:masters]}"
@@ -94,7 +94,7 @@ private struct MastersGrant: Subject {
     place =
       mapping.node["data"].entries.map(\.value).first { list in
         (list.text ?? "").pieces("\n").contains { $0.prefix { $0 != "#" }.holds("system:masters") }
-      }?.location
+      }?.location.narrowed(toLineWith: ["system:masters"])
     message = "maps IAM users or roles to system:masters, whose members bypass authorization"
     fix = """
       First bind your own group to the role that these users need, and add that group to the \
