@@ -49,41 +49,42 @@ extension Origins {
 }
 
 extension Location {
-  /// In a script or another text of several lines, the first of the words in the first line that has them
+  /// In a script or another text of several lines, the first of the words in the only line that has them
   /// all and is no comment; otherwise this place.
   public func narrowed(toLineWith words: [String]) -> Location {
     guard let first = words.first, hasSeveralLines else { return self }
     let bytes = file.bytes[(offset..<offset + length).clamped(to: file.bytes.indices)]
-    for line in bytes.split(separator: UInt8(ascii: "\n")) {
-      guard line.first(where: { $0 > 0x20 }) != UInt8(ascii: "#"),
-        let found = line.firstRange(of: Array(first.utf8)),
-        words.allSatisfy({ line.firstRange(of: Array($0.utf8)) != nil })
-      else { continue }
-      return file.location(at: found.lowerBound, length: found.count)
+    let lines = bytes.split(separator: UInt8(ascii: "\n")).filter { line in
+      line.first { $0 > 0x20 } != UInt8(ascii: "#")
+        && words.allSatisfy { line.firstRange(of: Array($0.utf8)) != nil }
     }
-    return self
+    guard lines.count == 1, let found = lines.first?.firstRange(of: Array(first.utf8)) else {
+      return self
+    }
+    return narrowed(to: file.location(at: found.lowerBound, length: found.count))
   }
 
-  /// The offset of the line that begins the literal or folded block with this place, as `patch: |-`
-  /// does. Only the 64 KB before the place are read.
-  public var startOfBlock: Int? {
-    let end = min(max(offset, 0), file.bytes.count)
-    let lines = file.bytes[..<end].suffix(65_536)
-      .split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
-    var depth = lines.last?.prefix { $0 == 0x20 }.count ?? 0
-    for line in lines.dropLast().reversed() where depth > 0 {
-      let text = line.drop { $0 == 0x20 }
-      guard line.count - text.count < depth, let first = text.first, first > 0x20,
-        first != UInt8(ascii: "#")
-      else { continue }
-      depth = line.count - text.count
-      let words = String(decoding: text, as: UTF8.self).withoutComments.pieces(atAnyOf: " \t\r")
-      if let last = words.last, ["|", "|-", "|+", ">", ">-", ">+"].contains(last),
-        let before = words.dropLast().last, before == "-" || before.hasSuffix(":")
-      {
-        return line.startIndex
-      }
+  /// This text, but reported at one of its parts, like a text that is embedded here.
+  public func narrowed(to part: Location) -> Location {
+    var origins = Origins()
+    origins.append(0, part)
+    return SourceFile(
+      path: file.path, bytes: file.bytes, enclosing: self, origins: origins, skipped: file.skipped
+    ).location(at: offset, length: length)
+  }
+
+  /// The place of the whole value in the file on the disk, such as a script or an inline patch, where
+  /// `outermost` is a part of it. A `#` inside that value is its content, and may precede a secret.
+  var outermostValue: Location { (enclosingTexts.last ?? self).outermost }
+
+  /// The texts in which the place is embedded, the innermost first.
+  public var enclosingTexts: [Location] {
+    var texts: [Location] = []
+    var place = self
+    while let next = place.file.enclosing ?? place.file.origins?.place(of: place) {
+      if place.file.enclosing != nil { texts.append(next) }
+      place = next
     }
-    return nil
+    return texts
   }
 }

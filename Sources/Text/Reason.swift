@@ -2,7 +2,7 @@ extension Location {
   /// The comment beside or above the place, when it says why the value is as it is: `replicas: 1  # Do
   /// not scale up`. Comments that only name a field, and values that are commented out, say nothing.
   public var reason: String? {
-    let place = outermost
+    let place = outermostValue
     let bytes = place.file.bytes
     let end = place.offset + place.length
     guard place.offset >= 0, place.offset <= end, end <= bytes.count,
@@ -19,7 +19,7 @@ extension Location {
 
   /// The comment at the end of the line of the place, whatever it says.
   public var commentBeside: String? {
-    let place = outermost
+    let place = outermostValue
     let end = place.offset + place.length
     guard place.offset >= 0, place.offset <= end, end <= place.file.bytes.count,
       !place.hasSeveralLines, let comment = Self.comment(after: end, in: place.file.bytes)
@@ -29,7 +29,7 @@ extension Location {
 
   /// The comment in the line above a password, or above the line of its user, whatever it says.
   public var commentAboveLogin: Substring? {
-    let place = outermost
+    let place = outermostValue
     let bytes = place.file.bytes
     guard place.offset >= 0, place.offset <= bytes.count else { return nil }
     let before = bytes[max(0, place.offset - Self.longest * 3)..<place.offset]

@@ -101,6 +101,32 @@ import Text
     #expect(waived(audit(plain.replacing("name: web", with: "name: 'kready:waive x'"))) == [])
   }
 
+  @Test(arguments: [0, 1, 2])
+  func aCommentWaivesInsideAScript(_ line: Int) {
+    var script = ["- |2-", "  cd /srv", "  apk add curl"]
+    let mark = "# kready:waive images/no-installs-at-start it has a mirror"
+    script.insert(line == 0 ? mark : "  " + mark, at: line)
+    let pod = """
+      apiVersion: apps/v1
+      kind: DaemonSet
+      metadata: {name: a}
+      spec:
+        selector: {matchLabels: {app: a}}
+        template:
+          metadata: {labels: {app: a}}
+          spec:
+            containers:
+            - name: a
+
+      """
+    let command = (["command:", "- sh", "- -c"] + script).map { "        \($0)\n" }.joined()
+    let found = audit(pod + command) {
+      $0.selection = Selection(included: ["images/no-installs-at-start"])
+    }.findings
+    #expect(found.map(\.location.position.line) == [17])
+    #expect(found.map(\.state) == [line == 1 ? .open : .waived])
+  }
+
   @Test func aCommentAboveACommandWaivesItsContinuedLines() {
     let file = SourceFile(path: "install.sh", text: "helm install \\\n  --set a=b\nhelm install\n")
     func state(at offset: Int) -> [Finding.State] {

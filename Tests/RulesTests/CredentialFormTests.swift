@@ -100,6 +100,7 @@ import Text
     let key = #""apiKey": "AIzaSy"# + String(repeating: "Xk29fLq7vB3", count: 3) + #"""#
     #expect(try !isReported("app.json", #"{\#(key), "messagingSenderId": "4711"}"#))
     #expect(try isReported("app.json", #"{\#(key), "model": "large"}"#))
+    #expect(try isReported("app.json", #"{"ai": {\#(key)}, "login": {"authDomain": "a"}}"#))
     #expect(
       try isReported(
         "app.json", #"{"apiKey": "Xk29fLq7vB3mZp8wQ4t6", "messagingSenderId": "4711"}"#))

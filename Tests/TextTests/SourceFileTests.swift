@@ -29,7 +29,7 @@ import Text
     #expect(inner.location(at: 19, length: 1).description == "a:4:15")
     #expect(inner.location(at: 19, length: 1).end == Position(line: 4, column: 16))
     #expect(inner.location(at: 9, length: 26).end == Position(line: 5, column: 17))
-    #expect(inner.location(at: 19).outermost.startOfBlock == 0)
+    #expect(inner.location(at: 19).enclosingTexts.map(\.description) == ["a:1:8"])
   }
 
   @Test func otherEmbeddedTextHasThePlaceOfItsString() {
@@ -40,10 +40,15 @@ import Text
     }
   }
 
-  @Test func aPlaceBesideABlockIsNotInIt() {
-    let text = "a:\n  b: |\n    c\n  d: 1\n"
-    #expect(SourceFile(path: "a", text: text).location(at: 14).startOfBlock == 3)
-    #expect(SourceFile(path: "a", text: text).location(at: 21).startOfBlock == nil)
+  @Test func aScriptIsReportedAtTheOnlyLineThatMatches() {
+    let text = "- |\n  # only if the mirror is down: mysql -pXk29\n  apk add curl\n  ls a\n  ls b\n"
+    let script = SourceFile(path: "a", text: text).location(at: 2, length: text.utf8.count - 2)
+    let line = script.narrowed(toLineWith: ["apk", "add"])
+    #expect(line.description == "a:3:3")
+    #expect(line.enclosingTexts == [script])
+    #expect(line.reason == nil)
+    #expect(script.narrowed(toLineWith: ["ls"]) == script)
+    #expect(script.narrowed(toLineWith: ["mysql"]) == script)
   }
 
   @Test func aPartKeepsThePlacesOfItsFile() {

@@ -219,9 +219,10 @@ extension Timestamp {
 extension Location {
   /// The lines whose comments apply to this place, as `path:line`.
   fileprivate var commentLines: [String] {
-    let place = outermost
-    let offsets: [Int] = [place.offset, place.startOfCommand, place.startOfBlock ?? place.offset]
-    return offsets.map { "\(place.file.path):\(place.file.position(at: $0).line)" }
+    ([self] + enclosingTexts).map(\.outermost).flatMap { place -> [String] in
+      let offsets: [Int] = [place.offset, place.startOfCommand]
+      return offsets.map { "\(place.file.path):\(place.file.position(at: $0).line)" }
+    }
   }
 
   /// Where the first of the lines begins that backslashes join with this one. No comment can stand between.

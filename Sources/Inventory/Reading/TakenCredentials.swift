@@ -99,7 +99,7 @@ extension LiteralCredential {
       found += taken(from: argument).map {
         TakenCredential(
           name: $0.name ?? ownOption(of: argument),
-          location: argument.location.hasSeveralLines ? $0.location : argument.location)
+          location: place(of: $0.location, in: argument))
       }
       guard let name = option(argument.text), index + 1 < arguments.count,
         let value = arguments[index + 1].text, isTaken(Array(value.utf8)[...])
@@ -109,12 +109,18 @@ extension LiteralCredential {
     for (argument, password) in ClientPassword.found(in: arguments)
     where isTaken(argument.location.file.bytes[password.value]) {
       // A long one has been found without its name.
-      let whole = argument.location
-      let place = whole.hasSeveralLines ? whole.file.location(at: password.value.lowerBound) : whole
-      found.removeAll { $0.location == place }
-      found.append(TakenCredential(name: password.name, location: place))
+      let own = place(
+        of: argument.location.file.location(at: password.value.lowerBound), in: argument)
+      found.removeAll { $0.location.outermost == own.outermost }
+      found.append(TakenCredential(name: password.name, location: own))
     }
     return found
+  }
+
+  /// In a script, the credential's own place; otherwise that of its argument.
+  private static func place(of credential: Location, in argument: Node) -> Location {
+    argument.location.hasSeveralLines
+      ? argument.location.narrowed(to: credential) : argument.location
   }
 
   /// The option of an argument in the form `--option=value`.
@@ -151,13 +157,15 @@ extension LiteralCredential {
   /// Whether the value is the `apiKey` of a Firebase web application, which is sent to browsers
   /// (firebase.google.com/docs/projects/api-keys).
   private static func isOfFirebase(at start: Int, in bytes: [UInt8], _ range: Range<Int>) -> Bool {
-    func near(_ word: StaticString, _ before: Int, _ after: Int) -> Bool {
-      bytes.firstPlace(of: word, in: (start - before..<start + after).clamped(to: range)) != nil
+    guard bytes.firstPlace(of: "apiKey", in: (start - 12..<start).clamped(to: range)) != nil else {
+      return false
     }
-    guard near("apiKey", 12, 0), start + 40 < bytes.count, bytes[start + 38] == filler,
-      bytes[start + 39] != filler
-    else { return false }
-    return near("messagingSenderId", 400, 400) || near(".firebaseapp.com", 400, 400)
+    // The other settings follow it, in the same braces.
+    let rest = bytes[(start..<start + 400).clamped(to: range)].prefix { !"{}".utf8.contains($0) }
+    let end = bytes.firstPlace(of: "apiKey", in: rest.indices) ?? rest.endIndex
+    let signs: [StaticString] = ["messagingSenderId", "authDomain"]
+    return rest.prefix { $0 == filler }.count == 39
+      && signs.contains { bytes.firstPlace(of: $0, in: rest.startIndex..<end) != nil }
   }
 }
 
