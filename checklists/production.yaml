@@ -543,6 +543,7 @@ items:
       - images/same-content
       - images/outside-registry
       - images/no-installs-at-start
+      - images/permitted-installs
       - images/pinned-databases
       - images/fixed-tags
       - images/fitting-markers

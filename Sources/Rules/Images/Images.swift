@@ -5,7 +5,8 @@ public enum Images: Area {
   public static let id = "images"
   public static let title = "Images"
   public static let rules: [Rule] = [
-    liveRegistries, fittingMarkers, sortableTags, pinnedTags, validReferences, repositoryPrefixes,
+    liveRegistries, fittingMarkers, sortableTags, permittedInstalls, pinnedTags, validReferences,
+    repositoryPrefixes,
     digests,
     pullPolicy,
     existingPullSecrets, supportedBases, sameContent, outsideRegistry, fixedTags, qualifiedNames,

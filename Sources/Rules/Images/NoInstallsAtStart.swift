@@ -93,25 +93,28 @@ extension Images {
     let when = workload.isLongRunning ? "when it starts" : "in each job"
     return .fails(
       "runs \(first.install.command) in \([first.script.container].named) \(when)",
-      at: first.script.place.narrowed(
-        toLineWith: first.install.command.pieces(" ").map { "\($0) " })
+      at: first.script.place(of: first.install)
     )
     .mitigated(by: first.install.isConditional ? "the script can skip it or handle a failure" : nil)
     .mitigated(by: workload.isLongRunning ? nil : "a failure affects only one run")
   }
 
   /// A text that a container runs when it starts, and that may install packages.
-  private struct StartScript {
+  struct StartScript {
     let text: String
     let container: Container
     let place: Location
     var isShell = true
 
     var isReadable: Bool { isShell && text.utf8.count < 16_000 }
+
+    func place(of install: PackageInstall) -> Location {
+      place.narrowed(toLineWith: install.command.pieces(" ").map { "\($0) " })
+    }
   }
 
   /// None if the container enters its node: an image does not help with the node's packages.
-  private static func startScripts(
+  static func startScripts(
     of container: Container, in workload: Workload, _ cluster: Cluster
   )
     -> [StartScript]

@@ -8,6 +8,11 @@ struct PackageInstall {
   /// Whether it runs under a condition, or the script handles its failure.
   var isConditional = false
 
+  /// Whether it installs packages of the operating system, and not those of a language.
+  var isOfSystem: Bool {
+    ["apk", "apt", "yum", "dnf", "microdnf", "zypper"].contains(where: command.hasPrefix)
+  }
+
   private static let programs: Set<Substring> = [
     "apk", "apt", "apt-get", "yum", "dnf", "microdnf", "zypper", "pip", "pip3", "npm", "yarn",
     "pnpm",
