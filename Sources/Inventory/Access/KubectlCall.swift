@@ -28,6 +28,8 @@ public struct KubectlCall: Sendable {
   public private(set) var mayFail = false
   /// nil if it depends on a file, a variable or a custom resource.
   public let request: Request?
+  /// The name of the object that it works on; nil unless that is written out, as in `deployment/web`.
+  public private(set) var objectName: String?
   /// Whether `request` is only the first, as in `get pods,secrets`.
   private let hasMoreTypes: Bool
 
@@ -157,6 +159,14 @@ public struct KubectlCall: Sendable {
     case "cordon", "uncordon", "drain": self.request = request(["patch"], on: "node")
     case "apply", "replace": self.request = nil
     default: return nil
+    }
+    // For these, `deployment/web` stands for one of its pods.
+    if ["exec", "cp", "logs", "create"].contains(name) { return }
+    let target = plain.dropFirst(length).first?.pieces("/") ?? []
+    if target.count == 2,
+      target[1].allSatisfy({ $0.isLowercase || $0.isNumber || "-.".contains($0) })
+    {
+      objectName = String(target[1])
     }
   }
 

@@ -65,6 +65,14 @@ extension Objects {
         secretStoreRef: {name: vault, kind: ClusterSecretStore}
         data: [{secretKey: password, remoteRef: {key: db}}]
         target: {template: {data: {url: "{{ with .password | fromJson }}{{ .first }}{{ end }}"}}}
+      # fails
+      -- secret.yaml --
+      apiVersion: external-secrets.io/v1
+      kind: ExternalSecret
+      metadata: {name: db, namespace: shop}
+      spec:
+        target: {template: {data: {url: ↓"db://{{ .db-user }}"}}}
+        dataFrom: [{extract: {key: db}}]
       """,
     judging: \.externalSecrets
   ) { secret, cluster in
@@ -73,6 +81,14 @@ extension Objects {
       secret.spec["target"]["template"]["engineVersion"]?.text == "v1"
       || cluster.releases(ofChart: "external-secrets").contains { $0.isOlder(than: "0.9.19") }
     if texts.isEmpty || isLenient { return .notApplicable }
+    for node in texts {
+      guard let key = usedKeys(in: node.string ?? "").first(where: { $0.holds("-") }) else {
+        continue
+      }
+      return .fails(
+        "has a template that uses .\(key), but a field cannot contain a hyphen", at: node.location,
+        fix: Fix("Write index . \"\(key)\" in its place, or rename the key."), whateverValue: true)
+    }
     guard secret.spec["dataFrom"].items.isEmpty else {
       return .notAssessed(missing: .other("the keys in the secret store"))
     }
@@ -103,7 +119,8 @@ extension Objects {
     for rest in ("x" + template).pieces(around: "{{").dropFirst() {
       let action = rest.drop { $0 == " " || $0 == "-" }
       guard action.hasPrefix("."), action.holds("}}") else { break }
-      keys.append(String(action.dropFirst().prefix { $0.isLetter || $0.isNumber || $0 == "_" }))
+      let name = action.dropFirst().prefix { $0.isLetter || $0.isNumber || "_-".contains($0) }
+      keys.append(String(name.hasSuffix("-") ? name.dropLast() : name))
     }
     return keys.filter { !$0.isEmpty }
   }

@@ -54,11 +54,27 @@ extension Objects {
       {apiVersion: v1, kind: ConfigMap, metadata: {name: f, namespace: checkout}}
       ---
       {apiVersion: v1, kind: ConfigMap, metadata: {name: ↓g}}
+      # fails: no object of the folder has one
+      -- flux/root.yaml --
+      apiVersion: kustomize.toolkit.fluxcd.io/v1
+      kind: Kustomization
+      metadata: {name: flux-system, namespace: flux-system}
+      spec: {path: ./flux}
+      -- flux/apps/web.yaml --
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: ↓g}}
       # fails
       -- Namespace ↓chekcout --
       """,
     judging: \.neighbourhoods
   ) { neighbours, _ in
+    if neighbours.lacksNamespace {
+      return .fails(
+        "has no namespace, so Flux cannot apply it",
+        fix: """
+          Set namespace in its kustomization, or metadata.namespace in the object. If the object \
+          already exists in the cluster, use the namespace that it has there.
+          """)
+    }
     guard let (object, usual) = neighbours.stray else { return .passes }
     let place = object.metadata["namespace"] ?? object.metadata["name"]
     let found =
@@ -76,6 +92,8 @@ private struct Neighbourhood: ObjectSubject {
   let stray: (object: Object, usual: String)?
   var others = "other objects in its folder are"
   var isOutsideArgo = false
+  /// Whether Flux gets the object without a namespace, and its neighbours suggest none.
+  var lacksNamespace = false
 }
 
 extension Cluster {
@@ -93,7 +111,9 @@ extension Cluster {
       let names = own.compactMap(\.namespace)
       let counts = Dictionary(grouping: names, by: \.self).mapValues(\.count)
       guard let usual = counts.first(where: { $0.value > 1 && $0.value * 2 > names.count })?.key
-      else { return isOfFlux ? routeWithoutNamespace(among: own) : nil }
+      else {
+        return isOfFlux ? routeWithoutNamespace(among: own) ?? withoutNamespace(among: own) : nil
+      }
       let stray = own.first { object in
         if object.kind == "Namespace" {
           return uses[object.name] == nil && objects("Namespace", named: usual).isEmpty
@@ -147,6 +167,15 @@ extension Cluster {
       return Neighbourhood(object: route, stray: (route, usual), others: "its Service is")
     }
     return nil
+  }
+
+  /// Flux has no default namespace (fluxcd/flux2#4301).
+  private func withoutNamespace(among own: [Object]) -> Neighbourhood? {
+    if hasRemoteComponents { return nil }
+    return own.first {
+      $0.namespace == nil && $0.file.origins != nil && Self.needsNamespace($0)
+        && !isSkippedByFlux($0)
+    }.map { Neighbourhood(object: $0, stray: nil, lacksNamespace: true) }
   }
 
   private static func needsNamespace(_ object: Object) -> Bool {

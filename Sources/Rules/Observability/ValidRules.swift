@@ -75,6 +75,14 @@ extension Observability {
         rules:
         - alert: Down
           expr: ↓up{job=~"web\\.shop"} == 0
+      # fails
+      -- PrometheusRule --
+      spec.groups:
+      - name: web
+        rules:
+        - alert: ↓Down
+          expr: up == 0
+          annotations: {summary: '{{ $value | printf \\"%.0f\\" }} are up'}
       """,
     judging: \.prometheusInputs
   ) { input, _ in
@@ -144,6 +152,10 @@ extension Observability {
     if ["`", "{{ \"", "{{\"", ":=", "{/*", "- /*"].contains(where: text.holds) { return nil }
     if ["{{ $label.", "{{$label.", "{{ labels.", "{{labels."].contains(where: text.holds) {
       return "a template variable must be written as $labels"
+    }
+    // The backslashes of a string in double quotes, in a string without them.
+    if text.holds("$value | printf \\\""), !text.holds("${") {
+      return "a template has a backslash before a quote"
     }
     // Escaped quotes and variables of Flux hide where an action ends.
     if ["\\\"", "${", "/*"].contains(where: text.holds) { return nil }

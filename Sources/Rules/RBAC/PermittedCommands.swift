@@ -57,6 +57,12 @@ extension RBAC {
           ↓kubectl delete pod web-0
       -- ClusterRole --
       rules: [{apiGroups: [""], resources: [pods], verbs: [get, list]}]
+      # fails, complete: the role is for another name
+      -- ClusterRole --
+      rules: [{apiGroups: [apps], resources: [deployments/scale], resourceNames: [shop-prod], verbs: [patch]}]
+      # passes
+      -- ClusterRole --
+      rules: [{apiGroups: [apps], resources: [deployments/scale], resourceNames: [shop], verbs: [patch]}]
       """,
     judging: \.workloads
   ) { workload, cluster in
@@ -99,7 +105,9 @@ extension RBAC {
       let place = denied.namespace.flatMap {
         $0.holds("$") ? nil : $0 == "*" ? " in all namespaces" : " in namespace \($0)"
       }
-      lack = "may not \(request.verbs[0]) \(request.resource)\(place ?? "")"
+      let hasNames = rules.joined().contains { !$0.resourceNames.isEmpty }
+      let target = denied.objectName.flatMap { hasNames ? " named \($0)" : nil } ?? ""
+      lack = "may not \(request.verbs[0]) \(request.resource)\(target)\(place ?? "")"
     }
     return Verdict.fails(
       "runs kubectl \(denied.name), but its service account \(name) \(lack)", at: denied.location,
@@ -137,8 +145,11 @@ extension RBAC {
     {
       return false
     }
-    return rules.contains {
-      $0.covers(request.resource, in: request.group) && request.verbs.contains(where: $0.allows)
+    return rules.contains { rule in
+      let names = rule.resourceNames
+      return rule.covers(request.resource, in: request.group)
+        && request.verbs.contains(where: rule.allows)
+        && (names.isEmpty || names.contains { $0 == call.objectName ?? $0 || hasPlaceholder($0) })
     }
   }
 }
