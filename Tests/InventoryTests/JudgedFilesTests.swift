@@ -24,7 +24,10 @@ import Text
   }
 
   @Test func testWithOtherContentIsLeftOut() {
-    let found = read([("prod/web.yaml", map("web")), ("test/broken.yaml", map("broken"))])
+    let found = read([
+      ("prod/web.yaml", map("web")), ("prod/README.md", ""), ("test/broken.yaml", map("broken")),
+      ("test/README.md", ""),
+    ])
     #expect(Array(found.clusters.values) == [["web"]])
     #expect(found.notes.setAside == ["test": 1])
   }

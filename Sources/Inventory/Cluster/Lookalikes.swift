@@ -128,8 +128,9 @@ extension Cluster {
             && (hasOwnPrefix || Likeness.addsEnvironment(other.name, reference.name))
         }
         if kind == "ClusterRole" {
-          // Labels may aggregate it into another role.
-          return object.labels.isEmpty && other.name.hasSuffix("-" + reference.name)
+          // Labels may aggregate it into another role. Those of platforms have names of several words.
+          return object.labels.isEmpty && !reference.name.holds("-")
+            && reference.name == reference.source.name && other.name.hasSuffix("-" + reference.name)
             && object.location.path == reference.source.location.path
         }
         return

@@ -30,8 +30,11 @@ extension Deployment {
     guard unbuilt.contains(folder), !tree.used.contains(path), Manifests.mayStand(in: file),
       !Self.isKustomization(file), !file.names(kind: "Secret"),
       let list = tree.kustomization(in: folder),
-      listed("resources", in: list, from: folder).contains(where: tree.hasFile)
+      // A missing file may be a misspelling of this one.
+      case let resources = listed("resources", in: list, from: folder), !resources.isEmpty,
+      resources.allSatisfy(tree.has)
     else { return false }
     return !isNamed(path, below: folder) && !instructions.mention(TreePath.lastPart(path))
+      && !scriptedFiles.contains(folder) && !scriptedFiles.contains(path)
   }
 }

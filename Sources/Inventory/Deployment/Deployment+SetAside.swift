@@ -21,13 +21,13 @@ extension Deployment {
     ) { TreePath.parent($0.path) }
     let ofKind = foldersOfKind(among: files)
     let spare = spareFolders(among: files)
-    lazy var scripted: Set<String> = instructions.appliedFiles(in: tree)
     lazy var recurses: Bool =
       instructions.mention("apply -R") || instructions.mention("--recursive")
     func isScripted(_ path: String) -> Bool {
       let folder = TreePath.parent(path)
-      return scripted.contains(path) || scripted.contains(folder) || applied.contains(folder)
-        || recurses && scripted.contains(where: path.isInside)
+      return scriptedFiles.contains(path) || scriptedFiles.contains(folder)
+        || applied.contains(folder)
+        || recurses && scriptedFiles.contains(where: path.isInside)
     }
     let stock = ClusterFolders.stockInventories(in: found)
     for (path, file) in files where !stock.contains(where: { file.path.hasPrefix($0) }) {
@@ -102,7 +102,7 @@ extension Deployment {
     return whole
   }
 
-  /// Whether the file is in a folder `test` beside one for production with mostly the same content, and
+  /// Whether the file is in a folder `test` beside one for production with the same base or mostly the same files, and
   /// nothing else in its path says that it does not run.
   private func isInTestEnvironment(_ file: SourceFile) -> Bool {
     let path = tree.path(of: file)
@@ -112,10 +112,14 @@ extension Deployment {
     else { return false }
     let folder = "/" + path.pieces("/").dropLast(own.count - index - 1).joined(separator: "/")
     if let known = testEnvironments[folder] { return known }
-    let names = Set(tree.names(in: folder))
-    let isOne = ["/prod", "/production"].contains { twin in
-      names.intersection(tree.names(in: String(folder.dropLast("/test".count)) + twin)).count * 2
-        >= names.count
+    let names = tree.names(in: folder).filter {
+      !ManifestSigns.isKustomization($0) && ($0.isYAMLFile || tree.hasFolder("\(folder)/\($0)"))
+    }
+    let bases = outline(of: folder)?.folders ?? []
+    let isOne = ["prod", "production"].contains { name in
+      let twin = folder.dropLast("test".count) + name
+      return names.count { tree.has("\(twin)/\($0)") } * 2 > names.count
+        || outline(of: String(twin))?.folders.contains(where: bases.contains) == true
     }
     testEnvironments[folder] = isOne
     return isOne

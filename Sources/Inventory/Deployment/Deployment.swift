@@ -26,6 +26,8 @@ final class Deployment {
   var appliedFileByFile: [String: Bool] = [:]
   /// Whether each folder `test` is an environment.
   var testEnvironments: [String: Bool] = [:]
+  /// The files and folders that scripts apply without kustomize.
+  lazy var scriptedFiles: Set<String> = instructions.appliedFiles(in: tree)
   lazy var kustomizesOnlyWorkloads = listOnlyWorkloads()
 
   static func clusters(in found: FoundInputs, judgesAll: Bool) -> [ClusterInputs] {
@@ -135,7 +137,7 @@ final class Deployment {
     let optional = workloads(ofComponentsAmong: folders, besides: built)
     let byHand: Set<String> =
       deployed == nil
-      ? [] : instructions.appliedFiles(in: tree).union(instructions.filesOfReadmes(in: tree))
+      ? [] : scriptedFiles.union(instructions.filesOfReadmes(in: tree))
     var installed: Set<String> = []
     if let deployed { installed = InstalledFiles.paths(in: files, tree, beside: deployed) }
     var plain: [SourceFile] = []
@@ -152,7 +154,7 @@ final class Deployment {
         continue
       }
       if deployed?.contains(path) == true { continue }
-      if !judgesAll, !byHand.contains(path), isUnlisted(file, at: path, by: unbuilt) {
+      if !judgesAll, isUnlisted(file, at: path, by: unbuilt) {
         notes.undeployed.append(file.path)
         continue
       }

@@ -188,7 +188,10 @@ extension Cluster {
     else { return nil }
     let spec = object.spec
     if object.group == "cert-manager.io" {
-      let isPlain = spec["keystores"] == nil && spec["additionalOutputFormats"] == nil
+      let isPlain =
+        spec["keystores"] == nil && spec["additionalOutputFormats"] == nil
+        // These may ask another controller to add keys.
+        && spec["secretTemplate"]["annotations"].entries.isEmpty
       return isPlain && spec["secretName"]?.text == name
         ? (object, ["tls.crt", "tls.key", "ca.crt"]) : nil
     }

@@ -156,20 +156,17 @@ extension Cluster {
     }
   }
 
-  /// Whether anything is named as a backup or runs a dump. A chart of storage can schedule them too.
+  /// Whether any object speaks of backups, or of a tool or a chart that can take them.
   private var mayHaveBackups: Bool {
     let signs: [StaticString] = [
-      "backup", "dump", "snapshot", "velero", "restic", "kopia", "borg", "wal-g", "backrest",
-      "barman", "longhorn", "volsync", "kasten", "k8up",
+      "ackup", "BACKUP", "dump", "napshot", "velero", "restic", "kopia", "borg", "wal-g", "WALG_",
+      "archive_command", "backrest", "barman", "longhorn", "volsync", "kasten", "k8up",
     ]
-    func isSign(_ text: String) -> Bool { signs.contains(where: text.lowercased().holds) }
-    return hasChartForBackups || objects.contains { isSign($0.name) || isSign($0.kind) }
-      || releases.contains { isSign($0.chart ?? "") }
-      || workloads.contains { workload in
-        workload.template.containers.contains {
-          isSign($0.name) || isSign($0.image?.repository ?? "")
-            || $0.arguments.contains { isSign($0.text ?? "") }
-        }
+    var seen: Set<ObjectIdentifier> = []
+    return hasChartForBackups
+      || objects.contains { object in
+        seen.insert(ObjectIdentifier(object.file)).inserted
+          && signs.contains { object.file.bytes.holds($0) }
       }
   }
 }

@@ -198,7 +198,9 @@ extension Images {
     return .fails(
       "uses \(image.text), but \(flaw)", at: use.container.imageLocation,
       fix: fix?.adding(
-        image.digest == nil ? nil : "A copy may have another digest, so update that too.")
+        image.digest == nil
+          ? nil : "The image may have another digest in the new registry, so update the digest too."
+      )
     ).mitigated(by: doubt(aboutJob: use.workload.object, in: cluster))
       .mitigated(
         by: cluster.isForDevelopment(use.workload.object) ? "it is not in production" : nil)

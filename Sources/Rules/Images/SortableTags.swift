@@ -42,6 +42,13 @@ extension Images {
       spec:
         filterTags: {pattern: '^main-\\d{14}-[0-9a-f]{7}$'}
         policy: {alphabetical: {order: asc}}
+      # passes: the tags may begin with a date
+      apiVersion: image.toolkit.fluxcd.io/v1
+      kind: ImagePolicy
+      metadata: {name: web}
+      spec:
+        filterTags: {pattern: '-[0-9a-f]{7}$'}
+        policy: {alphabetical: {order: asc}}
       # not applicable
       apiVersion: image.toolkit.fluxcd.io/v1
       kind: ImagePolicy
@@ -56,9 +63,10 @@ extension Images {
     guard policy.spec["policy"]["semver"] == nil, let pattern = filter["pattern"],
       let text = pattern.text
     else { return .notApplicable }
-    // The first part that varies decides the order.
+    // The first part that varies decides the order. A pattern may also describe only the end of a tag.
+    let isOfStart = text.hasPrefix("^") || text.first?.isLetter == true
     let variable = text.lowercased().drop { !"[\\.(".contains($0) }
-    guard filter["extract"].given == nil,
+    guard filter["extract"].given == nil, isOfStart,
       ["[a-f0-9]", "[0-9a-f]", "[a-fa-f0-9]", "[0-9a-fa-f]"].contains(where: variable.hasPrefix)
     else { return .passes }
     return .fails(

@@ -195,7 +195,7 @@ extension Images {
         """
       return fix.adding(
         kind == "StatefulSet"
-          ? "For a new volume, delete the StatefulSet and create it with another name in volumeClaimTemplates and volumeMounts."
+          ? "To get the empty volume, rename the claim in volumeClaimTemplates and volumeMounts, and then delete and recreate the StatefulSet."
           : "For a client, just change the tag.")
     }
     guard image.isDatabase || image.isCache else {
