@@ -23,6 +23,36 @@ import Text
     #expect(found.decisive == ["prod"])
   }
 
+  @Test(arguments: [["dev", "prod"], ["prod", "dev"]])
+  func aSetWithProductionIsJudgedAsProduction(_ order: [String]) {
+    func set(_ name: String, _ application: String, _ overlays: [String]) -> (String, String) {
+      let elements = overlays.map { "{path: \(application)/overlays/\($0)}" }.joined(
+        separator: ", ")
+      let text = """
+        apiVersion: argoproj.io/v1alpha1
+        kind: ApplicationSet
+        metadata: {name: \(name), namespace: argocd}
+        spec:
+          generators: [{list: {elements: [\(elements)]}}]
+          template:
+            spec:
+              source: {repoURL: "https://git.example/all", path: "{{path}}"}
+              destination: {server: "https://kubernetes.default.svc"}
+        """
+      return ("\(application)/\(name).yaml", text)
+    }
+    var files = [set("db", "db", order), set("a", "web", ["dev"]), set("b", "web", ["prod"])]
+    for name in ["db", "web"] {
+      files.append(("\(name)/base/kustomization.yaml", "resources: [a.yaml]\n"))
+      files.append(("\(name)/base/a.yaml", map(name) + "---\n" + Self.deployment(name, 1)))
+      for overlay in order {
+        let text = "nameSuffix: -\(overlay)\nresources: [../../base]\n"
+        files.append(("\(name)/overlays/\(overlay)/kustomization.yaml", text))
+      }
+    }
+    #expect(read(files).clusters["prod"]?.contains("db-prod") == true)
+  }
+
   @Test func testWithOtherContentIsLeftOut() {
     let found = read([
       ("prod/web.yaml", map("web")), ("prod/README.md", ""), ("test/broken.yaml", map("broken")),

@@ -94,9 +94,14 @@ extension GitOps {
 
   /// `clusters/prod` for the files of Flux in it.
   func title(of step: Step, _ title: String, hasEnvironmentsAsClusters: Bool) -> String {
-    guard let folder = step.next.first?.pieces("|").first, title.isYAMLFile else {
-      return title
+    let folders = step.next.compactMap { $0.pieces("|").first }
+    guard let first = folders.first, title.isYAMLFile else { return title }
+    // One ApplicationSet may deploy `overlays/dev` and then `overlays/prod`.
+    let production = folders.first {
+      $0.lastPiece("/").isCalledProduction
+        && TreePath.parent(String($0)) == TreePath.parent(String(first))
     }
+    let folder = production ?? first
     // Two clusters may deploy the same folder.
     if title.holds("clusters/"), !folder.holds("/clusters/") || folder.hasSuffix("/clusters/base"),
       step.files.allSatisfy(GitOpsObject.areOfFlux)
