@@ -127,6 +127,25 @@ import Text
     #expect(found.map(\.state) == [line == 1 ? .open : .waived])
   }
 
+  @Test func aCommentInAScriptDoesNotWaiveItsOtherLines() {
+    let pod = """
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: a}
+      spec:
+        containers:
+        - name: a
+          args:
+          - |
+            # kready:waive pods/no-literal-credentials until=2027-03-31 for the demo
+            export DB_PASSWORD=Xk29fLq7vB3m
+            curl https://root:Re4lPr0dPw77@prod.example/x
+
+      """
+    let found = audit(pod) { $0.selection = Selection(included: ["pods/no-literal-credentials"]) }
+    #expect(found.findings.map(\.state) == [.open])
+  }
+
   @Test func aCommentAboveACommandWaivesItsContinuedLines() {
     let file = SourceFile(path: "install.sh", text: "helm install \\\n  --set a=b\nhelm install\n")
     func state(at offset: Int) -> [Finding.State] {

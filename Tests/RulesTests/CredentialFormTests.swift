@@ -73,6 +73,8 @@ import Text
     ("run.sh", "grep -E 'password=|token=' log"), ("run.sh", #"echo "Token: (encrypted)""#),
     ("run.sh", #"echo "root:$PASSWORD" | chpasswd"#), ("run.sh", "echo (secret: shop-login)"),
     ("run.sh", #"echo "ssh:start"; cat /secret/users | chpasswd"#),
+    ("run.sh", "jq '{allowPassword: (.allowPassword // false)}'"),
+    ("app.env", "ENDPOINT_FORGOTPASSWORD=forgotPasswordDetails"),
     ("app.conf", "uri=postgres://app:PLACEHOLDER_PASSWORD@db/shop"),
   ])
   func codeIsNoCredential(_ key: String, _ line: String) throws {

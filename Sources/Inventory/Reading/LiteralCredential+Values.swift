@@ -33,6 +33,8 @@ extension LiteralCredential {
     if value.utf8.count <= 4, Int(value.dropLast()) != nil, "smhd".contains(value.last ?? " ") {
       return true
     }
+    // `(.password // "")` is an expression of jq.
+    if value.hasPrefix("(."), value.dropFirst(2).allSatisfy(\.isLetter) { return true }
     if value.hasPrefix("/") || value.hasPrefix("./") || value.contains("://") { return true }
     let address = value.pieces(around: ".svc.cluster.local:")
     if address.count == 2, Int(address[1]) != nil,

@@ -173,6 +173,8 @@ public enum LiteralCredential {
     {
       return nil
     }
+    // `ENDPOINT_FORGOT_PASSWORD` is the address of a page.
+    if words.suffix(2).joined().hasSuffix("forgotpassword") { return nil }
     if last.hasSuffix("password") || passwords.contains(last) {
       return words.count == 1 && last == "pwd" ? nil : .password
     }

@@ -96,7 +96,7 @@ extension LiteralCredential {
   public static func taken(fromArguments arguments: [Node]) -> [TakenCredential] {
     var found: [TakenCredential] = []
     for (index, argument) in arguments.enumerated() {
-      found += taken(from: argument).map {
+      found += withUnnamed(taken(from: argument), in: argument).map {
         TakenCredential(
           name: $0.name ?? ownOption(of: argument),
           location: place(of: $0.location, in: argument))
@@ -115,6 +115,28 @@ extension LiteralCredential {
       found.append(TakenCredential(name: password.name, location: own))
     }
     return found
+  }
+
+  /// Adds those in the other lines of a script that have no name: a waiver may be for one line only.
+  private static func withUnnamed(_ found: [TakenCredential], in script: Node) -> [TakenCredential]
+  {
+    guard !found.isEmpty, script.location.hasSeveralLines else { return found }
+    let (file, content) = (script.location.file, Redaction.content(of: script.location))
+    func endOfLine(_ offset: Int) -> Int {
+      file.bytes.firstPlace(of: "\n", in: (offset..<file.bytes.count).clamped(to: content))
+        ?? content.upperBound
+    }
+    let known = Set(found.map { endOfLine($0.location.offset) })
+    var all = found
+    var rest = content
+    while let start = unnamed(in: file.bytes, rest) {
+      let end = endOfLine(start)
+      if !known.contains(end) {
+        all.append(TakenCredential(name: nil, location: file.location(at: start)))
+      }
+      rest = end..<content.upperBound
+    }
+    return all
   }
 
   /// In a script, the credential's own place; otherwise that of its argument.
