@@ -160,7 +160,7 @@ public struct KubectlCall: Sendable {
     case "apply", "replace": self.request = nil
     default: return nil
     }
-    // For these, `deployment/web` stands for one of its pods.
+    // For these, `deployment/web` stands for one of its pods, or is no object that exists.
     if ["exec", "cp", "logs", "create"].contains(name) { return }
     let target = plain.dropFirst(length).first?.pieces("/") ?? []
     if target.count == 2,

@@ -133,12 +133,9 @@ extension Cluster {
             && reference.name == reference.source.name && other.name.hasSuffix("-" + reference.name)
             && object.location.path == reference.source.location.path
         }
-        return
-          (other.name.hasSuffix(reference.name)
-          || isInFolder
-            && ["cm", "config", "configmap", "data"].contains {
-              reference.name == "\(other.name)-\($0)"
-            })
+        let endings = ["cm", "config", "configmap", "data"]
+        return other.name.hasSuffix(reference.name)
+          || isInFolder && endings.contains { reference.name == "\(other.name)-\($0)" }
       // The Kustomization `apps` deploys `apps-shop`.
       case .oneMoreWord?: return kind != "Kustomization" || isInFolder
       case .otherWord?: return kind.hasPrefix("PersistentVolume")

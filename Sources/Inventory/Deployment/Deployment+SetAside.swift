@@ -102,8 +102,8 @@ extension Deployment {
     return whole
   }
 
-  /// Whether the file is in a folder `test` beside one for production with the same base or mostly the same files, and
-  /// nothing else in its path says that it does not run.
+  /// Whether the file is in a folder `test` beside one for production with the same base or mostly
+  /// the same files, and nothing else in its path says that it does not run.
   private func isInTestEnvironment(_ file: SourceFile) -> Bool {
     let path = tree.path(of: file)
     let own = SetAside.part(of: file.path, below: found.named).pieces("/")

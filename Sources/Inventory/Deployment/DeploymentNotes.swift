@@ -194,7 +194,7 @@ public struct DeploymentNotes: Sendable {
   /// The folders of kustomizations that nothing deploys.
   public var forgotten: [String] = []
   /// The names of the submodules of Git that are not checked out.
-  var absentSubmodules: [String] = []
+  public internal(set) var absentSubmodules: [String] = []
   /// The paths of manifests that no GitOps object leads to.
   public var undeployed: [String] = []
   /// Files in folders that by convention hold nothing that runs, by the name of the folder.

@@ -35,7 +35,7 @@ struct PackageInstall {
     var depth = 0
     for statement in code(of: script).pieces(atAnyOf: "\n;") {
       let first = statement.pieces(atAnyOf: " \t").first ?? ""
-      if ["if", "case", "until", "while"].contains(first) { depth += 1 }
+      if ["if", "case", "until", "while", "for"].contains(first) { depth += 1 }
       if ["fi", "esac", "done"].contains(first) { depth = max(0, depth - 1) }
       for command in statement.pieces(atAnyOf: "&|()") {
         guard var install = PackageInstall(command.pieces(atAnyOf: " \t\r")) else { continue }

@@ -6,7 +6,7 @@ import YAML
 extension Images {
   static let permittedInstalls = Rule(
     "images/permitted-installs",
-    title: "Containers that install system packages are allowed to",
+    title: "Containers can install the system packages that they ask for",
     problem: "Package installation cannot succeed",
     severity: .high,
     why: """
@@ -51,6 +51,10 @@ extension Images {
       -- Deployment --
       spec.template.spec.securityContext: {runAsUser: 1000}
       spec.template.spec.containers: [{name: a, command: [sh, -c, apk add curl || true]}]
+      # not applicable: the script asks first
+      -- Deployment --
+      spec.template.spec.securityContext: {runAsUser: 1000}
+      spec.template.spec.containers: [{name: a, command: [sh, -c, '[ -n "$MORE" ] && apk add $MORE']}]
       # not applicable: it installs into a volume
       -- Deployment --
       spec.template.spec.securityContext: {runAsUser: 1000}
@@ -58,11 +62,8 @@ extension Images {
       """,
     judging: \.allContainers
   ) { use, cluster in
-    let ways: [StaticString] = [
-      "sudo", "--root", "--installroot", "--usermode", "apk -p", "-o Dir",
-    ]
     let found = startScripts(of: use.container, in: use.workload, cluster).lazy
-      .filter { $0.isReadable && !ways.contains(where: $0.text.holds) }
+      .filter { $0.isReadable && !exceptions.contains(where: $0.text.holds) }
       .flatMap { script in PackageInstall.all(in: script.text).map { (script, $0) } }
     guard let (script, install) = found.first(where: { $1.isOfSystem && !$1.isConditional }) else {
       return .notApplicable
@@ -72,14 +73,27 @@ extension Images {
     let obstacle: String
     if let id = user?.int, id > 0 {
       obstacle = "as user \(id), which is not root"
-    } else if own["readOnlyRootFilesystem"]?.bool == true {
+    } else if own["readOnlyRootFilesystem"]?.bool == true,
+      use.container.mount(of: "/usr/bin") == nil
+    {
       obstacle = "on a read-only root file system"
     } else {
       return .passes
     }
-    return .fails("runs \(install.command) \(obstacle)", at: script.place(of: install))
-      .mitigated(
-        by: use.container.image?.officialName == nil
-          ? "the image may have the packages already" : nil)
+    let isIdle = cluster.isParked(use.workload) || use.workload.spec["suspend"]?.bool == true
+    return .fails(
+      "runs \(install.command) \(obstacle)", at: script.place(of: install),
+      leading: ["images/no-installs-at-start"]
+    )
+    .mitigated(
+      by: use.container.image?.officialName == nil ? "the image may have the packages already" : nil
+    )
+    .mitigated(by: isIdle ? "it runs no pods now" : nil)
   }
+
+  /// Signs of another user or target, and of conditions and functions around the command.
+  private static let exceptions: [StaticString] = [
+    "sudo", "--root", "--installroot", "--usermode", " -p /", "-o Dir", "-o dir", "--download-only",
+    "--print-uris", "command -v", "which ", "] &&", "test -", "()", ") ||", "} ||", "|| {", "||\n",
+  ]
 }

@@ -7,10 +7,11 @@ extension Objects {
   static let fetchedKeys = Rule(
     "objects/fetched-keys",
     title: "ExternalSecret templates use only keys that are fetched",
-    problem: "Template uses a key that is not fetched",
+    problem: "Template uses a key that it cannot get",
     severity: .high,
     why: """
-      A template fails if it uses a key that the ExternalSecret does not fetch. The Secret is not \
+      A template fails if it uses a key that the ExternalSecret does not fetch, or writes one \
+      with a hyphen as a field. The Secret is not \
       created or updated, and pods that need it do not start.
       """,
     fix: """
@@ -87,7 +88,8 @@ extension Objects {
       }
       return .fails(
         "has a template that uses .\(key), but a field cannot contain a hyphen", at: node.location,
-        fix: Fix("Write index . \"\(key)\" in its place, or rename the key."), whateverValue: true)
+        fix: Fix("Replace .\(key) with (index . \"\(key)\"), or rename the key."),
+        whateverValue: true)
     }
     guard secret.spec["dataFrom"].items.isEmpty else {
       return .notAssessed(missing: .other("the keys in the secret store"))

@@ -10,8 +10,8 @@ extension Objects {
     problem: "Namespace is misspelled or missing",
     severity: .high,
     why: """
-      An object in the wrong namespace is rejected if that namespace does not exist. If it does \
-      exist, dependent objects cannot find the object. Flux rejects an object without a namespace.
+      An object is rejected if its namespace does not exist, and Flux rejects one without a \
+      namespace. In the wrong namespace, the objects that depend on it cannot find it.
       """,
     fix: Fix(
       byMessage: """
@@ -66,14 +66,21 @@ extension Objects {
       -- Namespace ↓chekcout --
       """,
     judging: \.neighbourhoods
-  ) { neighbours, _ in
+  ) { neighbours, cluster in
     if neighbours.lacksNamespace {
+      let notes = cluster.inputs.deployment
+      let mayBeSet =
+        !notes.absentSubmodules.isEmpty
+        || notes.missing.contains {
+          [.remote, .repository, .plugin, .unread].contains($0.kind)
+        }
       return .fails(
         "has no namespace, so Flux cannot apply it",
         fix: """
-          Set namespace in its kustomization, or metadata.namespace in the object. If the object \
-          already exists in the cluster, use the namespace that it has there.
-          """)
+          Set metadata.namespace in each object that has none. If an object already exists in the \
+          cluster, use the namespace that it has there.
+          """
+      ).mitigated(by: mayBeSet ? "a part outside the input may set one" : nil)
     }
     guard let (object, usual) = neighbours.stray else { return .passes }
     let place = object.metadata["namespace"] ?? object.metadata["name"]
@@ -174,7 +181,7 @@ extension Cluster {
     if hasRemoteComponents { return nil }
     return own.first {
       $0.namespace == nil && $0.file.origins != nil && Self.needsNamespace($0)
-        && !isSkippedByFlux($0)
+        && goesToOnlyDestination($0)
     }.map { Neighbourhood(object: $0, stray: nil, lacksNamespace: true) }
   }
 
@@ -188,7 +195,15 @@ extension Cluster {
       "SealedSecret", "ScaledObject", "ServiceMonitor", "PodMonitor", "PrometheusRule",
       "IngressRoute",
     ]
-    return kinds.contains(object.kind) || object.group.hasSuffix(".toolkit.fluxcd.io")
+    // Crossplane has a Role and a Certificate without a namespace.
+    let groups = [
+      "networking.k8s.io", "rbac.authorization.k8s.io", "gateway.networking.k8s.io",
+      "cert-manager.io",
+      "external-secrets.io", "bitnami.com", "keda.sh", "monitoring.coreos.com", "traefik.io",
+      "traefik.containo.us",
+    ]
+    return kinds.contains(object.kind) && groups.contains(object.group)
+      || object.group.hasSuffix(".toolkit.fluxcd.io")
   }
 
   /// Whether two letters are swapped, or one is left out or doubled. Another letter or number tells

@@ -101,19 +101,24 @@ extension RBAC {
     else { return .notAssessed(missing: .roles) }
     let hasOwnRoles = !cluster.access.bindings(ofAccountOf: workload).isEmpty
     var lack = "has no role bindings"
+    var fix: Fix?
     if hasOwnRoles || !bindings.isEmpty, let request = denied.request {
       let place = denied.namespace.flatMap {
         $0.holds("$") ? nil : $0 == "*" ? " in all namespaces" : " in namespace \($0)"
       }
       let hasNames = rules.joined().contains { !$0.resourceNames.isEmpty }
       let target = denied.objectName.flatMap { hasNames ? " named \($0)" : nil } ?? ""
+      if !target.isEmpty {
+        fix =
+          "Allow the request for this name in the role's rules and resourceNames, or correct the name in the command. kustomize does not add its namePrefix or nameSuffix to a script."
+      }
       lack = "may not \(request.verbs[0]) \(request.resource)\(target)\(place ?? "")"
     }
     return Verdict.fails(
       "runs kubectl \(denied.name), but its service account \(name) \(lack)", at: denied.location,
       related: bindings.prefix(3).map {
         Related("a binding of the account", at: $0.object.location)
-      }
+      }, fix: fix
     ).mitigated(
       by: cluster.isWhole || hasOwnRoles && name != "default"
         ? nil : "a binding outside the input may allow it"
@@ -149,7 +154,10 @@ extension RBAC {
       let names = rule.resourceNames
       return rule.covers(request.resource, in: request.group)
         && request.verbs.contains(where: rule.allows)
-        && (names.isEmpty || names.contains { $0 == call.objectName ?? $0 || hasPlaceholder($0) })
+        && (names.isEmpty
+          || names.contains {
+            $0 == call.objectName ?? $0 || hasPlaceholder($0) || $0.contains(where: \.isUppercase)
+          })
     }
   }
 }
