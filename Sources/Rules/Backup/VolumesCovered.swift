@@ -67,10 +67,7 @@ extension Backup {
     if cluster.isWhole, !saved.hasPlans {
       return .notAssessed(missing: .other("a backup schedule"))
     }
-    if saved.hasNoSignOfBackups, let name = saved.workload.databaseContainer?.image?.baseName,
-      ["postg", "pgvector", "timescale", "mysql", "mariadb", "mongo"].contains(
-        where: name.hasPrefix)
-    {
+    if let name = saved.databaseWithoutBackups {
       return .fails("runs \(name), and nothing in the input backs it up", fix: fixForDatabase)
     }
     if !cluster.isWhole { return .notAssessed(missing: .wholeCluster) }
@@ -124,8 +121,8 @@ struct SavedWorkload: Subject {
   let isLeftOut: Bool
   let hasPlans: Bool
   let savesFiles: Bool
-  /// Whether it is a database that Flux or Argo CD deploys, from a repository without any backups.
-  let hasNoSignOfBackups: Bool
+  /// The name of its image, if Flux or Argo CD deploys it from an input without any backups.
+  let databaseWithoutBackups: String?
 
   var title: String { workload.title }
   var location: Location { workload.location }
@@ -150,10 +147,18 @@ extension Cluster {
         mayBeDumped: workload.databaseContainer != nil && dumping.contains(workload.namespace),
         optsOut: coverage.optsOut(workload), isLeftOut: coverage.isLeftOut(workload),
         hasPlans: coverage.hasPlans, savesFiles: coverage.savesFiles,
-        hasNoSignOfBackups: isWithoutBackups && workload.isLongRunning
-          && workload.databaseContainer != nil && traffic.isSynced(workload.object)
-          && !isForDevelopment(workload.object))
+        databaseWithoutBackups: isWithoutBackups ? syncedDatabase(of: workload) : nil)
     }
+  }
+
+  /// Brokers and object stores keep data too, but nobody dumps them.
+  private func syncedDatabase(of workload: Workload) -> String? {
+    let servers = ["postg", "pgvector", "timescale", "mysql", "mariadb", "mongo"]
+    guard let name = workload.databaseContainer?.image?.baseName,
+      servers.contains(where: name.hasPrefix),
+      workload.isLongRunning, traffic.isSynced(workload.object), !isForDevelopment(workload.object)
+    else { return nil }
+    return name
   }
 
   /// Whether any object speaks of backups, or of a tool or a chart that can take them.

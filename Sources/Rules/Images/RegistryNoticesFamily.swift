@@ -106,7 +106,7 @@ struct RegistryNotice {
   private static let fixForMinIO: Fix = """
     Do not restart the pod or drain its node yet. First copy the image from a node that has it to \
     your own registry, and use that copy. MinIO's free edition is no longer maintained, so then \
-    migrate to a maintained fork or another S3 store. Back up the data before that.
+    migrate to a maintained fork or another S3 store, keeping a copy of the data.
     """
 
   private static let fixForMinIOClient: Fix = """

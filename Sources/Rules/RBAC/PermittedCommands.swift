@@ -150,14 +150,17 @@ extension RBAC {
     {
       return false
     }
-    return rules.contains { rule in
-      let names = rule.resourceNames
-      return rule.covers(request.resource, in: request.group)
-        && request.verbs.contains(where: rule.allows)
-        && (names.isEmpty
-          || names.contains {
-            $0 == call.objectName ?? $0 || hasPlaceholder($0) || $0.contains(where: \.isUppercase)
-          })
+    return rules.contains {
+      $0.covers(request.resource, in: request.group) && request.verbs.contains(where: $0.allows)
+        && mayInclude($0.resourceNames, call.objectName)
+    }
+  }
+
+  /// A name with capitals is a placeholder: no object can have it.
+  private static func mayInclude(_ resourceNames: [String], _ name: String?) -> Bool {
+    guard let name, !resourceNames.isEmpty else { return true }
+    return resourceNames.contains {
+      $0 == name || hasPlaceholder($0) || $0.contains(where: \.isUppercase)
     }
   }
 }
