@@ -46,3 +46,5 @@ SECTIONS { /DISCARD/ : {
   *libswiftGlibc.a:Glibc.o(.text.$s5Glibc*S2f* .text.$s5Glibc*yS[df]*F .text.$s5Glibc*Float80*)
   *libswiftCore.a:Swift.o(.text.$ss[456]_exp* .text.$ss[456]_log* .text.$ss4_sin* .text.$ss4_cos*)
 } } INSERT AFTER .text;
+/* Only debuggers read these lists of associated types; the runtime has them in witness tables. */
+SECTIONS { /DISCARD/ : { *libswift*.a:*(swift5_assocty) } } INSERT AFTER .text;
