@@ -43,12 +43,32 @@ extension Deployment {
   /// Whether a file has only Kustomizations of Flux, and the kustomization of its folder does not list it.
   func isUnlistedSync(_ file: SourceFile, _ path: String, _ built: Set<String>) -> Bool {
     let folder = TreePath.parent(path)
-    guard built.contains(folder), tree.kustomization(in: folder) != nil, !tree.used.contains(path),
+    // Without a source it is a patch, which nobody can apply by hand.
+    let isPatch = !file.bytes.holds("sourceRef")
+    guard isPatch || built.contains(folder), tree.kustomization(in: folder) != nil,
+      !tree.used.contains(path),
       file.names(kind: "Kustomization"), !isNamed(path, below: folder)
     else { return false }
     let objects = GitOpsObject.read(file).map(\.object)
     return !objects.isEmpty && objects.count == Stream(reading: file).documents.count
       && objects.allSatisfy { $0.kind == "Kustomization" && $0.name != "flux-system" }
-      && !instructions.mention(TreePath.lastPart(path))
+      && (isPatch || !instructions.mention(TreePath.lastPart(path)))
+  }
+
+  /// The paths of the plain files that nothing applies, although a script or an instruction applies an
+  /// overlay for production that has all their workloads.
+  func copiesOfProduction(among files: [SourceFile], _ roots: [Root]) -> Set<String> {
+    let production = roots.filter { $0.isApplied && EnvironmentRank($0.title) == .production }
+    let built = Set(production.flatMap(\.keys))
+    if built.isEmpty { return [] }
+    let copies = files.filter { file in
+      let workloads = Manifests.onlyObjects(in: file).filter { $0.template != nil }
+      let path = tree.path(of: file)
+      return !workloads.isEmpty
+        && workloads.allSatisfy { built.contains("\($0.kind)/\($0.namespace ?? "")/\($0.name)") }
+        && EnvironmentRank(tree.ownPart(of: file.path)) != .production
+        && !scriptedFiles.contains { $0 == path || path.isInside($0) } && !isApplied(path)
+    }
+    return Set(copies.map(\.path))
   }
 }

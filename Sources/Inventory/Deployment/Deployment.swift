@@ -200,6 +200,7 @@ final class Deployment {
     if deployed == nil {
       Pipelines(found, instructions).record(in: &notes)
       notes.installsByScript = instructions.installsDefinitions
+      notes.copiesOfProduction = copiesOfProduction(among: plain, roots.map(\.root))
     } else {
       notes.replacedImages = Pipelines.imagesOfUpdater(in: found)
     }

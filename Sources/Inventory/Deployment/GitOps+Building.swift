@@ -233,6 +233,7 @@ extension GitOps {
     usesHelm: Bool = false, isGuess: Bool = false
   ) {
     var built: Set<String> = []
+    var leftOut: [String: Bool] = [:]
     let files = tree.files(below: folder)
     // Helm does not pack the folders that `.helmignore` names.
     let ignored = files.first { $0.path == folder + "/.helmignore" }.map {
@@ -250,8 +251,10 @@ extension GitOps {
       let own = TreePath.parent(path)
       if own == folder ? !takesTop : !filter.isRecursive { continue }
       let inner = own.dropFirst(folder.count).pieces("/")
-      if !takesTop, inner.first != "templates", inner.contains(where: isOtherEnvironment) {
-        continue
+      if !takesTop, inner.first != "templates" {
+        let isLeftOut = leftOut[own] ?? isOfOneEnvironment(inner, below: folder)
+        leftOut[own] = isLeftOut
+        if isLeftOut { continue }
       }
       if !filter.takes(path.dropFirst(folder == "/" ? 1 : folder.count + 1)) { continue }
       if filter.takes("kustomization.yaml"), let top = topmost(from: own, below: folder) {
@@ -265,8 +268,16 @@ extension GitOps {
     }
   }
 
-  private func isOtherEnvironment(_ name: Substring) -> Bool {
-    EnvironmentRank.isOnlyEnvironment(name) && !name.isCalledProduction
+  /// What is for production stays with the chart, so that it is judged, unless an Application names it.
+  private func isOfOneEnvironment(_ inner: [Substring], below folder: String) -> Bool {
+    if inner.contains(where: { EnvironmentRank.isOnlyEnvironment($0) && !$0.isCalledProduction }) {
+      return true
+    }
+    guard let index = inner.firstIndex(where: \.isCalledProduction) else { return false }
+    let path = ([folder.lastPiece("/")] + inner[...index]).joined(separator: "/")
+    return Instructions.occurs(path, in: tree.files(below: "/").map(\.file)) {
+      !GitOpsObject.mayStand(in: $0)
+    }
   }
 
   private func isBaseOfSiblings(_ folder: String) -> Bool {

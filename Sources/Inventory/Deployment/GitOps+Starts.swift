@@ -56,9 +56,23 @@ extension GitOps {
     return keys.contains(where: file.bytes.holds)
   }
 
-  /// Whether the names of its objects have to be filled in before it can be applied.
+  /// Whether its objects cannot be applied as they are: their names have to be filled in, or they are
+  /// patches.
   func isForm(_ step: Step) -> Bool {
-    step.files.flatMap(GitOpsObject.read).contains { hasPlaceholder($0.object.name) }
+    step.files.flatMap(GitOpsObject.read).contains {
+      hasPlaceholder($0.object.name) || isPatch($0.object)
+    }
+  }
+
+  /// Whether it is a Kustomization of Flux without a source, and a build has another of its name.
+  private func isPatch(_ object: Object) -> Bool {
+    guard object.kind == "Kustomization", object.spec["sourceRef"] == nil else { return false }
+    for step in steps.values {
+      for other in step.objects where other.kind == object.kind && other.name == object.name {
+        if other.place.path != object.file.path { return true }
+      }
+    }
+    return false
   }
 
   /// The nearest folder above a file with a kustomization, which could have listed it.

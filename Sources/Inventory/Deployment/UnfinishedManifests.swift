@@ -34,7 +34,7 @@ enum UnfinishedManifests {
     return applied.map(\.location)
   }
 
-  /// Whether it has no selector, no image or ports, and no field that could weaken the pods.
+  /// Whether it has no image or ports, and no field that could weaken the pods.
   private static func onlyTunes(_ object: Object) -> Bool {
     func has(only keys: Set<String>, _ node: Node?) -> Bool {
       node.entries.allSatisfy { keys.contains($0.key) || $0.value.isNull }
@@ -46,10 +46,15 @@ enum UnfinishedManifests {
       return object.spec.entries.contains { ofRouting.contains($0.key) }
         && has(only: ofRouting, object.spec)
     }
-    guard object.group == "apps", object.spec != nil,
-      has(only: ["replicas", "template"], object.spec)
-    else { return false }
     let pod = object.spec["template"]["spec"]
+    // Containers merge by name, so an empty list keeps those that another manager has set.
+    let keepsContainers = pod["containers"]?.isSequence == true && pod["containers"].items.isEmpty
+    guard object.group == "apps", object.spec != nil,
+      has(
+        only: keepsContainers
+          ? ["replicas", "template", "selector", "strategy"] : ["replicas", "template"], object.spec
+      )
+    else { return false }
     let ofPods: Set<String> = [
       "containers", "nodeSelector", "tolerations", "priorityClassName",
       "automountServiceAccountToken", "affinity", "topologySpreadConstraints",

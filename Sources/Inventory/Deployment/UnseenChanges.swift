@@ -12,9 +12,12 @@ extension DeploymentNotes {
 
   static let unusedBase = "no overlay uses this base"
 
-  /// Why the object is probably not deployed: its base cannot be built, and nothing uses that.
+  /// Why the object is probably not deployed; nil if nothing says so.
   public func doubt(aboutUseOf object: Object) -> String? {
-    refused.contains { $0.doubt == Self.unusedBase && $0.overlay == object.file.path }
+    if copiesOfProduction.contains(object.file.path) {
+      return "production uses an overlay instead of this file"
+    }
+    return refused.contains { $0.doubt == Self.unusedBase && $0.overlay == object.file.path }
       ? Self.unusedBase : nil
   }
 

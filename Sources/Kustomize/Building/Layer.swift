@@ -155,6 +155,7 @@ struct Layer {
       return try yield.append(other, at: path.place)
     }
     let file = try builder.file(path, in: folder)
+    if noteIfEncrypted(file, at: path.place) { return }
     let resources = try builder.objects(in: file).map { object in
       var resource = Resource(object)
       resource.origin.path = place ?? path.text
@@ -162,6 +163,13 @@ struct Layer {
     }
     if resources.isEmpty { yield.hasEmptyFiles = true }
     try yield.append(resources, at: path.place)
+  }
+
+  /// Whether Git or a pipeline decrypts the file before the build; the build then has a gap.
+  mutating func noteIfEncrypted(_ file: SourceFile, at place: Location) -> Bool {
+    guard EncryptedFile.tool(of: file.bytes) != nil else { return false }
+    yield.gaps.append(BuildGap(kind: .encrypted, name: file.path, place: place))
+    return true
   }
 
   mutating func component(_ path: PlacedText) throws(BuildError) {

@@ -19,6 +19,10 @@ extension Layer {
       let embedded = Manifest.embedded(entry)
       // An entry is the patch itself, or else a path.
       let inline = try? Manifest.patches(in: embedded)
+      if let file = try? builder.file(entry, in: folder), noteIfEncrypted(file, at: entry.place) {
+        isEmpty = false
+        continue
+      }
       let (objects, lost) =
         if let inline, !inline.objects.isEmpty { inline } else {
           try Manifest.patches(in: try builder.file(entry, in: folder))
@@ -67,6 +71,7 @@ extension Layer {
 
   mutating func patch(_ entry: Fields) throws(BuildError) {
     let (file, place) = try text(of: entry)
+    if noteIfEncrypted(file, at: place) { return }
     let target = try entry.fields("target").map { target throws(BuildError) in try Selector(target)
     }
     switch try PatchText(file, at: place) {

@@ -200,9 +200,9 @@ extension Identity {
 
 /// Something that a build needs and that is not among the files.
 public struct BuildGap: Sendable {
-  public enum Kind: Sendable { case remote, chart, plugin }
+  public enum Kind: Sendable { case remote, chart, plugin, encrypted }
   public let kind: Kind
-  /// The address, the name of the chart or the kind of the plugin.
+  /// The address, the name of the chart, the kind of the plugin, or the path of the encrypted file.
   public let name: String
   public let place: Location
   /// The namespace that a chart is rendered for, if its entry names one.
