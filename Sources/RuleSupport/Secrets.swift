@@ -23,7 +23,7 @@ extension String {
     if [
       "clientid", "userid", "adminid", "tenantid", "subscriptionid", "dbname", "databasename",
       "mountoptions", "knownhosts", "bucketname", "forcepathstyle", "retrymode",
-      "concurrentrequests", "loglevel",
+      "concurrentrequests", "loglevel", "projectid",
     ]
     .contains(
       where: plain.hasSuffix)

@@ -3,8 +3,8 @@
 ///
 /// These are `${NAME}`, `$(NAME)` and `$NAME` (envsubst, Flux, kustomize, OpenShift templates),
 /// `{{ name }}` and `[[ name ]]` (Jinja, Helm, gomplate), `{name}`, `{KIND:name}`, `#{name}#`, `((name))`,
-/// `<name>`, `%NAME%`, `@NAME@`, `~vault:name~` and `__NAME__` (build systems and people), `ENC[…]` (SOPS) and
-/// `$ANSIBLE_VAULT;…`.
+/// `<name>`, `%NAME%`, `@NAME@`, `~vault:name~`, `##NAME##` and `__NAME__` (build systems and people),
+/// `ENC[…]` (SOPS) and `$ANSIBLE_VAULT;…`.
 public func hasPlaceholder(_ text: some StringProtocol) -> Bool {
   var text = String(text)
   return text.withUTF8 { hasPlaceholder($0) }
@@ -35,7 +35,8 @@ public func hasCapitalPlaceholder(_ text: some StringProtocol) -> Bool {
 private func isMark(_ byte: UInt8) -> Bool {
   switch byte {
   case UInt8(ascii: "$"), UInt8(ascii: "{"), UInt8(ascii: "["), UInt8(ascii: "("),
-    UInt8(ascii: "<"), UInt8(ascii: "%"), UInt8(ascii: "@"), UInt8(ascii: "_"), UInt8(ascii: "~"):
+    UInt8(ascii: "<"), UInt8(ascii: "%"), UInt8(ascii: "@"), UInt8(ascii: "_"), UInt8(ascii: "~"),
+    UInt8(ascii: "#"):
     true
   default: false
   }
@@ -73,6 +74,11 @@ private func begins(at index: Int, in text: UnsafeBufferPointer<UInt8>) -> Bool 
   case UInt8(ascii: "~"):
     return isWord(from: index + 1, to: UInt8(ascii: ":"), in: text)
       && text[(index + 1)...].prefix(200).contains(mark)
+  case UInt8(ascii: "#"):
+    // Only a whole value: in a script, `##NAME##` may be a heading.
+    guard index == 0, next == mark else { return false }
+    let name = text.dropFirst(2).prefix { (0x41...0x5A).contains($0) || $0 == UInt8(ascii: "_") }
+    return name.count > 2 && text[name.endIndex...].elementsEqual("##".utf8)
   case UInt8(ascii: "_"):
     // `__NAME__`
     guard next == mark, index == 0 || text[index - 1] != mark else { return false }

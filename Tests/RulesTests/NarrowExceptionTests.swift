@@ -224,6 +224,43 @@ import Testing
         blocks: [{cidr: 8.8.4.0/27}]
         serviceSelector: {matchLabels: {io.kubernetes.service.namespace: ⟨blog¦shop⟩}}
       """,
+      """
+      objects/valid-names
+      -- issuer.yaml --
+      apiVersion: cert-manager.io/v1
+      kind: ⟨ClusterIssuer¦Issuer⟩
+      metadata: {name: own, namespace: MyShop}
+      spec: {selfSigned: {}}
+      """,
+      """
+      workloads/replicas mitigated
+      -- Deployment --
+      spec.replicas: 1
+      -- Service --
+      spec.ports: [{port: 80}]
+      -- middleware.yaml --
+      apiVersion: traefik.io/v1alpha1
+      kind: Middleware
+      metadata: {name: errors, namespace: shop}
+      spec: {errors: {status: ["500"], service: {name: ⟨web¦pages⟩, port: 80}}}
+      """,
+      """
+      workloads/readiness-probe mitigated
+      -- Deployment --
+      spec.replicas: 2
+      -- Service --
+      spec.ports: [{port: 80}]
+      -- route.yaml --
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: HTTPRoute
+      metadata: {name: web, namespace: shop}
+      spec: {parentRefs: [{name: public}], rules: [{backendRefs: [{name: web, port: 80}]}]}
+      ---
+      apiVersion: networking.gke.io/v1
+      kind: HealthCheckPolicy
+      metadata: {name: web, namespace: shop}
+      spec: {targetRef: {group: "", kind: Service, name: ⟨web¦api⟩}}
+      """,
     ] as [Substring])
   func onlyTheNeighbourFails(_ text: Substring) throws { try Variants.expectOnlySecondToFail(text) }
 }

@@ -44,6 +44,12 @@ extension LiteralCredential {
     let word = value.utf8.prefix { isNameByte($0) || $0 == UInt8(ascii: ".") }
     let next = value.utf8.dropFirst(word.count).first
     if let next, "([".utf8.contains(next), !word.isEmpty { return false }
+    // `string!(get(…))` in Vector's language.
+    if !word.isEmpty, value.utf8.dropFirst(word.count).starts(with: "!(".utf8),
+      word.allSatisfy({ (97...122).contains($0) || $0 == UInt8(ascii: "_") })
+    {
+      return false
+    }
     if next == nil || next == UInt8(ascii: ")"), let text = String(word), text.contains(".") {
       // Terraform: `random_password.db.result`, `var.db`.
       let steps = text.pieces(".")

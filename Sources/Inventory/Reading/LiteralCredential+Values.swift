@@ -5,7 +5,7 @@ extension LiteralCredential {
     "", "true", "false", "yes", "no", "on", "off", "none", "null", "nil", "0", "1", "enabled",
     "disabled", "foo", "bar", "foobar", "barfoo", "redacted", "[redacted]", "optional",
     "required", "todo", "fixme", "unused", "not-used", "not_used", "notused", "ignored", "n/a",
-    "noauth", "no-auth", "nopassword", "no-password",
+    "noauth", "no-auth", "nopassword", "no-password", "unset",
     // The example of snmp_exporter's generator, which its output keeps where nothing uses it.
     "otherpass",
     // The attribute of LDAP that FreeRADIUS names in its module ldap.
@@ -116,7 +116,7 @@ extension LiteralCredential {
     if lower.holds("password-placeholder") || value.hasSuffix("_PLACEHOLDER") { return true }
     // `ci-dummy`; a passphrase has more words, and a generated password has digits.
     if parts.count <= 4, !value.contains(where: \.isNumber),
-      parts.contains(where: { $0 == "placeholder" || $0 == "dummy" })
+      parts.contains(where: { $0 == "placeholder" || $0 == "dummy" || $0 == "wrong" })
     {
       return true
     }

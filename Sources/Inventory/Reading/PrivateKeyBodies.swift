@@ -20,7 +20,7 @@ func privateKeyBody(_ bytes: [UInt8], from start: Int) -> Range<Int>? {
   }
   if !matches(bytes, at, "-----END ") { return cutKeyBody(bytes, first..<at) }
   // Something may stand in the place of the key.
-  let marks: [StaticString] = ["FAKE", "<", "...", "$", "{", "%s"]
+  let marks: [StaticString] = ["FAKE", "<", "...", "$", "{", "%s", "*", "["]
   let isStandIn = at - first < 64 && marks.contains(where: Array(bytes[first..<at]).holds)
   return isStandIn ? nil : first..<at
 }

@@ -157,7 +157,7 @@ extension Redaction {
 
   private static let labels: Set<Substring> = [
     "PASSWORD", "TOKEN", "SECRET", "KEY", "API", "ACCESS", "USER", "USERNAME", "VALUE", "BASE64",
-    "ENCODED", "IN", "YOUR", "ID",
+    "ENCODED", "IN", "YOUR", "ID", "TLS", "CRT", "CERT", "CA", "BUNDLE",
   ]
 
   /// `$HMAC_TOKEN`, which envsubst replaces.
@@ -218,7 +218,8 @@ extension Redaction {
         // `- "namespace"` in a list of labels.
         let isItem =
           text.drop { $0 == " " }.hasPrefix("- ")
-          && (plain.utf8.count < 20 || isName(plain.filter { !"\"'".contains($0) }))
+          && (plain.utf8.count < 20 || plain.hasPrefix("!Condition ")
+            || isName(plain.filter { !"\"'".contains($0) }))
         return isItem
           && !["pass", "secret", "token", "key", "cred", "auth", "hook", "notif"].contains(
             where: list.holds)
@@ -243,7 +244,9 @@ extension Redaction {
         && value.dropFirst(2).dropLast().allSatisfy { $0.isLetter || $0.isNumber || $0 == "_" }
       // Dex reads the variable that `secretEnv` names.
       if isVariable(name.hasSuffix("Env") ? "$" + value : String(value)) { return true }
-      return value.isEmpty || isFilledIn
+      let isOfHelm =
+        value.hasPrefix("{{.Values.") && value.hasSuffix("}}") && !value.holds("default")
+      return value.isEmpty || isFilledIn || isOfHelm
         || ["placeholder", "unused", "{}", "[]", "~", "null"].contains(value.lowercased())
         || !LiteralCredential.speaks(name)
     }

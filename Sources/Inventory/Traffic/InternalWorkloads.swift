@@ -79,6 +79,30 @@ extension TrafficFacts {
         && cluster.services(of: workload).contains { !entrances(of: $0).isEmpty }
   }
 
+  /// Whether its only known clients are Gateways of GKE, which check the pods as a HealthCheckPolicy
+  /// says (GKE's documentation, "Configure Gateway resources using Policies").
+  public func isCheckedByBalancer(_ workload: Workload) -> Bool {
+    let policies = cluster.objects("HealthCheckPolicy", group: "networking.gke.io")
+    let services = policies.isEmpty ? [] : cluster.services(of: workload)
+    return !services.isEmpty
+      && services.allSatisfy { service in
+        let ways = entrances(of: service)
+        return !ways.isEmpty && ways.allSatisfy { $0.kind == "HTTPRoute" }
+          && clients(of: service).isEmpty
+          && policies.contains {
+            $0.spec["targetRef"]["name"]?.text == service.name && $0.namespace == service.namespace
+          }
+      }
+  }
+
+  /// Whether Traefik gets its error pages from the Service.
+  func servesErrorPages(_ service: Service) -> Bool {
+    cluster.objects("Middleware").contains {
+      $0.spec["errors"]["service"]["name"]?.text == service.name
+        && $0.namespace == service.namespace
+    }
+  }
+
   /// Whether clients can reach it at the address of its node.
   public func listensOnNode(_ workload: Workload) -> Bool {
     workload.template.spec["hostNetwork"]?.bool == true

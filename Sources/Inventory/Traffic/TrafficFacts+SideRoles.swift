@@ -77,6 +77,9 @@ extension TrafficFacts {
       return .accessory
     }
     if onlyRedirects(workload), hasApplication { return .accessory }
+    if entrances.isEmpty, !isNeeded, services.contains(where: servesErrorPages) {
+      return .accessory
+    }
     if entrances.isEmpty, hasOnlyStoppedClients(workload) { return .unused }
     // The backend of a console for administrators has no other clients.
     if workload.isNamedForAdministrators, !workload.keepsData, hasApplication,

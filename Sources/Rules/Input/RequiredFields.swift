@@ -263,9 +263,10 @@ extension Input {
       && object.template?.spec != nil
       && object.template?.containers.allSatisfy { $0.image == nil } == true
       && fields.problems?.allSatisfy { $0.kind == .missing } == true
-      && object.file.path.pieces(atAnyOf: "/-_.").contains {
-        ["overlays", "patch", "patches"].contains($0)
-      }
+      && (object.template?.containers.isEmpty == false
+        || object.file.path.pieces(atAnyOf: "/-_.").contains {
+          ["overlays", "patch", "patches"].contains($0)
+        })
   }
 
   /// With ImplementationSpecific, an ALB matches `/` and nothing below it.

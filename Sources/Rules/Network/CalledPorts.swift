@@ -90,6 +90,10 @@ extension Network {
     else { return .notApplicable }
     let ports = call.services.flatMap(\.ports).map { $0["port"] }
     if ports.contains(where: { $0?.int == port }) { return .passes }
+    // The clients of SeaweedFS add 10000 for gRPC (`ServerToGrpcAddress`).
+    if [8888, 9333].contains(port), ports.contains(where: { $0?.int == port + 10_000 }) {
+      return .notApplicable
+    }
     // One line of a ConfigMap that several programs load is one mistake.
     if call.isShared,
       let first = cluster.traffic.calls.first(where: { $0.location == call.location }),

@@ -158,7 +158,7 @@ extension Network {
         continue
       }
       if let port = backend.port, let shown = port.text,
-        !services.contains(where: { has($0, shown, for: ingress) })
+        !services.contains(where: { has($0, shown, for: ingress, in: cluster) })
       {
         let hasTCP = services.flatMap(\.ports).contains { $0["protocol"]?.text ?? "TCP" == "TCP" }
         let meant = services.flatMap(\.ports).first { $0["targetPort"]?.text == shown }
@@ -264,12 +264,17 @@ extension Network {
       }
   }
 
-  private static func has(_ service: Service, _ port: String, for ingress: Object) -> Bool {
+  private static func has(
+    _ service: Service, _ port: String, for ingress: Object, in cluster: Cluster
+  ) -> Bool {
     // ingress-nginx also takes the target port (`serviceEndpoints` in its `controller.go`).
     let isForNginx =
       ingress.mayBeForIngressNginx
       && ingress.annotations.pairs.contains {
         $0.key.hasPrefix("nginx.ingress.kubernetes.io/")
+      }
+      || cluster.objects("IngressClass", named: ingress.ingressClass).contains {
+        $0.spec["controller"]?.text?.hasPrefix("k8s.io/ingress-nginx") == true
       }
     return service.ports.contains {
       $0["port"]?.text == port || $0["name"]?.text == port

@@ -246,6 +246,7 @@ extension TLS {
     }
     return ingress.annotations.pairs.contains { key, value in
       tlsAnnotations.contains(key) || (value == "true" && tlsSwitches.contains(key))
+        || (key == "ingress.cilium.io/tls-passthrough" && ["enabled", "true"].contains(value))
         || (key == "traefik.ingress.kubernetes.io/router.entrypoints" && value == "websecure")
     }
   }

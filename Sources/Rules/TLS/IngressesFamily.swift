@@ -8,6 +8,8 @@ struct JoinedIngress: ObjectSubject {
   let object: Object
   /// The Ingresses of its class with a certificate, by host.
   let certified: [String: [Object]]
+  /// The texts in the values of those Ingresses of charts that have TLS, among them their hosts.
+  let ofCharts: Set<String>
   let isWhole: Bool
   let hasTunnel: Bool
   /// Whether its controller, or the load balancer in front of it, has TLS for all hosts.
@@ -23,9 +25,9 @@ struct JoinedIngress: ObjectSubject {
     }
   }
 
-  /// Whether one in another folder has, which may be applied to the same cluster.
+  /// Whether one in another folder has, which may be applied to the same cluster, or that of a chart.
   func mayBeCovered(_ host: String) -> Bool {
-    certified[host, default: []].contains { $0.name != object.name }
+    ofCharts.contains(host) || certified[host, default: []].contains { $0.name != object.name }
       || hasCertificate(for: host) { $0.name != object.name && $0.namespace == object.namespace }
   }
 
@@ -65,9 +67,18 @@ extension Cluster {
           $0.hasPrefix("cloudflared") || $0.hasPrefix("cloudflare-tunnel")
         })
     let encrypting = classes.isEmpty ? [] : classesWithTLS
+    var ofCharts: Set<String> = []
+    for part in classes.isEmpty ? [] : releases.flatMap(\.activeParts) {
+      guard let ingress = part["ingress"].node, ingress["enabled"]?.bool == true,
+        ingress["tls"]?.bool == true || !ingress["tls"].items.isEmpty
+      else { continue }
+      let named = ingress["tls"]?.bool == true ? ingress : ingress["tls"]
+      ofCharts.formUnion((named?.descendants(limit: 200) ?? []).compactMap(\.node.string))
+    }
     return traffic.ingresses.map {
       JoinedIngress(
-        object: $0, certified: certified[$0.ingressClass] ?? [:], isWhole: isWhole,
+        object: $0, certified: certified[$0.ingressClass] ?? [:], ofCharts: ofCharts,
+        isWhole: isWhole,
         hasTunnel: hasTunnel && !["alb", "gce"].contains($0.ingressClass),
         mayInheritTLS: $0.ingressClass.isEmpty
           ? !encrypting.isEmpty : encrypting.contains($0.ingressClass))

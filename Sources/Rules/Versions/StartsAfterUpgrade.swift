@@ -94,7 +94,11 @@ extension Cluster {
     let isPlanned = component.source == .installer || component.source == .configuration
     return Set(
       component.options.settings.compactMap { setting in
-        names.contains(setting.name) || isPlanned && setting.location == component.location
+        // kops `pkg/model/components/kubelet.go` writes this one only before 1.24.
+        let isFilledIn =
+          setting.name == "non-masquerade-cidr" && setting.location.path.holds("cluster-completed")
+        return names.contains(setting.name) || isFilledIn
+          || isPlanned && setting.location == component.location
           ? setting.location : nil
       })
   }

@@ -245,6 +245,9 @@ extension Workloads {
     {
       return "it is a single Pod, which has no rollouts"
     }
+    if cluster.traffic.isCheckedByBalancer(workload) {
+      return "its load balancer has a health check of its own"
+    }
     if workload.metricsAPI != nil { return "only metrics are missing while it starts" }
     let waitsForOthers = workload.template.running.contains {
       $0 !== subject.container && ($0.readinessProbe != nil || $0.startupProbe != nil)

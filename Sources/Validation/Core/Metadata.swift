@@ -19,8 +19,9 @@ extension Review {
     if needsName, metadata["name"]?.isBlank ?? true, metadata["generateName"]?.isBlank ?? true {
       miss("name", in: metadata)
     }
-    // The server clears the namespace of an object that is in none.
-    if object.namespace != nil { form(.label, metadata["namespace"]) }
+    // The server clears the namespace of an object that is in none, such as a ClusterIssuer.
+    let isGlobal = object.kind.hasPrefix("Cluster") && object.kind != "Cluster"
+    if object.namespace != nil, !isGlobal { form(.label, metadata["namespace"]) }
     name(metadata["name"])
     // `SimpleNameGenerator` adds five characters to at most 58.
     if metadata["name"] == nil, let start = metadata["generateName"], let text = start.string,

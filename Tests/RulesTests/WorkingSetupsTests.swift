@@ -1,0 +1,91 @@
+import Testing
+
+/// Each case has a setup that works although it looks wrong, and then its nearest neighbour, which is wrong.
+@Suite struct WorkingSetupsTests {
+  private static let ingress = """
+    -- ingress.yaml --
+    apiVersion: networking.k8s.io/v1
+    kind: Ingress
+    spec:
+      ingressClassName: inner
+      rules:
+      - host: id.shop.net
+        http:
+          paths:
+          - {path: /, pathType: Prefix, backend: {service: {name: web, port: {number: 2368}}}}
+    """
+
+  @Test(arguments: [
+    """
+    network/ingress-backends
+    -- Service --
+    spec.ports: [{port: 80, targetPort: 2368}]
+    \(ingress)
+    metadata: {name: web, namespace: shop}
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: IngressClass
+    metadata: {name: inner}
+    spec: {controller: ⟨k8s.io/ingress-nginx-inner¦nginx.org/ingress-controller⟩}
+    """,
+    """
+    tls/encrypted-ingresses
+    \(ingress)
+    metadata:
+      name: web
+      annotations: {ingress.cilium.io/tls-passthrough: ⟨enabled¦disabled⟩}
+    """,
+    """
+    tls/encrypted-ingresses
+    \(ingress)
+    metadata: {name: web, namespace: shop}
+    ---
+    apiVersion: helm.toolkit.fluxcd.io/v2
+    kind: HelmRelease
+    metadata: {name: id, namespace: shop}
+    spec:
+      chart: {spec: {chart: id, sourceRef: {kind: HelmRepository, name: id}}}
+      values: {ingress: {enabled: true, hostname: id.shop.net, tls: ⟨true¦false⟩}}
+    """,
+    """
+    pods/no-default-passwords
+    -- release.yaml --
+    apiVersion: helm.toolkit.fluxcd.io/v2
+    kind: HelmRelease
+    metadata: {name: id, namespace: shop}
+    spec:
+      chart: {spec: {chart: id, sourceRef: {kind: HelmRepository, name: id}}}
+      values: {⟨truststore¦keystore⟩: {password: changeit}}
+    """,
+    """
+    network/called-ports
+    -- Deployment client --
+    spec.template.spec.containers: [{name: a, env: [{name: MASTER_ADDRESS, value: "web.shop.svc:9333"}]}]
+    -- Deployment --
+    -- Service --
+    spec.ports: [{port: ⟨19333¦19334⟩}]
+    """,
+    """
+    objects/runnable-commands
+    -- Deployment --
+    spec.template.spec.containers:
+    - {name: a, image: "⟨redpandadata/redpanda¦shop/broker⟩:v25.1.1", args: [--a=1, --b=2, --smp 1]}
+    """,
+    """
+    pods/no-secrets-in-files
+    -- input.yaml --
+    apiVersion: v1
+    kind: Secret
+    metadata: {name: db, namespace: shop}
+    stringData: {password: "⟨##DB_PASSWORD##¦##Tq8vLm2x##⟩"}
+    """,
+    """
+    pods/no-credentials-in-config-maps
+    -- ConfigMap --
+    data: {init.sh: "#!/bin/sh\\nPGPASSWORD=⟨a-wrong-password¦a-strong-password⟩ psql\\n"}
+    """,
+  ])
+  func onlyTheNeighbourFails(_ text: String) throws {
+    try Variants.expectOnlySecondToFail(text[...])
+  }
+}
