@@ -100,7 +100,12 @@ extension Object {
     switch (kind, group) {
     case ("ClusterPolicy", "kyverno.io"), ("ValidatingPolicy", "policies.kyverno.io"):
       let rules = spec["rules"].items.map { $0["validate"] }
-      return rules.contains { $0["podSecurity"] != nil } || namesPodRights(name)
+      // With Audit, it only writes reports.
+      let onlyAudits =
+        spec["validationFailureAction"]?.text?.lowercased() == "audit"
+        && spec["validationFailureActionOverrides"] == nil
+        && rules.allSatisfy { $0["failureAction"] == nil }
+      return !onlyAudits && (rules.contains { $0["podSecurity"] != nil } || namesPodRights(name))
     case ("ConstraintTemplate", "templates.gatekeeper.sh"): return namesPodRights(name)
     case ("ClusterAdmissionPolicy", "policies.kubewarden.io"),
       ("ValidatingAdmissionPolicy", "admissionregistration.k8s.io"):

@@ -117,6 +117,9 @@ extension BackupFacts {
   }
 
   private func takesSnapshots(_ workload: Workload, _ script: String) -> Bool {
+    // That of Bitnami's chart saves the etcd of an application (`cronjob-snapshotter.yaml`).
+    let variables = workload.template.containers.flatMap(\.environment)
+    if variables.contains(where: { $0["name"]?.text == "ETCD_CLUSTER_DOMAIN" }) { return false }
     if SnapshotWords.areIn(script) { return true }
     guard workload.isScheduled else { return false }
     if script.holds("cluster-etcd-operator") { return true }

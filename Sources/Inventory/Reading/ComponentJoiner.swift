@@ -251,6 +251,7 @@ enum Flattener {
       for entry in node.entries {
         let name = prefix.isEmpty ? entry.key : "\(prefix).\(entry.key)"
         if ["apiVersion", "kind", "metadata"].contains(name) { continue }
+        if program == .etcd, isOnlyNested(name) { continue }
         if entry.value.isMapping {
           pending.append((name, entry.value))
         } else if let value = text(of: entry.value) {
@@ -262,6 +263,13 @@ enum Flattener {
       }
     }
     return settings
+  }
+
+  /// etcd reads these only below `client-transport-security` and `peer-transport-security`, and ignores
+  /// them at the top (server/embed/config.go, `configYAML`).
+  private static func isOnlyNested(_ name: String) -> Bool {
+    ["cert-file", "key-file", "client-cert-auth", "trusted-ca-file", "auto-tls"].contains(
+      name.hasPrefix("peer-") ? name.dropFirst(5) : name[...])
   }
 
   /// A scalar's text, or the scalars of a list joined by commas; nil for lists of mappings, except

@@ -63,7 +63,8 @@ extension Object {
     return limitsOfIngress.filter { !$0.isForNginx && named.map($0.key.contains) ?? true }
   }
 
-  private var limitsOfIngress: [Node.Entry] {
+  /// The annotations that ask any controller for a login or for known addresses.
+  public var limitsOfIngress: [Node.Entry] {
     guard kind == "Ingress" else { return [] }
     return annotations.node.entries.filter {
       annotations.admitsOnlyKnownClients($0.key, $0.value.text ?? "")
@@ -251,6 +252,7 @@ extension TrafficFacts {
     }
     let onPremises = ["metallb.", "lbipam.cilium.io/", "io.cilium/", "kube-vip.io/"]
     return service.object.annotations.pairs.contains { key, value in
+      if key.hasSuffix("/aws-load-balancer-scheme"), isOfLegacyController(service) { return false }
       let value = value.lowercased()
       return key.hasSuffix("load-balancer-internal") && value != "false"
         || internalValues.contains { key.hasSuffix($0.key) && value == $0.value }
@@ -258,6 +260,14 @@ extension TrafficFacts {
         // Hetzner's `use-private-ip` and `disable-private-ingress` leave the public address open.
         || key.holds("private") && !key.holds("hetzner") && value == "true"
     }
+  }
+
+  /// The cloud provider of AWS ignores the scheme (aws-load-balancer-controller, issue 2737). A webhook
+  /// may add the class to a manifest, so only a stored Service tells.
+  private static func isOfLegacyController(_ service: Service) -> Bool {
+    let type = service.object.annotations["service.beta.kubernetes.io/aws-load-balancer-type"]
+    return service.object.isFromCluster && service.object.spec["loadBalancerClass"].given == nil
+      && !["external", "nlb-ip"].contains(type)
   }
 
   /// Since 2.2, the AWS Load Balancer Controller makes internal load balancers by default.

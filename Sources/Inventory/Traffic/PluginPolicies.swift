@@ -73,19 +73,34 @@ public struct PluginPolicy: Sendable {
       guard part.limitsIngress else { return false }
       let rules = part.spec["ingress"].items
       if object.kind.hasSuffix("AdminNetworkPolicy") || object.kind == "ClusterNetworkPolicy" {
-        return rules.contains { $0["action"]?.text == "Deny" }
+        // One that denies only some namespaces leaves the others to the policies below it.
+        return rules.contains { rule in
+          rule["action"]?.text == "Deny" && rule["from"].items.contains(where: Self.isBlank)
+        }
       }
       if object.group.hasSuffix("projectcalico.org") {
-        return !rules.contains { $0["action"]?.text == "Allow" && $0.entries.count == 1 }
+        // A stored rule has `source: {}` and `destination: {}`.
+        return !rules.contains { rule in
+          rule["action"]?.text == "Allow"
+            && rule.entries.allSatisfy { $0.key == "action" || Self.isBlank($0.value) }
+        }
       }
       return part.spec["enableDefaultDeny"]["ingress"]?.bool != false
-        && !rules.contains(where: Self.admitsEveryPod)
+        && !rules.contains(where: admitsEveryPod)
     } == true
   }
 
-  private static func admitsEveryPod(_ rule: Node) -> Bool {
+  /// Whether it is made of empty mappings and lists, and so selects everything.
+  private static func isBlank(_ node: Node) -> Bool {
+    node.isMapping && node.descendants(limit: 50).allSatisfy { $0.node.text == nil }
+  }
+
+  /// An empty selector stands for one namespace, unless the policy is for the whole cluster.
+  private func admitsEveryPod(_ rule: Node) -> Bool {
     rule.entries.count == 1
-      && rule["fromEntities"].items.contains { $0.text == "all" || $0.text == "cluster" }
+      && (rule["fromEntities"].items.contains { $0.text == "all" || $0.text == "cluster" }
+        || object.kind == "CiliumClusterwideNetworkPolicy"
+          && rule["fromEndpoints"].items.contains(where: Self.isBlank))
   }
 
   /// The rule of Cilium that lets every pod of the cluster reach all pods that the policy can select.
@@ -93,7 +108,7 @@ public struct PluginPolicy: Sendable {
     parts.filter {
       LabelSelector($0.spec["endpointSelector"])?.isEmpty == true
     }
-    .flatMap { $0.spec["ingress"].items }.first(where: Self.admitsEveryPod)
+    .flatMap { $0.spec["ingress"].items }.first(where: admitsEveryPod)
   }
 
   fileprivate var deniesIngress: Bool { parts.contains { $0.spec["ingressDeny"] != nil } }

@@ -23,6 +23,9 @@ extension APIServer {
       """,
       .set("audit-policy-file"),
       .set("audit-log-path"),
+      .set("audit-log-maxage", to: "30"),
+      .set("audit-log-maxbackup", to: "10"),
+      .set("audit-log-maxsize", to: "100"),
       with: [
         // Without roles the file is on all nodes: since kops 1.26, fileAssets lose the role Master, and
         // before they know no ControlPlane (kops pkg/apis/kops/v1alpha2/conversion.go, issue 15264).

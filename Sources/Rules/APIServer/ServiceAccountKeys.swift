@@ -14,8 +14,9 @@ extension APIServer {
       """,
     fix: Fix(
       """
-      On every host, first set --service-account-key-file to all keys that have signed tokens; \
-      before Kubernetes 1.20, the TLS key may be one of them. Then give all hosts the same key in \
+      On every host, first set --service-account-key-file to the key that will sign tokens, and \
+      to all keys that have signed some; before Kubernetes 1.20, the TLS key may be one of them. \
+      Then give all hosts the same key in \
       --service-account-signing-key-file, and the same --service-account-issuer. Keep any issuer \
       that is already in use, so that existing tokens stay valid.
       """,

@@ -62,7 +62,7 @@ extension Backup {
       """,
     judging: \.savedWorkloads
   ) { saved, cluster in
-    if saved.isCovered { return .passes }
+    if saved.isCovered { return skippedByVelero(saved.workload, cluster) ?? .passes }
     // backup/api-objects reports a cluster without any schedule.
     if cluster.isWhole, !saved.hasPlans {
       return .notAssessed(missing: .other("a backup schedule"))
@@ -101,6 +101,29 @@ extension Backup {
         fix: Fix("Change the Schedule's \(field), or back up the volumes with another Schedule."))
     }
     return .fails("has persistent volumes that no backup schedule includes")
+  }
+
+  /// Velero takes neither snapshots nor file backups of hostPath volumes, which the local-path
+  /// provisioner makes by default (velero `pkg/podvolume/backupper.go`, issue 8251).
+  private static func skippedByVelero(_ workload: Workload, _ cluster: Cluster) -> Verdict? {
+    let claims = cluster.claims(of: workload) ?? []
+    guard let first = claims.first, let storage = cluster.storageClass(of: first),
+      storage.node["provisioner"]?.text?.holds("local-path") == true,
+      storage.annotations["defaultVolumeType"] != "local",
+      claims.allSatisfy({
+        cluster.storageClass(of: $0) === storage
+          && $0.node["metadata"]["annotations"]["volumeType"] == nil
+      }),
+      workload.template.annotations["pre.hook.backup.velero.io/command"] == nil,
+      cluster.backups.plans.allSatisfy({ $0.tool == .velero }),
+      !cluster.dumpJobs.contains(where: { $0.namespace == workload.namespace })
+    else { return nil }
+    return .fails(
+      "has hostPath volumes from StorageClass \(storage.name), whose data Velero skips",
+      related: [Related("the StorageClass", at: storage.location)],
+      fix:
+        "Back up the data with another tool, or move it to a new claim with the annotation volumeType: local, and turn on Velero's file-system backup. Existing volumes keep their type. Then test a restore."
+    )
   }
 
   private static let fixForDatabase: Fix = """

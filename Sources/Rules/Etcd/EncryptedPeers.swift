@@ -1,3 +1,4 @@
+import Flags
 import Inventory
 import Text
 
@@ -44,16 +45,37 @@ extension Etcd {
       --initial-cluster=etcd-1=https://10.0.1.11:2380,etcd-2=https://10.0.2.11:2380
       # fails: the member list has http:// URLs
       etcd-1$ ↓etcd --name=a --initial-cluster=a=http://10.0.1.11:2380,b=http://10.0.2.11:2380
-      # not applicable: a single member has no peers
-      etcd-1$ etcd --name=etcd-1 --listen-peer-urls=http://10.0.1.11:2380
+      # fails: a single member has no peers, but anyone can write through its peer port
+      etcd-1$ etcd --name=etcd-1 ↓--listen-peer-urls=http://10.0.1.11:2380
+      # not applicable: the peer port of a single member is not on the network
+      etcd-1$ etcd --name=etcd-1 --listen-peer-urls=http://127.0.0.1:2380
       """,
     judging: \.etcd.configured
   ) { member, cluster in
     let etcd = cluster.etcd.etcdCluster(of: member)
+    if etcd?.members.count == 1, let verdict = openPeerPort(of: member) { return verdict }
     let peers = (etcd?.members ?? []).flatMap(\.peerURLs).compactMap { Endpoint($0) }
     if !peers.isEmpty, peers.allSatisfy(\.isLoopback) { return .notApplicable }
     return judge(member, .etcdPeer, in: cluster) { row in
       row.encrypted.verdict("communicates with its peers \(row.encrypted.words)")
     }
+  }
+
+  /// The peer port takes Raft messages from anyone, and before etcd 3.6 also the requests of clients
+  /// (server/embed/etcd.go, `servePeers`).
+  private static func openPeerPort(of member: EtcdMember) -> Verdict? {
+    guard let option = member.component?["listen-peer-urls"], option.isSet,
+      let url = option.list.first(where: {
+        $0.hasPrefix("http://") && Endpoint($0)?.isLoopback == false
+      })
+    else { return nil }
+    // The flags of a first member do not name those that have joined later.
+    return .fails(
+      "accepts writes from anyone on its peer port \(url)", at: option.location,
+      fix: """
+        Run etcdctl member list. Only if it shows no other member, set --listen-peer-urls to \
+        http://127.0.0.1:2380, and restart etcd. Otherwise, move the members to TLS one at a time \
+        (see kready explain etcd/encrypted-peers).
+        """)
   }
 }

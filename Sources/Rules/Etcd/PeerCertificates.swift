@@ -15,7 +15,8 @@ extension Etcd {
       """
       First make sure that every member's --peer-cert-file is signed by the etcd CA and allows \
       clientAuth, or the members will reject each other. Then set --peer-trusted-ca-file to this \
-      CA, and --peer-client-cert-auth=true, on one member at a time.
+      CA, and --peer-client-cert-auth=true, on one member at a time. In a configuration file, \
+      they are trusted-ca-file and client-cert-auth below peer-transport-security.
       """,
       .set("peer-trusted-ca-file"),
       .set("peer-client-cert-auth", to: "true")),
@@ -35,6 +36,9 @@ extension Etcd {
       --initial-cluster=etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380
       # passes: --peer-trusted-ca-file alone already requires a certificate
       etcd-1$ etcd --name=etcd-1 --peer-trusted-ca-file=/ca.crt \
+      --initial-cluster=etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380
+      # fails: with a self-signed certificate, etcd ignores the CA
+      etcd-1$ etcd --name=etcd-1 ↓--peer-auto-tls --peer-trusted-ca-file=/ca.crt \
       --initial-cluster=etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380
       # not applicable: a single member has no peers
       etcd-1$ etcd --name=etcd-1 --listen-peer-urls=https://etcd-1:2380

@@ -70,8 +70,8 @@ extension HA {
         : workload.name == "coredns"
           ? workload.object.isFromCluster ? fixInCluster : nil
           : Fix(
-            "Scale \(workload.name) to 2 or more replicas, spread them across nodes, and add a "
-              + "PodDisruptionBudget. If another Deployment serves the cluster DNS, delete this one."
+            "Scale \(workload.name) to 2 or more replicas, and spread them across nodes. "
+              + "\(Fix.budgetForSecondPod) If another Deployment serves the cluster DNS, delete this one."
           )
     ).mitigated(by: cluster.limitOfOneNode)
   }

@@ -148,9 +148,9 @@ extension HA {
             with: [
               // kops `nodeup/pkg/model/kube_apiserver_healthcheck.go`
               .kops: """
-              Do not edit this manifest: nodeup writes it again. kops probes through the sidecar \
-              kube-apiserver-healthcheck, so find out why the probe does not use it. Then run kops \
-              update cluster --yes and kops rolling-update cluster --yes.
+              Do not edit this manifest: nodeup writes it again. Run kops update cluster --yes and \
+              kops rolling-update cluster --yes. Then check that the pod has the sidecar \
+              healthcheck, and that the probes use its HTTP port 3990.
               """
             ]))
       }

@@ -238,8 +238,9 @@ extension Images {
   /// cloudnative-pg.io, "PostgreSQL Upgrades".
   private static let fixForOperator: Fix = """
     Take a backup. With CloudNativePG 1.26 or newer, set imageName to a supported major version on the same \
-    operating system; all instances stop while the operator upgrades the data. Otherwise, import the \
-    database into a new Cluster.
+    operating system; all instances stop while the operator upgrades the data. If that system is \
+    end-of-life too, change it in a second step. With an older operator, stop all writes and import \
+    the database into a new Cluster.
     """
 
   private static let fixForClients: Fix =
@@ -249,7 +250,7 @@ extension Images {
     Take a backup, and set imageName to a tag such as MAJOR.MINOR-system-trixie with the same major \
     version. The operator then restarts each instance, which briefly interrupts writes. \
     If a database or column uses a collation other than the default C, the new system \
-    libraries can corrupt its indexes: import the database into a new Cluster instead.
+    libraries can corrupt its indexes: stop all writes and import the database into a new Cluster instead.
     """
 
   private static func releasedImages(_ cluster: Cluster) -> [Versioned<ImageReference>] {

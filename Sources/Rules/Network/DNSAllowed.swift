@@ -14,7 +14,8 @@ extension Network {
       services that they are allowed to reach.
       """,
     fix: """
-      For all pods whose egress is limited, allow port 53 (UDP and TCP) to kube-system. On \
+      In the policy that limits egress, allow port 53 (UDP and TCP) to kube-system. Do not add a \
+      policy that selects more pods: it would block all their other egress. On \
       OpenShift, allow port 5353 to openshift-dns. With NodeLocal DNSCache, also add an ipBlock \
       for the nameserver address in the pods' /etc/resolv.conf.
       """,

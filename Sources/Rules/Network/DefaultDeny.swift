@@ -139,7 +139,7 @@ extension Network {
         "is open to all pods of the cluster through a Cilium policy, which no NetworkPolicy can restrict",
         at: rule.location,
         fix:
-          "Find out which connections the pods need, and allow these. Then remove this rule, and keep a policy that denies ingress by default."
+          "This rule may also serve other namespaces. First allow the connections that all pods it selects need, including DNS. Only then remove it, and keep a policy that denies ingress by default."
       )
     }
     if namespace.networkPolicies.contains(where: isolatesNamespace) { return .passes }

@@ -57,13 +57,16 @@ extension Network {
   ) { subject, cluster in
     let ingress = subject.object
     let limits = ingress.limitsOfNginx
-    guard let limit = limits.first else { return .passes }
     let known =
       ingress.ingressClass.isEmpty
       ? subject.defaultClass
       : cluster.objects("IngressClass", named: ingress.ingressClass).first
     let name = known?.name ?? ingress.ingressClass
     let controller = known?.spec["controller"]?.text
+    guard let limit = limits.first else {
+      return controller?.holds("ingress-nginx") == true
+        ? limitForTraefik(of: ingress, class: name) : .passes
+    }
     if controller.map({ $0.holds("ingress-nginx") || $0.holds("higress") || $0.holds("approuting") }
     )
       ?? ingress.mayBeForIngressNginx
@@ -99,6 +102,21 @@ extension Network {
       .mitigated(by: isInternal ? "its load balancer seems to be internal" : nil)
       .mitigated(
         by: subject.mayBeGuarded ? "something in front of it may restrict access" : nil)
+  }
+
+  /// The other way round: an Ingress of ingress-nginx whose only restriction is a Middleware.
+  private static func limitForTraefik(of ingress: Object, class name: String) -> Verdict {
+    let limits = ingress.limitsOfIngress
+    guard let limit = limits.first, limits.allSatisfy({ $0.key.hasPrefix("traefik.") }) else {
+      return .passes
+    }
+    return Verdict.fails(
+      "has \(limit.key.lastPiece("/")) for Traefik, which the class \(name) ignores",
+      at: limit.keyLocation,
+      fix:
+        "Recreate the restriction with the annotations of ingress-nginx, such as auth-url or whitelist-source-range. Test from outside, then remove the old annotation.",
+      whateverValue: true
+    ).mitigated(by: ingress.isForStaff ? "its load balancer seems to be internal" : nil)
   }
 
   private struct LimitedIngress: ObjectSubject {

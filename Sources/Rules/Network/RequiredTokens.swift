@@ -44,9 +44,10 @@ extension Network {
     let own = subject.object
     let selector = own.spec["selector"]["matchLabels"]
     let isRequired = subject.demands.contains { policy in
-      policy.spec["selector"]["matchLabels"].entries.allSatisfy {
-        selector[$0.key]?.text == $0.value.text
-      }
+      !allowsEveryone(policy)
+        && policy.spec["selector"]["matchLabels"].entries.allSatisfy {
+          selector[$0.key]?.text == $0.value.text
+        }
         && policy.spec["targetRefs"].items.map { $0["name"]?.text }
           == own.spec["targetRefs"].items.map { $0["name"]?.text }
     }
@@ -84,6 +85,18 @@ extension Network {
         demands: Array(demands[own, default: []].prefix(50) + demands[nil, default: []].prefix(50)),
         hasPolicies: own == nil ? !policies.isEmpty : places.contains(own) || places.contains(nil))
     }
+  }
+
+  /// Any one rule is enough, so a dash too many opens it (istio.io, "Security Problems").
+  private static func allowsEveryone(_ policy: Object) -> Bool {
+    policy.spec["action"]?.text ?? "ALLOW" == "ALLOW"
+      && policy.spec["rules"].items.contains { rule in
+        let operations = rule["to"].items.map { $0["operation"] }
+        return rule["from"] == nil && rule["when"] == nil
+          && operations.allSatisfy {
+            $0.entries.map(\.key) == ["methods"] && $0["methods"].items.map(\.text) != ["OPTIONS"]
+          }
+      }
   }
 
   private static func speaksOfTokens(_ policy: Object) -> Bool {

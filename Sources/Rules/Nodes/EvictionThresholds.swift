@@ -72,6 +72,12 @@ extension Nodes {
       # fails
       -- KubeletConfiguration --
       evictionHard: {nodefs.available: 10%, memory.available: ↓200m}
+      # fails: the defaults are not merged into a flag
+      w-1$ kubelet --config=/var/lib/kubelet/config.yaml ↓--eviction-hard=imagefs.available<5%
+      -- hosts/w-1/var/lib/kubelet/config.yaml --
+      apiVersion: kubelet.config.k8s.io/v1beta1
+      kind: KubeletConfiguration
+      mergeDefaultEvictionSettings: true
       # fails: 100% turns the threshold off, and no default replaces it
       -- KubeletConfiguration --
       evictionHard: {memory.available: ↓100%}
@@ -82,7 +88,9 @@ extension Nodes {
     judge("eviction-hard", of: kubelet) { option in
       let empty = option.isSet ? nil : emptyThresholds(of: kubelet, cluster)
       guard option.isSet || empty != nil else { return .passes }
-      let keepsDefaults = kubelet["mergeDefaultEvictionSettings"].bool == true
+      // The defaults are merged into the file, and then the flag replaces the result.
+      let keepsDefaults =
+        kubelet["mergeDefaultEvictionSettings"].bool == true && option.origin != .flag
       let set: [String: String] = option.isSet ? option.map : [:]
       let missing = ["memory.available", "nodefs.available"].filter { signal in
         guard let threshold = set[signal] else { return !keepsDefaults }

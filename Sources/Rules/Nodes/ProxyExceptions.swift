@@ -92,7 +92,11 @@ extension Nodes {
     judging: \.environments
   ) { environment, cluster in
     func variable(_ name: String) -> Assignment? {
-      environment.variables.last { $0.name == name || $0.name == name.lowercased() }
+      // Go prefers the name in capitals (x/net `http/httpproxy`, `FromEnvironment`).
+      let all = [name, name.lowercased()].compactMap { spelling in
+        environment.variables.last { $0.name == spelling }
+      }
+      return all.first { !$0.value.isEmpty } ?? all.first
     }
     // Go uses HTTP_PROXY only for http://, and the components of a cluster use https://.
     guard let proxy = variable("HTTPS_PROXY"), !proxy.value.isEmpty else { return .notApplicable }
@@ -124,6 +128,14 @@ extension Nodes {
       .compactMap { Endpoint($0.server) }
     let usesAddress =
       !servers.isEmpty && servers.allSatisfy { !$0.isLoopback && IPAddress($0.host) != nil }
+    if isOwn, usesAddress, environment.title.holds("kubelet"), !hasPlaceholder(exceptions.value),
+      !servers.contains(where: { server in names.contains { covers($0, server) } })
+    {
+      return Verdict.fails(
+        "uses the web proxy for the API server: NO_PROXY does not contain \(servers[0].host)",
+        at: exceptions.location
+      ).listing(["addresses"])
+    }
     // No address range matches a name.
     let missesName =
       !environment.callsWebhooks
@@ -142,6 +154,13 @@ extension Nodes {
           at: proxy.location), as: "addresses")
     }
     return faults.verdict ?? .passes
+  }
+
+  /// Go takes an address or a range, but no pattern such as `192.168.*`.
+  private static func covers(_ exception: String, _ server: Endpoint) -> Bool {
+    guard let address = IPAddress(server.host) else { return false }
+    return CIDR(exception)?.contains(address) == true || IPAddress(exception) == address
+      || Endpoint("https://" + exception)?.host == server.host
   }
 }
 

@@ -17,9 +17,9 @@ extension RBAC {
     fix: """
       If the application creates its webhook configurations at runtime, as Kyverno does, it needs \
       the permission: waive the finding. If its \
-      manifests include the configurations, remove any create verb, and use resourceNames to limit \
-      update, patch and delete to those configurations, and to those of add-ons that use the same \
-      service account. Use the names that they have in the cluster: \
+      manifests include the configurations, remove any create verb. Move update, patch and delete \
+      to a separate rule, with resourceNames for those configurations, and for those of add-ons that \
+      use the same service account. Leave get, list and watch as they are. Use the names that they have in the cluster: \
       kustomize does not add its namePrefix to these resourceNames.
       """,
     aliases: [

@@ -11,7 +11,8 @@ extension Storage {
     severity: .high, urgency: .irreversible,
     why: """
       A database that stores its data in its pod or on its node starts up empty when the pod moves \
-      to another node, for example during a drain.
+      to another node, for example during a drain. If it is pinned to its node, it is down until \
+      that node returns.
       """,
     fix: """
       Stop its clients, and back up the data while the pod still runs. Then mount a PersistentVolumeClaim where the image \

@@ -18,7 +18,15 @@ extension TLS {
       the certificate and its key.
       """,
       .set("kubelet-client-certificate"),
-      .set("kubelet-client-key")),
+      .set("kubelet-client-key"),
+      with: [
+        // kops `nodeup/pkg/model/kube_apiserver.go`; older releases ask `UseSecureKubelet` first.
+        .kops: """
+        Set spec.kubelet.anonymousAuth: false in the Cluster, so that kops issues the certificate. \
+        This locks out anonymous clients of the kubelets, such as old monitoring agents. Then run \
+        kops update cluster --yes and kops rolling-update cluster --yes.
+        """
+      ]),
     aliases: ["CIS 1.2.4", "C-0116", "KCV-0005", "CKV_K8S_72"],
     needs: [.apiServer],
     examples: """

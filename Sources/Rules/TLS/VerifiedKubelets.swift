@@ -99,7 +99,8 @@ extension TLS {
   private static let fixWithKops: Fix = """
     Set spec.kubeAPIServer.kubeletCertificateAuthority: /srv/kubernetes/ca.crt in the Cluster \
     (kops edit cluster). Then run kops update cluster --yes and kops rolling-update cluster --yes. \
-    With kops, kubelets already have certificates from this CA.
+    This needs nodes that kops 1.22 or newer has created; with older ones, kubectl logs and exec \
+    fail.
     """
 
   /// talos internal/app/machined/pkg/controllers/k8s/control_plane_static_pod.go: the CA is in the

@@ -105,7 +105,7 @@ struct ChartNotice {
 
   private static func moved(to url: String) -> Fix {
     Fix(
-      "Install the chart from \(url), and keep the name of the release. If your version is not there, first upgrade to the oldest one that is."
+      "Install the chart from \(url), and keep the name of the release. If your version is not there, take the next higher one whose appVersion is not lower, and read its upgrade notes."
     )
   }
 

@@ -16,9 +16,9 @@ extension Versions {
       """,
     fix: """
       Upgrade the API servers first, then kube-controller-manager and kube-scheduler, then the \
-      kubelets and kube-proxy, one minor version at a time. Drain each node before you upgrade its \
-      kubelet. Before each step, remove the flags and feature gates that the next version no \
-      longer supports.
+      kubelets and kube-proxy, one minor version at a time, to its newest patch release. Drain each \
+      node before you upgrade its kubelet. Before each step, remove the flags and feature gates that \
+      the next version no longer supports.
       """,
     aliases: ["K8S001", "K8S011", "KubeletVersion", "KubernetesVersion", "version skew"],
     examples: """
@@ -163,9 +163,9 @@ extension Versions {
   }
 
   private static let fixForOlder: Fix = """
-    Upgrade this component, one minor version at a time, before you upgrade the API servers again. \
-    For a kubelet, drain its node first. Before each step, remove the flags, feature gates and \
-    configuration versions that the next release no longer supports.
+    Upgrade this component, one minor version at a time and to its newest patch release, before \
+    you upgrade the API servers again. For a kubelet, drain its node first. Before each step, remove \
+    the flags, feature gates and configuration versions that the next release no longer supports.
     """
 
   /// The finding if kube-proxy is further apart from the kubelet on its node than allowed, or a

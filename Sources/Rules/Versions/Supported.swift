@@ -16,9 +16,9 @@ extension Versions {
       """,
     fix: Fix(
       """
-      Upgrade one minor version at a time until you reach a supported one. Before each step, fix the \
-      findings of versions/next-apis and versions/starts-after-upgrade, and check that your add-ons \
-      support the next version.
+      Upgrade one minor version at a time, to its newest patch release, until you reach a supported \
+      one. Before each step, fix the findings of versions/next-apis and \
+      versions/starts-after-upgrade, and check that your add-ons support the next version.
       """, [],
       with: [
         .kops: """

@@ -277,7 +277,7 @@ extension Workloads {
     """
 
   private static let fixForMariaDB: Fix = """
-    Back up the data, and restore it into a new MariaDB with replication (two or more replicas) \
-    or Galera (three replicas). Then point the clients to the new primary Service.
+    Stop all writes, back up the data, and restore it into a new MariaDB with replication (two or \
+    more replicas) or Galera (three replicas). Then point the clients to the new primary Service.
     """
 }

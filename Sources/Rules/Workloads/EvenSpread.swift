@@ -85,7 +85,23 @@ extension Workloads {
       if fault(of: constraint, for: workload.podLabels) == nil { continue }
       if let failure = fault(of: constraint, for: workload.template.labels) { return failure }
     }
-    return cluster.keepsSeveral(workload) ? .passes : .notApplicable
+    if !cluster.keepsSeveral(workload) { return .notApplicable }
+    return unusedPreferences(of: workload, in: cluster) ?? .passes
+  }
+
+  /// The scheduler scores only the nodes that have the keys of all ScheduleAnyway constraints
+  /// (`requireAllTopologies` in `podtopologyspread/scoring.go`).
+  private static func unusedPreferences(of workload: Workload, in cluster: Cluster) -> Verdict? {
+    let terms = workload.template.spreadTerms
+    guard terms.count > 1, terms.allSatisfy({ $0["whenUnsatisfiable"]?.text == "ScheduleAnyway" }),
+      cluster.nodes.count > 1, cluster.unknownNodes == nil,
+      let key = terms.compactMap({ $0["topologyKey"] }).first(where: { key in
+        !key.isUnknown && cluster.nodes.allSatisfy { $0.labels[key.text ?? ""] == nil }
+      })
+    else { return nil }
+    return .fails(
+      "has topologyKey \(key.text ?? ""), which no node has, so the scheduler ignores all its constraints",
+      at: key.location, fix: "Remove this constraint, or give every node the label.")
   }
 
   private static func concerns(_ workload: Workload, in _: Cluster) -> Bool {
@@ -111,6 +127,12 @@ extension Workloads {
       return .fails(
         "has a spread constraint without a labelSelector, so it selects no pods",
         at: constraint.location)
+    }
+    // `countPodsMatchSelector` in `podtopologyspread/common.go`
+    if selector.isEmpty, constraint["matchLabelKeys"].items.isEmpty {
+      return .fails(
+        "has a spread constraint with an empty labelSelector, which counts no pods",
+        at: selector.node.location)
     }
     if selector.matches(labels) { return nil }
     return .fails(

@@ -91,6 +91,12 @@ extension Workloads {
     judging: \.balancedWorkloads
   ) { balanced, cluster in
     if balanced.workload.pauses { return .passes }
+    // Its image has no sleep (coredns.io/plugins/health).
+    if balanced.workload.runs(["coredns"]) {
+      let files = cluster.mountedTexts(of: balanced.workload)
+      if files.isEmpty { return .notAssessed(missing: .other("the Corefile")) }
+      if files.contains(where: { $0.holds("lameduck") }) { return .passes }
+    }
     let hasHook = balanced.workload.template.running.contains {
       $0.node["lifecycle"]["preStop"].given != nil
     }
@@ -103,6 +109,9 @@ extension Workloads {
   }
 
   private static func fixWithoutHook(_ workload: Workload, _ cluster: Cluster) -> Fix {
+    if workload.runs(["coredns"]) {
+      return "In the Corefile, add lameduck 10s to the health plugin."
+    }
     let seconds = workload.template.spec["terminationGracePeriodSeconds"]?.int ?? 30
     let target =
       workload.template.running.count == 1

@@ -35,8 +35,15 @@ extension Workloads {
   ) -> Fix? {
     if case .lasting(let fix) = obstacle { return fix }
     if workload.isTunnel, obstacle == nil {
-      return Fix("Set replicas: 2, and spread the pods over nodes. They can share one tunnel.")
-        .adding(hasBudget ? nil : Fix.budgetForSecondPod)
+      // Without `run`, each pod opens a quick tunnel (Cloudflare's documentation, "Quick Tunnels").
+      let words = workload.template.running.flatMap(\.plainWords).map(\.text)
+      let isQuick = !words.contains("run") && words.contains { $0.hasPrefix("--url") }
+      return Fix(
+        isQuick
+          ? "First create a named tunnel, and start it with tunnel run: a quick tunnel gives each pod another random host name. Then set replicas: 2, and spread the pods over nodes."
+          : "Set replicas: 2, and spread the pods over nodes. They can share one tunnel."
+      )
+      .adding(hasBudget ? nil : Fix.budgetForSecondPod)
     }
     let steps: [String?] = [
       probeForSecondPod(of: workload, in: cluster), cluster.pauseForSecondPod(of: workload),

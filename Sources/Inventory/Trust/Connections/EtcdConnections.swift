@@ -110,7 +110,12 @@ extension ConnectionTable {
     }
     let demand = process[listener.demand]
     let client: Answer
-    if hasAuthority {
+    if signsItself, hasAuthority || demand.bool == true {
+      // server/embed/config.go: `ClientSelfCert` and `PeerSelfCert` replace all TLS settings.
+      client = .no(
+        "\(listener.selfSigned) turns off \(listener.authority) and \(listener.demand)",
+        at: selfSigned.location)
+    } else if hasAuthority {
       client = yes("by client certificates from the CA", by: authority, near: process.file)
     } else if demand.bool == true {
       client = .no(
